@@ -30,14 +30,14 @@ type SkipOffsets struct {
 
 // slotsPerSkip is how many slots one Raft entry covers, so that a large shard does not rewrite all its heads in one
 // batch.
-const skippedAtOnce = 256
+const slotsPerSkip = 256
 
 // AfterLoss returns the Raft entries that a shard must apply first when it continues without the data of its lost
 // replicas.
 func AfterLoss(slots wire.SlotRange) [][]byte {
 	var entries [][]byte
-	for first := int(slots.First); first <= int(slots.Last); first += skippedAtOnce {
-		last := min(first+skippedAtOnce-1, int(slots.Last))
+	for first := int(slots.First); first <= int(slots.Last); first += slotsPerSkip {
+		last := min(first+slotsPerSkip-1, int(slots.Last))
 		c := &SkipOffsets{Slots: wire.SlotRange{First: wire.Slot(first), Last: wire.Slot(last)}, By: lostOffsets}
 		// With a timestamp of 0, the entry inherits the time of the previous one.
 		entries = append(entries, kernel.AppendEntry(nil, 0, [][]byte{kernel.EncodeCommand(nil, kernel.Header{}, c)}))
@@ -76,15 +76,15 @@ func (c *SkipOffsets) apply(t *txn, _ *kernel.Header) kernel.Result {
 			t.skipOffsets(wire.Slot(slot), c.By)
 			continue
 		}
-		t.Put(kernel.AppendTable(nil, wire.Slot(slot), tableBegin), appendBegin(nil, c.By))
+		t.Put(kernel.AppendTable(nil, wire.Slot(slot), tableBegin), appendStartOffset(nil, c.By))
 	}
 	return kernel.Result{}
 }
 
 // skipOffsets makes all logs in one slot skip offsets.
 func (t *txn) skipOffsets(slot wire.Slot, by wire.Offset) {
-	t.Put(kernel.AppendTable(nil, slot, tableBegin), appendBegin(nil, beginOf(t, slot)+by))
-	for _, row := range t.rowsUnder(slot, tableHead) {
+	t.Put(kernel.AppendTable(nil, slot, tableBegin), appendStartOffset(nil, startOffsetOf(t, slot)+by))
+	for _, row := range t.rowsInSlot(slot, tableHead) {
 		if c := t.conversations.Get(row.key); c != nil {
 			c.head.skip(by)
 			c.Write(t.Txn) // immediately, like uncached heads: the hash chain depends on the order of writes
@@ -100,7 +100,7 @@ func (t *txn) skipOffsets(slot wire.Slot, by wire.Offset) {
 		t.Put(row.key, appendHead(nil, &h))
 		t.markAfterLoss(row.key, &h)
 	}
-	for _, row := range t.rowsUnder(slot, tableUser) {
+	for _, row := range t.rowsInSlot(slot, tableUser) {
 		h, err := decodeUserHead(row.value)
 		if err != nil {
 			t.Fail(err)
@@ -114,7 +114,7 @@ func (t *txn) skipOffsets(slot wire.Slot, by wire.Offset) {
 type row struct{ key, value []byte }
 
 // rowsInSlot returns copies of a table's rows in one slot.
-func (t *txn) rowsUnder(slot wire.Slot, table byte) (rows []row) {
+func (t *txn) rowsInSlot(slot wire.Slot, table byte) (rows []row) {
 	lo := kernel.AppendTable(nil, slot, table)
 	t.Scan(lo, kernel.PrefixEnd(lo), func(key, value []byte) bool {
 		rows = append(rows, row{bytes.Clone(key), bytes.Clone(value)})
@@ -124,13 +124,13 @@ func (t *txn) rowsUnder(slot wire.Slot, table byte) (rows []row) {
 }
 
 // startOffsetOf returns the offset after which new logs in a slot start.
-func beginOf(r kernel.Reader, slot wire.Slot) wire.Offset {
+func startOffsetOf(r kernel.Reader, slot wire.Slot) wire.Offset {
 	var k keyBuffer
 	b := getRow(r, kernel.AppendTable(k[:0], slot, tableBegin))
 	if b == nil {
 		return 0
 	}
-	begin, err := decodeBegin(b)
+	begin, err := decodeStartOffset(b)
 	if err != nil {
 		r.Fail(err)
 	}
@@ -138,33 +138,35 @@ func beginOf(r kernel.Reader, slot wire.Slot) wire.Offset {
 }
 
 // appendStartOffset appends the row that stores a slot's start offset: | version, 1 | offset |.
-func appendBegin(b []byte, o wire.Offset) []byte { return bin.AppendUvarint(append(b, 1), uint64(o)) }
+func appendStartOffset(b []byte, o wire.Offset) []byte {
+	return bin.AppendUvarint(append(b, 1), uint64(o))
+}
 
-func decodeBegin(b []byte) (wire.Offset, error) {
+func decodeStartOffset(b []byte) (wire.Offset, error) {
 	in := kernel.OpenRow(b)
 	begin := wire.Offset(in.Uvarint())
 	return begin, kernel.CloseRow(in, "begin of new logs")
 }
 
 // skippedRange is a range of offsets, (after, upto], that no entry of a log has.
-type skipped struct{ after, upto wire.Offset }
+type skippedRange struct{ after, upto wire.Offset }
 
 // gaps lists the ranges that a log has skipped since its retention floor, in order. Its methods, except skipLost, need
 // valid cursors: 0, the offset of an entry, or the last offset of a gap.
-type gaps []skipped
+type gaps []skippedRange
 
 // skip records a gap that starts after *last and has the length by. It advances *last to the end of the gap.
 func (g *gaps) skip(last *wire.Offset, by wire.Offset) {
 	if by == 0 {
 		return
 	}
-	*g = append(*g, skipped{*last, *last + by})
+	*g = append(*g, skippedRange{*last, *last + by})
 	*last += by
 }
 
 // skipLost returns the end of the gap if the cursor at is inside one, which means that its reader has seen lost
 // entries. Otherwise it returns at.
-func (g gaps) behind(at wire.Offset) wire.Offset {
+func (g gaps) skipLost(at wire.Offset) wire.Offset {
 	for _, s := range g {
 		if s.after < at && at < s.upto {
 			return s.upto
@@ -186,7 +188,7 @@ func (g gaps) entries(after, upto wire.Offset) wire.Offset {
 
 // advance returns the cursor that is the given number of entries past after. If a gap starts there, it returns the end
 // of the gap. It does not check that the log is that long.
-func (g gaps) ahead(after, entries wire.Offset) wire.Offset {
+func (g gaps) advance(after, entries wire.Offset) wire.Offset {
 	upto := after + entries
 	for _, s := range g {
 		if s.after >= after && s.after <= upto {

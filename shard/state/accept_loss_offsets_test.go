@@ -227,7 +227,7 @@ func TestAfterLoss(t *testing.T) {
 		t.Fatal(err)
 	}
 	for slot := rng.First; slot <= rng.Last; slot++ {
-		if got := beginOf(v, slot); got != lostOffsets {
+		if got := startOffsetOf(v, slot); got != lostOffsets {
 			t.Errorf("new logs begin behind %d in slot %d", got, slot)
 		}
 	}

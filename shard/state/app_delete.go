@@ -52,14 +52,14 @@ func (c *DeleteApp) apply(t *txn, h *kernel.Header) kernel.Result {
 			return kernel.Refuse(kernel.Forbidden, "the app has data")
 		}
 	}
-	if t.told != nil && outlet.PeopleTypes(t.Txn, h.App) != 0 { // a restore keeps the sink, which must store its types again
-		t.told.Outlets = append(t.told.Outlets, OutletMoved{App: h.App, Name: peopleevent.SinkName, Decided: true})
+	if t.report != nil && outlet.PeopleTypes(t.Txn, h.App) != 0 { // a restore keeps the sink, which must store its types again
+		t.report.Outlets = append(t.report.Outlets, OutletMoved{App: h.App, Name: peopleevent.SinkName, Decided: true})
 	}
 	t.DropCaches()
 	t.conversations.Clear()
 	t.members.Clear()
 	t.invalidate(h.App, "", 0)
-	t.pastGrew = true // empties the cache of the apps' messages
+	t.appMessagesStale = true // empties the cache of the apps' messages
 	for _, slot := range c.Slots {
 		for table := range appTables {
 			t.reportDeleted(slot, table, h.App)
@@ -90,18 +90,18 @@ func (t *txn) hasData(slot wire.Slot, app wire.AppID) (found bool) {
 
 // reportDeleted reports the conversations or objects in a table to the Applied hook, so that the indexes drop them.
 func (t *txn) reportDeleted(slot wire.Slot, table byte, app wire.AppID) {
-	if t.told == nil {
+	if t.report == nil {
 		return
 	}
 	t.ScanApp(slot, table, app, func(key, _ []byte) bool {
 		if table == tableHead {
 			o, _ := OwnerOf(key)
-			(&conversation{scope: conversationScope(app, o.Conversation)}).tellChanged(t)
+			(&conversation{scope: conversationScope(app, o.Conversation)}).reportChanged(t)
 			return true
 		}
 		object, ok := document.KeyOfRow(key)
 		if ok {
-			t.told.Documents = append(t.told.Documents, object)
+			t.report.Documents = append(t.report.Documents, object)
 		}
 		return ok
 	})

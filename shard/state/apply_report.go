@@ -17,7 +17,7 @@ type sentMessage struct {
 }
 
 // toEntry builds and returns the message's log entry. The message must not change afterwards.
-func (s *sentMessage) tell() *Entry {
+func (s *sentMessage) toEntry() *Entry {
 	s.entry = messageEntry(&s.message)
 	return &s.entry
 }
@@ -27,9 +27,9 @@ func (s *sentMessage) tell() *Entry {
 type report struct {
 	Applied
 
-	sent  []sentMessage
-	more  []MessageMore
-	noted []listEntry
+	sent        []sentMessage
+	more        []MessageMore
+	listEntries []listEntry
 
 	deliver kernel.DeliverOutbox // a decode buffer; pooled with the report, so that an idle replica frees it
 }
@@ -42,14 +42,14 @@ type listEntry struct {
 
 // newListEntry adds a chat list entry to the report and returns it. It returns nil if there is no hook.
 func (t *txn) newListEntry(id wire.ConversationID, change ListChange) *Entry {
-	if t.told == nil {
+	if t.report == nil {
 		return nil
 	}
-	if len(t.told.noted) == 0 {
-		t.told.noted = slices.Grow(t.told.noted, len(t.told.deliver.Rows))
+	if len(t.report.listEntries) == 0 {
+		t.report.listEntries = slices.Grow(t.report.listEntries, len(t.report.deliver.Rows))
 	}
-	t.told.noted = append(t.told.noted, listEntry{change: change}) // earlier pointers stay valid if this reallocates
-	e := &t.told.noted[len(t.told.noted)-1]
+	t.report.listEntries = append(t.report.listEntries, listEntry{change: change}) // earlier pointers stay valid if this reallocates
+	e := &t.report.listEntries[len(t.report.listEntries)-1]
 	e.entry.Conversation, e.entry.List = id, &e.change
 	return &e.entry
 }
@@ -68,11 +68,11 @@ func newReport(pool *sync.Pool, index uint64, stamp int64) *report {
 func (r *report) release(pool *sync.Pool) {
 	clear(r.sent)
 	clear(r.more)
-	clear(r.noted)
+	clear(r.listEntries)
 	clear(r.Appended)
 	clear(r.Dirty)
 	r.Applied = Applied{Appended: r.Appended[:0], Dirty: r.Dirty[:0]}
-	r.sent, r.more, r.noted = r.sent[:0], r.more[:0], r.noted[:0]
+	r.sent, r.more, r.listEntries = r.sent[:0], r.more[:0], r.listEntries[:0]
 	pool.Put(r)
 }
 
@@ -80,9 +80,9 @@ func (r *report) release(pool *sync.Pool) {
 // one, it is valid only until the next call.
 func (t *txn) newMessage() *Message {
 	switch {
-	case t.told != nil:
-		t.told.sent = append(t.told.sent, sentMessage{}) // earlier pointers stay valid if this reallocates
-		t.sent = &t.told.sent[len(t.told.sent)-1]
+	case t.report != nil:
+		t.report.sent = append(t.report.sent, sentMessage{}) // earlier pointers stay valid if this reallocates
+		t.sent = &t.report.sent[len(t.report.sent)-1]
 	case t.sent == nil:
 		t.sent = new(sentMessage)
 	default:
@@ -93,11 +93,11 @@ func (t *txn) newMessage() *Message {
 
 // newMessageMore returns an empty [MessageMore] for a new message. It is valid for as long as the message is.
 func (t *txn) newMessageMore() *MessageMore {
-	if t.told == nil {
+	if t.report == nil {
 		return new(MessageMore)
 	}
-	t.told.more = append(t.told.more, MessageMore{}) // earlier pointers stay valid if this reallocates
-	return &t.told.more[len(t.told.more)-1]
+	t.report.more = append(t.report.more, MessageMore{}) // earlier pointers stay valid if this reallocates
+	return &t.report.more[len(t.report.more)-1]
 }
 
 // Applied lists the changes of one Raft entry that edges and sweepers need. The hook must not modify it or anything

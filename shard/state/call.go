@@ -78,13 +78,13 @@ type Invitee struct {
 // inviteeBlocked is the bit that encodes [Invitee.Blocked] in the stored state.
 const inviteeBlocked CallState = 0x40
 
-func (i *Invitee) fields(f *form) {
+func (i *Invitee) fields(f *fieldCodec) {
 	state := i.State
 	if i.Blocked {
 		state |= inviteeBlocked
 	}
-	f.of(&i.User, &i.Data)
-	if unsigned(f, &state); f.in == nil {
+	f.values(&i.User, &i.Data)
+	if uintField(f, &state); f.in == nil {
 		return
 	}
 	if i.State, i.Blocked = state&^inviteeBlocked, state&inviteeBlocked != 0; i.State >= callStateEnd {
@@ -101,7 +101,9 @@ type CallOptions struct {
 	Push       []byte // overrides of the push notification
 }
 
-func (o *CallOptions) fields(f *form) { f.of(&o.Data, &o.Video, &o.OnlineOnly, &o.NoPush, &o.Push) }
+func (o *CallOptions) fields(f *fieldCodec) {
+	f.values(&o.Data, &o.Video, &o.OnlineOnly, &o.NoPush, &o.Push)
+}
 
 // Call is an invitation to a call.
 type Call struct {
@@ -118,10 +120,10 @@ type Call struct {
 
 func (c *Call) isExtended() bool { return c.Face != Face{} }
 
-func (c *Call) fields(f *form) {
-	f.of(&c.CallRef, &c.CallOptions, &c.Caller, &c.Offset, &c.Started, &c.Deadline, &c.Dropped)
-	if several(f, &c.Invitees); f.extended {
-		f.of(&c.Face.Name, &c.Face.Avatar)
+func (c *Call) fields(f *fieldCodec) {
+	f.values(&c.CallRef, &c.CallOptions, &c.Caller, &c.Offset, &c.Started, &c.Deadline, &c.Dropped)
+	if listField(f, &c.Invitees); f.extended {
+		f.values(&c.Face.Name, &c.Face.Avatar)
 	}
 }
 
@@ -153,7 +155,7 @@ func (c *Call) hiddenFrom(user wire.UserID) bool {
 
 // involves reports whether a ringing call is one of the user's incoming or outgoing calls.
 func (c *Call) involves(user wire.UserID) bool {
-	return user == c.Caller || decide(notifiable{call: c}, &situation{user: user}).ringing
+	return user == c.Caller || decide(notifiable{call: c}, &recipientState{user: user}).ringing
 }
 
 // CallRef names a call within an app.
@@ -162,9 +164,9 @@ type CallRef struct {
 	ID           string
 }
 
-func (r *CallRef) fields(f *form) {
-	f.of(&r.Conversation)
-	short(f, &r.ID)
+func (r *CallRef) fields(f *fieldCodec) {
+	f.values(&r.Conversation)
+	idField(f, &r.ID)
 }
 
 func callKey(s kernel.Scope, ringing bool, id string) []byte {
@@ -207,7 +209,7 @@ func (c *Call) advance(t *txn, conv *conversation, step callStep) wire.Offset {
 			one.State, one.Data = step.state, step.data
 		}
 	}
-	conv.info.Patched = conv.info.next(t.Stamp)
+	conv.info.Patched = conv.info.nextChangeTime(t.Stamp)
 	conv.writeInfo(t)
 	offset := conv.appendAs(t, step.actor, &Entry{
 		Kind: EntryCallStarted + EntryKind(step.state-CallRinging), Stamp: conv.info.Patched, Users: step.users, Changed: []byte(c.ID), Expired: c.Dropped,

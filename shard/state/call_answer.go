@@ -18,13 +18,13 @@ type AnswerCall struct {
 
 func (*AnswerCall) Kind() kernel.Kind         { return kindAnswerCall }
 func (c *AnswerCall) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *AnswerCall) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *AnswerCall) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *AnswerCall) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *AnswerCall) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *AnswerCall) fields(f *form) {
-	f.of(&c.CallRef, &c.Data)
-	below(f, &c.State, callStateEnd)
-	below(f, &c.Rules, pairRulesEnd)
+func (c *AnswerCall) fields(f *fieldCodec) {
+	f.values(&c.CallRef, &c.Data)
+	enumField(f, &c.State, callStateEnd)
+	enumField(f, &c.Rules, pairRulesEnd)
 }
 
 func (c *AnswerCall) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -39,10 +39,10 @@ func (c *AnswerCall) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	switch blocked := call.blocked(t, conv.scope, h.Actor, c.Rules); {
 	case blocked != kernel.None && c.State == CallAccepted:
-		return refuseEstranged(blocked)
+		return refuseDirectChat(blocked)
 	case outboxFull(t, conv, call.notified(step.users)):
 		return kernel.Refuse(kernel.Backlogged, "too many notifications wait for the members")
-	case blocked == kernel.None && conv.speechOf(t, h.Actor) == kernel.None:
+	case blocked == kernel.None && conv.maySpeak(t, h.Actor) == kernel.None:
 		step.data = c.Data
 	}
 	return kernel.Result{Offset: call.advance(t, conv, step)}
@@ -85,7 +85,7 @@ func (c *AnswerCall) invitees(t *txn, call *Call) ([]wire.UserID, kernel.Result)
 // blocked refuses a user who may not write to the other member of a direct chat. A dropped call reaches nobody, so its
 // caller is treated as if there were no block.
 func (c *Call) blocked(r kernel.Reader, s kernel.Scope, user wire.UserID, rules PairRules) kernel.Refusal {
-	refusal, silent := estranged(r, s, user, rules)
+	refusal, silent := directChatRefusal(r, s, user, rules)
 	if silent && c.Dropped {
 		return kernel.None
 	}

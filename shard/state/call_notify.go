@@ -38,7 +38,7 @@ func (c *Call) notify(t *txn, conv *conversation, users []wire.UserID) {
 		if current && n.On && c.stateOf(user) == CallRinging {
 			n.By = c.Caller
 		}
-		note(t, conv.scope, OutboxCalls, n, user)
+		enqueueNote(t, conv.scope, OutboxCalls, n, user)
 	}
 }
 
@@ -51,10 +51,10 @@ func undeliveredCalls(t *txn, conv *conversation, user wire.UserID) []string {
 // format level 18 a destroyed conversation does not report the end of its calls.
 type userCalls struct{ Expires int64 }
 
-func (u *userCalls) fields(f *form) { f.of(&u.Expires) }
+func (u *userCalls) fields(f *fieldCodec) { f.values(&u.Expires) }
 
 // applyCalls applies an [OutboxCalls] row in the user's slot.
-func takeCalls(t *txn, o *kernel.OutboxRow) bool {
+func applyCalls(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false
 	}
@@ -70,10 +70,10 @@ func takeCalls(t *txn, o *kernel.OutboxRow) bool {
 		t.SetTimer(row.Expires, timerUserCalls, key)
 	}
 	if o.By != "" && loadContact(t, u.scope, o.By).Blocks { // the block was added after the caller's node had checked for it
-		noteCallStop(t, u.scope, o.Conversation, o.By)
+		queueCallStop(t, u.scope, o.Conversation, o.By)
 	}
 	if o.On && u.head.bannedAt(t.Stamp) && t.AtLevel(notificationsLevel) { // the ban arrived before this row
-		noteCallStop(t, u.scope, o.Conversation, "")
+		queueCallStop(t, u.scope, o.Conversation, "")
 	}
 	for id := range strings.FieldsSeq(string(o.Body)) {
 		u.append(t, &Entry{Kind: EntryCallChanged, Conversation: o.Conversation, Tag: id})

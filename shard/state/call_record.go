@@ -30,11 +30,11 @@ func (c *Call) record(t *txn, conv *conversation, face Face) {
 	if c.NoPush {
 		m.More.Traits |= TraitNoPush
 	}
-	if blocked, _ := estranged(t, conv.scope, c.Caller, 0); c.Dropped || blocked != kernel.None {
+	if blocked, _ := directChatRefusal(t, conv.scope, c.Caller, 0); c.Dropped || blocked != kernel.None {
 		m.Targets = []wire.UserID{c.Caller}
 		m.More.Traits |= TraitDropped
 	}
-	if c.address(t, conv, m); c.Data != "" && t.AtLevel(notificationsLevel) && c.predatesMembers(t, conv) {
+	if c.setNotified(t, conv, m); c.Data != "" && t.AtLevel(notificationsLevel) && c.predatesMembers(t, conv) {
 		summary.Data = ""
 	}
 	conv.send(t, m)
@@ -44,7 +44,7 @@ func (c *Call) wasAnswered() bool { return c.has(CallAccepted) || c.has(CallReje
 
 // setNotified sets who is notified of a call record: the invitees whose invitation timed out or was cancelled. Below
 // format level 18, all members are notified if nobody answered, and otherwise none.
-func (c *Call) address(t *txn, conv *conversation, m *Message) {
+func (c *Call) setNotified(t *txn, conv *conversation, m *Message) {
 	missed := slices.Concat(c.Users(CallTimedOut), c.Users(CallCancelled))
 	switch current := t.AtLevel(notificationsLevel); {
 	case len(missed) == 0, !current && c.wasAnswered():
@@ -56,7 +56,7 @@ func (c *Call) address(t *txn, conv *conversation, m *Message) {
 }
 
 // maxJoinScan bounds the log entries that are read at the end of a call to check whether someone has joined.
-const maxJoinLook = 1000
+const maxJoinScan = 1000
 
 // predatesMembers reports whether members may have joined since the call began, who could read its record but not the
 // call itself.
@@ -64,14 +64,14 @@ func (c *Call) predatesMembers(t *txn, conv *conversation) (joined bool) {
 	if conv.info.Policy.Past {
 		return false
 	}
-	prefix, looked := memberScope(conv.scope).Key(nil, tableEntry), 0
+	prefix, scanned := memberScope(conv.scope).Key(nil, tableEntry), 0
 	t.ScanBack(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
 		e, err := decodeEntryRow(wire.Offset(kernel.LastNumber(key)), value)
 		if t.Fail(err); err != nil || e.Stamp < c.Started || !conv.isTopic() && e.Offset < c.Offset {
 			return false
 		}
-		looked++
-		joined = e.Kind == EntryMembersAdded || looked == maxJoinLook
+		scanned++
+		joined = e.Kind == EntryMembersAdded || scanned == maxJoinScan
 		return !joined
 	})
 	return joined
@@ -86,12 +86,12 @@ func (m *Message) refuseRecordEdit(t *txn) kernel.Result {
 }
 
 // callField encodes or decodes the fields that only call records have.
-func (m *MessageMore) callField(f *form) {
+func (m *MessageMore) callField(f *fieldCodec) {
 	if m.Traits&TraitCall != 0 {
-		maybe(f, &m.Call)
+		nullableField(f, &m.Call)
 	}
 	if m.Traits&TraitMissed != 0 {
-		several(f, &m.Missed)
+		listField(f, &m.Missed)
 	}
 }
 
@@ -108,5 +108,5 @@ func (c *Call) recordSize() int {
 	if c == nil {
 		return 0
 	}
-	return sizeBeside + len(c.Data) + len(c.Invitees)*(wire.MaxIDBytes+8)
+	return frameOverheadBytes + len(c.Data) + len(c.Invitees)*(wire.MaxIDBytes+8)
 }

@@ -26,16 +26,16 @@ type StartCall struct {
 
 func (*StartCall) Kind() kernel.Kind         { return kindStartCall }
 func (c *StartCall) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *StartCall) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *StartCall) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *StartCall) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *StartCall) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *StartCall) fields(f *form) {
-	f.of(&c.Conversation, &c.CallOptions, &c.TimeoutMillis)
-	several(f, &c.Users)
-	below(f, &c.Rules, pairRulesEnd)
+func (c *StartCall) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.CallOptions, &c.TimeoutMillis)
+	listField(f, &c.Users)
+	enumField(f, &c.Rules, pairRulesEnd)
 	if f.hasTail(c.Face != Face{} || len(c.Blockers) > 0) {
-		f.of(&c.Face.Name, &c.Face.Avatar)
-		several(f, &c.Blockers)
+		f.values(&c.Face.Name, &c.Face.Avatar)
+		listField(f, &c.Blockers)
 	}
 }
 
@@ -44,9 +44,9 @@ func (c *StartCall) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := c.check(t, conv); r.Refusal != kernel.None {
 		return r
 	}
-	blocked, dropped := estranged(t, conv.scope, h.Actor, c.Rules)
+	blocked, dropped := directChatRefusal(t, conv.scope, h.Actor, c.Rules)
 	if blocked != kernel.None && !dropped {
-		return refuseEstranged(blocked)
+		return refuseDirectChat(blocked)
 	}
 	users, r := c.invitees(t, conv)
 	if r.Refusal != kernel.None {
@@ -59,10 +59,10 @@ func (c *StartCall) apply(t *txn, h *kernel.Header) kernel.Result {
 	for _, user := range users {
 		call.Invitees = append(call.Invitees, Invitee{User: user, State: CallRinging, Blocked: slices.Contains(c.Blockers, user)})
 	}
-	if r := checkRoomForCall(t, conv, call.notified(users)); r.Refusal != kernel.None {
+	if r := checkCallLimits(t, conv, call.notified(users)); r.Refusal != kernel.None {
 		return r
 	}
-	if r := conv.passSlowMode(t, h.Actor); r.Refusal != kernel.None {
+	if r := conv.enforceSlowMode(t, h.Actor); r.Refusal != kernel.None {
 		return r
 	}
 	t.SetTimer(call.Deadline, timerCall, callKey(conv.scope, true, call.ID))
@@ -74,7 +74,7 @@ func (c *StartCall) check(t *txn, conv *conversation) kernel.Result {
 	if r := conv.live(t.Stamp); r != kernel.None {
 		return kernel.Refuse(r, "")
 	}
-	switch p, r := &conv.info.Policy, conv.speechOf(t, t.Header.Actor); {
+	switch p, r := &conv.info.Policy, conv.maySpeak(t, t.Header.Actor); {
 	case r != kernel.None:
 		return conv.refuseSpeech(t, r)
 	case t.Header.Actor == "", !p.Members, p.Preset == PresetRoom, p.Preset == PresetSystem:
@@ -109,7 +109,7 @@ func (c *StartCall) invitees(t *txn, conv *conversation) ([]wire.UserID, kernel.
 
 // checkCallLimits refuses a new call by the actor if too many calls are ringing, or if the users cannot be notified
 // now.
-func checkRoomForCall(t *txn, conv *conversation, users []wire.UserID) kernel.Result {
+func checkCallLimits(t *txn, conv *conversation, users []wire.UserID) kernel.Result {
 	ringing, own := ringingCalls(t, conv.scope), 0
 	for _, call := range ringing {
 		if call.Caller == t.Header.Actor {
@@ -119,8 +119,8 @@ func checkRoomForCall(t *txn, conv *conversation, users []wire.UserID) kernel.Re
 	if len(ringing) >= maxRinging || own >= maxRingingPerCaller {
 		return kernel.Refuse(kernel.Limit, "too many calls are ringing in this conversation: cancel one, or wait")
 	}
-	behind := func(user wire.UserID) bool { return len(undeliveredCalls(t, conv, user)) >= maxUndeliveredCalls }
-	if outboxFull(t, conv, users) || slices.ContainsFunc(users, behind) {
+	backlogged := func(user wire.UserID) bool { return len(undeliveredCalls(t, conv, user)) >= maxUndeliveredCalls }
+	if outboxFull(t, conv, users) || slices.ContainsFunc(users, backlogged) {
 		return kernel.Refuse(kernel.Backlogged, "too many notifications wait for the members")
 	}
 	return kernel.Result{}

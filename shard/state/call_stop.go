@@ -20,9 +20,9 @@ type callStop struct {
 	Blocked []wire.UserID // callers whom the user has blocked
 }
 
-func (s *callStop) fields(f *form) {
-	f.of(&s.Banned)
-	several(f, &s.Blocked)
+func (s *callStop) fields(f *fieldCodec) {
+	f.values(&s.Banned)
+	listField(f, &s.Blocked)
 }
 
 // stopCallsOf stops the calls that are ringing for a user from a caller whom they have just blocked. An empty blocked
@@ -33,11 +33,11 @@ func stopCallsOf(t *txn, user kernel.Scope, blocked wire.UserID) {
 	}
 	prefix := user.Key(nil, tableUserCalls)
 	for _, key := range keysOf(t, prefix, kernel.PrefixEnd(prefix), maxCallConversations) {
-		noteCallStop(t, user, wire.ConversationID(key[len(prefix):]), blocked)
+		queueCallStop(t, user, wire.ConversationID(key[len(prefix):]), blocked)
 	}
 }
 
-func noteCallStop(t *txn, user kernel.Scope, id wire.ConversationID, blocked wire.UserID) {
+func queueCallStop(t *txn, user kernel.Scope, id wire.ConversationID, blocked wire.UserID) {
 	var stop callStop
 	ref := kernel.OutboxRef{Kind: OutboxCallStop, App: user.App, Conversation: id, User: wire.UserID(user.Root), Version: t.markNonce()}
 	if pending := t.PendingNote(&ref).Body; len(pending) > 0 {
@@ -52,7 +52,7 @@ func noteCallStop(t *txn, user kernel.Scope, id wire.ConversationID, blocked wir
 }
 
 // applyCallStop applies an [OutboxCallStop] in the conversation's slot. It is idempotent.
-func takeCallStop(t *txn, o *kernel.OutboxRow) bool {
+func applyCallStop(t *txn, o *kernel.OutboxRow) bool {
 	var stop callStop
 	conv := t.conversation(conversationScope(o.App, o.Conversation))
 	if conv.live(t.Stamp) != kernel.None || decodeRow(o.Body, &stop) != nil {

@@ -18,14 +18,14 @@ type DirtyMark struct {
 	Nonce        uint64 // identifies the Raft entry of the last change
 }
 
-func (m *DirtyMark) fields(f *form) { f.of(&m.App, &m.Conversation, &m.Nonce) }
+func (m *DirtyMark) fields(f *fieldCodec) { f.values(&m.App, &m.Conversation, &m.Nonce) }
 
 // Slot returns the conversation's slot.
 func (m *DirtyMark) Slot() wire.Slot { return wire.SlotOf(m.App, string(m.Conversation)) }
 
 type dirtyRow struct{ Nonce uint64 }
 
-func (r *dirtyRow) fields(f *form) { f.of(&r.Nonce) }
+func (r *dirtyRow) fields(f *fieldCodec) { f.values(&r.Nonce) }
 
 // DirtyChat is a dirty mark with the known details of the change.
 type DirtyChat struct {
@@ -52,8 +52,8 @@ func (c listing) markDirty(after wire.Offset, afterSeq wire.Seq, users []wire.Us
 		t.KeyBuf = c.scope.Key(t.KeyBuf[:0], tableDirty)
 		dirtyPool.store(t, t.KeyBuf, &dirtyRow{nonce})
 	}
-	if t.told != nil {
-		t.told.Dirty = append(t.told.Dirty, DirtyChat{DirtyMark{c.scope.App, c.id(), nonce}, users, after, afterSeq})
+	if t.report != nil {
+		t.report.Dirty = append(t.report.Dirty, DirtyChat{DirtyMark{c.scope.App, c.id(), nonce}, users, after, afterSeq})
 	}
 }
 
@@ -74,8 +74,8 @@ func (t *txn) markAfterLoss(headKey []byte, h *head) {
 // reportMark reports a conversation's mark, if it has one, as a change for all members.
 func (t *txn) reportMark(s kernel.Scope) {
 	var row dirtyRow
-	if t.told != nil && loadRow(t, s.Key(nil, tableDirty), &row) {
-		t.told.Dirty = append(t.told.Dirty, DirtyChat{DirtyMark: DirtyMark{s.App, wire.ConversationID(s.Root), row.Nonce}})
+	if t.report != nil && loadRow(t, s.Key(nil, tableDirty), &row) {
+		t.report.Dirty = append(t.report.Dirty, DirtyChat{DirtyMark: DirtyMark{s.App, wire.ConversationID(s.Root), row.Nonce}})
 	}
 }
 
@@ -83,9 +83,9 @@ func (t *txn) reportMark(s kernel.Scope) {
 type ClearDirty struct{ Marks []DirtyMark }
 
 func (*ClearDirty) Kind() kernel.Kind        { return kindClearDirty }
-func (c *ClearDirty) Append(b []byte) []byte { return appendForm(b, c) }
-func (c *ClearDirty) Decode(in *bin.Reader)  { readForm(in, c) }
-func (c *ClearDirty) fields(f *form)         { several(f, &c.Marks) }
+func (c *ClearDirty) Append(b []byte) []byte { return appendFields(b, c) }
+func (c *ClearDirty) Decode(in *bin.Reader)  { readFields(in, c) }
+func (c *ClearDirty) fields(f *fieldCodec)   { listField(f, &c.Marks) }
 
 func (c *ClearDirty) Subject() kernel.Subject {
 	if len(c.Marks) == 0 {

@@ -86,14 +86,14 @@ func chatCommands() []kernel.Command {
 	}
 }
 
-func chatRows() []formed {
-	return []formed{
+func chatRows() []encodable {
+	return []encodable{
 		full(&MergedMessage{}), &MergedMessage{Position: 1, Editor: "eve", Forwarded: true}, full(&FileCopy{}),
 		full(&Charter{}), full(&MemberMore{}), full(&MessageMore{}), full(&Application{}), full(&Reaction{}), full(&extensionList{}), full(&seqList{}),
 		full(&Call{}), full(&userCalls{}), &MessageMore{Carried: Carried{Traits: TraitCall}, Call: full(&Call{})},
 		full(&roomSettings{}), full(&countersRow{}),
 		full(&Invite{}),
-		&Tally{Read: 7}, full(&chatNote{}), full(&ChatRow{}), full(&chatList{}), full(&Labels{}), full(&requestsRead{}), full(&Card{}), full(&bond{}),
+		&Tally{Read: 7}, full(&chatNote{}), full(&ChatRow{}), full(&chatList{}), full(&Labels{}), full(&requestsRead{}), full(&Card{}), full(&relationship{}),
 		&Card{Status: "away", StatusLasts: true}, full(&peopleLogHead{}), full(&peopleEventRow{}),
 		full(&Contact{}), full(&noteVersion{}), full(&extensionRow{}), full(&File{}),
 		full(&replyRow{}), full(&threadRow{}), full(&ThreadCursor{}), &topicRow{Marked: 7}, &topicRow{Marked: 7, Unlogged: 9}, full(&TopicEvent{}), full(&topicSettings{}), full(&joinMark{}),
@@ -110,8 +110,8 @@ func chatRows() []formed {
 	}
 }
 
-func emptyLike(row formed) formed {
-	return reflect.New(reflect.TypeOf(row).Elem()).Interface().(formed)
+func emptyLike(row encodable) encodable {
+	return reflect.New(reflect.TypeOf(row).Elem()).Interface().(encodable)
 }
 
 func TestChatForms(t *testing.T) {
@@ -152,7 +152,7 @@ func TestRowVersionCoversEveryField(t *testing.T) {
 		if _, ok := row.(extendable); !ok {
 			continue
 		}
-		newest := form{out: []byte{2}, extended: true}
+		newest := fieldCodec{out: []byte{2}, extended: true}
 		if _, ok := row.(nestable); ok {
 			newest.out[0], newest.nested = 3, true
 		}
@@ -172,7 +172,7 @@ func TestRowVersionCoversEveryField(t *testing.T) {
 }
 
 // checkRoundTrip reports whether b decodes as a row of the given type. If so, encoding must not change that row.
-func checkRoundTrip(t *testing.T, like formed, b []byte) bool {
+func checkRoundTrip(t *testing.T, like encodable, b []byte) bool {
 	t.Helper()
 	first := emptyLike(like)
 	if decodeRow(b, first) != nil {

@@ -14,24 +14,24 @@ import (
 // A chat is settled if the user's own row has its current position and unread counts. Otherwise it is warm, and a
 // reader must query the conversation for them: see chat_list_update.go.
 const (
-	listHead    byte = 1 // - the [chatList]
-	listChat    byte = 2 // | conversation |                           a [ChatRow]
-	listOrder   byte = 3 // | class, 1 | active, 8 | conversation | index of the settled chats, in reverse list order
-	listWarm    byte = 4 // | conversation | warm chats that do not fit in the head
-	listLabels  byte = 5 // - folders and friend lists
-	listApplied byte = 6 // | conversation | marks join requests that wait for the user's decision
-	listRead    byte = 7 // - when the user last viewed their requests
-	listContact byte = 8 // | user |                                   a [Contact]
-	listInbox   byte = 9 // | number, 8 |                              a [LogRange] with new entries: user_inbox.go
+	listHead         byte = 1 // - the [chatList]
+	listChat         byte = 2 // | conversation |                           a [ChatRow]
+	listOrder        byte = 3 // | class, 1 | active, 8 | conversation | index of the settled chats, in reverse list order
+	listWarm         byte = 4 // | conversation | warm chats that do not fit in the head
+	listLabels       byte = 5 // - folders and friend lists
+	listJoinRequests byte = 6 // | conversation | marks join requests that wait for the user's decision
+	listRead         byte = 7 // - when the user last viewed their requests
+	listContact      byte = 8 // | user |                                   a [Contact]
+	listInbox        byte = 9 // | number, 8 |                              a [LogRange] with new entries: user_inbox.go
 )
 
-func listKey[S ~string](s kernel.Scope, what byte, rest S) []byte {
+func listKey[S ~string](s kernel.Scope, kind byte, rest S) []byte {
 	const fixedBytes = 6
-	return appendListKey(make([]byte, 0, fixedBytes+len(s.App)+len(s.Root)+len(rest)), s, what, rest)
+	return appendListKey(make([]byte, 0, fixedBytes+len(s.App)+len(s.Root)+len(rest)), s, kind, rest)
 }
 
-func appendListKey[S ~string](b []byte, s kernel.Scope, what byte, rest S) []byte {
-	return append(append(s.Key(b, tableLists), what), rest...)
+func appendListKey[S ~string](b []byte, s kernel.Scope, kind byte, rest S) []byte {
+	return append(append(s.Key(b, tableLists), kind), rest...)
 }
 
 func appendSeq(b []byte, seq wire.Seq) []byte {
@@ -59,12 +59,12 @@ func (c *ChatRow) isExtended() bool { return c.Revision|uint64(c.Offset)|c.Noted
 
 func (c *ChatRow) hasNested() bool { return c.Nested != NestedUnread{} }
 
-func (c *ChatRow) fields(f *form) {
-	f.of(&c.Joined, &c.Version, &c.Cold, &c.Standing)
+func (c *ChatRow) fields(f *fieldCodec) {
+	f.values(&c.Joined, &c.Version, &c.Cold, &c.Standing)
 	f.flags(&c.Pinned, &c.Drafting)
-	f.of(&c.Marks, &c.Draft, &c.Drafted)
-	if several(f, &c.Labels); f.extended {
-		f.of(&c.Revision, &c.Offset, &c.Noted, &c.Edited)
+	f.values(&c.Marks, &c.Draft, &c.Drafted)
+	if listField(f, &c.Labels); f.extended {
+		f.values(&c.Revision, &c.Offset, &c.Noted, &c.Edited)
 	}
 }
 
@@ -78,10 +78,10 @@ func (c *ChatRow) IsAbsent() bool { return c.Absent && !c.Drafting }
 
 // Place returns the chat's sort key. The list is in descending order of these keys.
 func (c *ChatRow) Place() string {
-	return string(c.appendPlace(make([]byte, 0, placeHead+wire.MaxIDBytes)))
+	return string(c.appendSortKey(make([]byte, 0, sortKeyPrefixBytes+wire.MaxIDBytes)))
 }
 
-func (c *ChatRow) appendPlace(b []byte) []byte {
+func (c *ChatRow) appendSortKey(b []byte) []byte {
 	class := byte(1)
 	if c.IsAbsent() {
 		class = 0
@@ -92,11 +92,11 @@ func (c *ChatRow) appendPlace(b []byte) []byte {
 }
 
 // sortKeyPrefixBytes is the length of a sort key before the conversation id.
-const placeHead = 9
+const sortKeyPrefixBytes = 9
 
 // isStray reports whether the user has settings for a conversation in which their slot has no membership. That is
 // allowed, because the outbox row that reports the membership may still be in flight.
-func (c *ChatRow) stray() bool {
+func (c *ChatRow) isStray() bool {
 	return c.Joined == 0 && (c.Pinned || c.Marks != 0 || c.Drafted != 0 || len(c.Labels) > 0)
 }
 
@@ -149,13 +149,13 @@ func (d *chatList) hasNested() bool { return d.Totals.hasNested() }
 
 const maxWarmInHead = 32
 
-func (d *chatList) fields(f *form) {
-	f.of(&d.Changes, &d.Totals.Unread, &d.Totals.Loud, &d.Before, &d.Strays, &d.Spilled)
-	if several(f, &d.Warm); f.extended {
-		f.of(&d.Epoch, &d.Tracked, &d.Inbox)
+func (d *chatList) fields(f *fieldCodec) {
+	f.values(&d.Changes, &d.Totals.Unread, &d.Totals.Loud, &d.Before, &d.Strays, &d.Spilled)
+	if listField(f, &d.Warm); f.extended {
+		f.values(&d.Epoch, &d.Tracked, &d.Inbox)
 	}
 	if f.nested {
-		f.of(&d.Totals.Threads, &d.Totals.Topics)
+		f.values(&d.Totals.Threads, &d.Totals.Topics)
 	}
 }
 
@@ -205,7 +205,7 @@ func (d *chatList) close(t *txn, changed ...wire.ConversationID) {
 }
 
 // fillBatchSize bounds the chat rows that one call of fill creates.
-const filledAtOnce = 1000
+const fillBatchSize = 1000
 
 // fill creates chat rows for the next batch of memberships that predate the list, newest first.
 func (d *chatList) fill(t *txn) {
@@ -214,9 +214,9 @@ func (d *chatList) fill(t *txn) {
 	t.ScanBack(prefix, d.scope.Number(nil, tableMembershipOrder, uint64(upto)), func(key, _ []byte) bool {
 		d.Before = wire.Offset(binary.BigEndian.Uint64(key[len(prefix):]))
 		ids = append(ids, wire.ConversationID(key[len(prefix)+8:]))
-		return len(ids) < filledAtOnce
+		return len(ids) < fillBatchSize
 	})
-	if len(ids) < filledAtOnce {
+	if len(ids) < fillBatchSize {
 		d.Before = 0
 	}
 	for _, id := range ids {
@@ -237,14 +237,14 @@ func loadChat(r kernel.Reader, s kernel.Scope, id wire.ConversationID) ChatRow {
 }
 
 // change applies update to a chat's row, and keeps the order index and the totals consistent with it.
-func (d *chatList) change(t *txn, id wire.ConversationID, how func(*ChatRow)) {
+func (d *chatList) change(t *txn, id wire.ConversationID, update func(*ChatRow)) {
 	c := loadChat(t, d.scope, id)
-	d.changeLoaded(t, &c, how)
+	d.changeLoaded(t, &c, update)
 }
 
-func (d *chatList) changeLoaded(t *txn, c *ChatRow, how func(*ChatRow)) {
+func (d *chatList) changeLoaded(t *txn, c *ChatRow, update func(*ChatRow)) {
 	old := *c
-	how(c)
+	update(c)
 	d.replace(t, &old, c)
 }
 
@@ -263,7 +263,7 @@ func (d *chatList) replace(t *txn, old, c *ChatRow) {
 			t.Put(now, marker())
 		}
 	}
-	if key := appendListKey(k[:0], d.scope, listChat, id); c.Joined == 0 && c.Version == 0 && c.Revision == 0 && !c.stray() {
+	if key := appendListKey(k[:0], d.scope, listChat, id); c.Joined == 0 && c.Version == 0 && c.Revision == 0 && !c.isStray() {
 		t.Delete(key) // otherwise ids that a client makes up would fill the disk
 	} else {
 		chatPool.store(t, key, c)
@@ -299,23 +299,23 @@ func (d *chatList) warm(r kernel.Reader) []wire.ConversationID {
 
 // count adds a chat to the list's counters, or subtracts it if add is false. It appends the chat's key in the order
 // index to b. It returns nil for a chat that is not settled, which has no such key.
-func (d *chatList) count(b []byte, c *ChatRow, in bool) []byte {
+func (d *chatList) count(b []byte, c *ChatRow, add bool) []byte {
 	step := uint64(1)
-	if !in {
+	if !add {
 		step = -step
 	}
 	switch {
 	case c.Settled():
 		d.Totals.Add(Standing{Unread: step * c.Unread, Quiet: c.Quiet, Archived: c.Archived, Nested: NestedUnread{Threads: step * c.Nested.Threads, Topics: step * c.Nested.Topics}})
-		return c.appendPlace(appendListKey(b, d.scope, listOrder, ""))
-	case c.stray():
+		return c.appendSortKey(appendListKey(b, d.scope, listOrder, ""))
+	case c.isStray():
 		d.Strays += uint32(step)
 	}
 	return nil
 }
 
 // setChatMembership records a membership in the user's list, if they have a list. A joined of 0 ends the membership.
-func joinedAt(t *txn, s kernel.Scope, id wire.ConversationID, joined wire.Offset) {
+func setChatMembership(t *txn, s kernel.Scope, id wire.ConversationID, joined wire.Offset) {
 	d, ok := loadChatList(t, s)
 	if !ok {
 		return
@@ -338,9 +338,9 @@ type OpenChats struct{ User wire.UserID }
 
 func (*OpenChats) Kind() kernel.Kind         { return kindOpenChats }
 func (c *OpenChats) Subject() kernel.Subject { return ofUser(c.User) }
-func (c *OpenChats) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *OpenChats) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *OpenChats) fields(f *form)          { f.of(&c.User) }
+func (c *OpenChats) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *OpenChats) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *OpenChats) fields(f *fieldCodec)    { f.values(&c.User) }
 
 func (c *OpenChats) apply(t *txn, _ *kernel.Header) kernel.Result {
 	d := openChatList(t, t.Scope)

@@ -19,9 +19,9 @@ func (n *chatNote) isExtended() bool { return n.Revision != 0 || n.Offset != 0 }
 
 func (n *chatNote) hasNested() bool { return n.Nested != NestedUnread{} }
 
-func (n *chatNote) fields(f *form) {
-	if f.of(&n.Joined, &n.Standing); f.extended {
-		f.of(&n.Revision, &n.Offset)
+func (n *chatNote) fields(f *fieldCodec) {
+	if f.values(&n.Joined, &n.Standing); f.extended {
+		f.values(&n.Revision, &n.Offset)
 	}
 }
 
@@ -37,25 +37,25 @@ type ListChange struct {
 	Added    bool   // this note has added the inbox's last entry
 }
 
-func (c *ListChange) fields(f *form) {
-	f.of(&c.Standing, &c.Cold, &c.Revision, &c.Offset, &c.Totals.Unread, &c.Totals.Loud, &c.Inbox, &c.Added)
+func (c *ListChange) fields(f *fieldCodec) {
+	f.values(&c.Standing, &c.Cold, &c.Revision, &c.Offset, &c.Totals.Unread, &c.Totals.Loud, &c.Inbox, &c.Added)
 }
 
 // applyChatNote stores a note in the user's chat row, unless the row has a newer one.
-func takeChat(t *txn, o *kernel.OutboxRow) bool {
+func applyChatNote(t *txn, o *kernel.OutboxRow) bool {
 	var n chatNote
 	s := userScope(o.App, o.User)
 	if chatNotePool.decode(o.Body, &n) != nil {
 		return false
 	}
 	if n.Revision != 0 {
-		return n.takeRevision(t, s, o)
+		return n.applyByRevision(t, s, o)
 	}
-	return n.takeVersion(t, s, o)
+	return n.applyByVersion(t, s, o)
 }
 
 // applyByVersion stores a note from before format level 17, which is ordered by its outbox version.
-func (n *chatNote) takeVersion(t *txn, s kernel.Scope, o *kernel.OutboxRow) bool {
+func (n *chatNote) applyByVersion(t *txn, s kernel.Scope, o *kernel.OutboxRow) bool {
 	if had := loadChat(t, s, o.Conversation); o.Version <= had.Version || had.Revision != 0 {
 		return false
 	}
@@ -68,7 +68,7 @@ func (n *chatNote) takeVersion(t *txn, s kernel.Scope, o *kernel.OutboxRow) bool
 	return true
 }
 
-func (n *chatNote) takeRevision(t *txn, s kernel.Scope, o *kernel.OutboxRow) bool {
+func (n *chatNote) applyByRevision(t *txn, s kernel.Scope, o *kernel.OutboxRow) bool {
 	d := &chatList{scope: s}
 	if !d.load(t) {
 		// A note with version 0 has bypassed the outbox, so it may arrive after its user or app was erased, and must

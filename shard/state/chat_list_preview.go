@@ -20,25 +20,25 @@ type Standing struct {
 	Nested NestedUnread `json:",omitzero"`
 }
 
-func (s *Standing) fields(f *form) {
-	f.of(&s.Active, &s.Unread, &s.Quiet)
+func (s *Standing) fields(f *fieldCodec) {
+	f.values(&s.Active, &s.Unread, &s.Quiet)
 	if f.flags(&s.Absent, &s.Archived); f.nested {
-		f.of(&s.Nested)
+		f.values(&s.Nested)
 	}
 }
 
 // activityScanLimit bounds the messages that are scanned for the newest one that a member can see. If all of them are
 // for other members, an older message is still counted and shown, but does not move the chat up.
-const activeLook = 256
+const activityScanLimit = 256
 
 func standingOf(r kernel.Reader, c *conversation, m *Member) Standing {
-	return standingAfter(r, c, m, readOf(r, c, m))
+	return standingAfter(r, c, m, readPosition(r, c, m))
 }
 
 func standingAfter(r kernel.Reader, c *conversation, m *Member, read wire.Seq) Standing {
 	more := m.more()
-	s := Standing{Active: m.Joined, Unread: unreadOf(r, c, m, read), Quiet: m.Quiet, Absent: more.Dismissed, Archived: more.Archived}
-	if one := lastListed(r, c, m, m.JoinedSeq, listedSearch{limit: activeLook}); one != nil {
+	s := Standing{Active: m.Joined, Unread: unreadCount(r, c, m, read), Quiet: m.Quiet, Absent: more.Dismissed, Archived: more.Archived}
+	if one := lastListed(r, c, m, m.JoinedSeq, listedSearch{limit: activityScanLimit}); one != nil {
 		s.Active, s.Absent = max(s.Active, one.Arrived()), s.Absent && one.Seq <= more.ClearedSeq
 	}
 	if s.Absent = s.Absent && s.Unread == 0; c.head.nested != 0 {
@@ -151,7 +151,7 @@ func (g *ChatPreview) Revision() uint64 { return g.Changes + uint64(g.Offset) + 
 
 // previewOf returns a preview without the fields of a full one.
 func previewOf(r kernel.Reader, c *conversation, m *Member) ChatPreview {
-	read := readOf(r, c, m)
+	read := readPosition(r, c, m)
 	return ChatPreview{
 		Conversation: c.id(), Standing: standingAfter(r, c, m, read), Offset: c.head.offset, Seq: c.head.seq, Sent: c.lastArrived(r), Read: read,
 		Warm: c.head.flags&headWarm != 0 || c.isBroadcasts(), Changes: c.head.listChanges, Joined: m.JoinedOffset, Pushed: c.head.isPushed(),
@@ -237,7 +237,7 @@ func (s Chats) Previews(app wire.AppID, user wire.UserID, ids []wire.Conversatio
 }
 
 // lastMessageScanLimit bounds the messages that are scanned for the last one that a preview can show.
-const lastLook = 2 * maxHidden
+const lastMessageScanLimit = 2 * maxHidden
 
 // maxAvatarProperty bounds the "avatar" property that a preview includes, in bytes. A larger value is not a URL.
 const maxAvatarProperty = 2 * maxAvatarBytes
@@ -250,12 +250,12 @@ func (g *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
 		g.Avatar = c.info.Properties[i].Value
 	}
 	if IsPair(c.id()) && g.Peer == "" {
-		b := loadBond(v, c.scope)
+		b := loadRelationship(v, c.scope)
 		_, other := b.sides(m.User)
 		g.Peer = other.User
 	}
 	hidden := loadHidden(v, c.scope, m, c.head.floorSeq)
-	g.Last = lastListed(v, c, m, m.after(p), listedSearch{limit: lastLook, shown: true, hidden: hidden}).Preview()
+	g.Last = lastListed(v, c, m, m.visibleAfter(p), listedSearch{limit: lastMessageScanLimit, shown: true, hidden: hidden}).Preview()
 	if g.Unread > 0 {
 		g.Mentions = unreadMentions(v, c, m.User, max(g.Read, c.head.floorSeq), hidden)
 	}

@@ -69,7 +69,7 @@ func sweepTopics(t *txn, headKey []byte) kernel.Refusal {
 		return kernel.NotFound
 	case c.live(t.Stamp) == kernel.None && c.head.nested&headTopicsChanged != 0:
 		c.head.nested &^= headTopicsChanged
-		c.appendAside(t, &Entry{Kind: EntryTopicActivity})
+		c.appendMetadataEntry(t, &Entry{Kind: EntryTopicActivity})
 		listing{c, t}.logTopicRanges()
 	}
 	return kernel.None

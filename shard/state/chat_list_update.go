@@ -26,11 +26,11 @@ const (
 	// MaxPushedMembers is the size up to which a conversation pushes its changes to each member.
 	MaxPushedMembers = 32
 
-	maxColdMembers   = 500 // a larger conversation stays warm; each user has few such conversations
-	coolMillis       = 10_000
-	coolMemberMillis = 100
-	largeMillis      = 60 * 60 * 1000 // how often a large conversation checks whether it can become cold
-	atOnce           = 1              // a timer deadline that has passed on every leader's clock
+	maxColdMembers     = 500 // a larger conversation stays warm; each user has few such conversations
+	coolMillis         = 10_000
+	coolMemberMillis   = 100
+	largeRecheckMillis = 60 * 60 * 1000 // how often a large conversation checks whether it can become cold
+	dueImmediately     = 1              // a timer deadline that has passed on every leader's clock
 )
 
 // listing updates the members' chat lists while a command changes their conversation.
@@ -45,7 +45,7 @@ func (h *head) isSmall() bool {
 
 func (h *head) isPushed() bool { return h.isSmall() && h.isCold() }
 
-func (c listing) quietMillis() int64 { return coolMillis + coolMemberMillis*int64(c.head.members) }
+func (c listing) idleMillis() int64 { return coolMillis + coolMemberMillis*int64(c.head.members) }
 
 // migrate switches a listed conversation to the rules of format level 17, for the log entries after since. The switch
 // is permanent, even if a later Raft entry has a lower level.
@@ -81,7 +81,7 @@ func (c listing) warm(sweepAt int64) {
 }
 
 // onAppend handles a log entry that all members may see. seq is the last message before that entry.
-func (c listing) appended(seq wire.Seq) {
+func (c listing) onAppend(seq wire.Seq) {
 	c.migrate(c.head.offset - 1)
 	c.updateAll(c.head.offset-1, seq)
 }
@@ -98,7 +98,7 @@ func (c listing) updateAll(after wire.Offset, afterSeq wire.Seq) {
 		c.markDirty(after, afterSeq, nil)
 	case c.head.isCold():
 		c.head.flags |= headWarming
-		c.warm(atOnce)
+		c.warm(dueImmediately)
 	default:
 		c.updateCommunity(nil)
 	}
@@ -115,7 +115,7 @@ func changesLists(t *txn, kind EntryKind) bool {
 }
 
 // onRead handles a move of a member's read cursor.
-func (c listing) read(user wire.UserID) {
+func (c listing) onRead(user wire.UserID) {
 	if c.migrate(c.head.offset); c.head.isSmall() {
 		c.markDirty(c.head.offset, c.head.seq, []wire.UserID{user})
 	} else if c.head.isCold() || c.isTopic() {
@@ -133,7 +133,7 @@ func (c listing) updateMembers(users ...wire.UserID) {
 		c.markDirty(c.head.offset, c.head.seq, users)
 		return
 	}
-	version := nextNote(c.t, c.scope)
+	version := nextNoteVersion(c.t, c.scope)
 	for _, user := range users {
 		m := c.t.member(c.scope, user)
 		n := chatNote{Joined: m.JoinedOffset}
@@ -141,7 +141,7 @@ func (c listing) updateMembers(users ...wire.UserID) {
 			n.Standing = standingOf(c.t, c.conversation, &m.Member)
 		}
 		if c.head.listChanges != 0 {
-			at := ChatPreview{Changes: c.head.listChanges, Offset: c.head.offset, Read: readOf(c.t, c.conversation, &m.Member)}
+			at := ChatPreview{Changes: c.head.listChanges, Offset: c.head.offset, Read: readPosition(c.t, c.conversation, &m.Member)}
 			n.Revision, n.Offset = at.Revision(), at.Offset
 		}
 		c.t.Note(&kernel.OutboxRow{
@@ -152,7 +152,7 @@ func (c listing) updateMembers(users ...wire.UserID) {
 }
 
 // onMembersAdded runs after the log entry that added members. The chat is warm for them until their rows are updated.
-func (c listing) added(users []wire.UserID) {
+func (c listing) onMembersAdded(users []wire.UserID) {
 	switch outgrown := c.head.listChanges != 0; {
 	case c.head.isSmall(), !c.head.isCold():
 	case outgrown && int(c.head.members) == len(users): // nobody has a row yet
@@ -167,7 +167,7 @@ func (c listing) added(users []wire.UserID) {
 // allMembers returns the members in order. Those of a direct chat need no scan.
 func (c *conversation) allMembers(r kernel.Reader) []wire.UserID {
 	if IsPair(c.id()) && c.head.members == 2 {
-		b := loadBond(r, c.scope)
+		b := loadRelationship(r, c.scope)
 		one, other := b.Sides[0].User, b.Sides[1].User
 		var k keyBuffer
 		if one < other && getRow(r, c.scope.Name(k[:0], tableMember, string(one))) != nil && getRow(r, c.scope.Name(k[:0], tableMember, string(other))) != nil {
@@ -187,9 +187,9 @@ func sweepListing(t *txn, headKey []byte) kernel.Refusal {
 		c.invalidate()
 		return kernel.None
 	}
-	warming, due := c.head.flags&headWarming != 0, max(t.unlessFuture(c.lastArrived(t)), t.unlessFuture(c.info.Patched))+c.quietMillis()
+	warming, due := c.head.flags&headWarming != 0, max(t.unlessFuture(c.lastArrived(t)), t.unlessFuture(c.info.Patched))+c.idleMillis()
 	if c.staysWarm() {
-		due = t.Stamp + largeMillis
+		due = t.Stamp + largeRecheckMillis
 	}
 	if !warming && due > t.Stamp {
 		t.SetTimer(due, timerListing, headKey)
@@ -202,7 +202,7 @@ func sweepListing(t *txn, headKey []byte) kernel.Refusal {
 	c.touch(t)
 	if warming {
 		c.head.flags &^= headWarming
-		t.SetTimer(max(due, t.Stamp+c.quietMillis()), timerListing, headKey)
+		t.SetTimer(max(due, t.Stamp+c.idleMillis()), timerListing, headKey)
 	} else {
 		c.head.flags &^= headWarm
 	}
@@ -217,9 +217,9 @@ func sweepListing(t *txn, headKey []byte) kernel.Refusal {
 type Enlist struct{ Conversations []wire.ConversationID }
 
 func (*Enlist) Kind() kernel.Kind        { return kindEnlist }
-func (c *Enlist) Append(b []byte) []byte { return appendForm(b, c) }
-func (c *Enlist) Decode(in *bin.Reader)  { readForm(in, c) }
-func (c *Enlist) fields(f *form)         { several(f, &c.Conversations) }
+func (c *Enlist) Append(b []byte) []byte { return appendFields(b, c) }
+func (c *Enlist) Decode(in *bin.Reader)  { readFields(in, c) }
+func (c *Enlist) fields(f *fieldCodec)   { listField(f, &c.Conversations) }
 
 func (c *Enlist) Subject() kernel.Subject {
 	if len(c.Conversations) == 0 {
@@ -240,7 +240,7 @@ func (c *Enlist) apply(t *txn, h *kernel.Header) (result kernel.Result) {
 		switch conv := (listing{t.conversation(s), t}); {
 		case conv.live(t.Stamp) != kernel.None || conv.isTopic() || t.member(s, h.Actor).User == "":
 		case conv.head.flags&headListed == 0:
-			conv.begin(atOnce)
+			conv.begin(dueImmediately)
 		case conv.head.isCold():
 			conv.updateMembers(h.Actor)
 		}

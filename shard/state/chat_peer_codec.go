@@ -12,7 +12,7 @@ import (
 // PeerValue is a part of a chat update that nodes send to each other, from format level 17.
 type PeerValue interface {
 	*ChatUpdate | *StoredChat
-	formed
+	encodable
 	nestable
 }
 
@@ -21,23 +21,23 @@ const peerVersion, nestedPeerVersion = 1, 2
 
 // AppendPeerValue appends | version, 1 | fields |.
 func AppendPeerValue[T PeerValue](b []byte, v T) []byte {
-	f := newRowForm()
+	f := newCodec()
 	defer f.release()
 	f.out, f.extended, f.nested = append(b, peerVersion), true, v.hasNested()
 	if f.nested {
 		f.out[len(b)] = nestedPeerVersion
 	}
-	v.fields(&f.form)
+	v.fields(&f.fieldCodec)
 	return f.out
 }
 
 // DecodePeerValue decodes the output of AppendPeerValue. The result shares no memory with b.
 func DecodePeerValue[T PeerValue](b []byte, v T) error {
-	f := newRowForm()
+	f := newCodec()
 	defer f.release()
 	f.reader, f.in, f.extended = *bin.NewReader(b), &f.reader, true
 	f.nested = kernel.ReadVersion(f.in, nestedPeerVersion) == nestedPeerVersion
-	v.fields(&f.form)
+	v.fields(&f.fieldCodec)
 	if err := f.in.Close(); err != nil {
 		return fmt.Errorf("decode a %T: %w", v, err)
 	}
@@ -47,24 +47,24 @@ func DecodePeerValue[T PeerValue](b []byte, v T) error {
 func (c *StoredChat) hasNested() bool { return c.Row.hasNested() }
 func (u *ChatUpdate) hasNested() bool { return u.Preview.Nested != NestedUnread{} }
 
-func (c *StoredChat) fields(f *form) {
-	f.of(&c.Remark, &c.Version.Epoch, &c.Version.Offset, &c.Inbox, &c.Row.Conversation, &c.Row)
+func (c *StoredChat) fields(f *fieldCodec) {
+	f.values(&c.Remark, &c.Version.Epoch, &c.Version.Offset, &c.Inbox, &c.Row.Conversation, &c.Row)
 }
 
-func (m *Mention) fields(f *form) { f.of(&m.Seq, &m.Named, &m.All) }
+func (m *Mention) fields(f *fieldCodec) { f.values(&m.Seq, &m.Named, &m.All) }
 
-func (u *ChatUpdate) fields(f *form) {
+func (u *ChatUpdate) fields(f *fieldCodec) {
 	p := &u.Preview
-	f.of(&u.User, &u.After, &u.Start)
-	f.of(&p.Conversation, &p.Standing, &p.Offset, &p.Seq, &p.Sent, &p.Read, &p.Warm, &p.Changes, &p.Joined, &p.Pushed, &p.Dirty)
-	f.of(&p.Name, &p.Avatar, &p.Peer, &p.Members)
+	f.values(&u.User, &u.After, &u.Start)
+	f.values(&p.Conversation, &p.Standing, &p.Offset, &p.Seq, &p.Sent, &p.Read, &p.Warm, &p.Changes, &p.Joined, &p.Pushed, &p.Dirty)
+	f.values(&p.Name, &p.Avatar, &p.Peer, &p.Members)
 	p.Muting.fieldsWith(f, &p.Ignored)
-	unsigned(f, &p.Refusal)
-	unsigned(f, &p.Preset)
-	unsigned(f, &p.Template)
-	several(f, &p.Mentions)
+	uintField(f, &p.Refusal)
+	uintField(f, &p.Preset)
+	uintField(f, &p.Template)
+	listField(f, &p.Mentions)
 	count := uint32(len(u.Messages))
-	if below(f, &count, maxUpdateMessages+1); f.in != nil && f.in.Err() == nil && count > 0 {
+	if enumField(f, &count, maxUpdateMessages+1); f.in != nil && f.in.Err() == nil && count > 0 {
 		u.Messages = make([]*Message, count)
 	}
 	var newest *Message // usually also the preview's last message, which is then sent only once
@@ -83,9 +83,9 @@ func (u *ChatUpdate) fields(f *form) {
 }
 
 // message encodes or decodes | sequence | truncated, 1 | length, 4 | row |.
-func (f *form) message(id wire.ConversationID, m **Message) {
+func (f *fieldCodec) message(id wire.ConversationID, m **Message) {
 	if f.in == nil {
-		f.of(&(*m).Seq, &(*m).Truncated)
+		f.values(&(*m).Seq, &(*m).Truncated)
 		at := len(f.out)
 		f.out = appendMessage(append(f.out, 0, 0, 0, 0), *m)
 		binary.BigEndian.PutUint32(f.out[at:], uint32(len(f.out)-at-4))

@@ -38,13 +38,13 @@ type SetChats struct {
 
 func (*SetChats) Kind() kernel.Kind         { return kindSetChats }
 func (c *SetChats) Subject() kernel.Subject { return ofUser(c.User) }
-func (c *SetChats) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *SetChats) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *SetChats) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *SetChats) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *SetChats) fields(f *form) {
-	f.of(&c.User, &c.Mark, &c.Unmark, &c.Draft)
-	below(f, &c.Pinned, SwitchOff+1)
-	several(f, &c.Conversations)
+func (c *SetChats) fields(f *fieldCodec) {
+	f.values(&c.User, &c.Mark, &c.Unmark, &c.Draft)
+	enumField(f, &c.Pinned, SwitchOff+1)
+	listField(f, &c.Conversations)
 }
 
 func (c *SetChats) apply(t *txn, _ *kernel.Header) kernel.Result {
@@ -57,7 +57,7 @@ func (c *SetChats) apply(t *txn, _ *kernel.Header) kernel.Result {
 	return changeChats(t, c.Conversations, func(row *ChatRow) {
 		row.Pinned, row.Marks = c.Pinned.of(row.Pinned), (row.Marks|c.Mark)&^c.Unmark
 		if c.Draft != nil {
-			if row.Draft, row.Drafting = *c.Draft, *c.Draft != "" && t.AtLevel(choicesLevel); row.Draft != "" {
+			if row.Draft, row.Drafting = *c.Draft, *c.Draft != "" && t.AtLevel(chatSettingsLevel); row.Draft != "" {
 				row.Drafted = t.Stamp
 			}
 		}
@@ -72,9 +72,9 @@ type ResetChat struct {
 
 func (*ResetChat) Kind() kernel.Kind         { return kindResetChat }
 func (c *ResetChat) Subject() kernel.Subject { return ofUser(c.User) }
-func (c *ResetChat) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *ResetChat) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *ResetChat) fields(f *form)          { f.of(&c.User, &c.Conversation) }
+func (c *ResetChat) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *ResetChat) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *ResetChat) fields(f *fieldCodec)    { f.values(&c.User, &c.Conversation) }
 
 func (c *ResetChat) apply(t *txn, h *kernel.Header) kernel.Result {
 	if row := loadChat(t, t.Scope, c.Conversation); !row.Pinned && !row.Drafting && row.Draft == "" && row.Marks&markUnread == 0 {
@@ -85,14 +85,14 @@ func (c *ResetChat) apply(t *txn, h *kernel.Header) kernel.Result {
 
 // changeChats applies update to some chats of the command's user. Result.Users lists the ids of the chats that it
 // refused.
-func changeChats(t *txn, ids []wire.ConversationID, how func(*ChatRow)) (result kernel.Result) {
+func changeChats(t *txn, ids []wire.ConversationID, update func(*ChatRow)) (result kernel.Result) {
 	d := openChatList(t, t.Scope)
 	for _, id := range ids {
-		if c := loadChat(t, d.scope, id); d.Strays >= maxStrays && c.Joined == 0 && !c.stray() {
+		if c := loadChat(t, d.scope, id); d.Strays >= maxStrays && c.Joined == 0 && !c.isStray() {
 			result.Users = append(result.Users, kernel.UserResult{User: wire.UserID(id), Refusal: kernel.NotMember})
 			continue
 		}
-		d.change(t, id, how)
+		d.change(t, id, update)
 	}
 	d.close(t, ids...)
 	return result

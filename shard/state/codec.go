@@ -13,7 +13,7 @@ import (
 // form writes a durable form or reads it, by one list of its fields: so the two cannot
 // differ. Numbers are varints, and texts and lists have their length before them. What is
 // read shares nothing with the input.
-type form struct {
+type fieldCodec struct {
 	in  *bin.Reader // nil: it writes
 	out []byte
 
@@ -35,48 +35,48 @@ type nestable interface{ hasNested() bool }
 var _ = []nestable{(*ChatRow)(nil), (*Totals)(nil), (*chatList)(nil), (*chatNote)(nil), (*StoredChat)(nil), (*ChatUpdate)(nil)}
 
 // formed has a durable form: fields names its fields in their order.
-type formed interface{ fields(f *form) }
+type encodable interface{ fields(f *fieldCodec) }
 
-func appendForm(b []byte, v formed) []byte {
-	f := newRowForm()
+func appendFields(b []byte, v encodable) []byte {
+	f := newCodec()
 	defer f.release()
 	f.out = b
-	v.fields(&f.form)
+	v.fields(&f.fieldCodec)
 	return f.out
 }
 
-func readForm(in *bin.Reader, v formed) {
-	f := newRowForm()
+func readFields(in *bin.Reader, v encodable) {
+	f := newCodec()
 	defer f.release()
 	f.reader, f.in = *in, &f.reader
-	v.fields(&f.form)
+	v.fields(&f.fieldCodec)
 	*in = f.reader
 }
 
 // rowForm is a form with its reader. It escapes through [formed], and a message takes dozens, so they are reused.
-type rowForm struct {
-	form
+type pooledCodec struct {
+	fieldCodec
 	reader bin.Reader
 }
 
 //nolint:gochecknoglobals // a pool of zero values
-var rowForms = sync.Pool{New: func() any { return new(rowForm) }}
+var codecPool = sync.Pool{New: func() any { return new(pooledCodec) }}
 
-func newRowForm() *rowForm { return rowForms.Get().(*rowForm) }
+func newCodec() *pooledCodec { return codecPool.Get().(*pooledCodec) }
 
-func (f *rowForm) release() {
-	*f = rowForm{}
-	rowForms.Put(f)
+func (f *pooledCodec) release() {
+	*f = pooledCodec{}
+	codecPool.Put(f)
 }
 
 // encodeRow returns | version, 1 | fields |.
-func encodeRow(v formed) []byte {
+func encodeRow(v encodable) []byte {
 	const usualBytes = 64
 	return appendRow(make([]byte, 0, usualBytes), v)
 }
 
-func appendRow(b []byte, v formed) []byte {
-	f := newRowForm()
+func appendRow(b []byte, v encodable) []byte {
+	f := newCodec()
 	defer f.release()
 	f.out = append(b, 1)
 	if e, ok := v.(extendable); ok && e.isExtended() {
@@ -85,12 +85,12 @@ func appendRow(b []byte, v formed) []byte {
 	if n, ok := v.(nestable); ok && n.hasNested() {
 		f.out[len(b)], f.extended, f.nested = 3, true, true
 	}
-	v.fields(&f.form)
+	v.fields(&f.fieldCodec)
 	return f.out
 }
 
-func decodeRow(b []byte, v formed) error {
-	f := newRowForm()
+func decodeRow(b []byte, v encodable) error {
+	f := newCodec()
 	defer f.release()
 	f.reader = *bin.NewReader(b)
 	f.in = &f.reader
@@ -103,14 +103,14 @@ func decodeRow(b []byte, v formed) error {
 	default:
 		kernel.CheckVersion(f.in, 1)
 	}
-	if v.fields(&f.form); f.in.Close() == nil {
+	if v.fields(&f.fieldCodec); f.in.Close() == nil {
 		return nil
 	}
 	return kernel.CloseRow(f.in, fmt.Sprintf("%T", v))
 }
 
 // readRow decodes a value, and tells whether that went well.
-func readRow(r kernel.Reader, b []byte, v formed) bool {
+func readRow(r kernel.Reader, b []byte, v encodable) bool {
 	err := decodeRow(b, v)
 	if err != nil {
 		r.Fail(err)
@@ -119,7 +119,7 @@ func readRow(r kernel.Reader, b []byte, v formed) bool {
 }
 
 // loadRow reads a row, and tells whether there is one.
-func loadRow(r kernel.Reader, key []byte, v formed) bool {
+func loadRow(r kernel.Reader, key []byte, v encodable) bool {
 	b := getRow(r, key)
 	return b != nil && readRow(r, b, v)
 }
@@ -127,40 +127,40 @@ func loadRow(r kernel.Reader, key []byte, v formed) bool {
 // of reads or writes the fields that are pointed to.
 //
 //nolint:gocyclo // a flat table
-func (f *form) of(fields ...any) {
+func (f *fieldCodec) values(fields ...any) {
 	for _, field := range fields {
 		switch v := field.(type) {
 		case *string:
-			either(f, v, bin.AppendString, (*bin.Reader).String)
+			customField(f, v, bin.AppendString, (*bin.Reader).String)
 		case *[]byte:
-			either(f, v, bin.AppendString, readBytes)
+			customField(f, v, bin.AppendString, readBytes)
 		case *wire.UserID:
-			short(f, v)
+			idField(f, v)
 		case *wire.ConversationID:
-			short(f, v)
+			idField(f, v)
 		case *wire.AppID:
-			short(f, v)
+			idField(f, v)
 		case *wire.MessageID:
-			short(f, v)
+			idField(f, v)
 		case *bool:
-			either(f, v, bin.AppendBool, (*bin.Reader).Bool)
+			customField(f, v, bin.AppendBool, (*bin.Reader).Bool)
 		case *int64:
-			either(f, v, bin.AppendVarint, (*bin.Reader).Varint)
+			customField(f, v, bin.AppendVarint, (*bin.Reader).Varint)
 		case *uint64:
-			unsigned(f, v)
+			uintField(f, v)
 		case *uint32:
-			unsigned(f, v)
+			uintField(f, v)
 		case *wire.Seq:
-			unsigned(f, v)
+			uintField(f, v)
 		case *wire.Offset:
-			unsigned(f, v)
+			uintField(f, v)
 		case *[]Property:
-			either(f, v, appendProperties, readProperties)
+			customField(f, v, appendProperties, readProperties)
 		case **string:
-			maybe(f, v)
+			nullableField(f, v)
 		case **int64:
-			maybe(f, v)
-		case formed:
+			nullableField(f, v)
+		case encodable:
 			v.fields(f)
 		default:
 			panic(fmt.Sprintf("bug: a %T has no durable form", field))
@@ -168,7 +168,7 @@ func (f *form) of(fields ...any) {
 	}
 }
 
-func either[T any](f *form, v *T, write func([]byte, T) []byte, read func(*bin.Reader) T) {
+func customField[T any](f *fieldCodec, v *T, write func([]byte, T) []byte, read func(*bin.Reader) T) {
 	if f.in == nil {
 		f.out = write(f.out, *v)
 	} else {
@@ -184,10 +184,10 @@ func readBytes(in *bin.Reader) []byte {
 }
 
 // short is a text of at most 64 bytes, which may stand in a key.
-func short[S ~string](f *form, v *S) { either(f, v, bin.AppendString, kernel.ReadID) }
+func idField[S ~string](f *fieldCodec, v *S) { customField(f, v, bin.AppendString, kernel.ReadID) }
 
 // unsigned is any number without a sign.
-func unsigned[T ~uint8 | ~uint32 | ~uint64](f *form, v *T) {
+func uintField[T ~uint8 | ~uint32 | ~uint64](f *fieldCodec, v *T) {
 	if f.in == nil {
 		f.out = bin.AppendUvarint(f.out, uint64(*v))
 		return
@@ -199,22 +199,22 @@ func unsigned[T ~uint8 | ~uint32 | ~uint64](f *form, v *T) {
 }
 
 // below is a number of which only those below an end are known.
-func below[T ~uint8 | ~uint32](f *form, v *T, end T) {
-	if unsigned(f, v); f.in != nil && *v >= end {
+func enumField[T ~uint8 | ~uint32](f *fieldCodec, v *T, end T) {
+	if uintField(f, v); f.in != nil && *v >= end {
 		f.in.Fail(fmt.Errorf("%w: %T %d", bin.ErrRange, *v, *v))
 	}
 }
 
 // flags is a number with a bit for each flag, the first one lowest. A single flag has the form of a bool, so a
 // later format level can add flags to one without a new version.
-func (f *form) flags(flags ...*bool) {
+func (f *fieldCodec) flags(flags ...*bool) {
 	var bits uint32
 	for i, flag := range flags {
 		if *flag {
 			bits |= 1 << i
 		}
 	}
-	if below(f, &bits, 1<<len(flags)); f.in != nil {
+	if enumField(f, &bits, 1<<len(flags)); f.in != nil {
 		for i, flag := range flags {
 			*flag = bits>>i&1 != 0
 		}
@@ -223,7 +223,7 @@ func (f *form) flags(flags ...*bool) {
 
 // hasTail reports whether fields that a later format level has added to the end of a command are there.
 // They are written only if they are set.
-func (f *form) hasTail(set bool) bool {
+func (f *fieldCodec) hasTail(set bool) bool {
 	if f.in != nil {
 		return f.in.Len() > 0
 	}
@@ -231,7 +231,7 @@ func (f *form) hasTail(set bool) bool {
 }
 
 // flag writes a boolean that is no field and returns it, or reads one.
-func (f *form) flag(set bool) bool {
+func (f *fieldCodec) flag(set bool) bool {
 	if f.in != nil {
 		return f.in.Bool()
 	}
@@ -240,25 +240,25 @@ func (f *form) flag(set bool) bool {
 }
 
 // maybe is | whether it is there, 1 | it |.
-func maybe[T any](f *form, v **T) {
+func nullableField[T any](f *fieldCodec, v **T) {
 	if !f.flag(*v != nil) {
 		return
 	}
 	if f.in != nil {
 		*v = new(T)
 	}
-	f.of(*v)
+	f.values(*v)
 }
 
 // several is | count | element ... |, of at most [kernel.MaxListed].
-func several[T any](f *form, v *[]T) {
+func listField[T any](f *fieldCodec, v *[]T) {
 	if f.in == nil {
 		f.out = bin.AppendUvarint(f.out, uint64(len(*v)))
 	} else if n := f.in.Count(kernel.MaxListed); n > 0 {
 		*v = make([]T, n)
 	}
 	for i := range *v {
-		f.of(&(*v)[i])
+		f.values(&(*v)[i])
 	}
 }
 

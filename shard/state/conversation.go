@@ -18,8 +18,8 @@ type conversation struct {
 	touched uint64 // the Raft index at which the head was last added to the txn's dirty list
 	marked  uint64 // the Raft index at which the dirty mark was last written
 
-	given     uint64 // the generation of [importedIDFilter] that has all its imported ids; 0: none
-	manyGiven bool   // it has too many imported ids to load into the filter
+	idFilterGeneration uint64 // the generation of [importedIDFilter] that has all its imported ids; 0: none
+	tooManyImportedIDs bool   // it has too many imported ids to load into the filter
 
 	journalEnd journalEnd // cached for the last sender, so that their next send need not read the journal
 }
@@ -42,10 +42,10 @@ type head struct {
 	gone int64 // when it was destroyed or expired; 0: it was not
 
 	// Added in version 2, which is written only if one of them is set.
-	asked    wire.Seq // the last message that requested a receipt
-	bans     uint32   // banned users
-	managers uint32
-	mutes    uint32 // permanently muted members; if no members are stored, all muted users
+	lastReceiptSeq wire.Seq // the last message that requested a receipt
+	bans           uint32   // banned users
+	managers       uint32
+	mutes          uint32 // permanently muted members; if no members are stored, all muted users
 
 	gaps gaps // added in version 3, which is written only if there are gaps
 
@@ -142,7 +142,7 @@ func appendHead(b []byte, h *head) []byte {
 	if version == 1 {
 		return b
 	}
-	b = bin.AppendUvarint(b, uint64(h.asked))
+	b = bin.AppendUvarint(b, uint64(h.lastReceiptSeq))
 	b = bin.AppendUvarint(b, uint64(h.bans))
 	b = bin.AppendUvarint(b, uint64(h.mutes))
 	b = bin.AppendUvarint(b, uint64(h.managers))
@@ -174,7 +174,7 @@ func (h *head) version() byte {
 		return 4
 	case len(h.gaps) > 0:
 		return 3
-	case h.asked != 0 || h.bans != 0 || h.mutes != 0 || h.managers != 0:
+	case h.lastReceiptSeq != 0 || h.bans != 0 || h.mutes != 0 || h.managers != 0:
 		return 2
 	default:
 		return 1
@@ -191,7 +191,7 @@ func decodeHead(b []byte) (head, error) {
 	h.floorOffset, h.floorSeq, h.floorCount = wire.Offset(in.Uvarint()), wire.Seq(in.Uvarint()), in.Uvarint()
 	h.gone = int64(in.Uvarint())
 	if version > 1 {
-		h.asked, h.bans, h.mutes = wire.Seq(in.Uvarint()), kernel.ReadUint32(in), kernel.ReadUint32(in)
+		h.lastReceiptSeq, h.bans, h.mutes = wire.Seq(in.Uvarint()), kernel.ReadUint32(in), kernel.ReadUint32(in)
 		h.managers = kernel.ReadUint32(in)
 	}
 	if version > 2 {
@@ -236,7 +236,7 @@ func appendInfo(b []byte, c *Info) []byte {
 		version = 4
 	case c.Brought != 0:
 		version = 3
-	case c.Patched == 0 && c.Policy.isFirst():
+	case c.Patched == 0 && c.Policy.fitsVersion1():
 		version = 1
 	}
 	b = append(b, version)
@@ -258,7 +258,7 @@ func appendInfo(b []byte, c *Info) []byte {
 	if version < 4 {
 		return b
 	}
-	if b = appendForm(b, c.Policy.Charter); version < 5 {
+	if b = appendFields(b, c.Policy.Charter); version < 5 {
 		return b
 	}
 	return bin.AppendVarint(b, c.Policy.Charter.SlowMillis)
@@ -289,7 +289,7 @@ func decodeInfo(b []byte) (Info, error) {
 	}
 	if version > 3 {
 		c.Policy.Charter = new(Charter)
-		readForm(in, c.Policy.Charter)
+		readFields(in, c.Policy.Charter)
 	}
 	if version > 4 {
 		c.Policy.Charter.SlowMillis = in.Varint()
@@ -371,9 +371,9 @@ func (t *txn) conversation(s kernel.Scope) *conversation {
 }
 
 // addConversation adds a new conversation to the cache, and starts its log at the slot's start offset.
-func (t *txn) begin(c *conversation) {
-	c.head.skip(beginOf(t, c.scope.Slot))
-	c.given = t.given.round // it has no imported ids yet, so the filter is complete
+func (t *txn) addConversation(c *conversation) {
+	c.head.skip(startOffsetOf(t, c.scope.Slot))
+	c.idFilterGeneration = t.importedIDs.generation // it has no imported ids yet, so the filter is complete
 	t.conversations.Put(c.scope.Key(nil, tableHead), c)
 }
 
@@ -414,23 +414,23 @@ func (c *conversation) writeInfo(t *txn) {
 	t.KeyBuf = c.scope.Key(t.KeyBuf[:0], tableInfo)
 	t.ValBuf = appendInfo(t.ValBuf[:0], &c.info)
 	t.Put(t.KeyBuf, t.ValBuf)
-	c.tellChanged(t)
+	c.reportChanged(t)
 }
 
-func (c *conversation) tellChanged(t *txn) {
-	if t.told != nil {
-		t.told.Changed = append(t.told.Changed, c.log())
+func (c *conversation) reportChanged(t *txn) {
+	if t.report != nil {
+		t.report.Changed = append(t.report.Changed, c.log())
 	}
 }
 
 // nextChangeTime returns the time for the next change or message edit, which is later than all earlier ones. So a
 // client can use the time of the last non-message entry that it has seen as a cursor.
-func (c *Info) next(stamp int64) int64 { return max(stamp, c.Updated+1, c.Patched+1) }
+func (c *Info) nextChangeTime(stamp int64) int64 { return max(stamp, c.Updated+1, c.Patched+1) }
 
 // update advances Info.Updated, writes the info, and returns the new time. A command calls it once, before it appends
 // its log entries.
 func (c *conversation) update(t *txn) int64 {
-	c.info.Updated = c.info.next(t.Stamp)
+	c.info.Updated = c.info.nextChangeTime(t.Stamp)
 	c.writeInfo(t)
 	return c.info.Updated
 }
@@ -454,7 +454,7 @@ func (c *conversation) appendAs(t *txn, actor wire.UserID, e *Entry) wire.Offset
 	t.appendEntry(c.scope, c.log(), e)
 	c.settleRewrite(t, e.Target)
 	if changesLists(t, e.Kind) {
-		listing{c, t}.appended(c.head.seq)
+		listing{c, t}.onAppend(c.head.seq)
 	}
 	return e.Offset
 }

@@ -48,7 +48,7 @@ func (c *CreateConversation) Append(b []byte) []byte {
 	}
 	b = bin.AppendUvarint(append(b, byte(c.Rules)), uint64(c.MemberLimit))
 	if c.More != nil {
-		return appendForm(bin.AppendBool(b, c.Invited), c.More)
+		return appendFields(bin.AppendBool(b, c.Invited), c.More)
 	}
 	if !c.Invited {
 		return b // the older encoding, without Invited
@@ -72,7 +72,7 @@ func (c *CreateConversation) Decode(in *bin.Reader) {
 	}
 	if in.Len() > 0 {
 		c.More = new(Founding)
-		readForm(in, c.More)
+		readFields(in, c.More)
 	}
 }
 
@@ -106,7 +106,7 @@ func (c *CreateConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	if outboxFull(t, conv, users) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
-	return c.make(t, conv, users)
+	return c.create(t, conv, users)
 }
 
 // policy returns the new conversation's policy, without the limits that applyLimits sets.
@@ -118,7 +118,7 @@ func (c *CreateConversation) policy(actor wire.UserID) (Policy, kernel.Result) {
 	if !ok || c.Rules >= rulesEnd {
 		return policy, kernel.Refuse(kernel.Invalid, "no such kind of conversation, or no such rules")
 	}
-	if policy = policy.ruled(c.Rules); c.closed() {
+	if policy = policy.withRules(c.Rules); c.closed() {
 		policy.Join = WhoApp
 	}
 	if c.More != nil {
@@ -148,9 +148,9 @@ func (c *CreateConversation) existing(t *txn, old *conversation, users []wire.Us
 
 func (c *CreateConversation) check(h *kernel.Header, policy *Policy, users []wire.UserID) kernel.Result {
 	switch {
-	case c.Preset.ofApp() && h.Actor != "":
+	case c.Preset.isAppOnly() && h.Actor != "":
 		return kernel.Refuse(kernel.Forbidden, "only the app makes system conversations")
-	case !c.Preset.fits(c.ID):
+	case !c.Preset.allowsID(c.ID):
 		return kernel.Refuse(kernel.Invalid, "the id is that of another kind of conversation")
 	case !policy.Members && c.Invited:
 		return kernel.Refuse(kernel.Invalid, "this kind of conversation stores no members: nobody can be invited")
@@ -163,7 +163,7 @@ func (c *CreateConversation) check(h *kernel.Header, policy *Policy, users []wir
 	case slices.Contains(users, ""):
 		return kernel.Refuse(kernel.Invalid, "a member's id is empty")
 	}
-	if r := c.bound(policy); r.Refusal != kernel.None {
+	if r := c.applyLimits(policy); r.Refusal != kernel.None {
 		return r
 	}
 	if len(users) > int(policy.MemberLimit) {
@@ -176,7 +176,7 @@ func (c *CreateConversation) check(h *kernel.Header, policy *Policy, users []wir
 const maxMemberLimit = 1_000_000
 
 // applyLimits validates the command's member limit and TTL, and sets them in the policy.
-func (c *CreateConversation) bound(policy *Policy) kernel.Result {
+func (c *CreateConversation) applyLimits(policy *Policy) kernel.Result {
 	switch {
 	case c.MemberLimit > maxMemberLimit:
 		return kernel.Refuse(kernel.Limit, "the limit of members is too high")
@@ -195,8 +195,8 @@ func (c *CreateConversation) bound(policy *Policy) kernel.Result {
 }
 
 // create writes the new conversation.
-func (c *CreateConversation) make(t *txn, conv *conversation, users []wire.UserID) kernel.Result {
-	t.begin(conv)
+func (c *CreateConversation) create(t *txn, conv *conversation, users []wire.UserID) kernel.Result {
+	t.addConversation(conv)
 	if ttl := conv.info.Policy.TTLMillis; ttl != 0 {
 		conv.info.Expires = t.Stamp + ttl
 		t.SetTimer(conv.info.Expires, timerExpire, conv.scope.Key(nil, tableHead))
@@ -204,13 +204,13 @@ func (c *CreateConversation) make(t *txn, conv *conversation, users []wire.UserI
 	conv.writeInfo(t)
 	conv.append(t, &Entry{Kind: EntryCreated})
 	if c.More != nil {
-		c.More.begin(t, conv)
+		c.More.setUp(t, conv)
 	}
 	result := kernel.Result{Conversation: c.ID, Timestamp: t.Stamp}
 	members := roster{conv, t}
 	added, skipped := members.addable(users)
 	result.Users = skipped
-	members.add(added, func(u wire.UserID) Role { return c.rank(conv, u) })
+	members.add(added, func(u wire.UserID) Role { return c.initialRole(conv, u) })
 	result.Offset = conv.head.offset
 	return result
 }

@@ -54,7 +54,7 @@ func (c *DestroyConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	if t.isBroadcastChat(conv) { // its id could never be used again
 		return kernel.Refuse(kernel.Invalid, "the app could never announce to all users again: recall or delete the messages instead")
 	}
-	stamp := conv.info.next(t.Stamp)
+	stamp := conv.info.nextChangeTime(t.Stamp)
 	offset, r := conv.destroy(t, false)
 	if r != kernel.None {
 		return kernel.Refuse(r, "too much waits to be told to the members")
@@ -63,13 +63,13 @@ func (c *DestroyConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 }
 
 // removeBatchSize is how many members one command removes from a destroyed conversation.
-const removedAtOnce = wire.MaxMembersAdded
+const removeBatchSize = wire.MaxMembersAdded
 
 // destroy turns the head into a tombstone and removes the first batch of members: see [conversation.remove].
 func (c *conversation) destroy(t *txn, expired bool) (wire.Offset, kernel.Refusal) {
 	var users []wire.UserID
 	if !c.isTopic() { // its members stay in the community
-		users = c.someMembers(t, removedAtOnce)
+		users = c.someMembers(t, removeBatchSize)
 	}
 	if outboxFull(t, c, users) {
 		return 0, kernel.Backlogged
@@ -88,8 +88,8 @@ func (c *conversation) markGone(t *txn, expired bool) wire.Offset {
 	}
 	c.head.gone = t.Stamp
 	t.invalidate(c.scope.App, c.id(), 0)
-	offset := c.append(t, &Entry{Kind: EntryDestroyed, Expired: expired, Stamp: c.info.next(t.Stamp)})
-	c.tellCommunity(t, TopicDeleted)
+	offset := c.append(t, &Entry{Kind: EntryDestroyed, Expired: expired, Stamp: c.info.nextChangeTime(t.Stamp)})
+	c.notifyCommunity(t, TopicDeleted)
 	c.endCalls(t)
 	c.destroyTopics(t)
 	return offset
@@ -99,8 +99,8 @@ func (c *conversation) markGone(t *txn, expired bool) wire.Offset {
 // batch. Otherwise it deletes all rows except the tombstone.
 func (c *conversation) remove(t *txn, users []wire.UserID) {
 	for _, u := range users {
-		roster{c, t}.forgetMember(u)
-		outboxMembership(t, c, membershipChange{
+		roster{c, t}.deleteMemberRows(u)
+		enqueueMembership(t, c, membershipChange{
 			user: u, offset: c.head.offset, stamp: c.head.gone, by: t.Header.Actor, gone: true,
 		})
 	}
@@ -112,9 +112,9 @@ func (c *conversation) remove(t *txn, users []wire.UserID) {
 		return
 	}
 	c.clearRetentionTimer(t)
-	c.deleteEmptyBond(t)
+	c.deleteEmptyRelationship(t)
 	c.deleteTables(t)
-	c.tellChanged(t)
+	c.reportChanged(t)
 	c.info = Info{}
 	c.head.floorOffset, c.head.floorSeq, c.head.gaps = c.head.offset, c.head.seq, nil
 }
@@ -124,11 +124,11 @@ const leftoversLevel = 22
 
 // deleteEmptyRelationship deletes the relationship row of a destroyed direct chat, if it has nothing but the two user
 // ids.
-func (c *conversation) deleteEmptyBond(t *txn) {
+func (c *conversation) deleteEmptyRelationship(t *txn) {
 	if !t.AtLevel(leftoversLevel) || !IsPair(c.id()) {
 		return
 	}
-	if b := loadBond(t, c.scope); b.Sides[0].Tie == (Tie{}) && b.Sides[1].Tie == (Tie{}) {
+	if b := loadRelationship(t, c.scope); b.Sides[0].Tie == (Tie{}) && b.Sides[1].Tie == (Tie{}) {
 		t.Delete(c.scope.Key(nil, tableBond))
 	}
 }
@@ -145,13 +145,13 @@ func (c *conversation) deleteTables(t *txn) {
 			continue
 		}
 		prefix := c.scope.Key(nil, byte(table))
-		switch how := rowTable[table].conversation.action; {
-		case how == deleteAsRange, how == deleteIfImported && c.info.Brought != 0:
+		switch action := rowTable[table].conversation.action; {
+		case action == deleteAsRange, action == deleteIfImported && c.info.Brought != 0:
 			t.DeleteRange(prefix, kernel.PrefixEnd(prefix))
 		case byte(table) == tableMerged && c.hasHolds(t): // these rows are deleted with their files
-		case how == deleteIfPresent:
+		case action == deleteIfPresent:
 			deleteAll(t, prefix)
-		case how == deleteLast:
+		case action == deleteLast:
 			last = append(last, prefix)
 		}
 	}
@@ -191,7 +191,7 @@ func sweepRemoved(t *txn, headKey []byte) kernel.Refusal {
 	if c == nil || c.head.flags&headGone == 0 || c.head.members == 0 {
 		return kernel.None
 	}
-	users := c.someMembers(t, removedAtOnce)
+	users := c.someMembers(t, removeBatchSize)
 	if outboxFull(t, c, users) {
 		return kernel.Backlogged
 	}

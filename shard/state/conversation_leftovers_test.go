@@ -50,7 +50,7 @@ func TestDestroyDeletesOnlyAnEmptyBond(t *testing.T) {
 			id := PairOf("ann", other)
 			w.done("", &DestroyConversation{ID: id})
 			if err := w.shards[0].Peek(func(r kernel.Reader) {
-				kept = append(kept, loadBond(r, conversationScope(worldApp, id)) != bond{})
+				kept = append(kept, loadRelationship(r, conversationScope(worldApp, id)) != relationship{})
 			}); err != nil {
 				t.Fatal(err)
 			}

@@ -18,12 +18,12 @@ type Founding struct {
 	Defaults *PolicyChange `json:",omitempty"`
 }
 
-func (n *Founding) fields(f *form) {
-	below(f, &n.Template, TemplatePair)
-	f.of(&n.Change, &n.Owner)
-	several(f, &n.Managers)
+func (n *Founding) fields(f *fieldCodec) {
+	enumField(f, &n.Template, TemplatePair)
+	f.values(&n.Change, &n.Owner)
+	listField(f, &n.Managers)
 	if f.in == nil && n.Defaults != nil {
-		f.of(&n.Change.SlowMillis)
+		f.values(&n.Change.SlowMillis)
 	} else {
 		n.Change.slowModeField(f)
 	}
@@ -31,7 +31,7 @@ func (n *Founding) fields(f *form) {
 		if f.in != nil {
 			n.Defaults = new(PolicyChange)
 		}
-		f.of(n.Defaults, &n.Defaults.SlowMillis)
+		f.values(n.Defaults, &n.Defaults.SlowMillis)
 	}
 }
 
@@ -48,7 +48,7 @@ func (n *Founding) policy(c *CreateConversation, p Policy, actor wire.UserID) (P
 	case actor != "" && p.Who(MayConfigure) == WhoApp:
 		return p, kernel.Refuse(kernel.Forbidden, "only the app chooses the policy of such a conversation")
 	}
-	p, r := n.changed(p, actor)
+	p, r := n.applyChanges(p, actor)
 	if r.Refusal == kernel.None && len(n.Managers) > 0 && !p.Has(FeatureManagers) {
 		r = kernel.Refuse(kernel.Invalid, "this conversation has no managers")
 	}
@@ -56,22 +56,22 @@ func (n *Founding) policy(c *CreateConversation, p Policy, actor wire.UserID) (P
 }
 
 // applyChanges applies Defaults with the app's permissions, and then Change with the creator's.
-func (n *Founding) changed(p Policy, actor wire.UserID) (Policy, kernel.Result) {
+func (n *Founding) applyChanges(p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	if n.Defaults != nil {
 		var r kernel.Result
-		if p, r = n.Defaults.of(p, ""); r.Refusal != kernel.None {
+		if p, r = n.Defaults.applyTo(p, ""); r.Refusal != kernel.None {
 			return p, r
 		}
 		if actor != "" && p.Who(MayConfigure) == WhoApp && (!n.Change.onlyJoin() || n.Change.Join != 0) {
 			return p, kernel.Refuse(kernel.Forbidden, "only the app changes the policy of this type of group: leave out the policy")
 		}
 	}
-	return n.Change.of(p, actor)
+	return n.Change.applyTo(p, actor)
 }
 
 // CheckDefaults returns why a change cannot be [Founding.Defaults] for the template, or nil.
 func (t Template) CheckDefaults(c *PolicyChange) error {
-	if _, r := c.of(t.policy(), ""); r.Refusal != kernel.None {
+	if _, r := c.applyTo(t.policy(), ""); r.Refusal != kernel.None {
 		return &kernel.RefusedError{Refusal: r.Refusal, Text: r.Text}
 	}
 	return nil
@@ -94,7 +94,7 @@ func (c *CreateConversation) creator(actor wire.UserID) wire.UserID {
 }
 
 // initialRole returns a user's role in the new conversation, and counts a manager in its head.
-func (c *CreateConversation) rank(conv *conversation, user wire.UserID) Role {
+func (c *CreateConversation) initialRole(conv *conversation, user wire.UserID) Role {
 	switch {
 	case user == conv.info.Creator:
 		return RoleOwner
@@ -107,7 +107,7 @@ func (c *CreateConversation) rank(conv *conversation, user wire.UserID) Role {
 }
 
 // setUp initializes the directory entry, the retention flag and the chat list updates of a new conversation.
-func (n *Founding) begin(t *txn, conv *conversation) {
+func (n *Founding) setUp(t *txn, conv *conversation) {
 	conv.updateDirectory(t, false)
 	if n.Change.RetentionMillis != nil || n.Defaults != nil && n.Defaults.RetentionMillis != nil || n.Template == TemplateLive {
 		conv.head.flags |= headRetains

@@ -103,7 +103,7 @@ func loadUnique(r kernel.Reader, app wire.AppID, key UniqueKey) uniqueRow {
 
 // applyOffer applies an [OutboxOffer], which adds a conversation to a member set's candidates. The members may change
 // again, so the conversation itself checks them when the candidate is tried.
-func takeOffer(t *txn, o *kernel.OutboxRow) bool {
+func applyOffer(t *txn, o *kernel.OutboxRow) bool {
 	if len(o.User) != len(UniqueKey{}) {
 		return false
 	}

@@ -81,7 +81,7 @@ func (c *UpdateConversation) Append(b []byte) []byte {
 		b = bin.AppendString(b, name)
 	}
 	b = append(b, byte(c.Muted))
-	more := c.If != (Known{}) || !c.Users.none()
+	more := c.If != (Known{}) || !c.Users.isEmpty()
 	if len(c.Changes) == 0 && len(c.Sent) == 0 && !more {
 		return b // the original encoding, without Changes and Sent
 	}
@@ -137,13 +137,13 @@ func (c *UpdateConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := c.allowed(t, conv, h.Actor); r.Refusal != kernel.None {
 		return r
 	}
-	changes := c.changes()
+	changes := c.changesInfo()
 	mutes := c.Muted != SwitchKeep && (c.Muted == SwitchOn) != (conv.head.flags&headMuted != 0)
 	e := newEdit(&conv.info)
-	if r := e.all(c); r.Refusal != kernel.None {
+	if r := e.applyAll(c); r.Refusal != kernel.None {
 		return r
 	}
-	told, err := e.changed(c.removed(t))
+	diff, err := e.changed(c.removed(t))
 	if err != nil {
 		return kernel.Refuse(kernel.Invalid, err.Error())
 	}
@@ -152,11 +152,11 @@ func (c *UpdateConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 		return r
 	}
 	if changes {
-		conv.info.Name, conv.info.Properties, result.Data = e.name, e.properties, told
+		conv.info.Name, conv.info.Properties, result.Data = e.name, e.properties, diff
 	}
 	if changes || mutes {
 		result.Timestamp = conv.update(t)
-		conv.tellCommunity(t, TopicUpdated)
+		conv.notifyCommunity(t, TopicUpdated)
 	}
 	if changes {
 		result.Offset = conv.append(t, &Entry{Kind: EntryUpdated, Changed: result.Data, Sent: bytes.Clone(c.Sent)})
@@ -182,7 +182,7 @@ func (c *UpdateConversation) removed(t *txn) []string {
 }
 
 // changesInfo reports whether the update changes the name or the properties.
-func (c *UpdateConversation) changes() bool {
+func (c *UpdateConversation) changesInfo() bool {
 	return c.SetName || len(c.Set)+len(c.Unset)+len(c.Changes) > 0
 }
 
@@ -191,10 +191,10 @@ func (c *UpdateConversation) allowed(t *txn, conv *conversation, actor wire.User
 	if c.Muted > SwitchOff {
 		return kernel.Refuse(kernel.Invalid, "no such switch")
 	}
-	if actor != "" && !c.Users.none() {
+	if actor != "" && !c.Users.isEmpty() {
 		return kernel.Refuse(kernel.Forbidden, "only the app changes members with the rest")
 	}
-	if c.changes() {
+	if c.changesInfo() {
 		if r := conv.may(t, actor, MayChange); r != kernel.None {
 			return kernel.Refuse(r, "may not change the conversation")
 		}

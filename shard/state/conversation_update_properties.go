@@ -16,7 +16,7 @@ type edit struct {
 	properties []Property
 	docs       map[string]any // decoded values of the changed properties; absent{} for a deleted one
 	touched    [][]string     // the changed paths, each split into the property's name and its keys
-	named      bool           // the name was set
+	renamed    bool           // the name was set
 }
 
 // absent is the value of a deleted property in edit.docs.
@@ -35,7 +35,7 @@ func newEdit(info *Info) *edit {
 }
 
 // applyAll applies all changes of an update, or returns a refusal.
-func (e *edit) all(c *UpdateConversation) kernel.Result {
+func (e *edit) applyAll(c *UpdateConversation) kernel.Result {
 	values := 0
 	for i := range c.Changes {
 		values += len(c.Changes[i].Value)
@@ -44,7 +44,7 @@ func (e *edit) all(c *UpdateConversation) kernel.Result {
 		return kernel.Refuse(kernel.Limit, "the change is too large")
 	}
 	if c.SetName {
-		e.name, e.named = c.Name, true
+		e.name, e.renamed = c.Name, true
 	}
 	if len(c.Set)+len(c.Unset) > 0 {
 		e.properties = changedProperties(e.properties, c.Set, c.Unset)
@@ -53,7 +53,7 @@ func (e *edit) all(c *UpdateConversation) kernel.Result {
 		e.touched = append(e.touched, []string{p.Name})
 	}
 	for i := range c.Changes {
-		if err := e.do(&c.Changes[i]); err != nil {
+		if err := e.applyOne(&c.Changes[i]); err != nil {
 			return kernel.Refuse(kernel.Invalid, err.Error())
 		}
 	}
@@ -64,7 +64,7 @@ func (e *edit) all(c *UpdateConversation) kernel.Result {
 }
 
 // applyOne applies one operation.
-func (e *edit) do(c *Change) error {
+func (e *edit) applyOne(c *Change) error {
 	keys := strings.Split(c.Path, ".")
 	if len(c.Path) > maxChangePath || slices.Contains(keys, "") {
 		return errChangePath
@@ -86,12 +86,12 @@ func (e *edit) do(c *Change) error {
 	if err != nil {
 		return err
 	}
-	changed, there, err := jsonop.Apply(old, present, keys[1:], c.Op, value)
+	changed, exists, err := jsonop.Apply(old, present, keys[1:], c.Op, value)
 	if err != nil {
 		return err
 	}
 	e.docs[keys[0]] = absent{}
-	if there {
+	if exists {
 		e.docs[keys[0]] = changed
 	}
 	e.touched = append(e.touched, keys)
@@ -103,7 +103,7 @@ func (e *edit) rename(op ChangeOp, value any) error {
 	if op != ChangeDelete && (op != ChangeSet || !ok) {
 		return errChangeName
 	}
-	e.name, e.named = name, true
+	e.name, e.renamed = name, true
 	return nil
 }
 
@@ -145,14 +145,14 @@ func (e *edit) encode() error {
 // changed returns a JSON object that has the current value of each changed path. It omits deleted values and values
 // that are not JSON, except that the properties in removed appear as null.
 func (e *edit) changed(removed []string) ([]byte, error) {
-	told := map[string]any{}
+	diff := map[string]any{}
 	for _, name := range removed {
 		if name != namePath && !slices.ContainsFunc(e.properties, func(p Property) bool { return p.Name == name }) {
-			told[name] = nil
+			diff[name] = nil
 		}
 	}
-	if e.named {
-		told[namePath] = e.name
+	if e.renamed {
+		diff[namePath] = e.name
 	}
 	for _, keys := range e.touched {
 		doc, ok, err := e.doc(keys[0])
@@ -164,11 +164,11 @@ func (e *edit) changed(removed []string) ([]byte, error) {
 			continue
 		}
 		// Overlapping paths cannot conflict, because all values come from the final state.
-		if _, _, err := jsonop.Apply(told, true, keys, ChangeSet, v); err != nil {
+		if _, _, err := jsonop.Apply(diff, true, keys, ChangeSet, v); err != nil {
 			return nil, err
 		}
 	}
-	return jsonop.Encode(told)
+	return jsonop.Encode(diff)
 }
 
 // checkInfo refuses a name or properties that exceed their limits.

@@ -59,7 +59,7 @@ func (c *MoveDeviceCursor) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Result{Seq: old.Delivered, Timestamp: old.At}
 	}
 	if old.At == 0 {
-		makeRoom(t, conv.scope, c.User)
+		evictDeviceCursor(t, conv.scope, c.User)
 	}
 	row := deviceCursorRow{Delivered: delivered, At: t.Stamp}
 	t.Put(deviceCursorKey(conv.scope, c.User, c.Device), row.encode(nil))
@@ -67,7 +67,7 @@ func (c *MoveDeviceCursor) apply(t *txn, h *kernel.Header) kernel.Result {
 }
 
 // evictDeviceCursor deletes a member's least recently moved device cursor if they already have maxDevices.
-func makeRoom(t *txn, s kernel.Scope, user wire.UserID) {
+func evictDeviceCursor(t *txn, s kernel.Scope, user wire.UserID) {
 	n := 0
 	var oldest []byte
 	var at int64
@@ -89,7 +89,7 @@ func makeRoom(t *txn, s kernel.Scope, user wire.UserID) {
 }
 
 // deleteDeviceCursors deletes all device cursors of a member.
-func forgetDevices(t *txn, s kernel.Scope, user wire.UserID) {
+func deleteDeviceCursors(t *txn, s kernel.Scope, user wire.UserID) {
 	prefix := deviceCursorKey(s, user, "")
 	for _, key := range keysOf(t, prefix, kernel.PrefixEnd(prefix), maxDevices) {
 		t.Delete(key)

@@ -108,13 +108,13 @@ func (c *MarkDelivered) apply(t *txn, h *kernel.Header) kernel.Result {
 		m := &c.Moves[i]
 		scope := conversationScope(h.App, m.Conversation)
 		t.WriteBundlesOf(scope.Slot)
-		unkept := kernel.UserResult{User: wire.UserID(m.Conversation), Refusal: kernel.Forbidden}
+		noReceipts := kernel.UserResult{User: wire.UserID(m.Conversation), Refusal: kernel.Forbidden}
 		switch conv := t.conversation(scope); {
 		case conv.live(t.Stamp) != kernel.None:
 		case conv.info.Policy.Members && conv.sharesCursors(), conv.countsReach(t):
 			m.apply(t, h)
-		case !slices.Contains(result.Users, unkept):
-			result.Users = append(result.Users, unkept)
+		case !slices.Contains(result.Users, noReceipts):
+			result.Users = append(result.Users, noReceipts)
 		}
 	}
 	return result
@@ -146,14 +146,14 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 		c.pruneUnreadThreads(t, m.User)
 	}
 	if now.Read != old.Read {
-		listing{c, t}.read(m.User)
+		listing{c, t}.onRead(m.User)
 		c.recordRead(t, m.User, now.Read)
 	}
-	if t.told != nil {
-		t.told.Cursors = append(t.told.Cursors, CursorMoved{
+	if t.report != nil {
+		t.report.Cursors = append(t.report.Cursors, CursorMoved{
 			App: h.App, Conversation: m.Conversation, User: m.User,
 			Read: now.Read, Delivered: now.Delivered, ReadStamp: now.ReadAt, DeliveredStamp: now.DeliveredAt, Origin: h.Origin,
-			Receipts: c.sharesCursors(), Receipt: m.asked(t, c, old, now),
+			Receipts: c.sharesCursors(), Receipt: m.receipts(t, c, old, now),
 		})
 	}
 	return now, true, kernel.None

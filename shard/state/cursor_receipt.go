@@ -12,14 +12,14 @@ const (
 	// one.
 	receiptMembers = 2
 	// One cursor move reports at most the newest maxReceipts messages, and scans at most maxReceiptScan to find them.
-	maxAsked     = 100
-	maxAskedLook = 300
+	maxReceipts    = 100
+	maxReceiptScan = 300
 )
 
 // receipts returns the other users' messages that requested a receipt and that the move has passed. The delivered ones
 // come first, then the read ones, each in order. The result is only reported to the senders, and is not stored.
-func (m *CursorMove) asked(t *txn, c *conversation, old, now cursorRow) []Asked {
-	if c.head.asked == 0 || c.head.members > receiptMembers || c.isTopic() {
+func (m *CursorMove) receipts(t *txn, c *conversation, old, now cursorRow) []Asked {
+	if c.head.lastReceiptSeq == 0 || c.head.members > receiptMembers || c.isTopic() {
 		return nil
 	}
 	joined := t.member(c.scope, m.User).JoinedSeq
@@ -33,11 +33,11 @@ func (m *CursorMove) asked(t *txn, c *conversation, old, now cursorRow) []Asked 
 
 // passed returns the newest messages in (after, upto] that requested a receipt.
 func (m *CursorMove) passed(t *txn, c *conversation, after, upto wire.Seq) []Asked {
-	if upto = min(upto, c.head.asked); upto <= after {
+	if upto = min(upto, c.head.lastReceiptSeq); upto <= after {
 		return nil
 	}
 	var found []Asked
-	looked := 0
+	scanned := 0
 	lo, hi := c.scope.Number(nil, tableMessage, uint64(after)+1), c.scope.Number(nil, tableMessage, uint64(upto)+1)
 	t.ScanBack(lo, hi, func(key, value []byte) bool {
 		one, err := decodeMessage(c.id(), wire.Seq(kernel.LastNumber(key)), value)
@@ -48,8 +48,8 @@ func (m *CursorMove) passed(t *txn, c *conversation, after, upto wire.Seq) []Ask
 		if one.Receipt && one.From != "" && one.From != m.User && one.visibleTo(m.User) {
 			found = append(found, Asked{ID: one.ID, Seq: one.Seq, From: one.From, Timestamp: one.Timestamp})
 		}
-		looked++
-		return len(found) < maxAsked && looked < maxAskedLook
+		scanned++
+		return len(found) < maxReceipts && scanned < maxReceiptScan
 	})
 	slices.Reverse(found)
 	return found

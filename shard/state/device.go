@@ -21,9 +21,9 @@ type LoginEnd struct {
 	ValidAfter int64 // milliseconds: access tokens issued before this are revoked
 }
 
-func (e *LoginEnd) fields(f *form) {
-	f.of(&e.At, &e.ValidAfter)
-	below(f, &e.Reason, wire.EndTokenExpired)
+func (e *LoginEnd) fields(f *fieldCodec) {
+	f.values(&e.At, &e.ValidAfter)
+	enumField(f, &e.Reason, wire.EndTokenExpired)
 }
 
 // DeviceInfo is the description that a device sends when it signs in.
@@ -35,9 +35,9 @@ type DeviceInfo struct {
 	PushID   string // the installation id or push token that a LeanCloud SDK has sent
 }
 
-func (d *DeviceInfo) fields(f *form) {
-	short(f, &d.Name)
-	f.of(&d.Platform, &d.Agent, &d.Tag, &d.PushID)
+func (d *DeviceInfo) fields(f *fieldCodec) {
+	idField(f, &d.Name)
+	f.values(&d.Platform, &d.Agent, &d.Tag, &d.PushID)
 }
 
 // Device is one of a user's devices.
@@ -55,8 +55,8 @@ type Device struct {
 	Token, Revoked uint64
 }
 
-func (d *Device) fields(f *form) {
-	f.of(&d.DeviceInfo, &d.SignedIn, &d.Since, &d.LastLogin, &d.End, &d.Token, &d.Revoked)
+func (d *Device) fields(f *fieldCodec) {
+	f.values(&d.DeviceInfo, &d.SignedIn, &d.Since, &d.LastLogin, &d.End, &d.Token, &d.Revoked)
 }
 
 // signOut ends the device's login. With revoke, access tokens issued earlier no longer sign it in.
@@ -84,20 +84,20 @@ type Devices struct {
 	Banned     bool  `json:"-"`
 }
 
-func (d *Devices) fields(f *form) {
-	several(f, &d.All)
-	f.of(&d.Unlisted, &d.ActiveAt, &d.Forgotten)
+func (d *Devices) fields(f *fieldCodec) {
+	listField(f, &d.All)
+	f.values(&d.Unlisted, &d.ActiveAt, &d.Forgotten)
 }
 
 // AppendDevices appends the encoding in which nodes send devices to each other.
 func AppendDevices(b []byte, d *Devices) []byte {
-	return appendForm(bin.AppendBool(bin.AppendVarint(b, d.ValidAfter), d.Banned), d)
+	return appendFields(bin.AppendBool(bin.AppendVarint(b, d.ValidAfter), d.Banned), d)
 }
 
 // ReadDevices reads what [AppendDevices] wrote.
 func ReadDevices(in *bin.Reader) Devices {
 	d := Devices{ValidAfter: in.Varint(), Banned: in.Bool()}
-	readForm(in, &d)
+	readFields(in, &d)
 	return d
 }
 

@@ -24,11 +24,11 @@ type SignInDevice struct {
 
 func (*SignInDevice) Kind() kernel.Kind         { return kindSignInDevice }
 func (c *SignInDevice) Subject() kernel.Subject { return ofUser(c.User) }
-func (c *SignInDevice) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *SignInDevice) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *SignInDevice) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *SignInDevice) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *SignInDevice) fields(f *form) {
-	f.of(&c.User, &c.DeviceInfo, &c.Login, &c.Token, &c.Max, &c.MaxOnPlatform)
+func (c *SignInDevice) fields(f *fieldCodec) {
+	f.values(&c.User, &c.DeviceInfo, &c.Login, &c.Token, &c.Max, &c.MaxOnPlatform)
 }
 
 // MaxDeviceInfoBytes bounds the total size of a [DeviceInfo].
@@ -78,12 +78,12 @@ type SignOutDevice struct {
 
 func (*SignOutDevice) Kind() kernel.Kind         { return kindSignOutDevice }
 func (c *SignOutDevice) Subject() kernel.Subject { return ofUser(c.User) }
-func (c *SignOutDevice) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *SignOutDevice) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *SignOutDevice) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *SignOutDevice) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *SignOutDevice) fields(f *form) {
-	short(f, &c.Device)
-	f.of(&c.User, &c.Others, &c.Login)
+func (c *SignOutDevice) fields(f *fieldCodec) {
+	idField(f, &c.Device)
+	f.values(&c.User, &c.Others, &c.Login)
 }
 
 func (c *SignOutDevice) apply(t *txn, h *kernel.Header) kernel.Result {

@@ -46,15 +46,15 @@ func (r *PairRules) appendIfSet(b []byte) []byte {
 	if *r == 0 {
 		return b
 	}
-	f := form{out: b}
-	below(&f, r, pairRulesEnd)
+	f := fieldCodec{out: b}
+	enumField(&f, r, pairRulesEnd)
 	return f.out
 }
 
 // readIfSet reads what appendIfSet wrote.
 func (r *PairRules) readIfSet(in *bin.Reader) {
 	if *r = 0; in.Len() > 0 {
-		below(&form{in: in}, r, pairRulesEnd)
+		enumField(&fieldCodec{in: in}, r, pairRulesEnd)
 	}
 }
 
@@ -68,12 +68,12 @@ type OpenPair struct {
 
 func (*OpenPair) Kind() kernel.Kind         { return kindOpenPair }
 func (c *OpenPair) Subject() kernel.Subject { return ofConversation(PairOf(c.User, c.Other)) }
-func (c *OpenPair) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *OpenPair) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *OpenPair) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *OpenPair) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *OpenPair) fields(f *form) {
-	f.of(&c.User, &c.Other, &c.RecallMillis)
-	below(f, &c.Rules, pairRulesEnd)
+func (c *OpenPair) fields(f *fieldCodec) {
+	f.values(&c.User, &c.Other, &c.RecallMillis)
+	enumField(f, &c.Rules, pairRulesEnd)
 }
 
 // checkTwo refuses a command unless it names two different users, and its actor is the first user or the app.
@@ -96,17 +96,17 @@ func (c *OpenPair) apply(t *txn, h *kernel.Header) kernel.Result {
 	existed := conv.live(t.Stamp) == kernel.None
 	if !existed || conv.head.members < 2 { // one of them was erased
 		var r kernel.Result
-		if conv, r = c.make(t, conv); r.Refusal != kernel.None {
+		if conv, r = c.create(t, conv); r.Refusal != kernel.None {
 			return r
 		}
 	}
 	return kernel.Result{Conversation: conv.id(), Existed: existed, Offset: conv.head.offset, Seq: conv.head.seq, Timestamp: conv.info.Created}
 }
 
-func (c *OpenPair) make(t *txn, conv *conversation) (*conversation, kernel.Result) {
+func (c *OpenPair) create(t *txn, conv *conversation) (*conversation, kernel.Result) {
 	users := []wire.UserID{c.User, c.Other}
-	if r, silent := estranged(t, t.Scope, t.Header.Actor, c.Rules); r != kernel.None && !silent {
-		return nil, refuseEstranged(r)
+	if r, silent := directChatRefusal(t, t.Scope, t.Header.Actor, c.Rules); r != kernel.None && !silent {
+		return nil, refuseDirectChat(r)
 	}
 	if outboxFull(t, &conversation{scope: t.Scope}, users) {
 		return nil, kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
@@ -114,10 +114,10 @@ func (c *OpenPair) make(t *txn, conv *conversation) (*conversation, kernel.Resul
 	if conv.live(t.Stamp) == kernel.None {
 		conv.update(t)
 	} else {
-		conv = c.found(t, conv)
+		conv = c.initConversation(t, conv)
 	}
-	b := loadBond(t, t.Scope)
-	b.name(c.User, c.Other)
+	b := loadRelationship(t, t.Scope)
+	b.setUsers(c.User, c.Other)
 	t.Put(t.Scope.Key(nil, tableBond), encodeRow(&b))
 	var added []wire.UserID
 	for _, user := range users {
@@ -137,10 +137,10 @@ func (c *OpenPair) make(t *txn, conv *conversation) (*conversation, kernel.Resul
 }
 
 // initConversation writes the conversation without its members. conv is its tombstone, or nil if it never existed.
-func (c *OpenPair) found(t *txn, conv *conversation) *conversation {
+func (c *OpenPair) initConversation(t *txn, conv *conversation) *conversation {
 	if conv == nil {
 		conv = &conversation{scope: t.Scope}
-		t.begin(conv)
+		t.addConversation(conv)
 	}
 	h := &conv.head
 	h.flags, h.gone, h.floorCount, h.bans, h.mutes, h.managers = 0, 0, h.count, 0, 0, 0
@@ -167,7 +167,7 @@ const erasedPeerLevel = 22
 // hasErasedPeer reports whether this is a direct chat that has lost a member, which only an erasure causes.
 func (c *conversation) hasErasedPeer() bool { return c.head.members < 2 && IsPair(c.id()) }
 
-// refuseSpeech returns the result, with an explanation, for a refusal from [conversation.speechOf].
+// refuseSpeech returns the result, with an explanation, for a refusal from [conversation.maySpeak].
 func (c *conversation) refuseSpeech(t *txn, r kernel.Refusal) kernel.Result {
 	if r == kernel.Forbidden && c.hasErasedPeer() && t.AtLevel(erasedPeerLevel) {
 		return kernel.Refuse(r, erasedPeerText)

@@ -7,11 +7,11 @@ import (
 
 // directChatRefusal refuses an actor who may not write to the other user of a direct chat, because of a block or
 // because they are not friends. If silent is set, the refusal must be hidden from the actor.
-func estranged(r kernel.Reader, s kernel.Scope, actor wire.UserID, rules PairRules) (_ kernel.Refusal, silent bool) {
+func directChatRefusal(r kernel.Reader, s kernel.Scope, actor wire.UserID, rules PairRules) (_ kernel.Refusal, silent bool) {
 	if actor == "" || !IsPair(wire.ConversationID(s.Root)) {
 		return kernel.None, false
 	}
-	b := loadBond(r, s)
+	b := loadRelationship(r, s)
 	switch own, other := b.sides(actor); {
 	case own.Blocks:
 		return kernel.Blocked, false
@@ -25,7 +25,7 @@ func estranged(r kernel.Reader, s kernel.Scope, actor wire.UserID, rules PairRul
 }
 
 // refuseDirectChat returns the result, with an explanation, for a refusal from directChatRefusal.
-func refuseEstranged(r kernel.Refusal) kernel.Result {
+func refuseDirectChat(r kernel.Refusal) kernel.Result {
 	if r == kernel.Blocked {
 		return kernel.Refuse(r, "one of the two blocks the other")
 	}
@@ -38,22 +38,22 @@ func (s People) Estranged(r Reader, rules PairRules) (silent bool, err error) {
 	if !IsPair(r.Conversation) {
 		return false, nil
 	}
-	err = s.read(r, func(c reading, _ *Access) (refusal kernel.Refusal) {
-		refusal, silent = estranged(c.v, c.scope, r.User, rules)
+	err = s.read(r, func(c conversationView, _ *Access) (refusal kernel.Refusal) {
+		refusal, silent = directChatRefusal(c.v, c.scope, r.User, rules)
 		return refusal
 	})
 	return silent, err
 }
 
 // maxDroppedScan bounds the dropped messages that one cursor move steps back over.
-const maxDroppedLook = 1000
+const maxDroppedScan = 1000
 
 // beforeDropped lowers the target of a user's cursor until it is not on a message that was dropped because they block
 // its sender. The sender would otherwise see that message as read. After maxDroppedScan such messages it returns the
 // original target, so that earlier messages can still be marked as read.
 func (c *conversation) beforeDropped(t *txn, user wire.UserID, from, to wire.Seq) wire.Seq {
 	seq := min(to, c.head.seq)
-	for range maxDroppedLook {
+	for range maxDroppedScan {
 		if seq <= from || c.head.journal.has(seq) { // dropped messages are targeted, and the journal has no targeted messages
 			return seq
 		}

@@ -34,7 +34,7 @@ func (s Groups) EachListed(ctx context.Context, app wire.AppID, user wire.UserID
 		if err != nil {
 			v.Fail(err)
 		} else if c := loadConversation(v, scope); c.live(v.Now()) == kernel.None && !c.banned(v, user) {
-			f(new(c.shown()))
+			f(new(c.describe()))
 		}
 	})
 	return v.Close()

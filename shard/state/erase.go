@@ -21,7 +21,7 @@ type Erase struct {
 
 func (*Erase) Kind() kernel.Kind { return kindErase }
 
-func (c *Erase) Subject() kernel.Subject { return ofRows(c.Rows) }
+func (c *Erase) Subject() kernel.Subject { return subjectOfRows(c.Rows) }
 
 func (c *Erase) Append(b []byte) []byte {
 	return appendRows(bin.AppendString(bin.AppendString(b, c.User), c.Conversation), c.Rows)
@@ -52,13 +52,13 @@ func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
 		result.Count++
 		switch conv := (roster{t.conversation(conversationScope(o.App, o.Conversation)), t}); {
 		case e.User == "":
-			eraseOf(conv, r.Key)
+			eraseConversationRow(conv, r.Key)
 		case o.User == e.User && !o.Timer:
 			eraseUser(t, userScope(o.App, o.User))
 		case e.owns(&o, r.Value):
-			eraseIn(conv, e.User, &o, r)
+			eraseOwnedRow(conv, e.User, &o, r)
 		default:
-			e.unname(conv, &o, r)
+			e.anonymizeRow(conv, &o, r)
 		}
 	}
 	return result
@@ -66,7 +66,7 @@ func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
 
 // eraseConversationRow destroys a conversation. Once all its members have been notified, it deletes the given row
 // instead.
-func eraseOf(c roster, key []byte) {
+func eraseConversationRow(c roster, key []byte) {
 	switch {
 	case c.conversation != nil && c.head.flags&headGone == 0:
 		c.destroy(c.t, false) // if this is refused, the next Erase retries it
@@ -104,12 +104,12 @@ func erasedHeadKey(s kernel.Scope) []byte {
 }
 
 // eraseOwnedRow deletes a row that belongs to the user, and updates the counts of its conversation.
-func eraseIn(c roster, user wire.UserID, o *RowOwner, r Row) {
+func eraseOwnedRow(c roster, user wire.UserID, o *RowOwner, r Row) {
 	erasure := &o.kind().user
 	if c.conversation == nil {
 		c.t.Discard(r.Key)
 		if kernel.KeyTable(r.Key) == tableLists {
-			tellContactErased(c.t, o.App, o.User)
+			notifyContactErased(c.t, o.App, o.User)
 		}
 		return
 	}
@@ -131,7 +131,7 @@ func eraseMember(c roster, user wire.UserID) {
 		c.update(c.t)
 		// Without roles a LeanCloud conversation needs no owner, and a successor could never leave it.
 		if !c.info.Policy.creatorOwns() || c.head.flags&headRoles != 0 {
-			c.handOver(user)
+			c.appointSuccessor(user)
 		}
 		c.removeMembers([]wire.UserID{user})
 	}
@@ -142,15 +142,15 @@ func eraseBan(c roster, user wire.UserID) { c.unban(user) }
 func eraseMute(c roster, user wire.UserID) { c.muteUser(user, mutedRow{}, false) }
 
 // decrementCount lowers a message's count for a reaction, a vote or a receipt that is erased.
-func uncount(c roster, o *RowOwner, value []byte) {
+func decrementCount(c roster, o *RowOwner, value []byte) {
 	a := readAside(o.rest, value)
 	switch m := loadMessage(c.t, c.scope, a.seq); {
 	case m == nil || m.More == nil:
-	case a.what == asideReaction:
-		forgetReaction(c.t, c.conversation, m, a.emoji)
-	case a.what == asideVote:
-		c.forgetVote(c.t, m, value)
-	case a.what == asideReceipt:
+	case a.kind == asideReaction:
+		uncountReaction(c.t, c.conversation, m, a.emoji)
+	case a.kind == asideVote:
+		c.uncountVote(c.t, m, value)
+	case a.kind == asideReceipt:
 		tally := loadTally(c.t, c.conversation, m)
 		tally.Read--
 		c.t.Put(asideKey(c.scope, m.Seq, asideTally), encodeRow(&tally))
@@ -158,8 +158,8 @@ func uncount(c roster, o *RowOwner, value []byte) {
 }
 
 // anonymizeRow replaces the user's id in a row with [Erased].
-func (e *Erasure) unname(c roster, o *RowOwner, r Row) {
-	c.t.Put(r.Key, e.without(o, r.Value))
+func (e *Erasure) anonymizeRow(c roster, o *RowOwner, r Row) {
+	c.t.Put(r.Key, e.anonymized(o, r.Value))
 	if after := o.kind().user.afterAnonymize; after != nil && c.conversation != nil {
 		after(c, e.User, r.Key)
 	}
@@ -171,7 +171,7 @@ func (e *Erasure) unname(c roster, o *RowOwner, r Row) {
 func anonymizeCreator(c roster, user wire.UserID, _ []byte) {
 	c.info.Creator = Erased
 	if !c.t.AtLevel(11) || !c.isGroupOfOnly(user) {
-		c.tellChanged(c.t)
+		c.reportChanged(c.t)
 		return
 	}
 	c.info.Name, c.info.Properties = "", nil
@@ -191,6 +191,6 @@ func eraseOwnMessage(c roster, _ wire.UserID, key []byte) {
 	c.noteRewritten(c.t, wire.Seq(kernel.LastNumber(key)))
 	c.dropSearchFilter(c.t, wire.Seq(kernel.LastNumber(key)))
 	if m := loadMessage(c.t, c.scope, wire.Seq(kernel.LastNumber(key))); m != nil && m.From == Erased && !m.Deleted {
-		takeAway(c.t, c.conversation, m)
+		replaceWithPlaceholder(c.t, c.conversation, m)
 	}
 }

@@ -64,7 +64,7 @@ func (s *scrubber) namesErased(value []byte) bool {
 
 // orphanedQuote removes a quote of a message that no longer exists. Before level 11, retention left such quotes behind.
 func (s *scrubber) orphanedQuote(o *RowOwner, value []byte) []byte {
-	if s.User == "" || len(value) == 0 || value[0] < messageVersion {
+	if s.User == "" || len(value) == 0 || value[0] < messageVersionMore {
 		return nil
 	}
 	m, err := decodeMessage(o.Conversation, 0, value)

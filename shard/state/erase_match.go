@@ -30,7 +30,7 @@ func (e *Erasure) Concerns(key, value []byte) bool {
 	case !ok || o.App != e.App:
 		return false
 	case e.User != "":
-		return e.owns(&o, value) || !o.Timer && e.without(&o, value) != nil
+		return e.owns(&o, value) || !o.Timer && e.anonymized(&o, value) != nil
 	default:
 		return e.concernsConversation(&o, value)
 	}
@@ -79,17 +79,17 @@ func keyIsByteAndUser(o *RowOwner, _ []byte, user wire.UserID) bool {
 	return len(o.rest) > 0 && string(o.rest[1:]) == string(user)
 }
 
-func asideIsUsers(o *RowOwner, value []byte, user wire.UserID) bool {
+func asideBelongsToUser(o *RowOwner, value []byte, user wire.UserID) bool {
 	return readAside(o.rest, value).user == user
 }
 
-func bondHasUser(_ *RowOwner, value []byte, user wire.UserID) bool {
-	var b bond
+func relationshipHasUser(_ *RowOwner, value []byte, user wire.UserID) bool {
+	var b relationship
 	return decodeRow(value, &b) == nil && (b.Sides[0].User == user || b.Sides[1].User == user)
 }
 
 // listRowBelongsToUser also matches the contact row that another user keeps about this one.
-func listRowIsUsers(o *RowOwner, _ []byte, user wire.UserID) bool {
+func listRowBelongsToUser(o *RowOwner, _ []byte, user wire.UserID) bool {
 	return o.User == user || bytes.Equal(o.rest, append([]byte{listContact}, user...))
 }
 
@@ -97,15 +97,15 @@ func listRowIsUsers(o *RowOwner, _ []byte, user wire.UserID) bool {
 // reactions, votes, receipts and similar metadata.
 type aside struct {
 	seq   wire.Seq
-	what  byte
+	kind  byte
 	emoji string
 	user  wire.UserID // empty: the row belongs to no user
 }
 
 func readAside(rest, value []byte) aside {
 	in := bin.NewReader(rest)
-	a := aside{seq: wire.Seq(in.Uint64()), what: in.Byte()}
-	switch a.what {
+	a := aside{seq: wire.Seq(in.Uint64()), kind: in.Byte()}
+	switch a.kind {
 	case asideReaction:
 		a.emoji = string(in.Take(int(in.Byte())))
 		a.user = wire.UserID(in.Rest())
@@ -123,7 +123,7 @@ func readAside(rest, value []byte) aside {
 }
 
 // anonymized returns the value with the user's id replaced by [Erased], or nil if the value does not name the user.
-func (e *Erasure) without(o *RowOwner, value []byte) []byte {
+func (e *Erasure) anonymized(o *RowOwner, value []byte) []byte {
 	names := o.kind().user.names
 	if names == nil {
 		return nil
@@ -141,7 +141,7 @@ func (e *Erasure) without(o *RowOwner, value []byte) []byte {
 }
 
 // stripErasedContent removes from a log entry any content that an erased user wrote.
-func unsaid(e *Entry) *Entry {
+func stripErasedContent(e *Entry) *Entry {
 	switch {
 	case e.Kind == EntryContact && slices.Contains(e.Users, Erased), e.Actor == Erased && (e.Kind == EntryApplied || e.Kind == EntryDecided):
 		e.Reason = ""
@@ -191,7 +191,7 @@ func usersInEntry(_ *RowOwner, value []byte) userFields {
 	if err != nil {
 		return userFields{}
 	}
-	return userFields{append(pointersTo(e.Users), &e.Actor), func() []byte { return appendEntryRow(nil, unsaid(e)) }}
+	return userFields{append(pointersTo(e.Users), &e.Actor), func() []byte { return appendEntryRow(nil, stripErasedContent(e)) }}
 }
 
 func usersInInfo(_ *RowOwner, value []byte) userFields {

@@ -143,7 +143,7 @@ type exportedRow struct {
 func (x *exportedRow) in(kind string, fields ...any) record.Record {
 	r := record.Of(kind, "conversation", x.Conversation)
 	if IsPair(x.Conversation) {
-		b := loadBond(x.rows, x.conversationScope())
+		b := loadRelationship(x.rows, x.conversationScope())
 		if own, other := b.sides(x.user); own.User == x.user {
 			r = r.With("with", other.User)
 		}
@@ -152,7 +152,7 @@ func (x *exportedRow) in(kind string, fields ...any) record.Record {
 }
 
 // read decodes the row's value. If that fails, so does the export.
-func (x *exportedRow) read(v formed) { readRow(x.rows, x.value, v) }
+func (x *exportedRow) read(v encodable) { readRow(x.rows, x.value, v) }
 
 func (x *exportedRow) lastNumber() uint64 { return kernel.LastNumber(x.key) }
 

@@ -81,8 +81,8 @@ func exportLastSent(x *exportedRow) record.Record {
 }
 
 // exportRelationship exports only the user's side, because the other side would reveal whether they are blocked.
-func exportBond(x *exportedRow) record.Record {
-	var b bond
+func exportRelationship(x *exportedRow) record.Record {
+	var b relationship
 	x.read(&b)
 	own, _ := b.sides(x.user)
 	if own.Tie == (Tie{}) { // the row may exist only because the other user blocks this one
@@ -104,7 +104,7 @@ func exportUndo(x *exportedRow) record.Record {
 	var row undoRow
 	x.read(&row)
 	until := record.Time(row.Until)
-	if undoIsUsers(x.RowOwner, x.value, x.user) {
+	if undoBelongsToUser(x.RowOwner, x.value, x.user) {
 		return x.in("removed_by_import", "was", importedAsName(x.rest[0]), "kept_until", until)
 	}
 	if UndoKind(x.rest[0]) != UndoMessage {

@@ -147,7 +147,7 @@ var asideExports = map[byte]func(*exportedRow) record.Record{
 }
 
 func exportAside(x *exportedRow) record.Record {
-	if describe := asideExports[readAside(x.rest, x.value).what]; describe != nil {
+	if describe := asideExports[readAside(x.rest, x.value).kind]; describe != nil {
 		return describe(x)
 	}
 	return nil

@@ -56,7 +56,7 @@ func exportRoom(x *exportedRow) record.Record {
 }
 
 func exportBroadcastCursor(x *exportedRow) record.Record {
-	return record.Of("broadcast_cursor", "name", string(x.rest), "seq", decoded(x, decodePlace))
+	return record.Of("broadcast_cursor", "name", string(x.rest), "seq", decoded(x, decodeBroadcastCursor))
 }
 
 func exportRinging(x *exportedRow) record.Record {
@@ -92,7 +92,7 @@ func blockRecord(blocked bool) record.Record {
 var listExports = map[byte]func(x *exportedRow, id string) record.Record{
 	listHead: nil, listOrder: nil, listWarm: nil, listInbox: nil,
 	listChat: exportChat, listLabels: exportLabels, listContact: exportContact, listRead: exportRequestsRead,
-	listApplied: func(_ *exportedRow, id string) record.Record {
+	listJoinRequests: func(_ *exportedRow, id string) record.Record {
 		return record.Of("join_requests_to_decide", "conversation", id)
 	},
 }

@@ -31,7 +31,7 @@ type Blob struct {
 	Bucket string
 }
 
-func (b *Blob) fields(f *form) { f.of(&b.Name, &b.Size, &b.Sum, &b.Bucket) }
+func (b *Blob) fields(f *fieldCodec) { f.values(&b.Name, &b.Size, &b.Sum, &b.Bucket) }
 
 // Thumbnail is a smaller copy of an image.
 type Thumbnail struct {
@@ -40,7 +40,7 @@ type Thumbnail struct {
 	Width, Height uint32
 }
 
-func (t *Thumbnail) fields(f *form) { f.of(&t.Blob, &t.Type, &t.Width, &t.Height) }
+func (t *Thumbnail) fields(f *fieldCodec) { f.values(&t.Blob, &t.Type, &t.Width, &t.Height) }
 
 // FileHeader is the metadata that an uploader sends before a file's content.
 type FileHeader struct {
@@ -48,7 +48,7 @@ type FileHeader struct {
 	Size       int64
 }
 
-func (h *FileHeader) fields(f *form) { f.of(&h.Name, &h.Type, &h.Size) }
+func (h *FileHeader) fields(f *fieldCodec) { f.values(&h.Name, &h.Type, &h.Size) }
 
 // PartSize returns the size of each part but the last.
 func (h *FileHeader) PartSize() int64 {
@@ -63,9 +63,9 @@ type FileMedia struct {
 	Thumbnails    []Thumbnail // the smallest first
 }
 
-func (m *FileMedia) fields(f *form) {
-	f.of(&m.Format, &m.Width, &m.Height, &m.Millis)
-	several(f, &m.Thumbnails)
+func (m *FileMedia) fields(f *fieldCodec) {
+	f.values(&m.Format, &m.Width, &m.Height, &m.Millis)
+	listField(f, &m.Thumbnails)
 }
 
 // File is a file that was uploaded for a conversation.
@@ -82,9 +82,9 @@ type File struct {
 	Copy     FileCopy `json:",omitzero"`
 }
 
-func (v *File) fields(f *form) {
-	f.of(&v.FileHeader, &v.FileMedia, &v.Owner, &v.Secret, &v.Expires, &v.Finished, &v.Seq, &v.Dropped)
-	several(f, &v.Parts)
+func (v *File) fields(f *fieldCodec) {
+	f.values(&v.FileHeader, &v.FileMedia, &v.Owner, &v.Secret, &v.Expires, &v.Finished, &v.Seq, &v.Dropped)
+	listField(f, &v.Parts)
 	v.copyField(f)
 }
 
@@ -123,9 +123,9 @@ type FileRef struct {
 	ID           string
 }
 
-func (r *FileRef) fields(f *form) {
-	f.of(&r.Conversation)
-	short(f, &r.ID)
+func (r *FileRef) fields(f *fieldCodec) {
+	f.values(&r.Conversation)
+	idField(f, &r.ID)
 }
 
 // Subject implements [kernel.Command] for the commands about a file.
@@ -149,7 +149,7 @@ func DecodeFile(b []byte) (*File, error) {
 	return file, decodeRow(b, file)
 }
 
-func fileIsUsers(_ *RowOwner, value []byte, user wire.UserID) bool {
+func fileBelongsToUser(_ *RowOwner, value []byte, user wire.UserID) bool {
 	file, err := DecodeFile(value)
 	return err == nil && (file.Owner == user || file.Copy.Author == user)
 }
@@ -224,7 +224,7 @@ func startsWithLetters(b []byte, letters string) bool {
 
 // disableFileElements changes the content type of a streamed text that looks like it has file elements, so that it is
 // treated as ordinary text. Those files never passed checkFiles.
-func (m *Message) unnameFiles(t *txn) {
+func (m *Message) disableFileElements(t *txn) {
 	if t.AtLevel(notificationsLevel) && wire.IsPlain(ShownType(m.ContentType)) && MayNameFiles(m.Body) {
 		m.ContentType = "text/markdown"
 	}

@@ -15,16 +15,16 @@ type FileCopy struct {
 	Within string
 }
 
-func (c *FileCopy) fields(f *form) {
-	f.of(&c.Author, &c.Merged)
-	short(f, &c.Within)
+func (c *FileCopy) fields(f *fieldCodec) {
+	f.values(&c.Author, &c.Merged)
+	idField(f, &c.Within)
 }
 
 // copyField encodes or decodes the last field of a file's row. An uploaded file omits it, which keeps the encoding from
 // before level 13.
-func (v *File) copyField(f *form) {
+func (v *File) copyField(f *fieldCodec) {
 	if v.Copy != (FileCopy{}) || f.in != nil && f.in.Len() > 0 {
-		f.of(&v.Copy)
+		f.values(&v.Copy)
 	}
 }
 
@@ -48,9 +48,9 @@ type BeginCopy struct {
 }
 
 func (*BeginCopy) Kind() kernel.Kind        { return kindBeginCopy }
-func (c *BeginCopy) Append(b []byte) []byte { return appendForm(b, c) }
-func (c *BeginCopy) Decode(in *bin.Reader)  { readForm(in, c) }
-func (c *BeginCopy) fields(f *form)         { f.of(&c.BeginUpload, &c.Copy) }
+func (c *BeginCopy) Append(b []byte) []byte { return appendFields(b, c) }
+func (c *BeginCopy) Decode(in *bin.Reader)  { readFields(in, c) }
+func (c *BeginCopy) fields(f *fieldCodec)   { f.values(&c.BeginUpload, &c.Copy) }
 
 func (c *BeginCopy) apply(t *txn, h *kernel.Header) kernel.Result {
 	if c.Copy.Within != "" {

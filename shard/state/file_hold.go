@@ -29,15 +29,15 @@ func (*HoldFiles) Kind() kernel.Kind { return kindHoldFiles }
 func (c *HoldFiles) Subject() kernel.Subject { return ofConversation(c.Conversation) }
 
 // Append implements [kernel.Command].
-func (c *HoldFiles) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *HoldFiles) Append(b []byte) []byte { return appendFields(b, c) }
 
 // Decode implements [kernel.Command].
-func (c *HoldFiles) Decode(in *bin.Reader) { readForm(in, c) }
+func (c *HoldFiles) Decode(in *bin.Reader) { readFields(in, c) }
 
-func (c *HoldFiles) fields(f *form) {
-	f.of(&c.Conversation, &c.Seq, &c.Release)
-	short(f, &c.Report)
-	either(f, &c.IDs, kernel.AppendIDs, func(in *bin.Reader) []string { return kernel.ReadIDs[string](in, MaxFilesPerMessage) })
+func (c *HoldFiles) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Seq, &c.Release)
+	idField(f, &c.Report)
+	customField(f, &c.IDs, kernel.AppendIDs, func(in *bin.Reader) []string { return kernel.ReadIDs[string](in, MaxFilesPerMessage) })
 }
 
 func (c *HoldFiles) apply(t *txn, h *kernel.Header) kernel.Result {

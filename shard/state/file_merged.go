@@ -31,10 +31,10 @@ type MergedMessage struct {
 
 func (m *MergedMessage) isExtended() bool { return m.Editor != "" || m.Forwarded }
 
-func (m *MergedMessage) extendedFields(f *form) { f.of(&m.Editor, &m.Forwarded) }
+func (m *MergedMessage) extendedFields(f *fieldCodec) { f.values(&m.Editor, &m.Forwarded) }
 
-func (m *MergedMessage) fields(f *form) {
-	f.of(&m.Position, &m.From, &m.Face.Name, &m.Face.Avatar, &m.Timestamp, &m.ContentType, &m.Body, &m.Custom)
+func (m *MergedMessage) fields(f *fieldCodec) {
+	f.values(&m.Position, &m.From, &m.Face.Name, &m.Face.Avatar, &m.Timestamp, &m.ContentType, &m.Body, &m.Custom)
 	if f.extended {
 		m.extendedFields(f)
 	}
@@ -42,14 +42,14 @@ func (m *MergedMessage) fields(f *form) {
 
 // Size estimates the size of the copy, in bytes.
 func (m *MergedMessage) Size() int {
-	return sizeBeside + len(m.Editor) + len(m.Face.Name) + len(m.Face.Avatar) + len(m.ContentType) + len(m.Body) + len(m.Custom)
+	return frameOverheadBytes + len(m.Editor) + len(m.Face.Name) + len(m.Face.Avatar) + len(m.ContentType) + len(m.Body) + len(m.Custom)
 }
 
 func mergedPrefix(s kernel.Scope, id string) []byte {
 	return kernel.AppendShort(s.Key(nil, tableMerged), id)
 }
 
-func mergedIsUsers(_ *RowOwner, value []byte, user wire.UserID) bool {
+func mergedBelongsToUser(_ *RowOwner, value []byte, user wire.UserID) bool {
 	var m MergedMessage
 	return decodeRow(value, &m) == nil && m.From == user
 }
@@ -71,12 +71,12 @@ type AddMerged struct {
 }
 
 func (*AddMerged) Kind() kernel.Kind        { return kindAddMerged }
-func (c *AddMerged) Append(b []byte) []byte { return appendForm(b, c) }
-func (c *AddMerged) Decode(in *bin.Reader)  { readForm(in, c) }
+func (c *AddMerged) Append(b []byte) []byte { return appendFields(b, c) }
+func (c *AddMerged) Decode(in *bin.Reader)  { readFields(in, c) }
 
-func (c *AddMerged) fields(f *form) {
-	f.of(&c.FileRef, &c.Finish)
-	several(f, &c.Messages)
+func (c *AddMerged) fields(f *fieldCodec) {
+	f.values(&c.FileRef, &c.Finish)
+	listField(f, &c.Messages)
 	// The extended fields of all messages follow, unless none has any.
 	if f.hasTail(slices.ContainsFunc(c.Messages, func(m MergedMessage) bool { return m.isExtended() })) {
 		for i := range c.Messages {

@@ -16,12 +16,12 @@ type BeginUpload struct {
 }
 
 func (*BeginUpload) Kind() kernel.Kind        { return kindBeginUpload }
-func (c *BeginUpload) Append(b []byte) []byte { return appendForm(b, c) }
-func (c *BeginUpload) Decode(in *bin.Reader)  { readForm(in, c) }
+func (c *BeginUpload) Append(b []byte) []byte { return appendFields(b, c) }
+func (c *BeginUpload) Decode(in *bin.Reader)  { readFields(in, c) }
 
-func (c *BeginUpload) fields(f *form) {
-	f.of(&c.FileRef, &c.Header, &c.Secret)
-	below(f, &c.Rules, pairRulesEnd)
+func (c *BeginUpload) fields(f *fieldCodec) {
+	f.values(&c.FileRef, &c.Header, &c.Secret)
+	enumField(f, &c.Rules, pairRulesEnd)
 }
 
 func (c *BeginUpload) apply(t *txn, h *kernel.Header) kernel.Result { return c.begin(t, h, FileCopy{}) }
@@ -34,8 +34,8 @@ func (c *BeginUpload) begin(t *txn, h *kernel.Header, origin FileCopy) kernel.Re
 	if r := conv.maySend(t, h.Actor); r != kernel.None {
 		return conv.refuseSpeech(t, r)
 	}
-	if r, silent := estranged(t, conv.scope, h.Actor, c.Rules); r != kernel.None && !silent {
-		return refuseEstranged(r)
+	if r, silent := directChatRefusal(t, conv.scope, h.Actor, c.Rules); r != kernel.None && !silent {
+		return refuseDirectChat(r)
 	}
 	file := loadFile(t, conv.scope, c.ID)
 	switch {
@@ -73,9 +73,9 @@ type AddFilePart struct {
 }
 
 func (*AddFilePart) Kind() kernel.Kind        { return kindAddFilePart }
-func (c *AddFilePart) Append(b []byte) []byte { return appendForm(b, c) }
-func (c *AddFilePart) Decode(in *bin.Reader)  { readForm(in, c) }
-func (c *AddFilePart) fields(f *form)         { f.of(&c.FileRef, &c.Index, &c.Part) }
+func (c *AddFilePart) Append(b []byte) []byte { return appendFields(b, c) }
+func (c *AddFilePart) Decode(in *bin.Reader)  { readFields(in, c) }
+func (c *AddFilePart) fields(f *fieldCodec)   { f.values(&c.FileRef, &c.Index, &c.Part) }
 
 func (c *AddFilePart) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv, file, refused := ownFile(t, c.ID)
@@ -105,9 +105,9 @@ type FinishUpload struct {
 }
 
 func (*FinishUpload) Kind() kernel.Kind        { return kindFinishUpload }
-func (c *FinishUpload) Append(b []byte) []byte { return appendForm(b, c) }
-func (c *FinishUpload) Decode(in *bin.Reader)  { readForm(in, c) }
-func (c *FinishUpload) fields(f *form)         { f.of(&c.FileRef, &c.Media) }
+func (c *FinishUpload) Append(b []byte) []byte { return appendFields(b, c) }
+func (c *FinishUpload) Decode(in *bin.Reader)  { readFields(in, c) }
+func (c *FinishUpload) fields(f *fieldCodec)   { f.values(&c.FileRef, &c.Media) }
 
 func (c *FinishUpload) apply(t *txn, _ *kernel.Header) kernel.Result {
 	conv, file, refused := ownFile(t, c.ID)
@@ -142,12 +142,12 @@ type DropFile struct {
 }
 
 func (*DropFile) Kind() kernel.Kind        { return kindDropFile }
-func (c *DropFile) Append(b []byte) []byte { return appendForm(b, c) }
-func (c *DropFile) Decode(in *bin.Reader)  { readForm(in, c) }
+func (c *DropFile) Append(b []byte) []byte { return appendFields(b, c) }
+func (c *DropFile) Decode(in *bin.Reader)  { readFields(in, c) }
 
-func (c *DropFile) fields(f *form) {
-	f.of(&c.FileRef)
-	below(f, &c.Step, dropStepEnd)
+func (c *DropFile) fields(f *fieldCodec) {
+	f.values(&c.FileRef)
+	enumField(f, &c.Step, dropStepEnd)
 }
 
 func (c *DropFile) apply(t *txn, h *kernel.Header) kernel.Result {

@@ -57,7 +57,7 @@ func forms() []sample {
 	pushed.Recalled, pushed.Push = false, []byte(`{"alert":"Tea"}`)
 	ruled := info
 	ruled.Policy, _ = NewPolicy(PresetBasic)
-	ruled.Policy, ruled.Patched = ruled.Policy.ruled(RulesRoles), 1e12+3
+	ruled.Policy, ruled.Patched = ruled.Policy.withRules(RulesRoles), 1e12+3
 	cameFrom := ruled
 	cameFrom.Brought, cameFrom.Heard = 1e12, 1e12-1
 	quiet := Member{User: "ann", Role: RoleMember, Joined: 1e12, JoinedOffset: 3, JoinedSeq: 1, Muted: true, Quiet: true}
@@ -79,13 +79,13 @@ func forms() []sample {
 		formOf("head", head{flags: headMuted, seq: 300, offset: 310, timestamp: 1e12, count: 290, members: 3, floorOffset: 20, floorSeq: 10, floorCount: 9, gone: 1},
 			func(h head) []byte { return appendHead(nil, &h) }, decodeHead),
 		formOf("info", info, func(i Info) []byte { return appendInfo(nil, &i) }, decodeInfo),
-		formOf("head, version 2", head{flags: headRoles, seq: 3, offset: 4, members: 2, asked: 3, bans: 300, mutes: 2, managers: 1},
+		formOf("head, version 2", head{flags: headRoles, seq: 3, offset: 4, members: 2, lastReceiptSeq: 3, bans: 300, mutes: 2, managers: 1},
 			func(h head) []byte { return appendHead(nil, &h) }, decodeHead),
 		formOf("head, version 5", head{seq: 302, offset: 312, timestamp: 1e12 + 900, count: 2, journal: sampleJournal()},
 			func(h head) []byte { return appendHead(nil, &h) }, decodeHead),
 		formOf("head, version 3", head{seq: 3, offset: 1<<32 + 4, gaps: gaps{{0, 2}, {4, 1<<32 + 4}}},
 			func(h head) []byte { return appendHead(nil, &h) }, decodeHead),
-		formOf("begin of new logs", wire.Offset(1<<32), func(o wire.Offset) []byte { return appendBegin(nil, o) }, decodeBegin),
+		formOf("begin of new logs", wire.Offset(1<<32), func(o wire.Offset) []byte { return appendStartOffset(nil, o) }, decodeStartOffset),
 		formOf("info, version 2", ruled, func(i Info) []byte { return appendInfo(nil, &i) }, decodeInfo),
 		formOf("member, version 2", quiet, func(m Member) []byte { return appendMember(nil, &m) },
 			func(b []byte) (Member, error) { return decodeMember("ann", b) }),
@@ -99,9 +99,9 @@ func forms() []sample {
 		formOf("message, with push data", &pushed, writeMessage, readMessage),
 		formOf("message, with corrected times", redated(pushed), writeMessage, readMessage),
 		formOf("info, version 3", cameFrom, func(i Info) []byte { return appendInfo(nil, &i) }, decodeInfo),
-		formOf("brought in", true, func(added bool) []byte { return appendBrought(nil, added) }, decodeBrought),
+		formOf("brought in", true, func(added bool) []byte { return appendPlainMarker(nil, added) }, decodePlainMarker),
 		formOf("import marker with an origin", ImportOrigin{App: "source", Loose: true, Seen: 1e12},
-			func(o ImportOrigin) []byte { return appendMarker(nil, broughtNote{added: true, origin: o}) },
+			func(o ImportOrigin) []byte { return appendMarker(nil, importMarker{added: true, origin: o}) },
 			func(b []byte) (ImportOrigin, error) {
 				n, err := decodeMarker(b)
 				return n.origin, err
@@ -267,7 +267,7 @@ func goldenKeys(b *strings.Builder) {
 		{"banned", s.Name(nil, tableBanned, "ann")},
 		{"muted", s.Name(nil, tableMuted, "ann")},
 		{"device cursor", deviceCursorKey(s, "ann", "d1")},
-		{"brought in", roster{conversation: c}.noteKey(ImportedMember, "ann")},
+		{"brought in", roster{conversation: c}.markerKey(ImportedMember, "ann")},
 	} {
 		fmt.Fprintf(b, "%s: %s\n", k.name, hex.EncodeToString(k.key))
 	}

@@ -98,7 +98,7 @@ func (c *ImportConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Forbidden, "only the app brings in what was elsewhere")
 	case !ok || c.Preset > PresetTemporary || c.Rules >= rulesEnd:
 		return kernel.Refuse(kernel.Invalid, "no such kind of conversation, or no such rules")
-	case !c.Preset.fits(c.ID):
+	case !c.Preset.allowsID(c.ID):
 		return kernel.Refuse(kernel.Invalid, "the id is that of another kind of conversation")
 	case !policy.Members && len(c.Members) > 0:
 		return kernel.Refuse(kernel.Invalid, "this kind of conversation stores no members")
@@ -118,11 +118,11 @@ func (c *ImportConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	c.Members = distinct(c.Members)
 	s := conversationScope(h.App, c.ID)
 	if old := t.conversation(s); old != nil {
-		return c.renew(t, old)
+		return c.updateExisting(t, old)
 	}
-	policy = policy.ruled(c.Rules)
+	policy = policy.withRules(c.Rules)
 	policy.MemberLimit = max(policy.MemberLimit, c.MemberLimit)
-	return c.make(t, &conversation{scope: s, info: Info{
+	return c.create(t, &conversation{scope: s, info: Info{
 		Policy: policy, Name: c.Name, Creator: c.Creator, Created: c.Created, Updated: c.Updated, Unique: c.Unique,
 		Properties: sortedProperties(c.Properties), Brought: c.Updated, Heard: c.Heard,
 	}})
@@ -144,7 +144,7 @@ func (c *ImportConversation) Expires() int64 {
 }
 
 // create writes a new conversation.
-func (c *ImportConversation) make(t *txn, conv *conversation) kernel.Result {
+func (c *ImportConversation) create(t *txn, conv *conversation) kernel.Result {
 	if conv.info.Expires = c.Expires(); conv.info.Expires != 0 {
 		conv.info.Policy.TTLMillis = conv.info.Expires - c.Created
 		if conv.info.Expires <= t.Stamp {
@@ -154,20 +154,20 @@ func (c *ImportConversation) make(t *txn, conv *conversation) kernel.Result {
 	if outboxFull(t, conv, c.Members) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
-	t.begin(conv)
+	t.addConversation(conv)
 	if conv.info.Expires != 0 {
 		t.SetTimer(conv.info.Expires, timerExpire, conv.scope.Key(nil, tableHead))
 	}
 	conv.writeInfo(t)
 	conv.append(t, &Entry{Kind: EntryCreated})
 	result := kernel.Result{Conversation: c.ID, Timestamp: conv.info.Updated, Count: 1}
-	result.Users = roster{conv, t}.bring(c.Members, c.Quiet)
+	result.Users = roster{conv, t}.importMembers(c.Members, c.Quiet)
 	result.Offset = conv.head.offset
 	return result
 }
 
 // importMembers adds members from the source, and returns the users who were refused.
-func (c roster) bring(users, quiet []wire.UserID) []kernel.UserResult {
+func (c roster) importMembers(users, quiet []wire.UserID) []kernel.UserResult {
 	added, skipped := c.addable(users)
 	c.add(added, c.roleOnReturn)
 	for _, u := range added {
@@ -176,21 +176,21 @@ func (c roster) bring(users, quiet []wire.UserID) []kernel.UserResult {
 			m.Quiet = true
 			c.t.writeMember(c.scope, m)
 		}
-		c.note(ImportedMember, u, true)
+		c.markImported(ImportedMember, u, true)
 	}
 	if len(added) > 0 {
 		offerMembers(c.t, c.conversation)
 	}
 	return slices.DeleteFunc(skipped, func(u kernel.UserResult) bool {
 		if u.Refusal == kernel.Exists {
-			c.note(ImportedMember, u.User, false)
+			c.markImported(ImportedMember, u.User, false)
 		}
 		return u.Refusal == kernel.Exists
 	})
 }
 
 // updateExisting updates a conversation that already exists.
-func (c *ImportConversation) renew(t *txn, conv *conversation) kernel.Result {
+func (c *ImportConversation) updateExisting(t *txn, conv *conversation) kernel.Result {
 	if r := conv.live(t.Stamp); r != kernel.None {
 		return kernel.Refuse(r, "it has ended here")
 	}
@@ -198,7 +198,7 @@ func (c *ImportConversation) renew(t *txn, conv *conversation) kernel.Result {
 	if conv.info.Brought == 0 || conv.info.Policy.Preset != c.Preset {
 		return result
 	}
-	come, left := c.difference(t, conv)
+	joining, left := c.diffMembers(t, conv)
 	members := roster{conv, t}
 	var gone []wire.UserID
 	for _, one := range left {
@@ -206,24 +206,24 @@ func (c *ImportConversation) renew(t *txn, conv *conversation) kernel.Result {
 			gone = append(gone, one.user)
 		}
 	}
-	if outboxFull(t, conv, append(slices.Clone(come), gone...)) {
+	if outboxFull(t, conv, append(slices.Clone(joining), gone...)) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
 	for _, one := range left {
-		members.forget(ImportedMember, one.user)
+		members.deleteMarker(ImportedMember, one.user)
 	}
 	updated, newer := conv.info.Updated, c.After == "" && c.Updated > conv.info.Updated
-	if !newer && len(come)+len(gone) == 0 {
+	if !newer && len(joining)+len(gone) == 0 {
 		return result
 	}
-	c.refresh(t, conv, newer, len(come))
+	c.updateInfo(t, conv, newer, len(joining))
 	for some := range slices.Chunk(gone, wire.MaxMembersAdded) { // the limit of users in one log entry
 		members.removeMembers(some)
 	}
 	if len(gone) > 0 {
 		offerMembers(t, conv)
 	}
-	result.Users = members.bring(come, c.Quiet)
+	result.Users = members.importMembers(joining, c.Quiet)
 	if c.After != "" { // only the first command advances Updated; later ones date their entries with Patched
 		conv.info.Updated, conv.info.Patched = updated, conv.info.Updated
 		conv.writeInfo(t)
@@ -234,17 +234,17 @@ func (c *ImportConversation) renew(t *txn, conv *conversation) kernel.Result {
 
 // updateInfo updates the conversation's info from the source. joining is the number of members that are about to be
 // added.
-func (c *ImportConversation) refresh(t *txn, conv *conversation, newer bool, come int) {
+func (c *ImportConversation) updateInfo(t *txn, conv *conversation, newer bool, joining int) {
 	if newer {
 		conv.info.Name, conv.info.Properties = c.Name, sortedProperties(c.Properties)
 	}
 	limit := c.MemberLimit
 	if c.More || c.After != "" { // members who have left may be removed only by a later command
-		limit = max(limit, min(conv.head.members+uint32(come), maxMemberLimit))
+		limit = max(limit, min(conv.head.members+uint32(joining), maxMemberLimit))
 	}
 	conv.info.Policy.MemberLimit = max(conv.info.Policy.MemberLimit, limit)
 	conv.info.Brought, conv.info.Heard = max(conv.info.Brought, c.Updated), max(conv.info.Heard, c.Heard)
-	conv.info.Updated = conv.info.next(c.Updated)
+	conv.info.Updated = conv.info.nextChangeTime(c.Updated)
 	conv.writeInfo(t)
 	if newer {
 		conv.append(t, &Entry{Kind: EntryUpdated})
@@ -253,13 +253,13 @@ func (c *ImportConversation) refresh(t *txn, conv *conversation, newer bool, com
 
 // diffMembers returns the users who have joined in the source since the last import, and the markers of those who have
 // left.
-func (c *ImportConversation) difference(t *txn, conv *conversation) (come []wire.UserID, left []broughtNote) {
+func (c *ImportConversation) diffMembers(t *txn, conv *conversation) (joining []wire.UserID, left []importMarker) {
 	members := roster{conv, t}
-	there := map[wire.UserID]bool{}
+	inSource := map[wire.UserID]bool{}
 	for _, u := range c.Members {
-		there[u] = true
-		if !members.noted(ImportedMember, u) {
-			come = append(come, u)
+		inSource[u] = true
+		if !members.hasMarker(ImportedMember, u) {
+			joining = append(joining, u)
 		}
 	}
 	upto := wire.UserID("") // empty: to the end of the list
@@ -267,7 +267,7 @@ func (c *ImportConversation) difference(t *txn, conv *conversation) (come []wire
 		upto = slices.Max(c.Members)
 	}
 	if c.Preset == PresetSystem || c.More && upto == "" { // subscribers are imported from a separate list
-		return come, nil
+		return joining, nil
 	}
-	return come, slices.DeleteFunc(members.notes(ImportedMember, c.After, upto), func(one broughtNote) bool { return there[one.user] })
+	return joining, slices.DeleteFunc(members.markers(ImportedMember, c.After, upto), func(one importMarker) bool { return inSource[one.user] })
 }

@@ -16,7 +16,7 @@ type ImportOrigin struct {
 	Seen  int64  `json:",omitempty"` // when it existed in the source, in milliseconds since 1970
 }
 
-func (o *ImportOrigin) fields(f *form) { f.of(&o.App, &o.Loose, &o.Seen) }
+func (o *ImportOrigin) fields(f *fieldCodec) { f.values(&o.App, &o.Loose, &o.Seen) }
 
 // With combines two origins of the same item.
 func (o ImportOrigin) With(other ImportOrigin) ImportOrigin {
@@ -38,7 +38,7 @@ type ImportVersion struct {
 	Taken   int64 // when the row was read; 0: not known
 }
 
-func (v *ImportVersion) fields(f *form) { f.of(&v.Updated, &v.Taken) }
+func (v *ImportVersion) fields(f *fieldCodec) { f.values(&v.Updated, &v.Taken) }
 
 // ImportBase is a conversation as the source last had it: the base of a three-way merge. The
 // importing node computes it. The base of each set of users is in its markers (import_marker.go).
@@ -52,9 +52,9 @@ type ImportBase struct {
 	Orphaned int64 // when an import found it deleted in the source, but kept it here; 0: never
 }
 
-func (b *ImportBase) fields(f *form) {
-	f.of(&b.Origin, &b.Version, &b.Members, &b.Quiet, &b.Pending, &b.Orphaned)
-	several(f, &b.Columns)
+func (b *ImportBase) fields(f *fieldCodec) {
+	f.values(&b.Origin, &b.Version, &b.Members, &b.Quiet, &b.Pending, &b.Orphaned)
+	listField(f, &b.Columns)
 }
 
 // BaseColumn is the base of the name or of a property. The digest of an absent value is 0.
@@ -67,7 +67,7 @@ type BaseColumn struct {
 	Restored  bool   `json:",omitempty"` // an undo has replaced Source by Here; never with Undecided; needs format level 21
 }
 
-func (c *BaseColumn) fields(f *form) {
+func (c *BaseColumn) fields(f *fieldCodec) {
 	const undecided, restored, end = 1, 2, 3
 	var status byte
 	if c.Undecided {
@@ -75,11 +75,11 @@ func (c *BaseColumn) fields(f *form) {
 	} else if c.Restored {
 		status = restored
 	}
-	f.of(&c.Name, &c.Source, &c.Conflict)
-	if below(f, &status, end); f.in != nil {
+	f.values(&c.Name, &c.Source, &c.Conflict)
+	if enumField(f, &status, end); f.in != nil {
 		c.Undecided, c.Restored = status == undecided, status == restored
 	}
-	f.of(&c.Here)
+	f.values(&c.Here)
 }
 
 // BaseSet identifies the list of users that a set was last merged with.
@@ -88,7 +88,7 @@ type BaseSet struct {
 	Digest  uint64
 }
 
-func (s *BaseSet) fields(f *form) { f.of(&s.Version, &s.Digest) }
+func (s *BaseSet) fields(f *fieldCodec) { f.values(&s.Version, &s.Digest) }
 
 // importRecord is the row of [tableImportBase].
 type importRecord struct {
@@ -99,7 +99,9 @@ type importRecord struct {
 	Trimmed  int64  // the source timestamp of the newest imported message that retention has removed
 }
 
-func (r *importRecord) fields(f *form) { f.of(&r.Base, &r.Revision, &r.Synced, &r.Edited, &r.Trimmed) }
+func (r *importRecord) fields(f *fieldCodec) {
+	f.values(&r.Base, &r.Revision, &r.Synced, &r.Edited, &r.Trimmed)
+}
 
 // ImportDrift is how far a conversation's times may be ahead of the source's after imports below format level 15, in
 // milliseconds. Each imported row with the same updatedAt could add one millisecond.

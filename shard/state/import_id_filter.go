@@ -11,37 +11,37 @@ import (
 // into it. It lets an import skip the lookup for most new ids. Nearly all messages are imported only once, and looking
 // up a missing row reads every level of the store. The filter is only in memory, and never changes the result of a
 // command.
-type givenIDs struct {
-	parts []*kernel.Filter // oldest first; each is twice as large as the previous one
-	round uint64           // starts at 1, and increases with each reset
+type importedIDFilter struct {
+	parts      []*kernel.Filter // oldest first; each is twice as large as the previous one
+	generation uint64           // starts at 1, and increases with each reset
 }
 
 const (
-	firstGiven = 4 << 10
-	givenParts = 10 // about 4 million ids in 8 MB
+	firstFilterSize = 4 << 10
+	maxFilterParts  = 10 // about 4 million ids in 8 MB
 	// maxLoadedIDs bounds the ids of one conversation that are loaded into the filter. A conversation with more ids
 	// bypasses the filter.
-	mostGiven = 1000
+	maxLoadedIDs = 1000
 )
 
 // reset empties the filter. Every conversation must then load its ids again.
-func (g *givenIDs) forget() { g.parts, g.round = nil, g.round+1 }
+func (g *importedIDFilter) reset() { g.parts, g.generation = nil, g.generation+1 }
 
-func (g *givenIDs) add(h uint64) {
+func (g *importedIDFilter) add(h uint64) {
 	switch n := len(g.parts); {
 	case n == 0:
-		g.parts = append(g.parts, kernel.NewFilter(firstGiven))
+		g.parts = append(g.parts, kernel.NewFilter(firstFilterSize))
 	case !g.parts[n-1].Full():
-	case n < givenParts:
-		g.parts = append(g.parts, kernel.NewFilter(firstGiven<<n))
+	case n < maxFilterParts:
+		g.parts = append(g.parts, kernel.NewFilter(firstFilterSize<<n))
 	default:
-		g.forget()
+		g.reset()
 		return
 	}
 	g.parts[len(g.parts)-1].Add(h)
 }
 
-func (g *givenIDs) mayHave(h uint64) bool {
+func (g *importedIDFilter) mayHave(h uint64) bool {
 	for _, p := range g.parts {
 		if p.MayHave(h) {
 			return true
@@ -53,8 +53,8 @@ func (g *givenIDs) mayHave(h uint64) bool {
 // indexImported writes the row that maps a message's id to its sequence, for an id that was not generated here.
 func (c *conversation) indexImported(t *txn, m *Message) {
 	t.KeyBuf = c.scope.Name(t.KeyBuf[:0], tableImported, string(m.ID))
-	if c.given == t.given.round {
-		t.given.add(xxhash.Sum64(t.KeyBuf))
+	if c.idFilterGeneration == t.importedIDs.generation {
+		t.importedIDs.add(xxhash.Sum64(t.KeyBuf))
 	}
 	t.ValBuf = appendImported(t.ValBuf[:0], m.Seq)
 	t.Put(t.KeyBuf, t.ValBuf)
@@ -64,7 +64,7 @@ func (c *conversation) indexImported(t *txn, m *Message) {
 func (c *conversation) findImported(t *txn, id wire.MessageID) *Message {
 	if seq, made := id.Seq(c.id()); (!made || seq > c.head.seq) && c.loadImportedIDs(t) {
 		t.KeyBuf = c.scope.Name(t.KeyBuf[:0], tableImported, string(id))
-		if !t.given.mayHave(xxhash.Sum64(t.KeyBuf)) {
+		if !t.importedIDs.mayHave(xxhash.Sum64(t.KeyBuf)) {
 			return nil
 		}
 	}
@@ -74,17 +74,17 @@ func (c *conversation) findImported(t *txn, id wire.MessageID) *Message {
 // loadImportedIDs reports whether the filter has all imported ids of the conversation. It loads them once, unless there
 // are more than maxLoadedIDs.
 func (c *conversation) loadImportedIDs(t *txn) bool {
-	if c.given == t.given.round || c.manyGiven {
-		return c.given == t.given.round
+	if c.idFilterGeneration == t.importedIDs.generation || c.tooManyImportedIDs {
+		return c.idFilterGeneration == t.importedIDs.generation
 	}
 	lo := c.scope.Key(nil, tableImported)
-	keys := keysOf(t, lo, kernel.PrefixEnd(lo), mostGiven+1)
-	if c.manyGiven = len(keys) > mostGiven; c.manyGiven {
+	keys := keysOf(t, lo, kernel.PrefixEnd(lo), maxLoadedIDs+1)
+	if c.tooManyImportedIDs = len(keys) > maxLoadedIDs; c.tooManyImportedIDs {
 		return false
 	}
-	c.given = t.given.round
+	c.idFilterGeneration = t.importedIDs.generation
 	for _, key := range keys {
-		t.given.add(xxhash.Sum64(key))
+		t.importedIDs.add(xxhash.Sum64(key))
 	}
-	return c.given == t.given.round
+	return c.idFilterGeneration == t.importedIDs.generation
 }

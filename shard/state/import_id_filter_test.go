@@ -29,7 +29,7 @@ func TestMessagesComeOnce(t *testing.T) {
 		return came
 	}
 	known := 0
-	for _, upto := range []int{300, 900, mostGiven + 500} {
+	for _, upto := range []int{300, 900, maxLoadedIDs + 500} {
 		for _, id := range talks {
 			if came := bring(id, max(known-200, 0), upto); came[ImportAdded] != upto-known || came[ImportThere] != min(known, 200) {
 				t.Errorf("%s, %d to %d: %v", id, known, upto, came)
@@ -47,11 +47,11 @@ func TestMessagesComeOnce(t *testing.T) {
 // TestGivenIDsFull: with more ids than there is room for, nothing is known any more, and then
 // what comes.
 func TestGivenIDsFull(t *testing.T) {
-	g := givenIDs{round: 1}
+	g := importedIDFilter{generation: 1}
 	n := uint64(0)
-	for ; g.round == 1; n++ {
+	for ; g.generation == 1; n++ {
 		g.add(n * 0x9e3779b97f4a7c15)
-		if last := n / 2 * 0x9e3779b97f4a7c15; g.round == 1 && !g.mayHave(last) {
+		if last := n / 2 * 0x9e3779b97f4a7c15; g.generation == 1 && !g.mayHave(last) {
 			t.Fatalf("%d was added", n/2)
 		}
 	}

@@ -15,11 +15,11 @@ type CreateImported struct {
 
 func (*CreateImported) Kind() kernel.Kind         { return kindCreateImported }
 func (c *CreateImported) Subject() kernel.Subject { return c.Row.Subject() }
-func (c *CreateImported) Append(b []byte) []byte  { return appendForm(c.Row.Append(b), &c.Base) }
+func (c *CreateImported) Append(b []byte) []byte  { return appendFields(c.Row.Append(b), &c.Base) }
 
 func (c *CreateImported) Decode(in *bin.Reader) {
 	c.Row.Decode(in)
-	readForm(in, &c.Base)
+	readFields(in, &c.Base)
 }
 
 func (c *CreateImported) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -34,7 +34,7 @@ func (c *CreateImported) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	for _, u := range c.Row.Quiet {
 		if t.member(scope, u).Quiet {
-			roster{conv, t}.note(ImportedQuiet, u, true)
+			roster{conv, t}.markImported(ImportedQuiet, u, true)
 		}
 	}
 	conv.writeImportRecord(t, &importRecord{Base: c.Base, Revision: 1, Synced: conv.info.Updated})
@@ -61,14 +61,14 @@ type MergeConversation struct {
 
 func (*MergeConversation) Kind() kernel.Kind         { return kindMergeConversation }
 func (c *MergeConversation) Subject() kernel.Subject { return ofConversation(c.ID) }
-func (c *MergeConversation) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *MergeConversation) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *MergeConversation) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *MergeConversation) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *MergeConversation) fields(f *form) {
-	f.of(&c.ID, &c.IfRevision, &c.IfColumns, &c.Base, &c.Updated, &c.Heard, &c.Name, &c.Properties)
+func (c *MergeConversation) fields(f *fieldCodec) {
+	f.values(&c.ID, &c.IfRevision, &c.IfColumns, &c.Base, &c.Updated, &c.Heard, &c.Name, &c.Properties)
 	if f.hasTail(c.Import != 0 || len(c.Undo) > 0) {
-		f.of(&c.Import)
-		several(f, &c.Undo)
+		f.values(&c.Import)
+		listField(f, &c.Undo)
 	}
 }
 
@@ -94,7 +94,7 @@ func (c *MergeConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	if info, updated := &conv.info, min(c.Updated, t.Stamp); updated > 0 {
 		info.Name, info.Properties = c.Name, sortedProperties(c.Properties)
 		info.Brought, info.Heard = max(info.Brought, updated), max(info.Heard, min(c.Heard, t.Stamp))
-		info.Updated = info.next(updated)
+		info.Updated = info.nextChangeTime(updated)
 		conv.writeInfo(t)
 		if conv.columnsDigest() != c.IfColumns {
 			conv.append(t, &Entry{Kind: EntryUpdated})

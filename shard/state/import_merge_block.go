@@ -19,14 +19,14 @@ type MergeBlock struct {
 
 func (*MergeBlock) Kind() kernel.Kind         { return kindMergeBlock }
 func (c *MergeBlock) Subject() kernel.Subject { return ofUser(c.User) }
-func (c *MergeBlock) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *MergeBlock) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *MergeBlock) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *MergeBlock) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *MergeBlock) fields(f *form) {
-	f.of(&c.User, &c.Conversation, &c.Origin)
-	below(f, &c.Op, mergeOpEnd)
+func (c *MergeBlock) fields(f *fieldCodec) {
+	f.values(&c.User, &c.Conversation, &c.Origin)
+	enumField(f, &c.Op, mergeOpEnd)
 	if f.hasTail(c.Import != 0) {
-		f.of(&c.Import)
+		f.values(&c.Import)
 	}
 }
 
@@ -42,9 +42,9 @@ type blockMarker struct {
 
 func (m *blockMarker) isExtended() bool { return m.Import != 0 || m.Until != 0 || m.Version != 0 }
 
-func (m *blockMarker) fields(f *form) {
-	if f.of(&m.InSource, &m.Origin); f.extended {
-		f.of(&m.Import, &m.Until, &m.Version)
+func (m *blockMarker) fields(f *fieldCodec) {
+	if f.values(&m.InSource, &m.Origin); f.extended {
+		f.values(&m.Import, &m.Until, &m.Version)
 	}
 }
 

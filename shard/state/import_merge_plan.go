@@ -11,8 +11,8 @@ import (
 // usersPlan lists the changes that a [MergeUsers] makes. Apply and the preview both use it, so they cannot disagree.
 type usersPlan struct {
 	result  kernel.Result
-	change  []wire.UserID // users to add to the set, or to remove from it
-	markers []broughtNote // markers to write, or to delete
+	change  []wire.UserID  // users to add to the set, or to remove from it
+	markers []importMarker // markers to write, or to delete
 }
 
 func (c *MergeUsers) plan(r kernel.Reader, conv *conversation) *usersPlan {

@@ -41,18 +41,18 @@ type MergeUsers struct {
 
 func (*MergeUsers) Kind() kernel.Kind         { return kindMergeUsers }
 func (c *MergeUsers) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *MergeUsers) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *MergeUsers) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *MergeUsers) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *MergeUsers) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *MergeUsers) fields(f *form) {
-	f.of(&c.Conversation, &c.Origin, &c.IfRevision, &c.Last)
-	unsigned(f, &c.As)
-	below(f, &c.Op, mergeOpEnd)
-	several(f, &c.Users)
-	several(f, &c.Since)
-	several(f, &c.Unblocked)
+func (c *MergeUsers) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Origin, &c.IfRevision, &c.Last)
+	uintField(f, &c.As)
+	enumField(f, &c.Op, mergeOpEnd)
+	listField(f, &c.Users)
+	listField(f, &c.Since)
+	listField(f, &c.Unblocked)
 	if f.hasTail(c.Import != 0) {
-		f.of(&c.Import)
+		f.values(&c.Import)
 	}
 }
 
@@ -84,8 +84,8 @@ func (c *MergeUsers) apply(t *txn, h *kernel.Header) kernel.Result {
 			members.writeMarker(c.As, m)
 			continue
 		}
-		if members.forget(c.As, m.user); c.As == ImportedMember {
-			members.forget(ImportedQuiet, m.user)
+		if members.deleteMarker(c.As, m.user); c.As == ImportedMember {
+			members.deleteMarker(ImportedQuiet, m.user)
 		}
 	}
 	return plan.result
@@ -102,7 +102,7 @@ func (c *MergeUsers) change(members roster, users []wire.UserID) {
 		return
 	}
 	if c.As == ImportedUnread {
-		c.asImport().unread(members, users)
+		c.asImport().importUnread(members, users)
 		return
 	}
 	members.withoutEdit(0, func() {
@@ -122,7 +122,7 @@ func (c *MergeUsers) change(members roster, users []wire.UserID) {
 func (c roster) withoutEdit(stamp int64, change func()) {
 	info := &c.info
 	updated := info.Updated
-	info.Updated = info.next(stamp)
+	info.Updated = info.nextChangeTime(stamp)
 	change()
 	info.Updated, info.Patched = updated, info.Updated
 	c.writeInfo(c.t)
@@ -135,17 +135,17 @@ func (c *MergeUsers) add(members roster, users []wire.UserID) {
 			members.info.Policy.MemberLimit = uint32(all)
 		}
 		members.add(users, members.roleOnReturn)
-		c.asImport().date(members)
+		c.asImport().backdateMembers(members)
 		offerMembers(members.t, members.conversation)
 	case ImportedQuiet:
 		for _, u := range users {
-			members.notify(members.t.member(members.scope, u), true, false)
+			members.setNotifications(members.t.member(members.scope, u), true, false)
 		}
 	case ImportedBlocked:
-		members.forgetMemberships(users)
-		c.asImport().take(members, users)
+		members.unmarkMemberships(users)
+		c.asImport().addToSet(members, users)
 	default:
-		c.asImport().take(members, users)
+		c.asImport().addToSet(members, users)
 	}
 }
 
@@ -153,12 +153,12 @@ func (c *MergeUsers) remove(members roster, users []wire.UserID) {
 	t := members.t
 	switch c.As {
 	case ImportedMember:
-		members.forgetMemberships(users)
+		members.unmarkMemberships(users)
 		members.removeMembers(users)
 		offerMembers(t, members.conversation)
 	case ImportedQuiet:
 		for _, u := range users {
-			members.notify(t.member(members.scope, u), false, false)
+			members.setNotifications(t.member(members.scope, u), false, false)
 		}
 	case ImportedManager:
 		for _, u := range users {
@@ -173,22 +173,22 @@ func (c *MergeUsers) remove(members roster, users []wire.UserID) {
 		for _, u := range users {
 			members.unban(u)
 		}
-		members.tellBans(users, members.append(t, &Entry{Kind: EntryUnbanned, Users: users}), false)
+		members.notifyBans(users, members.append(t, &Entry{Kind: EntryUnbanned, Users: users}), false)
 	}
 }
 
 // unmarkMemberships removes members from the merge base before an import removes them from the conversation. Otherwise
 // the loss of their role and settings would look like a change made here, and a later import would not restore them
 // when the members return.
-func (c roster) forgetMemberships(users []wire.UserID) {
+func (c roster) unmarkMemberships(users []wire.UserID) {
 	for _, u := range users {
 		role := c.t.member(c.scope, u).Role
 		if role != RoleNone {
-			c.forget(ImportedMember, u)
-			c.forget(ImportedQuiet, u)
+			c.deleteMarker(ImportedMember, u)
+			c.deleteMarker(ImportedQuiet, u)
 		}
 		if role == RoleManager {
-			c.forget(ImportedManager, u)
+			c.deleteMarker(ImportedManager, u)
 		}
 	}
 }

@@ -15,9 +15,9 @@ type replacedRow struct {
 
 func (r *replacedRow) isExtended() bool { return len(r.Undone) > 0 }
 
-func (r *replacedRow) fields(f *form) {
-	if f.of(&r.At); f.extended {
-		several(f, &r.Undone)
+func (r *replacedRow) fields(f *fieldCodec) {
+	if f.values(&r.At); f.extended {
+		listField(f, &r.Undone)
 	}
 }
 

@@ -158,11 +158,11 @@ func (c *ImportMessages) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	result := kernel.Result{Conversation: c.Conversation, Data: make([]byte, 0, len(c.Messages))}
 	for i := range c.Messages {
-		came := roster{conv, t}.bringMessage(&c.Messages[i], c)
-		if came != ImportThere {
+		outcome := roster{conv, t}.importMessage(&c.Messages[i], c)
+		if outcome != ImportThere {
 			result.Count++
 		}
-		result.Data = append(result.Data, byte(came))
+		result.Data = append(result.Data, byte(outcome))
 	}
 	result.Seq, result.Offset, result.Timestamp = conv.head.seq, conv.head.offset, conv.head.timestamp
 	return result
@@ -182,16 +182,16 @@ func (m *ImportedMessage) check(now int64) kernel.Result {
 }
 
 // importMessage imports one message and returns the outcome.
-func (c roster) bringMessage(from *ImportedMessage, by *ImportMessages) Import {
+func (c roster) importMessage(from *ImportedMessage, by *ImportMessages) Import {
 	t := c.t
 	old := c.findImported(t, from.ID)
-	if old != nil && from.says(old) || c.overrides(t, old, from, from.Digest) {
+	if old != nil && from.sameContent(old) || c.overrides(t, old, from, from.Digest) {
 		return ImportThere
 	}
 	if old != nil {
 		if !by.HoldChanges {
 			c.recordMessage(by.Import, old, from)
-			from.fill(old)
+			from.copyContentTo(old)
 			c.writeMessage(t, old)
 		}
 		return ImportChanged
@@ -204,23 +204,23 @@ func (c roster) bringMessage(from *ImportedMessage, by *ImportMessages) Import {
 	m := t.newMessage()
 	m.Seq, m.Offset, m.Timestamp, m.Brought = h.seq, h.offset, h.timestamp, from.Timestamp
 	m.ID, m.From = from.ID, from.From
-	from.fill(m)
+	from.copyContentTo(m)
 	if m.Imported = m.ID != wire.NewMessageID(c.id(), m.Timestamp, m.Seq); m.Imported {
 		c.indexImported(t, m)
 	}
-	c.keep(t, m, before)
-	t.pastGrew = true
+	c.storeNewMessage(t, m, before)
+	t.appMessagesStale = true
 	return ImportAdded
 }
 
 // sameContent reports whether a stored message has the same content as the source's. It compares the bodies too,
 // because not every edit sets a time.
-func (m *ImportedMessage) says(there *Message) bool {
-	return m.Edited == there.Edited && m.Recalled == there.Recalled && bytes.Equal(m.Body, there.Body) && m.ContentType == there.ContentType
+func (m *ImportedMessage) sameContent(stored *Message) bool {
+	return m.Edited == stored.Edited && m.Recalled == stored.Recalled && bytes.Equal(m.Body, stored.Body) && m.ContentType == stored.ContentType
 }
 
 // copyContentTo copies the source's content into a stored message.
-func (m *ImportedMessage) fill(to *Message) {
+func (m *ImportedMessage) copyContentTo(to *Message) {
 	to.Edited, to.Recalled, to.Body, to.ContentType = m.Edited, m.Recalled, slices.Clone(m.Body), m.ContentType
 	to.Mentions, to.MentionAll = distinct(m.Mentions), m.MentionAll
 	if m.Recalled {

@@ -21,11 +21,11 @@ type RetractConversation struct {
 
 func (*RetractConversation) Kind() kernel.Kind         { return kindRetractConversation }
 func (c *RetractConversation) Subject() kernel.Subject { return ofConversation(c.ID) }
-func (c *RetractConversation) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *RetractConversation) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *RetractConversation) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *RetractConversation) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *RetractConversation) fields(f *form) {
-	f.of(&c.ID, &c.If.Updated, &c.If.Offset, &c.Import, &c.Proven)
+func (c *RetractConversation) fields(f *fieldCodec) {
+	f.values(&c.ID, &c.If.Updated, &c.If.Offset, &c.Import, &c.Proven)
 }
 
 // deletionUndo marks a retracted conversation. After a revival it stays until all members are notified.
@@ -36,7 +36,7 @@ type deletionUndo struct {
 	Next    wire.UserID // the first member who has yet to be notified; empty: none
 }
 
-func (d *deletionUndo) fields(f *form) { f.of(&d.Proven, &d.Offset, &d.Revived, &d.Next) }
+func (d *deletionUndo) fields(f *fieldCodec) { f.values(&d.Proven, &d.Offset, &d.Revived, &d.Next) }
 
 func (c *RetractConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv := t.conversation(conversationScope(h.App, c.ID))
@@ -50,11 +50,11 @@ func (c *RetractConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Invalid, "the conversation is temporary, or was not imported")
 	case r.Refusal != kernel.None:
 		return r
-	case outboxFull(t, conv, conv.someMembers(t, removedAtOnce)):
+	case outboxFull(t, conv, conv.someMembers(t, removeBatchSize)):
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
 	offset := conv.markGone(t, false)
-	conv.info.Patched = conv.info.next(t.Stamp)
+	conv.info.Patched = conv.info.nextChangeTime(t.Stamp)
 	conv.writeInfo(t)
 	deleteAll(t, conv.scope.Key(nil, tableCall))
 	deleteAll(t, conv.scope.Key(nil, tableScheduled))
@@ -81,7 +81,7 @@ func (c *conversation) stored(r kernel.Reader, now int64) kernel.Refusal {
 
 // purge destroys a retracted conversation permanently.
 func (c *conversation) purge(t *txn) kernel.Refusal {
-	users := c.someMembers(t, removedAtOnce)
+	users := c.someMembers(t, removeBatchSize)
 	if outboxFull(t, c, users) {
 		return kernel.Backlogged
 	}
@@ -110,7 +110,7 @@ func (c roster) revive(row *undoRow, inSource bool) {
 	c.head.flags, c.head.gone = c.head.flags&^headGone, 0
 	t.invalidate(c.scope.App, c.id(), 0)
 	if c.head.flags&headListed != 0 { // its chat list timer may have fired while it was retracted
-		listing(c).begin(atOnce)
+		listing(c).begin(dueImmediately)
 	}
 	c.withoutEdit(t.Stamp, func() { c.append(t, &Entry{Kind: EntryCreated}) })
 	row.Deletion.Revived, row.Deletion.Next = true, ""
@@ -133,7 +133,7 @@ func (c roster) announce(row *undoRow) {
 		c.rejoin(users)
 	} else {
 		for _, u := range users {
-			outboxMembership(t, c.conversation, membershipChange{user: u, offset: c.head.offset, stamp: c.head.gone, gone: true})
+			enqueueMembership(t, c.conversation, membershipChange{user: u, offset: c.head.offset, stamp: c.head.gone, gone: true})
 		}
 	}
 	if row.Deletion.Next = next; next != "" {
@@ -157,7 +157,7 @@ func (c roster) rejoin(users []wire.UserID) {
 			m := c.t.member(c.scope, u)
 			m.JoinedOffset = offset
 			c.t.writeMember(c.scope, m)
-			outboxMembership(c.t, c.conversation, membershipChange{user: u, member: true, offset: offset, stamp: c.info.Updated})
+			enqueueMembership(c.t, c.conversation, membershipChange{user: u, member: true, offset: offset, stamp: c.info.Updated})
 		}
 	})
 }
@@ -165,11 +165,11 @@ func (c roster) rejoin(users []wire.UserID) {
 // membersFrom returns a batch of members that starts at first, and the first member of the next batch, if any.
 func (c roster) membersFrom(first wire.UserID) (users []wire.UserID, next wire.UserID) {
 	prefix := c.scope.Key(nil, tableMember)
-	for _, key := range keysOf(c.t, c.scope.Name(nil, tableMember, string(first)), kernel.PrefixEnd(prefix), removedAtOnce+1) {
+	for _, key := range keysOf(c.t, c.scope.Name(nil, tableMember, string(first)), kernel.PrefixEnd(prefix), removeBatchSize+1) {
 		users = append(users, wire.UserID(key[len(prefix):]))
 	}
-	if len(users) > removedAtOnce {
-		return users[:removedAtOnce], users[removedAtOnce]
+	if len(users) > removeBatchSize {
+		return users[:removeBatchSize], users[removeBatchSize]
 	}
 	return users, ""
 }

@@ -38,8 +38,8 @@ const (
 )
 
 func (*UndoImport) Kind() kernel.Kind        { return kindUndoImport }
-func (c *UndoImport) Append(b []byte) []byte { return appendForm(b, c) }
-func (c *UndoImport) Decode(in *bin.Reader)  { readForm(in, c) }
+func (c *UndoImport) Append(b []byte) []byte { return appendFields(b, c) }
+func (c *UndoImport) Decode(in *bin.Reader)  { readFields(in, c) }
 
 func (c *UndoImport) Subject() kernel.Subject {
 	if c.What == UndoBlock {
@@ -48,10 +48,10 @@ func (c *UndoImport) Subject() kernel.Subject {
 	return ofConversation(c.Conversation)
 }
 
-func (c *UndoImport) fields(f *form) {
-	f.of(&c.Conversation, &c.Import, &c.Blocker, &c.InSource)
-	below(f, &c.What, UndoBlock+1)
-	several(f, &c.Keys)
+func (c *UndoImport) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Import, &c.Blocker, &c.InSource)
+	enumField(f, &c.What, UndoBlock+1)
+	listField(f, &c.Keys)
 }
 
 // undoItem is an [undoRow] with its key.
@@ -129,7 +129,7 @@ func (c *UndoImport) restore(conv roster, items []*undoItem) bool {
 	t := conv.t
 	switch {
 	case c.What == UndoDeletion:
-		if outboxFull(t, conv.conversation, conv.someMembers(t, removedAtOnce)) {
+		if outboxFull(t, conv.conversation, conv.someMembers(t, removeBatchSize)) {
 			return false
 		}
 		conv.revive(&items[0].undoRow, c.InSource)

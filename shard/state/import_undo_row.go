@@ -42,9 +42,9 @@ type undoRow struct {
 	Message  messageUndo
 }
 
-func (r *undoRow) fields(f *form) {
-	f.of(&r.Import, &r.Until, &r.Deletion, &r.User, &r.Message)
-	several(f, &r.Columns)
+func (r *undoRow) fields(f *fieldCodec) {
+	f.values(&r.Import, &r.Until, &r.Deletion, &r.User, &r.Message)
+	listField(f, &r.Columns)
 }
 
 func undoKey(s kernel.Scope, kind UndoKind, numbers ...uint64) []byte {
@@ -87,7 +87,7 @@ func sweepUndo(t *txn, w kernel.Timer) kernel.Refusal {
 	return kernel.None
 }
 
-func undoIsUsers(o *RowOwner, value []byte, user wire.UserID) bool {
+func undoBelongsToUser(o *RowOwner, value []byte, user wire.UserID) bool {
 	return keyIsByteAndUser(o, value, user) && UndoKind(o.rest[0]).isSet()
 }
 

@@ -156,7 +156,7 @@ func TestUndoKeepsWhatAMemberHadHiddenAndRead(t *testing.T) {
 }
 
 func TestRetractionOfALargeGroup(t *testing.T) {
-	s, users := newUndoScenario(t), numberedUsers(2*removedAtOnce+1)
+	s, users := newUndoScenario(t), numberedUsers(2*removeBatchSize+1)
 	for some := range slices.Chunk(users, wire.MaxMembersAdded) {
 		s.done("", &MergeUsers{Conversation: "old", As: ImportedMember, Users: some})
 	}
@@ -170,7 +170,7 @@ func TestRetractionOfALargeGroup(t *testing.T) {
 		{func() { s.retract(); s.undo(1) }, len(users)}, // before all members are notified
 		{func() { s.retract(); s.undo(1); s.done("", &DestroyConversation{ID: "old"}); s.undo(1) }, 0},
 	} {
-		if step.run(); len(s.outbox()) > removedAtOnce {
+		if step.run(); len(s.outbox()) > removeBatchSize {
 			t.Errorf("step %d notifies %d users at once", i, len(s.outbox()))
 		}
 		if s.wait(0); s.checkMemberships(users) != step.members {

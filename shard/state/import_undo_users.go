@@ -16,7 +16,7 @@ type userUndo struct {
 	Changed        bool    // the user has since been added to the set or removed from it again
 }
 
-func (u *userUndo) fields(f *form) { f.of(&u.Member, &u.Cursor, &u.Hidden, &u.Changed) }
+func (u *userUndo) fields(f *fieldCodec) { f.values(&u.Member, &u.Cursor, &u.Hidden, &u.Changed) }
 
 func userUndoKey(s kernel.Scope, as ImportedAs, user wire.UserID) []byte {
 	return append(undoKey(s, UndoKind(as)), user...)
@@ -93,7 +93,7 @@ func usersOfUndo(items []*undoItem) (users []wire.UserID) {
 func (c roster) restoreUsers(as ImportedAs, items []*undoItem) {
 	(&MergeUsers{As: as}).add(c, usersOfUndo(items))
 	for _, item := range items {
-		c.forget(as, item.user())
+		c.deleteMarker(as, item.user())
 		switch m := c.t.member(c.scope, item.user()); {
 		case as == ImportedMember:
 			c.restoreMember(m, item)
@@ -112,13 +112,13 @@ func (c roster) restoreMember(m *member, item *undoItem) {
 	m.Nickname, m.Joined, m.JoinedSeq, m.Quiet, m.More = was.Nickname, was.Joined, was.JoinedSeq, was.Quiet, was.More
 	c.replaceMuting(m.User, Muting{}, m.more().Muting) // its timer may have fired meanwhile
 	c.t.writeMember(c.scope, m)
-	if was.Role == RoleOwner && m.Role != RoleOwner && c.hasOwnerBut(m.User) {
+	if was.Role == RoleOwner && m.Role != RoleOwner && c.hasOwnerExcept(m.User) {
 		was.Role = RoleManager
 	}
 	if was.Role > m.Role {
 		c.setRole(m, was.Role)
 	} else {
-		c.enrol(m)
+		c.updateOfficerIndex(m)
 	}
 	if item.User.Cursor != nil {
 		c.t.Put(c.scope.Name(nil, tableCursor, string(m.User)), item.User.Cursor)

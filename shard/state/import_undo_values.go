@@ -18,7 +18,7 @@ type ColumnUndo struct {
 	Became uint64 // digest of what the import has written
 }
 
-func (c *ColumnUndo) fields(f *form) { f.of(&c.Name, &c.Before, &c.Was, &c.Became) }
+func (c *ColumnUndo) fields(f *fieldCodec) { f.values(&c.Name, &c.Before, &c.Was, &c.Became) }
 
 // recordColumns adds overwritten columns to an import's undo row. If the import overwrites a column twice in a row, the
 // original value is kept.
@@ -48,9 +48,9 @@ type messageUndo struct {
 	Became      uint64 // digest of what the import has written
 }
 
-func (u *messageUndo) fields(f *form) {
-	f.of(&u.Body, &u.ContentType, &u.MentionAll, &u.Edited, &u.Became)
-	several(f, &u.Mentions)
+func (u *messageUndo) fields(f *fieldCodec) {
+	f.values(&u.Body, &u.ContentType, &u.MentionAll, &u.Edited, &u.Became)
+	listField(f, &u.Mentions)
 }
 
 // Digest identifies the message's content. Digests are stored.

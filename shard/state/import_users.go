@@ -68,19 +68,19 @@ func (c *ImportUsers) apply(t *txn, h *kernel.Header) kernel.Result {
 	if conv.info.Brought == 0 {
 		return result
 	}
-	fresh := slices.DeleteFunc(distinct(c.Users), func(u wire.UserID) bool { return c.isKnown(members, u) })
+	fresh := slices.DeleteFunc(distinct(c.Users), func(u wire.UserID) bool { return c.alreadyImported(members, u) })
 	if len(fresh) == 0 {
 		return result
 	}
 	if c.As == ImportedUnread {
-		result.Users = c.unread(members, fresh)
+		result.Users = c.importUnread(members, fresh)
 		result.Existed, result.Count = false, uint64(len(fresh)-len(result.Users))
 		return result
 	}
 	if outboxFull(t, conv, fresh) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
-	members.withoutEdit(0, func() { result.Users = c.take(members, fresh) })
+	members.withoutEdit(0, func() { result.Users = c.addToSet(members, fresh) })
 	result.Existed, result.Count = false, uint64(len(fresh)-len(result.Users))
 	result.Offset, result.Timestamp = conv.head.offset, conv.info.Updated
 	return result
@@ -104,20 +104,20 @@ func (c *ImportUsers) check(conv *conversation, h *kernel.Header) kernel.Result 
 
 // alreadyImported reports whether a user can be skipped, because they were imported before or are already in the set.
 // In the second case it writes their marker.
-func (c *ImportUsers) isKnown(members roster, u wire.UserID) bool {
-	if members.noted(c.As, u) {
+func (c *ImportUsers) alreadyImported(members roster, u wire.UserID) bool {
+	if members.hasMarker(c.As, u) {
 		return true
 	}
-	so := c.isSo(members, u)
-	if so {
-		members.note(c.As, u, false)
+	restricted := c.alreadyRestricted(members, u)
+	if restricted {
+		members.markImported(c.As, u, false)
 	}
-	return so
+	return restricted
 }
 
 // alreadyRestricted reports whether a user already has the mute or ban that is being imported, so that no log entry is
 // needed.
-func (c *ImportUsers) isSo(members roster, u wire.UserID) bool {
+func (c *ImportUsers) alreadyRestricted(members roster, u wire.UserID) bool {
 	switch {
 	case c.As == ImportedBlocked:
 		return members.banned(members.t, u)
@@ -132,19 +132,19 @@ func (c *ImportUsers) isSo(members roster, u wire.UserID) bool {
 }
 
 // addToSet adds the users to the set, and returns those who were refused.
-func (c *ImportUsers) take(members roster, users []wire.UserID) (refused []kernel.UserResult) {
+func (c *ImportUsers) addToSet(members roster, users []wire.UserID) (refused []kernel.UserResult) {
 	if c.As == ImportedMember {
-		refused = members.bring(users, nil)
-		c.date(members)
+		refused = members.importMembers(users, nil)
+		c.backdateMembers(members)
 		return refused
 	}
 	var done []wire.UserID
 	for _, u := range users {
-		if r := c.one(members, u); r != kernel.None {
+		if r := c.applyToUser(members, u); r != kernel.None {
 			refused = append(refused, kernel.UserResult{User: u, Refusal: r})
 			continue
 		}
-		members.note(c.As, u, true)
+		members.markImported(c.As, u, true)
 		done = append(done, u)
 	}
 	if len(done) == 0 {
@@ -155,8 +155,8 @@ func (c *ImportUsers) take(members roster, users []wire.UserID) (refused []kerne
 		members.append(members.t, &Entry{Kind: EntryMuted, Users: done})
 	case ImportedBlocked:
 		offset := members.append(members.t, &Entry{Kind: EntryBanned, Users: done})
-		members.tellBans(done, offset, true)
-		members.expel(done)
+		members.notifyBans(done, offset, true)
+		members.removeBanned(done)
 	default:
 	}
 	return refused
@@ -164,7 +164,7 @@ func (c *ImportUsers) take(members roster, users []wire.UserID) (refused []kerne
 
 // importUnread sets the members' unread counts, because imported messages do not count as unread by themselves. A
 // member sees the count on their next sign-in, and it is cleared when they read the last message.
-func (c *ImportUsers) unread(members roster, users []wire.UserID) (refused []kernel.UserResult) {
+func (c *ImportUsers) importUnread(members roster, users []wire.UserID) (refused []kernel.UserResult) {
 	t, last, counts := members.t, members.head.seq, map[wire.UserID]int64{}
 	for i, u := range c.Users {
 		counts[u] = min(c.Since[i], int64(last))
@@ -174,23 +174,23 @@ func (c *ImportUsers) unread(members roster, users []wire.UserID) (refused []ker
 			refused = append(refused, kernel.UserResult{User: u, Refusal: kernel.NotMember})
 			continue
 		}
-		members.note(c.As, u, true)
+		members.markImported(c.As, u, true)
 		if counts[u] > 0 {
-			t.except(members.conversation, u, counts[u])
+			t.addException(members.conversation, u, counts[u])
 		}
 	}
 	return refused
 }
 
 // applyToUser bans or mutes one user, or makes them a manager.
-func (c *ImportUsers) one(members roster, u wire.UserID) kernel.Refusal {
+func (c *ImportUsers) applyToUser(members roster, u wire.UserID) kernel.Refusal {
 	if c.As == ImportedBlocked {
 		if r := members.ban(u, BanTerms{}); r != kernel.Exists {
 			return r
 		}
 		return kernel.None
 	}
-	if r := members.overrules(members.t, "", u); r != kernel.None {
+	if r := members.checkOutranks(members.t, "", u); r != kernel.None {
 		return r
 	}
 	if c.As == ImportedMuted {
@@ -203,7 +203,7 @@ func (c *ImportUsers) one(members roster, u wire.UserID) kernel.Refusal {
 }
 
 // backdateMembers sets the join times of the members who were just added to their times in the source.
-func (c *ImportUsers) date(members roster) {
+func (c *ImportUsers) backdateMembers(members roster) {
 	for i, at := range c.Since {
 		m := members.t.member(members.scope, c.Users[i])
 		if m.User != "" && m.JoinedOffset == members.head.offset && at > 0 && at < m.Joined {

@@ -25,8 +25,8 @@ type Invite struct {
 	Suspended bool // not stored; set if By has lost the permission to admit users
 }
 
-func (i *Invite) fields(f *form) {
-	f.of(&i.By, &i.Created, &i.Expires, &i.MaxUses, &i.Uses, &i.Text, &i.Declined)
+func (i *Invite) fields(f *fieldCodec) {
+	f.values(&i.By, &i.Created, &i.Expires, &i.MaxUses, &i.Uses, &i.Text, &i.Declined)
 }
 
 func (i *Invite) expired(now int64) bool { return i.Expires != 0 && now >= i.Expires }
@@ -117,7 +117,7 @@ func checkInvites(t *txn, c *conversation) kernel.Result {
 	case isReserved(c.id()):
 		return kernel.Refuse(kernel.Invalid, "nobody can be invited to this kind of conversation")
 	default:
-		return kernel.Refuse(c.allow(t, t.Header.Actor, WhoMember), "")
+		return kernel.Refuse(c.checkRole(t, t.Header.Actor, WhoMember), "")
 	}
 }
 
@@ -154,7 +154,7 @@ func (c *conversation) usableInvite(r kernel.Reader, table byte, id string) *Inv
 
 // inviteBelongsToUser is the [userRule.owns] of links and invitations. They are erased with their creator, and an
 // invitation also with its invitee.
-func inviteIsUsers(o *RowOwner, value []byte, user wire.UserID) bool {
+func inviteBelongsToUser(o *RowOwner, value []byte, user wire.UserID) bool {
 	var i Invite
 	return o.table == tableInvitation && keyIsUser(o, value, user) || decodeRow(value, &i) == nil && i.By == user
 }

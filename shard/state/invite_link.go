@@ -23,12 +23,12 @@ type CreateInviteLink struct {
 
 func (*CreateInviteLink) Kind() kernel.Kind         { return kindCreateInviteLink }
 func (c *CreateInviteLink) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *CreateInviteLink) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *CreateInviteLink) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *CreateInviteLink) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *CreateInviteLink) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *CreateInviteLink) fields(f *form) {
-	f.of(&c.Conversation, &c.Millis, &c.MaxUses)
-	short(f, &c.Secret)
+func (c *CreateInviteLink) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Millis, &c.MaxUses)
+	idField(f, &c.Secret)
 }
 
 func (c *CreateInviteLink) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -60,12 +60,12 @@ type LinkRef struct {
 }
 
 func (l *LinkRef) Subject() kernel.Subject { return ofConversation(l.Conversation) }
-func (l *LinkRef) Append(b []byte) []byte  { return appendForm(b, l) }
-func (l *LinkRef) Decode(in *bin.Reader)   { readForm(in, l) }
+func (l *LinkRef) Append(b []byte) []byte  { return appendFields(b, l) }
+func (l *LinkRef) Decode(in *bin.Reader)   { readFields(in, l) }
 
-func (l *LinkRef) fields(f *form) {
-	f.of(&l.Conversation)
-	short(f, &l.Secret)
+func (l *LinkRef) fields(f *fieldCodec) {
+	f.values(&l.Conversation)
+	idField(f, &l.Secret)
 }
 
 // RevokeInviteLink deletes a link. Users who have joined through it remain members.

@@ -25,13 +25,13 @@ type InviteUsers struct {
 
 func (*InviteUsers) Kind() kernel.Kind         { return kindInviteUsers }
 func (c *InviteUsers) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *InviteUsers) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *InviteUsers) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *InviteUsers) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *InviteUsers) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *InviteUsers) fields(f *form) {
-	f.of(&c.Conversation, &c.Text, &c.Millis)
-	several(f, &c.Users)
-	several(f, &c.Blockers)
+func (c *InviteUsers) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Text, &c.Millis)
+	listField(f, &c.Users)
+	listField(f, &c.Blockers)
 }
 
 func (c *InviteUsers) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -41,11 +41,11 @@ func (c *InviteUsers) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
 	invitation := &Invite{By: h.Actor, Created: t.Stamp, Expires: t.Stamp + c.Millis, Text: c.Text}
-	room := maxInvites - countRows(t, conv.scope.Key(nil, tableInvitation), maxInvites)
+	remaining := maxInvites - countRows(t, conv.scope.Key(nil, tableInvitation), maxInvites)
 	for _, user := range users {
 		r := conv.invitable(user)
 		if r == kernel.None && t.Get(inviteAt(conv.scope, tableInvitation, user)) == nil {
-			if room--; room < 0 {
+			if remaining--; remaining < 0 {
 				r = kernel.Limit
 			}
 		}
@@ -89,7 +89,7 @@ func (c roster) invite(user wire.UserID, i *Invite, blocks bool) {
 		row.store(c.t, i)
 	}
 	if !blocks {
-		c.tellInvitee(user, i) // even for a kept invitation, which an earlier block may have hidden
+		c.notifyInvitee(user, i) // even for a kept invitation, which an earlier block may have hidden
 	}
 }
 
@@ -109,9 +109,9 @@ type AnswerInvitation struct {
 
 func (*AnswerInvitation) Kind() kernel.Kind         { return kindAnswerInvitation }
 func (c *AnswerInvitation) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *AnswerInvitation) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *AnswerInvitation) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *AnswerInvitation) fields(f *form)          { f.of(&c.Conversation, &c.Accept) }
+func (c *AnswerInvitation) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *AnswerInvitation) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *AnswerInvitation) fields(f *fieldCodec)    { f.values(&c.Conversation, &c.Accept) }
 
 func (c *AnswerInvitation) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv, users := roster{t.conversation(t.Scope), t}, []wire.UserID{h.Actor}
@@ -131,7 +131,7 @@ func (c *AnswerInvitation) apply(t *txn, h *kernel.Header) kernel.Result {
 	default:
 		invitation.Declined = true
 		t.Put(inviteAt(conv.scope, tableInvitation, h.Actor), encodeRow(invitation))
-		conv.tellInvitee(h.Actor, nil)
+		conv.notifyInvitee(h.Actor, nil)
 		return kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
 	}
 }
@@ -144,12 +144,12 @@ type RevokeInvitations struct {
 
 func (*RevokeInvitations) Kind() kernel.Kind         { return kindRevokeInvitations }
 func (c *RevokeInvitations) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *RevokeInvitations) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *RevokeInvitations) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *RevokeInvitations) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *RevokeInvitations) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *RevokeInvitations) fields(f *form) {
-	f.of(&c.Conversation)
-	several(f, &c.Users)
+func (c *RevokeInvitations) fields(f *fieldCodec) {
+	f.values(&c.Conversation)
+	listField(f, &c.Users)
 }
 
 func (c *RevokeInvitations) apply(t *txn, _ *kernel.Header) kernel.Result {
@@ -178,22 +178,22 @@ func (c *RevokeInvitations) apply(t *txn, _ *kernel.Header) kernel.Result {
 // banned.
 func (c roster) endInvitation(user wire.UserID) {
 	if inviteAt(c.scope, tableInvitation, user).remove(c.t) {
-		c.tellInvitee(user, nil)
+		c.notifyInvitee(user, nil)
 	}
 }
 
 // notifyInvitee sends a user's invitation to their slot through the outbox. A nil i means that the invitation has
 // ended.
-func (c roster) tellInvitee(user wire.UserID, i *Invite) {
+func (c roster) notifyInvitee(user wire.UserID, i *Invite) {
 	n := kernel.OutboxNote{On: i != nil, By: c.t.Header.Actor}
 	if i != nil {
 		n.Body = encodeRow(&Invite{Created: i.Created, Expires: i.Expires})
 	}
-	note(c.t, c.scope, outboxInvitation, n, user)
+	enqueueNote(c.t, c.scope, outboxInvitation, n, user)
 }
 
 // applyInvitation applies an outbox row in the invitee's slot, which stores or removes their copy of an invitation.
-func takeInvitation(t *txn, o *kernel.OutboxRow) bool {
+func applyInvitation(t *txn, o *kernel.OutboxRow) bool {
 	var times Invite
 	if o.On && decodeRow(o.Body, &times) != nil || !t.News(&o.OutboxRef) {
 		return false
@@ -206,6 +206,6 @@ func takeInvitation(t *txn, o *kernel.OutboxRow) bool {
 	case o.On || !row.remove(t):
 		return true // the slot already has this invitation, or has none to remove
 	}
-	u.tell(t, &Entry{Kind: EntryInvitation, Conversation: o.Conversation, Actor: o.By, Until: times.Expires})
+	u.appendAndWrite(t, &Entry{Kind: EntryInvitation, Conversation: o.Conversation, Actor: o.By, Until: times.Expires})
 	return true
 }

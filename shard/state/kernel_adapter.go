@@ -36,17 +36,17 @@ type txn struct {
 
 	conversations rowCache[conversation]
 	members       rowCache[member]
-	given         givenIDs
+	importedIDs   importedIDFilter
 	rewrites      []rewrite          // message changes of the current command that have no log entry yet
 	onInvalidate  func(Invalidation) // may be nil
 
 	noPeopleEvents map[wire.AppID]bool // apps known to have no people events enabled
 
-	past     *runs // cache for queries of an app's messages in time order
-	pastGrew bool  // older messages were added or removed, so that cache must be cleared
+	appMessageCache  *runCache // cache for queries of an app's messages in time order
+	appMessagesStale bool      // older messages were added or removed, so that cache must be cleared
 
-	told *report // collects the current entry's changes for [Options.Applied]; nil without that hook
-	sent *sentMessage
+	report *report // collects the current entry's changes for [Options.Applied]; nil without that hook
+	sent   *sentMessage
 }
 
 // rowCache hides a [kernel.Cache] behind an interface, so that importers do not compile its generic methods again.
@@ -58,30 +58,30 @@ type rowCache[V any] interface {
 	Clear()
 }
 
-func newSubjects(t *kernel.Txn, opts Options, past *runs) *subjects {
+func newSubjects(t *kernel.Txn, opts Options, appMessageCache *runCache) *subjects {
 	s := &subjects{opts: opts, txn: txn{
-		Txn:           t,
-		past:          past,
-		onInvalidate:  opts.Invalidate,
-		conversations: kernel.NewCache[conversation](opts.Conversations),
-		members:       kernel.NewCache[member](opts.Members),
-		given:         givenIDs{round: 1},
+		Txn:             t,
+		appMessageCache: appMessageCache,
+		onInvalidate:    opts.Invalidate,
+		conversations:   kernel.NewCache[conversation](opts.Conversations),
+		members:         kernel.NewCache[member](opts.Members),
+		importedIDs:     importedIDFilter{generation: 1},
 
 		noPeopleEvents: map[wire.AppID]bool{},
 	}}
 	s.documents = document.New(t, func(key document.Key) {
-		if s.told != nil {
-			s.told.Documents = append(s.told.Documents, key)
+		if s.report != nil {
+			s.report.Documents = append(s.report.Documents, key)
 		}
 	})
 	s.documents.Queued = func(key document.Key) {
-		if s.told != nil {
-			s.told.Events = append(s.told.Events, key)
+		if s.report != nil {
+			s.report.Events = append(s.report.Events, key)
 		}
 	}
 	s.documents.Hurried = func(key document.Key) {
-		if s.told != nil {
-			s.told.Hurried = append(s.told.Hurried, key.App)
+		if s.report != nil {
+			s.report.Hurried = append(s.report.Hurried, key.App)
 		}
 	}
 	return s
@@ -99,8 +99,8 @@ func (s *subjects) New(k kernel.Kind) kernel.Command {
 	switch {
 	case k == kindSendMessage:
 		return &s.send
-	case k == kernel.KindDeliverOutbox && s.told != nil:
-		return &s.told.deliver
+	case k == kernel.KindDeliverOutbox && s.report != nil:
+		return &s.report.deliver
 	default:
 		return newCommand(k)
 	}
@@ -115,21 +115,21 @@ func (s *subjects) Apply(c kernel.Command, h *kernel.Header) kernel.Result {
 		return result
 	case document.Command:
 		result := s.documents.Apply(c, h)
-		s.recordReport(c, &result)
+		s.recordReportEvent(c, &result)
 		return result
 	case outlet.Command:
 		if c.Of() == peopleevent.SinkName {
 			delete(s.noPeopleEvents, h.App)
 		}
 		result := c.Apply(s.Txn, h)
-		if s.told != nil && result.Refusal == kernel.None {
+		if s.report != nil && result.Refusal == kernel.None {
 			m := OutletMoved{App: h.App, Name: c.Of()}
 			if move, ok := c.(*outlet.Move); ok {
 				m.Upto = move.Upto
 			} else {
 				m.Decided = true
 			}
-			s.told.Outlets = append(s.told.Outlets, m)
+			s.report.Outlets = append(s.report.Outlets, m)
 		}
 		return result
 	default:
@@ -192,49 +192,49 @@ func (s *subjects) Take(o *kernel.OutboxRow) bool {
 	defer t.logRewrites()
 	switch o.Kind {
 	case OutboxMembership:
-		return takeMembership(t, o)
+		return applyMembership(t, o)
 	case OutboxBlock:
-		return takeBlock(t, o)
+		return applyBlock(t, o)
 	case OutboxWill:
-		return takeWill(t, o)
+		return applyWill(t, o)
 	case OutboxScheduled:
-		return takeScheduled(t, o)
+		return applyScheduledChange(t, o)
 	case OutboxBan:
 		return takeBan(t, o)
 	case OutboxChat:
-		return takeChat(t, o)
+		return applyChatNote(t, o)
 	case OutboxApplicants:
 		return takeApplicants(t, o)
 	case OutboxCalls:
-		return takeCalls(t, o)
+		return applyCalls(t, o)
 	case OutboxCallStop:
-		return takeCallStop(t, o)
+		return applyCallStop(t, o)
 	case OutboxDecision:
 		return takeDecision(t, o)
 	case outboxInvitation:
-		return takeInvitation(t, o)
+		return applyInvitation(t, o)
 	case OutboxBond:
-		return takeBond(t, o)
+		return applyRelationship(t, o)
 	case document.OutboxFreed:
 		return s.documents.Take(o)
 	default:
-		return takeOffer(t, o)
+		return applyOffer(t, o)
 	}
 }
 
 // Begin implements [kernel.Subjects].
 func (s *subjects) Begin() {
 	if s.opts.Applied != nil {
-		s.told = newReport(&s.reports, s.Index, s.Stamp)
+		s.report = newReport(&s.reports, s.Index, s.Stamp)
 	}
 }
 
 // End implements [kernel.Subjects].
 func (s *subjects) End() {
-	s.pastGrew = s.pastGrew || s.Jumps().Index == s.Index // after a clock rewind, new messages fall into cached time ranges
-	if s.told != nil {
-		s.told.Outbox, s.told.Timers = s.Outbox, s.Timers
-		s.done = append(s.done, s.told)
+	s.appMessagesStale = s.appMessagesStale || s.Jumps().Index == s.Index // after a clock rewind, new messages fall into cached time ranges
+	if s.report != nil {
+		s.report.Outbox, s.report.Timers = s.Outbox, s.Timers
+		s.done = append(s.done, s.report)
 	}
 }
 
@@ -243,15 +243,15 @@ func (s *subjects) Done() func() {
 	s.conversations.Rotate()
 	s.members.Rotate()
 	done := s.done
-	s.told, s.sent, s.done = nil, nil, nil
-	grew := s.pastGrew
-	s.pastGrew = false
-	if len(done) == 0 && !grew {
+	s.report, s.sent, s.done = nil, nil, nil
+	stale := s.appMessagesStale
+	s.appMessagesStale = false
+	if len(done) == 0 && !stale {
 		return nil
 	}
 	return func() {
-		if grew {
-			s.past.clear()
+		if stale {
+			s.appMessageCache.clear()
 		}
 		for _, r := range done {
 			s.opts.Applied(r.Applied)
@@ -264,8 +264,8 @@ func (s *subjects) Done() func() {
 func (s *subjects) Forget() {
 	s.conversations.Clear()
 	s.members.Clear()
-	s.given.forget()
+	s.importedIDs.reset()
 	clear(s.noPeopleEvents)
-	s.past.clear() // another replica's rows may include messages that the cache lacks
-	s.told, s.sent, s.done = nil, nil, nil
+	s.appMessageCache.clear() // another replica's rows may include messages that the cache lacks
+	s.report, s.sent, s.done = nil, nil, nil
 }

@@ -46,7 +46,7 @@ func TestDestroyLarge(t *testing.T) {
 	}
 	s.now += 10
 	if rounds := s.sweepAll(t); rounds != 2 {
-		t.Errorf("%d sweeps let go of %d members, want 2", rounds, members-removedAtOnce)
+		t.Errorf("%d sweeps let go of %d members, want 2", rounds, members-removeBatchSize)
 	}
 	if got := s.rows(t, "news"); got != "head=1" {
 		t.Errorf("rows left: %s, want the head alone", got)

@@ -236,8 +236,8 @@ func (t *txn) appendEntry(s kernel.Scope, k LogKey, e *Entry) {
 		t.ValBuf = appendEntryRow(t.ValBuf[:0], e)
 		t.Put(t.KeyBuf, t.ValBuf)
 	}
-	if t.told != nil {
-		t.told.Appended = append(t.told.Appended, Appended{
+	if t.report != nil {
+		t.report.Appended = append(t.report.Appended, Appended{
 			Log: k, After: e.Offset - 1, Offset: e.Offset, Seq: e.Seq, Entry: e, Origin: t.Header.Origin,
 		})
 	}

@@ -18,7 +18,7 @@ func EncodeLogEntry(b []byte, _ wire.ConversationID, e *Entry) []byte {
 	b = bin.AppendString(b, appendEntryRow(make([]byte, 0, 64), e))
 	b = bin.AppendBool(b, e.Message != nil)
 	if e.List != nil || e.Face != nil {
-		return appendForm(b, feedData{e})
+		return appendFields(b, feedData{e})
 	}
 	if e.Message == nil {
 		return b
@@ -49,7 +49,7 @@ func DecodeLogEntry(b []byte, conversation wire.ConversationID) (*Entry, error) 
 		}
 	}
 	if e.Kind == EntryPulse && in.Len() > 0 {
-		readForm(in, feedData{e})
+		readFields(in, feedData{e})
 	}
 	if err := in.Close(); err != nil {
 		return nil, fmt.Errorf("decode log entry %d: %w", offset, err)

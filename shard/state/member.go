@@ -91,7 +91,7 @@ func appendMember(b []byte, m *Member) []byte {
 	if m.More == nil {
 		return b
 	}
-	return appendForm(b, m.More)
+	return appendFields(b, m.More)
 }
 
 func decodeMember(user wire.UserID, b []byte) (Member, error) {
@@ -107,7 +107,7 @@ func decodeMember(user wire.UserID, b []byte) (Member, error) {
 	}
 	if version == memberVersion {
 		m.More = new(MemberMore)
-		readForm(in, m.More)
+		readFields(in, m.More)
 	}
 	if m.Role == RoleNone || m.Role > RoleOwner {
 		in.Fail(fmt.Errorf("%w: role %d", bin.ErrRange, m.Role))

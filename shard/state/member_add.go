@@ -55,10 +55,10 @@ func (c roster) admit(users []wire.UserID) kernel.Result {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
 	added, skipped := c.addable(users)
-	switch whole := conv.info.Policy.creatorOwns(); {
+	switch allOrNothing := conv.info.Policy.creatorOwns(); {
 	case len(users) == 1 && len(skipped) == 1 && skipped[0].Refusal != kernel.Exists:
 		return kernel.Refuse(skipped[0].Refusal, "")
-	case whole && slices.ContainsFunc(skipped, func(u kernel.UserResult) bool { return u.Refusal == kernel.Limit }):
+	case allOrNothing && slices.ContainsFunc(skipped, func(u kernel.UserResult) bool { return u.Refusal == kernel.Limit }):
 		return kernel.Refuse(kernel.Limit, "there is no room for all of them")
 	}
 	result := kernel.Result{Conversation: c.id(), Timestamp: conv.info.Updated, Users: skipped}
@@ -80,15 +80,15 @@ func mayAdd(t *txn, c *conversation, joins bool) kernel.Result {
 	if r := refuseTopic(c); r.Refusal != kernel.None {
 		return r
 	}
-	r, otherwise := c.may(t, t.Header.Actor, MayInvite), "may not add to the conversation"
+	r, refusalText := c.may(t, t.Header.Actor, MayInvite), "may not add to the conversation"
 	if joins {
-		r, otherwise = c.allow(t, t.Header.Actor, c.info.Policy.Join), "it is by invitation only: who is in it, or the app, has to add you"
+		r, refusalText = c.checkRole(t, t.Header.Actor, c.info.Policy.Join), "it is by invitation only: who is in it, or the app, has to add you"
 		if c.info.Policy.Has(FeatureApproval) {
-			otherwise = "it wants approval: ask to join"
+			refusalText = "it wants approval: ask to join"
 		}
 	}
 	if r != kernel.None {
-		return kernel.Refuse(r, otherwise)
+		return kernel.Refuse(r, refusalText)
 	}
 	return refusePair(c)
 }
@@ -141,7 +141,7 @@ func (c roster) add(users []wire.UserID, role func(wire.UserID) Role) wire.Offse
 	c.joinTopics(offset)
 	for _, u := range users {
 		m := c.t.member(c.scope, u)
-		m.Member = Member{User: u, Role: role(u), Joined: c.t.present(c.info.Updated), JoinedOffset: offset, JoinedSeq: c.head.seq}
+		m.Member = Member{User: u, Role: role(u), Joined: c.t.clampToNow(c.info.Updated), JoinedOffset: offset, JoinedSeq: c.head.seq}
 		if IsPair(c.id()) { // a direct chat appears in the chat list only with its first message
 			m.More = &MemberMore{Dismissed: true}
 		}
@@ -149,16 +149,16 @@ func (c roster) add(users []wire.UserID, role func(wire.UserID) Role) wire.Offse
 		c.t.writeMember(c.scope, m)
 		c.reindexRank(u, RoleNone, m.Role)
 		if m.isOfficer() {
-			c.enrol(m)
+			c.updateOfficerIndex(m)
 		}
-		applicants(c).decide(u, true, "")
+		joinRequests(c).decide(u, true, "")
 		c.endInvitation(u)
-		outboxMembership(c.t, c.conversation, membershipChange{user: u, member: true, offset: offset, stamp: c.info.Updated, by: c.t.Header.Actor})
+		enqueueMembership(c.t, c.conversation, membershipChange{user: u, member: true, offset: offset, stamp: c.info.Updated, by: c.t.Header.Actor})
 	}
 	c.indexIfGrown(len(users))
 	if c.t.AtLevel(11) && c.info.Policy.membersApprove() {
-		applicants(c).remind(users[:min(len(users), maxOfficers)]...)
+		joinRequests(c).remind(users[:min(len(users), maxNotifiedApprovers)]...)
 	}
-	listing(c).added(users)
+	listing(c).onMembersAdded(users)
 	return offset
 }

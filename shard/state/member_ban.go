@@ -21,7 +21,7 @@ type BanTerms struct {
 	Reason string
 }
 
-func (b *BanTerms) fields(f *form) { f.of(&b.Millis, &b.Reason) }
+func (b *BanTerms) fields(f *fieldCodec) { f.values(&b.Millis, &b.Reason) }
 
 func (b *BanTerms) until(stamp int64) int64 {
 	if b.Millis <= 0 {
@@ -39,7 +39,7 @@ func (c *BlockMembers) Append(b []byte) []byte {
 	if c.Terms == (BanTerms{}) {
 		return b // the older encoding, which has no terms
 	}
-	return appendForm(b, &c.Terms)
+	return appendFields(b, &c.Terms)
 }
 
 func (c *BlockMembers) Decode(in *bin.Reader) {
@@ -47,7 +47,7 @@ func (c *BlockMembers) Decode(in *bin.Reader) {
 	c.Users = kernel.ReadIDs[wire.UserID](in, kernel.MaxListed)
 	c.Unblock = in.Bool()
 	if in.Len() > 0 {
-		readForm(in, &c.Terms)
+		readFields(in, &c.Terms)
 	}
 }
 
@@ -96,12 +96,12 @@ func (c *BlockMembers) apply(t *txn, h *kernel.Header) kernel.Result {
 	result.Timestamp = conv.update(t)
 	if c.Unblock {
 		result.Offset = conv.append(t, &Entry{Kind: EntryUnbanned, Users: done})
-		roster{conv, t}.tellBans(done, result.Offset, false)
+		roster{conv, t}.notifyBans(done, result.Offset, false)
 		return result
 	}
 	result.Offset = conv.append(t, &Entry{Kind: EntryBanned, Users: done, Until: c.Terms.until(t.Stamp)})
-	roster{conv, t}.tellBans(done, result.Offset, true)
-	if offset := (roster{conv, t}).expel(done); offset != 0 {
+	roster{conv, t}.notifyBans(done, result.Offset, true)
+	if offset := (roster{conv, t}).removeBanned(done); offset != 0 {
 		result.Offset = offset
 	}
 	return result
@@ -124,7 +124,7 @@ func (c *BlockMembers) allowed(t *txn, conv *conversation, users []wire.UserID) 
 
 // ban writes a user's ban row, or returns a refusal.
 func (c roster) ban(user wire.UserID, terms BanTerms) kernel.Refusal {
-	r := c.overrules(c.t, c.t.Header.Actor, user)
+	r := c.checkOutranks(c.t, c.t.Header.Actor, user)
 	old, was := c.banOf(c.t, user)
 	switch {
 	case was && old.Until == 0 && terms == (BanTerms{}):
@@ -147,7 +147,7 @@ func (c roster) ban(user wire.UserID, terms BanTerms) kernel.Refusal {
 	if row.Until != 0 {
 		c.t.SetTimer(row.Until, timerBanned, key)
 	}
-	applicants(c).decide(user, false, terms.Reason)
+	joinRequests(c).decide(user, false, terms.Reason)
 	c.endInvitation(user)
 	return kernel.None
 }
@@ -160,14 +160,14 @@ func sweepBanned(t *txn, key []byte) {
 	}
 	s, user, err := kernel.SplitKey(key)
 	if c := t.conversation(s); err == nil && c != nil {
-		if row, _ := c.banOf(t, wire.UserID(user)); row.over(t.TrustedTime()) {
+		if row, _ := c.banOf(t, wire.UserID(user)); row.expired(t.TrustedTime()) {
 			roster{c, t}.unban(wire.UserID(user))
 		}
 	}
 }
 
 func (c roster) unban(user wire.UserID) kernel.Refusal {
-	if _, there := c.banOf(c.t, user); !there {
+	if _, found := c.banOf(c.t, user); !found {
 		return kernel.NotFound
 	}
 	c.overrideUndo(ImportedBlocked, user)
@@ -179,7 +179,7 @@ func (c roster) unban(user wire.UserID) kernel.Refusal {
 
 // removeBanned removes the users who are members. If the conversation stores no members, any of the users may be
 // present, so the entry names them all. It ends their subscriptions to the log.
-func (c roster) expel(users []wire.UserID) wire.Offset {
+func (c roster) removeBanned(users []wire.UserID) wire.Offset {
 	if !c.info.Policy.Members {
 		return c.append(c.t, &Entry{Kind: EntryMembersRemoved, Users: users})
 	}
@@ -199,7 +199,7 @@ func (c roster) expel(users []wire.UserID) wire.Offset {
 
 // notifyBans notifies non-members of a ban or its end through their user logs. Members see it in the conversation's log
 // instead. A user is skipped if the outbox for their slot is full.
-func (c roster) tellBans(users []wire.UserID, offset wire.Offset, banned bool) {
+func (c roster) notifyBans(users []wire.UserID, offset wire.Offset, banned bool) {
 	if p := &c.info.Policy; !p.Notices && !p.Has(FeatureHideMemberChanges) {
 		return
 	}
@@ -231,8 +231,8 @@ func takeBan(t *txn, o *kernel.OutboxRow) bool {
 
 // banned reports whether the user is currently banned from the conversation.
 func (c *conversation) banned(r kernel.Reader, user wire.UserID) bool {
-	row, there := c.banOf(r, user)
-	return there && !row.over(r.Now())
+	row, found := c.banOf(r, user)
+	return found && !row.expired(r.Now())
 }
 
 // banOf reads a user's ban, even if it has expired and is not swept yet.
@@ -264,7 +264,7 @@ type bannedRow struct {
 	Reason string      `json:",omitempty"`
 }
 
-func (n bannedRow) over(now int64) bool { return n.Until != 0 && now >= n.Until }
+func (n bannedRow) expired(now int64) bool { return n.Until != 0 && now >= n.Until }
 
 func (n bannedRow) encode(dst []byte) []byte {
 	if n.Until == 0 && n.Reason == "" {

@@ -10,7 +10,7 @@ import (
 // the state unchanged.
 func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, refused kernel.Result) {
 	done = kernel.Result{Conversation: conv.id(), Timestamp: conv.info.Updated}
-	if u.none() {
+	if u.isEmpty() {
 		return done, kernel.Result{}
 	}
 	if len(u.Add) > 0 && len(u.Remove) > 0 || len(u.Quiet) > 0 && len(u.Loud) > 0 {
@@ -37,7 +37,7 @@ func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, 
 			continue
 		}
 		r := one.apply(t, h)
-		if r := forAll(&r, len(distinct(one.users))); r.Refusal != kernel.None {
+		if r := refusalForAll(&r, len(distinct(one.users))); r.Refusal != kernel.None {
 			return done, r
 		}
 		done.Timestamp, done.Offset = max(done.Timestamp, r.Timestamp), max(done.Offset, r.Offset)
@@ -48,7 +48,7 @@ func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, 
 
 // refusalForAll returns a command's refusal if it changed none of the users that it named. A user who was already in
 // the requested state does not count as refused.
-func forAll(r *kernel.Result, named int) kernel.Result {
+func refusalForAll(r *kernel.Result, named int) kernel.Result {
 	already := func(r kernel.Refusal) bool { return r == kernel.Exists || r == kernel.NotMember }
 	if r.Refusal != kernel.None && !already(r.Refusal) {
 		return kernel.Refuse(r.Refusal, r.Text)
@@ -75,4 +75,4 @@ func (u *UserChange) lists() []*[]wire.UserID {
 	return []*[]wire.UserID{&u.Add, &u.Remove, &u.Quiet, &u.Loud}
 }
 
-func (u *UserChange) none() bool { return len(u.Add)+len(u.Remove)+len(u.Quiet)+len(u.Loud) == 0 }
+func (u *UserChange) isEmpty() bool { return len(u.Add)+len(u.Remove)+len(u.Quiet)+len(u.Loud) == 0 }

@@ -18,8 +18,8 @@ type Application struct {
 	Reason   string
 }
 
-func (a *Application) fields(f *form) {
-	f.of(&a.Text, &a.Asked, &a.Decided, &a.Accepted, &a.By, &a.Reason)
+func (a *Application) fields(f *fieldCodec) {
+	f.values(&a.Text, &a.Asked, &a.Decided, &a.Accepted, &a.By, &a.Reason)
 }
 
 const (
@@ -32,7 +32,7 @@ func applicantKey(s kernel.Scope, decided bool, user wire.UserID) []byte {
 }
 
 // joinRequests is a roster with the methods that change a conversation's join requests.
-type applicants roster
+type joinRequests roster
 
 // Apply requests to join a conversation. If it needs no approval, the user joins at once. Otherwise the request is
 // stored, and Result.More reports that it awaits a decision. Result.Existed is set if the user is already a member.
@@ -43,9 +43,9 @@ type Apply struct {
 
 func (*Apply) Kind() kernel.Kind         { return kindApply }
 func (c *Apply) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Apply) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Apply) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *Apply) fields(f *form)          { f.of(&c.Conversation, &c.Text) }
+func (c *Apply) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Apply) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *Apply) fields(f *fieldCodec)    { f.values(&c.Conversation, &c.Text) }
 
 func (c *Apply) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv, users := t.conversation(t.Scope), []wire.UserID{h.Actor}
@@ -55,14 +55,14 @@ func (c *Apply) apply(t *txn, h *kernel.Header) kernel.Result {
 	if !conv.info.Policy.Has(FeatureApproval) || t.member(conv.scope, h.Actor).User != "" {
 		return (&AddMembers{Conversation: c.Conversation, Users: users}).apply(t, h)
 	}
-	a, key := applicants{conv, t}, applicantKey(conv.scope, false, h.Actor)
-	again := t.Get(key) != nil
+	a, key := joinRequests{conv, t}, applicantKey(conv.scope, false, h.Actor)
+	repeated := t.Get(key) != nil
 	switch {
 	case conv.banned(t, h.Actor):
 		return kernel.Refuse(kernel.Banned, "")
 	case len(c.Text) > maxReasonBytes:
 		return kernel.Refuse(kernel.Limit, "the text is too long")
-	case !again && countRows(t, applicantKey(conv.scope, false, ""), maxPending) == maxPending:
+	case !repeated && countRows(t, applicantKey(conv.scope, false, ""), maxPending) == maxPending:
 		return kernel.Refuse(kernel.Limit, "too many requests wait for a decision")
 	}
 	approvers := roster(a).approvers()
@@ -71,8 +71,8 @@ func (c *Apply) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	t.Delete(applicantKey(conv.scope, true, h.Actor))
 	t.Put(key, encodeRow(&Application{Text: c.Text, Asked: t.Stamp}))
-	if !again { // a repeated request notifies nobody
-		a.tell(kernel.OutboxNote{On: true, By: h.Actor, Body: []byte(c.Text)}, approvers)
+	if !repeated { // a repeated request notifies nobody
+		a.notify(kernel.OutboxNote{On: true, By: h.Actor, Body: []byte(c.Text)}, approvers)
 		t.recordPeopleEvent(conv.scope, &peopleevent.Event{Type: peopleevent.JoinRequested, User: h.Actor, By: h.Actor, Conversation: c.Conversation})
 	}
 	return kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp, More: true}
@@ -88,9 +88,9 @@ type Decide struct {
 
 func (*Decide) Kind() kernel.Kind         { return kindDecide }
 func (c *Decide) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Decide) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Decide) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *Decide) fields(f *form)          { f.of(&c.Conversation, &c.User, &c.Accept, &c.Reason) }
+func (c *Decide) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Decide) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *Decide) fields(f *fieldCodec)    { f.values(&c.Conversation, &c.User, &c.Accept, &c.Reason) }
 
 func (c *Decide) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv, users := t.conversation(t.Scope), []wire.UserID{c.User}
@@ -113,7 +113,7 @@ func (c *Decide) apply(t *txn, h *kernel.Header) kernel.Result {
 	if _, skipped := members.addable(users); c.Accept && len(skipped) > 0 {
 		return kernel.Refuse(skipped[0].Refusal, "the user cannot be added")
 	}
-	applicants(members).decide(c.User, c.Accept, c.Reason)
+	joinRequests(members).decide(c.User, c.Accept, c.Reason)
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
 	if c.Accept {
 		result.Timestamp = conv.update(t)
@@ -123,7 +123,7 @@ func (c *Decide) apply(t *txn, h *kernel.Header) kernel.Result {
 }
 
 // decide closes a user's pending request, if there is one. It also runs when another command adds or bans the user.
-func (c applicants) decide(user wire.UserID, accept bool, reason string) {
+func (c joinRequests) decide(user wire.UserID, accept bool, reason string) {
 	var a Application
 	key := applicantKey(c.scope, false, user)
 	if c.info.Policy.Charter == nil || !loadRow(c.t, key, &a) {
@@ -137,24 +137,26 @@ func (c applicants) decide(user wire.UserID, accept bool, reason string) {
 		event.Type = peopleevent.JoinAccepted
 	}
 	c.t.recordPeopleEvent(c.scope, &event)
-	note(c.t, c.scope, OutboxDecision, kernel.OutboxNote{On: accept, By: a.By, Body: []byte(reason)}, user)
-	c.tell(kernel.OutboxNote{On: c.waiting()}, roster(c).approvers())
+	enqueueNote(c.t, c.scope, OutboxDecision, kernel.OutboxNote{On: accept, By: a.By, Body: []byte(reason)}, user)
+	c.notify(kernel.OutboxNote{On: c.hasPending()}, roster(c).approvers())
 }
 
-func (c applicants) waiting() bool { return countRows(c.t, applicantKey(c.scope, false, ""), 1) > 0 }
+func (c joinRequests) hasPending() bool {
+	return countRows(c.t, applicantKey(c.scope, false, ""), 1) > 0
+}
 
 // remind notifies users who may have just become approvers, if any requests are pending.
-func (c applicants) remind(users ...wire.UserID) {
-	if c.waiting() {
-		c.tell(kernel.OutboxNote{On: true}, users)
+func (c joinRequests) remind(users ...wire.UserID) {
+	if c.hasPending() {
+		c.notify(kernel.OutboxNote{On: true}, users)
 	}
 }
 
 // notify reports a change of the join requests to each of the users who has [MayApprove].
-func (c applicants) tell(n kernel.OutboxNote, users []wire.UserID) {
+func (c joinRequests) notify(n kernel.OutboxNote, users []wire.UserID) {
 	for _, user := range users {
 		if c.info.Policy.permits(&c.t.member(c.scope, user).Member, MayApprove) {
-			note(c.t, c.scope, OutboxApplicants, n, user)
+			enqueueNote(c.t, c.scope, OutboxApplicants, n, user)
 		}
 	}
 }
@@ -166,12 +168,12 @@ func takeApplicants(t *txn, o *kernel.OutboxRow) bool {
 		return false
 	}
 	u := t.user(o.App, o.User)
-	if key := listKey(u.scope, listApplied, o.Conversation); o.On {
+	if key := listKey(u.scope, listJoinRequests, o.Conversation); o.On {
 		t.Put(key, marker())
 	} else {
 		t.Delete(key)
 	}
-	u.tell(t, &Entry{Kind: EntryApplied, Conversation: o.Conversation, Actor: o.By, Reason: string(o.Body), Until: o.At})
+	u.appendAndWrite(t, &Entry{Kind: EntryApplied, Conversation: o.Conversation, Actor: o.By, Reason: string(o.Body), Until: o.At})
 	return true
 }
 
@@ -180,7 +182,7 @@ func takeDecision(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false
 	}
-	t.user(o.App, o.User).tell(t, &Entry{
+	t.user(o.App, o.User).appendAndWrite(t, &Entry{
 		Kind: EntryDecided, Conversation: o.Conversation, Actor: o.By, Users: []wire.UserID{o.User}, Reason: string(o.Body), Until: o.At, Expired: !o.On,
 	})
 	return true

@@ -12,7 +12,7 @@ import (
 func (m *Member) isOfficer() bool { return m.Role > RoleMember || m.more().Title != "" }
 
 // updateOfficerIndex updates a member's index row after their rank or custom role has changed.
-func (c roster) enrol(m *member) {
+func (c roster) updateOfficerIndex(m *member) {
 	if c.info.Policy.Charter == nil {
 		return
 	}
@@ -22,11 +22,11 @@ func (c roster) enrol(m *member) {
 		return
 	}
 	c.t.Put(key, marker())
-	applicants(c).remind(m.User)
+	joinRequests(c).remind(m.User)
 }
 
 // buildOfficerIndex indexes the existing officers when a conversation first gets a charter.
-func (c roster) findOfficers() {
+func (c roster) buildOfficerIndex() {
 	for _, user := range c.scanOfficers() {
 		c.t.Put(c.scope.Name(nil, tableOfficer, string(user)), marker())
 	}
@@ -47,7 +47,7 @@ func (c roster) scanOfficers() (found []wire.UserID) {
 }
 
 // maxNotifiedApprovers limits how many members are notified of join requests. Every approver can still list them.
-const maxOfficers = 200
+const maxNotifiedApprovers = 200
 
 // usersOf returns up to limit users, in id order, from a table that is keyed by user.
 func (c roster) usersOf(table byte, limit int) (users []wire.UserID) {
@@ -65,14 +65,14 @@ func (p *Policy) membersApprove() bool { return p.Charter != nil && p.Who(MayApp
 // if the policy lets them approve.
 func (c roster) approvers() []wire.UserID {
 	if !c.t.AtLevel(11) {
-		return c.usersOf(tableOfficer, maxOfficers)
+		return c.usersOf(tableOfficer, maxNotifiedApprovers)
 	}
 	policy := &c.info.Policy
-	users := slices.DeleteFunc(c.usersOf(tableOfficer, 10*maxOfficers), func(user wire.UserID) bool {
+	users := slices.DeleteFunc(c.usersOf(tableOfficer, 10*maxNotifiedApprovers), func(user wire.UserID) bool {
 		return !policy.permits(&c.t.member(c.scope, user).Member, MayApprove)
 	})
 	if policy.membersApprove() {
-		users = distinct(append(users, c.usersOf(tableMember, maxOfficers)...))
+		users = distinct(append(users, c.usersOf(tableMember, maxNotifiedApprovers)...))
 	}
-	return users[:min(len(users), maxOfficers)]
+	return users[:min(len(users), maxNotifiedApprovers)]
 }

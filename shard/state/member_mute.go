@@ -82,7 +82,7 @@ func (c *Mute) apply(t *txn, h *kernel.Header) kernel.Result {
 
 // applyTo mutes or unmutes one user. A mute that has outlasted its membership can be lifted too.
 func (c *Mute) applyTo(members roster, user wire.UserID, until int64) kernel.Refusal {
-	r := members.overrules(members.t, members.t.Header.Actor, user)
+	r := members.checkOutranks(members.t, members.t.Header.Actor, user)
 	switch {
 	case r == kernel.None:
 		return members.mute(user, mutedRow{Until: until}, !c.Unmute)
@@ -101,14 +101,14 @@ func (c roster) mute(user wire.UserID, row mutedRow, on bool) kernel.Refusal {
 		return c.muteUser(user, row, on)
 	}
 	m := c.t.member(c.scope, user)
-	was := m.mutedForEver()
-	switch will := on && row.Until == 0; {
-	case will && !was && c.head.mutes >= maxMutes:
+	wasIndefinite := m.mutedForEver()
+	switch indefinite := on && row.Until == 0; {
+	case indefinite && !wasIndefinite && c.head.mutes >= maxMutes:
 		return kernel.MuteListFull
-	case will && !was:
+	case indefinite && !wasIndefinite:
 		c.head.mutes++
-	case was && !will:
-		c.head.unmuted()
+	case wasIndefinite && !indefinite:
+		c.head.uncountMute()
 	}
 	m.Muted, m.MutedUntil = on, row.Until
 	c.t.writeMember(c.scope, m)
@@ -117,7 +117,7 @@ func (c roster) mute(user wire.UserID, row mutedRow, on bool) kernel.Refusal {
 
 // uncountMute decrements the number of mutes. It stops at zero, because mutes that predate the counter were never
 // counted.
-func (h *head) unmuted() {
+func (h *head) uncountMute() {
 	if h.mutes > 0 {
 		h.mutes--
 	}
@@ -162,7 +162,7 @@ func (c *conversation) refuseMuted(t *txn) kernel.Result {
 	if c.info.Policy.Members {
 		m = t.member(c.scope, actor).Member
 	} else {
-		m = c.visitor(t, actor)
+		m = c.implicitMember(t, actor)
 	}
 	const why = "a muted user cannot change names or properties"
 	switch {
@@ -187,7 +187,7 @@ func (c roster) muteUser(user wire.UserID, row mutedRow, on bool) kernel.Refusal
 	case on && !was:
 		c.head.mutes++
 	case was && !on:
-		c.head.unmuted()
+		c.head.uncountMute()
 	}
 	if was && old.Until != 0 {
 		c.t.ClearTimer(old.Until, timerMuted, key)
@@ -233,7 +233,7 @@ func sweepMuted(t *txn, key []byte) {
 	t.Delete(key)
 	t.uncacheTopicMember(s, wire.UserID(user))
 	if c := t.conversation(s); c != nil && !c.info.Policy.Members {
-		c.head.unmuted()
+		c.head.uncountMute()
 		c.touch(t)
 	}
 }

@@ -46,7 +46,7 @@ func (c *Quiet) apply(t *txn, h *kernel.Header) kernel.Result {
 		case m.User == "":
 			result.Users = append(result.Users, kernel.UserResult{User: u, Refusal: kernel.NotMember})
 		case m.Quiet == c.Off, m.more().Muting != Muting{}, conv.isTopic(): // in a topic, the command also overrides the community's setting
-			roster{conv, t}.notify(m, !c.Off, false)
+			roster{conv, t}.setNotifications(m, !c.Off, false)
 			result.Count++
 		}
 	}
@@ -81,10 +81,10 @@ type Muting struct {
 }
 
 // fieldsWith encodes or decodes m together with flag. Its bits share flag's byte, which predates format level 22.
-func (m *Muting) fieldsWith(f *form, flag *bool) {
+func (m *Muting) fieldsWith(f *fieldCodec, flag *bool) {
 	timed := m.Until != 0
 	if f.flags(flag, &m.MentionsOnly, &timed); timed {
-		f.of(&m.Until)
+		f.values(&m.Until)
 	}
 }
 
@@ -102,29 +102,31 @@ type Notify struct {
 
 func (*Notify) Kind() kernel.Kind         { return kindNotify }
 func (c *Notify) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Notify) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Notify) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *Notify) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Notify) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *Notify) fields(f *form) {
-	f.of(&c.Conversation, &c.Quiet)
+func (c *Notify) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Quiet)
 	c.Muting.fieldsWith(f, &c.Ignore)
 }
 
 func (c *Notify) apply(t *txn, _ *kernel.Header) kernel.Result {
-	conv, m, r := ownMember(t)
+	conv, m, r := actorAsMember(t)
 	if r.Refusal != kernel.None {
 		return r
 	}
 	if until := c.Muting.Until; until != 0 && (until < t.Stamp-dayMillis || until > t.Stamp+maxQuietMillis) {
 		return kernel.Refuse(kernel.Invalid, "a mute ends within the next 366 days: give its end in milliseconds since 1970")
 	}
-	roster{conv, t}.notifyWith(m, c.Quiet || c.Ignore, c.Ignore, c.Muting)
+	roster{conv, t}.setNotificationsWith(m, c.Quiet || c.Ignore, c.Ignore, c.Muting)
 	return kernel.Result{Timestamp: conv.update(t)}
 }
 
-func (c roster) notify(m *member, quiet, ignores bool) { c.notifyWith(m, quiet, ignores, Muting{}) }
+func (c roster) setNotifications(m *member, quiet, ignores bool) {
+	c.setNotificationsWith(m, quiet, ignores, Muting{})
+}
 
-func (c roster) notifyWith(m *member, quiet, ignores bool, muting Muting) {
+func (c roster) setNotificationsWith(m *member, quiet, ignores bool, muting Muting) {
 	if c.isTopic() {
 		user := m.User
 		c.notifyInTopic(user, quiet, ignores, muting)
@@ -139,7 +141,7 @@ func (c roster) notifyWith(m *member, quiet, ignores bool, muting Muting) {
 		more.Ignores, more.IgnoredSeq = ignores, c.head.seq
 		m.More = &more
 		for _, topic := range c.topics(c.t) { // so that the topics' push notifications are withdrawn too
-			topic.tellChanged(c.t)
+			topic.reportChanged(c.t)
 		}
 	}
 	c.overrideUndo(ImportedQuiet, m.User)
@@ -206,12 +208,12 @@ type Archive struct {
 
 func (*Archive) Kind() kernel.Kind         { return kindArchive }
 func (c *Archive) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Archive) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Archive) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *Archive) fields(f *form)          { f.of(&c.Conversation, &c.Off) }
+func (c *Archive) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Archive) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *Archive) fields(f *fieldCodec)    { f.values(&c.Conversation, &c.Off) }
 
 func (c *Archive) apply(t *txn, _ *kernel.Header) kernel.Result {
-	conv, m, r := ownMember(t)
+	conv, m, r := actorAsMember(t)
 	if r.Refusal != kernel.None {
 		return r
 	}

@@ -11,12 +11,12 @@ const maxOwnersReplaced = wire.MaxMembersAdded
 
 // ownersExcept returns up to limit owners other than user. Before format level 11 a conversation could get several
 // owners.
-func (c roster) ownersBut(user wire.UserID, limit int) []wire.UserID {
+func (c roster) ownersExcept(user wire.UserID, limit int) []wire.UserID {
 	owners := slices.DeleteFunc(c.withRank(RoleOwner, limit+1), func(u wire.UserID) bool { return u == user })
 	return owners[:min(len(owners), limit)]
 }
 
-func (c roster) hasOwnerBut(user wire.UserID) bool { return len(c.ownersBut(user, 1)) > 0 }
+func (c roster) hasOwnerExcept(user wire.UserID) bool { return len(c.ownersExcept(user, 1)) > 0 }
 
 // replacedOwners returns the owners to demote when the command's actor makes next the owner.
 func (c roster) replacedOwners(next *member) []wire.UserID {
@@ -24,7 +24,7 @@ func (c roster) replacedOwners(next *member) []wire.UserID {
 	case actor != "" && next.Role != RoleOwner:
 		return []wire.UserID{actor}
 	case actor == "" && c.t.AtLevel(11):
-		return c.ownersBut(next.User, maxOwnersReplaced)
+		return c.ownersExcept(next.User, maxOwnersReplaced)
 	default:
 		return nil
 	}
@@ -54,7 +54,7 @@ func (c roster) transfer(next *member, former []wire.UserID) (offset wire.Offset
 // roleOnReturn returns a new member's role when [Policy.creatorOwns] holds. The creator becomes the owner again, unless
 // somebody else has been made the owner.
 func (c roster) roleOnReturn(user wire.UserID) Role {
-	if user != c.info.Creator || c.t.AtLevel(11) && c.head.flags&headRoles != 0 && c.hasOwnerBut(user) {
+	if user != c.info.Creator || c.t.AtLevel(11) && c.head.flags&headRoles != 0 && c.hasOwnerExcept(user) {
 		return RoleMember
 	}
 	return RoleOwner

@@ -12,8 +12,8 @@ const maxSuccessors = 2000
 // appointSuccessor picks a new owner when the only owner is about to be removed without having chosen one. It prefers
 // members who are not muted, then the higher rank, then the earlier join. In a large conversation it compares only the
 // first maxSuccessors managers and members by id.
-func (c roster) handOver(user wire.UserID) {
-	if !c.t.AtLevel(11) || c.t.member(c.scope, user).Role != RoleOwner || c.hasOwnerBut(user) {
+func (c roster) appointSuccessor(user wire.UserID) {
+	if !c.t.AtLevel(11) || c.t.member(c.scope, user).Role != RoleOwner || c.hasOwnerExcept(user) {
 		return
 	}
 	var best wire.UserID

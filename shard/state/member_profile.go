@@ -23,12 +23,12 @@ type MemberMore struct {
 	Archived bool   `json:",omitempty"` // the chat is left out of their unread totals, and pushes only mentions
 }
 
-func (m *MemberMore) fields(f *form) {
-	short(f, &m.Title)
-	f.of(&m.Properties, &m.ClearedSeq, &m.ClearedOffset, &m.Hidden)
+func (m *MemberMore) fields(f *fieldCodec) {
+	idField(f, &m.Title)
+	f.values(&m.Properties, &m.ClearedSeq, &m.ClearedOffset, &m.Hidden)
 	f.flags(&m.Dismissed, &m.Archived)
 	m.Muting.fieldsWith(f, &m.Ignores)
-	f.of(&m.IgnoredSeq)
+	f.values(&m.IgnoredSeq)
 }
 
 func (m *Member) more() MemberMore {
@@ -50,18 +50,18 @@ type PropertyChange struct {
 	Unset []string
 }
 
-func (c *PropertyChange) fields(f *form) {
-	f.of(&c.Set)
-	several(f, &c.Unset)
+func (c *PropertyChange) fields(f *fieldCodec) {
+	f.values(&c.Set)
+	listField(f, &c.Unset)
 }
 
 // applyTo returns the changed properties, and reports whether they fit within bytesLeft and maxProperties.
-func (c *PropertyChange) of(old []Property, room int) ([]Property, bool) {
+func (c *PropertyChange) applyTo(old []Property, bytesLeft int) ([]Property, bool) {
 	changed := changedProperties(old, c.Set, c.Unset)
 	for _, p := range changed {
-		room -= len(p.Name) + len(p.Value)
+		bytesLeft -= len(p.Name) + len(p.Value)
 	}
-	return changed, room >= 0 && len(changed) <= maxProperties
+	return changed, bytesLeft >= 0 && len(changed) <= maxProperties
 }
 
 // setText overwrites *text with *to, unless to is nil. It reports whether *text has at most limit bytes.
@@ -85,15 +85,15 @@ type SetMember struct {
 
 func (*SetMember) Kind() kernel.Kind         { return kindSetMember }
 func (c *SetMember) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *SetMember) Append(b []byte) []byte  { return c.Rules.appendIfSet(appendForm(b, c)) }
+func (c *SetMember) Append(b []byte) []byte  { return c.Rules.appendIfSet(appendFields(b, c)) }
 
 func (c *SetMember) Decode(in *bin.Reader) {
-	readForm(in, c)
+	readFields(in, c)
 	c.Rules.readIfSet(in)
 }
 
-func (c *SetMember) fields(f *form) {
-	f.of(&c.Conversation, &c.User, &c.Nickname, &c.Title, &c.Properties)
+func (c *SetMember) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.User, &c.Nickname, &c.Title, &c.Properties)
 }
 
 func (c *SetMember) apply(t *txn, _ *kernel.Header) kernel.Result {
@@ -110,10 +110,10 @@ func (c *SetMember) apply(t *txn, _ *kernel.Header) kernel.Result {
 	if r := conv.refuseMuted(t); r.Refusal != kernel.None && c.changesText() {
 		return r
 	}
-	if r, silent := estranged(t, conv.scope, t.Header.Actor, c.Rules); silent {
+	if r, silent := directChatRefusal(t, conv.scope, t.Header.Actor, c.Rules); silent {
 		return kernel.Result{Existed: true}
 	} else if r != kernel.None {
-		return refuseEstranged(r)
+		return refuseDirectChat(r)
 	}
 	if c.Title != nil && *c.Title != "" && conv.info.Policy.role(*c.Title) == nil {
 		return kernel.Refuse(kernel.NotFound, "the policy has no such role")
@@ -121,7 +121,7 @@ func (c *SetMember) apply(t *txn, _ *kernel.Header) kernel.Result {
 	m := t.member(conv.scope, c.User)
 	more, nickname := m.more(), m.Nickname
 	var fits bool
-	more.Properties, fits = c.Properties.of(more.Properties, maxMemberProperties)
+	more.Properties, fits = c.Properties.applyTo(more.Properties, maxMemberProperties)
 	if !fits || !setText(&nickname, c.Nickname, MaxPersonName) || !setText(&more.Title, c.Title, wire.MaxIDBytes) {
 		return kernel.Refuse(kernel.Limit, "the nickname or the properties are too large")
 	}
@@ -130,7 +130,7 @@ func (c *SetMember) apply(t *txn, _ *kernel.Header) kernel.Result {
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: conv.update(t)}
 	result.Offset = conv.append(t, &Entry{Kind: EntryMemberChanged, Users: []wire.UserID{c.User}})
 	if c.Title != nil {
-		roster{conv, t}.enrol(m)
+		roster{conv, t}.updateOfficerIndex(m)
 	}
 	return result
 }
@@ -148,12 +148,12 @@ func (c *SetMember) allowed(t *txn, conv *conversation) kernel.Refusal {
 		}
 	}
 	if actor == c.User && c.Title == nil {
-		return conv.allow(t, actor, WhoMember)
+		return conv.checkRole(t, actor, WhoMember)
 	}
 	if c.changesText() || c.Title == nil {
 		if r := conv.may(t, actor, MayMute); r != kernel.None && conv.role(t, actor) != RoleOwner {
 			return r
 		}
 	}
-	return conv.overrules(t, actor, c.User)
+	return conv.checkOutranks(t, actor, c.User)
 }

@@ -20,7 +20,7 @@ func (c *conversation) role(t *txn, user wire.UserID) Role {
 // checkOutranks refuses an actor who does not outrank the member that they act on. The app and owners outrank
 // everybody, except that under a [Charter] no user outranks themselves. Without [Policy.Ranked], every actor passes. It
 // returns NotMember if user is not a member.
-func (c *conversation) overrules(t *txn, actor, user wire.UserID) kernel.Refusal {
+func (c *conversation) checkOutranks(t *txn, actor, user wire.UserID) kernel.Refusal {
 	target := c.role(t, user)
 	switch {
 	case target == RoleNone:
@@ -28,14 +28,14 @@ func (c *conversation) overrules(t *txn, actor, user wire.UserID) kernel.Refusal
 	case actor == "", !c.info.Policy.Ranked:
 		return kernel.None
 	}
-	if actor == user && c.info.Policy.Charter != nil || c.role(t, actor) != RoleOwner && weight(t, c, actor) <= weight(t, c, user) {
+	if actor == user && c.info.Policy.Charter != nil || c.role(t, actor) != RoleOwner && rankWeight(t, c, actor) <= rankWeight(t, c, user) {
 		return kernel.Forbidden
 	}
 	return kernel.None
 }
 
 // rankWeight orders members by rank. Within a rank, a member with a custom role weighs more.
-func weight(t *txn, c *conversation, user wire.UserID) Role {
+func rankWeight(t *txn, c *conversation, user wire.UserID) Role {
 	w := 2 * c.role(t, user)
 	if p := &c.info.Policy; p.Members && p.role(t.member(c.scope, user).more().Title) != nil {
 		w++
@@ -44,7 +44,7 @@ func weight(t *txn, c *conversation, user wire.UserID) Role {
 }
 
 // exceedsActorRank reports whether the actor grants a role above their own, or does not outrank the member.
-func (c *SetRole) outranks(t *txn, conv *conversation) bool {
+func (c *SetRole) exceedsActorRank(t *txn, conv *conversation) bool {
 	actor := t.Header.Actor
-	return actor != "" && (c.Role > conv.role(t, actor) || conv.overrules(t, actor, c.User) != kernel.None)
+	return actor != "" && (c.Role > conv.role(t, actor) || conv.checkOutranks(t, actor, c.User) != kernel.None)
 }

@@ -84,7 +84,7 @@ func (c *RemoveMembers) apply(t *txn, h *kernel.Header) kernel.Result {
 func (c *RemoveMembers) removable(t *txn, conv *conversation, users []wire.UserID) (removed []wire.UserID, kept []kernel.UserResult) {
 	actor := t.Header.Actor
 	for _, u := range users {
-		r := conv.overrules(t, actor, u)
+		r := conv.checkOutranks(t, actor, u)
 		switch {
 		case r == kernel.NotMember:
 		case conv.mustStay(t, u):
@@ -111,8 +111,8 @@ func (c roster) removeWithReason(users []wire.UserID, reason string) wire.Offset
 	for _, u := range users {
 		c.overrideUndo(ImportedMember, u)
 		c.keepMute(&c.t.member(c.scope, u).Member)
-		c.forgetMember(u)
-		outboxMembership(c.t, c.conversation, membershipChange{user: u, offset: offset, stamp: c.info.Updated, by: c.t.Header.Actor, reason: text})
+		c.deleteMemberRows(u)
+		enqueueMembership(c.t, c.conversation, membershipChange{user: u, offset: offset, stamp: c.info.Updated, by: c.t.Header.Actor, reason: text})
 	}
 	c.cancelCallsOf(users)
 	return offset
@@ -120,12 +120,12 @@ func (c roster) removeWithReason(users []wire.UserID, reason string) wire.Offset
 
 // deleteMemberRows deletes a member's rows, except for their unread exceptions. Those are a running sum, which
 // continues if the user rejoins.
-func (c roster) forgetMember(user wire.UserID) {
+func (c roster) deleteMemberRows(user wire.UserID) {
 	m := c.t.member(c.scope, user)
 	if m.mutedForEver() {
-		c.head.unmuted()
+		c.head.uncountMute()
 	}
-	c.head.demoted(m)
+	c.head.uncountManager(m)
 	c.reindexRank(user, m.Role, RoleNone)
 	if m.more().Hidden > 0 {
 		deleteAll(c.t, hiddenPrefix(c.scope, user))
@@ -139,5 +139,5 @@ func (c roster) forgetMember(user wire.UserID) {
 	if key := c.scope.Name(nil, tableCursor, string(user)); c.t.Get(key) != nil {
 		c.t.Delete(key)
 	}
-	forgetDevices(c.t, c.scope, user)
+	deleteDeviceCursors(c.t, c.scope, user)
 }

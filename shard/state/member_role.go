@@ -78,9 +78,9 @@ func (c *SetRole) check(t *txn, conv *conversation, m *member) kernel.Result {
 		return kernel.Refuse(kernel.Forbidden, "nobody sets his own role")
 	case c.Role == RoleManager && !conv.info.Policy.Has(FeatureManagers):
 		return kernel.Refuse(kernel.Forbidden, "this conversation has no managers")
-	case conv.info.Policy.Charter != nil && c.outranks(t, conv):
+	case conv.info.Policy.Charter != nil && c.exceedsActorRank(t, conv):
 		return kernel.Refuse(kernel.Forbidden, "nobody gives a rank above their own, or changes one that is not below it")
-	case stays && actor != "" && (c.Role == RoleOwner || conv.overrules(t, actor, c.User) != kernel.None):
+	case stays && actor != "" && (c.Role == RoleOwner || conv.checkOutranks(t, actor, c.User) != kernel.None):
 		return kernel.Refuse(kernel.Forbidden, "a role is given by a higher one, and the owner stays the owner")
 	case stays && c.Role == RoleManager && m.Role != c.Role && conv.head.managers >= maxManagers:
 		return kernel.Refuse(kernel.Limit, "the conversation has as many managers as it may")
@@ -91,7 +91,7 @@ func (c *SetRole) check(t *txn, conv *conversation, m *member) kernel.Result {
 
 // whoAssignsRoles returns the default for [MayAppoint]. It is Manage if the owner stays or only the app manages.
 // Otherwise it is the owner.
-func (p *Policy) givesRoles() Who {
+func (p *Policy) whoAssignsRoles() Who {
 	if p.OwnerStays || p.Manage == WhoApp {
 		return p.Manage
 	}
@@ -104,19 +104,19 @@ const maxManagers = 50
 func (c roster) setRole(m *member, role Role) wire.Offset {
 	c.overrideUndo(ImportedManager, m.User)
 	c.reindexRank(m.User, m.Role, role)
-	c.head.demoted(m)
+	c.head.uncountManager(m)
 	if m.Role = role; role == RoleManager {
 		c.head.managers++
 	}
 	c.head.flags |= headRoles
 	c.t.writeMember(c.scope, m)
-	c.enrol(m)
+	c.updateOfficerIndex(m)
 	return c.append(c.t, &Entry{Kind: EntryRoleChanged, Users: []wire.UserID{m.User}, Role: role})
 }
 
 // uncountManager decrements the number of managers if m is one. It stops at zero, because managers who predate the
 // counter were never counted.
-func (h *head) demoted(m *member) {
+func (h *head) uncountManager(m *member) {
 	if m.Role == RoleManager && h.managers > 0 {
 		h.managers--
 	}

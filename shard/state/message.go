@@ -60,11 +60,11 @@ func (m *Message) visibleTo(user wire.UserID) bool {
 }
 
 const (
-	messageVersion = 4
+	messageVersionMore = 4
 
-	messageBrought = 2
-	messagePush    = 3
-	messageDated   = 5
+	messageVersionImported = 2
+	messageVersionPush     = 3
+	messageVersionDated    = 5
 
 	maxContentType = 128
 )
@@ -144,16 +144,16 @@ func appendMessage(b []byte, m *Message) []byte {
 
 // appendTail appends the part of the row that depends on its version.
 func (m *Message) appendTail(b []byte) []byte {
-	if m.version() == messageDated {
+	if m.version() == messageVersionDated {
 		b = append(bin.AppendVarint(bin.AppendVarint(b, m.Accepted), m.Redated), m.undatedVersion())
 	}
 	switch m.undatedVersion() {
-	case messageBrought:
+	case messageVersionImported:
 		b = bin.AppendUvarint(b, uint64(m.Timestamp-m.Brought))
-	case messagePush:
+	case messageVersionPush:
 		b = bin.AppendString(b, m.Push)
-	case messageVersion:
-		b = appendForm(bin.AppendString(bin.AppendVarint(b, m.Brought), m.Push), m.More)
+	case messageVersionMore:
+		b = appendFields(bin.AppendString(bin.AppendVarint(b, m.Brought), m.Push), m.More)
 	}
 	return b
 }
@@ -161,7 +161,7 @@ func (m *Message) appendTail(b []byte) []byte {
 // version returns the oldest row version that can hold the message.
 func (m *Message) version() byte {
 	if m.Accepted != 0 || m.Redated != 0 {
-		return messageDated
+		return messageVersionDated
 	}
 	return m.undatedVersion()
 }
@@ -169,11 +169,11 @@ func (m *Message) version() byte {
 func (m *Message) undatedVersion() byte {
 	switch {
 	case m.More != nil:
-		return messageVersion
+		return messageVersionMore
 	case m.Brought != 0:
-		return messageBrought
+		return messageVersionImported
 	case len(m.Push) > 0:
-		return messagePush
+		return messageVersionPush
 	default:
 		return 1
 	}
@@ -194,7 +194,7 @@ func decodeWithoutBody(conversation wire.ConversationID, seq wire.Seq, b []byte)
 
 func decodeMessageWith(conversation wire.ConversationID, seq wire.Seq, b []byte, body func([]byte) []byte) (*Message, error) {
 	in := bin.NewReader(b)
-	version := kernel.ReadVersion(in, messageDated)
+	version := kernel.ReadVersion(in, messageVersionDated)
 	flags := in.Byte()
 	m := &Message{
 		Seq: seq, MentionAll: flags&messageMentionAll != 0, Recalled: flags&messageRecalled != 0,
@@ -211,22 +211,22 @@ func decodeMessageWith(conversation wire.ConversationID, seq wire.Seq, b []byte,
 	if flags&messageImported != 0 {
 		m.ID, m.Imported = kernel.ReadID[wire.MessageID](in), true
 	}
-	if version == messageDated {
+	if version == messageVersionDated {
 		m.Accepted, m.Redated = in.Varint(), in.Varint()
-		version = kernel.ReadVersion(in, messageVersion)
+		version = kernel.ReadVersion(in, messageVersionMore)
 	}
 	switch version {
-	case messageBrought:
+	case messageVersionImported:
 		earlier := in.Uvarint()
 		if earlier >= uint64(m.Timestamp) {
 			in.Fail(fmt.Errorf("%w: sent %d ms before %d", bin.ErrRange, earlier, m.Timestamp))
 		}
 		m.Brought = m.Timestamp - int64(earlier)
-	case messagePush:
+	case messageVersionPush:
 		m.Push = bytes.Clone(in.Bytes())
-	case messageVersion:
+	case messageVersionMore:
 		m.Brought, m.Push, m.More = in.Varint(), readBytes(in), new(MessageMore)
-		readForm(in, m.More)
+		readFields(in, m.More)
 	}
 	if err := in.Close(); err != nil {
 		return nil, fmt.Errorf("decode message %d: %w", seq, err)
@@ -296,7 +296,7 @@ func findMessage(r kernel.Reader, s kernel.Scope, id wire.MessageID) *Message {
 }
 
 // findVisibleMessage returns a message that the actor can see, or a refusal.
-func changeable(t *txn, h *kernel.Header, id wire.ConversationID, message wire.MessageID) (*conversation, *Message, kernel.Refusal) {
+func findVisibleMessage(t *txn, h *kernel.Header, id wire.ConversationID, message wire.MessageID) (*conversation, *Message, kernel.Refusal) {
 	conv := t.conversation(conversationScope(h.App, id))
 	if r := conv.live(t.Stamp); r != kernel.None {
 		return nil, nil, r
@@ -311,7 +311,7 @@ func changeable(t *txn, h *kernel.Header, id wire.ConversationID, message wire.M
 	if m == nil || m.Seq <= conv.head.floorSeq || !m.visibleTo(h.Actor) {
 		return nil, nil, kernel.NotFound
 	}
-	if h.Actor != "" && conv.info.Policy.Members && !t.member(conv.scope, h.Actor).keeps(t, conv, m.Seq) {
+	if h.Actor != "" && conv.info.Policy.Members && !t.member(conv.scope, h.Actor).hasInHistory(t, conv, m.Seq) {
 		return nil, nil, kernel.NotFound
 	}
 	return conv, m, kernel.None
@@ -320,12 +320,12 @@ func changeable(t *txn, h *kernel.Header, id wire.ConversationID, message wire.M
 // findMessageAsModerator is findVisibleMessage for actions such as recalling and unpinning. An actor with the given
 // permission also finds messages from before they joined, and messages that they have hidden. Messages targeted at
 // other members are still not found.
-func moderatable(t *txn, id wire.ConversationID, message wire.MessageID, may Permission) (*conversation, *Message, kernel.Refusal) {
-	conv, m, r := changeable(t, t.Header, id, message)
+func findMessageAsModerator(t *txn, id wire.ConversationID, message wire.MessageID, may Permission) (*conversation, *Message, kernel.Refusal) {
+	conv, m, r := findVisibleMessage(t, t.Header, id, message)
 	if r != kernel.NotFound || !t.AtLevel(11) {
 		return conv, m, r
 	}
-	conv, m, r = changeable(t, &kernel.Header{App: t.Header.App}, id, message)
+	conv, m, r = findVisibleMessage(t, &kernel.Header{App: t.Header.App}, id, message)
 	if actor := t.Header.Actor; r != kernel.None || !m.visibleTo(actor) || conv.may(t, actor, may) != kernel.None {
 		return nil, nil, kernel.NotFound
 	}
@@ -333,13 +333,13 @@ func moderatable(t *txn, id wire.ConversationID, message wire.MessageID, may Per
 }
 
 // changeMessage writes a modified message, and appends an entry of the given kind about it.
-func (c *conversation) change(t *txn, kind EntryKind, m *Message) kernel.Result {
-	return c.changeWith(t, &Entry{Kind: kind}, m)
+func (c *conversation) changeMessage(t *txn, kind EntryKind, m *Message) kernel.Result {
+	return c.changeMessageWith(t, &Entry{Kind: kind}, m)
 }
 
 // changeMessageWith is changeMessage for an entry that sets more fields than Kind.
-func (c *conversation) changeWith(t *txn, e *Entry, m *Message) kernel.Result {
-	c.info.Patched = max(c.info.next(t.Stamp), m.Edited+1, m.Timestamp+1)
+func (c *conversation) changeMessageWith(t *txn, e *Entry, m *Message) kernel.Result {
+	c.info.Patched = max(c.info.nextChangeTime(t.Stamp), m.Edited+1, m.Timestamp+1)
 	c.writeInfo(t)
 	m.Edited = c.info.Patched
 	if e.Kind != EntryRecalled || !mutant.On(mutant.RecallLeavesMessage) { // a planted bug, see package mutant

@@ -14,7 +14,7 @@ import (
 // SeqRange is an inclusive range of message sequence numbers.
 type SeqRange struct{ From, Upto wire.Seq }
 
-func (r *SeqRange) fields(f *form) { f.of(&r.From, &r.Upto) }
+func (r *SeqRange) fields(f *fieldCodec) { f.values(&r.From, &r.Upto) }
 
 // Rewritten returns the range of an [EntryRewritten] or an [EntryTrimmed].
 func (e *Entry) Rewritten() (r SeqRange) {

@@ -20,8 +20,8 @@ type DayRow struct {
 const dayVersion = 1
 
 func dayPrefix(slot wire.Slot, app wire.AppID, day uint32) []byte {
-	const usualRest = 48 // enough for the key with a typical conversation id
-	b := kernel.AppendShort(kernel.AppendTable(make([]byte, 0, len(app)+usualRest), slot, tableDay), app)
+	const extraBytes = 48 // enough for the key with a typical conversation id
+	b := kernel.AppendShort(kernel.AppendTable(make([]byte, 0, len(app)+extraBytes), slot, tableDay), app)
 	return binary.BigEndian.AppendUint32(b, day)
 }
 

@@ -27,25 +27,25 @@ func (c *DeleteMessage) Decode(in *bin.Reader) {
 }
 
 func (c *DeleteMessage) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, m, refused := ofApp(t, h, c.Conversation, c.ID, "only the app takes a message away without a word")
+	conv, m, refused := findMessageAsApp(t, h, c.Conversation, c.ID, "only the app takes a message away without a word")
 	if refused.Refusal != kernel.None {
 		return refused
 	}
 	result := kernel.Result{Existed: m.Deleted, MessageID: m.ID, Seq: m.Seq, Timestamp: m.Timestamp}
 	if !m.Deleted {
-		takeAway(t, conv, m)
+		replaceWithPlaceholder(t, conv, m)
 	}
 	return result
 }
 
 // replaceWithPlaceholder empties a message, marks it as deleted, and writes it.
-func takeAway(t *txn, conv *conversation, m *Message) {
+func replaceWithPlaceholder(t *txn, conv *conversation, m *Message) {
 	if m.Counted {
-		unmention(t, conv.scope, m)
-		lower(t, conv.scope, m)
+		deleteMentions(t, conv.scope, m)
+		uncountUnread(t, conv.scope, m)
 	}
 	m.Deleted, m.Body, m.ContentType, m.Push, m.Mentions, m.MentionAll = true, nil, "", nil, nil, false
-	strip(t, conv, m)
+	stripMetadata(t, conv, m)
 	m.More = nil
 	listing{conv, t}.invalidate()
 	conv.writeMessage(t, m)
@@ -53,13 +53,13 @@ func takeAway(t *txn, conv *conversation, m *Message) {
 
 // findMessageAsApp finds a message for a command that only the app may run. It refuses any other actor with
 // forbiddenText.
-func ofApp(t *txn, h *kernel.Header, id wire.ConversationID, message wire.MessageID, otherwise string) (*conversation, *Message, kernel.Result) {
+func findMessageAsApp(t *txn, h *kernel.Header, id wire.ConversationID, message wire.MessageID, forbiddenText string) (*conversation, *Message, kernel.Result) {
 	conv := t.conversation(conversationScope(h.App, id))
 	if r := conv.live(t.Stamp); r != kernel.None {
 		return nil, nil, kernel.Refuse(r, "")
 	}
 	if h.Actor != "" {
-		return nil, nil, kernel.Refuse(kernel.Forbidden, otherwise)
+		return nil, nil, kernel.Refuse(kernel.Forbidden, forbiddenText)
 	}
 	m := findMessage(t, conv.scope, message)
 	if m == nil || m.Seq <= conv.head.floorSeq {
@@ -69,6 +69,6 @@ func ofApp(t *txn, h *kernel.Header, id wire.ConversationID, message wire.Messag
 }
 
 // uncountUnread records that a counted message no longer counts as unread.
-func lower(t *txn, s kernel.Scope, m *Message) {
+func uncountUnread(t *txn, s kernel.Scope, m *Message) {
 	t.Put(s.Number(nil, tableRecalled, uint64(m.Seq)), appendRecalled(nil, recallRow{from: m.From, targets: m.addressees()}))
 }

@@ -16,15 +16,15 @@ type SetDisappearing struct {
 
 func (*SetDisappearing) Kind() kernel.Kind         { return kindSetDisappearing }
 func (c *SetDisappearing) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *SetDisappearing) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *SetDisappearing) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *SetDisappearing) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *SetDisappearing) Decode(in *bin.Reader)   { readFields(in, c) }
 
 // SetPairRules implements [DirectChatCommand].
 func (c *SetDisappearing) SetPairRules(rules PairRules) { c.Rules = rules }
 
-func (c *SetDisappearing) fields(f *form) {
-	f.of(&c.Conversation, &c.Millis)
-	below(f, &c.Rules, pairRulesEnd)
+func (c *SetDisappearing) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Millis)
+	enumField(f, &c.Rules, pairRulesEnd)
 }
 
 func (c *SetDisappearing) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -35,7 +35,7 @@ func (c *SetDisappearing) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := conv.maySend(t, h.Actor); r != kernel.None {
 		return kernel.Refuse(r, "may not speak here")
 	}
-	if r, _ := estranged(t, conv.scope, h.Actor, c.Rules); r != kernel.None {
+	if r, _ := directChatRefusal(t, conv.scope, h.Actor, c.Rules); r != kernel.None {
 		return kernel.Refuse(r, "")
 	}
 	switch pair := IsPair(c.Conversation); {
@@ -57,7 +57,7 @@ func (c *conversation) setLifetime(t *txn, millis int64) kernel.Result {
 		return kernel.Result{Existed: true}
 	}
 	c.info.Policy.DisappearMillis = millis
-	return c.appendAside(t, &Entry{Kind: EntryDisappearingSet, Changed: bin.AppendVarint(nil, millis)})
+	return c.appendMetadataEntry(t, &Entry{Kind: EntryDisappearingSet, Changed: bin.AppendVarint(nil, millis)})
 }
 
 func refuseLifetime() kernel.Result {
@@ -94,10 +94,10 @@ func (m *Message) asRecalled() *Message {
 func (c *conversation) disappear(t *txn, m *Message) {
 	if !m.Deleted {
 		left := Carried{Traits: m.More.Traits & (TraitDisappearing | TraitDropped | TraitUnlisted), Lifetime: m.More.Lifetime}
-		takeAway(t, c, m)
-		m.More, m.Edited = &MessageMore{Carried: left}, max(c.info.next(t.Stamp), m.Edited)
+		replaceWithPlaceholder(t, c, m)
+		m.More, m.Edited = &MessageMore{Carried: left}, max(c.info.nextChangeTime(t.Stamp), m.Edited)
 		c.putMessage(t, m)
-		c.appendAside(t, &Entry{Kind: EntryDisappeared, Target: m.Seq, Message: m.asRecalled()})
+		c.appendMetadataEntry(t, &Entry{Kind: EntryDisappeared, Target: m.Seq, Message: m.asRecalled()})
 	}
 	c.addToRun(t, m.Seq)
 }

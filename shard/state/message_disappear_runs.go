@@ -59,7 +59,7 @@ func countDisappeared(r kernel.Reader, c *conversation, user wire.UserID, p wire
 }
 
 // skipDisappeared moves the start of the next page past a run, so that a reader does not page through it.
-func (c reading) skipDisappeared(page *HistoryPage, oldestFirst bool, within SeqRange) {
+func (c conversationView) skipDisappeared(page *HistoryPage, oldestFirst bool, within SeqRange) {
 	if !page.More {
 		return
 	}

@@ -30,9 +30,9 @@ type EditMore struct {
 	Rules  PairRules
 }
 
-func (m *EditMore) fields(f *form) {
-	f.of(&m.If, &m.Custom)
-	below(f, &m.Rules, pairRulesEnd)
+func (m *EditMore) fields(f *fieldCodec) {
+	f.values(&m.If, &m.Custom)
+	enumField(f, &m.Rules, pairRulesEnd)
 }
 
 func (*EditMessage) Kind() kernel.Kind { return kindEditMessage }
@@ -47,7 +47,7 @@ func (c *EditMessage) Append(b []byte) []byte {
 	b = kernel.AppendIDs(b, c.Mentions)
 	b = bin.AppendBool(b, c.MentionAll)
 	if c.More != (EditMore{}) || len(c.Files) > 0 {
-		return appendFileIDs(appendForm(bin.AppendString(b, c.From), &c.More), c.Files)
+		return appendFileIDs(appendFields(bin.AppendString(b, c.From), &c.More), c.Files)
 	}
 	return appendFrom(b, c.From)
 }
@@ -61,7 +61,7 @@ func (c *EditMessage) Decode(in *bin.Reader) {
 	c.MentionAll = in.Bool()
 	c.From = readFrom(in)
 	if in.Len() > 0 {
-		readForm(in, &c.More)
+		readFields(in, &c.More)
 	}
 	c.Files = readFileIDs(in)
 }
@@ -82,7 +82,7 @@ func readFrom(in *bin.Reader) wire.UserID {
 }
 
 func (c *EditMessage) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, m, r := changeable(t, h, c.Conversation, c.ID)
+	conv, m, r := findVisibleMessage(t, h, c.Conversation, c.ID)
 	switch {
 	case r != kernel.None:
 		return kernel.Refuse(r, "")
@@ -108,15 +108,15 @@ func (c *EditMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	unquoteEditor(t, conv, m)
 	c.More.apply(m, h.Actor)
 	if m.Counted {
-		unmention(t, conv.scope, m)
+		deleteMentions(t, conv.scope, m)
 	}
-	named := m.Mentions
+	oldMentions := m.Mentions
 	m.Body, m.ContentType, m.Push, m.Mentions, m.MentionAll = c.Body, c.ContentType, nil, distinct(c.Mentions), c.MentionAll
 	if m.Counted {
-		mention(t, conv.scope, m)
+		writeMentions(t, conv.scope, m)
 	}
-	conv.editReply(t, m, named)
-	return conv.change(t, EntryEdited, m)
+	conv.editReply(t, m, oldMentions)
+	return conv.changeMessage(t, EntryEdited, m)
 }
 
 // check refuses an edit that the actor may not make, or whose content is invalid.
@@ -125,12 +125,12 @@ func (c *EditMessage) check(t *txn, conv *conversation, m *Message) kernel.Resul
 	if r := m.refuseRecordEdit(t); r.Refusal != kernel.None {
 		return r
 	}
-	if r := conv.speechOf(t, actor); r != kernel.None {
+	if r := conv.maySpeak(t, actor); r != kernel.None {
 		return kernel.Refuse(r, "may not speak here")
 	}
-	switch r, silent := estranged(t, conv.scope, actor, c.More.Rules); {
+	switch r, silent := directChatRefusal(t, conv.scope, actor, c.More.Rules); {
 	case r != kernel.None && (!silent || !m.Is(TraitDropped)):
-		return refuseEstranged(r)
+		return refuseDirectChat(r)
 	case c.More.If != nil && *c.More.If != m.Edited:
 		return kernel.Refuse(kernel.Conflict, "the message was edited meanwhile: read it again")
 	case c.More.Custom != nil && len(*c.More.Custom) > maxCustomBytes:

@@ -16,7 +16,9 @@ type Extension struct {
 	Compare    bool // in a change: apply it only if the stored version equals Version
 }
 
-func (e *Extension) fields(f *form) { f.of(&e.Key, &e.Value, &e.Version, &e.Removed, &e.Compare) }
+func (e *Extension) fields(f *fieldCodec) {
+	f.values(&e.Key, &e.Value, &e.Version, &e.Removed, &e.Compare)
+}
 
 // extensionRow is a stored extension. It records who set it, so that erasing that user deletes it.
 type extensionRow struct {
@@ -24,11 +26,11 @@ type extensionRow struct {
 	By wire.UserID
 }
 
-func (e *extensionRow) fields(f *form) { f.of(&e.Extension, &e.By) }
+func (e *extensionRow) fields(f *fieldCodec) { f.values(&e.Extension, &e.By) }
 
 type extensionList []Extension
 
-func (l *extensionList) fields(f *form) { several(f, (*[]Extension)(l)) }
+func (l *extensionList) fields(f *fieldCodec) { listField(f, (*[]Extension)(l)) }
 
 // DecodeExtensions decodes the Changed field of an [EntryExtended], or the Result.Data of [Extend].
 func DecodeExtensions(b []byte) []Extension {
@@ -57,17 +59,17 @@ type Extend struct {
 
 func (*Extend) Kind() kernel.Kind         { return kindExtend }
 func (c *Extend) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Extend) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Extend) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *Extend) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Extend) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *Extend) fields(f *form) {
-	f.of(&c.Conversation, &c.ID, &c.Clear)
-	several(f, &c.Changes)
-	below(f, &c.Rules, pairRulesEnd)
+func (c *Extend) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.ID, &c.Clear)
+	listField(f, &c.Changes)
+	enumField(f, &c.Rules, pairRulesEnd)
 }
 
 func (c *Extend) apply(t *txn, _ *kernel.Header) kernel.Result {
-	conv, m, r := touchable(t, c.Conversation, c.ID, c.Rules)
+	conv, m, r := findMessageToAnnotate(t, c.Conversation, c.ID, c.Rules)
 	if r.Refusal == kernel.None {
 		r = c.check(conv, m)
 	}
@@ -75,15 +77,15 @@ func (c *Extend) apply(t *txn, _ *kernel.Header) kernel.Result {
 		return r
 	}
 	prefix := asideKey(conv.scope, m.Seq, asideExtension)
-	done, lost, count := c.compare(t, prefix)
+	applied, conflicts, count := c.compare(t, prefix)
 	if count > maxExtensions {
 		return kernel.Refuse(kernel.Limit, "the message has as many extensions as it may")
 	}
 	if c.Clear {
 		deleteAll(t, prefix)
 	}
-	for i := range done {
-		e := &done[i]
+	for i := range applied {
+		e := &applied[i]
 		if key := append(asideKey(conv.scope, m.Seq, asideExtension), e.Key...); e.Removed {
 			t.Delete(key)
 		} else {
@@ -91,10 +93,10 @@ func (c *Extend) apply(t *txn, _ *kernel.Header) kernel.Result {
 			t.Put(key, encodeRow(&extensionRow{*e, t.Header.Actor}))
 		}
 	}
-	if len(done) > 0 || c.Clear {
-		r = conv.appendAside(t, &Entry{Kind: EntryExtended, Target: m.Seq, Message: m, Expired: c.Clear, Changed: encodeRow(&done)})
+	if len(applied) > 0 || c.Clear {
+		r = conv.appendMetadataEntry(t, &Entry{Kind: EntryExtended, Target: m.Seq, Message: m, Expired: c.Clear, Changed: encodeRow(&applied)})
 	}
-	r.MessageID, r.Seq, r.Data = m.ID, m.Seq, encodeRow(&lost)
+	r.MessageID, r.Seq, r.Data = m.ID, m.Seq, encodeRow(&conflicts)
 	return r
 }
 
@@ -102,38 +104,38 @@ func (c *Extend) check(conv *conversation, m *Message) kernel.Result {
 	if !m.Is(TraitExtensible) || !conv.info.Policy.Has(FeatureExtensions) {
 		return kernel.Refuse(kernel.Forbidden, "the message was not sent as extensible, or the conversation has no extensions")
 	}
-	named := map[string]bool{}
+	seen := map[string]bool{}
 	for _, e := range c.Changes {
 		switch {
-		case e.Key == "" || named[e.Key]:
+		case e.Key == "" || seen[e.Key]:
 			return kernel.Refuse(kernel.Invalid, "a key is empty, or there twice")
-		case len(named) == maxExtensionChanges, len(e.Key) > maxExtensionKey, len(e.Value) > maxExtensionValue:
+		case len(seen) == maxExtensionChanges, len(e.Key) > maxExtensionKey, len(e.Value) > maxExtensionValue:
 			return kernel.Refuse(kernel.Limit, "want at most 20 changes, keys of 100 bytes and values of 1 KiB")
 		}
-		named[e.Key] = true
+		seen[e.Key] = true
 	}
 	return kernel.Result{}
 }
 
 // compare splits the changes into those to apply and those with a version conflict. count is the number of extensions
 // that the message will have afterwards.
-func (c *Extend) compare(t *txn, prefix []byte) (done, lost extensionList, count int) {
+func (c *Extend) compare(t *txn, prefix []byte) (applied, conflicts extensionList, count int) {
 	if !c.Clear {
 		count = countRows(t, prefix, maxExtensions)
 	}
 	for _, e := range c.Changes {
-		now := extensionRow{Extension: Extension{Key: e.Key}}
-		there := !c.Clear && loadRow(t, append(slices.Clip(prefix), e.Key...), &now)
-		switch now.Removed = !there; {
-		case e.Compare && e.Version != now.Version:
-			lost = append(lost, now.Extension)
-		case e.Removed && there:
-			done, count = append(done, Extension{Key: e.Key, Removed: true}), count-1
+		current := extensionRow{Extension: Extension{Key: e.Key}}
+		exists := !c.Clear && loadRow(t, append(slices.Clip(prefix), e.Key...), &current)
+		switch current.Removed = !exists; {
+		case e.Compare && e.Version != current.Version:
+			conflicts = append(conflicts, current.Extension)
+		case e.Removed && exists:
+			applied, count = append(applied, Extension{Key: e.Key, Removed: true}), count-1
 		case !e.Removed:
-			if done = append(done, Extension{Key: e.Key, Value: e.Value}); !there {
+			if applied = append(applied, Extension{Key: e.Key, Value: e.Value}); !exists {
 				count++
 			}
 		}
 	}
-	return done, lost, count
+	return applied, conflicts, count
 }

@@ -30,7 +30,7 @@ func loadHidden(r kernel.Reader, s kernel.Scope, m *Member, after wire.Seq) map[
 
 type seqList []wire.Seq
 
-func (l *seqList) fields(f *form) { several(f, (*[]wire.Seq)(l)) }
+func (l *seqList) fields(f *fieldCodec) { listField(f, (*[]wire.Seq)(l)) }
 
 // Hidden returns the messages that an entry of the kind [EntryHidden] is about.
 func (e *Entry) Hidden() []wire.Seq {
@@ -47,16 +47,16 @@ type Hide struct {
 
 func (*Hide) Kind() kernel.Kind         { return kindHide }
 func (c *Hide) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Hide) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Hide) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *Hide) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Hide) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *Hide) fields(f *form) {
-	f.of(&c.Conversation)
-	several(f, &c.IDs)
+func (c *Hide) fields(f *fieldCodec) {
+	f.values(&c.Conversation)
+	listField(f, &c.IDs)
 }
 
 func (c *Hide) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, member, r := ownMember(t)
+	conv, member, r := actorAsMember(t)
 	if r.Refusal != kernel.None {
 		return r
 	}
@@ -70,7 +70,7 @@ func (c *Hide) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	var seqs seqList
 	for _, message := range distinct(c.IDs) {
-		if _, m, r := changeable(t, h, c.Conversation, message); r == kernel.None {
+		if _, m, r := findVisibleMessage(t, h, c.Conversation, message); r == kernel.None {
 			t.Put(conv.scope.NameNumber(nil, tableHidden, string(h.Actor), uint64(m.Seq)), marker())
 			if t.AtLevel(11) {
 				t.Put(append(asideKey(conv.scope, m.Seq, asideHidden), h.Actor...), marker())
@@ -93,12 +93,12 @@ type Clear struct {
 
 func (*Clear) Kind() kernel.Kind         { return kindClear }
 func (c *Clear) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Clear) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Clear) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *Clear) fields(f *form)          { f.of(&c.Conversation, &c.Dismiss) }
+func (c *Clear) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Clear) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *Clear) fields(f *fieldCodec)    { f.values(&c.Conversation, &c.Dismiss) }
 
 func (c *Clear) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, member, r := ownMember(t)
+	conv, member, r := actorAsMember(t)
 	if r.Refusal != kernel.None {
 		return r
 	}
@@ -113,7 +113,7 @@ func (c *Clear) apply(t *txn, h *kernel.Header) kernel.Result {
 func changeView(t *txn, conv *conversation, m *member, more MemberMore, e *Entry) kernel.Result {
 	m.More, e.Users = &more, []wire.UserID{m.User}
 	t.writeMember(conv.scope, m)
-	result := conv.appendAside(t, e)
+	result := conv.appendMetadataEntry(t, e)
 	listing{conv, t}.updateMembers(m.User)
 	return result
 }

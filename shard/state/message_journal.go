@@ -65,7 +65,7 @@ type journalRecord struct {
 }
 
 // isExceptionFor reports whether the message is counted, but not for this user.
-func (r *journalRecord) excepts(user wire.UserID) bool {
+func (r *journalRecord) isExceptionFor(user wire.UserID) bool {
 	return user != "" && string(r.user) == string(user)
 }
 
@@ -76,9 +76,9 @@ func (r *journalRecord) response(id wire.ConversationID) kernel.Result {
 // journalReader iterates over a journal without allocating. At the end it keeps the last record.
 type journalReader struct {
 	journalRecord
-	in             bin.Reader
-	senders        [maxJournalRecords]journalSender
-	known, records int // how many senders and records were read
+	in                   bin.Reader
+	senders              [maxJournalRecords]journalSender
+	senderCount, records int // how many senders and records were read
 }
 
 func (j journal) reader() journalReader { return journalReader{in: *bin.NewReader(j)} }
@@ -90,13 +90,13 @@ func (r *journalReader) next() bool {
 	}
 	first := int(in.Byte())
 	at := first / 2
-	if at > r.known || r.records == maxJournalRecords {
+	if at > r.senderCount || r.records == maxJournalRecords {
 		in.Fail(fmt.Errorf("%w: sender %d in record %d of a journal", bin.ErrRange, at, r.records))
 		return false
 	}
-	if at == r.known {
+	if at == r.senderCount {
 		r.senders[at] = journalSender{user: in.Bytes(), instance: in.Bytes()}
-		r.known++
+		r.senderCount++
 	}
 	r.journalSender, r.counted, r.n = r.senders[at], first%2 == 1, in.Uvarint()
 	r.seq += wire.Seq(in.Uvarint())
@@ -134,8 +134,8 @@ func (j journal) endFor(sender *journalSender) journalEnd {
 	r := j.reader()
 	for r.next() { // the reader keeps the last record
 	}
-	e := journalEnd{journalRecord: r.journalRecord, position: byte(r.known), records: byte(r.records)}
-	if at := slices.IndexFunc(r.senders[:r.known], sender.equal); at >= 0 {
+	e := journalEnd{journalRecord: r.journalRecord, position: byte(r.senderCount), records: byte(r.records)}
+	if at := slices.IndexFunc(r.senders[:r.senderCount], sender.equal); at >= 0 {
 		e.journalSender, e.listed, e.position = r.senders[at], true, byte(at)
 	}
 	return e
@@ -169,7 +169,7 @@ func (j journal) countAfter(user wire.UserID, p wire.Seq) (n int64, ok bool) {
 		if r.records == 1 && r.seq > p+1 {
 			return 0, false
 		}
-		if r.seq > p && r.counted && !r.excepts(user) {
+		if r.seq > p && r.counted && !r.isExceptionFor(user) {
 			n++
 		}
 	}
@@ -191,7 +191,7 @@ func (j journal) has(seq wire.Seq) bool {
 func (j journal) exceptions(user wire.UserID, after, upto wire.Seq) (n int64) {
 	r := j.reader()
 	for r.next() {
-		if after < r.seq && r.seq <= upto && r.excepts(user) {
+		if after < r.seq && r.seq <= upto && r.isExceptionFor(user) {
 			n++
 		}
 	}

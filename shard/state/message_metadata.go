@@ -52,13 +52,13 @@ type Carried struct {
 	Lifetime int64 `json:",omitempty"` // milliseconds from its timestamp until it disappears
 }
 
-func (c *Carried) fields(f *form) {
-	below(f, &c.Traits, traitEnd)
-	short(f, &c.ClientID)
-	short(f, &c.Platform)
-	f.of(&c.Custom, &c.ReplyTo, &c.Quote, &c.Face.Name, &c.Face.Avatar)
+func (c *Carried) fields(f *fieldCodec) {
+	enumField(f, &c.Traits, traitEnd)
+	idField(f, &c.ClientID)
+	idField(f, &c.Platform)
+	f.values(&c.Custom, &c.ReplyTo, &c.Quote, &c.Face.Name, &c.Face.Avatar)
 	if c.Traits&TraitThreadReply != 0 {
-		f.of(&c.Thread)
+		f.values(&c.Thread)
 	}
 	c.timedFields(f)
 }
@@ -84,20 +84,20 @@ type MessageMore struct {
 	Missed []wire.UserID `json:",omitempty"`
 }
 
-func (m *MessageMore) fields(f *form) {
-	f.of(&m.Carried, &m.ReplySeq, &m.Nickname, &m.Audience, &m.Editor)
-	below(f, &m.Role, RoleOwner+1)
-	several(f, &m.Reactions)
+func (m *MessageMore) fields(f *fieldCodec) {
+	f.values(&m.Carried, &m.ReplySeq, &m.Nickname, &m.Audience, &m.Editor)
+	enumField(f, &m.Role, RoleOwner+1)
+	listField(f, &m.Reactions)
 	m.callField(f)
 	m.threadFields(f)
 	if m.Traits&TraitStreamed != 0 {
-		below(f, &m.StreamEnd, StreamTimedOut+1)
+		enumField(f, &m.StreamEnd, StreamTimedOut+1)
 	}
 }
 
 // size estimates how many bytes m adds to a frame.
 func (m *MessageMore) size() int {
-	return sizeBeside + len(m.Custom) + len(m.Quote) + len(m.Face.Name) + len(m.Face.Avatar) + len(m.Nickname) + len(m.Reactions)*2*wire.MaxIDBytes
+	return frameOverheadBytes + len(m.Custom) + len(m.Quote) + len(m.Face.Name) + len(m.Face.Avatar) + len(m.Nickname) + len(m.Reactions)*2*wire.MaxIDBytes
 }
 
 // Is reports whether the message has any of the traits.
@@ -138,7 +138,7 @@ func (c *Carried) check(p *Policy) kernel.Result {
 
 // buildMore returns the metadata of a new message, or a refusal. It returns nil if there is nothing to store: the
 // command has no More, the conversation has no charter, and the sender has no nickname.
-func (c *SendMessage) carried(t *txn, conv *conversation, from wire.UserID, scheduled bool) (*MessageMore, kernel.Result) {
+func (c *SendMessage) buildMore(t *txn, conv *conversation, from wire.UserID, scheduled bool) (*MessageMore, kernel.Result) {
 	p := &conv.info.Policy
 	var sender Member
 	if from != "" && p.Members {
@@ -161,15 +161,15 @@ func (c *SendMessage) carried(t *txn, conv *conversation, from wire.UserID, sche
 	if r := more.checkTimed(t.Stamp); r.Refusal != kernel.None {
 		return nil, r
 	}
-	if r, silent := estranged(t, conv.scope, t.Header.Actor, rules); silent {
+	if r, silent := directChatRefusal(t, conv.scope, t.Header.Actor, rules); silent {
 		more.Traits |= TraitDropped
 	} else if r != kernel.None {
-		return nil, refuseEstranged(r)
+		return nil, refuseDirectChat(r)
 	}
 	if r := more.findThread(t, conv, scheduled); r.Refusal != kernel.None {
 		return nil, r
 	}
-	return more, more.reply(t, conv)
+	return more, more.resolveReply(t, conv)
 }
 
 func (c *SendMessage) checkCharter(t *txn, conv *conversation) kernel.Result {
@@ -198,17 +198,17 @@ const (
 	asideReach     byte = 16 // - the [Reach] of a service's message
 )
 
-func asideKey(s kernel.Scope, seq wire.Seq, what byte) []byte {
-	return append(s.Number(nil, tableAside, uint64(seq)), what)
+func asideKey(s kernel.Scope, seq wire.Seq, kind byte) []byte {
+	return append(s.Number(nil, tableAside, uint64(seq)), kind)
 }
 
 // appendMetadataEntry appends an entry that changes neither the conversation nor the content of a message.
-func (c *conversation) appendAside(t *txn, e *Entry) kernel.Result {
-	return c.appendAsideAs(t, t.Header.Actor, e)
+func (c *conversation) appendMetadataEntry(t *txn, e *Entry) kernel.Result {
+	return c.appendMetadataEntryAs(t, t.Header.Actor, e)
 }
 
-func (c *conversation) appendAsideAs(t *txn, actor wire.UserID, e *Entry) kernel.Result {
-	c.info.Patched = c.info.next(t.Stamp)
+func (c *conversation) appendMetadataEntryAs(t *txn, actor wire.UserID, e *Entry) kernel.Result {
+	c.info.Patched = c.info.nextChangeTime(t.Stamp)
 	c.writeInfo(t)
 	e.Stamp = c.info.Patched
 	return kernel.Result{Offset: c.appendAs(t, actor, e), Timestamp: e.Stamp}

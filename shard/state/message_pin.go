@@ -20,21 +20,21 @@ type Pin struct {
 
 func (*Pin) Kind() kernel.Kind         { return kindPin }
 func (c *Pin) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Pin) Append(b []byte) []byte  { return c.Rules.appendIfSet(appendForm(b, c)) }
+func (c *Pin) Append(b []byte) []byte  { return c.Rules.appendIfSet(appendFields(b, c)) }
 
 func (c *Pin) Decode(in *bin.Reader) {
-	readForm(in, c)
+	readFields(in, c)
 	c.Rules.readIfSet(in)
 }
 
-func (c *Pin) fields(f *form) { f.of(&c.Conversation, &c.ID, &c.Unpin) }
+func (c *Pin) fields(f *fieldCodec) { f.values(&c.Conversation, &c.ID, &c.Unpin) }
 
 func (c *Pin) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv, m, found := c.find(t)
 	if found != kernel.None {
 		return kernel.Refuse(found, "")
 	}
-	if r := conv.mayTouch(t, m, c.Rules); r.Refusal != kernel.None {
+	if r := conv.mayAnnotate(t, m, c.Rules); r.Refusal != kernel.None {
 		return r
 	}
 	switch r := conv.may(t, h.Actor, MayPin); {
@@ -59,9 +59,9 @@ func (c *Pin) apply(t *txn, h *kernel.Header) kernel.Result {
 
 func (c *Pin) find(t *txn) (*conversation, *Message, kernel.Refusal) {
 	if c.Unpin {
-		return moderatable(t, c.Conversation, c.ID, MayPin)
+		return findMessageAsModerator(t, c.Conversation, c.ID, MayPin)
 	}
-	return changeable(t, t.Header, c.Conversation, c.ID)
+	return findVisibleMessage(t, t.Header, c.Conversation, c.ID)
 }
 
 // togglePin pins a message that is not pinned, or unpins one that is.
@@ -74,7 +74,7 @@ func (c *conversation) togglePin(t *txn, m *Message) kernel.Result {
 	}
 	m.changeMore().Traits ^= TraitPinned
 	c.writeMessage(t, m)
-	return c.appendAside(t, &Entry{Kind: EntryPinned, Target: m.Seq, Message: m, Expired: unpin})
+	return c.appendMetadataEntry(t, &Entry{Kind: EntryPinned, Target: m.Seq, Message: m, Expired: unpin})
 }
 
 // pinned returns the pinned messages with or without [TraitDropped], oldest first. Only its sender sees a dropped
@@ -96,7 +96,7 @@ func (c *conversation) firstUnseen(t *txn, messages []*Message) *Message {
 		return nil
 	}
 	for _, m := range messages {
-		if !t.member(c.scope, actor).keeps(t, c, m.Seq) {
+		if !t.member(c.scope, actor).hasInHistory(t, c, m.Seq) {
 			return m
 		}
 	}

@@ -24,9 +24,9 @@ type Poll struct {
 	Own                 Choices  // the reader's vote; not stored, see [Asides.MarkOwn]
 }
 
-func (p *Poll) fields(f *form) {
-	f.of(&p.Multiple, &p.Anonymous, &p.Closes, &p.Closed, &p.Voters)
-	several(f, &p.Counts)
+func (p *Poll) fields(f *fieldCodec) {
+	f.values(&p.Multiple, &p.Anonymous, &p.Closes, &p.Closed, &p.Voters)
+	listField(f, &p.Counts)
 }
 
 // check refuses a poll that is not valid for sending at the given time.
@@ -74,12 +74,12 @@ type ClosePoll struct {
 
 func (*ClosePoll) Kind() kernel.Kind         { return kindClosePoll }
 func (c *ClosePoll) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *ClosePoll) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *ClosePoll) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *ClosePoll) fields(f *form)          { f.of(&c.Conversation, &c.ID) }
+func (c *ClosePoll) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *ClosePoll) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *ClosePoll) fields(f *fieldCodec)    { f.values(&c.Conversation, &c.ID) }
 
 func (c *ClosePoll) apply(t *txn, h *kernel.Header) kernel.Result {
-	switch conv, m, r := moderatable(t, c.Conversation, c.ID, MayRecall); {
+	switch conv, m, r := findMessageAsModerator(t, c.Conversation, c.ID, MayRecall); {
 	case r != kernel.None:
 		return kernel.Refuse(r, "")
 	case !m.Is(TraitPoll):
@@ -97,7 +97,7 @@ func (c *conversation) closePoll(t *txn, m *Message) kernel.Result {
 	}
 	m.changePoll().Closed = true
 	c.writeMessage(t, m)
-	return c.appendAside(t, &Entry{Kind: EntryPollClosed, Target: m.Seq, Message: m})
+	return c.appendMetadataEntry(t, &Entry{Kind: EntryPollClosed, Target: m.Seq, Message: m})
 }
 
 // PollText returns the text of a poll: the question, and a numbered line for each option.

@@ -11,7 +11,7 @@ import (
 // Choices is a vote: bit n stands for option n.
 type Choices uint32
 
-func (c *Choices) fields(f *form) { below(f, c, 1<<MaxPollOptions) }
+func (c *Choices) fields(f *fieldCodec) { enumField(f, c, 1<<MaxPollOptions) }
 
 // Options returns the chosen options in ascending order.
 func (c Choices) Options() (all []uint32) {
@@ -41,19 +41,19 @@ type Vote struct {
 
 func (*Vote) Kind() kernel.Kind         { return kindVote }
 func (c *Vote) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Vote) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Vote) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *Vote) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Vote) Decode(in *bin.Reader)   { readFields(in, c) }
 
 // SetPairRules implements [DirectChatCommand].
 func (c *Vote) SetPairRules(rules PairRules) { c.Rules = rules }
 
-func (c *Vote) fields(f *form) {
-	f.of(&c.Conversation, &c.ID, &c.Choices)
-	below(f, &c.Rules, pairRulesEnd)
+func (c *Vote) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.ID, &c.Choices)
+	enumField(f, &c.Rules, pairRulesEnd)
 }
 
 func (c *Vote) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, m, r := touchable(t, c.Conversation, c.ID, c.Rules)
+	conv, m, r := findMessageToAnnotate(t, c.Conversation, c.ID, c.Rules)
 	if r.Refusal == kernel.None {
 		r = c.check(t, m)
 	}
@@ -73,9 +73,9 @@ func (c *Vote) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv.writeMessage(t, m)
 	named := &Entry{Kind: EntryVoted, Target: m.Seq, Message: m, Changed: encodeRow(&c.Choices)}
 	if m.More.Poll.Anonymous {
-		conv.appendAsideAs(t, "", &Entry{Kind: EntryVoted, Target: m.Seq, Message: m})
+		conv.appendMetadataEntryAs(t, "", &Entry{Kind: EntryVoted, Target: m.Seq, Message: m})
 		named.Kind, named.Users = EntryOwnVote, []wire.UserID{h.Actor}
-		return conv.appendAside(t, named)
+		return conv.appendMetadataEntry(t, named)
 	}
 	for _, option := range (old &^ c.Choices).Options() {
 		t.Delete(voterKey(conv.scope, m.Seq, option, h.Actor))
@@ -83,7 +83,7 @@ func (c *Vote) apply(t *txn, h *kernel.Header) kernel.Result {
 	for _, option := range (c.Choices &^ old).Options() {
 		t.Put(voterKey(conv.scope, m.Seq, option, h.Actor), marker())
 	}
-	return conv.appendAside(t, named)
+	return conv.appendMetadataEntry(t, named)
 }
 
 func (c *Vote) check(t *txn, m *Message) kernel.Result {
@@ -113,7 +113,7 @@ func (p *Poll) replaceVote(old, now Choices) {
 
 // uncountVote removes an erased vote from the counts. An anonymous vote stays in the counts, because a change in them
 // would reveal the erased user's choice.
-func (c *conversation) forgetVote(t *txn, m *Message, row []byte) {
+func (c *conversation) uncountVote(t *txn, m *Message, row []byte) {
 	var old Choices
 	if m.Is(TraitPoll) && !m.More.Poll.Anonymous && readRow(t, row, &old) {
 		m.changePoll().replaceVote(old, 0)
@@ -146,14 +146,14 @@ func (e *Entry) hidesVoteFrom(user wire.UserID) bool {
 // Voters returns a page of the users who chose an option. It refuses an anonymous poll.
 func (s Asides) Voters(r Reader, id wire.MessageID, option uint32, p Paging) (page []wire.UserID, more bool, err error) {
 	var refused error
-	err = s.about(r, id, func(c reading, m *Message) kernel.Refusal {
+	err = s.withMessage(r, id, func(c conversationView, m *Message) kernel.Refusal {
 		switch {
 		case !m.Is(TraitPoll) || option >= uint32(len(m.More.Poll.Counts)):
 			refused = &kernel.RefusedError{Refusal: kernel.Invalid, Text: "the message is not a poll with this option"}
 		case m.More.Poll.Anonymous:
 			refused = &kernel.RefusedError{Refusal: kernel.Forbidden, Text: "the poll is anonymous"}
 		default:
-			scanAfter(c.v, voterKey(c.scope, m.Seq, option, ""), p.After, func(user wire.UserID, _ []byte) bool { return paged(&page, &more, p, user) })
+			scanAfter(c.v, voterKey(c.scope, m.Seq, option, ""), p.After, func(user wire.UserID, _ []byte) bool { return appendToPage(&page, &more, p, user) })
 		}
 		return kernel.None
 	})

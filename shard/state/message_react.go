@@ -16,9 +16,9 @@ type Reaction struct {
 	Own   bool // the reader is among them; not stored, see [Asides.MarkOwn]
 }
 
-func (r *Reaction) fields(f *form) {
-	short(f, &r.Emoji)
-	f.of(&r.Count)
+func (r *Reaction) fields(f *fieldCodec) {
+	idField(f, &r.Emoji)
+	f.values(&r.Count)
 }
 
 // maxReactions limits the distinct emojis on one message.
@@ -39,23 +39,23 @@ type React struct {
 
 func (*React) Kind() kernel.Kind         { return kindReact }
 func (c *React) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *React) Append(b []byte) []byte  { return c.Rules.appendIfSet(appendForm(b, c)) }
+func (c *React) Append(b []byte) []byte  { return c.Rules.appendIfSet(appendFields(b, c)) }
 
 func (c *React) Decode(in *bin.Reader) {
-	readForm(in, c)
+	readFields(in, c)
 	c.Rules.readIfSet(in)
 }
 
-func (c *React) fields(f *form) {
-	f.of(&c.Conversation, &c.ID, &c.Remove)
-	short(f, &c.Emoji)
+func (c *React) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.ID, &c.Remove)
+	idField(f, &c.Emoji)
 }
 
 func (c *React) apply(t *txn, h *kernel.Header) kernel.Result {
 	if h.Actor == "" || c.Emoji == "" {
 		return kernel.Refuse(kernel.Invalid, "a reaction is a user's, and not empty")
 	}
-	conv, m, r := touchable(t, c.Conversation, c.ID, c.Rules)
+	conv, m, r := findMessageToAnnotate(t, c.Conversation, c.ID, c.Rules)
 	if r.Refusal != kernel.None {
 		return r
 	}
@@ -82,7 +82,7 @@ func (c *React) apply(t *txn, h *kernel.Header) kernel.Result {
 	e := &Entry{Kind: EntryReacted, Target: m.Seq, Message: m, Expired: c.Remove, Changed: encodeRow(&more.Reactions[i])}
 	more.Reactions = slices.DeleteFunc(more.Reactions, func(r Reaction) bool { return r.Count == 0 })
 	conv.writeMessage(t, m)
-	return conv.appendAside(t, e)
+	return conv.appendMetadataEntry(t, e)
 }
 
 // spelling returns the spelling under which the reaction is stored: the one that the actor has used,
@@ -124,7 +124,7 @@ func withoutSelectors(emoji string) string {
 }
 
 // uncountReaction decrements an emoji's count after a reaction row was erased.
-func forgetReaction(t *txn, c *conversation, m *Message, emoji string) {
+func uncountReaction(t *txn, c *conversation, m *Message, emoji string) {
 	more := m.changeMore()
 	more.Reactions = slices.Clone(more.Reactions)
 	for i := range more.Reactions {

@@ -20,7 +20,7 @@ type Tally struct {
 }
 
 // fields encodes or decodes the stored row, which holds only Read. An unread message has no row.
-func (t *Tally) fields(f *form) { f.of(&t.Read) }
+func (t *Tally) fields(f *fieldCodec) { f.values(&t.Read) }
 
 func loadTally(r kernel.Reader, c *conversation, m *Message) Tally {
 	t := Tally{Log: c.log(), From: m.From, ID: m.ID, Seq: m.Seq, Audience: m.More.Audience}
@@ -33,7 +33,7 @@ func receiptKey(s kernel.Scope, seq wire.Seq, user wire.UserID) []byte {
 }
 
 // hasRecipient reports whether a member belongs to the message's audience.
-func (m *Message) isFor(member *Member) bool {
+func (m *Message) hasRecipient(member *Member) bool {
 	return member.User != m.From && member.JoinedSeq < m.Seq && m.visibleTo(member.User)
 }
 
@@ -46,16 +46,16 @@ type Acknowledge struct {
 
 func (*Acknowledge) Kind() kernel.Kind         { return kindAcknowledge }
 func (c *Acknowledge) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Acknowledge) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Acknowledge) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *Acknowledge) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Acknowledge) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *Acknowledge) fields(f *form) {
-	f.of(&c.Conversation)
-	several(f, &c.IDs)
+func (c *Acknowledge) fields(f *fieldCodec) {
+	f.values(&c.Conversation)
+	listField(f, &c.IDs)
 }
 
 func (c *Acknowledge) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, reader, result := ownMember(t)
+	conv, reader, result := actorAsMember(t)
 	if result.Refusal != kernel.None {
 		return result
 	}
@@ -64,7 +64,7 @@ func (c *Acknowledge) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	for _, message := range c.IDs {
 		m := findMessage(t, conv.scope, message)
-		if m == nil || !m.Is(TraitTallied) || !m.isFor(&reader.Member) || t.Get(receiptKey(conv.scope, m.Seq, h.Actor)) != nil {
+		if m == nil || !m.Is(TraitTallied) || !m.hasRecipient(&reader.Member) || t.Get(receiptKey(conv.scope, m.Seq, h.Actor)) != nil {
 			continue
 		}
 		tally := loadTally(t, conv, m)
@@ -72,15 +72,15 @@ func (c *Acknowledge) apply(t *txn, h *kernel.Header) kernel.Result {
 		t.Put(receiptKey(conv.scope, m.Seq, h.Actor), marker())
 		t.Put(asideKey(conv.scope, m.Seq, asideTally), encodeRow(&tally))
 		result.Count++
-		if t.told != nil { // report only the latest tally of each message in one Raft entry
-			t.told.Tallies = append(slices.DeleteFunc(t.told.Tallies, func(o Tally) bool { return o.Seq == m.Seq && o.Log == tally.Log }), tally)
+		if t.report != nil { // report only the latest tally of each message in one Raft entry
+			t.report.Tallies = append(slices.DeleteFunc(t.report.Tallies, func(o Tally) bool { return o.Seq == m.Seq && o.Log == tally.Log }), tally)
 		}
 	}
 	return result
 }
 
 // actorAsMember returns the command's conversation and the actor's membership, or a refusal.
-func ownMember(t *txn) (*conversation, *member, kernel.Result) {
+func actorAsMember(t *txn) (*conversation, *member, kernel.Result) {
 	conv := t.conversation(t.Scope)
 	if t.isBroadcastChat(conv) {
 		return nil, nil, refuseBroadcastSetting()

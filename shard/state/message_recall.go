@@ -29,7 +29,7 @@ func (c *RecallMessage) Decode(in *bin.Reader) {
 }
 
 func (c *RecallMessage) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, m, r := moderatable(t, c.Conversation, c.ID, MayRecall)
+	conv, m, r := findMessageAsModerator(t, c.Conversation, c.ID, MayRecall)
 	if r != kernel.None {
 		return kernel.Refuse(r, "")
 	}
@@ -44,14 +44,14 @@ func (c *RecallMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Result{Existed: true, MessageID: m.ID, Seq: m.Seq, Timestamp: m.Edited}
 	}
 	if m.Counted {
-		unmention(t, conv.scope, m)
+		deleteMentions(t, conv.scope, m)
 	}
 	m.Recalled, m.Body, m.Push, m.Mentions, m.MentionAll = true, nil, nil, nil, false
-	strip(t, conv, m)
+	stripMetadata(t, conv, m)
 	if m.Counted && conv.info.Policy.Lowered {
-		lower(t, conv.scope, m)
+		uncountUnread(t, conv.scope, m)
 	}
-	return conv.change(t, EntryRecalled, m)
+	return conv.changeMessage(t, EntryRecalled, m)
 }
 
 func mayRecall(t *txn, conv *conversation, m *Message) kernel.Result {
@@ -61,7 +61,7 @@ func mayRecall(t *txn, conv *conversation, m *Message) kernel.Result {
 		return kernel.Result{}
 	case actor != m.From:
 		return kernel.Refuse(kernel.Forbidden, "only the sender and managers may recall a message")
-	case window != 0 && t.Stamp > conv.completed(t, m)+window && !m.Recalled:
+	case window != 0 && t.Stamp > conv.completedAt(t, m)+window && !m.Recalled:
 		return kernel.Refuse(kernel.Forbidden, "it is too late to recall the message")
 	default:
 		return kernel.Result{}
@@ -70,7 +70,7 @@ func mayRecall(t *txn, conv *conversation, m *Message) kernel.Result {
 
 // stripMetadata removes the data attached to a recalled or deleted message, such as its quotes, pin, extensions,
 // reactions and poll.
-func strip(t *txn, c *conversation, m *Message) {
+func stripMetadata(t *txn, c *conversation, m *Message) {
 	c.dropMessageUndo(t, m)
 	if unquote(t, c, m); m.More == nil {
 		return

@@ -14,11 +14,11 @@ import (
 const maxQuotes = 1000
 
 // resolveReply sets ReplySeq from ReplyTo, and validates the quote.
-func (m *MessageMore) reply(t *txn, conv *conversation) kernel.Result {
+func (m *MessageMore) resolveReply(t *txn, conv *conversation) kernel.Result {
 	if m.ReplyTo == "" {
 		return kernel.Result{}
 	}
-	_, to, r := changeable(t, t.Header, conv.id(), m.ReplyTo)
+	_, to, r := findVisibleMessage(t, t.Header, conv.id(), m.ReplyTo)
 	if r != kernel.None {
 		return kernel.Refuse(r, "the message that is replied to is not there")
 	}
@@ -39,7 +39,7 @@ func (m *MessageMore) reply(t *txn, conv *conversation) kernel.Result {
 }
 
 // indexQuote adds m to the index of the message that it quotes, if any.
-func noteQuote(t *txn, s kernel.Scope, m *Message) {
+func indexQuote(t *txn, s kernel.Scope, m *Message) {
 	if m.More != nil && m.More.Quote != "" {
 		t.Put(appendSeq(asideKey(s, m.More.ReplySeq, asideQuote), m.Seq), marker())
 	}

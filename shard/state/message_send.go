@@ -45,11 +45,11 @@ type SendMore struct {
 	Stream StreamStart `json:",omitzero"` // with TraitStreamed
 }
 
-func (m *SendMore) fields(f *form) {
-	f.of(&m.Carried)
-	below(f, &m.Rules, pairRulesEnd)
+func (m *SendMore) fields(f *fieldCodec) {
+	f.values(&m.Carried)
+	enumField(f, &m.Rules, pairRulesEnd)
 	if m.Traits&TraitStreamed != 0 {
-		f.of(&m.Stream.Written, &m.Stream.Withheld)
+		f.values(&m.Stream.Written, &m.Stream.Withheld)
 	}
 }
 
@@ -84,7 +84,7 @@ func (c *SendMessage) Append(b []byte) []byte {
 		b = bin.AppendString(b, c.Push)
 	}
 	if more != nil {
-		b = appendFileIDs(appendForm(b, more), c.Files)
+		b = appendFileIDs(appendFields(b, more), c.Files)
 	}
 	return b
 }
@@ -114,7 +114,7 @@ func (c *SendMessage) DecodeWith(in *bin.Reader, n *kernel.Names) {
 	}
 	if in.Len() > 0 {
 		c.More = new(SendMore)
-		readForm(in, c.More)
+		readFields(in, c.More)
 	}
 	c.Files = readFileIDs(in)
 }
@@ -151,14 +151,14 @@ func (c *SendMessage) send(t *txn, h *kernel.Header, scheduled bool) kernel.Resu
 	if result.Refusal != kernel.None {
 		return result
 	}
-	more, r := c.carried(t, conv, from, scheduled)
+	more, r := c.buildMore(t, conv, from, scheduled)
 	if r.Refusal != kernel.None {
 		return r
 	}
 	if r := conv.checkFiles(t, c.Files, 0); r.Refusal != kernel.None {
 		return r
 	}
-	if r := conv.passRates(t, h.Actor, c.Priority()); r.Refusal != kernel.None {
+	if r := conv.applyRateLimits(t, h.Actor, c.Priority()); r.Refusal != kernel.None {
 		return r
 	}
 	if more != nil && more.Traits&TraitDropped != 0 {
@@ -239,10 +239,10 @@ func (c *conversation) send(t *txn, m *Message) {
 		h.seq++
 	}
 	h.offset++
-	h.date(t, m)
+	h.assignTimes(t, m)
 	m.Seq, m.Offset = h.seq, h.offset
 	if m.Receipt {
-		h.asked = m.Seq
+		h.lastReceiptSeq = m.Seq
 	}
 	if m.Imported {
 		c.indexImported(t, m)
@@ -259,22 +259,22 @@ func (c *conversation) send(t *txn, m *Message) {
 	if fitsJournal(t, m) {
 		c.addToJournal(t, m)
 	} else if m.Counted {
-		c.count(t, m)
+		c.countMessage(t, m)
 	}
-	c.keep(t, m, before)
+	c.storeNewMessage(t, m, before)
 }
 
 // storeNewMessage writes a message that already has its sequence, and updates the indexes. before is the previous
 // message's timestamp.
-func (c *conversation) keep(t *txn, m *Message, before int64) {
+func (c *conversation) storeNewMessage(t *txn, m *Message, before int64) {
 	h, policy := &c.head, &c.info.Policy
 	m.Count = h.count
 	c.touch(t)
 	c.putMessage(t, m)
-	noteQuote(t, c.scope, m)
-	listing{c, t}.appended(m.Seq - 1)
+	indexQuote(t, c.scope, m)
+	listing{c, t}.onAppend(m.Seq - 1)
 	if m.Counted {
-		mention(t, c.scope, m)
+		writeMentions(t, c.scope, m)
 	}
 	// The day's row is also needed if all earlier messages were trimmed, because it was deleted with them.
 	if m.Seq == 1 || before/dayMillis != m.Timestamp/dayMillis || m.Seq == h.floorSeq+1 && t.AtLevel(11) {
@@ -283,8 +283,8 @@ func (c *conversation) keep(t *txn, m *Message, before int64) {
 	if policy.RetentionMillis > 0 && m.Seq == h.floorSeq+1 {
 		t.SetTimer(m.Timestamp+policy.RetentionMillis, timerRetention, c.scope.Key(nil, tableHead))
 	}
-	if t.told != nil {
-		t.appendEntry(c.scope, c.log(), t.sent.tell())
+	if t.report != nil {
+		t.appendEntry(c.scope, c.log(), t.sent.toEntry())
 	}
 	if m.Brought == 0 && !m.Is(TraitStreamed) {
 		listing{c, t}.completedMessage(m.Offset)

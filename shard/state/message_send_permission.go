@@ -23,9 +23,9 @@ func (s *Queries) MaySpeak(app wire.AppID, id wire.ConversationID, user wire.Use
 	if c.info.Policy.Members {
 		m, ok = loadMember(v, sc, user)
 	} else {
-		m = c.visitor(v, user)
+		m = c.implicitMember(v, user)
 	}
-	r := c.speech(user, &m, v.Now())
+	r := c.checkSpeaker(user, &m, v.Now())
 	if !ok {
 		r = orBanned(c, v, user, r)
 	}
@@ -40,7 +40,7 @@ func (s *Queries) MaySpeak(app wire.AppID, id wire.ConversationID, user wire.Use
 
 // implicitMember returns a user's membership in a conversation that stores no members. There, everybody is a member and
 // the creator is the owner.
-func (c *conversation) visitor(r kernel.Reader, user wire.UserID) Member {
+func (c *conversation) implicitMember(r kernel.Reader, user wire.UserID) Member {
 	m := Member{User: user, Role: RoleMember}
 	if user == c.info.Creator {
 		m.Role = RoleOwner
@@ -54,7 +54,7 @@ func (c *conversation) visitor(r kernel.Reader, user wire.UserID) Member {
 }
 
 // checkSpeaker refuses an actor whose membership m does not let them speak at the given time. It does not check bans.
-func (c *conversation) speech(actor wire.UserID, m *Member, now int64) kernel.Refusal {
+func (c *conversation) checkSpeaker(actor wire.UserID, m *Member, now int64) kernel.Refusal {
 	who := c.info.Policy.Speak
 	switch {
 	case actor == "":
@@ -83,27 +83,27 @@ func orBanned(c *conversation, r kernel.Reader, user wire.UserID, refusal kernel
 
 // findMessageToAnnotate finds a message for a reaction, vote or extension, or returns a refusal. Read-only members may
 // annotate messages, but muted users may not.
-func touchable(t *txn, id wire.ConversationID, message wire.MessageID, rules PairRules) (*conversation, *Message, kernel.Result) {
-	conv, m, r := changeable(t, t.Header, id, message)
+func findMessageToAnnotate(t *txn, id wire.ConversationID, message wire.MessageID, rules PairRules) (*conversation, *Message, kernel.Result) {
+	conv, m, r := findVisibleMessage(t, t.Header, id, message)
 	if r != kernel.None {
 		return nil, nil, kernel.Refuse(r, "")
 	}
-	if r := conv.mayTouch(t, m, rules); r.Refusal != kernel.None {
+	if r := conv.mayAnnotate(t, m, rules); r.Refusal != kernel.None {
 		return nil, nil, r
 	}
 	return conv, m, kernel.Result{}
 }
 
 // mayAnnotate refuses an actor who may not react to, vote on, extend or pin the message.
-func (c *conversation) mayTouch(t *txn, m *Message, rules PairRules) kernel.Result {
+func (c *conversation) mayAnnotate(t *txn, m *Message, rules PairRules) kernel.Result {
 	if m.Recalled {
 		return kernel.Refuse(kernel.Gone, "the message was recalled")
 	}
 	actor := t.Header.Actor
-	if r := c.speechOf(t, actor); r != kernel.None && (r != kernel.Forbidden || t.member(c.scope, actor).mutedAt(t.Stamp)) {
+	if r := c.maySpeak(t, actor); r != kernel.None && (r != kernel.Forbidden || t.member(c.scope, actor).mutedAt(t.Stamp)) {
 		return kernel.Refuse(r, "may not speak here")
 	}
-	if r, silent := estranged(t, c.scope, actor, rules); r != kernel.None && (!silent || !m.Is(TraitDropped)) {
+	if r, silent := directChatRefusal(t, c.scope, actor, rules); r != kernel.None && (!silent || !m.Is(TraitDropped)) {
 		return kernel.Refuse(r, "")
 	}
 	return kernel.Result{}
@@ -114,20 +114,20 @@ func (c *conversation) maySend(t *txn, actor wire.UserID) kernel.Refusal {
 	if !c.info.Policy.Store {
 		return kernel.Invalid
 	}
-	return c.speechOf(t, actor)
+	return c.maySpeak(t, actor)
 }
 
 // maySpeak refuses an actor who may not currently send to the conversation, whether or not it stores messages.
-func (c *conversation) speechOf(t *txn, actor wire.UserID) kernel.Refusal {
+func (c *conversation) maySpeak(t *txn, actor wire.UserID) kernel.Refusal {
 	switch {
 	case actor == "", mutant.On(mutant.CheckAtEdgeOnly): // a planted bug, see package mutant
 		return kernel.None
 	case !c.info.Policy.Members:
-		m := c.visitor(t, actor)
-		return orBanned(c, t, actor, c.speech(actor, &m, t.Stamp))
+		m := c.implicitMember(t, actor)
+		return orBanned(c, t, actor, c.checkSpeaker(actor, &m, t.Stamp))
 	}
 	m := &t.member(c.scope, actor).Member
-	r := c.speech(actor, m, t.Stamp)
+	r := c.checkSpeaker(actor, m, t.Stamp)
 	if m.User == "" {
 		return orBanned(c, t, actor, r)
 	}

@@ -35,7 +35,7 @@ func (c *ReplaceMessage) Decode(in *bin.Reader) {
 }
 
 func (c *ReplaceMessage) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, m, refused := ofApp(t, h, c.Conversation, c.ID, "only the app replaces a message without a word")
+	conv, m, refused := findMessageAsApp(t, h, c.Conversation, c.ID, "only the app replaces a message without a word")
 	switch {
 	case refused.Refusal != kernel.None:
 		return refused

@@ -14,16 +14,16 @@ const maxSlowMillis = dayMillis
 // that leaving and joining again does not end the wait.
 type lastSent struct{ Millis int64 }
 
-func (l *lastSent) fields(f *form) { f.of(&l.Millis) }
+func (l *lastSent) fields(f *fieldCodec) { f.values(&l.Millis) }
 
 // enforceSlowMode refuses a message that follows the actor's last one too soon. Otherwise it records the time, so it
 // must be the last check of a send. The app, the owner and managers are exempt.
-func (c *conversation) passSlowMode(t *txn, actor wire.UserID) kernel.Result {
+func (c *conversation) enforceSlowMode(t *txn, actor wire.UserID) kernel.Result {
 	policy := &c.info.Policy
 	if policy.Charter == nil || policy.Charter.SlowMillis == 0 || actor == "" {
 		return kernel.Result{}
 	}
-	role := c.visitor(t, actor).Role
+	role := c.implicitMember(t, actor).Role
 	if policy.Members {
 		role = t.member(c.scope, actor).Role
 	}
@@ -44,8 +44,8 @@ func (c *conversation) passSlowMode(t *txn, actor wire.UserID) kernel.Result {
 
 // slowModeField encodes or decodes the optional last field of a command with a policy change. The field is present only
 // if the change sets slow mode, which needs format level 11.
-func (c *PolicyChange) slowModeField(f *form) {
+func (c *PolicyChange) slowModeField(f *fieldCodec) {
 	if f.in == nil && c.SlowMillis != nil || f.in != nil && f.in.Len() > 0 {
-		f.of(&c.SlowMillis)
+		f.values(&c.SlowMillis)
 	}
 }

@@ -16,7 +16,7 @@ func (m *Message) ShownTime() int64 { return cmp.Or(m.Accepted, m.Sent()) }
 func (m *Message) Arrived() int64 { return cmp.Or(m.Redated, m.Accepted, m.Timestamp) }
 
 // assignTimes sets a new message's Timestamp and Accepted. Timestamps never decrease within a conversation.
-func (h *head) date(t *txn, m *Message) {
+func (h *head) assignTimes(t *txn, m *Message) {
 	if t.InFuture(h.timestamp) {
 		h.timestamp++ // LeanCloud's SDKs sort and page by it
 	}

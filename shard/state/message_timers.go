@@ -9,15 +9,15 @@ import (
 const maxAheadMillis = 366 * dayMillis
 
 // timedFields encodes or decodes the fields of polls and disappearing messages.
-func (c *Carried) timedFields(f *form) {
+func (c *Carried) timedFields(f *fieldCodec) {
 	if c.Traits&TraitPoll != 0 {
 		if c.Poll == nil {
 			c.Poll = new(Poll)
 		}
-		f.of(c.Poll)
+		f.values(c.Poll)
 	}
 	if c.Traits&TraitDisappearing != 0 {
-		f.of(&c.Lifetime)
+		f.values(&c.Lifetime)
 	}
 }
 
@@ -35,9 +35,9 @@ func (c *Carried) checkTimed(at int64) kernel.Result {
 
 // startTimers applies the conversation's lifetime to a new message, and sets the message's timers.
 func (c *conversation) startTimers(t *txn, m *Message) {
-	if most := c.info.Policy.DisappearMillis; most != 0 && (!m.Is(TraitDisappearing) || m.More.Lifetime > most) {
+	if limit := c.info.Policy.DisappearMillis; limit != 0 && (!m.Is(TraitDisappearing) || m.More.Lifetime > limit) {
 		more := m.changeMore()
-		more.Traits, more.Lifetime = more.Traits|TraitDisappearing, most
+		more.Traits, more.Lifetime = more.Traits|TraitDisappearing, limit
 	}
 	key := c.scope.Number(nil, tableMessage, uint64(m.Seq))
 	if m.Is(TraitDisappearing) {

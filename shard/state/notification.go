@@ -14,7 +14,7 @@ import (
 const notificationsLevel = 18
 
 // chatSettingsLevel is the format level of [Muting], the archive, and drafts that put a chat into the list.
-const choicesLevel = 22
+const chatSettingsLevel = 22
 
 // verdict describes how a message or a call affects one member.
 type verdict struct {
@@ -34,7 +34,7 @@ type notifiable struct {
 
 // recipientState is the input of the rules for one member. Except for user and cursor, a zero field suppresses nothing.
 // So a caller that omits fields gets an upper bound on the verdict.
-type situation struct {
+type recipientState struct {
 	user wire.UserID
 
 	first wire.Offset // the first log offset that the member can read
@@ -46,15 +46,15 @@ type situation struct {
 	uncounted      bool // the conversation has no unread counts
 
 	// The remaining fields depend on the entry.
-	cursor  ThreadCursor // the cursor in the message's thread; outside threads, Following is always set
-	hidden  bool         // they have deleted it for themselves
-	lowered bool         // a recall has removed it from unread counts
-	ended   int64        // for a streamed message: when the stream ended
-	barred  bool         // a block or ban affected the sender while the stream was open or the call was ringing
+	cursor            ThreadCursor // the cursor in the message's thread; outside threads, Following is always set
+	hidden            bool         // they have deleted it for themselves
+	uncountedByRecall bool         // a recall has removed it from unread counts
+	ended             int64        // for a streamed message: when the stream ended
+	barred            bool         // a block or ban affected the sender while the stream was open or the call was ringing
 }
 
 // decide returns the verdict on a message or a call for one member.
-func decide(e notifiable, s *situation) verdict {
+func decide(e notifiable, s *recipientState) verdict {
 	var v verdict
 	var push bool
 	if e.call != nil {
@@ -63,14 +63,14 @@ func decide(e notifiable, s *situation) verdict {
 		v, push = s.ofMessage(e.message)
 	}
 	if push && !s.ignores && !s.barred {
-		v.pushed = !s.quiet || s.mentionsOnly && e.callsFor(s.user)
+		v.pushed = !s.quiet || s.mentionsOnly && e.isDirectedAt(s.user)
 		v.silenced = !v.pushed
 	}
 	return v
 }
 
 // isDirectedAt reports whether e is a call, the record of a missed call, or a message that mentions the user.
-func (e notifiable) callsFor(user wire.UserID) bool {
+func (e notifiable) isDirectedAt(user wire.UserID) bool {
 	return e.call != nil || e.message.Is(TraitMissed) || e.message.mentions(user)
 }
 
@@ -78,25 +78,25 @@ func (m *Message) mentions(user wire.UserID) bool {
 	return m.MentionAll || slices.Contains(m.Mentions, user)
 }
 
-func (s *situation) ofMessage(m *Message) (v verdict, push bool) {
+func (s *recipientState) ofMessage(m *Message) (v verdict, push bool) {
 	v.visible = m.Seq > s.after && !s.hidden && m.visibleTo(s.user)
 	if !v.visible || !s.isAddressedBy(m) {
 		return v, false
 	}
 	isNew := m.Seq > s.cursor.Read
-	v.unread = isNew && !s.uncounted && !s.lowered && m.isCountable()
+	v.unread = isNew && !s.uncounted && !s.uncountedByRecall && m.isCountable()
 	v.mentioned = v.unread && m.mentions(s.user)
 	readBeforeEnd := s.cursor.ReadAt != 0 && s.cursor.ReadAt <= s.ended
 	return v, m.isPushable() && (isNew || readBeforeEnd)
 }
 
 // isAddressedBy reports whether a message that the member can read is meant to get their attention.
-func (s *situation) isAddressedBy(m *Message) bool {
+func (s *recipientState) isAddressedBy(m *Message) bool {
 	only := m.addressees()
 	return m.From != s.user && m.Seq > s.since && !s.ignores && s.cursor.Following && (len(only) == 0 || slices.Contains(only, s.user))
 }
 
-func (s *situation) ofCall(c *Call) (v verdict, push bool) {
+func (s *recipientState) ofCall(c *Call) (v verdict, push bool) {
 	state := c.stateOf(s.user)
 	v.visible = !c.hiddenFrom(s.user) && (c.Offset >= s.first || c.Caller == s.user || state != 0)
 	v.ringing = v.visible && state == CallRinging
@@ -126,16 +126,16 @@ func (e *Entry) MayPush() bool { return e.CompletesMessage() && e.Message.isPush
 // and have not read it. quiet means that the push is sent only if the app's hook forces it. [Chats.StillUnread] makes
 // the final decision.
 func (m *Message) MayPushTo(member *Member) (may, quiet bool) {
-	s := member.situation()
+	s := member.recipientState()
 	s.cursor.Following = true
 	v := decide(notifiable{message: m}, &s)
 	return v.pushed || v.silenced, v.silenced
 }
 
 // recipientState returns the fields that can be derived from the member's row alone.
-func (m *Member) situation() situation {
+func (m *Member) recipientState() recipientState {
 	more := m.more()
-	return situation{
+	return recipientState{
 		user: m.User, since: max(m.JoinedSeq, more.ClearedSeq, more.IgnoredSeq), ignores: more.Ignores,
 		quiet: m.Quiet || more.Archived, mentionsOnly: !m.Quiet || more.Muting == Muting{MentionsOnly: true},
 	}
@@ -143,5 +143,5 @@ func (m *Member) situation() situation {
 
 // onArrival returns an upper bound on the verdict on a new message, for a user with this cursor.
 func onArrival(m *Message, user wire.UserID, cursor ThreadCursor) verdict {
-	return decide(notifiable{message: m}, &situation{user: user, cursor: cursor})
+	return decide(notifiable{message: m}, &recipientState{user: user, cursor: cursor})
 }

@@ -37,36 +37,36 @@ func (to *recipient) threadCursor(root wire.Seq) ThreadCursor {
 
 // after returns the sequence after which the member can read messages.
 func (to *recipient) after() wire.Seq {
-	return max(to.c.head.floorSeq, to.member.after(&to.c.info.Policy))
+	return max(to.c.head.floorSeq, to.member.visibleAfter(&to.c.info.Policy))
 }
 
 // unreadRange returns the range of messages that can be unread for the member, given this cursor.
 func (to *recipient) unreadRange(cursor ThreadCursor) SeqRange {
-	return SeqRange{max(cursor.Read, to.member.situation().since, to.c.head.floorSeq) + 1, to.c.head.seq}
+	return SeqRange{max(cursor.Read, to.member.recipientState().since, to.c.head.floorSeq) + 1, to.c.head.seq}
 }
 
 // recipientState returns the inputs of [decide] for a message, except for those that only push notifications need.
-func (to *recipient) situation(m *Message, cursor ThreadCursor) situation {
-	s, c := to.member.situation(), to.c
+func (to *recipient) recipientState(m *Message, cursor ThreadCursor) recipientState {
+	s, c := to.member.recipientState(), to.c
 	s.after, s.uncounted, s.cursor = to.after(), !c.info.Policy.Unread, cursor
-	s.hidden = !to.member.keeps(to.r, c, m.Seq)
-	s.lowered = m.Recalled && (m.Is(TraitThreadReply) || to.r.Get(c.scope.Number(nil, tableRecalled, uint64(m.Seq))) != nil)
+	s.hidden = !to.member.hasInHistory(to.r, c, m.Seq)
+	s.uncountedByRecall = m.Recalled && (m.Is(TraitThreadReply) || to.r.Get(c.scope.Number(nil, tableRecalled, uint64(m.Seq))) != nil)
 	return s
 }
 
 // verdict returns the verdict on a message, given the cursor that covers it. For a push, use [recipient.pushVerdict].
 func (to *recipient) verdict(m *Message, cursor ThreadCursor) verdict {
-	s := to.situation(m, cursor)
+	s := to.recipientState(m, cursor)
 	return decide(notifiable{message: m}, &s)
 }
 
 // pushVerdict returns the complete verdict on a message, including whether to push it.
 func (to *recipient) pushVerdict(m *Message) verdict {
-	var s situation
+	var s recipientState
 	if m.Is(TraitThreadReply) {
-		s = to.situation(m, to.threadCursor(m.More.ThreadSeq))
+		s = to.recipientState(m, to.threadCursor(m.More.ThreadSeq))
 	} else {
-		s = to.situation(m, to.cursor())
+		s = to.recipientState(m, to.cursor())
 	}
 	if m.Is(TraitStreamed) {
 		stream := to.c.loadStream(to.r, m)
@@ -76,8 +76,8 @@ func (to *recipient) pushVerdict(m *Message) verdict {
 }
 
 // isBarred reports whether the sender is banned from the conversation or its community, or is blocked in a direct chat.
-func (c *conversation) bars(r kernel.Reader, sender wire.UserID) bool {
-	if blocked, _ := estranged(r, c.scope, sender, 0); blocked != kernel.None {
+func (c *conversation) isBarred(r kernel.Reader, sender wire.UserID) bool {
+	if blocked, _ := directChatRefusal(r, c.scope, sender, 0); blocked != kernel.None {
 		return true
 	}
 	if t, ok := r.(*txn); ok { // the head may not be written yet

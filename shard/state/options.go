@@ -54,9 +54,9 @@ func (o Options) withDefaults() Options {
 	return o
 }
 
-func orDefault(v, usual int) int {
+func orDefault(v, fallback int) int {
 	if v <= 0 {
-		return usual
+		return fallback
 	}
 	return v
 }

@@ -27,11 +27,11 @@ const (
 // entry, so it has no offset to use as its version.
 type noteVersion struct{ Last uint64 }
 
-func (n *noteVersion) fields(f *form) { f.of(&n.Last) }
+func (n *noteVersion) fields(f *fieldCodec) { f.values(&n.Last) }
 
 // nextNoteVersion returns a version higher than all earlier ones. It is based on the time, so it does not decrease if
 // the row is lost or erased.
-func nextNote(t *txn, s kernel.Scope) uint64 {
+func nextNoteVersion(t *txn, s kernel.Scope) uint64 {
 	var n noteVersion
 	key := s.Key(nil, tableNotes)
 	loadRow(t, key, &n)
@@ -41,10 +41,10 @@ func nextNote(t *txn, s kernel.Scope) uint64 {
 }
 
 // enqueueNote queues a note from a conversation to a user. It replaces an undelivered note of the same kind.
-func note(t *txn, s kernel.Scope, kind kernel.OutboxKind, n kernel.OutboxNote, user wire.UserID) {
+func enqueueNote(t *txn, s kernel.Scope, kind kernel.OutboxKind, n kernel.OutboxNote, user wire.UserID) {
 	n.At = t.Stamp
 	t.Note(&kernel.OutboxRow{
-		OutboxRef:  kernel.OutboxRef{Kind: kind, App: s.App, Conversation: wire.ConversationID(s.Root), User: user, Version: nextNote(t, s)},
+		OutboxRef:  kernel.OutboxRef{Kind: kind, App: s.App, Conversation: wire.ConversationID(s.Root), User: user, Version: nextNoteVersion(t, s)},
 		OutboxNote: n,
 	})
 }
@@ -62,7 +62,7 @@ type membershipChange struct {
 }
 
 // enqueueMembership queues a change for the user's slot. It replaces an older undelivered change.
-func outboxMembership(t *txn, c *conversation, m membershipChange) {
+func enqueueMembership(t *txn, c *conversation, m membershipChange) {
 	t.Note(&kernel.OutboxRow{
 		OutboxRef: kernel.OutboxRef{
 			Kind: OutboxMembership, App: c.scope.App, Conversation: c.id(), User: m.user,

@@ -49,7 +49,7 @@ type peopleLogHead struct {
 	Timed bool // a sweep timer is set, and the log may have events
 }
 
-func (h *peopleLogHead) fields(f *form) { f.of(&h.Last, &h.Timed) }
+func (h *peopleLogHead) fields(f *fieldCodec) { f.values(&h.Last, &h.Timed) }
 
 type peopleEventRow struct {
 	Index uint64 // of the Raft entry, to be compared with the sink's cursor
@@ -57,7 +57,7 @@ type peopleEventRow struct {
 	Event []byte // see [peopleevent.Event.Append]
 }
 
-func (r *peopleEventRow) fields(f *form) { f.of(&r.Index, &r.Stamp, &r.Event) }
+func (r *peopleEventRow) fields(f *fieldCodec) { f.values(&r.Index, &r.Stamp, &r.Event) }
 
 // recordPeopleEvent appends an event to the log of the scope's slot, if the app has turned its type on.
 func (t *txn) recordPeopleEvent(s kernel.Scope, e *peopleevent.Event) {
@@ -79,15 +79,15 @@ func (t *txn) recordPeopleEvent(s kernel.Scope, e *peopleevent.Event) {
 	head = peopleLogHead{Last: head.Last + 1, Timed: true}
 	t.Put(key, encodeRow(&head))
 	t.Put(log.eventKey(head.Last), encodeRow(&peopleEventRow{Index: t.Index, Stamp: t.Stamp, Event: e.Append(nil)}))
-	if t.told != nil {
-		t.told.PeopleEvents = append(t.told.PeopleEvents, Appended{
+	if t.report != nil {
+		t.report.PeopleEvents = append(t.report.PeopleEvents, Appended{
 			Log: LogKey{App: s.App, Conversation: peopleevent.LogID(s.Slot)}, After: head.Last - 1, Offset: head.Last,
 		})
 	}
 }
 
 // recordReportEvent records a people event if the command has created or decided a moderation report.
-func (t *txn) recordReport(c document.Command, result *kernel.Result) {
+func (t *txn) recordReportEvent(c document.Command, result *kernel.Result) {
 	save, ok := c.(*document.Save)
 	switch {
 	case !ok || save.Class != peopleevent.ReportClass || result.Refusal != kernel.None:

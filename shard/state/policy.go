@@ -136,7 +136,7 @@ func appendPolicy(b []byte, p *Policy, version byte) []byte {
 }
 
 // fitsVersion1 reports whether version 1 of the encoding can represent the policy.
-func (p *Policy) isFirst() bool {
+func (p *Policy) fitsVersion1() bool {
 	return p.Block == p.Manage && p.Recall == p.Manage && p.Ranked && !p.OwnerStays && p.DisappearMillis == 0
 }
 

@@ -54,18 +54,18 @@ type Right struct {
 	Who Who
 }
 
-func (r *Right) fields(f *form) {
-	below(f, &r.May, permissionEnd)
-	below(f, &r.Who, WhoAnyone)
+func (r *Right) fields(f *fieldCodec) {
+	enumField(f, &r.May, permissionEnd)
+	enumField(f, &r.Who, WhoAnyone)
 }
 
-func (c *PolicyChange) fields(f *form) {
-	below(f, &c.Join, joiningEnd)
-	several(f, &c.Rights)
-	below(f, &c.On, featureEnd)
-	below(f, &c.Off, featureEnd)
-	f.of(&c.MemberLimit, &c.RecallMillis, &c.RetentionMillis)
-	several(f, &c.Roles)
+func (c *PolicyChange) fields(f *fieldCodec) {
+	enumField(f, &c.Join, joiningEnd)
+	listField(f, &c.Rights)
+	enumField(f, &c.On, featureEnd)
+	enumField(f, &c.Off, featureEnd)
+	f.values(&c.MemberLimit, &c.RecallMillis, &c.RetentionMillis)
+	listField(f, &c.Roles)
 }
 
 const (
@@ -91,7 +91,7 @@ func (c *PolicyChange) check(p *Policy, actor wire.UserID) kernel.Result {
 		return kernel.Refuse(kernel.Invalid, "the interval of slow mode is longer than a day")
 	case c.MemberLimit > maxMemberLimit, actor != "" && c.MemberLimit > max(maxUserLimit, p.MemberLimit):
 		return kernel.Refuse(kernel.Limit, "the limit of members is too high")
-	case !p.Members && c.wantsMembers():
+	case !p.Members && c.needsStoredMembers():
 		return kernel.Refuse(kernel.Invalid, "a chat room is open to everybody, and stores no members")
 	case slices.ContainsFunc(c.Rights, func(r Right) bool { return r.May == 0 }):
 		return kernel.Refuse(kernel.Invalid, "no such permission")
@@ -100,12 +100,12 @@ func (c *PolicyChange) check(p *Policy, actor wire.UserID) kernel.Result {
 	}
 }
 
-func (c *PolicyChange) wantsMembers() bool {
+func (c *PolicyChange) needsStoredMembers() bool {
 	return c.Join > JoinAnyone || c.MemberLimit != 0 || len(c.Roles) > 0 || c.Off&FeaturePast != 0 || c.On&(FeatureUnread|FeatureReceipts|FeatureTargets) != 0
 }
 
 // applyTo returns a copy of p with the change applied, or a refusal.
-func (c *PolicyChange) of(p Policy, actor wire.UserID) (Policy, kernel.Result) {
+func (c *PolicyChange) applyTo(p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	if r := c.check(&p, actor); r.Refusal != kernel.None {
 		return p, r
 	}
@@ -117,10 +117,10 @@ func (c *PolicyChange) of(p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	charter.Features = (charter.Features | c.On) &^ (c.Off | FeaturePast | FeatureUnread)
 	p.Past = (p.Past || c.On&FeaturePast != 0) && c.Off&FeaturePast == 0
 	p.Unread = (p.Unread || c.On&FeatureUnread != 0) && c.Off&FeatureUnread == 0
-	c.join(&p)
+	c.applyJoining(&p)
 	for _, r := range c.Rights {
 		if r.May < MayEdit {
-			*p.first(r.May) = r.Who
+			*p.whoField(r.May) = r.Who
 		} else {
 			*charter.who(r.May) = r.Who
 		}
@@ -128,14 +128,14 @@ func (c *PolicyChange) of(p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	if r := c.switchNotices(&p); r.Refusal != kernel.None {
 		return p, r
 	}
-	c.numbers(&p)
+	c.applyLimits(&p)
 	if charter.Roles = changedRoles(charter.Roles, c.Roles); len(charter.Roles) > maxRoles {
 		return p, kernel.Refuse(kernel.Limit, "too many roles")
 	}
 	return p, kernel.Result{}
 }
 
-func (c *PolicyChange) join(p *Policy) {
+func (c *PolicyChange) applyJoining(p *Policy) {
 	if c.Join == 0 {
 		return
 	}
@@ -155,7 +155,7 @@ func (c *PolicyChange) join(p *Policy) {
 	}
 }
 
-func (c *PolicyChange) numbers(p *Policy) {
+func (c *PolicyChange) applyLimits(p *Policy) {
 	if c.MemberLimit != 0 {
 		p.MemberLimit = c.MemberLimit
 	}
@@ -192,17 +192,17 @@ type SetPolicy struct {
 
 func (*SetPolicy) Kind() kernel.Kind         { return kindSetPolicy }
 func (c *SetPolicy) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *SetPolicy) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *SetPolicy) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *SetPolicy) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *SetPolicy) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *SetPolicy) fields(f *form) {
-	f.of(&c.Conversation, &c.Change)
+func (c *SetPolicy) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Change)
 	if f.in == nil && c.GraceMillis != 0 {
-		f.of(&c.Change.SlowMillis, &c.GraceMillis)
+		f.values(&c.Change.SlowMillis, &c.GraceMillis)
 		return
 	}
 	if c.Change.slowModeField(f); f.in != nil && f.in.Len() > 0 {
-		f.of(&c.GraceMillis)
+		f.values(&c.GraceMillis)
 	}
 }
 
@@ -212,7 +212,7 @@ func (c *SetPolicy) apply(t *txn, h *kernel.Header) kernel.Result {
 		return r
 	}
 	old := conv.info.Policy
-	policy, r := c.Change.of(old, h.Actor)
+	policy, r := c.Change.applyTo(old, h.Actor)
 	if r.Refusal != kernel.None {
 		return r
 	}
@@ -220,8 +220,8 @@ func (c *SetPolicy) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Forbidden, "may not let members invite, as this way of joining would")
 	}
 	for _, topic := range conv.topics(t) {
-		if changed, r := c.Change.of(topic.info.Policy, ""); r.Refusal == kernel.None && !c.Change.onlyJoin() {
-			c.store(t, topic, changed.ofTopic())
+		if changed, r := c.Change.applyTo(topic.info.Policy, ""); r.Refusal == kernel.None && !c.Change.onlyJoin() {
+			c.store(t, topic, changed.forTopic())
 		}
 	}
 	return c.store(t, conv, policy)
@@ -237,7 +237,7 @@ func (c *SetPolicy) store(t *txn, conv *conversation, policy Policy) kernel.Resu
 	conv.info.Policy = policy
 	conv.updateDirectory(t, old.Has(FeatureListed))
 	if old.Charter == nil {
-		roster{conv, t}.findOfficers()
+		roster{conv, t}.buildOfficerIndex()
 	}
 	if c.Change.RetentionMillis != nil {
 		conv.head.flags |= headRetains
@@ -246,7 +246,7 @@ func (c *SetPolicy) store(t *txn, conv *conversation, policy Policy) kernel.Resu
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: conv.update(t)}
 	result.Offset = conv.append(t, &Entry{Kind: EntryPolicy, Expired: policy.Members && old.Past && !policy.Past, Changed: noticesChange(&old, &policy)})
 	if len(c.Change.Rights)+len(c.Change.Roles) > 0 {
-		applicants{conv, t}.remind(roster{conv, t}.approvers()...)
+		joinRequests{conv, t}.remind(roster{conv, t}.approvers()...)
 	}
 	return result
 }

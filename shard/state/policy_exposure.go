@@ -19,9 +19,9 @@ const (
 
 // Exposure returns the exposure of a conversation with this policy.
 func (p *Policy) Exposure() Exposure {
-	dialect := p.creatorOwns() // holds only under LeanMessage's [Rules]
+	leanMessage := p.creatorOwns() // holds only under LeanMessage's [Rules]
 	switch findable := p.Has(FeatureFindable); {
-	case p.Preset == PresetRoom, p.Preset == PresetSystem, dialect && (findable || p.Charter == nil):
+	case p.Preset == PresetRoom, p.Preset == PresetSystem, leanMessage && (findable || p.Charter == nil):
 		return ExposureFull
 	case findable:
 		return ExposureListed

@@ -13,7 +13,7 @@ const (
 
 // withRules returns the policy with the rules applied. Any rules other than [RulesPreset] keep messages indefinitely.
 // That is their only effect on system and temporary conversations, which the app manages.
-func (p Policy) ruled(r Rules) Policy {
+func (p Policy) withRules(r Rules) Policy {
 	if r == RulesPreset {
 		return p
 	}

@@ -68,19 +68,19 @@ type NamedRole struct {
 	Grants uint32 // bit n: permission n
 }
 
-func (r *NamedRole) fields(f *form) {
-	short(f, &r.Name)
-	f.of(&r.Grants)
+func (r *NamedRole) fields(f *fieldCodec) {
+	idField(f, &r.Name)
+	f.values(&r.Grants)
 }
 
-func (c *Charter) fields(f *form) {
-	below(f, &c.Template, templateEnd)
-	below(f, &c.Features, featureEnd)
+func (c *Charter) fields(f *fieldCodec) {
+	enumField(f, &c.Template, templateEnd)
+	enumField(f, &c.Features, featureEnd)
 	for i := range c.Who {
-		below(f, &c.Who[i], WhoAnyone+1)
+		enumField(f, &c.Who[i], WhoAnyone+1)
 	}
-	f.of(&c.RecallMillis)
-	several(f, &c.Roles)
+	f.values(&c.RecallMillis)
+	listField(f, &c.Roles)
 }
 
 // Chartered returns the policy's charter or, if it has none, a charter with the equivalent defaults.
@@ -93,7 +93,7 @@ func (p *Policy) Chartered() Charter {
 	if p.Preset.EndsIdle() && p.Manage != WhoApp {
 		configure = WhoOwner
 	}
-	c.Who = [...]Who{WhoApp, p.Change, p.Invite, WhoMember, WhoOwner, configure, p.givesRoles()}
+	c.Who = [...]Who{WhoApp, p.Change, p.Invite, WhoMember, WhoOwner, configure, p.whoAssignsRoles()}
 	if p.Invite == WhoMember {
 		*c.who(MayApprove) = WhoManager
 	}
@@ -105,14 +105,14 @@ func (c *Charter) who(may Permission) *Who { return &c.Who[may-MayEdit] }
 // Who returns the lowest rank that has a permission.
 func (p *Policy) Who(may Permission) Who {
 	if may < MayEdit {
-		return *p.first(may)
+		return *p.whoField(may)
 	}
 	c := p.Chartered()
 	return *c.who(may)
 }
 
 // whoField returns the field that stores a permission below MayEdit.
-func (p *Policy) first(may Permission) *Who {
+func (p *Policy) whoField(may Permission) *Who {
 	return [...]*Who{&p.Invite, &p.Remove, &p.Speak, &p.Change, &p.Manage, &p.Block, &p.Recall}[may-1]
 }
 
@@ -148,13 +148,13 @@ func (p *Policy) grants(m *Member, may Permission) bool {
 // permits reports whether a member has a permission, by rank or by custom role.
 func (p *Policy) permits(m *Member, may Permission) bool {
 	who := p.Who(may)
-	return who != WhoApp && m.Role >= who.least() || p.grants(m, may)
+	return who != WhoApp && m.Role >= who.minRole() || p.grants(m, may)
 }
 
 // may refuses an actor who lacks a permission. The app has every permission.
 func (c *conversation) may(t *txn, actor wire.UserID, may Permission) kernel.Refusal {
 	p := &c.info.Policy
-	r := c.allow(t, actor, p.Who(may))
+	r := c.checkRole(t, actor, p.Who(may))
 	switch {
 	case !p.Members && (p.Charter != nil || t.AtLevel(11)):
 		return orBanned(c, t, actor, r)
@@ -169,7 +169,7 @@ func (c *conversation) may(t *txn, actor wire.UserID, may Permission) kernel.Ref
 
 // checkRole refuses an actor whose rank is lower than who requires. It ignores custom roles and bans. The app always
 // passes.
-func (c *conversation) allow(t *txn, actor wire.UserID, who Who) kernel.Refusal {
+func (c *conversation) checkRole(t *txn, actor wire.UserID, who Who) kernel.Refusal {
 	if actor == "" || who == WhoAnyone {
 		return kernel.None
 	}
@@ -177,14 +177,14 @@ func (c *conversation) allow(t *txn, actor wire.UserID, who Who) kernel.Refusal 
 	if role == RoleNone {
 		return kernel.NotMember
 	}
-	if who == WhoApp || role < who.least() {
+	if who == WhoApp || role < who.minRole() {
 		return kernel.Forbidden
 	}
 	return kernel.None
 }
 
 // minRole returns the lowest role that w includes. Callers must handle WhoApp first.
-func (w Who) least() Role {
+func (w Who) minRole() Role {
 	switch w {
 	case WhoOwner:
 		return RoleOwner

@@ -25,9 +25,9 @@ type Paging struct {
 }
 
 // appendToPage appends an item to a page and returns true. If the page is full, it sets more and returns false.
-func paged[T any](page *[]T, more *bool, p Paging, one T) bool {
+func appendToPage[T any](page *[]T, more *bool, p Paging, item T) bool {
 	if *more = len(*page) >= p.Limit; !*more {
-		*page = append(*page, one)
+		*page = append(*page, item)
 	}
 	return !*more
 }
@@ -46,7 +46,7 @@ type Listings struct{ *source }
 // source holds the store and the caches that all queries share.
 type source struct {
 	*kernel.Source
-	runs *runs
+	runs *runCache
 	pace func() error // see [Listings.Paced]
 }
 
@@ -55,8 +55,8 @@ func (s *Listings) Paced(wait func() error) *Listings {
 	return &Listings{&source{Source: s.Source, runs: s.runs, pace: wait}}
 }
 
-func newQueries(rows *kernel.Source, past *runs) Queries {
-	s := &source{Source: rows, runs: past}
+func newQueries(rows *kernel.Source, cache *runCache) Queries {
+	s := &source{Source: rows, runs: cache}
 	return Queries{source: s, Listings: Listings{s}}
 }
 

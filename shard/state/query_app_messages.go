@@ -70,7 +70,7 @@ const (
 
 // AppMessages reads a page of an app's messages, without access checks.
 func (s *Listings) AppMessages(q AppMessagesQuery) (AppMessagesPage, error) {
-	since := s.runs.since()
+	generation := s.runs.currentGeneration()
 	v, err := s.View()
 	if err != nil {
 		return AppMessagesPage{}, err
@@ -79,7 +79,7 @@ func (s *Listings) AppMessages(q AppMessagesQuery) (AppMessagesPage, error) {
 		q.Upto = math.MaxInt64
 	}
 	q.Limit = min(orDefault(q.Limit, 100), wire.MaxPageEntries)
-	p := appPage{s: s, v: v, q: &q, since: since, live: map[wire.ConversationID]Preset{}}
+	p := appPage{s: s, v: v, q: &q, generation: generation, live: map[wire.ConversationID]Preset{}}
 	p.page.Final, p.page.Slot = v.Now(), s.Slots().First
 	p.read()
 	return p.page, v.Close()
@@ -93,10 +93,10 @@ type appPage struct {
 	page AppMessagesPage
 	size int
 
-	since uint64                         // see [runCache.currentGeneration]
-	last  *AppMessagesPlace              // the last position visited
-	live  map[wire.ConversationID]Preset // the presets of the conversations seen so far; 0: the conversation is gone
-	slots []wire.Slot                    // see [appPage.daySlots]
+	generation uint64                         // see [runCache.currentGeneration]
+	last       *AppMessagesPlace              // the last position visited
+	live       map[wire.ConversationID]Preset // the presets of the conversations seen so far; 0: the conversation is gone
+	slots      []wire.Slot                    // see [appPage.daySlots]
 }
 
 func (p *appPage) read() {
@@ -106,22 +106,22 @@ func (p *appPage) read() {
 			p.page.More, p.page.Next = true, at
 			return
 		}
-		r := p.s.runs.holding(p.key(), at)
+		r := p.s.runs.find(p.key(), at)
 		if r == nil {
-			if r = p.gather(at, end); r == nil {
+			if r = p.buildRun(at, end); r == nil {
 				break
 			}
 			if p.v.Failed() != nil {
 				return // do not cache a partial run: a retry would treat it as complete
 			}
-			p.s.runs.keep(r.final(p.v.Now()), p.since)
+			p.s.runs.add(r.immutablePart(p.v.Now()), p.generation)
 		}
-		if !p.take(r, at, end) {
+		if !p.addFrom(r, at, end) {
 			return
 		}
 		at = r.upto
 	}
-	p.s.runs.forget(p.key()) // the reader has reached the end, and no longer needs the runs
+	p.s.runs.remove(p.key()) // the reader has reached the end, and no longer needs the runs
 }
 
 func (p *appPage) full() bool { return len(p.page.Messages) >= p.q.Limit || p.size >= pageBytes }
@@ -141,7 +141,7 @@ func (p *appPage) bounds() (at, end AppMessagesPlace) {
 
 // addFrom adds the run's messages after a position to the page. It returns false if the page is full, the end is
 // reached, or reading failed.
-func (p *appPage) take(r *run, at, end AppMessagesPlace) bool {
+func (p *appPage) addFrom(r *run, at, end AppMessagesPlace) bool {
 	for _, m := range r.after(at) {
 		switch {
 		case r.compare(m.place, end) >= 0:
@@ -160,7 +160,7 @@ func (p *appPage) take(r *run, at, end AppMessagesPlace) bool {
 }
 
 // load reads the current version of a message. It reports false if the message or its conversation is gone.
-func (p *appPage) load(r *run, m *spot) (AppMessage, bool) {
+func (p *appPage) load(r *run, m *messageRef) (AppMessage, bool) {
 	id := r.conversations[m.conversation]
 	preset, known := p.live[id]
 	if !known {

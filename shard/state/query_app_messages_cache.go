@@ -45,20 +45,20 @@ type run struct {
 	runKey
 
 	from, upto    AppMessagesPlace
-	places        []spot
+	places        []messageRef
 	conversations []wire.ConversationID
 }
 
 // messageRef locates one message of a run.
-type spot struct {
+type messageRef struct {
 	place        AppMessagesPlace
 	seq          wire.Seq
 	conversation uint32 // index into the run's conversations
 }
 
 // after returns the messages after a position.
-func (r *run) after(at AppMessagesPlace) []spot {
-	i, _ := slices.BinarySearchFunc(r.places, at, func(m spot, at AppMessagesPlace) int {
+func (r *run) after(at AppMessagesPlace) []messageRef {
+	i, _ := slices.BinarySearchFunc(r.places, at, func(m messageRef, at AppMessagesPlace) int {
 		if r.compare(m.place, at) <= 0 {
 			return -1
 		}
@@ -68,7 +68,7 @@ func (r *run) after(at AppMessagesPlace) []spot {
 }
 
 // immutablePart returns the part of a run that is older than the shard's time, where no new message can appear.
-func (r *run) final(stamp int64) *run {
+func (r *run) immutablePart(stamp int64) *run {
 	border := AppMessagesPlace{Timestamp: stamp}
 	old := *r
 	if r.newestFirst {
@@ -83,78 +83,78 @@ func (r *run) final(stamp int64) *run {
 }
 
 // runCache is an LRU cache of a shard's runs.
-type runs struct {
-	mu   sync.Mutex
-	last []*run // least recently used first
-	made int    // how many runs were ever built
-	past uint64 // incremented by clear
+type runCache struct {
+	mu         sync.Mutex
+	lru        []*run // least recently used first
+	built      int    // how many runs were ever built
+	generation uint64 // incremented by clear
 }
 
 // clear drops all runs. It is needed when messages can appear in cached time ranges: after an import, a restore or a
 // clock rewind. Runs that are being built at this moment will not be cached either.
-func (c *runs) clear() {
+func (c *runCache) clear() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.last = nil
-	c.past++
+	c.lru = nil
+	c.generation++
 }
 
 // currentGeneration returns the value to pass to add. Call it before opening the view from which the run is built.
-func (c *runs) since() uint64 {
+func (c *runCache) currentGeneration() uint64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.past
+	return c.generation
 }
 
 // find returns a cached run that covers the messages right after a position, or nil.
-func (c *runs) holding(k runKey, at AppMessagesPlace) *run {
+func (c *runCache) find(k runKey, at AppMessagesPlace) *run {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	i := slices.IndexFunc(c.last, func(r *run) bool {
+	i := slices.IndexFunc(c.lru, func(r *run) bool {
 		return r.runKey == k && r.compare(r.from, at) <= 0 && r.compare(at, r.upto) < 0
 	})
 	if i < 0 {
 		return nil
 	}
-	r := c.last[i]
-	c.last = append(slices.Delete(c.last, i, i+1), r)
+	r := c.lru[i]
+	c.lru = append(slices.Delete(c.lru, i, i+1), r)
 	return r
 }
 
 // add caches a run, unless its range is empty or the cache was cleared since the given generation.
-func (c *runs) keep(r *run, since uint64) {
+func (c *runCache) add(r *run, generation uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.made++
-	if r.compare(r.from, r.upto) >= 0 || since != c.past {
+	c.built++
+	if r.compare(r.from, r.upto) >= 0 || generation != c.generation {
 		return
 	}
-	if len(c.last) == maxRuns {
-		c.last = slices.Delete(c.last, 0, 1)
+	if len(c.lru) == maxRuns {
+		c.lru = slices.Delete(c.lru, 0, 1)
 	}
-	c.last = append(c.last, r)
+	c.lru = append(c.lru, r)
 }
 
 // remove drops the runs with a key.
-func (c *runs) forget(k runKey) {
+func (c *runCache) remove(k runKey) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.last = slices.DeleteFunc(c.last, func(r *run) bool { return r.runKey == k })
+	c.lru = slices.DeleteFunc(c.lru, func(r *run) bool { return r.runKey == k })
 }
 
 // runBuilder collects the first messages of a day after a position.
-type gatherer struct {
+type runBuilder struct {
 	*run
 
-	v     *kernel.View
-	day   int64 // the start of the day, in milliseconds since 1970
-	most  int
-	worst *AppMessagesPlace // once the run is full: its last position. Later messages are ignored
+	v      *kernel.View
+	day    int64 // the start of the day, in milliseconds since 1970
+	limit  int
+	cutoff *AppMessagesPlace // once the run is full: its last position. Later messages are ignored
 }
 
 // buildRun builds the run after a position, from the next day that has messages. It returns nil if there is no such day
 // before the end.
-func (p *appPage) gather(at, end AppMessagesPlace) *run {
+func (p *appPage) buildRun(at, end AppMessagesPlace) *run {
 	first, last := at.Timestamp, end.Timestamp
 	if p.q.NewestFirst {
 		first, last = last, first
@@ -168,13 +168,13 @@ func (p *appPage) gather(at, end AppMessagesPlace) *run {
 		r.upto = AppMessagesPlace{Timestamp: day*dayMillis - 1, ID: lastID}
 	}
 	rows := p.dayRows(uint32(day))
-	g := gatherer{run: r, v: p.v, most: min(max(len(rows), minRun), maxRun), day: day * dayMillis}
+	g := runBuilder{run: r, v: p.v, limit: min(max(len(rows), minRun), maxRun), day: day * dayMillis}
 	for _, row := range rows {
-		g.conversation(row)
+		g.addConversation(row)
 	}
 	g.prune()
-	if g.worst != nil {
-		r.upto = *g.worst
+	if g.cutoff != nil {
+		r.upto = *g.cutoff
 	}
 	return r
 }
@@ -196,8 +196,8 @@ func (p *appPage) dayRows(day uint32) (rows []DayRow) {
 }
 
 // addConversation adds a conversation's messages that fall into the run's range.
-func (g *gatherer) conversation(row DayRow) {
-	c := reading{conversation: &conversation{scope: conversationScope(g.app, row.Conversation)}, v: g.v}
+func (g *runBuilder) addConversation(row DayRow) {
+	c := conversationView{conversation: &conversation{scope: conversationScope(g.app, row.Conversation)}, v: g.v}
 	b := g.v.Get(c.scope.Key(nil, tableHead))
 	if b == nil {
 		return
@@ -229,7 +229,7 @@ func (g *gatherer) conversation(row DayRow) {
 }
 
 // reader returns a scan callback that adds a conversation's messages, and stops at the end of the run's range.
-func (g *gatherer) reader(id wire.ConversationID) func(key, value []byte) bool {
+func (g *runBuilder) reader(id wire.ConversationID) func(key, value []byte) bool {
 	at := uint32(len(g.conversations))
 	return func(key, value []byte) bool {
 		if isDeleted(value) || !bytes.Contains(value, []byte(g.sender)) {
@@ -244,13 +244,13 @@ func (g *gatherer) reader(id wire.ConversationID) func(key, value []byte) bool {
 		switch {
 		case g.compare(place, g.from) <= 0, g.sender != "" && m.From != g.sender:
 			return true
-		case g.compare(place, g.upto) > 0, g.worst != nil && m.Timestamp != g.worst.Timestamp && g.compare(place, *g.worst) > 0:
+		case g.compare(place, g.upto) > 0, g.cutoff != nil && m.Timestamp != g.cutoff.Timestamp && g.compare(place, *g.cutoff) > 0:
 			return false
 		}
 		if int(at) == len(g.conversations) {
 			g.conversations = append(g.conversations, id)
 		}
-		if g.places = append(g.places, spot{place, m.Seq, at}); len(g.places) >= 2*g.most {
+		if g.places = append(g.places, messageRef{place, m.Seq, at}); len(g.places) >= 2*g.limit {
 			g.prune()
 		}
 		return true
@@ -258,8 +258,8 @@ func (g *gatherer) reader(id wire.ConversationID) func(key, value []byte) bool {
 }
 
 // prune sorts the positions and keeps the first limit of them, plus any that equal the last one kept.
-func (g *gatherer) prune() {
-	slices.SortFunc(g.places, func(a, b spot) int {
+func (g *runBuilder) prune() {
+	slices.SortFunc(g.places, func(a, b messageRef) int {
 		if order := g.compare(a.place, b.place); order != 0 {
 			return order
 		}
@@ -269,13 +269,13 @@ func (g *gatherer) prune() {
 		}
 		return copies
 	})
-	n := g.most
+	n := g.limit
 	if len(g.places) <= n {
 		return
 	}
 	for n < len(g.places) && g.places[n].place == g.places[n-1].place {
 		n++
 	}
-	worst := g.places[n-1].place
-	g.places, g.worst = g.places[:n], &worst
+	cutoff := g.places[n-1].place
+	g.places, g.cutoff = g.places[:n], &cutoff
 }

@@ -135,8 +135,8 @@ type Ban struct {
 
 // Bans returns a page of the bans that are in force. The reader needs [MayBan].
 func (s Groups) Bans(r Reader, p Paging) (page []Ban, more bool, err error) {
-	p.Limit = min(p.Limit, maxTexts)
-	err = s.read(r, func(c reading, _ *Access) kernel.Refusal {
+	p.Limit = min(p.Limit, maxTextRows)
+	err = s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
 		if refusal := c.permitted(r.User, MayBan); refusal != kernel.None {
 			return refusal
 		}
@@ -146,7 +146,7 @@ func (s Groups) Bans(r Reader, p Paging) (page []Ban, more bool, err error) {
 				c.v.Fail(err)
 				return false
 			}
-			return row.over(c.v.Now()) || paged(&page, &more, p, Ban{user, row.Since, row.Until, row.By, row.Reason})
+			return row.expired(c.v.Now()) || appendToPage(&page, &more, p, Ban{user, row.Since, row.Until, row.By, row.Reason})
 		})
 		return kernel.None
 	})

@@ -21,11 +21,11 @@ type Calls struct{ *source }
 // readableBy reports whether a member may see a call: they take part in it, or may read the part of the log in which it
 // began.
 func (c *Call) readableBy(user wire.UserID, a *Access) bool {
-	return c != nil && decide(notifiable{call: c}, &situation{user: user, first: a.First}).visible
+	return c != nil && decide(notifiable{call: c}, &recipientState{user: user, first: a.First}).visible
 }
 
-func (s Calls) withCall(r Reader, id string, query func(reading, *Call) kernel.Refusal) error {
-	return s.read(r, func(c reading, a *Access) kernel.Refusal {
+func (s Calls) withCall(r Reader, id string, query func(conversationView, *Call) kernel.Refusal) error {
+	return s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		if call := loadCall(c.v, c.scope, id); call.readableBy(r.User, a) {
 			return query(c, call)
 		}
@@ -35,7 +35,7 @@ func (s Calls) withCall(r Reader, id string, query func(reading, *Call) kernel.R
 
 // Get returns a call.
 func (s Calls) Get(r Reader, id string) (found *Call, err error) {
-	err = s.withCall(r, id, func(_ reading, call *Call) kernel.Refusal {
+	err = s.withCall(r, id, func(_ conversationView, call *Call) kernel.Refusal {
 		found = call
 		return kernel.None
 	})
@@ -45,7 +45,7 @@ func (s Calls) Get(r Reader, id string) (found *Call, err error) {
 // Ringing returns a conversation's ringing calls, as limited by [NewestCalls]. With own, it returns only the reader's
 // incoming and outgoing calls.
 func (s Calls) Ringing(r Reader, own bool) (calls []*Call, err error) {
-	err = s.read(r, func(c reading, a *Access) kernel.Refusal {
+	err = s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		calls = slices.DeleteFunc(ringingCalls(c.v, c.scope), func(call *Call) bool {
 			return call.OnlineOnly || !call.readableBy(r.User, a) || own && !call.involves(r.User)
 		})
@@ -82,7 +82,7 @@ func (s Calls) Conversations(app wire.AppID, user wire.UserID) ([]wire.Conversat
 
 // MayJoin refuses a reader who may not join a call's media room, and reports whether they may speak there.
 func (s Calls) MayJoin(r Reader, id string, rules PairRules) (speaks bool, err error) {
-	err = s.withCall(r, id, func(c reading, call *Call) kernel.Refusal {
+	err = s.withCall(r, id, func(c conversationView, call *Call) kernel.Refusal {
 		switch {
 		case r.User != call.Caller && call.stateOf(r.User) != CallAccepted:
 			return kernel.Forbidden
@@ -90,7 +90,7 @@ func (s Calls) MayJoin(r Reader, id string, rules PairRules) (speaks bool, err e
 			return kernel.Gone
 		}
 		m, _ := loadMember(c.v, c.scope, r.User)
-		speaks = c.speech(r.User, &m, c.v.Now()) == kernel.None
+		speaks = c.checkSpeaker(r.User, &m, c.v.Now()) == kernel.None
 		return call.blocked(c.v, c.scope, r.User, rules)
 	})
 	return speaks, err
@@ -98,12 +98,12 @@ func (s Calls) MayJoin(r Reader, id string, rules PairRules) (speaks bool, err e
 
 // ToPush returns a call, and the invitees whose phones should ring now.
 func (s Calls) ToPush(app wire.AppID, ref CallRef) (found *Call, users []wire.UserID, err error) {
-	err = s.withCall(Reader{App: app, Conversation: ref.Conversation}, ref.ID, func(c reading, call *Call) kernel.Refusal {
+	err = s.withCall(Reader{App: app, Conversation: ref.Conversation}, ref.ID, func(c conversationView, call *Call) kernel.Refusal {
 		found = call
-		barred := c.bars(c.v, call.Caller)
+		barred := c.isBarred(c.v, call.Caller)
 		users = slices.DeleteFunc(call.Users(CallRinging), func(user wire.UserID) bool {
 			m, ok := loadMember(c.v, c.scope, user)
-			at := m.situation()
+			at := m.recipientState()
 			at.barred = barred
 			return !ok || !decide(notifiable{call: call}, &at).pushed
 		})

@@ -18,11 +18,11 @@ func (s *Listings) LogSince(app wire.AppID, id wire.ConversationID, since int64,
 	if err != nil {
 		return nil, false, err
 	}
-	c := reading{conversation: loadConversation(v, conversationScope(app, id)), v: v}
+	c := conversationView{conversation: loadConversation(v, conversationScope(app, id)), v: v}
 	if r := c.live(v.Now()); r != kernel.None {
 		return nil, false, closeRefused(v, &kernel.RefusedError{Refusal: r})
 	}
-	entries, cut = younger{v: v, scope: c.scope, table: tableEntry}.than(since, limit)
+	entries, cut = entryScanner{v: v, scope: c.scope, table: tableEntry}.newerThan(since, limit)
 	for _, e := range entries {
 		if e.Target != 0 {
 			e.Message = loadMessage(v, c.scope, e.Target).Preview()
@@ -38,12 +38,12 @@ func (s *Listings) UserLogSince(app wire.AppID, user wire.UserID, since int64, l
 	if err != nil {
 		return nil, false, err
 	}
-	entries, cut = younger{v: v, scope: userScope(app, user), table: tableUserEntry}.than(since, limit)
+	entries, cut = entryScanner{v: v, scope: userScope(app, user), table: tableUserEntry}.newerThan(since, limit)
 	return entries, cut, v.Close()
 }
 
 // entryScanner scans a table of log entries backwards, by time.
-type younger struct {
+type entryScanner struct {
 	v     kernel.Reader
 	scope kernel.Scope
 	table byte
@@ -51,7 +51,7 @@ type younger struct {
 
 // each calls f with the entries later than since, newest first, until f returns false. It stops at the first entry that
 // is not later: all entries before that one are older, whatever their timestamps are.
-func (y younger) each(since int64, f func(*Entry) bool) {
+func (y entryScanner) each(since int64, f func(*Entry) bool) {
 	prefix := y.scope.Key(nil, y.table)
 	y.v.ScanBack(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
 		e, err := decodeEntryRow(wire.Offset(kernel.LastNumber(key)), value)
@@ -64,7 +64,7 @@ func (y younger) each(since int64, f func(*Entry) bool) {
 }
 
 // newerThan returns the newest entries later than since, in ascending order.
-func (y younger) than(since int64, limit int) (entries []*Entry, cut bool) {
+func (y entryScanner) newerThan(since int64, limit int) (entries []*Entry, cut bool) {
 	size := 0
 	y.each(since, func(e *Entry) bool {
 		if e.Kind >= EntryPolicy && e.Kind < EntryJoined || e.Kind >= EntryApplied {
@@ -119,11 +119,11 @@ func (s *Listings) MessagesChanged(app wire.AppID, id wire.ConversationID, reade
 }
 
 // changedSince lists the messages after afterSeq that were changed after since, in the order of their last changes.
-func (c reading) changedSince(since int64, past wire.Seq, changes *MessageChanges) []wire.Seq {
+func (c conversationView) changedSince(since int64, afterSeq wire.Seq, changes *MessageChanges) []wire.Seq {
 	var targets []wire.Seq
 	seen := map[wire.Seq]bool{}
-	younger{v: c.v, scope: c.scope, table: tableEntry}.each(since, func(e *Entry) bool {
-		if e.Kind != EntryEdited && e.Kind != EntryRecalled && e.Kind != EntryDisappeared || e.Target <= past {
+	entryScanner{v: c.v, scope: c.scope, table: tableEntry}.each(since, func(e *Entry) bool {
+		if e.Kind != EntryEdited && e.Kind != EntryRecalled && e.Kind != EntryDisappeared || e.Target <= afterSeq {
 			return true
 		}
 		changes.Recalled = changes.Recalled || e.Kind != EntryEdited

@@ -118,8 +118,8 @@ func (s Chats) List(app wire.AppID, user wire.UserID, q *ChatListQuery, pending 
 	for _, id := range q.Named {
 		out.Named = append(out.Named, loadChat(v, sc, id))
 	}
-	out.Settled = settled(v, sc, q, func(c *ChatRow) bool {
-		return c.Revision >= pending[c.Conversation] && q.wants(c, &out.Labels, v.Now())
+	out.Settled = readSettled(v, sc, q, func(c *ChatRow) bool {
+		return c.Revision >= pending[c.Conversation] && q.matches(c, &out.Labels, v.Now())
 	})
 	if out.findChanges(v, d, q.Since); q.Remarks {
 		out.readRemarks(v, sc)
@@ -145,7 +145,7 @@ func (out *ChatRows) readRemarks(v *kernel.View, s kernel.Scope) {
 	}
 }
 
-func (q *ChatListQuery) wants(c *ChatRow, labels *Labels, now int64) bool {
+func (q *ChatListQuery) matches(c *ChatRow, labels *Labels, now int64) bool {
 	filter := q.Filter
 	if q.Recent && c.Active >= now-coolMillis {
 		filter.Unread = false
@@ -154,7 +154,7 @@ func (q *ChatListQuery) wants(c *ChatRow, labels *Labels, now int64) bool {
 }
 
 func (d *chatList) version(r kernel.Reader) ListVersion {
-	skipped := beginOf(r, d.scope.Slot) // an accepted loss starts a new epoch
+	skipped := startOffsetOf(r, d.scope.Slot) // an accepted loss starts a new epoch
 	return ListVersion{Epoch: d.Epoch + uint64(skipped), Offset: skipped + wire.Offset(d.Changes)}
 }
 
@@ -195,7 +195,7 @@ func (out *ChatRows) scanChanges(v *kernel.View, s kernel.Scope, after uint64) {
 
 // readSettled returns a page of the settled chats that match. It scans the order index in batches, because rows cannot
 // be read during a scan.
-func settled(v *kernel.View, s kernel.Scope, q *ChatListQuery, wanted func(*ChatRow) bool) (page []ChatRow) {
+func readSettled(v *kernel.View, s kernel.Scope, q *ChatListQuery, wanted func(*ChatRow) bool) (page []ChatRow) {
 	prefix := listKey(s, listOrder, "")
 	lo, hi := prefix, kernel.PrefixEnd(prefix)
 	if !q.Filter.Absent {
@@ -212,7 +212,7 @@ func settled(v *kernel.View, s kernel.Scope, q *ChatListQuery, wanted func(*Chat
 		})
 		page = slices.Grow(page, min(len(places), q.Limit-len(page)))
 		for i := 0; i < len(places) && len(page) < q.Limit; i++ {
-			if page = append(page, loadChat(v, s, wire.ConversationID(places[i][placeHead:]))); !wanted(&page[len(page)-1]) {
+			if page = append(page, loadChat(v, s, wire.ConversationID(places[i][sortKeyPrefixBytes:]))); !wanted(&page[len(page)-1]) {
 				page = page[:len(page)-1]
 			}
 		}

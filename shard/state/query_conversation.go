@@ -35,7 +35,7 @@ func (s *Listings) ConversationDetail(app wire.AppID, id wire.ConversationID, wa
 	if err != nil {
 		return ConversationDetail{}, err
 	}
-	c := reading{conversation: loadConversation(v, conversationScope(app, id)), v: v}
+	c := conversationView{conversation: loadConversation(v, conversationScope(app, id)), v: v}
 	if r := c.live(v.Now()); r != kernel.None {
 		return ConversationDetail{}, closeRefused(v, &kernel.RefusedError{Refusal: r})
 	}
@@ -43,8 +43,8 @@ func (s *Listings) ConversationDetail(app wire.AppID, id wire.ConversationID, wa
 	return d, v.Close()
 }
 
-func (c reading) detail(want Detail) ConversationDetail {
-	d := ConversationDetail{Conversation: c.shown()}
+func (c conversationView) detail(want Detail) ConversationDetail {
+	d := ConversationDetail{Conversation: c.describe()}
 	if want&(WithMembers|WithQuiet) != 0 && c.info.Policy.Members {
 		c.listMembers(&d, want)
 	}
@@ -54,7 +54,7 @@ func (c reading) detail(want Detail) ConversationDetail {
 	return d
 }
 
-func (c reading) listMembers(d *ConversationDetail, want Detail) {
+func (c conversationView) listMembers(d *ConversationDetail, want Detail) {
 	left := maxDetailMembers
 	prefix := c.scope.Key(nil, tableMember)
 	c.v.Scan(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
@@ -78,11 +78,11 @@ func (c reading) listMembers(d *ConversationDetail, want Detail) {
 // false. The order is by slot and then by id. To resume, pass the last id as after; an empty id starts at the first
 // conversation.
 func (s *Listings) EachDetail(app wire.AppID, after wire.ConversationID, want Detail, f func(ConversationDetail) bool) error {
-	return s.each(app, after, func(c reading) bool { return c.live(c.v.Now()) != kernel.None || f(c.detail(want)) })
+	return s.each(app, after, func(c conversationView) bool { return c.live(c.v.Now()) != kernel.None || f(c.detail(want)) })
 }
 
 // each is like EachDetail, but f reads the details itself. It also visits conversations that are gone.
-func (s *Listings) each(app wire.AppID, after wire.ConversationID, f func(reading) bool) error {
+func (s *Listings) each(app wire.AppID, after wire.ConversationID, f func(conversationView) bool) error {
 	v, err := s.View()
 	if err != nil {
 		return err
@@ -103,7 +103,7 @@ func (s *Listings) each(app wire.AppID, after wire.ConversationID, f func(readin
 			break
 		}
 		at = append(sc.Key(nil, tableHead), 0)
-		c := reading{conversation: loadConversation(v, sc), v: v}
+		c := conversationView{conversation: loadConversation(v, sc), v: v}
 		if !f(c) {
 			break
 		}
@@ -165,7 +165,7 @@ func (s *Listings) LastMessageFor(app wire.AppID, id wire.ConversationID, reader
 
 // lastMessage returns the last message after a sequence number that the reader may see, or nil. The scan is unbounded,
 // but skips the tombstones of deleted messages without decoding them.
-func (c reading) lastMessage(reader wire.UserID, after wire.Seq) (last *Message) {
+func (c conversationView) lastMessage(reader wire.UserID, after wire.Seq) (last *Message) {
 	c.v.ScanBack(c.scope.Number(nil, tableMessage, uint64(after)+1), kernel.PrefixEnd(c.scope.Key(nil, tableMessage)), func(key, value []byte) bool {
 		if isDeleted(value) {
 			return true
@@ -206,12 +206,12 @@ func (s *Queries) Conversation(app wire.AppID, id wire.ConversationID) (Conversa
 	if r := c.live(v.Now()); r != kernel.None {
 		return Conversation{}, closeRefused(v, &kernel.RefusedError{Refusal: r})
 	}
-	shown := c.shown()
+	shown := c.describe()
 	shown.MemberCount = c.memberCount(v)
 	return shown, v.Close()
 }
 
-func (c *conversation) shown() Conversation {
+func (c *conversation) describe() Conversation {
 	h := &c.head
 	return Conversation{
 		ID: c.id(), Info: c.info, Muted: h.flags&headMuted != 0, MemberCount: h.members, LastSeq: h.seq, LastOffset: h.offset,

@@ -8,39 +8,39 @@ import (
 // Grown calls f with each conversation of an app in this shard that has log entries at or after since, until f returns
 // false. f also gets the offset after which those entries begin. The order and the meaning of after are as in
 // [Listings.EachDetail].
-func (s *Listings) Grown(app wire.AppID, after wire.ConversationID, since int64, f func(id wire.ConversationID, behind wire.Offset) bool) error {
-	return s.each(app, after, func(c reading) bool {
-		behind := c.head.offset
+func (s *Listings) Grown(app wire.AppID, after wire.ConversationID, since int64, f func(id wire.ConversationID, start wire.Offset) bool) error {
+	return s.each(app, after, func(c conversationView) bool {
+		start := c.head.offset
 		switch {
 		case c.head.gone > 0 && c.head.gone >= since:
-			behind--
+			start--
 		case c.live(c.v.Now()) == kernel.None:
-			behind = c.behind(since)
+			start = c.catchUpOffset(since)
 		}
-		return behind == c.head.offset || f(c.id(), behind)
+		return start == c.head.offset || f(c.id(), start)
 	})
 }
 
 // catchUpOffset returns an offset that precedes all entries at or after since.
-func (c reading) behind(since int64) wire.Offset {
-	behind := c.head.offset
+func (c conversationView) catchUpOffset(since int64) wire.Offset {
+	start := c.head.offset
 	if c.head.timestamp >= since {
 		if m := loadMessage(c.v, c.scope, c.seqAtTime(since)); m != nil {
-			behind = min(behind, m.Offset-1)
+			start = min(start, m.Offset-1)
 		}
 	}
 	if c.info.Updated >= since || c.info.Patched >= since {
-		younger{v: c.v, scope: c.scope, table: tableEntry}.each(since-1, func(e *Entry) bool {
-			behind = min(behind, e.Offset-1)
+		entryScanner{v: c.v, scope: c.scope, table: tableEntry}.each(since-1, func(e *Entry) bool {
+			start = min(start, e.Offset-1)
 			return true
 		})
 	}
-	return max(behind, c.lastCorrectedBefore(since))
+	return max(start, c.lastCorrectedBefore(since))
 }
 
 // lastCorrectedBefore returns the offset of the last future-dated message that really arrived before since, or 0.
 // Without this bound, each catch-up would deliver all such messages again.
-func (c reading) lastCorrectedBefore(since int64) wire.Offset {
+func (c conversationView) lastCorrectedBefore(since int64) wire.Offset {
 	for seq := c.head.seq; seq > c.head.floorSeq && c.head.timestamp >= since; seq-- {
 		switch m := loadMessage(c.v, c.scope, seq); {
 		case m == nil || m.Arrived() == m.Timestamp:

@@ -34,7 +34,7 @@ func (s *Listings) Expiry(ctx context.Context, app wire.AppID, q ExpiryQuery) (e
 	if q.Conversation != "" {
 		return s.ownExpiry(app, q)
 	}
-	err = s.each(app, "", func(c reading) bool {
+	err = s.each(app, "", func(c conversationView) bool {
 		switch {
 		case c.live(c.v.Now()) != kernel.None:
 		case !q.Idle && c.head.flags&headRetains == 0:
@@ -51,7 +51,7 @@ func (s *Listings) Expiry(ctx context.Context, app wire.AppID, q ExpiryQuery) (e
 
 // ownExpiry is Expiry for one conversation and its topics.
 func (s *Listings) ownExpiry(app wire.AppID, q ExpiryQuery) (e Expiry, err error) {
-	add := func(c reading) {
+	add := func(c conversationView) {
 		if c.live(q.At) != kernel.None || !shorterRetention(q.Millis, c.info.retentionAt(q.At)) {
 			return
 		}
@@ -64,10 +64,10 @@ func (s *Listings) ownExpiry(app wire.AppID, q ExpiryQuery) (e Expiry, err error
 		}
 		e.addMessages(c, max(q.At, until)-q.Millis)
 	}
-	err = s.read(Reader{App: app, Conversation: q.Conversation}, func(c reading, _ *Access) kernel.Refusal {
+	err = s.read(Reader{App: app, Conversation: q.Conversation}, func(c conversationView, _ *Access) kernel.Refusal {
 		add(c)
 		for _, topic := range c.topicRows(c.v) {
-			add(reading{conversation: loadConversation(c.v, conversationScope(app, topic.ID)), v: c.v})
+			add(conversationView{conversation: loadConversation(c.v, conversationScope(app, topic.ID)), v: c.v})
 		}
 		return kernel.None
 	})
@@ -75,7 +75,7 @@ func (s *Listings) ownExpiry(app wire.AppID, q ExpiryQuery) (e Expiry, err error
 }
 
 // addMessages counts the messages up to a time.
-func (e *Expiry) addMessages(c reading, upto int64) {
+func (e *Expiry) addMessages(c conversationView, upto int64) {
 	last := c.head.seq
 	if c.head.timestamp > upto {
 		last = c.seqAtTime(upto+1) - 1

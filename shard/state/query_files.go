@@ -39,7 +39,7 @@ func decodeFileRow(key, value []byte) (FileRow, error) {
 // may see it. now is the wall-clock time, because an idle shard's time stands still.
 func (s Files) Get(r Reader, ids []string, now int64) ([]*File, error) {
 	found := make([]*File, len(ids))
-	return found, s.read(r, func(c reading, a *Access) kernel.Refusal {
+	return found, s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		for i, id := range ids {
 			if file := c.file(id, r.User, a, max(now, c.v.Now())); file != nil && !file.Copy.Merged {
 				found[i] = file
@@ -50,7 +50,7 @@ func (s Files) Get(r Reader, ids []string, now int64) ([]*File, error) {
 }
 
 // file returns a file that the reader may see, or nil.
-func (c reading) file(id string, reader wire.UserID, a *Access, now int64) *File {
+func (c conversationView) file(id string, reader wire.UserID, a *Access, now int64) *File {
 	file := loadFile(c.v, c.scope, id)
 	if file == nil || file.orphaned(c.v, c.conversation, id, now) {
 		return nil

@@ -41,8 +41,8 @@ type HistoryPage struct {
 // A page scans at most historyScanFactor times its limit in messages, or minHistoryScan if that is more. This bounds
 // the work when most messages are for other readers. A page that reaches the bound has More set.
 const (
-	historyLook    = 10
-	minHistoryLook = 5000
+	historyScanFactor = 10
+	minHistoryScan    = 5000
 )
 
 // History reads a page of messages.
@@ -72,7 +72,7 @@ func (s *Queries) History(q HistoryQuery) (HistoryPage, error) {
 
 // historyBounds returns the range of sequence numbers that the page may cover. The range is ascending, whatever the
 // query's direction.
-func (c reading) historyBounds(q *HistoryQuery, lowest wire.Seq) (first, last wire.Seq) {
+func (c conversationView) historyBounds(q *HistoryQuery, lowest wire.Seq) (first, last wire.Seq) {
 	first, last = lowest, c.head.seq
 	low, high, lowTime, highTime := q.Upto, q.From, q.UptoTime, q.FromTime
 	if q.OldestFirst {
@@ -95,7 +95,7 @@ func (c reading) historyBounds(q *HistoryQuery, lowest wire.Seq) (first, last wi
 
 // seqAtTime returns the sequence number of the first message at or after a time, or the next unused one. It can use
 // binary search, because timestamps never decrease within a conversation.
-func (c reading) seqAtTime(millis int64) wire.Seq {
+func (c conversationView) seqAtTime(millis int64) wire.Seq {
 	floor := c.head.floorSeq
 	n := sort.Search(int(c.head.seq-floor), func(i int) bool {
 		m := loadMessage(c.v, c.scope, floor+1+wire.Seq(i))
@@ -104,15 +104,15 @@ func (c reading) seqAtTime(millis int64) wire.Seq {
 	return floor + 1 + wire.Seq(n)
 }
 
-func (c reading) readHistory(q *HistoryQuery, page *HistoryPage, root, first, last wire.Seq) {
-	looked, size, most := 0, 0, max(q.Limit*historyLook, minHistoryLook)
+func (c conversationView) readHistory(q *HistoryQuery, page *HistoryPage, root, first, last wire.Seq) {
+	scanned, size, maxScanned := 0, 0, max(q.Limit*historyScanFactor, minHistoryScan)
 	read := func(key, value []byte) bool {
 		seq := wire.Seq(kernel.LastNumber(key))
-		if len(page.Messages) == q.Limit || looked == most || size >= pageBytes {
+		if len(page.Messages) == q.Limit || scanned == maxScanned || size >= pageBytes {
 			page.More, page.Next = true, seq
 			return false
 		}
-		looked++
+		scanned++
 		if isDeleted(value) || c.hidden[seq] || len(q.Holds) > 0 && !bytes.Contains(value, q.Holds) {
 			return true
 		}
@@ -121,7 +121,7 @@ func (c reading) readHistory(q *HistoryQuery, page *HistoryPage, root, first, la
 			c.v.Fail(err)
 			return false
 		}
-		if q.wants(m) && m.visibleTo(q.Reader) {
+		if q.matchesThread(m) && m.visibleTo(q.Reader) {
 			page.Messages = append(page.Messages, m)
 			size += m.size()
 		}

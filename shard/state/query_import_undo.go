@@ -22,7 +22,7 @@ func (w *ledgerWalk) undoRow(s kernel.Scope, rest, value []byte) []byte {
 	if len(rest) == 0 || !readRow(w.v, value, &item) || item.Import != w.query.Undo {
 		return nil
 	}
-	w.bytes += len(value) + sizeBeside
+	w.bytes += len(value) + frameOverheadBytes
 	if !w.load(s) && !w.current.isRetracted(w.v) {
 		return nil
 	}

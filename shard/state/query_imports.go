@@ -29,12 +29,12 @@ func (s Imports) view(read func(*kernel.View)) error {
 }
 
 // conversation reads a live conversation, or returns a [kernel.RefusedError].
-func (s Imports) conversation(id wire.ConversationID, read func(reading)) error {
+func (s Imports) conversation(id wire.ConversationID, read func(conversationView)) error {
 	v, err := s.source.View()
 	if err != nil {
 		return err
 	}
-	c := reading{conversation: loadConversation(v, conversationScope(s.app, id)), v: v}
+	c := conversationView{conversation: loadConversation(v, conversationScope(s.app, id)), v: v}
 	if r := c.live(v.Now()); r != kernel.None {
 		return closeRefused(v, &kernel.RefusedError{Refusal: r})
 	}
@@ -63,13 +63,13 @@ type MergeState struct {
 // MergeState returns a conversation with its merge base, and a page of the base's members after an id.
 func (s Imports) MergeState(id wire.ConversationID, after wire.UserID) (*MergeState, error) {
 	var m MergeState
-	return &m, s.conversation(id, func(c reading) {
+	return &m, s.conversation(id, func(c conversationView) {
 		record := c.importRecord(c.v)
-		m = MergeState{Conversation: c.shown(), Base: record.Base, Revision: record.Revision, Columns: c.columnsDigest(), Edited: c.editedHere(record)}
-		scanAfter(c.v, c.noteKey(ImportedMember, ""), after, func(u wire.UserID, _ []byte) bool {
-			return paged(&m.Members, &m.More, Paging{Limit: importPage}, u)
+		m = MergeState{Conversation: c.describe(), Base: record.Base, Revision: record.Revision, Columns: c.columnsDigest(), Edited: c.editedHere(record)}
+		scanAfter(c.v, c.markerKey(ImportedMember, ""), after, func(u wire.UserID, _ []byte) bool {
+			return appendToPage(&m.Members, &m.More, Paging{Limit: importPage}, u)
 		})
-		scanAfter(c.v, c.noteKey(ImportedQuiet, ""), after, func(u wire.UserID, _ []byte) bool {
+		scanAfter(c.v, c.markerKey(ImportedQuiet, ""), after, func(u wire.UserID, _ []byte) bool {
 			if m.More && u > m.Members[importPage-1] {
 				return false
 			}
@@ -84,7 +84,7 @@ func (s Imports) MergeState(id wire.ConversationID, after wire.UserID) (*MergeSt
 }
 
 // mayHaveColumnEdits is false if the whole log shows that only imports have set the name and properties.
-func (c reading) mayHaveColumnEdits() bool {
+func (c conversationView) mayHaveColumnEdits() bool {
 	may, read := c.head.floorOffset > 0, 0
 	scanAfter(c.v, c.scope.Key(nil, tableEntry), "", func(_ string, value []byte) bool {
 		e, err := decodeEntryRow(0, value)
@@ -102,7 +102,7 @@ func (c reading) mayHaveColumnEdits() bool {
 // SentHere reports whether a conversation has a message that was not imported, scanning backwards from a sequence
 // number. next is where to continue, or 0 if the result is final.
 func (s Imports) SentHere(id wire.ConversationID, from wire.Seq) (found bool, next wire.Seq, err error) {
-	err = s.conversation(id, func(c reading) {
+	err = s.conversation(id, func(c conversationView) {
 		if found = c.head.count > 0; found { // imported messages are not counted
 			return
 		}
@@ -128,7 +128,7 @@ func (s Imports) SentHere(id wire.ConversationID, from wire.Seq) (found bool, ne
 // Overridden reports for each message whether [ImportMessages] ignores it because of a change made
 // here. It needs only their ids, times and digests.
 func (s Imports) Overridden(q *ImportMessages) (overridden []bool, err error) {
-	err = s.conversation(q.Conversation, func(c reading) {
+	err = s.conversation(q.Conversation, func(c conversationView) {
 		for i := range q.Messages {
 			m := &q.Messages[i]
 			digest := m.Digest

@@ -17,13 +17,13 @@ func (s Groups) Invitations(r Reader, p Paging) (page []Invite, more bool, err e
 }
 
 func (s Groups) invites(r Reader, table byte, p Paging) (page []Invite, more bool, err error) {
-	p.Limit = min(p.Limit, maxTexts)
-	err = s.read(r, func(c reading, _ *Access) kernel.Refusal {
+	p.Limit = min(p.Limit, maxTextRows)
+	err = s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
 		// Anyone who sees a link's secret can share it, so listing other users' links needs the permission to invite.
 		all := c.overseesInvites(c.v, r.User) && (table != tableInviteLink || c.admits(c.v, r.User))
 		scanAfter(c.v, c.scope.Key(nil, table), string(p.After), func(id string, value []byte) bool {
 			i := Invite{ID: id}
-			return readRow(c.v, value, &i) && (i.expired(c.v.Now()) || !all && i.By != r.User || paged(&page, &more, p, i))
+			return readRow(c.v, value, &i) && (i.expired(c.v.Now()) || !all && i.By != r.User || appendToPage(&page, &more, p, i))
 		})
 		for i := range page {
 			page[i].Suspended = !c.admits(c.v, page[i].By)
@@ -42,12 +42,12 @@ type InvitePreview struct {
 
 // PreviewLink returns the link with a secret, if the reader could join by it.
 func (s Groups) PreviewLink(r Reader, secret string) (InvitePreview, error) {
-	return s.preview(r, func(c reading) (*Invite, *kernel.RefusedError) { return c.openLink(c.v, secret, r.User) })
+	return s.preview(r, func(c conversationView) (*Invite, *kernel.RefusedError) { return c.openLink(c.v, secret, r.User) })
 }
 
 // PreviewInvitation returns the reader's own invitation, if they could accept it.
 func (s Groups) PreviewInvitation(r Reader) (InvitePreview, error) {
-	return s.preview(r, func(c reading) (*Invite, *kernel.RefusedError) {
+	return s.preview(r, func(c conversationView) (*Invite, *kernel.RefusedError) {
 		if refusal := c.live(c.v.Now()); refusal != kernel.None {
 			return nil, &kernel.RefusedError{Refusal: refusal}
 		}
@@ -56,18 +56,18 @@ func (s Groups) PreviewInvitation(r Reader) (InvitePreview, error) {
 }
 
 // preview describes the invite that open returns. If that is nil, it returns open's refusal.
-func (s Groups) preview(r Reader, open func(reading) (*Invite, *kernel.RefusedError)) (InvitePreview, error) {
+func (s Groups) preview(r Reader, open func(conversationView) (*Invite, *kernel.RefusedError)) (InvitePreview, error) {
 	v, err := s.View()
 	if err != nil {
 		return InvitePreview{}, err
 	}
-	c := reading{conversation: loadConversation(v, conversationScope(r.App, r.Conversation)), v: v}
+	c := conversationView{conversation: loadConversation(v, conversationScope(r.App, r.Conversation)), v: v}
 	i, refused := open(c)
 	if i == nil {
 		return InvitePreview{}, closeRefused(v, refused)
 	}
 	_, member := loadMember(v, c.scope, r.User)
-	return InvitePreview{Invite: *i, Group: c.shown(), Member: member}, v.Close()
+	return InvitePreview{Invite: *i, Group: c.describe(), Member: member}, v.Close()
 }
 
 // InvitedTo returns a page of the conversations that have invited the reader. It reads the reader's own slot, which may
@@ -78,6 +78,6 @@ func (s Groups) InvitedTo(r Reader, p Paging) (page []wire.ConversationID, more 
 		return nil, false, err
 	}
 	prefix := userScope(r.App, r.User).Key(nil, tableUserInvitation)
-	scanAfter(v, prefix, wire.ConversationID(p.After), func(id wire.ConversationID, _ []byte) bool { return paged(&page, &more, p, id) })
+	scanAfter(v, prefix, wire.ConversationID(p.After), func(id wire.ConversationID, _ []byte) bool { return appendToPage(&page, &more, p, id) })
 	return page, more, v.Close()
 }

@@ -8,18 +8,18 @@ import (
 )
 
 // maxTextRows bounds a page of rows that contain free text, so that the page fits into a frame.
-const maxTexts = 200
+const maxTextRows = 200
 
 // Applications returns a page of a conversation's pending or decided join requests. The reader needs [MayApprove].
 func (s Groups) Applications(r Reader, decided bool, p Paging) (page []Application, more bool, err error) {
-	p.Limit = min(p.Limit, maxTexts)
-	err = s.read(r, func(c reading, _ *Access) kernel.Refusal {
+	p.Limit = min(p.Limit, maxTextRows)
+	err = s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
 		if refusal := c.permitted(r.User, MayApprove); refusal != kernel.None {
 			return refusal
 		}
 		scanAfter(c.v, applicantKey(c.scope, decided, ""), p.After, func(user wire.UserID, value []byte) bool {
 			a := Application{User: user}
-			return readRow(c.v, value, &a) && paged(&page, &more, p, a)
+			return readRow(c.v, value, &a) && appendToPage(&page, &more, p, a)
 		})
 		return kernel.None
 	})
@@ -40,7 +40,7 @@ func (s Groups) Approvals(app wire.AppID, user wire.UserID) (a Approvals, err er
 		return a, err
 	}
 	sc := userScope(app, user)
-	scanAfter(v, listKey(sc, listApplied, ""), "", func(id wire.ConversationID, _ []byte) bool {
+	scanAfter(v, listKey(sc, listJoinRequests, ""), "", func(id wire.ConversationID, _ []byte) bool {
 		a.Conversations = append(a.Conversations, id)
 		return true
 	})

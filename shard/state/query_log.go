@@ -56,7 +56,7 @@ func (s *Queries) ReadLog(q LogQuery) (LogPage, error) {
 
 // begin returns the offset after which the page starts. It refuses an offset outside the stored log.
 func (q *LogQuery) begin(p Position, g gaps) (wire.Offset, *kernel.RefusedError) {
-	after := g.behind(q.After)
+	after := g.skipLost(q.After)
 	if after < p.Floor || after > p.Last || after != q.After && !q.Onward {
 		return 0, &kernel.RefusedError{Refusal: kernel.StartOver}
 	}
@@ -75,7 +75,7 @@ func readUserLog(v *kernel.View, q *LogQuery) (LogPage, *kernel.RefusedError) {
 		return LogPage{}, refused
 	}
 	page.Upto = after
-	last := min(page.Last, h.Gaps.ahead(after, wire.Offset(q.Limit)))
+	last := min(page.Last, h.Gaps.advance(after, wire.Offset(q.Limit)))
 	left := q.Bytes
 	lo, hi := s.Number(nil, tableUserEntry, uint64(after)+1), s.Number(nil, tableUserEntry, uint64(last)+1)
 	v.Scan(lo, hi, func(key, value []byte) bool {
@@ -110,7 +110,7 @@ func readConversationLog(v *kernel.View, q *LogQuery) (LogPage, *kernel.RefusedE
 	}
 	page.Upto = after
 	after = max(after, a.First-1) // skip the entries from before the reader's history begins
-	last := min(a.Last, c.head.gaps.ahead(after, wire.Offset(q.Limit)))
+	last := min(a.Last, c.head.gaps.advance(after, wire.Offset(q.Limit)))
 	left := q.Bytes
 	reached, all := c.walk(after, last, func(e *Entry) bool {
 		page.Upto = e.Offset
@@ -134,14 +134,14 @@ func readConversationLog(v *kernel.View, q *LogQuery) (LogPage, *kernel.RefusedE
 const pageBytes = wire.MaxPageBytes / 2
 
 // frameOverheadBytes is an upper bound on the size of an entry or a message in a frame, without its strings and lists.
-const sizeBeside = 200
+const frameOverheadBytes = 200
 
 // FrameSize estimates the bytes that the entry adds to a frame.
 func (e *Entry) FrameSize() int { return e.size() }
 
 // size estimates the bytes that an entry adds to a frame.
 func (e *Entry) size() int {
-	n := sizeBeside + len(e.Reason) + len(e.Changed) + len(e.Sent) + idsSize(e.Users)
+	n := frameOverheadBytes + len(e.Reason) + len(e.Changed) + len(e.Sent) + idsSize(e.Users)
 	if e.Message != nil {
 		n += e.Message.size()
 	}
@@ -150,7 +150,7 @@ func (e *Entry) size() int {
 
 // size estimates the bytes that a message adds to a frame.
 func (m *Message) size() int {
-	n := sizeBeside + len(m.Body) + len(m.ContentType) + idsSize(m.Mentions) + idsSize(m.Targets)
+	n := frameOverheadBytes + len(m.Body) + len(m.ContentType) + idsSize(m.Mentions) + idsSize(m.Targets)
 	if m.More != nil {
 		n += m.More.size() + m.More.Call.recordSize()
 	}
@@ -177,12 +177,12 @@ func idsSize(ids []wire.UserID) int {
 //
 // Only non-message entries are stored by offset. Between two of them, offsets and sequence numbers advance together,
 // which locates the messages.
-func (c reading) walk(after, upto wire.Offset, f func(*Entry) bool) (reached wire.Offset, all bool) {
+func (c conversationView) walk(after, upto wire.Offset, f func(*Entry) bool) (reached wire.Offset, all bool) {
 	if after >= upto {
 		return upto, true
 	}
 	seq := c.seqAt(after)
-	others, upto := c.others(after, upto)
+	others, upto := c.nonMessageEntries(after, upto)
 	for after < upto && c.v.Failed() == nil {
 		next := upto + 1
 		if len(others) > 0 {
@@ -213,7 +213,7 @@ func (c reading) walk(after, upto wire.Offset, f func(*Entry) bool) (reached wir
 }
 
 // seqAt returns the sequence number of the last message at or before an offset.
-func (c reading) seqAt(at wire.Offset) wire.Seq {
+func (c conversationView) seqAt(at wire.Offset) wire.Seq {
 	offset, seq := c.head.floorOffset, c.head.floorSeq
 	lo, hi := c.scope.Number(nil, tableEntry, 0), c.scope.Number(nil, tableEntry, uint64(at)+1)
 	c.v.ScanBack(lo, hi, func(key, value []byte) bool {
@@ -230,7 +230,7 @@ func (c reading) seqAt(at wire.Offset) wire.Seq {
 
 // nonMessageEntries returns the entries in (after, upto] that are not messages. It stops early once they exceed a page,
 // and returns the offset that it has reached.
-func (c reading) others(after, upto wire.Offset) ([]*Entry, wire.Offset) {
+func (c conversationView) nonMessageEntries(after, upto wire.Offset) ([]*Entry, wire.Offset) {
 	var found []*Entry
 	size := 0
 	lo, hi := c.scope.Number(nil, tableEntry, uint64(after)+1), c.scope.Number(nil, tableEntry, uint64(upto)+1)
@@ -250,7 +250,7 @@ func (c reading) others(after, upto wire.Offset) ([]*Entry, wire.Offset) {
 }
 
 // walkMessages calls f with the entries of the messages in [from, to]. It returns false if f did.
-func (c reading) walkMessages(from, to wire.Seq, f func(*Entry) bool) bool {
+func (c conversationView) walkMessages(from, to wire.Seq, f func(*Entry) bool) bool {
 	more := true
 	lo, hi := c.scope.Number(nil, tableMessage, uint64(from)), c.scope.Number(nil, tableMessage, uint64(to)+1)
 	c.v.Scan(lo, hi, func(key, value []byte) bool {

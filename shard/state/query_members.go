@@ -62,7 +62,7 @@ func (s *Listings) AllMembers(app wire.AppID, after Joined, limit int) (page []J
 
 // MembersOfRank returns a page of the members with a rank. RoleNone selects all members.
 func (s Groups) MembersOfRank(r Reader, rank Role, p Paging) (page []Member, more bool, err error) {
-	err = s.read(r, func(c reading, _ *Access) kernel.Refusal {
+	err = s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
 		size := 0
 		scanMembers(c.v, memberScope(c.scope), rank, p, func(user wire.UserID, value []byte) bool {
 			m, err := decodeMember(user, value)
@@ -76,9 +76,9 @@ func (s Groups) MembersOfRank(r Reader, rank Role, p Paging) (page []Member, mor
 			if size += len(value); size > pageBytes {
 				p.Limit = 0
 			}
-			return paged(&page, &more, p, m)
+			return appendToPage(&page, &more, p, m)
 		})
-		listedIn(c.v, c.scope, page)
+		adaptToTopic(c.v, c.scope, page)
 		return kernel.None
 	})
 	return page, more, err
@@ -105,7 +105,7 @@ func scanMembers(r kernel.Reader, s kernel.Scope, rank Role, p Paging, visit fun
 
 // MembersNamed returns the memberships of the given users, leaving out non-members.
 func (s Groups) MembersNamed(r Reader, users []wire.UserID) (found []Member, err error) {
-	err = s.read(r, func(c reading, _ *Access) kernel.Refusal {
+	err = s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
 		for _, user := range users {
 			if m, ok := loadMember(c.v, c.scope, user); ok {
 				found = append(found, m)
@@ -171,6 +171,6 @@ func (s *Queries) Members(app wire.AppID, id wire.ConversationID, after wire.Use
 		page.Members = append(page.Members, m)
 		return true
 	})
-	listedIn(v, c.scope, page.Members)
+	adaptToTopic(v, c.scope, page.Members)
 	return page, v.Close()
 }

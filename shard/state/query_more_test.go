@@ -162,7 +162,7 @@ func TestPagesShareOneLook(t *testing.T) {
 		s.now++
 	}
 	for _, newest := range []bool{false, true} {
-		before, read := s.state.runs.made, 0
+		before, read := s.state.runs.built, 0
 		q := AppMessagesQuery{App: scriptApp, NewestFirst: newest, Limit: 3}
 		for more := true; more; {
 			page, err := s.state.AppMessages(q)
@@ -173,8 +173,8 @@ func TestPagesShareOneLook(t *testing.T) {
 			q.After, more = &page.Next, page.More
 		}
 		// The youngest millisecond is not over, and what lies in it is looked for again.
-		if looks := s.state.runs.made - before; read != many || looks > 4 || len(s.state.runs.last) > 0 {
-			t.Errorf("newest first %t: %d messages after %d looks, %d runs are kept", newest, read, looks, len(s.state.runs.last))
+		if looks := s.state.runs.built - before; read != many || looks > 4 || len(s.state.runs.lru) > 0 {
+			t.Errorf("newest first %t: %d messages after %d looks, %d runs are kept", newest, read, looks, len(s.state.runs.lru))
 		}
 	}
 }

@@ -49,7 +49,7 @@ type NestedPage struct {
 // Nested returns a page of a member's threads or mentions in one chat.
 func (s Chats) Nested(r Reader, q NestedQuery) (page NestedPage, err error) {
 	page.Spent = q.Spent
-	err = s.readChat(r, q.From.Topic, func(c reading, topic wire.ConversationID) bool {
+	err = s.readChat(r, q.From.Topic, func(c conversationView, topic wire.ConversationID) bool {
 		reader := nestedReader{threadReader: c.threadReader(r.User), page: &page, limit: q.Limit, at: NestedCursor{Topic: topic}}
 		if reader.size, reader.work = page.Spent.Bytes, page.Spent.Work+1; topic == q.From.Topic {
 			reader.at = q.From
@@ -65,13 +65,13 @@ func (s Chats) Nested(r Reader, q NestedQuery) (page NestedPage, err error) {
 
 // readChat visits a conversation and then its topics, until visit returns false. If from is set, it starts at that
 // topic.
-func (s Chats) readChat(r Reader, from wire.ConversationID, visit func(c reading, topic wire.ConversationID) bool) error {
-	return s.read(r, func(c reading, _ *Access) kernel.Refusal {
+func (s Chats) readChat(r Reader, from wire.ConversationID, visit func(c conversationView, topic wire.ConversationID) bool) error {
+	return s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
 		if from == "" && !visit(c, "") {
 			return kernel.None
 		}
 		for _, topic := range c.liveTopics(c.v) {
-			if topic.id() >= from && !visit(reading{conversation: topic, v: c.v}, topic.id()) {
+			if topic.id() >= from && !visit(conversationView{conversation: topic, v: c.v}, topic.id()) {
 				break
 			}
 		}
@@ -179,10 +179,10 @@ type UnreadEnd struct {
 
 // UnreadEnds returns an [UnreadEnd] for the conversation and for each topic in which the reader has something unread.
 func (s Chats) UnreadEnds(r Reader) (ends []UnreadEnd, err error) {
-	err = s.readChat(r, "", func(c reading, _ wire.ConversationID) bool {
+	err = s.readChat(r, "", func(c conversationView, _ wire.ConversationID) bool {
 		to := c.recipient(c.v, r.User)
 		end := UnreadEnd{Conversation: c.id(), Seq: c.head.seq, Sent: c.lastArrived(c.v), Threads: len(to.unreadThreadRows(0, true, 1)) > 0}
-		if end.Messages = readOf(c.v, c.conversation, &to.member) < c.head.seq; end.Messages || end.Threads {
+		if end.Messages = readPosition(c.v, c.conversation, &to.member) < c.head.seq; end.Messages || end.Threads {
 			ends = append(ends, end)
 		}
 		return true

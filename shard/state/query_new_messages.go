@@ -58,7 +58,7 @@ func (s Chats) messagePages(app wire.AppID, user wire.UserID, ranges []LogRange,
 	if err != nil {
 		return nil, err
 	}
-	pages, room := make([]MessagePage, len(ranges)), newMessagesBytes
+	pages, bytesLeft := make([]MessagePage, len(ranges)), newMessagesBytes
 	for i, r := range ranges {
 		p := &pages[i]
 		c, m, refused := readable(v, conversationScope(app, r.Conversation), user)
@@ -70,10 +70,10 @@ func (s Chats) messagePages(app wire.AppID, user wire.UserID, ranges []LogRange,
 			p.Member, p.HasTopics = &m, c.head.nested&headHasTopics != 0
 		}
 		end := min(r.Upto, c.head.offset)
-		if p.Upto = min(max(r.After, p.Start, c.head.floorOffset), end); p.Upto < end && room > 0 {
+		if p.Upto = min(max(r.After, p.Start, c.head.floorOffset), end); p.Upto < end && bytesLeft > 0 {
 			limit := int(min(end-p.Upto, wire.MaxPageEntries))
-			q := &LogQuery{Log: c.log(), Reader: user, After: p.Upto, Limit: limit, Bytes: room, Onward: true, topicRanges: complete}
-			room -= p.read(v, &recipient{v, c, m}, q, end)
+			q := &LogQuery{Log: c.log(), Reader: user, After: p.Upto, Limit: limit, Bytes: bytesLeft, Onward: true, topicRanges: complete}
+			bytesLeft -= p.read(v, &recipient{v, c, m}, q, end)
 		}
 		p.More = p.Upto < end
 	}

@@ -59,17 +59,17 @@ func (s PeopleEvents) ReadLog(q LogQuery) (LogPage, error) {
 func loadEventContent(r kernel.Reader, app wire.AppID, e *peopleevent.Event) {
 	switch e.Type {
 	case peopleevent.UserUpdated:
-		card := loadCard(r, userScope(app, e.User))
+		profile := loadProfile(r, userScope(app, e.User))
 		properties := map[string]json.RawMessage{}
-		for _, p := range card.Properties {
+		for _, p := range profile.Properties {
 			if properties[p.Name] = p.Value; !json.Valid(p.Value) {
 				properties[p.Name], _ = json.Marshal(string(p.Value)) // a string always encodes
 			}
 		}
-		e.Name, e.Avatar = card.Name, card.Avatar
+		e.Name, e.Avatar = profile.Name, profile.Avatar
 		e.Properties, _ = json.Marshal(properties) // its values are valid
 	case peopleevent.UserStatus:
-		e.Text = loadCard(r, userScope(app, e.User)).Status
+		e.Text = loadProfile(r, userScope(app, e.User)).Status
 	case peopleevent.JoinRequested, peopleevent.JoinAccepted, peopleevent.JoinDeclined:
 		var a Application
 		if s := conversationScope(app, e.Conversation); !loadRow(r, applicantKey(s, false, e.User), &a) {
@@ -83,7 +83,7 @@ func loadEventContent(r kernel.Reader, app wire.AppID, e *peopleevent.Event) {
 }
 
 // Grown is [Listings.Grown]. The logs come in the order of their slots.
-func (s PeopleEvents) Grown(app wire.AppID, after wire.ConversationID, since int64, f func(id wire.ConversationID, behind wire.Offset) bool) error {
+func (s PeopleEvents) Grown(app wire.AppID, after wire.ConversationID, since int64, f func(id wire.ConversationID, start wire.Offset) bool) error {
 	v, err := s.source.View()
 	if err != nil {
 		return err
@@ -104,14 +104,14 @@ func (s PeopleEvents) Grown(app wire.AppID, after wire.ConversationID, since int
 		if !bytes.Equal(key, want) || !readRow(v, value, &head) || !head.Timed {
 			continue
 		}
-		behind := head.Last
+		start := head.Last
 		log.scan(v, 0, head.Last, func(offset wire.Offset, row *peopleEventRow) bool {
 			if row.Stamp >= since {
-				behind = offset - 1
+				start = offset - 1
 			}
 			return row.Stamp < since
 		})
-		more = behind == head.Last || f(peopleevent.LogID(log.slot), behind)
+		more = start == head.Last || f(peopleevent.LogID(log.slot), start)
 	}
 	return v.Close()
 }

@@ -16,7 +16,7 @@ func (s People) Card(app wire.AppID, user wire.UserID) (Card, error) {
 	if err != nil {
 		return Card{}, err
 	}
-	return loadCard(v, userScope(app, user)), v.Close()
+	return loadProfile(v, userScope(app, user)), v.Close()
 }
 
 // ContactQuery selects a user's contacts: those in Named, and a page of those with a given relation.
@@ -69,5 +69,5 @@ func (out *Contacts) add(q *ContactQuery, c Contact) bool {
 	if out.Count++; q.Brief {
 		c = Contact{User: c.User}
 	}
-	return q.Count || paged(&out.Page, &out.More, q.Paging, c)
+	return q.Count || appendToPage(&out.Page, &out.More, q.Paging, c)
 }

@@ -11,7 +11,7 @@ import (
 type Asides struct{ *source }
 
 // find returns a message by id, or nil if it does not exist or the reader may not see it.
-func (c reading) find(id wire.MessageID, reader wire.UserID, a *Access) *Message {
+func (c conversationView) find(id wire.MessageID, reader wire.UserID, a *Access) *Message {
 	if m := findMessage(c.v, c.scope, id); c.shows(m, reader, a) {
 		return m
 	}
@@ -19,8 +19,8 @@ func (c reading) find(id wire.MessageID, reader wire.UserID, a *Access) *Message
 }
 
 // withMessage runs a query on a message that the reader may see.
-func (s Asides) about(r Reader, id wire.MessageID, query func(c reading, m *Message) kernel.Refusal) error {
-	return s.read(r, func(c reading, a *Access) kernel.Refusal {
+func (s Asides) withMessage(r Reader, id wire.MessageID, query func(c conversationView, m *Message) kernel.Refusal) error {
+	return s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		m := c.find(id, r.User, a)
 		if m == nil {
 			return kernel.NotFound
@@ -35,7 +35,7 @@ func (s Asides) MarkOwn(r Reader, messages []*Message) error {
 	if !slices.ContainsFunc(messages, reacted) {
 		return nil
 	}
-	return s.read(r, func(c reading, _ *Access) kernel.Refusal {
+	return s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
 		for _, m := range messages {
 			c.markOwn(m, r.User)
 		}
@@ -43,7 +43,7 @@ func (s Asides) MarkOwn(r Reader, messages []*Message) error {
 	})
 }
 
-func (c reading) markOwn(m *Message, reader wire.UserID) {
+func (c conversationView) markOwn(m *Message, reader wire.UserID) {
 	if m.Is(TraitPoll) {
 		loadRow(c.v, voteKey(c.scope, m.Seq, reader), &m.More.Poll.Own)
 	}
@@ -55,11 +55,11 @@ func (c reading) markOwn(m *Message, reader wire.UserID) {
 
 // Reactors returns a page of the users who have reacted to a message with an emoji.
 func (s Asides) Reactors(r Reader, id wire.MessageID, emoji string, p Paging) (page []wire.UserID, more bool, err error) {
-	err = s.about(r, id, func(c reading, m *Message) kernel.Refusal {
+	err = s.withMessage(r, id, func(c conversationView, m *Message) kernel.Refusal {
 		if stored := m.spellingsOf(emoji); len(stored) > 0 {
 			emoji = stored[0]
 		}
-		scanAfter(c.v, reactionKey(c.scope, m.Seq, emoji, ""), p.After, func(user wire.UserID, _ []byte) bool { return paged(&page, &more, p, user) })
+		scanAfter(c.v, reactionKey(c.scope, m.Seq, emoji, ""), p.After, func(user wire.UserID, _ []byte) bool { return appendToPage(&page, &more, p, user) })
 		return kernel.None
 	})
 	return page, more, err
@@ -67,7 +67,7 @@ func (s Asides) Reactors(r Reader, id wire.MessageID, emoji string, p Paging) (p
 
 // Extensions returns a message's sequence number and its extensions, ordered by key.
 func (s Asides) Extensions(r Reader, id wire.MessageID) (seq wire.Seq, all []Extension, err error) {
-	err = s.about(r, id, func(c reading, m *Message) kernel.Refusal {
+	err = s.withMessage(r, id, func(c conversationView, m *Message) kernel.Refusal {
 		seq = m.Seq
 		scanAfter(c.v, asideKey(c.scope, m.Seq, asideExtension), "", func(_ string, value []byte) bool {
 			var row extensionRow
@@ -82,7 +82,7 @@ func (s Asides) Extensions(r Reader, id wire.MessageID) (seq wire.Seq, all []Ext
 
 // Pinned returns the pinned messages that the reader may see, the oldest first.
 func (s Asides) Pinned(r Reader) (pinned []*Message, err error) {
-	err = s.read(r, func(c reading, a *Access) kernel.Refusal {
+	err = s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		var seqs []wire.Seq
 		scanAfter(c.v, c.scope.Key(nil, tablePinned), "", func(rest string, _ []byte) bool {
 			seqs = append(seqs, wire.Seq(kernel.LastNumber([]byte(rest))))

@@ -50,7 +50,7 @@ func (s *Queries) CanFollow(app wire.AppID, id wire.ConversationID, user wire.Us
 }
 
 // conversationView is a conversation together with the snapshot from which a query reads its rows.
-type reading struct {
+type conversationView struct {
 	*conversation
 	v *kernel.View
 
@@ -58,14 +58,14 @@ type reading struct {
 }
 
 // access opens a conversation for a reader, or returns why they may not read it.
-func access(v *kernel.View, s kernel.Scope, user wire.UserID) (reading, Access, *kernel.RefusedError) {
-	c := reading{conversation: loadConversation(v, s), v: v}
+func access(v *kernel.View, s kernel.Scope, user wire.UserID) (conversationView, Access, *kernel.RefusedError) {
+	c := conversationView{conversation: loadConversation(v, s), v: v}
 	if r := c.live(v.Now()); r != kernel.None {
-		return reading{}, Access{}, &kernel.RefusedError{Refusal: r}
+		return conversationView{}, Access{}, &kernel.RefusedError{Refusal: r}
 	}
 	a, r := c.access(user)
 	if r != kernel.None {
-		return reading{}, Access{}, &kernel.RefusedError{Refusal: r}
+		return conversationView{}, Access{}, &kernel.RefusedError{Refusal: r}
 	}
 	if a.hides {
 		m, _ := loadMember(v, s, user)
@@ -74,7 +74,7 @@ func access(v *kernel.View, s kernel.Scope, user wire.UserID) (reading, Access, 
 	return c, a, nil
 }
 
-func (c reading) access(user wire.UserID) (Access, kernel.Refusal) {
+func (c conversationView) access(user wire.UserID) (Access, kernel.Refusal) {
 	a := Access{
 		First: 1, Last: c.head.offset, LastSeq: c.head.seq, Floor: c.head.floorOffset, Policy: c.info.Policy,
 	}
@@ -89,7 +89,7 @@ func (c reading) access(user wire.UserID) (Access, kernel.Refusal) {
 		return Access{}, orBanned(c.conversation, c.v, user, kernel.NotMember)
 	}
 	more := m.more()
-	a.Role, a.First, a.AfterSeq, a.hides = m.Role, max(1, more.ClearedOffset), m.after(&a.Policy), more.Hidden > 0
+	a.Role, a.First, a.AfterSeq, a.hides = m.Role, max(1, more.ClearedOffset), m.visibleAfter(&a.Policy), more.Hidden > 0
 	if !a.Policy.Past {
 		a.First = max(a.First, m.JoinedOffset)
 	}
@@ -110,7 +110,7 @@ func (s *Queries) CanReadEach(app wire.AppID, id wire.ConversationID, users []wi
 	if err != nil {
 		return nil, Position{}, err
 	}
-	c := reading{conversation: loadConversation(v, conversationScope(app, id)), v: v}
+	c := conversationView{conversation: loadConversation(v, conversationScope(app, id)), v: v}
 	gone := c.live(v.Now())
 	each := make([]UserAccess, 0, len(users))
 	for _, u := range users {
@@ -151,7 +151,7 @@ type Reader struct {
 }
 
 // read runs a query on a conversation that the reader may read.
-func (s *source) read(r Reader, query func(c reading, a *Access) kernel.Refusal) error {
+func (s *source) read(r Reader, query func(c conversationView, a *Access) kernel.Refusal) error {
 	v, err := s.View()
 	if err != nil {
 		return err
@@ -167,8 +167,8 @@ func (s *source) read(r Reader, query func(c reading, a *Access) kernel.Refusal)
 }
 
 // permitted refuses a reader without a permission.
-func (c reading) permitted(user wire.UserID, may Permission) kernel.Refusal {
-	m := c.visitor(c.v, user)
+func (c conversationView) permitted(user wire.UserID, may Permission) kernel.Refusal {
+	m := c.implicitMember(c.v, user)
 	if c.info.Policy.Members {
 		m, _ = loadMember(c.v, c.scope, user)
 	}
@@ -178,12 +178,12 @@ func (c reading) permitted(user wire.UserID, may Permission) kernel.Refusal {
 	return kernel.None
 }
 
-func (c reading) shows(m *Message, reader wire.UserID, a *Access) bool {
+func (c conversationView) shows(m *Message, reader wire.UserID, a *Access) bool {
 	return m != nil && m.Seq > max(c.head.floorSeq, a.AfterSeq) && m.visibleTo(reader) && !c.hidden[m.Seq]
 }
 
 // visibleAfter returns the sequence number after which the member's history begins.
-func (m *Member) after(p *Policy) wire.Seq {
+func (m *Member) visibleAfter(p *Policy) wire.Seq {
 	if p.Past {
 		return m.more().ClearedSeq
 	}
@@ -191,6 +191,6 @@ func (m *Member) after(p *Policy) wire.Seq {
 }
 
 // hasInHistory reports whether a message is within the member's history, and they have not deleted it for themselves.
-func (m *Member) keeps(r kernel.Reader, c *conversation, seq wire.Seq) bool {
-	return seq > m.after(&c.info.Policy) && (m.more().Hidden == 0 || r.Get(appendSeq(hiddenPrefix(c.scope, m.User), seq)) == nil)
+func (m *Member) hasInHistory(r kernel.Reader, c *conversation, seq wire.Seq) bool {
+	return seq > m.visibleAfter(&c.info.Policy) && (m.more().Hidden == 0 || r.Get(appendSeq(hiddenPrefix(c.scope, m.User), seq)) == nil)
 }

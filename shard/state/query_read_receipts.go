@@ -7,7 +7,7 @@ import (
 
 // mayReadReceipts allows only the sender and the app to read a message's receipts. The message must have requested
 // receipts.
-func mayCount(m *Message, reader wire.UserID) kernel.Refusal {
+func mayReadReceipts(m *Message, reader wire.UserID) kernel.Refusal {
 	switch {
 	case m == nil || !m.Is(TraitTallied):
 		return kernel.NotFound
@@ -21,9 +21,9 @@ func mayCount(m *Message, reader wire.UserID) kernel.Refusal {
 // Tallies returns the receipt counts of the given messages. It skips messages that did not request receipts, or whose
 // receipts the reader may not see.
 func (s Asides) Tallies(r Reader, ids []wire.MessageID) (all []Tally, err error) {
-	err = s.read(r, func(c reading, a *Access) kernel.Refusal {
+	err = s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		for _, id := range ids {
-			if m := c.find(id, r.User, a); mayCount(m, r.User) == kernel.None {
+			if m := c.find(id, r.User, a); mayReadReceipts(m, r.User) == kernel.None {
 				all = append(all, loadTally(c.v, c.conversation, m))
 			}
 		}
@@ -35,11 +35,11 @@ func (s Asides) Tallies(r Reader, ids []wire.MessageID) (all []Tally, err error)
 // Readers returns a page of the users who have read a message. With unread, it returns instead the members of its
 // audience who have not.
 func (s Asides) Readers(r Reader, id wire.MessageID, unread bool, p Paging) (page []wire.UserID, more bool, err error) {
-	err = s.about(r, id, func(c reading, m *Message) kernel.Refusal {
-		if refusal := mayCount(m, r.User); refusal != kernel.None {
+	err = s.withMessage(r, id, func(c conversationView, m *Message) kernel.Refusal {
+		if refusal := mayReadReceipts(m, r.User); refusal != kernel.None {
 			return refusal
 		}
-		add := func(user wire.UserID, _ []byte) bool { return paged(&page, &more, p, user) }
+		add := func(user wire.UserID, _ []byte) bool { return appendToPage(&page, &more, p, user) }
 		if unread {
 			c.nonReaders(m, p.After, add)
 		} else {
@@ -52,7 +52,7 @@ func (s Asides) Readers(r Reader, id wire.MessageID, unread bool, p Paging) (pag
 
 // nonReaders calls f with the members of a message's audience who have no receipt. It loads members in batches, because
 // rows cannot be read during a scan.
-func (c reading) nonReaders(m *Message, after wire.UserID, f func(wire.UserID, []byte) bool) {
+func (c conversationView) nonReaders(m *Message, after wire.UserID, f func(wire.UserID, []byte) bool) {
 	const step = 500
 	sent := *m
 	if m.Is(TraitDropped) {
@@ -72,7 +72,7 @@ func (c reading) nonReaders(m *Message, after wire.UserID, f func(wire.UserID, [
 			if c.isTopic() {
 				members[i].inTopic(c.v, c.scope)
 			}
-			if user := members[i].User; sent.isFor(&members[i]) && c.v.Get(receiptKey(c.scope, m.Seq, user)) == nil && !f(user, nil) {
+			if user := members[i].User; sent.hasRecipient(&members[i]) && c.v.Get(receiptKey(c.scope, m.Seq, user)) == nil && !f(user, nil) {
 				return
 			}
 		}

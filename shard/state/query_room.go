@@ -16,7 +16,7 @@ type RoomState struct {
 
 // RoomState returns the room's state to anybody who may read the conversation.
 func (s *Queries) RoomState(r Reader) (room RoomState, _ error) {
-	err := s.read(r, func(c reading, a *Access) kernel.Refusal {
+	err := s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		settings, counters := loadRoomSettings(c.v, c.conversation), loadCounters(c.v, c.conversation)
 		if !settings.HasWriters {
 			settings.Writers = a.Policy.Who(MayChange)
@@ -36,7 +36,7 @@ type RoomAccess struct {
 
 // RoomAccess returns the reader's permissions and limits. It refuses a user who may not read the conversation.
 func (s *Queries) RoomAccess(r Reader) (room RoomAccess, _ error) {
-	err := s.read(r, func(c reading, a *Access) kernel.Refusal {
+	err := s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		room = RoomAccess{IsRoom: a.Policy.Preset == PresetRoom, MayMark: c.permitted(r.User, MayAppoint) == kernel.None}
 		if c.budgeted(r.User) {
 			room.Budget = loadRoomSettings(c.v, c.conversation).Budget

@@ -30,7 +30,7 @@ func Screen(ctx context.Context, s *State, app wire.AppID, to portable.Target, s
 		}
 	}
 	for id, indexes := range byConversation {
-		c := reading{conversation: loadConversation(v, conversationScope(app, wire.ConversationID(id))), v: v}
+		c := conversationView{conversation: loadConversation(v, conversationScope(app, wire.ConversationID(id))), v: v}
 		c.screen(to, subjects, indexes, verdicts)
 	}
 	return verdicts, v.Close()
@@ -38,7 +38,7 @@ func Screen(ctx context.Context, s *State, app wire.AppID, to portable.Target, s
 
 // screen fills in the verdicts at the given indexes. The subjects at those indexes are this conversation and its
 // messages.
-func (c reading) screen(to portable.Target, subjects []portable.Subject, indexes []int, verdicts []portable.Verdict) {
+func (c conversationView) screen(to portable.Target, subjects []portable.Subject, indexes []int, verdicts []portable.Verdict) {
 	why, wanted := c.unportable(to), map[wire.Seq]bool{}
 	for _, i := range indexes {
 		if verdicts[i].Withheld = why; why == "" && subjects[i].Seq != 0 {
@@ -57,7 +57,7 @@ func (c reading) screen(to portable.Target, subjects []portable.Subject, indexes
 }
 
 // unportable returns the reason why a conversation is withheld, or "".
-func (c reading) unportable(to portable.Target) string {
+func (c conversationView) unportable(to portable.Target) string {
 	if c.live(c.v.Now()) != kernel.None {
 		return portable.DeletedConversations
 	}
@@ -80,14 +80,14 @@ func (c reading) unportable(to portable.Target) string {
 }
 
 // creatorLostOwnership reports whether an import, which makes the creator the owner, would undo a change of roles.
-func (c reading) creatorLostOwnership() (lost bool) {
+func (c conversationView) creatorLostOwnership() (lost bool) {
 	if c.info.Creator != "" && c.head.flags&headRoles != 0 {
 		c.scanMembers(func(m *Member) { lost = lost || (m.Role == RoleOwner) != (m.User == c.info.Creator) })
 	}
 	return lost
 }
 
-func (c reading) scanMembers(visit func(*Member)) {
+func (c conversationView) scanMembers(visit func(*Member)) {
 	prefix := c.scope.Key(nil, tableMember)
 	c.v.Scan(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
 		m, err := decodeMember(wire.UserID(key[len(prefix):]), value)
@@ -106,7 +106,7 @@ func (p *Policy) unportable(to portable.Target) string {
 		rules = RulesRoles
 	}
 	imported, _ := NewPolicy(p.Preset)
-	if imported = imported.ruled(rules); to.Invited && p.Preset == PresetBasic {
+	if imported = imported.withRules(rules); to.Invited && p.Preset == PresetBasic {
 		imported.Join = WhoApp
 	}
 	switch {
@@ -160,12 +160,12 @@ func (p Policy) uncompared() Policy {
 
 // markHidden sets each message in the map to true if at least one member cannot see it, because they have hidden it or
 // their history begins later.
-func (c reading) markHidden(messages map[wire.Seq]bool) {
+func (c conversationView) markHidden(messages map[wire.Seq]bool) {
 	if len(messages) == 0 {
 		return
 	}
 	var cleared wire.Seq
-	c.scanMembers(func(m *Member) { cleared = max(cleared, m.after(&c.info.Policy)) })
+	c.scanMembers(func(m *Member) { cleared = max(cleared, m.visibleAfter(&c.info.Policy)) })
 	for seq := range messages {
 		messages[seq] = seq <= cleared
 	}

@@ -80,8 +80,8 @@ func TestScreenPolicies(t *testing.T) {
 		"future feature":   {PresetBasic, RulesOpen, &PolicyChange{On: featureEnd}, all, "stricter"},
 	} {
 		p, _ := NewPolicy(c.preset)
-		if p = p.ruled(c.rules); c.change != nil {
-			p, _ = c.change.of(p, "")
+		if p = p.withRules(c.rules); c.change != nil {
+			p, _ = c.change.applyTo(p, "")
 		}
 		if got := p.unportable(c.to); (got == "") != (c.want == "") || !strings.Contains(got, c.want) {
 			t.Errorf("%s: withheld as %q, want %q", name, got, c.want)

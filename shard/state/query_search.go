@@ -22,7 +22,7 @@ func (t *txn) invalidate(app wire.AppID, id wire.ConversationID, seq wire.Seq) {
 // Searchable is a conversation that a reader searches, under the access rules of [Queries.History].
 // It is valid until its view is closed, which reports any error in reading.
 type Searchable struct {
-	c      reading
+	c      conversationView
 	access Access
 	reader wire.UserID
 }

@@ -62,7 +62,7 @@ func (s *Queries) Sessions(app wire.AppID, id wire.UserID) (Sessions, error) {
 			ID: w.ID, Mentions: w.Mentions, MentionAll: w.MentionAll,
 		}
 	}
-	if r := loadRoom(v, sc); r != nil && !r.goneAt(v.Now()) {
+	if r := loadRoom(v, sc); r != nil && !r.expiredAt(v.Now()) {
 		out.Room = &Room{Conversation: r.Conversation, Session: r.Session, Node: r.Node, Deadline: r.Deadline}
 	}
 	return out, v.Close()

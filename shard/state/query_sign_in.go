@@ -17,5 +17,5 @@ func (s *Queries) SignInState(app wire.AppID, user wire.UserID) (SignInState, er
 	}
 	sc := userScope(app, user)
 	head := loadUserHead(v, sc)
-	return SignInState{Devices: loadDevices(v, sc, &head), Card: loadCard(v, sc), Last: head.position().Last}, v.Close()
+	return SignInState{Devices: loadDevices(v, sc, &head), Card: loadProfile(v, sc), Last: head.position().Last}, v.Close()
 }

@@ -10,7 +10,7 @@ import (
 // Stream returns a streamed message and its progress, to its sender or the app.
 func (s Asides) Stream(r Reader, id wire.MessageID) (m *Message, progress Stream, err error) {
 	var refused kernel.Result
-	err = s.read(r, func(c reading, a *Access) kernel.Refusal {
+	err = s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		if m = c.find(id, r.User, a); m == nil {
 			return kernel.NotFound
 		}
@@ -28,7 +28,7 @@ func (s Asides) Stream(r Reader, id wire.MessageID) (m *Message, progress Stream
 
 // loadHistoryStreams loads the full text of a page's streaming messages. It truncates the page if they make it too
 // large.
-func (c reading) loadHistoryStreams(page *HistoryPage) {
+func (c conversationView) loadHistoryStreams(page *HistoryPage) {
 	if !slices.ContainsFunc(page.Messages, (*Message).Streaming) {
 		return
 	}
@@ -44,13 +44,13 @@ func (c reading) loadHistoryStreams(page *HistoryPage) {
 }
 
 // loadLogStreams is like loadHistoryStreams, for a log page that may take up to bytesLeft bytes.
-func (c reading) loadLogStreams(page *LogPage, room int) {
+func (c conversationView) loadLogStreams(page *LogPage, bytesLeft int) {
 	if !slices.ContainsFunc(page.Entries, func(e *Entry) bool { return e.Message != nil && e.Message.Streaming() }) {
 		return
 	}
 	for i, e := range page.Entries {
 		c.loadStreamText(c.v, e.Message)
-		if room -= e.size(); room <= 0 {
+		if bytesLeft -= e.size(); bytesLeft <= 0 {
 			page.Entries, page.Upto = page.Entries[:i+1], e.Offset
 			return
 		}

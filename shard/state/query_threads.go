@@ -56,7 +56,7 @@ func (c *conversation) walkReplies(r kernel.Reader, root wire.Seq, in SeqRange, 
 }
 
 // matchesThread reports whether a message passes the query's Thread and WithoutReplies filters.
-func (q *HistoryQuery) wants(m *Message) bool {
+func (q *HistoryQuery) matchesThread(m *Message) bool {
 	if !m.Is(TraitThreadReply) {
 		return q.Thread == ""
 	}
@@ -66,7 +66,7 @@ func (q *HistoryQuery) wants(m *Message) bool {
 // indexedRoot returns the sequence number of the root under which a thread's replies are indexed. It returns 0 if
 // thread is empty. It also returns 0 if retention has removed the root: the caller then finds the remaining replies by
 // scanning all messages.
-func (c reading) indexedRoot(thread wire.MessageID) (root wire.Seq, found bool) {
+func (c conversationView) indexedRoot(thread wire.MessageID) (root wire.Seq, found bool) {
 	if thread == "" {
 		return 0, true
 	}
@@ -77,7 +77,7 @@ func (c reading) indexedRoot(thread wire.MessageID) (root wire.Seq, found bool) 
 }
 
 // scanReplies calls f with the message rows of a thread's replies, until it returns false.
-func (c reading) scanReplies(root wire.Seq, in SeqRange, q *HistoryQuery, f func(key, value []byte) bool) {
+func (c conversationView) scanReplies(root wire.Seq, in SeqRange, q *HistoryQuery, f func(key, value []byte) bool) {
 	for more := true; more; {
 		seqs := c.replies(c.v, root, in, q.OldestFirst, q.Limit+1)
 		for _, seq := range seqs {
@@ -120,19 +120,19 @@ type ThreadQuery struct {
 
 // threadReader reads threads for one member, or for the app.
 type threadReader struct {
-	reading
+	conversationView
 
 	to         *recipient
 	work, size int
 }
 
-func (c reading) threadReader(user wire.UserID) *threadReader {
-	return &threadReader{reading: c, to: c.recipient(c.v, user)}
+func (c conversationView) threadReader(user wire.UserID) *threadReader {
+	return &threadReader{conversationView: c, to: c.recipient(c.v, user)}
 }
 
 // findRoot returns the sequence number of a thread's root if the reader can see the root or one of its replies.
 // Otherwise it returns 0.
-func (c reading) findRoot(id wire.MessageID, reader wire.UserID, a *Access) wire.Seq {
+func (c conversationView) findRoot(id wire.MessageID, reader wire.UserID, a *Access) wire.Seq {
 	if root := c.find(id, reader, a); root != nil && !root.Is(TraitThreadReply) {
 		return root.Seq
 	}
@@ -145,7 +145,7 @@ func (c reading) findRoot(id wire.MessageID, reader wire.UserID, a *Access) wire
 // Threads returns the threads of which the reader can read the root or a reply, and the From of the next
 // page, or 0. A page may be short or empty although more follows.
 func (s Asides) Threads(r Reader, q ThreadQuery) (page []Thread, next wire.Seq, err error) {
-	err = s.read(r, func(c reading, a *Access) kernel.Refusal {
+	err = s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		reader := c.threadReader(r.User)
 		if q.Root == "" {
 			page, next = reader.page(&q)
@@ -265,7 +265,7 @@ func (r *threadReader) countUnread(one *Thread, root wire.Seq) {
 
 // Followers returns a page of the members who follow a thread.
 func (s Asides) Followers(r Reader, thread wire.MessageID, p Paging) (page MemberPage, err error) {
-	err = s.read(r, func(c reading, a *Access) kernel.Refusal {
+	err = s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		root := c.findRoot(thread, r.User, a)
 		if root == 0 && c.find(thread, r.User, a) == nil {
 			return kernel.NotFound
@@ -281,7 +281,7 @@ func (s Asides) Followers(r Reader, thread wire.MessageID, p Paging) (page Membe
 				return len(users) <= p.Limit
 			})
 			for _, user := range users {
-				if m, ok := loadMember(c.v, c.scope, user); ok && !paged(&page.Members, &page.More, p, m) {
+				if m, ok := loadMember(c.v, c.scope, user); ok && !appendToPage(&page.Members, &page.More, p, m) {
 					return kernel.None
 				}
 			}

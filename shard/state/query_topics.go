@@ -29,7 +29,7 @@ type TopicPage struct {
 
 // Topics lists the topics of a community that the reader may read.
 func (s Groups) Topics(r Reader, q TopicQuery) (page TopicPage, err error) {
-	err = s.read(r, func(c reading, _ *Access) kernel.Refusal {
+	err = s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
 		page.Missing = slices.DeleteFunc(slices.Clone(q.IDs), func(id wire.ConversationID) bool { return c.v.Get(c.topicKey(id)) != nil })
 		size := 0
 		for _, row := range c.topicRows(c.v) {
@@ -48,15 +48,15 @@ func (s Groups) Topics(r Reader, q TopicQuery) (page TopicPage, err error) {
 	return page, err
 }
 
-func (c reading) readTopic(id wire.ConversationID, reader wire.UserID) (Topic, bool) {
+func (c conversationView) readTopic(id wire.ConversationID, reader wire.UserID) (Topic, bool) {
 	topic, m, refused := readable(c.v, conversationScope(c.scope.App, id), reader)
 	if refused != nil {
 		return Topic{}, false
 	}
-	out := Topic{Conversation: topic.shown()}
+	out := Topic{Conversation: topic.describe()}
 	out.Conversation.MemberCount = c.head.members
 	if reader != "" {
-		out.Glance.Standing, out.Glance.Read = standingOf(c.v, topic, &m), readOf(c.v, topic, &m)
+		out.Glance.Standing, out.Glance.Read = standingOf(c.v, topic, &m), readPosition(c.v, topic, &m)
 	}
 	out.Glance.fill(c.v, topic, &m)
 	return out, true
@@ -64,7 +64,7 @@ func (c reading) readTopic(id wire.ConversationID, reader wire.UserID) (Topic, b
 
 // size estimates the bytes that a topic adds to a frame.
 func (t *Topic) size() int {
-	n := sizeBeside + len(appendInfo(nil, &t.Conversation.Info))
+	n := frameOverheadBytes + len(appendInfo(nil, &t.Conversation.Info))
 	if t.Glance.Last != nil {
 		n += t.Glance.Last.size()
 	}

@@ -18,8 +18,8 @@ type UserSummary struct {
 }
 
 func loadUserSummary(r kernel.Reader, s kernel.Scope) UserSummary {
-	head, card := loadUserHead(r, s), loadCard(r, s)
-	u := UserSummary{ID: wire.UserID(s.Root), Name: card.Name, Seen: max(card.Seen, loadDevices(r, s, &head).ActiveAt)}
+	head, profile := loadUserHead(r, s), loadProfile(r, s)
+	u := UserSummary{ID: wire.UserID(s.Root), Name: profile.Name, Seen: max(profile.Seen, loadDevices(r, s, &head).ActiveAt)}
 	if head.bannedAt(r.Now()) {
 		u.Ban = &head.Ban
 	}
@@ -71,19 +71,19 @@ func (p *userPage) offer(key, value []byte) {
 		return
 	}
 	i, known := slices.BinarySearchFunc(p.users, s.Root, func(u UserSummary, id string) int { return strings.Compare(string(u.ID), id) })
-	if !known && i < p.Limit && p.wants(s, kernel.KeyTable(key), value) {
+	if !known && i < p.Limit && p.accepts(s, kernel.KeyTable(key), value) {
 		p.users = slices.Insert(p.users[:min(len(p.users), p.Limit-1)], i, loadUserSummary(p.v, s))
 	}
 }
 
 // accepts reports whether a user belongs on the page. It reads the user's other rows only if the given row matches.
-func (p *userPage) wants(s kernel.Scope, table byte, value []byte) bool {
+func (p *userPage) accepts(s kernel.Scope, table byte, value []byte) bool {
 	if p.onlyBanned {
 		head, err := decodeUserHead(value)
 		p.v.Fail(err)
-		return head.bannedAt(p.v.Now()) && (p.matches(s.Root) || p.matches(loadCard(p.v, s).Name))
+		return head.bannedAt(p.v.Now()) && (p.matches(s.Root) || p.matches(loadProfile(p.v, s).Name))
 	}
-	var card Card
-	found := p.matches(s.Root) || table == tableCard && readRow(p.v, value, &card) && p.matches(card.Name)
-	return found && !isVacant(p.v, s, new(loadCard(p.v, s)))
+	var profile Card
+	found := p.matches(s.Root) || table == tableCard && readRow(p.v, value, &profile) && p.matches(profile.Name)
+	return found && !isVacant(p.v, s, new(loadProfile(p.v, s)))
 }

@@ -71,13 +71,13 @@ func TestLM067_Receipts(t *testing.T) {
 func TestLM067_ReceiptsAreBounded(t *testing.T) {
 	w := newWorld(t, 1)
 	w.done("ann", &CreateConversation{ID: "c", Preset: PresetBasic, Members: []wire.UserID{"bob"}})
-	for range 2 * maxAsked {
+	for range 2 * maxReceipts {
 		w.done("ann", &SendMessage{Conversation: "c", Receipt: true})
 	}
 	w.told = nil
-	w.done("bob", &MoveCursors{Moves: []CursorMove{{Conversation: "c", User: "bob", Delivered: 2 * maxAsked}}})
+	w.done("bob", &MoveCursors{Moves: []CursorMove{{Conversation: "c", User: "bob", Delivered: 2 * maxReceipts}}})
 	told := w.receipts()
-	if len(told) != maxAsked || told[0] != "delivered #101 ann by bob" || told[maxAsked-1] != "delivered #200 ann by bob" {
+	if len(told) != maxReceipts || told[0] != "delivered #101 ann by bob" || told[maxReceipts-1] != "delivered #200 ann by bob" {
 		t.Errorf("%d are told, from %s to %s", len(told), told[0], told[len(told)-1])
 	}
 }

@@ -73,13 +73,13 @@ type Restore struct{ Rows []Row }
 
 func (*Restore) Kind() kernel.Kind { return kindRestore }
 
-func (c *Restore) Subject() kernel.Subject { return ofRows(c.Rows) }
+func (c *Restore) Subject() kernel.Subject { return subjectOfRows(c.Rows) }
 
 func (c *Restore) Append(b []byte) []byte { return appendRows(b, c.Rows) }
 
 func (c *Restore) Decode(in *bin.Reader) { c.Rows = readRows(in) }
 
-func ofRows(rows []Row) kernel.Subject {
+func subjectOfRows(rows []Row) kernel.Subject {
 	if len(rows) == 0 {
 		return kernel.Subject{Slots: true}
 	}
@@ -128,17 +128,17 @@ func (c *Restore) apply(t *txn, h *kernel.Header) kernel.Result {
 		return result
 	}
 	var last wire.ConversationID
-	var lives bool // whether the conversation in last already exists
+	var exists bool // whether the conversation in last already exists
 	for _, r := range c.Rows {
 		o, _ := OwnerOf(r.Key)
 		content := o.Conversation != "" && !o.Timer
 		if content && o.Conversation != last {
-			last, lives = o.Conversation, t.conversation(conversationScope(o.App, o.Conversation)) != nil
+			last, exists = o.Conversation, t.conversation(conversationScope(o.App, o.Conversation)) != nil
 		}
-		if o.Pass() == 0 || content && lives || !content && t.Get(r.Key) != nil {
+		if o.Pass() == 0 || content && exists || !content && t.Get(r.Key) != nil {
 			continue
 		}
-		if t.adopt(&o, r) == nil {
+		if t.restoreRow(&o, r) == nil {
 			result.Count++
 		}
 	}
@@ -146,7 +146,7 @@ func (c *Restore) apply(t *txn, h *kernel.Header) kernel.Result {
 }
 
 // restoreRow writes one row. If it is the head of a log, the log skips lostOffsets offsets.
-func (t *txn) adopt(o *RowOwner, r Row) error {
+func (t *txn) restoreRow(o *RowOwner, r Row) error {
 	switch kernel.KeyTable(r.Key) {
 	case tableHead:
 		if t.isUnlistedTopic(o.conversationScope()) {
@@ -159,8 +159,8 @@ func (t *txn) adopt(o *RowOwner, r Row) error {
 		if h.flags&headGone == 0 || t.Get(undoKey(o.conversationScope(), UndoDeletion)) != nil {
 			h.skip(lostOffsets)
 		}
-		r.Value, t.pastGrew = appendHead(nil, &h), true
-		(&conversation{scope: conversationScope(o.App, o.Conversation)}).tellChanged(t)
+		r.Value, t.appMessagesStale = appendHead(nil, &h), true
+		(&conversation{scope: conversationScope(o.App, o.Conversation)}).reportChanged(t)
 		t.reportMark(o.conversationScope())
 		t.backfillRestored(o.conversationScope())
 	case tableLists:
@@ -181,8 +181,8 @@ func (t *txn) adopt(o *RowOwner, r Row) error {
 		r.Value = h.encode(nil)
 	}
 	t.Adopt(r.Key, r.Value)
-	if key, ok := document.KeyOfRow(r.Key); ok && t.told != nil {
-		t.told.Documents = append(t.told.Documents, key)
+	if key, ok := document.KeyOfRow(r.Key); ok && t.report != nil {
+		t.report.Documents = append(t.report.Documents, key)
 	}
 	return nil
 }

@@ -117,7 +117,7 @@ func (s *Listings) retaining(app wire.AppID, after wire.ConversationID, limit in
 // EachRetention calls f with each conversation of an app that inherits its retention, until f returns false. The order
 // and the meaning of after are as in [Listings.EachDetail].
 func (s *Listings) EachRetention(app wire.AppID, after wire.ConversationID, f func(id wire.ConversationID, millis int64) bool) error {
-	return s.each(app, after, func(c reading) bool {
+	return s.each(app, after, func(c conversationView) bool {
 		return c.stored(c.v, c.v.Now()) != kernel.None || c.head.flags&headRetains != 0 || f(c.id(), c.info.Policy.RetentionMillis)
 	})
 }

@@ -114,7 +114,7 @@ func (c *conversation) trim(t *txn, upto wire.Seq) {
 		}
 		days[m.Timestamp/dayMillis] = c.dayKey(m.Timestamp)
 		if m.Counted {
-			unmention(t, c.scope, m)
+			deleteMentions(t, c.scope, m)
 		}
 		if m.Imported {
 			t.Delete(c.scope.Name(nil, tableImported, string(m.ID)))
@@ -125,7 +125,7 @@ func (c *conversation) trim(t *txn, upto wire.Seq) {
 		return
 	}
 	deleteRows(t, c, tableMessage, uint64(floor)+1, uint64(upto)+1)
-	keepsThreads := c.trimAsides(t, trimmed, upto)
+	keepsThreads := c.trimMetadata(t, trimmed, upto)
 	for table := range rowTable {
 		if rowTable[table].retention.action == trimBySequence && (byte(table) != tableAside || !keepsThreads) {
 			deleteRows(t, c, byte(table), 0, uint64(upto)+1)

@@ -70,7 +70,7 @@ func (s *subjects) RowRepairs() map[byte]kernel.RowRepair {
 }
 
 // clampToNow returns a stored time, or the Raft entry's time if the stored one is in the future.
-func (t *txn) present(millis int64) int64 {
+func (t *txn) clampToNow(millis int64) int64 {
 	if t.InFuture(millis) {
 		return t.Stamp
 	}
@@ -95,7 +95,7 @@ func repairNewestMessages(t *txn, r *storedRow) (visited int) {
 	if c.live(t.Stamp) != kernel.None {
 		return 0
 	}
-	for seq := c.head.seq; seq > c.head.floorSeq && visited < activeLook; seq-- {
+	for seq := c.head.seq; seq > c.head.floorSeq && visited < activityScanLimit; seq-- {
 		m := loadMessage(t, c.scope, seq)
 		if visited++; m == nil || !t.InFuture(m.Timestamp) {
 			break
@@ -117,7 +117,7 @@ func repairMember(t *txn, r *storedRow) int {
 	}
 	until, visited := c.repairedMuteEnd(t, stored.User, stored.MutedUntil)
 	if m := t.member(r.scope, stored.User); until != m.MutedUntil || t.InFuture(m.Joined) {
-		m.Joined, m.MutedUntil = t.present(m.Joined), until
+		m.Joined, m.MutedUntil = t.clampToNow(m.Joined), until
 		t.writeMember(r.scope, m)
 		listing{c, t}.invalidate()
 	}
@@ -147,7 +147,7 @@ func (c *conversation) repairedMuteEnd(t *txn, user wire.UserID, until int64) (_
 	if !t.InFuture(until) {
 		return until, 0
 	}
-	younger{v: t, scope: c.scope, table: tableEntry}.each(t.Stamp+kernel.MaxAheadMillis, func(e *Entry) bool {
+	entryScanner{v: t, scope: c.scope, table: tableEntry}.each(t.Stamp+kernel.MaxAheadMillis, func(e *Entry) bool {
 		if visited++; e.Kind != EntryMuted || e.Until != until || !slices.Contains(e.Users, user) {
 			return visited < muteLookBack
 		}
@@ -201,7 +201,7 @@ func repairChatList(t *txn, r *storedRow) int {
 	case len(r.rest) == 0:
 	case r.rest[0] == listRead:
 		if read := loadRequestsRead(t, r.scope); t.InFuture(max(read.Join, read.Friend)) {
-			t.Put(r.Key, encodeRow(&requestsRead{t.present(read.Join), t.present(read.Friend)}))
+			t.Put(r.Key, encodeRow(&requestsRead{t.clampToNow(read.Join), t.clampToNow(read.Friend)}))
 		}
 	case r.rest[0] == listChat:
 		id := wire.ConversationID(r.rest[1:])
@@ -210,7 +210,7 @@ func repairChatList(t *txn, r *storedRow) int {
 		}
 		d := openChatList(t, r.scope)
 		d.change(t, id, func(c *ChatRow) {
-			if c.Drafted = t.present(c.Drafted); t.InFuture(c.Active) {
+			if c.Drafted = t.clampToNow(c.Drafted); t.InFuture(c.Active) {
 				c.Active, c.Cold = 0, 0 // the next reader queries the conversation
 			}
 		})

@@ -27,12 +27,12 @@ type SetAttributes struct {
 
 func (*SetAttributes) Kind() kernel.Kind         { return kindSetAttributes }
 func (c *SetAttributes) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *SetAttributes) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *SetAttributes) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *SetAttributes) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *SetAttributes) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *SetAttributes) fields(f *form) {
-	f.of(&c.Conversation, &c.Replace)
-	several(f, &c.Changes)
+func (c *SetAttributes) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Replace)
+	listField(f, &c.Changes)
 }
 
 func (c *SetAttributes) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -40,7 +40,7 @@ func (c *SetAttributes) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r.Refusal != kernel.None {
 		return r
 	}
-	if r := cmp.Or(conv.speechOf(t, h.Actor), conv.mayWriteRoom(t, h.Actor)); r != kernel.None {
+	if r := cmp.Or(conv.maySpeak(t, h.Actor), conv.mayWriteRoom(t, h.Actor)); r != kernel.None {
 		return kernel.Refuse(r, "may not change the attributes")
 	}
 	old := loadAttributes(t, conv)
@@ -124,7 +124,7 @@ func loadAttributes(r kernel.Reader, c *conversation) (all []Extension) {
 	return all
 }
 
-func attributeIsUsers(_ *RowOwner, value []byte, user wire.UserID) bool {
+func attributeBelongsToUser(_ *RowOwner, value []byte, user wire.UserID) bool {
 	var row extensionRow
 	return decodeRow(value, &row) == nil && row.By == user
 }

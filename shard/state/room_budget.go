@@ -57,10 +57,10 @@ func (c *conversation) checkBudget(t *txn, actor wire.UserID, p Priority) (*room
 }
 
 // applyRateLimits applies the budget and slow mode. It counts the message, so it must be the last check of a send.
-func (c *conversation) passRates(t *txn, actor wire.UserID, p Priority) kernel.Result {
+func (c *conversation) applyRateLimits(t *txn, actor wire.UserID, p Priority) kernel.Result {
 	spent, r := c.checkBudget(t, actor, p)
 	if r.Refusal == kernel.None {
-		r = c.passSlowMode(t, actor)
+		r = c.enforceSlowMode(t, actor)
 	}
 	if r.Refusal == kernel.None && spent != nil {
 		spent.save(t, c)

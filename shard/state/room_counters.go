@@ -25,12 +25,12 @@ type Counter struct {
 	Value int64
 }
 
-func (c *Counter) fields(f *form) { f.of(&c.Key, &c.Value) }
+func (c *Counter) fields(f *fieldCodec) { f.values(&c.Key, &c.Value) }
 
 // counterList is sorted by key.
 type counterList []Counter
 
-func (l *counterList) fields(f *form) { several(f, (*[]Counter)(l)) }
+func (l *counterList) fields(f *fieldCodec) { listField(f, (*[]Counter)(l)) }
 
 func (l *counterList) byKey() map[string]int64 {
 	values := make(map[string]int64, len(*l))
@@ -54,7 +54,7 @@ type countersRow struct {
 	Pending  bool  // the counters have changed since, and a timer will log them
 }
 
-func (r *countersRow) fields(f *form) { f.of(&r.Counters, &r.Logged, &r.Pending) }
+func (r *countersRow) fields(f *fieldCodec) { f.values(&r.Counters, &r.Logged, &r.Pending) }
 
 func loadCounters(r kernel.Reader, c *conversation) (row countersRow) {
 	loadRow(r, c.scope.Key(nil, tableCounters), &row)
@@ -78,9 +78,9 @@ type CounterChange struct {
 	Op CounterOp
 }
 
-func (c *CounterChange) fields(f *form) {
-	f.of(&c.Counter)
-	below(f, &c.Op, counterOpEnd)
+func (c *CounterChange) fields(f *fieldCodec) {
+	f.values(&c.Counter)
+	enumField(f, &c.Op, counterOpEnd)
 }
 
 // ChangeCounters makes all of its changes, or none. Result.Data has the new values of those counters.
@@ -91,12 +91,12 @@ type ChangeCounters struct {
 
 func (*ChangeCounters) Kind() kernel.Kind         { return kindChangeCounters }
 func (c *ChangeCounters) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *ChangeCounters) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *ChangeCounters) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *ChangeCounters) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *ChangeCounters) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *ChangeCounters) fields(f *form) {
-	f.of(&c.Conversation)
-	several(f, &c.Changes)
+func (c *ChangeCounters) fields(f *fieldCodec) {
+	f.values(&c.Conversation)
+	listField(f, &c.Changes)
 }
 
 func (c *ChangeCounters) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -104,7 +104,7 @@ func (c *ChangeCounters) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r.Refusal != kernel.None {
 		return r
 	}
-	if r := conv.speechOf(t, h.Actor); r != kernel.None {
+	if r := conv.maySpeak(t, h.Actor); r != kernel.None {
 		return kernel.Refuse(r, "may not change the counters")
 	}
 	row, writer := loadCounters(t, conv), conv.mayWriteRoom(t, h.Actor) == kernel.None

@@ -8,9 +8,9 @@ import (
 
 // appendRoomEntry logs a change of attributes or counters. It advances [Info.Patched], so that event delivery finds the
 // entry when it catches up, and [EndIdle] treats the conversation as active.
-func (c *conversation) appendRoomEntry(t *txn, actor wire.UserID, kind EntryKind, changed formed) wire.Offset {
+func (c *conversation) appendRoomEntry(t *txn, actor wire.UserID, kind EntryKind, changed encodable) wire.Offset {
 	c.trimWithoutMessages(t)
-	c.info.Patched = c.info.next(t.Stamp)
+	c.info.Patched = c.info.nextChangeTime(t.Stamp)
 	c.writeInfo(t)
 	return c.appendAs(t, actor, &Entry{Kind: kind, Stamp: c.info.Patched, Changed: encodeRow(changed)})
 }

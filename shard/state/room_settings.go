@@ -18,9 +18,9 @@ type roomSettings struct {
 	Use        BudgetUse
 }
 
-func (s *roomSettings) fields(f *form) {
-	f.of(&s.Budget, &s.HasWriters, &s.Use.Level, &s.Use.Millis)
-	below(f, &s.Writers, WhoAnyone)
+func (s *roomSettings) fields(f *fieldCodec) {
+	f.values(&s.Budget, &s.HasWriters, &s.Use.Level, &s.Use.Millis)
+	enumField(f, &s.Writers, WhoAnyone)
 }
 
 func loadRoomSettings(r kernel.Reader, c *conversation) (s roomSettings) {
@@ -42,12 +42,12 @@ type ConfigureRoom struct {
 
 func (*ConfigureRoom) Kind() kernel.Kind         { return kindConfigureRoom }
 func (c *ConfigureRoom) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *ConfigureRoom) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *ConfigureRoom) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *ConfigureRoom) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *ConfigureRoom) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *ConfigureRoom) fields(f *form) {
-	f.of(&c.Conversation, &c.Budget, &c.SetWriters)
-	below(f, &c.Writers, WhoAnyone)
+func (c *ConfigureRoom) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Budget, &c.SetWriters)
+	enumField(f, &c.Writers, WhoAnyone)
 }
 
 func (c *ConfigureRoom) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -91,7 +91,7 @@ func roomOrGroup(t *txn) (*conversation, kernel.Result) {
 // mayWriteRoom refuses an actor who is not among the writers of attributes and counters.
 func (c *conversation) mayWriteRoom(t *txn, actor wire.UserID) kernel.Refusal {
 	if s := loadRoomSettings(t, c); s.HasWriters {
-		return c.allow(t, actor, s.Writers)
+		return c.checkRole(t, actor, s.Writers)
 	}
 	return c.may(t, actor, MayChange)
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// Arguments to the interfaces [kernel.Reader] and [formed] escape to the heap, and one message needs about a hundred
+// Arguments to the interfaces [kernel.Reader] and [encodable] escape to the heap, and one message needs about a hundred
 // keys and rows. The helpers in this file let hot paths keep keys and rows on the stack, by copying them to pooled
 // memory for the call.
 
@@ -18,13 +18,13 @@ type keyBuffer [192]byte
 var (
 	keyBuffers pool[keyBuffer]
 
-	bondPool     rowPool[bond, *bond]
-	cardPool     rowPool[Card, *Card]
-	chatPool     rowPool[ChatRow, *ChatRow]
-	chatListPool rowPool[chatList, *chatList]
-	chatNotePool rowPool[chatNote, *chatNote]
-	contactPool  rowPool[Contact, *Contact]
-	dirtyPool    rowPool[dirtyRow, *dirtyRow]
+	relationshipPool rowPool[relationship, *relationship]
+	profilePool      rowPool[Card, *Card]
+	chatPool         rowPool[ChatRow, *ChatRow]
+	chatListPool     rowPool[chatList, *chatList]
+	chatNotePool     rowPool[chatNote, *chatNote]
+	contactPool      rowPool[Contact, *Contact]
+	dirtyPool        rowPool[dirtyRow, *dirtyRow]
 )
 
 // pool is a [sync.Pool] of one type.
@@ -68,7 +68,7 @@ func scanFrom(r kernel.Reader, prefix []byte, from uint64, f func(key, value []b
 // rowPool reads and writes the rows of one type without making them escape.
 type rowPool[T any, P interface {
 	*T
-	formed
+	encodable
 }] struct{ pool[T] }
 
 // decode is [decodeRow].

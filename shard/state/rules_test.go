@@ -149,12 +149,12 @@ func TestB2_RulesOfKinds(t *testing.T) {
 	for _, p := range []Preset{PresetSystem, PresetTemporary} {
 		policy, _ := NewPolicy(p)
 		policy.RetentionMillis = 0
-		if open, roles := policy.ruled(RulesOpen), policy.ruled(RulesRoles); open != policy || roles != policy {
+		if open, roles := policy.withRules(RulesOpen), policy.withRules(RulesRoles); open != policy || roles != policy {
 			t.Errorf("preset %d has other policies under rules: %+v and %+v", p, open, roles)
 		}
 	}
 	room, _ := NewPolicy(PresetRoom)
-	open, roles := room.ruled(RulesOpen), room.ruled(RulesRoles)
+	open, roles := room.withRules(RulesOpen), room.withRules(RulesRoles)
 	if open.Invite != room.Invite || roles.Remove != room.Remove || open.Manage != WhoApp || roles.Manage != WhoManager || open.Change != WhoMember {
 		t.Errorf("a room is %+v and %+v", open, roles)
 	}

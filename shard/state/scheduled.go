@@ -26,9 +26,9 @@ type ScheduleStatus struct {
 	Reason  string
 }
 
-func (s *ScheduleStatus) fields(f *form) {
-	f.of(&s.ID, &s.At, &s.Reason)
-	unsigned(f, &s.Refusal)
+func (s *ScheduleStatus) fields(f *fieldCodec) {
+	f.values(&s.ID, &s.At, &s.Reason)
+	uintField(f, &s.Refusal)
 }
 
 // due returns when the message's timer fires.
@@ -52,19 +52,19 @@ type Scheduled struct {
 	Quote QuoteRef
 }
 
-func (s *Scheduled) fields(f *form) {
-	f.of(&s.ScheduleStatus, &s.Quote)
+func (s *Scheduled) fields(f *fieldCodec) {
+	f.values(&s.ScheduleStatus, &s.Quote)
 	nestedSend(f, &s.Send)
 }
 
 // nestedSend encodes or decodes a send inside another record. It has a length prefix, because it ends with optional
 // fields.
-func nestedSend(f *form, c *SendMessage) {
+func nestedSend(f *fieldCodec, c *SendMessage) {
 	var encoded []byte
 	if f.in == nil {
 		encoded = c.Append(nil)
 	}
-	if f.of(&encoded); f.in != nil {
+	if f.values(&encoded); f.in != nil {
 		in := bin.NewReader(encoded)
 		c.Decode(in)
 		if err := in.Close(); err != nil {
@@ -80,7 +80,7 @@ type QuoteRef struct {
 	From, To uint32
 }
 
-func (q *QuoteRef) fields(f *form) { f.of(&q.Edited, &q.From, &q.To) }
+func (q *QuoteRef) fields(f *fieldCodec) { f.values(&q.Edited, &q.From, &q.To) }
 
 // setSend stores a send whose quote has been checked.
 func (s *Scheduled) setSend(t *txn, send SendMessage) {

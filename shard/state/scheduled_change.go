@@ -21,16 +21,16 @@ type Schedule struct {
 
 func (*Schedule) Kind() kernel.Kind         { return kindSchedule }
 func (c *Schedule) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Schedule) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Schedule) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *Schedule) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Schedule) Decode(in *bin.Reader)   { readFields(in, c) }
 
 // SetPairRules implements [DirectChatCommand].
 func (c *Schedule) SetPairRules(rules PairRules) { c.Rules = rules }
 
-func (c *Schedule) fields(f *form) {
+func (c *Schedule) fields(f *fieldCodec) {
 	hasSend := c.Send != nil
-	f.of(&c.Conversation, &c.ID, &c.At, &hasSend)
-	below(f, &c.Rules, pairRulesEnd)
+	f.values(&c.Conversation, &c.ID, &c.At, &hasSend)
+	enumField(f, &c.Rules, pairRulesEnd)
 	if hasSend {
 		c.Send = cmp.Or(c.Send, new(SendMessage))
 		nestedSend(f, c.Send)
@@ -62,11 +62,11 @@ func (c *Schedule) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	now := &Scheduled{ScheduleStatus: ScheduleStatus{ID: c.ID, At: max(at, t.Stamp)}}
 	send.setRules(c.Rules)
-	if r := send.checkAhead(t, conv, now.At); r.Refusal != kernel.None {
+	if r := send.checkScheduled(t, conv, now.At); r.Refusal != kernel.None {
 		return r
 	}
 	if old == nil {
-		now.ID = nextNote(t, conv.scope)
+		now.ID = nextNoteVersion(t, conv.scope)
 	} else {
 		list.remove(old)
 	}
@@ -115,7 +115,7 @@ func (c *SendMessage) setRules(rules PairRules) {
 }
 
 // checkScheduled refuses a scheduled message that could not be sent in the current state. It writes nothing.
-func (c *SendMessage) checkAhead(t *txn, conv *conversation, at int64) kernel.Result {
+func (c *SendMessage) checkScheduled(t *txn, conv *conversation, at int64) kernel.Result {
 	switch {
 	case c.Conversation != conv.id():
 		return kernel.Refuse(kernel.Invalid, "the message names another conversation")
@@ -123,7 +123,7 @@ func (c *SendMessage) checkAhead(t *txn, conv *conversation, at int64) kernel.Re
 		return kernel.Refuse(kernel.Invalid, "the conversation expires before that time")
 	}
 	_, targets := c.targets(t, conv)
-	_, carried := c.carried(t, conv, t.Header.Actor, false)
+	_, carried := c.buildMore(t, conv, t.Header.Actor, false)
 	for _, r := range [...]kernel.Result{checkContent(c.Body, c.ContentType, c.Mentions), targets, carried, c.More.checkTimed(at), conv.checkFiles(t, c.Files, 0)} {
 		if r.Refusal != kernel.None {
 			return r
@@ -140,9 +140,9 @@ type CancelScheduled struct {
 
 func (*CancelScheduled) Kind() kernel.Kind         { return kindCancelScheduled }
 func (c *CancelScheduled) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *CancelScheduled) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *CancelScheduled) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *CancelScheduled) fields(f *form)          { f.of(&c.Conversation, &c.ID) }
+func (c *CancelScheduled) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *CancelScheduled) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *CancelScheduled) fields(f *fieldCodec)    { f.values(&c.Conversation, &c.ID) }
 
 func (c *CancelScheduled) apply(t *txn, h *kernel.Header) kernel.Result {
 	list := t.scheduleList(t.Scope, h.Actor)

@@ -57,7 +57,7 @@ func (l *scheduleList) holdFiles(s *Scheduled, until int64) {
 // sendOf returns a scheduled message's send, with its reply and quote resolved by the actor's current access.
 func (l *scheduleList) sendOf(s *Scheduled) SendMessage {
 	return s.resolved(func(id wire.MessageID) *Message {
-		_, m, _ := changeable(l.t, l.t.Header, s.Send.Conversation, id)
+		_, m, _ := findVisibleMessage(l.t, l.t.Header, s.Send.Conversation, id)
 		return m
 	})
 }
@@ -66,17 +66,17 @@ func (l *scheduleList) sendOf(s *Scheduled) SendMessage {
 func (l *scheduleList) notify() {
 	if l.sender != "" {
 		failed := slices.ContainsFunc(l.all, func(s *Scheduled) bool { return s.Refusal != kernel.None })
-		note(l.t, l.scope, OutboxScheduled, kernel.OutboxNote{On: failed}, l.sender)
+		enqueueNote(l.t, l.scope, OutboxScheduled, kernel.OutboxNote{On: failed}, l.sender)
 	}
 }
 
 // applyScheduledChange records in the sender's log that their scheduled messages have changed. It reports false for a
 // duplicate or outdated outbox row.
-func takeScheduled(t *txn, o *kernel.OutboxRow) bool {
+func applyScheduledChange(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false
 	}
-	t.user(o.App, o.User).tell(t, &Entry{Kind: EntryScheduleChanged, Conversation: o.Conversation, Expired: o.On})
+	t.user(o.App, o.User).appendAndWrite(t, &Entry{Kind: EntryScheduleChanged, Conversation: o.Conversation, Expired: o.On})
 	return true
 }
 

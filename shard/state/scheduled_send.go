@@ -26,18 +26,18 @@ type SendScheduled struct {
 
 func (*SendScheduled) Kind() kernel.Kind         { return kindSendScheduled }
 func (c *SendScheduled) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *SendScheduled) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *SendScheduled) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *SendScheduled) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *SendScheduled) Decode(in *bin.Reader)   { readFields(in, c) }
 
 // SetPairRules implements [DirectChatCommand].
 func (c *SendScheduled) SetPairRules(rules PairRules) { c.Rules = rules }
 
-func (c *SendScheduled) fields(f *form) {
-	f.of(&c.Conversation, &c.Banned, &c.Erased)
-	below(f, &c.Rules, pairRulesEnd)
+func (c *SendScheduled) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Banned, &c.Erased)
+	enumField(f, &c.Rules, pairRulesEnd)
 	if f.hasTail(c.Face != nil) {
 		c.Face = cmp.Or(c.Face, new(Face))
-		f.of(&c.Face.Name, &c.Face.Avatar)
+		f.values(&c.Face.Name, &c.Face.Avatar)
 	}
 }
 
@@ -86,7 +86,7 @@ func (c *SendScheduled) send(conv *conversation, list *scheduleList, s *Schedule
 		s.At = t.Stamp + cmp.Or(r.RetryAfter().Milliseconds(), resendMillis)
 	default:
 		s.At, s.Refusal, s.Reason = t.Stamp, r.Refusal, r.Text
-		conv.appendAside(t, &Entry{Kind: EntryScheduleFailed, Users: []wire.UserID{list.sender}, Changed: encodeRow(&s.ScheduleStatus)})
+		conv.appendMetadataEntry(t, &Entry{Kind: EntryScheduleFailed, Users: []wire.UserID{list.sender}, Changed: encodeRow(&s.ScheduleStatus)})
 	}
 	list.add(s)
 }

@@ -35,7 +35,7 @@ type SearchFilter struct {
 	Data   []byte
 }
 
-func (s *SearchFilter) fields(f *form) { f.of(&s.First, &s.Digest, &s.Data) }
+func (s *SearchFilter) fields(f *fieldCodec) { f.values(&s.First, &s.Digest, &s.Data) }
 
 // StoreSearchFilters stores filters. It leaves out those whose messages have changed or are gone.
 // Result.Count is how many it has stored.
@@ -46,12 +46,12 @@ type StoreSearchFilters struct {
 
 func (*StoreSearchFilters) Kind() kernel.Kind         { return kindStoreSearchFilters }
 func (c *StoreSearchFilters) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *StoreSearchFilters) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *StoreSearchFilters) Decode(in *bin.Reader)   { *c = StoreSearchFilters{}; readForm(in, c) }
+func (c *StoreSearchFilters) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *StoreSearchFilters) Decode(in *bin.Reader)   { *c = StoreSearchFilters{}; readFields(in, c) }
 
-func (c *StoreSearchFilters) fields(f *form) {
-	f.of(&c.Conversation)
-	several(f, &c.Filters)
+func (c *StoreSearchFilters) fields(f *fieldCodec) {
+	f.values(&c.Conversation)
+	listField(f, &c.Filters)
 }
 
 func (c *StoreSearchFilters) apply(t *txn, h *kernel.Header) (result kernel.Result) {

@@ -50,7 +50,7 @@ func unreadBroadcasts(r kernel.Reader, c *conversation, m *Member, read wire.Seq
 }
 
 func isUnreadBroadcast(one *Message, m *Member, now int64) bool {
-	return one.isNewsFor(m, now) && !one.Is(TraitUncounted|TraitThreadReply)
+	return one.isCurrentFor(m, now) && !one.Is(TraitUncounted|TraitThreadReply)
 }
 
 // keepWrapped makes an edit of a broadcast keep its service and its expiry.

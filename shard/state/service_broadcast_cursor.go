@@ -28,8 +28,8 @@ const (
 )
 
 const (
-	maxPlaces     = 100  // per command
-	maxPlacesKept = 1000 // per user
+	maxBroadcastCursors       = 100  // per command
+	maxStoredBroadcastCursors = 1000 // per user
 )
 
 func (*PlaceBroadcasts) Kind() kernel.Kind { return kindPlaceBroadcasts }
@@ -52,7 +52,7 @@ func (c *PlaceBroadcasts) Decode(in *bin.Reader) {
 }
 
 func (c *PlaceBroadcasts) apply(t *txn, h *kernel.Header) kernel.Result {
-	if len(c.Places) > maxPlaces {
+	if len(c.Places) > maxBroadcastCursors {
 		return kernel.Refuse(kernel.Limit, "too many places in one command")
 	}
 	s := userScope(h.App, c.User)
@@ -62,35 +62,35 @@ func (c *PlaceBroadcasts) apply(t *txn, h *kernel.Header) kernel.Result {
 			return kernel.Refuse(kernel.Invalid, "a place without a name")
 		}
 		key := s.Name(nil, tableBroadcast, string(p.Name))
-		old, there := loadPlace(t, key)
+		old, exists := loadBroadcastCursor(t, key)
 		switch {
-		case there && (p.Name == PlaceBegin || p.Seq <= old):
+		case exists && (p.Name == PlaceBegin || p.Seq <= old):
 			continue
-		case !there && placesFull(t, s):
+		case !exists && broadcastCursorsFull(t, s):
 			return kernel.Refuse(kernel.Limit, "too many places of one user")
 		}
-		t.Put(key, appendPlace(nil, p.Seq))
+		t.Put(key, appendBroadcastCursor(nil, p.Seq))
 		result.Count++
 	}
 	return result
 }
 
 // broadcastCursorsFull reports whether a user has the maximum number of cursors.
-func placesFull(t *txn, s kernel.Scope) bool {
+func broadcastCursorsFull(t *txn, s kernel.Scope) bool {
 	prefix := s.Key(nil, tableBroadcast)
-	return len(keysOf(t, prefix, kernel.PrefixEnd(prefix), maxPlacesKept)) == maxPlacesKept
+	return len(keysOf(t, prefix, kernel.PrefixEnd(prefix), maxStoredBroadcastCursors)) == maxStoredBroadcastCursors
 }
 
-const placeVersion = 1
+const broadcastCursorVersion = 1
 
 // appendBroadcastCursor encodes a cursor's row: | version, 1 | sequence |.
-func appendPlace(b []byte, seq wire.Seq) []byte {
-	return bin.AppendUvarint(append(b, placeVersion), uint64(seq))
+func appendBroadcastCursor(b []byte, seq wire.Seq) []byte {
+	return bin.AppendUvarint(append(b, broadcastCursorVersion), uint64(seq))
 }
 
-func decodePlace(b []byte) (wire.Seq, error) {
+func decodeBroadcastCursor(b []byte) (wire.Seq, error) {
 	in := bin.NewReader(b)
-	kernel.CheckVersion(in, placeVersion)
+	kernel.CheckVersion(in, broadcastCursorVersion)
 	seq := wire.Seq(in.Uvarint())
 	if err := in.Close(); err != nil {
 		return 0, fmt.Errorf("decode a place among broadcasts: %w", err)
@@ -98,12 +98,12 @@ func decodePlace(b []byte) (wire.Seq, error) {
 	return seq, nil
 }
 
-func loadPlace(r kernel.Reader, key []byte) (wire.Seq, bool) {
+func loadBroadcastCursor(r kernel.Reader, key []byte) (wire.Seq, bool) {
 	b := r.Get(key)
 	if b == nil {
 		return 0, false
 	}
-	seq, err := decodePlace(b)
+	seq, err := decodeBroadcastCursor(b)
 	if err != nil {
 		r.Fail(err)
 	}
@@ -119,7 +119,7 @@ func (s *Queries) BroadcastPlaces(app wire.AppID, user wire.UserID) ([]Broadcast
 	var places []BroadcastPlace
 	prefix := userScope(app, user).Key(nil, tableBroadcast)
 	v.Scan(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
-		seq, err := decodePlace(value)
+		seq, err := decodeBroadcastCursor(value)
 		if err != nil {
 			v.Fail(err)
 			return false

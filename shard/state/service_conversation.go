@@ -67,10 +67,12 @@ func ServiceOf(id wire.ConversationID) (wire.ConversationID, bool) {
 func isReserved(id wire.ConversationID) bool { return strings.Contains(string(id), reservedMark) }
 
 // isAppOnly reports whether only the app can create conversations of the preset.
-func (p Preset) ofApp() bool { return p == PresetSystem || p == PresetThread || p == PresetBroadcast }
+func (p Preset) isAppOnly() bool {
+	return p == PresetSystem || p == PresetThread || p == PresetBroadcast
+}
 
 // allowsID reports whether a conversation of the preset may have the id.
-func (p Preset) fits(id wire.ConversationID) bool {
+func (p Preset) allowsID(id wire.ConversationID) bool {
 	switch p {
 	case PresetThread:
 		_, ok := ServiceOf(id)

@@ -176,7 +176,7 @@ func TestBroadcastPlaces(t *testing.T) {
 	place(kernel.None, BroadcastPlace{PlaceBegin, 9}, BroadcastPlace{"news", 6}, BroadcastPlace{"shop", 0})
 	place(kernel.None, BroadcastPlace{"news", 8}, BroadcastPlace{PlaceHanded, 8})
 	place(kernel.Invalid, BroadcastPlace{"", 8})
-	place(kernel.Limit, make([]BroadcastPlace, maxPlaces+1)...)
+	place(kernel.Limit, make([]BroadcastPlace, maxBroadcastCursors+1)...)
 	if r := w.do("eve", &PlaceBroadcasts{User: "ann", Places: []BroadcastPlace{{"news", 99}}}); r.Refusal != kernel.Forbidden {
 		t.Errorf("eve moves ann's places: %v", r.Refusal)
 	}
@@ -185,13 +185,13 @@ func TestBroadcastPlaces(t *testing.T) {
 	if d := cmp.Diff(want, got); d != "" || err != nil {
 		t.Errorf("%v %s", err, d)
 	}
-	for i := range maxPlacesKept / maxPlaces {
+	for i := range maxStoredBroadcastCursors / maxBroadcastCursors {
 		var many []BroadcastPlace
-		for j := range maxPlaces {
-			many = append(many, BroadcastPlace{wire.ConversationID(fmt.Sprintf("s%d", i*maxPlaces+j)), 1})
+		for j := range maxBroadcastCursors {
+			many = append(many, BroadcastPlace{wire.ConversationID(fmt.Sprintf("s%d", i*maxBroadcastCursors+j)), 1})
 		}
 		want := kernel.None
-		if i == maxPlacesKept/maxPlaces-1 {
+		if i == maxStoredBroadcastCursors/maxBroadcastCursors-1 {
 			want = kernel.Limit
 		}
 		place(want, many...)

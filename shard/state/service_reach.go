@@ -14,11 +14,11 @@ const maxAnnouncements = 100
 // cursors instead would include users who came after the message had expired, and lose those who have left.
 type Reach struct{ Received, Read uint64 }
 
-func (r *Reach) fields(f *form) { f.of(&r.Received, &r.Read) }
+func (r *Reach) fields(f *fieldCodec) { f.values(&r.Received, &r.Read) }
 
 // countsReach reports whether the conversation keeps a [Reach] for its messages. If so, it also keeps delivery cursors.
 func (c *conversation) countsReach(t *txn) bool {
-	return c.info.Policy.Preset.ofApp() && t.AtLevel(announcementsLevel)
+	return c.info.Policy.Preset.isAppOnly() && t.AtLevel(announcementsLevel)
 }
 
 // addReach counts a user for the messages that their cursors have passed.
@@ -34,7 +34,7 @@ func (c *conversation) addReach(t *txn, user wire.UserID, old, now cursorRow) {
 	}
 	after = max(after, c.head.floorSeq, member.JoinedSeq, upto-min(upto, maxAnnouncements))
 	for seq := after + 1; seq <= upto; seq++ {
-		if m := loadMessage(t, c.scope, seq); m == nil || !m.isNewsFor(member, t.Stamp) {
+		if m := loadMessage(t, c.scope, seq); m == nil || !m.isCurrentFor(member, t.Stamp) {
 			continue
 		}
 		var reach Reach
@@ -50,8 +50,8 @@ func (c *conversation) addReach(t *txn, user wire.UserID, old, now cursorRow) {
 }
 
 // isCurrentFor reports whether a service's message is addressed to a member, and is neither recalled nor expired.
-func (m *Message) isNewsFor(member *Member, now int64) bool {
-	if m.Recalled || !m.isFor(member) {
+func (m *Message) isCurrentFor(member *Member, now int64) bool {
+	if m.Recalled || !m.hasRecipient(member) {
 		return false
 	}
 	if m.ContentType != BroadcastContent {
@@ -64,12 +64,12 @@ func (m *Message) isNewsFor(member *Member, now int64) bool {
 // Reach returns how many users have received and read a message of a service, a service thread or the broadcasts. Only
 // the app may call it.
 func (s Chats) Reach(r Reader, message wire.MessageID) (reach Reach, _ error) {
-	err := s.read(r, func(c reading, a *Access) kernel.Refusal {
+	err := s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		if r.User != "" {
 			return kernel.Forbidden
 		}
 		m := c.find(message, "", a)
-		if m == nil || !a.Policy.Preset.ofApp() {
+		if m == nil || !a.Policy.Preset.isAppOnly() {
 			return kernel.NotFound
 		}
 		loadRow(c.v, asideKey(c.scope, m.Seq, asideReach), &reach)

@@ -61,7 +61,7 @@ func (c *Kick) apply(t *txn, h *kernel.Header) kernel.Result {
 // tags. Result.Count is the number of released tags.
 func (u *user) closeSessions(t *txn, e *Entry) kernel.Result {
 	e.Kind = EntryKicked
-	offset := u.tell(t, e)
+	offset := u.appendAndWrite(t, e)
 	if t.Get(u.scope.Key(nil, tableDevices)) != nil { // a user who has never signed in gets no event, so that [KickRows] stays correct
 		t.recordPeopleEvent(u.scope, &peopleevent.Event{
 			Type: peopleevent.UserSignedOut, User: u.id, By: e.Actor, Device: e.Device, KeptDevice: e.KeptDevice(), Ended: e.EndReason(),

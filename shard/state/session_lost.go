@@ -19,15 +19,15 @@ type EdgeSession struct {
 // SessionsElsewhere returns the orphaned sessions: those that have a tag, a will or a room in this shard, but are not
 // on one of the live nodes. No edge will report their end. A room in its grace period no longer belongs to a session.
 // The query scans the rows of all sessions in the shard.
-func (s *Queries) SessionsElsewhere(there map[string]bool) ([]EdgeSession, error) {
+func (s *Queries) SessionsElsewhere(liveNodes map[string]bool) ([]EdgeSession, error) {
 	v, err := s.View()
 	if err != nil {
 		return nil, err
 	}
-	found := edgeSessions{there: there}
+	found := edgeSessions{liveNodes: liveNodes}
 	for slot := nextSessionSlot(v, int(s.Slots().First)); slot < wire.Slots; slot = nextSessionSlot(v, slot+1) {
 		v.Scan(kernel.AppendTable(nil, wire.Slot(slot), tableTag), kernel.AppendTable(nil, wire.Slot(slot), tableRoom+1), func(key, value []byte) bool {
-			v.Fail(found.row(key, value))
+			v.Fail(found.addRow(key, value))
 			return true
 		})
 		found.endSlot()
@@ -53,15 +53,15 @@ func nextSessionSlot(v *kernel.View, from int) int {
 // edgeSessions collects the sessions whose edges are gone. A session's rows are in different tables, but all in one
 // slot.
 type edgeSessions struct {
-	there map[string]bool
-	all   []EdgeSession
-	slot  int // the index in all of the current slot's first session
+	liveNodes map[string]bool
+	all       []EdgeSession
+	slot      int // the index in all of the current slot's first session
 }
 
 func (e *edgeSessions) endSlot() { e.slot = len(e.all) }
 
 // addRow records a tag, will or room row, unless its session is on a live node.
-func (e *edgeSessions) row(key, value []byte) error {
+func (e *edgeSessions) addRow(key, value []byte) error {
 	s, tag, err := kernel.SplitKey(key)
 	if err != nil {
 		return err
@@ -72,7 +72,7 @@ func (e *edgeSessions) row(key, value []byte) error {
 		if err != nil {
 			return err
 		}
-		if !e.there[row.Node] {
+		if !e.liveNodes[row.Node] {
 			e.all = append(e.all, EdgeSession{
 				App: s.App, User: wire.UserID(s.Root), Session: row.Session, Tag: string(tag),
 			})
@@ -82,7 +82,7 @@ func (e *edgeSessions) row(key, value []byte) error {
 		if err != nil {
 			return err
 		}
-		if !e.there[row.Node] {
+		if !e.liveNodes[row.Node] {
 			e.session(s, row.Session).HasWill = true
 		}
 	case tableRoom:
@@ -90,7 +90,7 @@ func (e *edgeSessions) row(key, value []byte) error {
 		if err != nil {
 			return err
 		}
-		if !e.there[row.Node] && row.Deadline == 0 {
+		if !e.liveNodes[row.Node] && row.Deadline == 0 {
 			e.session(s, row.Session).HasRoom = true
 		}
 	}
@@ -148,7 +148,7 @@ func (l *SessionLoss) apply(t *txn, app wire.AppID) kernel.Refusal {
 	}
 	u.releaseTag(t, l.Tag, l.Session)
 	if room := loadRoom(t, u.scope); room != nil && room.Deadline == 0 && (l.Last || room.Session == l.Session) {
-		u.startRoomClock(t, room)
+		u.startRoomGrace(t, room)
 	}
 	return kernel.None
 }

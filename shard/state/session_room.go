@@ -56,7 +56,7 @@ func (c *EnterRoom) apply(t *txn, h *kernel.Header) kernel.Result {
 	row := roomRow{Conversation: c.Conversation, Session: c.Session, Node: c.Node, Entered: t.Stamp}
 	result := kernel.Result{Timestamp: t.Stamp}
 	if old := loadRoom(t, u.scope); old != nil {
-		if old.Conversation == c.Conversation && !old.goneAt(t.Stamp) {
+		if old.Conversation == c.Conversation && !old.expiredAt(t.Stamp) {
 			result.Existed, row.Entered = true, old.Entered
 		} else if old.Conversation != c.Conversation {
 			result.Conversation = old.Conversation
@@ -101,7 +101,7 @@ func (c *LeaveRoom) apply(t *txn, h *kernel.Header) kernel.Result {
 // leaveRoom removes the user from their room, and records that in the user log.
 func (u *user) leaveRoom(t *txn, room *roomRow, actor wire.UserID) wire.Offset {
 	u.clearRoom(t, room)
-	e := &Entry{Kind: EntryRoomLeft, Actor: actor, Conversation: room.Conversation, Expired: room.goneAt(t.Stamp)}
+	e := &Entry{Kind: EntryRoomLeft, Actor: actor, Conversation: room.Conversation, Expired: room.expiredAt(t.Stamp)}
 	offset := u.append(t, e)
 	u.write(t)
 	return offset
@@ -117,7 +117,7 @@ func (u *user) clearRoom(t *txn, room *roomRow) {
 }
 
 // startRoomGrace starts the grace period in which the user of a lost session can reconnect.
-func (u *user) startRoomClock(t *txn, room *roomRow) {
+func (u *user) startRoomGrace(t *txn, room *roomRow) {
 	room.Deadline = t.Stamp + roomGraceMillis
 	key := u.scope.Key(nil, tableRoom)
 	t.Put(key, room.encode(nil))
@@ -135,7 +135,7 @@ func sweepRoom(t *txn, key []byte) {
 		t.Fail(err)
 		return
 	}
-	if !room.goneAt(t.Stamp) {
+	if !room.expiredAt(t.Stamp) {
 		return
 	}
 	s, _, err := kernel.SplitKey(key)
@@ -153,7 +153,7 @@ func (s *Queries) InRoom(app wire.AppID, id wire.UserID, room wire.ConversationI
 		return false, err
 	}
 	r := loadRoom(v, userScope(app, id))
-	in := r != nil && r.Conversation == room && !r.goneAt(v.Now())
+	in := r != nil && r.Conversation == room && !r.expiredAt(v.Now())
 	return in, v.Close()
 }
 
@@ -190,7 +190,7 @@ func decodeRoomRow(b []byte) (roomRow, error) {
 }
 
 // expiredAt reports whether the grace period has ended.
-func (r roomRow) goneAt(stamp int64) bool { return r.Deadline != 0 && r.Deadline <= stamp }
+func (r roomRow) expiredAt(stamp int64) bool { return r.Deadline != 0 && r.Deadline <= stamp }
 
 // loadRoom reads a user's room row, or returns nil. The caller must check whether its grace period has ended.
 func loadRoom(r kernel.Reader, s kernel.Scope) *roomRow {

@@ -115,7 +115,7 @@ func (u *user) fireWill(t *txn) kernel.Refusal {
 
 // applyWill sends a user's will to the conversation as a transient message: connected readers receive it, and it is
 // not stored. Only its version is recorded, so that it is delivered at most once.
-func takeWill(t *txn, o *kernel.OutboxRow) bool {
+func applyWill(t *txn, o *kernel.OutboxRow) bool {
 	s := conversationScope(o.App, o.Conversation)
 	if !t.News(&o.OutboxRef) {
 		return false
@@ -124,11 +124,11 @@ func takeWill(t *txn, o *kernel.OutboxRow) bool {
 	if c.live(t.Stamp) != kernel.None {
 		return false
 	}
-	if r, _ := estranged(t, s, o.User, PairFriendsOnly); r != kernel.None || c.speechOf(t, o.User) != kernel.None {
+	if r, _ := directChatRefusal(t, s, o.User, PairFriendsOnly); r != kernel.None || c.maySpeak(t, o.User) != kernel.None {
 		return false
 	}
-	if t.told != nil {
-		t.told.Transients = append(t.told.Transients, Transient{
+	if t.report != nil {
+		t.report.Transients = append(t.report.Transients, Transient{
 			Log: c.log(),
 			Message: &Message{
 				ID: o.ID, Imported: o.ID != "", From: o.User, Timestamp: o.At, ContentType: o.ContentType, Body: o.Body,

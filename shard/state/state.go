@@ -31,17 +31,17 @@ type State struct {
 // Open opens the shard that owns a range of slots in the store. Closing the shard does not close the store.
 func Open(db *pebble.DB, rng wire.SlotRange, opts Options) (*State, error) {
 	opts = opts.withDefaults()
-	past, parent := new(runs), opts.Parent
+	cache, parent := new(runCache), opts.Parent
 	opts.Parent = nil // so that the parent can be garbage collected
 	core, err := kernel.Open(db, rng, kernel.Options{
 		ScrubAt: opts.ScrubAt, Tokens: opts.Tokens, BatchBytes: opts.BatchBytes, Waiting: opts.Waiting,
 		Packed: opts.Packed, Keys: opts.Keys, Hints: tableHints(), Parent: parent,
 		Answers: []kernel.Answers{conversationAnswers(), userAnswers(), document.Answers()}, Cleanups: []kernel.TimerKind{timerRetention, timerPeopleLog},
-	}, func(t *kernel.Txn) kernel.Subjects { return newSubjects(t, opts, past) })
+	}, func(t *kernel.Txn) kernel.Subjects { return newSubjects(t, opts, cache) })
 	if err != nil {
 		return nil, err
 	}
-	q := newQueries(core.Source, past)
+	q := newQueries(core.Source, cache)
 	return &State{
 		Core: core, Queries: q, Documents: document.NewQueries(core.Source), Outlets: outlet.NewQueries(core.Source),
 		Calls: Calls{q.source}, PeopleEvents: PeopleEvents{core.Source},

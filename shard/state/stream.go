@@ -45,9 +45,9 @@ type Stream struct {
 
 func (s *Stream) isExtended() bool { return s.Ended != 0 || s.Barred }
 
-func (s *Stream) fields(f *form) {
-	if f.of(&s.Written, &s.Shown, &s.Altered, &s.Active, &s.Tail, &s.Withheld); f.extended {
-		f.of(&s.Ended, &s.Barred)
+func (s *Stream) fields(f *fieldCodec) {
+	if f.values(&s.Written, &s.Shown, &s.Altered, &s.Active, &s.Tail, &s.Withheld); f.extended {
+		f.values(&s.Ended, &s.Barred)
 	}
 }
 
@@ -115,7 +115,7 @@ func (c *conversation) loadStreamText(r kernel.Reader, m *Message) {
 // streamChunk is a part of the text of an open stream.
 type streamChunk struct{ Text []byte }
 
-func (c *streamChunk) fields(f *form) { f.of(&c.Text) }
+func (c *streamChunk) fields(f *fieldCodec) { f.values(&c.Text) }
 
 // chunkKey returns the key of the chunk that ends at a position of the text.
 func chunkKey(stream []byte, end uint32) []byte { return appendSeq(slices.Clip(stream), wire.Seq(end)) }
@@ -123,16 +123,16 @@ func chunkKey(stream []byte, end uint32) []byte { return appendSeq(slices.Clip(s
 // endStream moves the text into the message's row, and logs that as an edit, which every client understands.
 func (c *conversation) endStream(t *txn, m *Message, s *Stream, why StreamEnd) kernel.Result {
 	c.loadStreamText(t, m)
-	m.unnameFiles(t)
+	m.disableFileElements(t)
 	key := streamKey(c.scope, m.Seq)
 	deleteBetween(t, chunkKey(key, 0), kernel.PrefixEnd(key))
 	left := Stream{Written: s.Written, Altered: s.Altered}
 	if t.AtLevel(notificationsLevel) {
-		left.Ended, left.Barred = t.Stamp, c.bars(t, m.From)
+		left.Ended, left.Barred = t.Stamp, c.isBarred(t, m.From)
 	}
 	t.Put(key, encodeRow(&left))
 	m.changeMore().StreamEnd = why
-	result := c.changeWith(t, &Entry{Kind: EntryEdited, Expired: true}, m)
+	result := c.changeMessageWith(t, &Entry{Kind: EntryEdited, Expired: true}, m)
 	listing{c, t}.completedMessage(result.Offset)
 	return result
 }

@@ -29,7 +29,7 @@ type Filtered struct {
 	Withheld []byte // may be the start of a blocked word; lost if the stream is stopped or times out
 }
 
-func (v *Filtered) fields(f *form) { f.of(&v.Shown, &v.Withheld) }
+func (v *Filtered) fields(f *fieldCodec) { f.values(&v.Shown, &v.Withheld) }
 
 // Piece is text that was added to a streaming message. It is pushed to readers, and is not in the log.
 type Piece struct {
@@ -49,20 +49,20 @@ func (*AppendMessage) Kind() kernel.Kind { return kindAppendMessage }
 func (c *AppendMessage) Subject() kernel.Subject { return ofConversation(c.Conversation) }
 
 // Append implements [kernel.Command].
-func (c *AppendMessage) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *AppendMessage) Append(b []byte) []byte { return appendFields(b, c) }
 
 // Decode implements [kernel.Command].
-func (c *AppendMessage) Decode(in *bin.Reader) { readForm(in, c) }
+func (c *AppendMessage) Decode(in *bin.Reader) { readFields(in, c) }
 
-func (c *AppendMessage) fields(f *form) {
-	f.of(&c.Conversation, &c.ID, &c.Text, &c.End)
-	maybe(f, &c.At)
-	maybe(f, &c.Filtered)
-	below(f, &c.Rules, pairRulesEnd)
+func (c *AppendMessage) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.ID, &c.Text, &c.End)
+	nullableField(f, &c.At)
+	nullableField(f, &c.Filtered)
+	enumField(f, &c.Rules, pairRulesEnd)
 }
 
 func (c *AppendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, m, found := changeable(t, h, c.Conversation, c.ID)
+	conv, m, found := findVisibleMessage(t, h, c.Conversation, c.ID)
 	if found != kernel.None {
 		return kernel.Refuse(found, "")
 	}
@@ -75,11 +75,11 @@ func (c *AppendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 		conv.loadStreamText(t, m)
 		return c.answerRetry(m, &s, at)
 	}
-	if r := conv.speechOf(t, h.Actor); r != kernel.None {
+	if r := conv.maySpeak(t, h.Actor); r != kernel.None {
 		return kernel.Refuse(r, "may not speak here")
 	}
-	if r, silent := estranged(t, conv.scope, h.Actor, c.Rules); r != kernel.None && (!silent || !m.Is(TraitDropped)) {
-		return refuseEstranged(r)
+	if r, silent := directChatRefusal(t, conv.scope, h.Actor, c.Rules); r != kernel.None && (!silent || !m.Is(TraitDropped)) {
+		return refuseDirectChat(r)
 	}
 	shown := c.advance(&s)
 	if max(s.Written, s.Shown) > wire.MaxStreamBytes {
@@ -102,7 +102,7 @@ func (c *AppendMessage) store(t *txn, conv *conversation, m *Message, s *Stream,
 		t.Put(chunkKey(key, s.Shown), encodeRow(&streamChunk{s.Tail}))
 		s.Tail = nil
 	}
-	t.ValBuf = appendForm(append(t.ValBuf[:0], 1), s) // encodeRow, without its allocations
+	t.ValBuf = appendFields(append(t.ValBuf[:0], 1), s) // encodeRow, without its allocations
 	t.Put(key, t.ValBuf)
 	result := kernel.Result{Count: uint64(s.Written)}
 	if c.End {
@@ -156,12 +156,12 @@ func RefusePosition(at, written uint32) kernel.Result {
 }
 
 func (c *conversation) reportPiece(t *txn, m *Message, at uint32, text []byte) {
-	if t.told == nil {
+	if t.report == nil {
 		return
 	}
 	p := Piece{Log: c.log(), ID: m.ID, Seq: m.Seq, Offset: m.Offset, At: at, Text: text}
 	if len(m.Targets) > 0 {
 		p.Readers = append(slices.Clip(m.Targets), m.From)
 	}
-	t.told.Pieces = append(t.told.Pieces, p)
+	t.report.Pieces = append(t.report.Pieces, p)
 }

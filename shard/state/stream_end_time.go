@@ -15,7 +15,7 @@ func (c *conversation) loadStream(r kernel.Reader, m *Message) (s Stream) {
 }
 
 // completedAt returns the time at which a message's recall window starts.
-func (c *conversation) completed(t *txn, m *Message) int64 {
+func (c *conversation) completedAt(t *txn, m *Message) int64 {
 	switch {
 	case !m.Is(TraitStreamed) || !t.AtLevel(notificationsLevel):
 		return m.Arrived()
@@ -27,23 +27,23 @@ func (c *conversation) completed(t *txn, m *Message) int64 {
 }
 
 // maxStreamScan is the most stream rows that one move of a read cursor scans.
-const maxStreamLook = 32
+const maxStreamScan = 32
 
 // pastStreamEnds returns the time to store for a read cursor that last moved at movedAt and is confirmed at now. That
 // is normally movedAt. If a stream that the cursor covers has ended in between, it is a time after that end, because
 // the user has now seen the complete message.
-func (c *conversation) pastStreamEnds(t *txn, read wire.Seq, had, now int64) int64 {
-	if c.info.Patched < had || !t.AtLevel(notificationsLevel) { // the end of a stream is an edit
-		return had
+func (c *conversation) pastStreamEnds(t *txn, read wire.Seq, movedAt, now int64) int64 {
+	if c.info.Patched < movedAt || !t.AtLevel(notificationsLevel) { // the end of a stream is an edit
+		return movedAt
 	}
-	first, looked, result := streamKey(c.scope, 0), 0, had
+	first, scanned, result := streamKey(c.scope, 0), 0, movedAt
 	t.ScanBack(first, streamKey(c.scope, read+1), func(key, value []byte) bool {
 		var s Stream
-		if len(key) == len(first) && readRow(t, value, &s) && s.Ended != 0 && had <= s.Ended && s.Ended <= now {
+		if len(key) == len(first) && readRow(t, value, &s) && s.Ended != 0 && movedAt <= s.Ended && s.Ended <= now {
 			result = max(result, now, s.Ended+1)
 		}
-		looked++
-		return looked < maxStreamLook
+		scanned++
+		return scanned < maxStreamScan
 	})
 	return result
 }

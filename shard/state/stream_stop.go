@@ -19,15 +19,15 @@ func (*StopMessage) Kind() kernel.Kind { return kindStopMessage }
 func (c *StopMessage) Subject() kernel.Subject { return ofConversation(c.Conversation) }
 
 // Append implements [kernel.Command].
-func (c *StopMessage) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *StopMessage) Append(b []byte) []byte { return appendFields(b, c) }
 
 // Decode implements [kernel.Command].
-func (c *StopMessage) Decode(in *bin.Reader) { readForm(in, c) }
+func (c *StopMessage) Decode(in *bin.Reader) { readFields(in, c) }
 
-func (c *StopMessage) fields(f *form) { f.of(&c.Conversation, &c.ID) }
+func (c *StopMessage) fields(f *fieldCodec) { f.values(&c.Conversation, &c.ID) }
 
 func (c *StopMessage) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, m, found := moderatable(t, c.Conversation, c.ID, MayRecall)
+	conv, m, found := findMessageAsModerator(t, c.Conversation, c.ID, MayRecall)
 	switch {
 	case found != kernel.None:
 		return kernel.Refuse(found, "")
@@ -46,7 +46,7 @@ func (c *StopMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 // mayStop reports whether a reader may stop a stream. Stopping affects all readers, so a mere viewer may stop only a
 // reply to their own message.
 func (c *conversation) mayStop(t *txn, user wire.UserID, m *Message) bool {
-	if user == m.From || c.info.Policy.Members && c.speechOf(t, user) == kernel.None || c.may(t, user, MayRecall) == kernel.None {
+	if user == m.From || c.info.Policy.Members && c.maySpeak(t, user) == kernel.None || c.may(t, user, MayRecall) == kernel.None {
 		return true
 	}
 	question := loadMessage(t, c.scope, m.More.ReplySeq)

@@ -23,12 +23,12 @@ type ThreadSummary struct {
 }
 
 // threadFields encodes or decodes the fields that only replies and roots have.
-func (m *MessageMore) threadFields(f *form) {
+func (m *MessageMore) threadFields(f *fieldCodec) {
 	if m.Traits&TraitThreadReply != 0 {
-		f.of(&m.ThreadSeq)
+		f.values(&m.ThreadSeq)
 	}
 	if m.Traits&TraitThreadRoot != 0 {
-		f.of(&m.Summary.Replies, &m.Summary.LastSeq, &m.Summary.LastMillis)
+		f.values(&m.Summary.Replies, &m.Summary.LastSeq, &m.Summary.LastMillis)
 	}
 }
 
@@ -37,7 +37,7 @@ type replyRow struct {
 	Counted bool // the reply is counted in the root's summary
 }
 
-func (r *replyRow) fields(f *form) { f.of(&r.Counted) }
+func (r *replyRow) fields(f *fieldCodec) { f.values(&r.Counted) }
 
 func replyKey(s kernel.Scope, root, reply wire.Seq) []byte {
 	return appendSeq(asideKey(s, root, asideReply), reply)
@@ -47,14 +47,14 @@ func replyKey(s kernel.Scope, root, reply wire.Seq) []byte {
 // From level 22 a targeted reply adds a row and removes none, and [threadReader.position] chooses among them.
 type threadRow struct{ Root wire.Seq }
 
-func (r *threadRow) fields(f *form) { f.of(&r.Root) }
+func (r *threadRow) fields(f *fieldCodec) { f.values(&r.Root) }
 
 // threadPositionsLevel is the format level from which a thread can have several rows.
 const threadPositionsLevel = 22
 
 // findRoot returns a message that the actor can read, and that is or can become a root.
 func findRoot(t *txn, c *conversation, id wire.MessageID) (*Message, kernel.Result) {
-	switch _, root, r := changeable(t, t.Header, c.id(), id); {
+	switch _, root, r := findVisibleMessage(t, t.Header, c.id(), id); {
 	case r != kernel.None:
 		return nil, kernel.Refuse(r, "the thread's root message is not there")
 	case root.Is(TraitThreadReply):
@@ -96,7 +96,7 @@ func (m *Message) rootSeq() wire.Seq {
 
 // maxRootScan is how many of the newest threads are scanned for a trimmed root whose id does not encode its sequence
 // number.
-const maxRootLook = 1000
+const maxRootScan = 1000
 
 // rootSeq returns the sequence number of the message with an id, or 0 if it is unknown. For a trimmed message the
 // result is a best guess.
@@ -110,7 +110,7 @@ func (c *conversation) rootSeq(r kernel.Reader, id wire.MessageID) wire.Seq {
 	if c.head.floorSeq == 0 {
 		return 0
 	}
-	lasts, roots := c.threadsUpto(r, c.head.seq, maxRootLook)
+	lasts, roots := c.threadsUpto(r, c.head.seq, maxRootScan)
 	for i, root := range roots {
 		if root > c.head.floorSeq {
 			continue
@@ -176,14 +176,14 @@ func (c *conversation) threadKey(lastReply wire.Seq) []byte {
 // trimMetadata deletes the tableAside rows of the messages that are being trimmed. It keeps the rows of threads that
 // have later replies. If no thread has a later reply, it does nothing and returns false, and the caller deletes the
 // whole range.
-func (c *conversation) trimAsides(t *txn, trimmed []*Message, upto wire.Seq) bool {
+func (c *conversation) trimMetadata(t *txn, trimmed []*Message, upto wire.Seq) bool {
 	if !c.indexesThreads(t) || len(keysOf(t, c.threadKey(upto+1), c.threadKey(c.head.seq+1), 1)) == 0 {
 		return false
 	}
-	goesOn := func(root wire.Seq) bool { return len(c.replies(t, root, SeqRange{upto + 1, c.head.seq}, true, 1)) > 0 }
+	hasLaterReplies := func(root wire.Seq) bool { return len(c.replies(t, root, SeqRange{upto + 1, c.head.seq}, true, 1)) > 0 }
 	_, roots := c.threadsUpto(t, upto, trimmedAtOnce)
 	for _, root := range roots {
-		if root <= c.head.floorSeq && !goesOn(root) {
+		if root <= c.head.floorSeq && !hasLaterReplies(root) {
 			deleteRows(t, c, tableAside, uint64(root), uint64(root)+1)
 		}
 	}
@@ -191,7 +191,7 @@ func (c *conversation) trimAsides(t *txn, trimmed []*Message, upto wire.Seq) boo
 	for _, m := range trimmed {
 		if m.Is(TraitThreadReply) {
 			t.Delete(replyKey(c.scope, m.More.ThreadSeq, m.Seq))
-		} else if goesOn(m.Seq) {
+		} else if hasLaterReplies(m.Seq) {
 			deleteBetween(t, from, asideKey(c.scope, m.Seq, asideReply))
 			from = asideKey(c.scope, m.Seq, asideFollower+1)
 		}

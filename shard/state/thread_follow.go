@@ -17,9 +17,9 @@ type ThreadCursor struct {
 
 func (c *ThreadCursor) isExtended() bool { return c.ReadAt != 0 }
 
-func (c *ThreadCursor) fields(f *form) {
-	if f.of(&c.Following, &c.Read); f.extended {
-		f.of(&c.ReadAt)
+func (c *ThreadCursor) fields(f *fieldCodec) {
+	if f.values(&c.Following, &c.Read); f.extended {
+		f.values(&c.ReadAt)
 	}
 }
 
@@ -102,16 +102,16 @@ type MoveThreadCursor struct {
 
 func (*MoveThreadCursor) Kind() kernel.Kind         { return kindMoveThreadCursor }
 func (c *MoveThreadCursor) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *MoveThreadCursor) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *MoveThreadCursor) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *MoveThreadCursor) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *MoveThreadCursor) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *MoveThreadCursor) fields(f *form) {
-	f.of(&c.Conversation, &c.Thread, &c.Read)
-	below(f, &c.Follow, SwitchOff+1)
+func (c *MoveThreadCursor) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Thread, &c.Read)
+	enumField(f, &c.Follow, SwitchOff+1)
 }
 
 func (c *MoveThreadCursor) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, _, r := ownMember(t)
+	conv, _, r := actorAsMember(t)
 	if r.Refusal != kernel.None {
 		return r
 	}

@@ -24,15 +24,15 @@ func (*MarkThreadsRead) Kind() kernel.Kind { return kindMarkThreadsRead }
 func (c *MarkThreadsRead) Subject() kernel.Subject { return ofConversation(c.Conversation) }
 
 // Append implements [kernel.Command].
-func (c *MarkThreadsRead) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *MarkThreadsRead) Append(b []byte) []byte { return appendFields(b, c) }
 
 // Decode implements [kernel.Command].
-func (c *MarkThreadsRead) Decode(in *bin.Reader) { readForm(in, c) }
+func (c *MarkThreadsRead) Decode(in *bin.Reader) { readFields(in, c) }
 
-func (c *MarkThreadsRead) fields(f *form) { f.of(&c.Conversation, &c.Upto, &c.From) }
+func (c *MarkThreadsRead) fields(f *fieldCodec) { f.values(&c.Conversation, &c.Upto, &c.From) }
 
 func (c *MarkThreadsRead) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, _, result := ownMember(t)
+	conv, _, result := actorAsMember(t)
 	if result.Refusal != kernel.None {
 		return result
 	}

@@ -24,7 +24,7 @@ type unreadThreadRow struct {
 	Mentioned wire.Seq // no later reply mentions the member
 }
 
-func (r *unreadThreadRow) fields(f *form) { f.of(&r.Mentioned) }
+func (r *unreadThreadRow) fields(f *fieldCodec) { f.values(&r.Mentioned) }
 
 func (c *conversation) unreadThreadKey(user wire.UserID, root wire.Seq) []byte {
 	return c.scope.NameNumber(nil, tableUnreadThread, string(user), uint64(root))

@@ -42,9 +42,9 @@ type topicRow struct {
 
 func (r *topicRow) isExtended() bool { return r.Unlogged != 0 }
 
-func (r *topicRow) fields(f *form) {
-	if f.of(&r.Marked); f.extended {
-		f.of(&r.Unlogged)
+func (r *topicRow) fields(f *fieldCodec) {
+	if f.values(&r.Marked); f.extended {
+		f.values(&r.Unlogged)
 	}
 }
 
@@ -109,9 +109,9 @@ type TopicEvent struct {
 	Change TopicChange
 }
 
-func (e *TopicEvent) fields(f *form) {
-	f.of(&e.ID)
-	below(f, &e.Change, TopicDeleted+1)
+func (e *TopicEvent) fields(f *fieldCodec) {
+	f.values(&e.ID)
+	enumField(f, &e.Change, TopicDeleted+1)
 }
 
 // Topic returns the content of an [EntryTopic].
@@ -121,7 +121,7 @@ func (e *Entry) Topic() (event TopicEvent) {
 }
 
 // notifyCommunity records the change of a topic in its community. It does nothing for other conversations.
-func (c *conversation) tellCommunity(t *txn, change TopicChange) {
+func (c *conversation) notifyCommunity(t *txn, change TopicChange) {
 	if !c.isTopic() {
 		return
 	}
@@ -132,7 +132,7 @@ func (c *conversation) tellCommunity(t *txn, change TopicChange) {
 	if change == TopicDeleted {
 		t.Delete(community.topicKey(c.id()))
 	}
-	community.appendAside(t, &Entry{Kind: EntryTopic, Changed: encodeRow(&TopicEvent{c.id(), change})})
+	community.appendMetadataEntry(t, &Entry{Kind: EntryTopic, Changed: encodeRow(&TopicEvent{c.id(), change})})
 }
 
 // CreateTopic adds a topic to a community. Only the community's owner and managers may do that. The topic starts with
@@ -146,9 +146,9 @@ type CreateTopic struct {
 
 func (*CreateTopic) Kind() kernel.Kind         { return kindCreateTopic }
 func (c *CreateTopic) Subject() kernel.Subject { return ofConversation(c.Community) }
-func (c *CreateTopic) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *CreateTopic) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *CreateTopic) fields(f *form)          { f.of(&c.Community, &c.ID, &c.Name, &c.Properties) }
+func (c *CreateTopic) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *CreateTopic) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *CreateTopic) fields(f *fieldCodec)    { f.values(&c.Community, &c.ID, &c.Name, &c.Properties) }
 
 func (c *CreateTopic) apply(t *txn, h *kernel.Header) kernel.Result {
 	community, r := managedCommunity(t)
@@ -160,13 +160,13 @@ func (c *CreateTopic) apply(t *txn, h *kernel.Header) kernel.Result {
 		return r
 	}
 	topic := &conversation{scope: s, head: head{flags: community.head.flags & headRetains}, info: Info{
-		Policy: community.info.Policy.ofTopic(), Name: c.Name, Creator: h.Actor, Created: t.Stamp, Updated: t.Stamp, Properties: sortedProperties(c.Properties),
+		Policy: community.info.Policy.forTopic(), Name: c.Name, Creator: h.Actor, Created: t.Stamp, Updated: t.Stamp, Properties: sortedProperties(c.Properties),
 	}}
-	t.begin(topic)
+	t.addConversation(topic)
 	topic.writeInfo(t)
 	offset := topic.append(t, &Entry{Kind: EntryCreated})
 	t.Put(community.topicKey(c.ID), encodeRow(&topicRow{}))
-	topic.tellCommunity(t, TopicCreated)
+	topic.notifyCommunity(t, TopicCreated)
 	return kernel.Result{Conversation: c.ID, Offset: offset, Timestamp: t.Stamp}
 }
 
@@ -195,7 +195,7 @@ func managedCommunity(t *txn) (*conversation, kernel.Result) {
 	if r := c.live(t.Stamp); r != kernel.None {
 		return nil, kernel.Refuse(r, "")
 	}
-	if r := c.allow(t, t.Header.Actor, WhoManager); r != kernel.None {
+	if r := c.checkRole(t, t.Header.Actor, WhoManager); r != kernel.None {
 		return nil, kernel.Refuse(r, "only the owner and managers create and delete topics")
 	}
 	if !c.mayHaveTopics() {
@@ -213,12 +213,12 @@ type DeleteTopics struct {
 
 func (*DeleteTopics) Kind() kernel.Kind         { return kindDeleteTopics }
 func (c *DeleteTopics) Subject() kernel.Subject { return ofConversation(c.Community) }
-func (c *DeleteTopics) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *DeleteTopics) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *DeleteTopics) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *DeleteTopics) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *DeleteTopics) fields(f *form) {
-	f.of(&c.Community, &c.All)
-	several(f, &c.IDs)
+func (c *DeleteTopics) fields(f *fieldCodec) {
+	f.values(&c.Community, &c.All)
+	listField(f, &c.IDs)
 }
 
 func (c *DeleteTopics) apply(t *txn, _ *kernel.Header) kernel.Result {
@@ -248,7 +248,7 @@ func (c *conversation) destroyTopics(t *txn) {
 
 // forTopic returns the policy with the restrictions of every topic: non-members can neither find nor join it, only
 // managers can delete it, and members do not see each other's cursors.
-func (p *Policy) ofTopic() Policy {
+func (p *Policy) forTopic() Policy {
 	topic, charter := *p, p.Chartered()
 	topic.Join, topic.Invite, topic.Receipts, topic.Charter = WhoApp, WhoApp, 0, &charter
 	charter.Features &^= FeatureFindable | FeatureListed | FeatureApproval

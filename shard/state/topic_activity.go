@@ -64,7 +64,7 @@ func (c listing) logTopicRanges() {
 		}
 		h, after := &topic.head, row.Unlogged-1
 		for ; after < h.offset && left > 0; left-- {
-			upto := min(h.gaps.ahead(h.gaps.behind(after), topicRangeEntries), h.offset)
+			upto := min(h.gaps.advance(h.gaps.skipLost(after), topicRangeEntries), h.offset)
 			c.logTopicRange(LogRange{row.ID, after, upto})
 			after = upto
 		}

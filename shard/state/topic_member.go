@@ -22,11 +22,11 @@ type topicSettings struct {
 	Muting Muting // its Until overrides Quiet
 }
 
-func (s *topicSettings) fields(f *form) {
-	f.of(&s.ClearedSeq, &s.ClearedOffset, &s.Hidden)
+func (s *topicSettings) fields(f *fieldCodec) {
+	f.values(&s.ClearedSeq, &s.ClearedOffset, &s.Hidden)
 	s.Muting.fieldsWith(f, &s.Ignores)
-	f.of(&s.IgnoredSeq)
-	below(f, &s.Quiet, SwitchOff+1)
+	f.values(&s.IgnoredSeq)
+	enumField(f, &s.Quiet, SwitchOff+1)
 }
 
 // muting returns the notification mute that applies in the topic, given the community's.
@@ -44,7 +44,7 @@ type joinMark struct {
 	Offset wire.Offset
 }
 
-func (m *joinMark) fields(f *form) { f.of(&m.Seq, &m.Offset) }
+func (m *joinMark) fields(f *fieldCodec) { f.values(&m.Seq, &m.Offset) }
 
 // inTopic turns a member of a community into a member of its topic.
 func (m *Member) inTopic(r kernel.Reader, topic kernel.Scope) {
@@ -79,7 +79,7 @@ func (m *Member) addTopicSettings(r kernel.Reader, topic kernel.Scope) {
 
 // adaptToTopic applies a topic's settings to members that were read from [memberScope]. It does nothing outside of
 // topics.
-func listedIn(r kernel.Reader, s kernel.Scope, members []Member) {
+func adaptToTopic(r kernel.Reader, s kernel.Scope, members []Member) {
 	if memberScope(s) != s {
 		for i := range members {
 			members[i].addTopicSettings(r, s)
@@ -166,8 +166,8 @@ func (c roster) leaveTopics(users []wire.UserID) {
 				t.Delete(key)
 			}
 		}
-		if t.told != nil {
-			t.told.Revoked = append(t.told.Revoked, Revocation{topic.log(), users})
+		if t.report != nil {
+			t.report.Revoked = append(t.report.Revoked, Revocation{topic.log(), users})
 		}
 	}
 }

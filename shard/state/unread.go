@@ -39,8 +39,8 @@ func (s *Queries) UnreadAfter(app wire.AppID, id wire.ConversationID, user wire.
 	if refused != nil {
 		return Unread{}, closeRefused(v, refused)
 	}
-	read := max(readOf(v, c, &m), after)
-	u := Unread{Count: unreadOf(v, c, &m, read), Read: read, Last: c.head.seq, Offset: c.head.offset}
+	read := max(readPosition(v, c, &m), after)
+	u := Unread{Count: unreadCount(v, c, &m, read), Read: read, Last: c.head.seq, Offset: c.head.offset}
 	u.Mentioned = u.Count > 0 && isMentioned(v, c, &m, read)
 	return u, v.Close()
 }
@@ -56,12 +56,12 @@ func isMentioned(r kernel.Reader, c *conversation, m *Member, read wire.Seq) boo
 }
 
 // readPosition returns the sequence number up to which nothing is unread for a member.
-func readOf(r kernel.Reader, c *conversation, m *Member) wire.Seq {
-	return max(loadCursor(r, c.scope, m.User).Read, m.situation().since)
+func readPosition(r kernel.Reader, c *conversation, m *Member) wire.Seq {
+	return max(loadCursor(r, c.scope, m.User).Read, m.recipientState().since)
 }
 
 // unreadCount counts a member's unread messages after the read cursor. It ignores messages that they have hidden.
-func unreadOf(r kernel.Reader, c *conversation, m *Member, read wire.Seq) uint64 {
+func unreadCount(r kernel.Reader, c *conversation, m *Member, read wire.Seq) uint64 {
 	if c.isBroadcasts() {
 		return unreadBroadcasts(r, c, m, read)
 	}
@@ -74,7 +74,7 @@ func unreadOf(r kernel.Reader, c *conversation, m *Member, read wire.Seq) uint64
 		if n == 0 || one == nil {
 			continue
 		}
-		s := (&recipient{r, c, *m}).situation(one, ThreadCursor{Following: !one.Is(TraitThreadReply), Read: read})
+		s := (&recipient{r, c, *m}).recipientState(one, ThreadCursor{Following: !one.Is(TraitThreadReply), Read: read})
 		if s.hidden = false; decide(notifiable{message: one}, &s).unread {
 			n--
 		}
@@ -131,18 +131,18 @@ func pruneRead(t *txn, s kernel.Scope, user wire.UserID, read wire.Seq) {
 // countMessage updates the unread counts for a new message that does not fit into the journal. A message for all
 // members raises C, and adds an exception of −1 for its sender. A message for some members adds an exception of +1 for
 // each of them.
-func (c *conversation) count(t *txn, m *Message) {
+func (c *conversation) countMessage(t *txn, m *Message) {
 	c.flushJournal(t)
 	if len(m.addressees()) == 0 {
 		c.head.count++
 		if m.From != "" {
-			t.except(c, m.From, -1)
+			t.addException(c, m.From, -1)
 		}
 		return
 	}
 	for _, u := range m.addressees() {
 		if u != m.From {
-			t.except(c, u, 1)
+			t.addException(c, u, 1)
 		}
 	}
 }

@@ -36,7 +36,7 @@ const backfillScanWork, backfillReportWork = 4, 50
 // RowBackfills implements [kernel.Backfiller].
 func (s *subjects) RowBackfills() map[byte]kernel.RowRepair {
 	b := &unreadBackfill{t: &s.txn}
-	return map[byte]kernel.RowRepair{tableAside: b.counted(b.visitAside), tableTopic: b.counted(b.visitTopic)}
+	return map[byte]kernel.RowRepair{tableAside: b.counted(b.visitMetadata), tableTopic: b.counted(b.visitTopic)}
 }
 
 func (b *unreadBackfill) counted(visit func(*storedRow)) kernel.RowRepair {
@@ -88,7 +88,7 @@ func (b *unreadBackfill) visitTopic(r *storedRow) {
 	}
 }
 
-func (b *unreadBackfill) visitAside(r *storedRow) {
+func (b *unreadBackfill) visitMetadata(r *storedRow) {
 	const kindAt = 8 // after the message's sequence number
 	if len(r.rest) <= kindAt || r.rest[kindAt] != asideReply && r.rest[kindAt] != asideFollower || !b.open(r.scope) {
 		return

@@ -139,7 +139,7 @@ func exceptionSum(r kernel.Reader, s kernel.Scope, user wire.UserID, p wire.Seq)
 }
 
 // addException adds delta to a user's running sum at the conversation's last message.
-func (t *txn) except(c *conversation, user wire.UserID, delta int64) {
+func (t *txn) addException(c *conversation, user wire.UserID, delta int64) {
 	c.flushJournal(t)
 	t.writeException(c, user, c.head.seq, delta)
 }

@@ -8,7 +8,7 @@ import (
 
 // writeMentions indexes a message's mentions: one row for each mentioned user, or a single row for a mention of all
 // members. A targeted message mentions only its targets, and senders never mention themselves.
-func mention(t *txn, s kernel.Scope, m *Message) {
+func writeMentions(t *txn, s kernel.Scope, m *Message) {
 	if !m.MentionAll && len(m.Mentions) == 0 {
 		return
 	}
@@ -33,7 +33,7 @@ func mention(t *txn, s kernel.Scope, m *Message) {
 }
 
 // deleteMentions deletes the rows that writeMentions wrote for this version of the message.
-func unmention(t *txn, s kernel.Scope, m *Message) {
+func deleteMentions(t *txn, s kernel.Scope, m *Message) {
 	if m.MentionAll && len(m.Targets) == 0 {
 		t.Delete(s.Number(nil, tableMentionAll, uint64(m.Seq)))
 		return

@@ -13,8 +13,8 @@ type NestedUnread struct {
 	MentionedTopics  uint64 `json:",omitempty"`
 }
 
-func (n *NestedUnread) fields(f *form) {
-	f.of(&n.Threads, &n.MentionedThreads, &n.Topics, &n.MentionedTopics)
+func (n *NestedUnread) fields(f *fieldCodec) {
+	f.values(&n.Threads, &n.MentionedThreads, &n.Topics, &n.MentionedTopics)
 }
 
 const (
@@ -48,7 +48,7 @@ func (n *nestedCounter) addTopic(r kernel.Reader, topic *conversation, member Me
 		return
 	}
 	member.inTopic(r, topic.scope)
-	if read := readOf(r, topic, &member); unreadOf(r, topic, &member, read) > 0 {
+	if read := readPosition(r, topic, &member); unreadCount(r, topic, &member, read) > 0 {
 		if n.Topics++; isMentioned(r, topic, &member, read) {
 			n.MentionedTopics++
 		}
@@ -72,17 +72,17 @@ func (n *nestedCounter) addThread(to *recipient, row unreadThreadRow) {
 	n.work++
 	cursor := to.threadCursor(row.Root)
 	in := to.unreadRange(cursor)
-	if !n.finds(to, row.Root, in, func(m *Message) bool { return to.verdict(m, cursor).unread }) {
+	if !n.anyReply(to, row.Root, in, func(m *Message) bool { return to.verdict(m, cursor).unread }) {
 		return
 	}
 	in.Upto = min(in.Upto, row.Mentioned)
-	if n.Threads++; n.finds(to, row.Root, in, func(m *Message) bool { return to.verdict(m, cursor).mentioned }) {
+	if n.Threads++; n.anyReply(to, row.Root, in, func(m *Message) bool { return to.verdict(m, cursor).mentioned }) {
 		n.MentionedThreads++
 	}
 }
 
 // anyReply reports whether any of a thread's replies in a range matches.
-func (n *nestedCounter) finds(to *recipient, root wire.Seq, in SeqRange, wanted func(*Message) bool) bool {
+func (n *nestedCounter) anyReply(to *recipient, root wire.Seq, in SeqRange, wanted func(*Message) bool) bool {
 	for m := range to.c.walkReplies(to.r, root, in, false) {
 		if n.work++; wanted(m) {
 			return true

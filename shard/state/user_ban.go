@@ -35,16 +35,16 @@ func (*BanUser) Kind() kernel.Kind { return kindBanUser }
 
 func (c *BanUser) Subject() kernel.Subject { return ofUser(c.User) }
 
-func (c *BanUser) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *BanUser) Append(b []byte) []byte { return appendFields(b, c) }
 
 func (c *BanUser) Decode(in *bin.Reader) {
 	*c = BanUser{}
-	readForm(in, c)
+	readFields(in, c)
 }
 
-func (c *BanUser) fields(f *form) {
-	if f.of(&c.User, &c.Unban); f.hasTail(c.hasDetails()) {
-		f.of(&c.Terms, &c.By)
+func (c *BanUser) fields(f *fieldCodec) {
+	if f.values(&c.User, &c.Unban); f.hasTail(c.hasDetails()) {
+		f.values(&c.Terms, &c.By)
 	}
 }
 

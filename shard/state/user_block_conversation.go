@@ -84,7 +84,7 @@ func loadBlockRow(r kernel.Reader, key []byte) blockRow {
 }
 
 // applyBlock records a user's block or unblock in the conversation's slot. It reports whether it stored the change.
-func takeBlock(t *txn, o *kernel.OutboxRow) bool {
+func applyBlock(t *txn, o *kernel.OutboxRow) bool {
 	s := conversationScope(o.App, o.Conversation)
 	if c := t.conversation(s); c != nil && c.head.flags&headGone != 0 && !c.isRetracted(t) {
 		return false // nobody can be added to it any more

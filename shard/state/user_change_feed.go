@@ -21,16 +21,16 @@ const (
 // feedData encodes the fields of a change feed's entry that are sent between nodes.
 type feedData struct{ *Entry }
 
-func (d feedData) fields(f *form) {
-	maybe(f, &d.List)
+func (d feedData) fields(f *fieldCodec) {
+	nullableField(f, &d.List)
 	if f.flag(d.Face != nil) {
 		if f.in != nil {
 			d.Face = new(Face)
 		}
-		f.of(&d.Face.Name, &d.Face.Avatar)
+		f.values(&d.Face.Name, &d.Face.Avatar)
 	}
 	if c := d.List; c != nil && f.hasTail(c.Nested != NestedUnread{} || c.Totals.hasNested()) {
-		f.of(&c.Nested, &c.Totals.Threads, &c.Totals.Topics)
+		f.values(&c.Nested, &c.Totals.Threads, &c.Totals.Topics)
 	}
 }
 
@@ -41,19 +41,19 @@ func nextChange(t *txn, last uint64) uint64 { return cmp.Or(last, t.Monotonic())
 // notifyFeed increments a feed's counter and publishes the entry. The entry's offset includes the offsets that the slot
 // has skipped after an accepted loss.
 func notifyFeed(t *txn, s kernel.Scope, feed ChangeFeed, count *uint64, e *Entry) {
-	if *count = nextChange(t, *count); t.told != nil {
-		e.Kind, e.Offset, e.Stamp = EntryPulse, beginOf(t, s.Slot)+wire.Offset(*count), t.Stamp
+	if *count = nextChange(t, *count); t.report != nil {
+		e.Kind, e.Offset, e.Stamp = EntryPulse, startOffsetOf(t, s.Slot)+wire.Offset(*count), t.Stamp
 		log := LogKey{App: s.App, User: wire.UserID(s.Root), Pulse: feed}
-		t.told.Appended = append(t.told.Appended, Appended{Log: log, After: e.Offset - 1, Offset: e.Offset, Entry: e})
+		t.report.Appended = append(t.report.Appended, Appended{Log: log, After: e.Offset - 1, Offset: e.Offset, Entry: e})
 	}
 }
 
 // feedPosition is where a change feed ends.
 func feedPosition(r kernel.Reader, k LogKey) Position {
 	s := k.scope()
-	last := beginOf(r, s.Slot)
+	last := startOffsetOf(r, s.Slot)
 	if k.Pulse == FeedProfile {
-		last += wire.Offset(loadCard(r, s).Pulse)
+		last += wire.Offset(loadProfile(r, s).Pulse)
 	} else {
 		d, _ := loadChatList(r, s)
 		last += wire.Offset(d.Changes)
@@ -76,24 +76,24 @@ func (s People) ProfileFeeds(logs []LogKey) ([]ProfileFeed, error) {
 	all := make([]ProfileFeed, len(logs))
 	for i, k := range logs {
 		sc := k.scope()
-		card := loadCard(v, sc)
-		all[i] = ProfileFeed{beginOf(v, sc.Slot) + wire.Offset(card.Pulse), card.Face}
+		profile := loadProfile(v, sc)
+		all[i] = ProfileFeed{startOffsetOf(v, sc.Slot) + wire.Offset(profile.Pulse), profile.Face}
 	}
 	return all, v.Close()
 }
 
 // notifyProfileErased notifies the subscribers of a user's profile that it is about to be deleted. It writes nothing.
 func notifyProfileErased(t *txn, s kernel.Scope) {
-	if card := loadCard(t, s); card.Pulse != 0 {
-		notifyFeed(t, s, FeedProfile, &card.Pulse, &Entry{})
+	if profile := loadProfile(t, s); profile.Pulse != 0 {
+		notifyFeed(t, s, FeedProfile, &profile.Pulse, &Entry{})
 	}
 }
 
 // notifyContactErased notifies a user, and the subscribers of their profile, that one of their contacts was erased.
-func tellContactErased(t *txn, app wire.AppID, id wire.UserID) {
+func notifyContactErased(t *txn, app wire.AppID, id wire.UserID) {
 	if t.AtLevel(11) {
 		u := t.user(app, id)
-		changeCard(t, u.scope, func(*Card) {})
-		u.tell(t, &Entry{Kind: EntryContact, Users: []wire.UserID{Erased}})
+		changeProfile(t, u.scope, func(*Card) {})
+		u.appendAndWrite(t, &Entry{Kind: EntryContact, Users: []wire.UserID{Erased}})
 	}
 }

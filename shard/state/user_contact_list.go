@@ -13,9 +13,9 @@ type Bond struct {
 	Asked   *FriendRequest `json:",omitempty"` // the other's pending request
 }
 
-func (b *Bond) fields(f *form) {
-	f.of(&b.Tie, &b.Reverse)
-	maybe(f, &b.Asked)
+func (b *Bond) fields(f *fieldCodec) {
+	f.values(&b.Tie, &b.Reverse)
+	nullableField(f, &b.Asked)
 }
 
 // Contact is the copy of a relationship in the user's slot, with the user's private notes about the other user.
@@ -28,9 +28,9 @@ type Contact struct {
 	Properties []Property `json:",omitempty"`
 }
 
-func (c *Contact) fields(f *form) {
-	f.of(&c.Version, &c.Bond, &c.Remark, &c.Properties)
-	several(f, &c.Labels)
+func (c *Contact) fields(f *fieldCodec) {
+	f.values(&c.Version, &c.Bond, &c.Remark, &c.Properties)
+	listField(f, &c.Labels)
 }
 
 func loadContact(r kernel.Reader, s kernel.Scope, other wire.UserID) Contact {
@@ -41,7 +41,7 @@ func loadContact(r kernel.Reader, s kernel.Scope, other wire.UserID) Contact {
 }
 
 // isFriendOrRequested reports whether the other user is a friend, or has a pending request from this user.
-func (c *Contact) wanted() bool { return c.Friend || c.Asks != nil }
+func (c *Contact) isFriendOrRequested() bool { return c.Friend || c.Asks != nil }
 
 // Relation is a bit set that describes a contact to the user. Its bits are stored, and must not change.
 type Relation uint64
@@ -66,7 +66,7 @@ func (b *Bond) Relation() (r Relation) {
 
 // applyRelationship stores a changed relationship in the user's slot. It reports false for an outdated or malformed
 // outbox row.
-func takeBond(t *txn, o *kernel.OutboxRow) bool {
+func applyRelationship(t *txn, o *kernel.OutboxRow) bool {
 	u := t.user(o.App, o.User)
 	c := loadContact(t, u.scope, o.By)
 	var now Bond
@@ -74,7 +74,7 @@ func takeBond(t *txn, o *kernel.OutboxRow) bool {
 		return false
 	}
 	was := c.Relation()
-	if c.Version, c.Bond = o.Version, now; !c.wanted() {
+	if c.Version, c.Bond = o.Version, now; !c.isFriendOrRequested() {
 		if c.Remark != "" && t.AtLevel(fanOutLevel) {
 			remarkChanged(t, u.scope, c.User)
 		}
@@ -94,17 +94,17 @@ func remarkChanged(t *txn, s kernel.Scope, other wire.UserID) {
 	}
 }
 
-func writeContact(t *txn, u *user, c *Contact, tell bool) (offset wire.Offset) {
+func writeContact(t *txn, u *user, c *Contact, notify bool) (offset wire.Offset) {
 	t.Put(listKey(u.scope, listContact, c.User), encodeRow(c))
-	changeCard(t, u.scope, func(*Card) {}) // the change may affect who can see the user's presence
-	if !tell {
+	changeProfile(t, u.scope, func(*Card) {}) // the change may affect who can see the user's presence
+	if !notify {
 		return 0
 	}
 	e := &Entry{Kind: EntryContact, Users: []wire.UserID{c.User}, Login: uint64(c.Relation())}
 	if c.Asked != nil {
 		e.Reason = c.Asked.Text
 	}
-	return u.tell(t, e)
+	return u.appendAndWrite(t, e)
 }
 
 // SetFriend changes a user's remark and properties for a friend, or for someone to whom they have sent a friend
@@ -117,17 +117,17 @@ type SetFriend struct {
 
 func (*SetFriend) Kind() kernel.Kind         { return kindSetFriend }
 func (c *SetFriend) Subject() kernel.Subject { return ofUser(c.User) }
-func (c *SetFriend) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *SetFriend) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *SetFriend) fields(f *form)          { f.of(&c.User, &c.Other, &c.Remark, &c.Properties) }
+func (c *SetFriend) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *SetFriend) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *SetFriend) fields(f *fieldCodec)    { f.values(&c.User, &c.Other, &c.Remark, &c.Properties) }
 
 func (c *SetFriend) apply(t *txn, h *kernel.Header) kernel.Result {
 	contact := loadContact(t, t.Scope, c.Other)
-	if !contact.wanted() {
+	if !contact.isFriendOrRequested() {
 		return kernel.Refuse(kernel.NotFound, "the user is no friend")
 	}
 	var fits bool
-	contact.Properties, fits = c.Properties.of(contact.Properties, maxMemberProperties)
+	contact.Properties, fits = c.Properties.applyTo(contact.Properties, maxMemberProperties)
 	if !fits || !setText(&contact.Remark, c.Remark, MaxPersonName) {
 		return kernel.Refuse(kernel.Limit, "want a remark of at most 256 bytes, and properties of 2 KiB")
 	}

@@ -17,9 +17,9 @@ type activeUsers struct {
 	Counts []uint32 // newest day first; at most ActiveDays
 }
 
-func (a *activeUsers) fields(f *form) {
-	f.of(&a.Day)
-	several(f, &a.Counts)
+func (a *activeUsers) fields(f *fieldCodec) {
+	f.values(&a.Day)
+	listField(f, &a.Counts)
 }
 
 // on returns the count of a day.

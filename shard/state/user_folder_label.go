@@ -16,9 +16,9 @@ type Label struct {
 	Name    string
 }
 
-func (l *Label) fields(f *form) {
-	f.of(&l.Number, &l.Friends)
-	short(f, &l.Name)
+func (l *Label) fields(f *fieldCodec) {
+	f.values(&l.Number, &l.Friends)
+	idField(f, &l.Name)
 }
 
 // Labels holds all of a user's labels.
@@ -27,9 +27,9 @@ type Labels struct {
 	All  []Label // the oldest first
 }
 
-func (l *Labels) fields(f *form) {
-	f.of(&l.Last)
-	several(f, &l.All)
+func (l *Labels) fields(f *fieldCodec) {
+	f.values(&l.Last)
+	listField(f, &l.All)
 }
 
 func loadLabels(r kernel.Reader, s kernel.Scope) (l Labels) {
@@ -77,27 +77,27 @@ type ChangeLabel struct {
 
 func (*ChangeLabel) Kind() kernel.Kind         { return kindChangeLabel }
 func (c *ChangeLabel) Subject() kernel.Subject { return ofUser(c.User) }
-func (c *ChangeLabel) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *ChangeLabel) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *ChangeLabel) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *ChangeLabel) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *ChangeLabel) fields(f *form) {
-	f.of(&c.User, &c.Friends, &c.Create, &c.Destroy)
-	short(f, &c.Name)
-	short(f, &c.Rename)
-	several(f, &c.Add)
-	several(f, &c.Remove)
+func (c *ChangeLabel) fields(f *fieldCodec) {
+	f.values(&c.User, &c.Friends, &c.Create, &c.Destroy)
+	idField(f, &c.Name)
+	idField(f, &c.Rename)
+	listField(f, &c.Add)
+	listField(f, &c.Remove)
 }
 
 func (c *ChangeLabel) apply(t *txn, h *kernel.Header) kernel.Result {
 	labels := loadLabels(t, t.Scope)
-	number, result := c.name(&labels)
+	number, result := c.updateLabels(&labels)
 	if result.Refusal != kernel.None {
 		return result
 	}
 	t.Put(listKey(t.Scope, listLabels, ""), encodeRow(&labels))
 	for i, subjects := range [...][]wire.UserID{c.Add, c.Remove} {
 		for _, subject := range subjects {
-			result.Users = append(result.Users, c.file(t, subject, func(numbers []uint32) []uint32 { return labels.with(numbers, number, i == 0) })...)
+			result.Users = append(result.Users, c.relabel(t, subject, func(numbers []uint32) []uint32 { return labels.with(numbers, number, i == 0) })...)
 		}
 	}
 	what := OwnFriendLists
@@ -106,14 +106,14 @@ func (c *ChangeLabel) apply(t *txn, h *kernel.Header) kernel.Result {
 			openChatList(t, t.Scope).close(t, "")
 		}
 	} else {
-		changeCard(t, t.Scope, func(*Card) {})
+		changeProfile(t, t.Scope, func(*Card) {})
 	}
-	result.Offset = t.user(h.App, c.User).tell(t, &Entry{Kind: EntrySettingsChanged, Actor: h.Actor, Tag: what})
+	result.Offset = t.user(h.App, c.User).appendAndWrite(t, &Entry{Kind: EntrySettingsChanged, Actor: h.Actor, Tag: what})
 	return result
 }
 
 // updateLabels creates, renames or deletes the command's label in l, and returns its number.
-func (c *ChangeLabel) name(l *Labels) (uint32, kernel.Result) {
+func (c *ChangeLabel) updateLabels(l *Labels) (uint32, kernel.Result) {
 	i := l.find(c.Friends, c.Name)
 	others := len(slices.DeleteFunc(slices.Clone(l.All), func(one Label) bool { return one.Friends != c.Friends }))
 	switch {
@@ -139,12 +139,12 @@ func (c *ChangeLabel) name(l *Labels) (uint32, kernel.Result) {
 }
 
 // relabel changes the labels of one chat or friend. It returns the refusal, if any.
-func (c *ChangeLabel) file(t *txn, subject wire.UserID, change func([]uint32) []uint32) []kernel.UserResult {
+func (c *ChangeLabel) relabel(t *txn, subject wire.UserID, change func([]uint32) []uint32) []kernel.UserResult {
 	if !c.Friends {
 		return changeChats(t, []wire.ConversationID{wire.ConversationID(subject)}, func(row *ChatRow) { row.Labels = change(row.Labels) }).Users
 	}
 	contact := loadContact(t, t.Scope, subject)
-	if !contact.wanted() {
+	if !contact.isFriendOrRequested() {
 		return []kernel.UserResult{{User: subject, Refusal: kernel.NotFound}}
 	}
 	contact.Labels = change(contact.Labels)
@@ -159,4 +159,4 @@ const (
 	OwnRequestsRead = "requests"
 )
 
-func (r *requestsRead) fields(f *form) { f.of(&r.Join, &r.Friend) }
+func (r *requestsRead) fields(f *fieldCodec) { f.values(&r.Join, &r.Friend) }

@@ -11,10 +11,10 @@ import (
 // relationship holds the friendship, friend requests and blocks between two users. It is stored in the slot of their
 // direct chat, even if that chat does not exist. So one command updates both sides, and a block applies from the next
 // message on. Each user's own slot gets a copy through the outbox.
-type bond struct{ Sides [2]side }
+type relationship struct{ Sides [2]relationshipSide }
 
 // relationshipSide is one user's half of a relationship.
-type side struct {
+type relationshipSide struct {
 	User wire.UserID
 	Tie
 }
@@ -35,28 +35,28 @@ type FriendRequest struct {
 	OneWay       bool
 }
 
-func (r *FriendRequest) fields(f *form) { f.of(&r.Text, &r.Source, &r.Asked, &r.OneWay) }
+func (r *FriendRequest) fields(f *fieldCodec) { f.values(&r.Text, &r.Source, &r.Asked, &r.OneWay) }
 
-func (t *Tie) fields(f *form) {
-	f.of(&t.Friend, &t.Since, &t.Source, &t.Blocks)
-	maybe(f, &t.Asks)
+func (t *Tie) fields(f *fieldCodec) {
+	f.values(&t.Friend, &t.Since, &t.Source, &t.Blocks)
+	nullableField(f, &t.Asks)
 }
 
-func (b *bond) fields(f *form) {
-	f.of(&b.Sides[0].User, &b.Sides[0].Tie, &b.Sides[1].User, &b.Sides[1].Tie)
+func (b *relationship) fields(f *fieldCodec) {
+	f.values(&b.Sides[0].User, &b.Sides[0].Tie, &b.Sides[1].User, &b.Sides[1].Tie)
 }
 
-func loadBond(r kernel.Reader, s kernel.Scope) (b bond) {
+func loadRelationship(r kernel.Reader, s kernel.Scope) (b relationship) {
 	var k keyBuffer
-	bondPool.load(r, s.Key(k[:0], tableBond), &b)
+	relationshipPool.load(r, s.Key(k[:0], tableBond), &b)
 	return b
 }
 
-func (b *bond) name(one, other wire.UserID) {
+func (b *relationship) setUsers(one, other wire.UserID) {
 	b.Sides[0].User, b.Sides[1].User = min(one, other), max(one, other)
 }
 
-func (b *bond) sides(user wire.UserID) (own, other *side) {
+func (b *relationship) sides(user wire.UserID) (own, other *relationshipSide) {
 	if b.Sides[1].User == user {
 		return &b.Sides[1], &b.Sides[0]
 	}
@@ -96,14 +96,14 @@ type Relate struct {
 
 func (*Relate) Kind() kernel.Kind         { return kindRelate }
 func (c *Relate) Subject() kernel.Subject { return ofConversation(PairOf(c.User, c.Other)) }
-func (c *Relate) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Relate) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *Relate) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Relate) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *Relate) fields(f *form) {
-	f.of(&c.User, &c.Other, &c.OneWay, &c.Text)
-	short(f, &c.Source)
-	below(f, &c.Deed, deedEnd)
-	below(f, &c.Befriend, befriendEnd)
+func (c *Relate) fields(f *fieldCodec) {
+	f.values(&c.User, &c.Other, &c.OneWay, &c.Text)
+	idField(f, &c.Source)
+	enumField(f, &c.Deed, deedEnd)
+	enumField(f, &c.Befriend, befriendEnd)
 }
 
 func (c *Relate) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -113,11 +113,11 @@ func (c *Relate) apply(t *txn, h *kernel.Header) kernel.Result {
 	if outboxFull(t, &conversation{scope: t.Scope}, []wire.UserID{c.User, c.Other}) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the users")
 	}
-	b := loadBond(t, t.Scope)
-	b.name(c.User, c.Other)
+	b := loadRelationship(t, t.Scope)
+	b.setUsers(c.User, c.Other)
 	was := b
 	own, other := b.sides(c.User)
-	if r := c.do(&own.Tie, &other.Tie, t.Stamp); r.Refusal != kernel.None {
+	if r := c.updateTies(&own.Tie, &other.Tie, t.Stamp); r.Refusal != kernel.None {
 		return r
 	}
 	result := kernel.Result{More: own.Asks != nil, Existed: b == was}
@@ -126,16 +126,16 @@ func (c *Relate) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	t.Put(t.Scope.Key(nil, tableBond), encodeRow(&b))
 	c.recordEvents(t, &was, &b)
-	result.Login = nextNote(t, t.Scope)
-	tellBond(t, result.RelationVersion(), own, other)
+	result.Login = nextNoteVersion(t, t.Scope)
+	sendRelationship(t, result.RelationVersion(), own, other)
 	if c.Deed != DeedPart || !mutant.On(mutant.OneSidedParting) { // a planted bug, see package mutant
-		tellBond(t, result.RelationVersion(), other, own)
+		sendRelationship(t, result.RelationVersion(), other, own)
 	}
 	return result
 }
 
 // recordEvents records people events for the changes on both sides, starting with the acting user.
-func (c *Relate) recordEvents(t *txn, before, after *bond) {
+func (c *Relate) recordEvents(t *txn, before, after *relationship) {
 	for _, user := range [...]wire.UserID{c.User, c.Other} {
 		was, _ := before.sides(user)
 		now, other := after.sides(user)
@@ -159,10 +159,10 @@ func (c *Relate) recordEvents(t *txn, before, after *bond) {
 	}
 }
 
-func (c *Relate) do(own, other *Tie, stamp int64) kernel.Result {
+func (c *Relate) updateTies(own, other *Tie, stamp int64) kernel.Result {
 	switch c.Deed {
 	case DeedAsk:
-		return c.ask(own, other, stamp)
+		return c.request(own, other, stamp)
 	case DeedAccept, DeedRefuse:
 		asked := other.Asks
 		if asked == nil {
@@ -175,7 +175,7 @@ func (c *Relate) do(own, other *Tie, stamp int64) kernel.Result {
 			}
 		}
 	case DeedPart:
-		return c.part(own, other)
+		return c.unfriend(own, other)
 	case DeedBlock:
 		*own, *other = Tie{Blocks: true}, Tie{Blocks: other.Blocks}
 	default:
@@ -184,7 +184,7 @@ func (c *Relate) do(own, other *Tie, stamp int64) kernel.Result {
 	return kernel.Result{}
 }
 
-func (c *Relate) ask(own, other *Tie, stamp int64) kernel.Result {
+func (c *Relate) request(own, other *Tie, stamp int64) kernel.Result {
 	switch {
 	case len(c.Text) > MaxPersonName:
 		return kernel.Refuse(kernel.Limit, "the text is too long")
@@ -206,7 +206,7 @@ func (c *Relate) ask(own, other *Tie, stamp int64) kernel.Result {
 	return kernel.Result{}
 }
 
-func (c *Relate) part(own, other *Tie) kernel.Result {
+func (c *Relate) unfriend(own, other *Tie) kernel.Result {
 	if !own.Friend && own.Asks == nil && (c.OneWay || !other.Friend) {
 		return kernel.Refuse(kernel.NotFound, "the user is no friend")
 	}
@@ -217,7 +217,7 @@ func (c *Relate) part(own, other *Tie) kernel.Result {
 }
 
 // sendRelationship sends one user's view of the relationship to their slot, through the outbox.
-func tellBond(t *txn, version uint64, to, about *side) {
+func sendRelationship(t *txn, version uint64, to, about *relationshipSide) {
 	n := Bond{Tie: to.Tie, Reverse: about.Friend, Asked: about.Asks}
 	t.Note(&kernel.OutboxRow{
 		OutboxRef:  kernel.OutboxRef{Kind: OutboxBond, App: t.Scope.App, Conversation: wire.ConversationID(t.Scope.Root), User: to.User, Version: version},

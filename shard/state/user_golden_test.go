@@ -46,7 +46,7 @@ func userRows() []struct {
 		{"will, version 2", willRow{Session: "s1", Node: "n1", Conversation: "tea", Body: []byte("bye"), NoteMore: kernel.NoteMore{ID: "w1", Mentions: []wire.UserID{"bob"}, MentionAll: true}}, rowOf(decodeWillRow)},
 		{"banned", bannedRow{Since: 1e12, By: "ann"}, rowOf(decodeBannedRow)},
 		{"place among broadcasts", placeRow(300), func(b []byte) (any, error) {
-			seq, err := decodePlace(b)
+			seq, err := decodeBroadcastCursor(b)
 			return placeRow(seq), err
 		}},
 		{"muted", mutedRow{Until: 1e12}, rowOf(decodeMutedRow)},
@@ -64,7 +64,7 @@ type keyOnly []byte
 // placeRow is the row of a place.
 type placeRow wire.Seq
 
-func (p placeRow) encode(b []byte) []byte { return appendPlace(b, wire.Seq(p)) }
+func (p placeRow) encode(b []byte) []byte { return appendBroadcastCursor(b, wire.Seq(p)) }
 
 func (k keyOnly) encode(b []byte) []byte { return append(b, k...) }
 

@@ -25,7 +25,7 @@ type LogRange struct {
 	After, Upto  wire.Offset
 }
 
-func (r *LogRange) fields(f *form) { f.of(&r.Conversation, &r.After, &r.Upto) }
+func (r *LogRange) fields(f *fieldCodec) { f.values(&r.Conversation, &r.After, &r.Upto) }
 
 func (d *chatList) inboxKey(number uint64) []byte {
 	return binary.BigEndian.AppendUint64(listKey(d.scope, listInbox, ""), number)
@@ -81,12 +81,12 @@ type AdvanceInbox struct {
 
 func (*AdvanceInbox) Kind() kernel.Kind         { return kindAdvanceInbox }
 func (c *AdvanceInbox) Subject() kernel.Subject { return ofUser(c.User) }
-func (c *AdvanceInbox) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *AdvanceInbox) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *AdvanceInbox) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *AdvanceInbox) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *AdvanceInbox) fields(f *form) {
-	f.of(&c.User)
-	several(f, &c.Chats)
+func (c *AdvanceInbox) fields(f *fieldCodec) {
+	f.values(&c.User)
+	listField(f, &c.Chats)
 }
 
 func (c *AdvanceInbox) apply(t *txn, _ *kernel.Header) kernel.Result { //nolint:unparam // it implements Command

@@ -33,7 +33,7 @@ func loadUserHead(r kernel.Reader, s kernel.Scope) userHead {
 	}
 	if b == nil {
 		var h userHead
-		h.skip(beginOf(r, s.Slot))
+		h.skip(startOffsetOf(r, s.Slot))
 		return h
 	}
 	h, err := decodeUserHead(b)
@@ -50,7 +50,7 @@ func (u *user) write(t *txn) {
 }
 
 // appendAndWrite appends an entry to the user log, and writes the head.
-func (u *user) tell(t *txn, e *Entry) wire.Offset {
+func (u *user) appendAndWrite(t *txn, e *Entry) wire.Offset {
 	defer u.write(t)
 	return u.append(t, e)
 }

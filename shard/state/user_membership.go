@@ -11,7 +11,7 @@ import (
 
 // applyMembership records a join or a leave in the user's slot. It reports false for a duplicate or outdated outbox
 // row.
-func takeMembership(t *txn, o *kernel.OutboxRow) bool {
+func applyMembership(t *txn, o *kernel.OutboxRow) bool {
 	u := t.user(o.App, o.User)
 	key := u.scope.Name(nil, tableMembership, string(o.Conversation))
 	var old membershipRow
@@ -43,7 +43,7 @@ func takeMembership(t *txn, o *kernel.OutboxRow) bool {
 		u.write(t)
 	}
 	t.Put(key, row.encode(nil))
-	joinedAt(t, u.scope, o.Conversation, row.Joined)
+	setChatMembership(t, u.scope, o.Conversation, row.Joined)
 	return true
 }
 

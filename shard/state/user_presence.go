@@ -27,22 +27,22 @@ type PresenceMove struct {
 	Move Move
 }
 
-func (m *PresenceMove) fields(f *form) {
-	f.of(&m.User)
-	below(f, &m.Move, moveEnd)
+func (m *PresenceMove) fields(f *fieldCodec) {
+	f.values(&m.User)
+	enumField(f, &m.Move, moveEnd)
 }
 
 // signOutWindowMillis is the longest time between a sign-out and going offline for which the sign-out counts as the
 // cause.
-const goodbyeMillis = 15_000
+const signOutWindowMillis = 15_000
 
 // MovePresence records presence changes of an app's users in one shard.
 type MovePresence struct{ Moves []PresenceMove }
 
 func (*MovePresence) Kind() kernel.Kind        { return kindMovePresence }
-func (c *MovePresence) Append(b []byte) []byte { return appendForm(b, c) }
-func (c *MovePresence) Decode(in *bin.Reader)  { readForm(in, c) }
-func (c *MovePresence) fields(f *form)         { several(f, &c.Moves) }
+func (c *MovePresence) Append(b []byte) []byte { return appendFields(b, c) }
+func (c *MovePresence) Decode(in *bin.Reader)  { readFields(in, c) }
+func (c *MovePresence) fields(f *fieldCodec)   { listField(f, &c.Moves) }
 
 func (c *MovePresence) Subject() kernel.Subject {
 	if len(c.Moves) == 0 {
@@ -72,19 +72,19 @@ func (m Move) apply(t *txn, s kernel.Scope) {
 	case m == MoveCame && !online:
 		t.Put(key, marker())
 		t.recordPeopleEvent(s, &peopleevent.Event{Type: peopleevent.UserOnline, User: wire.UserID(s.Root)})
-		changeCard(t, s, func(c *Card) {
+		changeProfile(t, s, func(c *Card) {
 			c.Seen, c.Away, c.Goodbye = t.Stamp, true, 0
 			c.endStatus()
 		})
 	case m == MoveWent && online:
 		t.Delete(key)
 		t.recordPeopleEvent(s, &peopleevent.Event{Type: peopleevent.UserOffline, User: wire.UserID(s.Root)})
-		changeCard(t, s, func(c *Card) {
-			c.Seen, c.Away = t.Stamp, t.Stamp-c.Goodbye > goodbyeMillis
+		changeProfile(t, s, func(c *Card) {
+			c.Seen, c.Away = t.Stamp, t.Stamp-c.Goodbye > signOutWindowMillis
 			c.endStatus()
 		})
-	case m == MoveGoodbye && (online || t.Stamp-loadCard(t, s).Seen <= goodbyeMillis):
-		changeCard(t, s, func(c *Card) { c.Goodbye, c.Away = t.Stamp, online })
+	case m == MoveGoodbye && (online || t.Stamp-loadProfile(t, s).Seen <= signOutWindowMillis):
+		changeProfile(t, s, func(c *Card) { c.Goodbye, c.Away = t.Stamp, online })
 	}
 }
 

@@ -24,9 +24,9 @@ func (s People) Persons(app wire.AppID, reader wire.UserID, users []wire.UserID,
 	all := make([]Person, len(users))
 	for i, user := range users {
 		sc := userScope(app, user)
-		p := Person{User: user, Card: loadCard(v, sc), Online: getRow(v, sc.Key(k[:0], tableOnline)) != nil}
+		p := Person{User: user, Card: loadProfile(v, sc), Online: getRow(v, sc.Key(k[:0], tableOnline)) != nil}
 		p.Erased = !p.Online && isVacant(v, sc, &p.Card)
-		p.NextPulse = beginOf(v, sc.Slot) + wire.Offset(p.Pulse) + 1
+		p.NextPulse = startOffsetOf(v, sc.Slot) + wire.Offset(p.Pulse) + 1
 		if reader != "" && reader != user {
 			c, audience := loadContact(v, sc, reader), max(widest, p.Audience)
 			p.Private = c.Blocks || audience == AudienceNobody || audience == AudienceFriends && !c.Friend

@@ -51,25 +51,25 @@ type Card struct {
 
 func (c *Card) isExtended() bool { return c.StatusLasts }
 
-func (c *Card) fields(f *form) {
-	f.of(&c.Pulse, &c.Name, &c.Avatar, &c.Properties, &c.Barred, &c.Updated, &c.Seen, &c.Away, &c.Goodbye, &c.Status)
-	below(f, &c.Befriend, befriendEnd)
-	below(f, &c.Audience, audienceEnd)
+func (c *Card) fields(f *fieldCodec) {
+	f.values(&c.Pulse, &c.Name, &c.Avatar, &c.Properties, &c.Barred, &c.Updated, &c.Seen, &c.Away, &c.Goodbye, &c.Status)
+	enumField(f, &c.Befriend, befriendEnd)
+	enumField(f, &c.Audience, audienceEnd)
 	if f.extended {
-		f.of(&c.StatusLasts)
+		f.values(&c.StatusLasts)
 	}
 }
 
-func loadCard(r kernel.Reader, s kernel.Scope) (c Card) {
+func loadProfile(r kernel.Reader, s kernel.Scope) (c Card) {
 	var k keyBuffer
-	cardPool.load(r, s.Key(k[:0], tableCard), &c)
+	profilePool.load(r, s.Key(k[:0], tableCard), &c)
 	return c
 }
 
 // changeProfile changes a user's profile, and notifies its subscribers.
-func changeCard(t *txn, s kernel.Scope, how func(*Card)) {
-	c := loadCard(t, s)
-	how(&c)
+func changeProfile(t *txn, s kernel.Scope, update func(*Card)) {
+	c := loadProfile(t, s)
+	update(&c)
 	e := &Entry{}
 	if t.AtLevel(fanOutLevel) {
 		e.Face = &c.Face
@@ -92,34 +92,34 @@ type SetProfile struct {
 
 func (*SetProfile) Kind() kernel.Kind         { return kindSetProfile }
 func (c *SetProfile) Subject() kernel.Subject { return ofUser(c.User) }
-func (c *SetProfile) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *SetProfile) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *SetProfile) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *SetProfile) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *SetProfile) fields(f *form) {
-	f.of(&c.User, &c.Name, &c.Avatar, &c.Properties)
-	below(f, &c.Befriend, befriendEnd+1)
-	below(f, &c.Audience, audienceEnd+1)
-	below(f, &c.Barred, SwitchOff+1)
+func (c *SetProfile) fields(f *fieldCodec) {
+	f.values(&c.User, &c.Name, &c.Avatar, &c.Properties)
+	enumField(f, &c.Befriend, befriendEnd+1)
+	enumField(f, &c.Audience, audienceEnd+1)
+	enumField(f, &c.Barred, SwitchOff+1)
 }
 
 func (c *SetProfile) apply(t *txn, h *kernel.Header) kernel.Result {
 	if c.Barred != SwitchKeep && h.Actor != "" {
 		return kernel.Refuse(kernel.Forbidden, "only the app bars users")
 	}
-	card := loadCard(t, t.Scope)
+	profile := loadProfile(t, t.Scope)
 	var fits bool
-	card.Properties, fits = c.Properties.of(card.Properties, maxProfileProperties)
-	if !fits || !setText(&card.Name, c.Name, MaxPersonName) || !setText(&card.Avatar, c.Avatar, maxAvatarBytes) {
+	profile.Properties, fits = c.Properties.applyTo(profile.Properties, maxProfileProperties)
+	if !fits || !setText(&profile.Name, c.Name, MaxPersonName) || !setText(&profile.Avatar, c.Avatar, maxAvatarBytes) {
 		return kernel.Refuse(kernel.Limit, "want a name of at most 256 bytes, an avatar of 512, and properties of 4 KiB")
 	}
 	if c.Befriend != 0 {
-		card.Befriend = c.Befriend - 1
+		profile.Befriend = c.Befriend - 1
 	}
 	if c.Audience != 0 {
-		card.Audience = c.Audience - 1
+		profile.Audience = c.Audience - 1
 	}
-	card.Barred, card.Updated = c.Barred.of(card.Barred), max(t.Stamp, card.Updated+1)
-	changeCard(t, t.Scope, func(to *Card) { *to = card })
+	profile.Barred, profile.Updated = c.Barred.of(profile.Barred), max(t.Stamp, profile.Updated+1)
+	changeProfile(t, t.Scope, func(to *Card) { *to = profile })
 	t.recordPeopleEvent(t.Scope, &peopleevent.Event{Type: peopleevent.UserUpdated, User: c.User, By: h.Actor})
-	return kernel.Result{Offset: t.user(h.App, c.User).tell(t, &Entry{Kind: EntryProfile, Actor: h.Actor}), Timestamp: card.Updated}
+	return kernel.Result{Offset: t.user(h.App, c.User).appendAndWrite(t, &Entry{Kind: EntryProfile, Actor: h.Actor}), Timestamp: profile.Updated}
 }

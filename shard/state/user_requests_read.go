@@ -25,11 +25,11 @@ func (*ReadRequests) Kind() kernel.Kind { return kindReadRequests }
 
 func (c *ReadRequests) Subject() kernel.Subject { return ofUser(c.User) }
 
-func (c *ReadRequests) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *ReadRequests) Append(b []byte) []byte { return appendFields(b, c) }
 
-func (c *ReadRequests) Decode(in *bin.Reader) { readForm(in, c) }
+func (c *ReadRequests) Decode(in *bin.Reader) { readFields(in, c) }
 
-func (c *ReadRequests) fields(f *form) { f.of(&c.User, &c.Join, &c.Friend) }
+func (c *ReadRequests) fields(f *fieldCodec) { f.values(&c.User, &c.Join, &c.Friend) }
 
 func (c *ReadRequests) apply(t *txn, h *kernel.Header) kernel.Result {
 	read := loadRequestsRead(t, t.Scope)
@@ -40,5 +40,5 @@ func (c *ReadRequests) apply(t *txn, h *kernel.Header) kernel.Result {
 		read.Friend = t.Stamp
 	}
 	t.Put(listKey(t.Scope, listRead, ""), encodeRow(&read))
-	return kernel.Result{Offset: t.user(h.App, c.User).tell(t, &Entry{Kind: EntrySettingsChanged, Actor: h.Actor, Tag: OwnRequestsRead})}
+	return kernel.Result{Offset: t.user(h.App, c.User).appendAndWrite(t, &Entry{Kind: EntrySettingsChanged, Actor: h.Actor, Tag: OwnRequestsRead})}
 }

@@ -20,13 +20,13 @@ func (*SetStatus) Kind() kernel.Kind { return kindSetStatus }
 
 func (c *SetStatus) Subject() kernel.Subject { return ofUser(c.User) }
 
-func (c *SetStatus) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *SetStatus) Append(b []byte) []byte { return appendFields(b, c) }
 
-func (c *SetStatus) Decode(in *bin.Reader) { readForm(in, c) }
+func (c *SetStatus) Decode(in *bin.Reader) { readFields(in, c) }
 
-func (c *SetStatus) fields(f *form) {
-	if f.of(&c.User, &c.Status); f.hasTail(c.Lasting) {
-		f.of(&c.Lasting)
+func (c *SetStatus) fields(f *fieldCodec) {
+	if f.values(&c.User, &c.Status); f.hasTail(c.Lasting) {
+		f.values(&c.Lasting)
 	}
 }
 
@@ -39,7 +39,7 @@ func (c *SetStatus) apply(t *txn, h *kernel.Header) kernel.Result {
 	case isErased(t, t.Scope): // writing a profile would bring the id back into use
 		return kernel.Refuse(kernel.NotFound, "the user was erased")
 	}
-	changeCard(t, t.Scope, func(card *Card) { card.Status, card.StatusLasts = c.Status, c.Lasting && c.Status != "" })
+	changeProfile(t, t.Scope, func(profile *Card) { profile.Status, profile.StatusLasts = c.Status, c.Lasting && c.Status != "" })
 	t.recordPeopleEvent(t.Scope, &peopleevent.Event{Type: peopleevent.UserStatus, User: c.User, By: h.Actor})
 	return kernel.Result{Timestamp: t.Stamp}
 }
