@@ -11,11 +11,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DeleteApp deletes all rows of the header's app in some slots. A slot is emptied at once, because
-// its rows refer to each other: a timer must never find half a conversation.
+// DeleteApp deletes all rows of the header's app in some slots. Each slot is emptied by a single command, because its
+// rows refer to each other: a timer must never find half a conversation.
 type DeleteApp struct {
 	Slots []wire.Slot
-	// UnlessData refuses the command with [kernel.Forbidden] if one of the rows [IsData].
+	// UnlessData refuses the command with [kernel.Forbidden] if [IsData] is true for any of the rows.
 	UnlessData bool
 }
 
@@ -52,14 +52,14 @@ func (c *DeleteApp) apply(t *txn, h *kernel.Header) kernel.Result {
 			return kernel.Refuse(kernel.Forbidden, "the app has data")
 		}
 	}
-	if t.told != nil && outlet.PeopleTypes(t.Txn, h.App) != 0 { // a restore keeps the sink, which must store its types again
-		t.told.Outlets = append(t.told.Outlets, OutletMoved{App: h.App, Name: peopleevent.SinkName, Decided: true})
+	if t.report != nil && outlet.PeopleTypes(t.Txn, h.App) != 0 { // a restore keeps the sink, which must store its types again
+		t.report.Outlets = append(t.report.Outlets, OutletMoved{App: h.App, Name: peopleevent.SinkName, Decided: true})
 	}
 	t.DropCaches()
 	t.conversations.Clear()
 	t.members.Clear()
 	t.invalidate(h.App, "", 0)
-	t.pastGrew = true // empties the cache of the apps' messages
+	t.appMessagesStale = true // empties the cache of the apps' messages
 	for _, slot := range c.Slots {
 		for table := range appTables {
 			t.reportDeleted(slot, table, h.App)
@@ -88,28 +88,28 @@ func (t *txn) hasData(slot wire.Slot, app wire.AppID) (found bool) {
 	return found
 }
 
-// reportDeleted reports the conversations or objects in a table, so that the indexes drop them.
+// reportDeleted reports the conversations or objects in a table to the Applied hook, so that the indexes drop them.
 func (t *txn) reportDeleted(slot wire.Slot, table byte, app wire.AppID) {
-	if t.told == nil {
+	if t.report == nil {
 		return
 	}
 	t.ScanApp(slot, table, app, func(key, _ []byte) bool {
 		if table == tableHead {
 			o, _ := OwnerOf(key)
-			(&conversation{scope: conversationScope(app, o.Conversation)}).tellChanged(t)
+			(&conversation{scope: conversationScope(app, o.Conversation)}).reportChanged(t)
 			return true
 		}
 		object, ok := document.KeyOfRow(key)
 		if ok {
-			t.told.Documents = append(t.told.Documents, object)
+			t.report.Documents = append(t.report.Documents, object)
 		}
 		return ok
 	})
 }
 
-// IsData reports whether a row of an app is more than a trace of a sign-in or of event delivery.
-// Clients reconnect to a rebuilt cluster before it is restored, so an app with only such traces
-// counts as empty. [DeleteApp] depends on the answer, so changing it needs a format level.
+// IsData reports whether a row holds real data of an app, and not just bookkeeping of sign-ins or event delivery.
+// Clients reconnect to a rebuilt cluster before it is restored, so an app with only such bookkeeping counts as empty.
+// [DeleteApp] depends on the result, so changing it needs a new format level.
 func IsData(key, value []byte) bool {
 	o, _ := OwnerOf(key)
 	if o.Timer || o.Pass() == 0 {

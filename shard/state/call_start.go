@@ -15,27 +15,27 @@ type StartCall struct {
 	CallOptions
 
 	Conversation  wire.ConversationID
-	Users         []wire.UserID // none: all other members
+	Users         []wire.UserID // empty: all other members
 	TimeoutMillis int64
 	Rules         PairRules
 
 	// These need format level 18.
-	Face     Face          `json:",omitzero"`  // of the caller
-	Blockers []wire.UserID `json:",omitempty"` // invitees who block the caller, as the node has read it
+	Face     Face          `json:",omitzero"`  // the caller's name and avatar
+	Blockers []wire.UserID `json:",omitempty"` // invitees who blocked the caller when the node checked
 }
 
 func (*StartCall) Kind() kernel.Kind         { return kindStartCall }
 func (c *StartCall) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *StartCall) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *StartCall) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *StartCall) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *StartCall) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *StartCall) fields(f *form) {
-	f.of(&c.Conversation, &c.CallOptions, &c.TimeoutMillis)
-	several(f, &c.Users)
-	below(f, &c.Rules, pairRulesEnd)
+func (c *StartCall) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.CallOptions, &c.TimeoutMillis)
+	listField(f, &c.Users)
+	enumField(f, &c.Rules, pairRulesEnd)
 	if f.hasTail(c.Face != Face{} || len(c.Blockers) > 0) {
-		f.of(&c.Face.Name, &c.Face.Avatar)
-		several(f, &c.Blockers)
+		f.values(&c.Face.Name, &c.Face.Avatar)
+		listField(f, &c.Blockers)
 	}
 }
 
@@ -44,9 +44,9 @@ func (c *StartCall) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := c.check(t, conv); r.Refusal != kernel.None {
 		return r
 	}
-	blocked, dropped := estranged(t, conv.scope, h.Actor, c.Rules)
+	blocked, dropped := directChatRefusal(t, conv.scope, h.Actor, c.Rules)
 	if blocked != kernel.None && !dropped {
-		return refuseEstranged(blocked)
+		return refuseDirectChat(blocked)
 	}
 	users, r := c.invitees(t, conv)
 	if r.Refusal != kernel.None {
@@ -59,10 +59,10 @@ func (c *StartCall) apply(t *txn, h *kernel.Header) kernel.Result {
 	for _, user := range users {
 		call.Invitees = append(call.Invitees, Invitee{User: user, State: CallRinging, Blocked: slices.Contains(c.Blockers, user)})
 	}
-	if r := checkRoomForCall(t, conv, call.notified(users)); r.Refusal != kernel.None {
+	if r := checkCallLimits(t, conv, call.notified(users)); r.Refusal != kernel.None {
 		return r
 	}
-	if r := conv.passSlowMode(t, h.Actor); r.Refusal != kernel.None {
+	if r := conv.enforceSlowMode(t, h.Actor); r.Refusal != kernel.None {
 		return r
 	}
 	t.SetTimer(call.Deadline, timerCall, callKey(conv.scope, true, call.ID))
@@ -74,7 +74,7 @@ func (c *StartCall) check(t *txn, conv *conversation) kernel.Result {
 	if r := conv.live(t.Stamp); r != kernel.None {
 		return kernel.Refuse(r, "")
 	}
-	switch p, r := &conv.info.Policy, conv.speechOf(t, t.Header.Actor); {
+	switch p, r := &conv.info.Policy, conv.maySpeak(t, t.Header.Actor); {
 	case r != kernel.None:
 		return conv.refuseSpeech(t, r)
 	case t.Header.Actor == "", !p.Members, p.Preset == PresetRoom, p.Preset == PresetSystem:
@@ -91,7 +91,7 @@ func (c *StartCall) check(t *txn, conv *conversation) kernel.Result {
 func (c *StartCall) invitees(t *txn, conv *conversation) ([]wire.UserID, kernel.Result) {
 	users := slices.Clone(distinct(c.Users))
 	if len(users) == 0 {
-		users = conv.someMembers(t, MaxInvitees+2) // with the caller, one too many
+		users = conv.someMembers(t, MaxInvitees+2) // the caller, the limit, and one more to detect an excess
 	}
 	switch users = slices.DeleteFunc(users, func(u wire.UserID) bool { return u == t.Header.Actor }); {
 	case len(users) == 0:
@@ -107,8 +107,9 @@ func (c *StartCall) invitees(t *txn, conv *conversation) ([]wire.UserID, kernel.
 	return users, kernel.Result{}
 }
 
-// checkRoomForCall refuses one more call of the actor if too many ring, or if the users cannot be notified now.
-func checkRoomForCall(t *txn, conv *conversation, users []wire.UserID) kernel.Result {
+// checkCallLimits refuses a new call by the actor if too many calls are ringing, or if the users cannot be notified
+// now.
+func checkCallLimits(t *txn, conv *conversation, users []wire.UserID) kernel.Result {
 	ringing, own := ringingCalls(t, conv.scope), 0
 	for _, call := range ringing {
 		if call.Caller == t.Header.Actor {
@@ -118,15 +119,15 @@ func checkRoomForCall(t *txn, conv *conversation, users []wire.UserID) kernel.Re
 	if len(ringing) >= maxRinging || own >= maxRingingPerCaller {
 		return kernel.Refuse(kernel.Limit, "too many calls are ringing in this conversation: cancel one, or wait")
 	}
-	behind := func(user wire.UserID) bool { return len(undeliveredCalls(t, conv, user)) >= maxUndeliveredCalls }
-	if outboxFull(t, conv, users) || slices.ContainsFunc(users, behind) {
+	backlogged := func(user wire.UserID) bool { return len(undeliveredCalls(t, conv, user)) >= maxUndeliveredCalls }
+	if outboxFull(t, conv, users) || slices.ContainsFunc(users, backlogged) {
 		return kernel.Refuse(kernel.Backlogged, "too many notifications wait for the members")
 	}
 	return kernel.Result{}
 }
 
-// newCallID returns a UUID of version 8, because CallKit names calls by UUIDs. It is unique across
-// apps, so it can also name a room on a media server that they share.
+// newCallID returns a version 8 UUID, because CallKit identifies calls by UUID. It is unique across apps, so it can
+// also name a room on a media server that several apps share.
 func newCallID(conv *conversation, stamp int64) string {
 	sum := sha256.Sum256(bin.AppendVarint(conv.scope.Number(nil, tableCall, uint64(conv.head.offset)), stamp))
 	sum[6], sum[8] = sum[6]&0x0f|0x80, sum[8]&0x3f|0x80

@@ -7,23 +7,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Founding is what a new conversation has beside its preset.
+// Founding holds the optional settings of a new conversation, beyond its preset.
 type Founding struct {
-	Template Template // none: the preset's policy
+	Template Template // 0: use the preset's policy
 	Change   PolicyChange
-	Owner    wire.UserID // of the app: who owns it
+	Owner    wire.UserID // the owner, if the app creates the conversation
 	Managers []wire.UserID
 
 	// Defaults are the app's changes to the template, which Change overrides. They need format level 22.
 	Defaults *PolicyChange `json:",omitempty"`
 }
 
-func (n *Founding) fields(f *form) {
-	below(f, &n.Template, TemplatePair)
-	f.of(&n.Change, &n.Owner)
-	several(f, &n.Managers)
+func (n *Founding) fields(f *fieldCodec) {
+	enumField(f, &n.Template, TemplatePair)
+	f.values(&n.Change, &n.Owner)
+	listField(f, &n.Managers)
 	if f.in == nil && n.Defaults != nil {
-		f.of(&n.Change.SlowMillis)
+		f.values(&n.Change.SlowMillis)
 	} else {
 		n.Change.slowModeField(f)
 	}
@@ -31,11 +31,11 @@ func (n *Founding) fields(f *form) {
 		if f.in != nil {
 			n.Defaults = new(PolicyChange)
 		}
-		f.of(n.Defaults, &n.Defaults.SlowMillis)
+		f.values(n.Defaults, &n.Defaults.SlowMillis)
 	}
 }
 
-// policy returns the policy of the new conversation instead of the preset's, or refuses.
+// policy returns the new conversation's policy, which replaces the preset's policy p, or a refusal.
 func (n *Founding) policy(c *CreateConversation, p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	if n.Template != 0 {
 		p = n.Template.policy()
@@ -48,36 +48,36 @@ func (n *Founding) policy(c *CreateConversation, p Policy, actor wire.UserID) (P
 	case actor != "" && p.Who(MayConfigure) == WhoApp:
 		return p, kernel.Refuse(kernel.Forbidden, "only the app chooses the policy of such a conversation")
 	}
-	p, r := n.changed(p, actor)
+	p, r := n.applyChanges(p, actor)
 	if r.Refusal == kernel.None && len(n.Managers) > 0 && !p.Has(FeatureManagers) {
 		r = kernel.Refuse(kernel.Invalid, "this conversation has no managers")
 	}
 	return p, r
 }
 
-// changed applies the defaults with the app's rights, and then the creator's change with theirs.
-func (n *Founding) changed(p Policy, actor wire.UserID) (Policy, kernel.Result) {
+// applyChanges applies Defaults with the app's permissions, and then Change with the creator's.
+func (n *Founding) applyChanges(p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	if n.Defaults != nil {
 		var r kernel.Result
-		if p, r = n.Defaults.of(p, ""); r.Refusal != kernel.None {
+		if p, r = n.Defaults.applyTo(p, ""); r.Refusal != kernel.None {
 			return p, r
 		}
 		if actor != "" && p.Who(MayConfigure) == WhoApp && (!n.Change.onlyJoin() || n.Change.Join != 0) {
 			return p, kernel.Refuse(kernel.Forbidden, "only the app changes the policy of this type of group: leave out the policy")
 		}
 	}
-	return n.Change.of(p, actor)
+	return n.Change.applyTo(p, actor)
 }
 
 // CheckDefaults returns why a change cannot be [Founding.Defaults] for the template, or nil.
 func (t Template) CheckDefaults(c *PolicyChange) error {
-	if _, r := c.of(t.policy(), ""); r.Refusal != kernel.None {
+	if _, r := c.applyTo(t.policy(), ""); r.Refusal != kernel.None {
 		return &kernel.RefusedError{Refusal: r.Refusal, Text: r.Text}
 	}
 	return nil
 }
 
-// members returns who is to be in it from the start.
+// members returns the initial members: the owner, the managers and the others.
 func (n *Founding) members(p *Policy, others []wire.UserID) []wire.UserID {
 	if n.Owner != "" && p.Members {
 		return slices.Concat([]wire.UserID{n.Owner}, n.Managers, others)
@@ -85,7 +85,7 @@ func (n *Founding) members(p *Policy, others []wire.UserID) []wire.UserID {
 	return slices.Concat(n.Managers, others)
 }
 
-// creator returns who owns a new conversation; empty: nobody.
+// creator returns the owner of the new conversation, or "" if it has none.
 func (c *CreateConversation) creator(actor wire.UserID) wire.UserID {
 	if c.More != nil && actor == "" {
 		return c.More.Owner
@@ -93,8 +93,8 @@ func (c *CreateConversation) creator(actor wire.UserID) wire.UserID {
 	return actor
 }
 
-// rank returns what a user is in a new conversation.
-func (c *CreateConversation) rank(conv *conversation, user wire.UserID) Role {
+// initialRole returns a user's role in the new conversation, and counts a manager in its head.
+func (c *CreateConversation) initialRole(conv *conversation, user wire.UserID) Role {
 	switch {
 	case user == conv.info.Creator:
 		return RoleOwner
@@ -106,8 +106,8 @@ func (c *CreateConversation) rank(conv *conversation, user wire.UserID) Role {
 	}
 }
 
-// begin begins what a conversation with a charter has from the start.
-func (n *Founding) begin(t *txn, conv *conversation) {
+// setUp initializes the directory entry, the retention flag and the chat list updates of a new conversation.
+func (n *Founding) setUp(t *txn, conv *conversation) {
 	conv.updateDirectory(t, false)
 	if n.Change.RetentionMillis != nil || n.Defaults != nil && n.Defaults.RetentionMillis != nil || n.Template == TemplateLive {
 		conv.head.flags |= headRetains

@@ -10,20 +10,19 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// An edit is a conversation's name and properties while an update changes them.
+// An edit is a working copy of a conversation's name and properties during an update.
 type edit struct {
 	name       string
 	properties []Property
-	docs       map[string]any // decoded values of properties; of one that is not there, absent
-	touched    [][]string     // what was changed, as keys from the property's name on
-	named      bool           // the name was
+	docs       map[string]any // decoded values of the changed properties; absent{} for a deleted one
+	touched    [][]string     // the changed paths, each split into the property's name and its keys
+	renamed    bool           // the name was set
 }
 
-// absent stands for the value of a property that is not there.
+// absent is the value of a deleted property in edit.docs.
 type absent struct{}
 
-// namePath is the path of the name. A property of this name cannot be reached by
-// operations.
+// namePath is the path of the conversation's name. So a [Change] cannot address a property called "name".
 const namePath = "name"
 
 var (
@@ -35,8 +34,8 @@ func newEdit(info *Info) *edit {
 	return &edit{name: info.Name, properties: info.Properties, docs: map[string]any{}}
 }
 
-// all does everything that an update asks for, or refuses.
-func (e *edit) all(c *UpdateConversation) kernel.Result {
+// applyAll applies all changes of an update, or returns a refusal.
+func (e *edit) applyAll(c *UpdateConversation) kernel.Result {
 	values := 0
 	for i := range c.Changes {
 		values += len(c.Changes[i].Value)
@@ -45,7 +44,7 @@ func (e *edit) all(c *UpdateConversation) kernel.Result {
 		return kernel.Refuse(kernel.Limit, "the change is too large")
 	}
 	if c.SetName {
-		e.name, e.named = c.Name, true
+		e.name, e.renamed = c.Name, true
 	}
 	if len(c.Set)+len(c.Unset) > 0 {
 		e.properties = changedProperties(e.properties, c.Set, c.Unset)
@@ -54,7 +53,7 @@ func (e *edit) all(c *UpdateConversation) kernel.Result {
 		e.touched = append(e.touched, []string{p.Name})
 	}
 	for i := range c.Changes {
-		if err := e.do(&c.Changes[i]); err != nil {
+		if err := e.applyOne(&c.Changes[i]); err != nil {
 			return kernel.Refuse(kernel.Invalid, err.Error())
 		}
 	}
@@ -64,8 +63,8 @@ func (e *edit) all(c *UpdateConversation) kernel.Result {
 	return checkInfo(e.name, e.properties)
 }
 
-// do does one operation.
-func (e *edit) do(c *Change) error {
+// applyOne applies one operation.
+func (e *edit) applyOne(c *Change) error {
 	keys := strings.Split(c.Path, ".")
 	if len(c.Path) > maxChangePath || slices.Contains(keys, "") {
 		return errChangePath
@@ -87,12 +86,12 @@ func (e *edit) do(c *Change) error {
 	if err != nil {
 		return err
 	}
-	changed, there, err := jsonop.Apply(old, present, keys[1:], c.Op, value)
+	changed, exists, err := jsonop.Apply(old, present, keys[1:], c.Op, value)
 	if err != nil {
 		return err
 	}
 	e.docs[keys[0]] = absent{}
-	if there {
+	if exists {
 		e.docs[keys[0]] = changed
 	}
 	e.touched = append(e.touched, keys)
@@ -104,11 +103,11 @@ func (e *edit) rename(op ChangeOp, value any) error {
 	if op != ChangeDelete && (op != ChangeSet || !ok) {
 		return errChangeName
 	}
-	e.name, e.named = name, true
+	e.name, e.renamed = name, true
 	return nil
 }
 
-// doc returns a property's value as it is by now.
+// doc returns a property's current value, including the operations applied so far.
 func (e *edit) doc(name string) (value any, present bool, err error) {
 	if v, ok := e.docs[name]; ok {
 		_, gone := v.(absent)
@@ -122,7 +121,7 @@ func (e *edit) doc(name string) (value any, present bool, err error) {
 	return value, err == nil, err
 }
 
-// encode writes the values that operations have changed back.
+// encode writes the values that operations have changed back to e.properties.
 func (e *edit) encode() error {
 	var set []Property
 	var unset []string
@@ -143,18 +142,17 @@ func (e *edit) encode() error {
 	return nil
 }
 
-// changed is the JSON object that tells what was touched: what is there now, at
-// its place. What was deleted is absent, and so is what is no JSON, except that
-// the removed properties are null.
+// changed returns a JSON object that has the current value of each changed path. It omits deleted values and values
+// that are not JSON, except that the properties in removed appear as null.
 func (e *edit) changed(removed []string) ([]byte, error) {
-	told := map[string]any{}
+	diff := map[string]any{}
 	for _, name := range removed {
 		if name != namePath && !slices.ContainsFunc(e.properties, func(p Property) bool { return p.Name == name }) {
-			told[name] = nil
+			diff[name] = nil
 		}
 	}
-	if e.named {
-		told[namePath] = e.name
+	if e.renamed {
+		diff[namePath] = e.name
 	}
 	for _, keys := range e.touched {
 		doc, ok, err := e.doc(keys[0])
@@ -165,15 +163,15 @@ func (e *edit) changed(removed []string) ([]byte, error) {
 		if !ok {
 			continue
 		}
-		// Nothing is in the way: whatever was told before is as it is now, too.
-		if _, _, err := jsonop.Apply(told, true, keys, ChangeSet, v); err != nil {
+		// Overlapping paths cannot conflict, because all values come from the final state.
+		if _, _, err := jsonop.Apply(diff, true, keys, ChangeSet, v); err != nil {
 			return nil, err
 		}
 	}
-	return jsonop.Encode(told)
+	return jsonop.Encode(diff)
 }
 
-// checkInfo refuses a name or properties beyond their limits.
+// checkInfo refuses a name or properties that exceed their limits.
 func checkInfo(name string, properties []Property) kernel.Result {
 	total := 0
 	for _, p := range properties {
@@ -192,11 +190,11 @@ func checkInfo(name string, properties []Property) kernel.Result {
 	}
 }
 
-// sortedProperties sorts by name; of two with one name the last counts.
+// sortedProperties returns a copy sorted by name. If two properties have the same name, the last one wins.
 func sortedProperties(ps []Property) []Property { return changedProperties(nil, ps, nil) }
 
-// changedProperties returns new properties: the old ones with some set and some
-// unset. It changes none of its arguments and keeps nothing of set.
+// changedProperties returns a copy of old with set and unset applied. It does not modify its arguments, and it copies
+// the values in set.
 func changedProperties(old, set []Property, unset []string) []Property {
 	ps := slices.Clone(old)
 	for _, p := range set {

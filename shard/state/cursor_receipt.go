@@ -8,20 +8,18 @@ import (
 )
 
 const (
-	// receiptMembers is up to how many members those who asked for a receipt are
-	// told, message by message.
+	// receiptMembers is the largest number of members at which senders get a receipt for each message that requested
+	// one.
 	receiptMembers = 2
-	// maxAsked is how many messages one move tells of, the newest ones, and
-	// maxAskedLook how many it looks at for them.
-	maxAsked     = 100
-	maxAskedLook = 300
+	// One cursor move reports at most the newest maxReceipts messages, and scans at most maxReceiptScan to find them.
+	maxReceipts    = 100
+	maxReceiptScan = 300
 )
 
-// asked returns the messages of others that asked for a receipt and that the move
-// has passed: first those that it delivered, then those that it read, each in
-// order. It is told to senders and changes nothing.
-func (m *CursorMove) asked(t *txn, c *conversation, old, now cursorRow) []Asked {
-	if c.head.asked == 0 || c.head.members > receiptMembers || c.isTopic() {
+// receipts returns the other users' messages that requested a receipt and that the move has passed. The delivered ones
+// come first, then the read ones, each in order. The result is only reported to the senders, and is not stored.
+func (m *CursorMove) receipts(t *txn, c *conversation, old, now cursorRow) []Asked {
+	if c.head.lastReceiptSeq == 0 || c.head.members > receiptMembers || c.isTopic() {
 		return nil
 	}
 	joined := t.member(c.scope, m.User).JoinedSeq
@@ -33,13 +31,13 @@ func (m *CursorMove) asked(t *txn, c *conversation, old, now cursorRow) []Asked 
 	return append(delivered, read...)
 }
 
-// passed returns the newest messages in (after, upto] that asked.
+// passed returns the newest messages in (after, upto] that requested a receipt.
 func (m *CursorMove) passed(t *txn, c *conversation, after, upto wire.Seq) []Asked {
-	if upto = min(upto, c.head.asked); upto <= after {
+	if upto = min(upto, c.head.lastReceiptSeq); upto <= after {
 		return nil
 	}
 	var found []Asked
-	looked := 0
+	scanned := 0
 	lo, hi := c.scope.Number(nil, tableMessage, uint64(after)+1), c.scope.Number(nil, tableMessage, uint64(upto)+1)
 	t.ScanBack(lo, hi, func(key, value []byte) bool {
 		one, err := decodeMessage(c.id(), wire.Seq(kernel.LastNumber(key)), value)
@@ -50,8 +48,8 @@ func (m *CursorMove) passed(t *txn, c *conversation, after, upto wire.Seq) []Ask
 		if one.Receipt && one.From != "" && one.From != m.User && one.visibleTo(m.User) {
 			found = append(found, Asked{ID: one.ID, Seq: one.Seq, From: one.From, Timestamp: one.Timestamp})
 		}
-		looked++
-		return len(found) < maxAsked && looked < maxAskedLook
+		scanned++
+		return len(found) < maxReceipts && scanned < maxReceiptScan
 	})
 	slices.Reverse(found)
 	return found

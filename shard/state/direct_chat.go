@@ -10,10 +10,10 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// pairChars is how much of a pair's id is made of its users.
+// pairChars is the number of hex digits in a direct chat's id.
 const pairChars = 40
 
-// PairOf returns the id of the chat of two users:
+// PairOf returns the id of the direct chat of two users:
 //
 //	| ~ | beginning of the SHA-256 of | lower id | 0 | higher id | in hex, 40 |
 func PairOf(a, b wire.UserID) wire.ConversationID {
@@ -21,62 +21,62 @@ func PairOf(a, b wire.UserID) wire.ConversationID {
 	return wire.ConversationID(reservedMark + hex.EncodeToString(sum[:pairChars/2]))
 }
 
-// IsPair tells whether an id is that of a pair.
+// IsPair reports whether an id belongs to a direct chat.
 func IsPair(id wire.ConversationID) bool {
 	return len(id) == len(reservedMark)+pairChars && strings.HasPrefix(string(id), reservedMark)
 }
 
-// PairRules are what an app wants of all its pairs. Its nodes put them into commands. The bits are durable.
+// PairRules are an app's settings for all its direct chats. Nodes copy them into commands. The bits are durable.
 type PairRules uint8
 
 // The rules.
 const (
-	PairFriendsOnly PairRules = 1 << iota // only friends of both ways write to each other
-	PairTellBlocked                       // who is blocked is refused; else their messages are for themselves alone
+	PairFriendsOnly PairRules = 1 << iota // only mutual friends can write to each other
+	PairTellBlocked                       // a blocked sender gets a refusal; otherwise only they see their messages
 	pairRulesEnd
 )
 
-// DirectChatCommand is a command that has always carried the app's rules.
+// DirectChatCommand is a command that has carried the app's rules since it was introduced.
 type DirectChatCommand interface{ SetPairRules(PairRules) }
 
 var _ = []DirectChatCommand{(*SetDisappearing)(nil), (*Vote)(nil), (*Schedule)(nil), (*SendScheduled)(nil)}
 
-// appendIfSet appends the rules to a command that has had them only since format level 11.
+// appendIfSet appends the rules unless they are zero. It is for commands that gained them at format level 11.
 func (r *PairRules) appendIfSet(b []byte) []byte {
 	if *r == 0 {
 		return b
 	}
-	f := form{out: b}
-	below(&f, r, pairRulesEnd)
+	f := fieldCodec{out: b}
+	enumField(&f, r, pairRulesEnd)
 	return f.out
 }
 
 // readIfSet reads what appendIfSet wrote.
 func (r *PairRules) readIfSet(in *bin.Reader) {
 	if *r = 0; in.Len() > 0 {
-		below(&form{in: in}, r, pairRulesEnd)
+		enumField(&fieldCodec{in: in}, r, pairRulesEnd)
 	}
 }
 
-// OpenPair makes the chat of two users, unless it is there (Result.Existed). One that the app
-// has destroyed begins anew, and goes on counting.
+// OpenPair creates the direct chat of two users, unless it exists (Result.Existed). A chat that the app has destroyed
+// is created again, and its offsets and sequence numbers continue.
 type OpenPair struct {
 	User, Other  wire.UserID
 	Rules        PairRules
-	RecallMillis *int64 // instead of the template's
+	RecallMillis *int64 // overrides the template's value
 }
 
 func (*OpenPair) Kind() kernel.Kind         { return kindOpenPair }
 func (c *OpenPair) Subject() kernel.Subject { return ofConversation(PairOf(c.User, c.Other)) }
-func (c *OpenPair) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *OpenPair) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *OpenPair) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *OpenPair) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *OpenPair) fields(f *form) {
-	f.of(&c.User, &c.Other, &c.RecallMillis)
-	below(f, &c.Rules, pairRulesEnd)
+func (c *OpenPair) fields(f *fieldCodec) {
+	f.values(&c.User, &c.Other, &c.RecallMillis)
+	enumField(f, &c.Rules, pairRulesEnd)
 }
 
-// checkTwo refuses a command about two users that is not the first one's.
+// checkTwo refuses a command unless it names two different users, and its actor is the first user or the app.
 func checkTwo(h *kernel.Header, user, other wire.UserID) kernel.Result {
 	switch {
 	case user == "" || other == "" || user == other:
@@ -96,17 +96,17 @@ func (c *OpenPair) apply(t *txn, h *kernel.Header) kernel.Result {
 	existed := conv.live(t.Stamp) == kernel.None
 	if !existed || conv.head.members < 2 { // one of them was erased
 		var r kernel.Result
-		if conv, r = c.make(t, conv); r.Refusal != kernel.None {
+		if conv, r = c.create(t, conv); r.Refusal != kernel.None {
 			return r
 		}
 	}
 	return kernel.Result{Conversation: conv.id(), Existed: existed, Offset: conv.head.offset, Seq: conv.head.seq, Timestamp: conv.info.Created}
 }
 
-func (c *OpenPair) make(t *txn, conv *conversation) (*conversation, kernel.Result) {
+func (c *OpenPair) create(t *txn, conv *conversation) (*conversation, kernel.Result) {
 	users := []wire.UserID{c.User, c.Other}
-	if r, silent := estranged(t, t.Scope, t.Header.Actor, c.Rules); r != kernel.None && !silent {
-		return nil, refuseEstranged(r)
+	if r, silent := directChatRefusal(t, t.Scope, t.Header.Actor, c.Rules); r != kernel.None && !silent {
+		return nil, refuseDirectChat(r)
 	}
 	if outboxFull(t, &conversation{scope: t.Scope}, users) {
 		return nil, kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
@@ -114,10 +114,10 @@ func (c *OpenPair) make(t *txn, conv *conversation) (*conversation, kernel.Resul
 	if conv.live(t.Stamp) == kernel.None {
 		conv.update(t)
 	} else {
-		conv = c.found(t, conv)
+		conv = c.initConversation(t, conv)
 	}
-	b := loadBond(t, t.Scope)
-	b.name(c.User, c.Other)
+	b := loadRelationship(t, t.Scope)
+	b.setUsers(c.User, c.Other)
 	t.Put(t.Scope.Key(nil, tableBond), encodeRow(&b))
 	var added []wire.UserID
 	for _, user := range users {
@@ -127,7 +127,7 @@ func (c *OpenPair) make(t *txn, conv *conversation) (*conversation, kernel.Resul
 	}
 	roster{conv, t}.add(added, func(wire.UserID) Role { return RoleMember })
 	if t.AtLevel(11) && conv.head.seq > conv.head.floorSeq {
-		for _, user := range added { // whoever has an erased user's id now may be somebody else
+		for _, user := range added { // an erased user's id may now belong to someone else, so hide the history
 			m := t.member(conv.scope, user)
 			m.More.ClearedSeq, m.More.ClearedOffset = conv.head.seq, m.JoinedOffset
 			t.writeMember(conv.scope, m)
@@ -136,11 +136,11 @@ func (c *OpenPair) make(t *txn, conv *conversation) (*conversation, kernel.Resul
 	return conv, kernel.Result{}
 }
 
-// found writes the conversation without its members, in place of a tombstone or of nothing.
-func (c *OpenPair) found(t *txn, conv *conversation) *conversation {
+// initConversation writes the conversation without its members. conv is its tombstone, or nil if it never existed.
+func (c *OpenPair) initConversation(t *txn, conv *conversation) *conversation {
 	if conv == nil {
 		conv = &conversation{scope: t.Scope}
-		t.begin(conv)
+		t.addConversation(conv)
 	}
 	h := &conv.head
 	h.flags, h.gone, h.floorCount, h.bans, h.mutes, h.managers = 0, 0, h.count, 0, 0, 0
@@ -167,7 +167,7 @@ const erasedPeerLevel = 22
 // hasErasedPeer reports whether this is a direct chat that has lost a member, which only an erasure causes.
 func (c *conversation) hasErasedPeer() bool { return c.head.members < 2 && IsPair(c.id()) }
 
-// refuseSpeech explains a refusal of [conversation.speechOf].
+// refuseSpeech returns the result, with an explanation, for a refusal from [conversation.maySpeak].
 func (c *conversation) refuseSpeech(t *txn, r kernel.Refusal) kernel.Result {
 	if r == kernel.Forbidden && c.hasErasedPeer() && t.AtLevel(erasedPeerLevel) {
 		return kernel.Refuse(r, erasedPeerText)

@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Erase takes a user or a conversation out of rows that [Erasure.Concerns] or [Erasure.Scrubs].
-// It may make new such rows, like the entry that removes a member, so the caller repeats it until none is left.
+// Erase removes a user or a conversation from the given rows, if they match [Erasure.Concerns] or [Erasure.Scrubs]. It
+// can create new matching rows, such as the log entry that removes a member. So the caller repeats it until none is
+// left.
 type Erase struct {
 	User         wire.UserID
 	Conversation wire.ConversationID
@@ -20,7 +21,7 @@ type Erase struct {
 
 func (*Erase) Kind() kernel.Kind { return kindErase }
 
-func (c *Erase) Subject() kernel.Subject { return ofRows(c.Rows) }
+func (c *Erase) Subject() kernel.Subject { return subjectOfRows(c.Rows) }
 
 func (c *Erase) Append(b []byte) []byte {
 	return appendRows(bin.AppendString(bin.AppendString(b, c.User), c.Conversation), c.Rows)
@@ -38,7 +39,7 @@ func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
 	e := &Erasure{App: h.App, User: c.User, Conversation: c.Conversation}
 	for _, r := range c.Rows {
 		o, _ := OwnerOf(r.Key)
-		// What is in the outbox is told first: somebody waits for it.
+		// Outbox rows are left to be delivered, because their recipients depend on them.
 		if r.Value = t.Get(r.Key); r.Value == nil || o.Outbox {
 			continue
 		}
@@ -51,33 +52,35 @@ func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
 		result.Count++
 		switch conv := (roster{t.conversation(conversationScope(o.App, o.Conversation)), t}); {
 		case e.User == "":
-			eraseOf(conv, r.Key)
+			eraseConversationRow(conv, r.Key)
 		case o.User == e.User && !o.Timer:
 			eraseUser(t, userScope(o.App, o.User))
 		case e.owns(&o, r.Value):
-			eraseIn(conv, e.User, &o, r)
+			eraseOwnedRow(conv, e.User, &o, r)
 		default:
-			e.unname(conv, &o, r)
+			e.anonymizeRow(conv, &o, r)
 		}
 	}
 	return result
 }
 
-// eraseOf destroys a conversation, and deletes a row of it once its members were told.
-func eraseOf(c roster, key []byte) {
+// eraseConversationRow destroys a conversation. Once all its members have been notified, it deletes the given row
+// instead.
+func eraseConversationRow(c roster, key []byte) {
 	switch {
 	case c.conversation != nil && c.head.flags&headGone == 0:
-		c.destroy(c.t, false) // if it is refused, the next command does it
+		c.destroy(c.t, false) // if this is refused, the next Erase retries it
 	case c.isRetracted(c.t):
-		c.purge(c.t) // likewise
+		c.purge(c.t) // also retried by the next Erase
 	case rowKindOf(kernel.KeyTable(key)).conversation.action == keepTombstone, c.conversation != nil && c.head.members > 0:
 	default:
 		c.t.Discard(key)
 	}
 }
 
-// eraseUser deletes all of a user's own rows at once: they refer to each other. The numbers of the head stay under
-// a hash of the id: else old tokens would be good again, a ban lifted, and offsets used twice.
+// eraseUser deletes all of a user's own rows in one command, because they refer to each other. It keeps the numbers in
+// the user's head under a hash of the id. Otherwise old tokens would be valid again, a ban would be lifted, and offsets
+// would be reused.
 func eraseUser(t *txn, s kernel.Scope) {
 	notifyProfileErased(t, s)
 	head := loadUserHead(t, s)
@@ -100,13 +103,13 @@ func erasedHeadKey(s kernel.Scope) []byte {
 	return s.Key(nil, tableUser)
 }
 
-// eraseIn deletes a row that is the user's, and keeps the counts of its conversation right.
-func eraseIn(c roster, user wire.UserID, o *RowOwner, r Row) {
+// eraseOwnedRow deletes a row that belongs to the user, and updates the counts of its conversation.
+func eraseOwnedRow(c roster, user wire.UserID, o *RowOwner, r Row) {
 	erasure := &o.kind().user
 	if c.conversation == nil {
 		c.t.Discard(r.Key)
 		if kernel.KeyTable(r.Key) == tableLists {
-			tellContactErased(c.t, o.App, o.User)
+			notifyContactErased(c.t, o.App, o.User)
 		}
 		return
 	}
@@ -121,13 +124,14 @@ func eraseIn(c roster, user wire.UserID, o *RowOwner, r Row) {
 	}
 }
 
-// eraseMember removes a member, and passes on their ownership. In a destroyed conversation a timer does that.
+// eraseMember removes a member, and transfers their ownership. In a destroyed conversation, a timer removes the members
+// instead.
 func eraseMember(c roster, user wire.UserID) {
 	if c.head.flags&headGone == 0 || c.isRetracted(c.t) {
 		c.update(c.t)
 		// Without roles a LeanCloud conversation needs no owner, and a successor could never leave it.
 		if !c.info.Policy.creatorOwns() || c.head.flags&headRoles != 0 {
-			c.handOver(user)
+			c.appointSuccessor(user)
 		}
 		c.removeMembers([]wire.UserID{user})
 	}
@@ -137,37 +141,37 @@ func eraseBan(c roster, user wire.UserID) { c.unban(user) }
 
 func eraseMute(c roster, user wire.UserID) { c.muteUser(user, mutedRow{}, false) }
 
-// uncount lowers the count of a reaction, a vote or a receipt that is erased.
-func uncount(c roster, o *RowOwner, value []byte) {
+// decrementCount lowers a message's count for a reaction, a vote or a receipt that is erased.
+func decrementCount(c roster, o *RowOwner, value []byte) {
 	a := readAside(o.rest, value)
 	switch m := loadMessage(c.t, c.scope, a.seq); {
 	case m == nil || m.More == nil:
-	case a.what == asideReaction:
-		forgetReaction(c.t, c.conversation, m, a.emoji)
-	case a.what == asideVote:
-		c.forgetVote(c.t, m, value)
-	case a.what == asideReceipt:
+	case a.kind == asideReaction:
+		uncountReaction(c.t, c.conversation, m, a.emoji)
+	case a.kind == asideVote:
+		c.uncountVote(c.t, m, value)
+	case a.kind == asideReceipt:
 		tally := loadTally(c.t, c.conversation, m)
 		tally.Read--
 		c.t.Put(asideKey(c.scope, m.Seq, asideTally), encodeRow(&tally))
 	}
 }
 
-// unname takes the user's id out of a row.
-func (e *Erasure) unname(c roster, o *RowOwner, r Row) {
-	c.t.Put(r.Key, e.without(o, r.Value))
+// anonymizeRow replaces the user's id in a row with [Erased].
+func (e *Erasure) anonymizeRow(c roster, o *RowOwner, r Row) {
+	c.t.Put(r.Key, e.anonymized(o, r.Value))
 	if after := o.kind().user.afterAnonymize; after != nil && c.conversation != nil {
 		after(c, e.User, r.Key)
 	}
 }
 
-// anonymizeCreator updates the cached conversation. From format level 11, a group without other
-// members also loses its name and properties. Only this erasure may decide that: afterwards nothing
-// tells the creator's words from those of a later member or the app.
+// anonymizeCreator updates the cached conversation. From format level 11, a group without other members also loses its
+// name and properties. That must be decided now: after this erasure, the creator's text cannot be distinguished from
+// that of a later member or the app.
 func anonymizeCreator(c roster, user wire.UserID, _ []byte) {
 	c.info.Creator = Erased
 	if !c.t.AtLevel(11) || !c.isGroupOfOnly(user) {
-		c.tellChanged(c.t)
+		c.reportChanged(c.t)
 		return
 	}
 	c.info.Name, c.info.Properties = "", nil
@@ -182,11 +186,11 @@ func (c roster) isGroupOfOnly(user wire.UserID) bool {
 	return alone && c.info.Policy.Members && c.info.Policy.Preset != PresetSystem
 }
 
-// eraseOwnMessage empties a message that the erased user sent. Its sequence stays.
+// eraseOwnMessage empties a message that the erased user sent. The message keeps its sequence number.
 func eraseOwnMessage(c roster, _ wire.UserID, key []byte) {
 	c.noteRewritten(c.t, wire.Seq(kernel.LastNumber(key)))
 	c.dropSearchFilter(c.t, wire.Seq(kernel.LastNumber(key)))
 	if m := loadMessage(c.t, c.scope, wire.Seq(kernel.LastNumber(key))); m != nil && m.From == Erased && !m.Deleted {
-		takeAway(c.t, c.conversation, m)
+		replaceWithPlaceholder(c.t, c.conversation, m)
 	}
 }

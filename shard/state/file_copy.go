@@ -6,28 +6,30 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// FileCopy is what only the files of a forward have. It needs format level 13.
+// FileCopy holds the fields that only the files of a forwarded message have. It needs format level 13.
 type FileCopy struct {
 	Author wire.UserID // who uploaded or merged the original; their erasure removes the copy too
-	Merged bool        // the file has no blobs, but rows of [MergedMessage]
+	Merged bool        // the file's content is rows of [MergedMessage] instead of blobs
 	// Within names the outermost merged file that contains this one. That file's message decides
 	// who can read this one, and for how long.
 	Within string
 }
 
-func (c *FileCopy) fields(f *form) {
-	f.of(&c.Author, &c.Merged)
-	short(f, &c.Within)
+func (c *FileCopy) fields(f *fieldCodec) {
+	f.values(&c.Author, &c.Merged)
+	idField(f, &c.Within)
 }
 
-// copyField is the last field of a file's row. An upload lacks it, as before level 13.
-func (v *File) copyField(f *form) {
+// copyField encodes or decodes the last field of a file's row. An uploaded file omits it, which keeps the encoding from
+// before level 13.
+func (v *File) copyField(f *fieldCodec) {
 	if v.Copy != (FileCopy{}) || f.in != nil && f.in.Len() > 0 {
-		f.of(&v.Copy)
+		f.values(&v.Copy)
 	}
 }
 
-// outermost returns the file that a message names for this one. It is nil if that file is gone.
+// outermost returns the outermost merged file that contains this file, or the file itself if it is not nested. It
+// returns nil if the outer file no longer exists.
 func (v *File) outermost(r kernel.Reader, s kernel.Scope) *File {
 	if v.Copy.Within == "" {
 		return v
@@ -46,9 +48,9 @@ type BeginCopy struct {
 }
 
 func (*BeginCopy) Kind() kernel.Kind        { return kindBeginCopy }
-func (c *BeginCopy) Append(b []byte) []byte { return appendForm(b, c) }
-func (c *BeginCopy) Decode(in *bin.Reader)  { readForm(in, c) }
-func (c *BeginCopy) fields(f *form)         { f.of(&c.BeginUpload, &c.Copy) }
+func (c *BeginCopy) Append(b []byte) []byte { return appendFields(b, c) }
+func (c *BeginCopy) Decode(in *bin.Reader)  { readFields(in, c) }
+func (c *BeginCopy) fields(f *fieldCodec)   { f.values(&c.BeginUpload, &c.Copy) }
 
 func (c *BeginCopy) apply(t *txn, h *kernel.Header) kernel.Result {
 	if c.Copy.Within != "" {

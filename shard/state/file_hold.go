@@ -10,15 +10,15 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A hold keeps a file for a pending report after the file has lost its message. Only the app can
-// read it then, and an erasure removes it all the same. The hold of a merged file covers the files within it.
+// A hold keeps a file as evidence for a pending report, even after its message is gone. Only the app can read the file
+// then, and an erasure still removes it. A hold on a merged file also covers the files within it.
 
-// HoldFiles places or releases one report's holds on the files of a message. It is harmless to repeat.
+// HoldFiles places or releases one report's holds on the files of a message. It is idempotent.
 type HoldFiles struct {
 	Conversation wire.ConversationID
 	Report       string
 	IDs          []string
-	Seq          wire.Seq // of the message. The files of other messages are not held
+	Seq          wire.Seq // the reported message; files of other messages are not held
 	Release      bool
 }
 
@@ -29,15 +29,15 @@ func (*HoldFiles) Kind() kernel.Kind { return kindHoldFiles }
 func (c *HoldFiles) Subject() kernel.Subject { return ofConversation(c.Conversation) }
 
 // Append implements [kernel.Command].
-func (c *HoldFiles) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *HoldFiles) Append(b []byte) []byte { return appendFields(b, c) }
 
 // Decode implements [kernel.Command].
-func (c *HoldFiles) Decode(in *bin.Reader) { readForm(in, c) }
+func (c *HoldFiles) Decode(in *bin.Reader) { readFields(in, c) }
 
-func (c *HoldFiles) fields(f *form) {
-	f.of(&c.Conversation, &c.Seq, &c.Release)
-	short(f, &c.Report)
-	either(f, &c.IDs, kernel.AppendIDs, func(in *bin.Reader) []string { return kernel.ReadIDs[string](in, MaxFilesPerMessage) })
+func (c *HoldFiles) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Seq, &c.Release)
+	idField(f, &c.Report)
+	customField(f, &c.IDs, kernel.AppendIDs, func(in *bin.Reader) []string { return kernel.ReadIDs[string](in, MaxFilesPerMessage) })
 }
 
 func (c *HoldFiles) apply(t *txn, h *kernel.Header) kernel.Result {

@@ -8,13 +8,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A merged message names a [File] whose content is rows instead of blobs, so that the erasure of a
-// user finds their words in it. It is sent, read and dropped by the rules of any other file.
+// A merged message refers to a [File] whose content is stored as rows instead of blobs, so that a user's erasure can
+// find their messages in it. It is sent, read and dropped like any other file.
 
-// MaxMerged is how many messages a merged file has, without those of nested ones.
+// MaxMerged bounds the messages in a merged file, not counting those in nested merged files.
 const MaxMerged = 300
 
-// MergedMessage is the copy of a message. It does not say where the original is.
+// MergedMessage is the copy of a message in a merged file. It does not refer to the original.
 type MergedMessage struct {
 	Position    wire.Seq // from 1
 	From        wire.UserID
@@ -31,25 +31,25 @@ type MergedMessage struct {
 
 func (m *MergedMessage) isExtended() bool { return m.Editor != "" || m.Forwarded }
 
-func (m *MergedMessage) extendedFields(f *form) { f.of(&m.Editor, &m.Forwarded) }
+func (m *MergedMessage) extendedFields(f *fieldCodec) { f.values(&m.Editor, &m.Forwarded) }
 
-func (m *MergedMessage) fields(f *form) {
-	f.of(&m.Position, &m.From, &m.Face.Name, &m.Face.Avatar, &m.Timestamp, &m.ContentType, &m.Body, &m.Custom)
+func (m *MergedMessage) fields(f *fieldCodec) {
+	f.values(&m.Position, &m.From, &m.Face.Name, &m.Face.Avatar, &m.Timestamp, &m.ContentType, &m.Body, &m.Custom)
 	if f.extended {
 		m.extendedFields(f)
 	}
 }
 
-// Size is about how many bytes the copy takes.
+// Size estimates the size of the copy, in bytes.
 func (m *MergedMessage) Size() int {
-	return sizeBeside + len(m.Editor) + len(m.Face.Name) + len(m.Face.Avatar) + len(m.ContentType) + len(m.Body) + len(m.Custom)
+	return frameOverheadBytes + len(m.Editor) + len(m.Face.Name) + len(m.Face.Avatar) + len(m.ContentType) + len(m.Body) + len(m.Custom)
 }
 
 func mergedPrefix(s kernel.Scope, id string) []byte {
 	return kernel.AppendShort(s.Key(nil, tableMerged), id)
 }
 
-func mergedIsUsers(_ *RowOwner, value []byte, user wire.UserID) bool {
+func mergedBelongsToUser(_ *RowOwner, value []byte, user wire.UserID) bool {
 	var m MergedMessage
 	return decodeRow(value, &m) == nil && m.From == user
 }
@@ -62,21 +62,21 @@ func usersInMerged(_ *RowOwner, value []byte) userFields {
 	return userFields{[]*wire.UserID{&m.Editor}, func() []byte { return encodeRow(m) }}
 }
 
-// AddMerged stores copies in a merged file. It is harmless to repeat, and changes nothing in a finished file.
+// AddMerged stores copies in a merged file. It is idempotent, and does not change a finished file.
 type AddMerged struct {
 	FileRef
 
 	Messages []MergedMessage
-	Finish   bool // these are the last
+	Finish   bool // these are the file's last messages
 }
 
 func (*AddMerged) Kind() kernel.Kind        { return kindAddMerged }
-func (c *AddMerged) Append(b []byte) []byte { return appendForm(b, c) }
-func (c *AddMerged) Decode(in *bin.Reader)  { readForm(in, c) }
+func (c *AddMerged) Append(b []byte) []byte { return appendFields(b, c) }
+func (c *AddMerged) Decode(in *bin.Reader)  { readFields(in, c) }
 
-func (c *AddMerged) fields(f *form) {
-	f.of(&c.FileRef, &c.Finish)
-	several(f, &c.Messages)
+func (c *AddMerged) fields(f *fieldCodec) {
+	f.values(&c.FileRef, &c.Finish)
+	listField(f, &c.Messages)
 	// The extended fields of all messages follow, unless none has any.
 	if f.hasTail(slices.ContainsFunc(c.Messages, func(m MergedMessage) bool { return m.isExtended() })) {
 		for i := range c.Messages {
@@ -128,7 +128,7 @@ func (s Files) Merged(r Reader, id string, from wire.Seq, limit int) (page []Mer
 	}
 	size := 0
 	v.Scan(appendSeq(mergedPrefix(scope, id), from), kernel.PrefixEnd(mergedPrefix(scope, id)), func(key, value []byte) bool {
-		if len(page) == limit || size >= pageBytes/2 { // a frame has each body again as elements
+		if len(page) == limit || size >= pageBytes/2 { // a frame has each body twice: as it is, and as elements
 			next = wire.Seq(kernel.LastNumber(key))
 			return false
 		}

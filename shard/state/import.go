@@ -8,14 +8,15 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ImportConversation brings in a conversation that was elsewhere before, with its id
-// and its times. Only the app may. One that is there is brought up to date: of its
-// name and properties the side counts that was changed last, who has come there since
-// the last time comes here, and who has gone there and was brought in goes. One that
-// was made here stays as it is.
+// ImportConversation imports a conversation from another system, the source, with its original id and times. Only the
+// app may propose it. A conversation that was created here is left unchanged. One that was imported before is updated:
 //
-// One command has room for 500 members. More of them come in the order of their ids, in
-// further commands, each of which names in After where the one before has ended.
+//   - The name and properties come from the side that changed last.
+//   - Users who have joined in the source since the last import are added.
+//   - Users who have left in the source are removed, if an import had added them.
+//
+// One command holds at most 500 members. A longer list is split across commands in the order of ids. Each later command
+// sets After to the last member of the previous one.
 type ImportConversation struct {
 	ID          wire.ConversationID
 	Preset      Preset
@@ -23,16 +24,16 @@ type ImportConversation struct {
 	Unique      bool
 	Name        string
 	Creator     wire.UserID
-	Created     int64 // milliseconds since 1970, as all times here
+	Created     int64 // milliseconds since 1970, like all times in this command
 	Updated     int64
-	Heard       int64 // its last message; 0: there was none
-	TTLMillis   int64 // temporary: it ends so long after Created
+	Heard       int64 // the time of its last message; 0: there was none
+	TTLMillis   int64 // for a temporary conversation: its lifetime from Created
 	Properties  []Property
-	After       wire.UserID   // Members are those behind it, and nothing else is taken; empty: from the first on
-	Members     []wire.UserID // all of them or, with More, all up to the last of these; at most 500
-	Quiet       []wire.UserID // those of them who want no push notifications
+	After       wire.UserID   // continues the member list after this id; empty: this is the first command
+	Members     []wire.UserID // at most 500; with More, further members follow in the next command
+	Quiet       []wire.UserID // the members who have muted push notifications
 	More        bool
-	MemberLimit uint32 // at least; 0: the preset's
+	MemberLimit uint32 // a lower bound for the member limit; 0: the preset's limit
 }
 
 const (
@@ -97,7 +98,7 @@ func (c *ImportConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Forbidden, "only the app brings in what was elsewhere")
 	case !ok || c.Preset > PresetTemporary || c.Rules >= rulesEnd:
 		return kernel.Refuse(kernel.Invalid, "no such kind of conversation, or no such rules")
-	case !c.Preset.fits(c.ID):
+	case !c.Preset.allowsID(c.ID):
 		return kernel.Refuse(kernel.Invalid, "the id is that of another kind of conversation")
 	case !policy.Members && len(c.Members) > 0:
 		return kernel.Refuse(kernel.Invalid, "this kind of conversation stores no members")
@@ -108,7 +109,7 @@ func (c *ImportConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	case c.Created <= 0:
 		return kernel.Refuse(kernel.Invalid, "it does not say when it was made")
 	}
-	// The clock there may be before this one.
+	// The source's clock may be ahead of ours.
 	c.Created, c.Heard = min(c.Created, t.Stamp), min(max(c.Heard, 0), t.Stamp)
 	c.Updated = min(max(c.Updated, c.Created), t.Stamp)
 	if r := checkInfo(c.Name, c.Properties); r.Refusal != kernel.None {
@@ -117,20 +118,20 @@ func (c *ImportConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	c.Members = distinct(c.Members)
 	s := conversationScope(h.App, c.ID)
 	if old := t.conversation(s); old != nil {
-		return c.renew(t, old)
+		return c.updateExisting(t, old)
 	}
-	policy = policy.ruled(c.Rules)
+	policy = policy.withRules(c.Rules)
 	policy.MemberLimit = max(policy.MemberLimit, c.MemberLimit)
-	return c.make(t, &conversation{scope: s, info: Info{
+	return c.create(t, &conversation{scope: s, info: Info{
 		Policy: policy, Name: c.Name, Creator: c.Creator, Created: c.Created, Updated: c.Updated, Unique: c.Unique,
 		Properties: sortedProperties(c.Properties), Brought: c.Updated, Heard: c.Heard,
 	}})
 }
 
-// Over is why a conversation is refused whose time to live is over.
+// Over is the text of the refusal for a conversation whose TTL has expired.
 const Over = "its time is over"
 
-// Expires is when the conversation ends by its time, in milliseconds since 1970; 0: never.
+// Expires returns when the conversation expires, in milliseconds since 1970, or 0 if it never does.
 func (c *ImportConversation) Expires() int64 {
 	switch {
 	case c.Preset != PresetTemporary:
@@ -142,8 +143,8 @@ func (c *ImportConversation) Expires() int64 {
 	}
 }
 
-// make writes a conversation that was not there.
-func (c *ImportConversation) make(t *txn, conv *conversation) kernel.Result {
+// create writes a new conversation.
+func (c *ImportConversation) create(t *txn, conv *conversation) kernel.Result {
 	if conv.info.Expires = c.Expires(); conv.info.Expires != 0 {
 		conv.info.Policy.TTLMillis = conv.info.Expires - c.Created
 		if conv.info.Expires <= t.Stamp {
@@ -153,20 +154,20 @@ func (c *ImportConversation) make(t *txn, conv *conversation) kernel.Result {
 	if outboxFull(t, conv, c.Members) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
-	t.begin(conv)
+	t.addConversation(conv)
 	if conv.info.Expires != 0 {
 		t.SetTimer(conv.info.Expires, timerExpire, conv.scope.Key(nil, tableHead))
 	}
 	conv.writeInfo(t)
 	conv.append(t, &Entry{Kind: EntryCreated})
 	result := kernel.Result{Conversation: c.ID, Timestamp: conv.info.Updated, Count: 1}
-	result.Users = roster{conv, t}.bring(c.Members, c.Quiet)
+	result.Users = roster{conv, t}.importMembers(c.Members, c.Quiet)
 	result.Offset = conv.head.offset
 	return result
 }
 
-// bring adds members who were it elsewhere, and returns those who cannot be.
-func (c roster) bring(users, quiet []wire.UserID) []kernel.UserResult {
+// importMembers adds members from the source, and returns the users who were refused.
+func (c roster) importMembers(users, quiet []wire.UserID) []kernel.UserResult {
 	added, skipped := c.addable(users)
 	c.add(added, c.roleOnReturn)
 	for _, u := range added {
@@ -175,21 +176,21 @@ func (c roster) bring(users, quiet []wire.UserID) []kernel.UserResult {
 			m.Quiet = true
 			c.t.writeMember(c.scope, m)
 		}
-		c.note(ImportedMember, u, true)
+		c.markImported(ImportedMember, u, true)
 	}
 	if len(added) > 0 {
 		offerMembers(c.t, c.conversation)
 	}
 	return slices.DeleteFunc(skipped, func(u kernel.UserResult) bool {
 		if u.Refusal == kernel.Exists {
-			c.note(ImportedMember, u.User, false)
+			c.markImported(ImportedMember, u.User, false)
 		}
 		return u.Refusal == kernel.Exists
 	})
 }
 
-// renew brings a conversation that is there up to date.
-func (c *ImportConversation) renew(t *txn, conv *conversation) kernel.Result {
+// updateExisting updates a conversation that already exists.
+func (c *ImportConversation) updateExisting(t *txn, conv *conversation) kernel.Result {
 	if r := conv.live(t.Stamp); r != kernel.None {
 		return kernel.Refuse(r, "it has ended here")
 	}
@@ -197,7 +198,7 @@ func (c *ImportConversation) renew(t *txn, conv *conversation) kernel.Result {
 	if conv.info.Brought == 0 || conv.info.Policy.Preset != c.Preset {
 		return result
 	}
-	come, left := c.difference(t, conv)
+	joining, left := c.diffMembers(t, conv)
 	members := roster{conv, t}
 	var gone []wire.UserID
 	for _, one := range left {
@@ -205,25 +206,25 @@ func (c *ImportConversation) renew(t *txn, conv *conversation) kernel.Result {
 			gone = append(gone, one.user)
 		}
 	}
-	if outboxFull(t, conv, append(slices.Clone(come), gone...)) {
+	if outboxFull(t, conv, append(slices.Clone(joining), gone...)) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
 	for _, one := range left {
-		members.forget(ImportedMember, one.user)
+		members.deleteMarker(ImportedMember, one.user)
 	}
 	updated, newer := conv.info.Updated, c.After == "" && c.Updated > conv.info.Updated
-	if !newer && len(come)+len(gone) == 0 {
+	if !newer && len(joining)+len(gone) == 0 {
 		return result
 	}
-	c.refresh(t, conv, newer, len(come))
-	for some := range slices.Chunk(gone, wire.MaxMembersAdded) { // no entry lists more
+	c.updateInfo(t, conv, newer, len(joining))
+	for some := range slices.Chunk(gone, wire.MaxMembersAdded) { // the limit of users in one log entry
 		members.removeMembers(some)
 	}
 	if len(gone) > 0 {
 		offerMembers(t, conv)
 	}
-	result.Users = members.bring(come, c.Quiet)
-	if c.After != "" { // its entries have times of their own, but the first part has told of the change
+	result.Users = members.importMembers(joining, c.Quiet)
+	if c.After != "" { // only the first command advances Updated; later ones date their entries with Patched
 		conv.info.Updated, conv.info.Patched = updated, conv.info.Updated
 		conv.writeInfo(t)
 	}
@@ -231,41 +232,42 @@ func (c *ImportConversation) renew(t *txn, conv *conversation) kernel.Result {
 	return result
 }
 
-// refresh takes over what is said of the conversation itself, before so many come.
-func (c *ImportConversation) refresh(t *txn, conv *conversation, newer bool, come int) {
+// updateInfo updates the conversation's info from the source. joining is the number of members that are about to be
+// added.
+func (c *ImportConversation) updateInfo(t *txn, conv *conversation, newer bool, joining int) {
 	if newer {
 		conv.info.Name, conv.info.Properties = c.Name, sortedProperties(c.Properties)
 	}
 	limit := c.MemberLimit
-	if c.More || c.After != "" { // who has left may be in a part that is still to come
-		limit = max(limit, min(conv.head.members+uint32(come), maxMemberLimit))
+	if c.More || c.After != "" { // members who have left may be removed only by a later command
+		limit = max(limit, min(conv.head.members+uint32(joining), maxMemberLimit))
 	}
 	conv.info.Policy.MemberLimit = max(conv.info.Policy.MemberLimit, limit)
 	conv.info.Brought, conv.info.Heard = max(conv.info.Brought, c.Updated), max(conv.info.Heard, c.Heard)
-	conv.info.Updated = conv.info.next(c.Updated)
+	conv.info.Updated = conv.info.nextChangeTime(c.Updated)
 	conv.writeInfo(t)
 	if newer {
 		conv.append(t, &Entry{Kind: EntryUpdated})
 	}
 }
 
-// difference returns who has come there since the last time, and the notes of those who
-// have left.
-func (c *ImportConversation) difference(t *txn, conv *conversation) (come []wire.UserID, left []broughtNote) {
+// diffMembers returns the users who have joined in the source since the last import, and the markers of those who have
+// left.
+func (c *ImportConversation) diffMembers(t *txn, conv *conversation) (joining []wire.UserID, left []importMarker) {
 	members := roster{conv, t}
-	there := map[wire.UserID]bool{}
+	inSource := map[wire.UserID]bool{}
 	for _, u := range c.Members {
-		there[u] = true
-		if !members.noted(ImportedMember, u) {
-			come = append(come, u)
+		inSource[u] = true
+		if !members.hasMarker(ImportedMember, u) {
+			joining = append(joining, u)
 		}
 	}
-	upto := wire.UserID("") // the end
+	upto := wire.UserID("") // empty: to the end of the list
 	if c.More && len(c.Members) > 0 {
 		upto = slices.Max(c.Members)
 	}
-	if c.Preset == PresetSystem || c.More && upto == "" { // subscribers have a list of their own
-		return come, nil
+	if c.Preset == PresetSystem || c.More && upto == "" { // subscribers are imported from a separate list
+		return joining, nil
 	}
-	return come, slices.DeleteFunc(members.notes(ImportedMember, c.After, upto), func(one broughtNote) bool { return there[one.user] })
+	return joining, slices.DeleteFunc(members.markers(ImportedMember, c.After, upto), func(one importMarker) bool { return inSource[one.user] })
 }

@@ -15,11 +15,11 @@ type CreateImported struct {
 
 func (*CreateImported) Kind() kernel.Kind         { return kindCreateImported }
 func (c *CreateImported) Subject() kernel.Subject { return c.Row.Subject() }
-func (c *CreateImported) Append(b []byte) []byte  { return appendForm(c.Row.Append(b), &c.Base) }
+func (c *CreateImported) Append(b []byte) []byte  { return appendFields(c.Row.Append(b), &c.Base) }
 
 func (c *CreateImported) Decode(in *bin.Reader) {
 	c.Row.Decode(in)
-	readForm(in, &c.Base)
+	readFields(in, &c.Base)
 }
 
 func (c *CreateImported) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -34,15 +34,15 @@ func (c *CreateImported) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	for _, u := range c.Row.Quiet {
 		if t.member(scope, u).Quiet {
-			roster{conv, t}.note(ImportedQuiet, u, true)
+			roster{conv, t}.markImported(ImportedQuiet, u, true)
 		}
 	}
 	conv.writeImportRecord(t, &importRecord{Base: c.Base, Revision: 1, Synced: conv.info.Updated})
 	return result
 }
 
-// MergeConversation stores the outcome of a three-way merge together with the new base, and
-// advances the revision. It is refused with Conflict if what the merge has read has changed.
+// MergeConversation stores the outcome of a three-way merge together with the new base, and advances the revision. It
+// is refused with Conflict if the conversation has changed since the merge read it.
 type MergeConversation struct {
 	ID         wire.ConversationID
 	IfRevision uint64 // [MergeState.Revision]
@@ -54,21 +54,21 @@ type MergeConversation struct {
 	Name       string
 	Properties []Property
 
-	// Unless Import is 0, Undo is recorded for it. They need format level 21.
+	// Unless Import is 0, Undo is recorded under that import. Both need format level 21.
 	Import int64        `json:",omitempty"`
 	Undo   []ColumnUndo `json:",omitempty"`
 }
 
 func (*MergeConversation) Kind() kernel.Kind         { return kindMergeConversation }
 func (c *MergeConversation) Subject() kernel.Subject { return ofConversation(c.ID) }
-func (c *MergeConversation) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *MergeConversation) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *MergeConversation) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *MergeConversation) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *MergeConversation) fields(f *form) {
-	f.of(&c.ID, &c.IfRevision, &c.IfColumns, &c.Base, &c.Updated, &c.Heard, &c.Name, &c.Properties)
+func (c *MergeConversation) fields(f *fieldCodec) {
+	f.values(&c.ID, &c.IfRevision, &c.IfColumns, &c.Base, &c.Updated, &c.Heard, &c.Name, &c.Properties)
 	if f.hasTail(c.Import != 0 || len(c.Undo) > 0) {
-		f.of(&c.Import)
-		several(f, &c.Undo)
+		f.values(&c.Import)
+		listField(f, &c.Undo)
 	}
 }
 
@@ -94,7 +94,7 @@ func (c *MergeConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	if info, updated := &conv.info, min(c.Updated, t.Stamp); updated > 0 {
 		info.Name, info.Properties = c.Name, sortedProperties(c.Properties)
 		info.Brought, info.Heard = max(info.Brought, updated), max(info.Heard, min(c.Heard, t.Stamp))
-		info.Updated = info.next(updated)
+		info.Updated = info.nextChangeTime(updated)
 		conv.writeInfo(t)
 		if conv.columnsDigest() != c.IfColumns {
 			conv.append(t, &Entry{Kind: EntryUpdated})

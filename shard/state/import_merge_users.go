@@ -6,22 +6,22 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// MergeOp is what the source says about some elements of a set. Its numbers are durable.
+// MergeOp describes the state of some elements of a set in the source. Its numbers are durable.
 type MergeOp byte
 
 // The operations.
 const (
 	MergeAdd     MergeOp = 0 // the source has them
 	MergeRemove  MergeOp = 1 // a row of the source lacks them
-	MergeRetract MergeOp = 2 // a complete fetch lacks them, which counts only for those that it covers
+	MergeRetract MergeOp = 2 // a complete fetch lacks them; applies only to elements that the fetch covers
 	MergeAdopt   MergeOp = 3 // an earlier import had them: only the base changes
 	mergeOpEnd   MergeOp = 4
 )
 
 func (op MergeOp) removes() bool { return op == MergeRemove || op == MergeRetract }
 
-// MergeUsers merges a change of one of a conversation's sets of users. It adds only users whom the
-// base lacks and removes only users whom the base has, so changes made here stay.
+// MergeUsers merges a change into one of a conversation's sets of users. It adds only users who are not in the merge
+// base, and removes only users who are. So changes made here are kept.
 //
 // Result.Data has an [Import] for each user. Those in Result.Users were refused and stay out of the base.
 type MergeUsers struct {
@@ -31,9 +31,9 @@ type MergeUsers struct {
 	Users        []wire.UserID // at most 500, distinct
 	Since        []int64       // see [ImportUsers.Since]
 	Origin       ImportOrigin
-	Unblocked    []wire.UserID // they join although they block the conversation
+	Unblocked    []wire.UserID // users who are added although they block the conversation
 
-	IfRevision uint64 // unless 0, the revision must be this one, and advances
+	IfRevision uint64 // unless 0, the revision must equal it, and is then advanced
 	Last       bool   // with IfRevision: it clears [ImportBase.Pending]
 
 	Import int64 `json:",omitempty"` // unless 0, [UndoImport] can revert removals; needs format level 21
@@ -41,18 +41,18 @@ type MergeUsers struct {
 
 func (*MergeUsers) Kind() kernel.Kind         { return kindMergeUsers }
 func (c *MergeUsers) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *MergeUsers) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *MergeUsers) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *MergeUsers) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *MergeUsers) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *MergeUsers) fields(f *form) {
-	f.of(&c.Conversation, &c.Origin, &c.IfRevision, &c.Last)
-	unsigned(f, &c.As)
-	below(f, &c.Op, mergeOpEnd)
-	several(f, &c.Users)
-	several(f, &c.Since)
-	several(f, &c.Unblocked)
+func (c *MergeUsers) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Origin, &c.IfRevision, &c.Last)
+	uintField(f, &c.As)
+	enumField(f, &c.Op, mergeOpEnd)
+	listField(f, &c.Users)
+	listField(f, &c.Since)
+	listField(f, &c.Unblocked)
 	if f.hasTail(c.Import != 0) {
-		f.of(&c.Import)
+		f.values(&c.Import)
 	}
 }
 
@@ -84,8 +84,8 @@ func (c *MergeUsers) apply(t *txn, h *kernel.Header) kernel.Result {
 			members.writeMarker(c.As, m)
 			continue
 		}
-		if members.forget(c.As, m.user); c.As == ImportedMember {
-			members.forget(ImportedQuiet, m.user)
+		if members.deleteMarker(c.As, m.user); c.As == ImportedMember {
+			members.deleteMarker(ImportedQuiet, m.user)
 		}
 	}
 	return plan.result
@@ -102,7 +102,7 @@ func (c *MergeUsers) change(members roster, users []wire.UserID) {
 		return
 	}
 	if c.As == ImportedUnread {
-		c.asImport().unread(members, users)
+		c.asImport().importUnread(members, users)
 		return
 	}
 	members.withoutEdit(0, func() {
@@ -117,12 +117,12 @@ func (c *MergeUsers) change(members roster, users []wire.UserID) {
 	})
 }
 
-// withoutEdit makes a change whose entries get a time of their own, from stamp on. Info.Updated
-// stays, so that it does not count as an edit made here.
+// withoutEdit runs change so that it does not count as an edit made here. Its log entries get a new time, which is at
+// least stamp, but Info.Updated keeps its value.
 func (c roster) withoutEdit(stamp int64, change func()) {
 	info := &c.info
 	updated := info.Updated
-	info.Updated = info.next(stamp)
+	info.Updated = info.nextChangeTime(stamp)
 	change()
 	info.Updated, info.Patched = updated, info.Updated
 	c.writeInfo(c.t)
@@ -135,17 +135,17 @@ func (c *MergeUsers) add(members roster, users []wire.UserID) {
 			members.info.Policy.MemberLimit = uint32(all)
 		}
 		members.add(users, members.roleOnReturn)
-		c.asImport().date(members)
+		c.asImport().backdateMembers(members)
 		offerMembers(members.t, members.conversation)
 	case ImportedQuiet:
 		for _, u := range users {
-			members.notify(members.t.member(members.scope, u), true, false)
+			members.setNotifications(members.t.member(members.scope, u), true, false)
 		}
 	case ImportedBlocked:
-		members.forgetMemberships(users)
-		c.asImport().take(members, users)
+		members.unmarkMemberships(users)
+		c.asImport().addToSet(members, users)
 	default:
-		c.asImport().take(members, users)
+		c.asImport().addToSet(members, users)
 	}
 }
 
@@ -153,12 +153,12 @@ func (c *MergeUsers) remove(members roster, users []wire.UserID) {
 	t := members.t
 	switch c.As {
 	case ImportedMember:
-		members.forgetMemberships(users)
+		members.unmarkMemberships(users)
 		members.removeMembers(users)
 		offerMembers(t, members.conversation)
 	case ImportedQuiet:
 		for _, u := range users {
-			members.notify(t.member(members.scope, u), false, false)
+			members.setNotifications(t.member(members.scope, u), false, false)
 		}
 	case ImportedManager:
 		for _, u := range users {
@@ -173,21 +173,22 @@ func (c *MergeUsers) remove(members roster, users []wire.UserID) {
 		for _, u := range users {
 			members.unban(u)
 		}
-		members.tellBans(users, members.append(t, &Entry{Kind: EntryUnbanned, Users: users}), false)
+		members.notifyBans(users, members.append(t, &Entry{Kind: EntryUnbanned, Users: users}), false)
 	}
 }
 
-// forgetMemberships takes members out of the base before an import removes them. Otherwise what they
-// lose would look like a change made here, and not return with them.
-func (c roster) forgetMemberships(users []wire.UserID) {
+// unmarkMemberships removes members from the merge base before an import removes them from the conversation. Otherwise
+// the loss of their role and settings would look like a change made here, and a later import would not restore them
+// when the members return.
+func (c roster) unmarkMemberships(users []wire.UserID) {
 	for _, u := range users {
 		role := c.t.member(c.scope, u).Role
 		if role != RoleNone {
-			c.forget(ImportedMember, u)
-			c.forget(ImportedQuiet, u)
+			c.deleteMarker(ImportedMember, u)
+			c.deleteMarker(ImportedQuiet, u)
 		}
 		if role == RoleManager {
-			c.forget(ImportedManager, u)
+			c.deleteMarker(ImportedManager, u)
 		}
 	}
 }

@@ -8,24 +8,24 @@ import (
 
 // RetractConversation deletes a conversation for an import, so that [UndoImport] can revive it.
 //
-// Its head is marked as gone and its members are notified, as after [DestroyConversation]. But its
-// rows stay in place for [undoMillis], so neither direction copies the history. Meanwhile erasure and
-// retention still change them, without log entries. Calls, scheduled messages, uploads and the
-// members' pins and drafts end as in any deletion.
+// Its head is marked as gone and its members are notified, as after [DestroyConversation]. But its rows stay in place
+// for [undoMillis], so neither the deletion nor the undo has to copy the history. Meanwhile erasure and retention still
+// change those rows, without log entries. Calls, scheduled messages, uploads and the members' pins and drafts are lost,
+// as in any deletion.
 type RetractConversation struct {
 	ID     wire.ConversationID
-	If     Known // else it is refused
+	If     Known // the precondition
 	Import int64
-	Proven int64 // the time of the fetch that lacks it, in milliseconds since 1970
+	Proven int64 // the time of the fetch that showed it was deleted, in milliseconds since 1970
 }
 
 func (*RetractConversation) Kind() kernel.Kind         { return kindRetractConversation }
 func (c *RetractConversation) Subject() kernel.Subject { return ofConversation(c.ID) }
-func (c *RetractConversation) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *RetractConversation) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *RetractConversation) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *RetractConversation) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *RetractConversation) fields(f *form) {
-	f.of(&c.ID, &c.If.Updated, &c.If.Offset, &c.Import, &c.Proven)
+func (c *RetractConversation) fields(f *fieldCodec) {
+	f.values(&c.ID, &c.If.Updated, &c.If.Offset, &c.Import, &c.Proven)
 }
 
 // deletionUndo marks a retracted conversation. After a revival it stays until all members are notified.
@@ -36,7 +36,7 @@ type deletionUndo struct {
 	Next    wire.UserID // the first member who has yet to be notified; empty: none
 }
 
-func (d *deletionUndo) fields(f *form) { f.of(&d.Proven, &d.Offset, &d.Revived, &d.Next) }
+func (d *deletionUndo) fields(f *fieldCodec) { f.values(&d.Proven, &d.Offset, &d.Revived, &d.Next) }
 
 func (c *RetractConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv := t.conversation(conversationScope(h.App, c.ID))
@@ -50,11 +50,11 @@ func (c *RetractConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Invalid, "the conversation is temporary, or was not imported")
 	case r.Refusal != kernel.None:
 		return r
-	case outboxFull(t, conv, conv.someMembers(t, removedAtOnce)):
+	case outboxFull(t, conv, conv.someMembers(t, removeBatchSize)):
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
 	offset := conv.markGone(t, false)
-	conv.info.Patched = conv.info.next(t.Stamp)
+	conv.info.Patched = conv.info.nextChangeTime(t.Stamp)
 	conv.writeInfo(t)
 	deleteAll(t, conv.scope.Key(nil, tableCall))
 	deleteAll(t, conv.scope.Key(nil, tableScheduled))
@@ -71,7 +71,7 @@ func (c *conversation) isRetracted(r kernel.Reader) bool {
 	return loadRow(r, undoKey(c.scope, UndoDeletion), &row) && !row.Deletion.Revived
 }
 
-// stored is [conversation.live] for what must also reach a retracted conversation.
+// stored is like [conversation.live], but also accepts a retracted conversation.
 func (c *conversation) stored(r kernel.Reader, now int64) kernel.Refusal {
 	if c.isRetracted(r) {
 		return kernel.None
@@ -79,9 +79,9 @@ func (c *conversation) stored(r kernel.Reader, now int64) kernel.Refusal {
 	return c.live(now)
 }
 
-// purge destroys a retracted conversation for good.
+// purge destroys a retracted conversation permanently.
 func (c *conversation) purge(t *txn) kernel.Refusal {
-	users := c.someMembers(t, removedAtOnce)
+	users := c.someMembers(t, removeBatchSize)
 	if outboxFull(t, c, users) {
 		return kernel.Backlogged
 	}
@@ -90,7 +90,8 @@ func (c *conversation) purge(t *txn) kernel.Refusal {
 	return kernel.None
 }
 
-// revive ends a retraction. Unless the source has the conversation again, imports do not delete it twice.
+// revive undoes a retraction. Unless inSource is set, it marks the conversation so that later imports do not delete it
+// again.
 func (c roster) revive(row *undoRow, inSource bool) {
 	t := c.t
 	if !inSource {
@@ -99,7 +100,8 @@ func (c roster) revive(row *undoRow, inSource bool) {
 		record.Revision++
 		c.writeImportRecord(t, record)
 	}
-	// A client that catches up would stop at the entry of the deletion, and offsets can have no holes.
+	// A client that catches up would stop at the EntryDestroyed. Offsets can have no holes, so the entry is rewritten
+	// instead of deleted.
 	key := c.scope.Number(nil, tableEntry, uint64(row.Deletion.Offset))
 	if e, err := decodeEntryRow(row.Deletion.Offset, t.Get(key)); err == nil {
 		e.Kind = EntryUpdated
@@ -107,8 +109,8 @@ func (c roster) revive(row *undoRow, inSource bool) {
 	}
 	c.head.flags, c.head.gone = c.head.flags&^headGone, 0
 	t.invalidate(c.scope.App, c.id(), 0)
-	if c.head.flags&headListed != 0 { // its timer may have run out meanwhile
-		listing(c).begin(atOnce)
+	if c.head.flags&headListed != 0 { // its chat list timer may have fired while it was retracted
+		listing(c).begin(dueImmediately)
 	}
 	c.withoutEdit(t.Stamp, func() { c.append(t, &Entry{Kind: EntryCreated}) })
 	row.Deletion.Revived, row.Deletion.Next = true, ""
@@ -131,7 +133,7 @@ func (c roster) announce(row *undoRow) {
 		c.rejoin(users)
 	} else {
 		for _, u := range users {
-			outboxMembership(t, c.conversation, membershipChange{user: u, offset: c.head.offset, stamp: c.head.gone, gone: true})
+			enqueueMembership(t, c.conversation, membershipChange{user: u, offset: c.head.offset, stamp: c.head.gone, gone: true})
 		}
 	}
 	if row.Deletion.Next = next; next != "" {
@@ -143,7 +145,8 @@ func (c roster) announce(row *undoRow) {
 	t.writeUndo(key, row)
 }
 
-// rejoin gives memberships a new offset, by which users' slots order them. All else about them stays.
+// rejoin gives memberships a new offset, because users' slots order membership changes by offset. Nothing else about
+// them changes.
 func (c roster) rejoin(users []wire.UserID) {
 	if len(users) == 0 {
 		return
@@ -154,19 +157,19 @@ func (c roster) rejoin(users []wire.UserID) {
 			m := c.t.member(c.scope, u)
 			m.JoinedOffset = offset
 			c.t.writeMember(c.scope, m)
-			outboxMembership(c.t, c.conversation, membershipChange{user: u, member: true, offset: offset, stamp: c.info.Updated})
+			enqueueMembership(c.t, c.conversation, membershipChange{user: u, member: true, offset: offset, stamp: c.info.Updated})
 		}
 	})
 }
 
-// membersFrom returns as many members as one command notifies, and the one who follows them.
+// membersFrom returns a batch of members that starts at first, and the first member of the next batch, if any.
 func (c roster) membersFrom(first wire.UserID) (users []wire.UserID, next wire.UserID) {
 	prefix := c.scope.Key(nil, tableMember)
-	for _, key := range keysOf(c.t, c.scope.Name(nil, tableMember, string(first)), kernel.PrefixEnd(prefix), removedAtOnce+1) {
+	for _, key := range keysOf(c.t, c.scope.Name(nil, tableMember, string(first)), kernel.PrefixEnd(prefix), removeBatchSize+1) {
 		users = append(users, wire.UserID(key[len(prefix):]))
 	}
-	if len(users) > removedAtOnce {
-		return users[:removedAtOnce], users[removedAtOnce]
+	if len(users) > removeBatchSize {
+		return users[:removeBatchSize], users[removeBatchSize]
 	}
 	return users, ""
 }

@@ -8,11 +8,12 @@ import (
 
 const maxLinkMillis = 366 * dayMillis
 
-// ErrNoLink refuses a link. It does not say why, so that a former code tells nothing about its conversation.
+// ErrNoLink is the refusal for an unusable link. It gives no reason, so that an old link reveals nothing about its
+// conversation.
 var ErrNoLink = &kernel.RefusedError{Refusal: kernel.NotFound, Text: "the invite link is unknown, expired, revoked or used up: ask for a new one"}
 
-// CreateInviteLink makes an [Invite] for whoever knows its secret. Result.Data is the secret: each
-// attempt of a request draws another, and a retry must get that of the attempt which was applied.
+// CreateInviteLink creates an [Invite] that anyone with its secret can use. Result.Data is the secret. Each attempt of
+// a request generates a new secret, so a retry needs the result to learn which one was stored.
 type CreateInviteLink struct {
 	Conversation wire.ConversationID
 	Secret       string
@@ -22,12 +23,12 @@ type CreateInviteLink struct {
 
 func (*CreateInviteLink) Kind() kernel.Kind         { return kindCreateInviteLink }
 func (c *CreateInviteLink) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *CreateInviteLink) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *CreateInviteLink) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *CreateInviteLink) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *CreateInviteLink) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *CreateInviteLink) fields(f *form) {
-	f.of(&c.Conversation, &c.Millis, &c.MaxUses)
-	short(f, &c.Secret)
+func (c *CreateInviteLink) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Millis, &c.MaxUses)
+	idField(f, &c.Secret)
 }
 
 func (c *CreateInviteLink) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -59,15 +60,15 @@ type LinkRef struct {
 }
 
 func (l *LinkRef) Subject() kernel.Subject { return ofConversation(l.Conversation) }
-func (l *LinkRef) Append(b []byte) []byte  { return appendForm(b, l) }
-func (l *LinkRef) Decode(in *bin.Reader)   { readForm(in, l) }
+func (l *LinkRef) Append(b []byte) []byte  { return appendFields(b, l) }
+func (l *LinkRef) Decode(in *bin.Reader)   { readFields(in, l) }
 
-func (l *LinkRef) fields(f *form) {
-	f.of(&l.Conversation)
-	short(f, &l.Secret)
+func (l *LinkRef) fields(f *fieldCodec) {
+	f.values(&l.Conversation)
+	idField(f, &l.Secret)
 }
 
-// RevokeInviteLink deletes a link. Those who have joined by it stay.
+// RevokeInviteLink deletes a link. Users who have joined through it remain members.
 type RevokeInviteLink struct{ LinkRef }
 
 func (*RevokeInviteLink) Kind() kernel.Kind { return kindRevokeInviteLink }
@@ -85,7 +86,8 @@ func (c *RevokeInviteLink) apply(t *txn, _ *kernel.Header) kernel.Result {
 	return kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
 }
 
-// JoinByLink makes the actor a member. One who is a member already does not use the link up (Result.Existed).
+// JoinByLink makes the actor a member. If they already are one (Result.Existed), it does not count as a use of the
+// link.
 type JoinByLink struct{ LinkRef }
 
 func (*JoinByLink) Kind() kernel.Kind { return kindJoinByLink }

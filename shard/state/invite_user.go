@@ -10,28 +10,28 @@ import (
 
 const maxInvitationMillis = 90 * dayMillis
 
-// InviteUsers gives each user an [Invite], in place of one that they have declined or that another
-// member has made. Users who are refused are listed in Result.Users.
+// InviteUsers gives each user an [Invite]. It replaces an invitation that the user has declined or that another member
+// has made. Users who are refused are listed in Result.Users.
 type InviteUsers struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
 	Text         string
 	Millis       int64 // the lifetime
 
-	// Blockers have blocked the actor. They appear to be invited, so that the block stays private,
-	// but their own slots are not told, and another member's invitation stays as it is.
+	// Blockers are the users who have blocked the actor. They appear to be invited, so that the block stays private.
+	// But their own slots are not notified, and an invitation from another member is kept.
 	Blockers []wire.UserID
 }
 
 func (*InviteUsers) Kind() kernel.Kind         { return kindInviteUsers }
 func (c *InviteUsers) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *InviteUsers) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *InviteUsers) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *InviteUsers) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *InviteUsers) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *InviteUsers) fields(f *form) {
-	f.of(&c.Conversation, &c.Text, &c.Millis)
-	several(f, &c.Users)
-	several(f, &c.Blockers)
+func (c *InviteUsers) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Text, &c.Millis)
+	listField(f, &c.Users)
+	listField(f, &c.Blockers)
 }
 
 func (c *InviteUsers) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -41,11 +41,11 @@ func (c *InviteUsers) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
 	invitation := &Invite{By: h.Actor, Created: t.Stamp, Expires: t.Stamp + c.Millis, Text: c.Text}
-	room := maxInvites - countRows(t, conv.scope.Key(nil, tableInvitation), maxInvites)
+	remaining := maxInvites - countRows(t, conv.scope.Key(nil, tableInvitation), maxInvites)
 	for _, user := range users {
 		r := conv.invitable(user)
 		if r == kernel.None && t.Get(inviteAt(conv.scope, tableInvitation, user)) == nil {
-			if room--; room < 0 {
+			if remaining--; remaining < 0 {
 				r = kernel.Limit
 			}
 		}
@@ -79,7 +79,8 @@ func (c *InviteUsers) check(conv roster, users []wire.UserID) kernel.Result {
 	}
 }
 
-// invite stores an invitation, unless a pending one is to stay.
+// invite stores an invitation. It keeps a pending one instead if that has the same inviter, or if the user blocks the
+// new inviter.
 func (c roster) invite(user wire.UserID, i *Invite, blocks bool) {
 	row := inviteAt(c.scope, tableInvitation, user)
 	if old := row.load(c.t); old != nil && !old.Declined && (old.By == i.By || blocks) {
@@ -88,11 +89,11 @@ func (c roster) invite(user wire.UserID, i *Invite, blocks bool) {
 		row.store(c.t, i)
 	}
 	if !blocks {
-		c.tellInvitee(user, i) // a block may have hidden the old one
+		c.notifyInvitee(user, i) // even for a kept invitation, which an earlier block may have hidden
 	}
 }
 
-// invitable refuses a user who could not be added. Whether there is room counts when they accept.
+// invitable refuses a user who could not be added. The member limit is checked only when they accept.
 func (c roster) invitable(user wire.UserID) kernel.Refusal {
 	if _, skipped := c.addable([]wire.UserID{user}); len(skipped) > 0 && skipped[0].Refusal != kernel.Limit {
 		return skipped[0].Refusal
@@ -108,9 +109,9 @@ type AnswerInvitation struct {
 
 func (*AnswerInvitation) Kind() kernel.Kind         { return kindAnswerInvitation }
 func (c *AnswerInvitation) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *AnswerInvitation) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *AnswerInvitation) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *AnswerInvitation) fields(f *form)          { f.of(&c.Conversation, &c.Accept) }
+func (c *AnswerInvitation) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *AnswerInvitation) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *AnswerInvitation) fields(f *fieldCodec)    { f.values(&c.Conversation, &c.Accept) }
 
 func (c *AnswerInvitation) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv, users := roster{t.conversation(t.Scope), t}, []wire.UserID{h.Actor}
@@ -130,12 +131,12 @@ func (c *AnswerInvitation) apply(t *txn, h *kernel.Header) kernel.Result {
 	default:
 		invitation.Declined = true
 		t.Put(inviteAt(conv.scope, tableInvitation, h.Actor), encodeRow(invitation))
-		conv.tellInvitee(h.Actor, nil)
+		conv.notifyInvitee(h.Actor, nil)
 		return kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
 	}
 }
 
-// RevokeInvitations deletes invitations, also declined ones. Users who are refused are listed in Result.Users.
+// RevokeInvitations deletes invitations, including declined ones. Users who are refused are listed in Result.Users.
 type RevokeInvitations struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
@@ -143,12 +144,12 @@ type RevokeInvitations struct {
 
 func (*RevokeInvitations) Kind() kernel.Kind         { return kindRevokeInvitations }
 func (c *RevokeInvitations) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *RevokeInvitations) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *RevokeInvitations) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *RevokeInvitations) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *RevokeInvitations) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *RevokeInvitations) fields(f *form) {
-	f.of(&c.Conversation)
-	several(f, &c.Users)
+func (c *RevokeInvitations) fields(f *fieldCodec) {
+	f.values(&c.Conversation)
+	listField(f, &c.Users)
 }
 
 func (c *RevokeInvitations) apply(t *txn, _ *kernel.Header) kernel.Result {
@@ -173,24 +174,26 @@ func (c *RevokeInvitations) apply(t *txn, _ *kernel.Header) kernel.Result {
 	return result
 }
 
-// endInvitation deletes a user's invitation, if they have one. Joining in any way does that, and so does a ban.
+// endInvitation deletes a user's invitation, if they have one. It is also called when they join in any way, or are
+// banned.
 func (c roster) endInvitation(user wire.UserID) {
 	if inviteAt(c.scope, tableInvitation, user).remove(c.t) {
-		c.tellInvitee(user, nil)
+		c.notifyInvitee(user, nil)
 	}
 }
 
-// tellInvitee tells a user's slot of their invitation; nil: it has ended.
-func (c roster) tellInvitee(user wire.UserID, i *Invite) {
+// notifyInvitee sends a user's invitation to their slot through the outbox. A nil i means that the invitation has
+// ended.
+func (c roster) notifyInvitee(user wire.UserID, i *Invite) {
 	n := kernel.OutboxNote{On: i != nil, By: c.t.Header.Actor}
 	if i != nil {
 		n.Body = encodeRow(&Invite{Created: i.Created, Expires: i.Expires})
 	}
-	note(c.t, c.scope, outboxInvitation, n, user)
+	enqueueNote(c.t, c.scope, outboxInvitation, n, user)
 }
 
-// takeInvitation takes, for a user, that they are invited to a conversation, or no longer.
-func takeInvitation(t *txn, o *kernel.OutboxRow) bool {
+// applyInvitation applies an outbox row in the invitee's slot, which stores or removes their copy of an invitation.
+func applyInvitation(t *txn, o *kernel.OutboxRow) bool {
 	var times Invite
 	if o.On && decodeRow(o.Body, &times) != nil || !t.News(&o.OutboxRef) {
 		return false
@@ -201,8 +204,8 @@ func takeInvitation(t *txn, o *kernel.OutboxRow) bool {
 	case o.On && (old == nil || *old != times):
 		row.store(t, &times)
 	case o.On || !row.remove(t):
-		return true // they know it already, or never did
+		return true // the slot already has this invitation, or has none to remove
 	}
-	u.tell(t, &Entry{Kind: EntryInvitation, Conversation: o.Conversation, Actor: o.By, Until: times.Expires})
+	u.appendAndWrite(t, &Entry{Kind: EntryInvitation, Conversation: o.Conversation, Actor: o.By, Until: times.Expires})
 	return true
 }

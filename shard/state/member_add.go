@@ -9,10 +9,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// AddMembers adds users to a conversation; a user who adds only himself joins.
-// Users who are refused are listed in Result.Users; the others are added. Unless
-// the rules are the preset's, a creator who comes back is the owner again if there
-// is no other, and nobody is added where there is no room for all.
+// AddMembers adds users to a conversation. A user who adds only themselves joins it. Refused users are listed in
+// Result.Users, and the others are added.
+//
+// Under any [Rules] other than [RulesPreset], a returning creator becomes the owner again unless there is another, and
+// the whole command is refused if it would exceed the member limit.
 type AddMembers struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
@@ -47,17 +48,17 @@ func (c *AddMembers) apply(t *txn, h *kernel.Header) kernel.Result {
 	return roster{conv, t}.admit(users)
 }
 
-// admit adds those of some users who can be added, for an actor who is allowed to.
+// admit adds the users who are eligible. The caller must have checked the actor's permission.
 func (c roster) admit(users []wire.UserID) kernel.Result {
 	t, conv := c.t, c.conversation
 	if outboxFull(t, conv, users) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
 	added, skipped := c.addable(users)
-	switch whole := conv.info.Policy.creatorOwns(); {
+	switch allOrNothing := conv.info.Policy.creatorOwns(); {
 	case len(users) == 1 && len(skipped) == 1 && skipped[0].Refusal != kernel.Exists:
 		return kernel.Refuse(skipped[0].Refusal, "")
-	case whole && slices.ContainsFunc(skipped, func(u kernel.UserResult) bool { return u.Refusal == kernel.Limit }):
+	case allOrNothing && slices.ContainsFunc(skipped, func(u kernel.UserResult) bool { return u.Refusal == kernel.Limit }):
 		return kernel.Refuse(kernel.Limit, "there is no room for all of them")
 	}
 	result := kernel.Result{Conversation: c.id(), Timestamp: conv.info.Updated, Users: skipped}
@@ -79,15 +80,15 @@ func mayAdd(t *txn, c *conversation, joins bool) kernel.Result {
 	if r := refuseTopic(c); r.Refusal != kernel.None {
 		return r
 	}
-	r, otherwise := c.may(t, t.Header.Actor, MayInvite), "may not add to the conversation"
+	r, refusalText := c.may(t, t.Header.Actor, MayInvite), "may not add to the conversation"
 	if joins {
-		r, otherwise = c.allow(t, t.Header.Actor, c.info.Policy.Join), "it is by invitation only: who is in it, or the app, has to add you"
+		r, refusalText = c.checkRole(t, t.Header.Actor, c.info.Policy.Join), "it is by invitation only: who is in it, or the app, has to add you"
 		if c.info.Policy.Has(FeatureApproval) {
-			otherwise = "it wants approval: ask to join"
+			refusalText = "it wants approval: ask to join"
 		}
 	}
 	if r != kernel.None {
-		return kernel.Refuse(r, otherwise)
+		return kernel.Refuse(r, refusalText)
 	}
 	return refusePair(c)
 }
@@ -107,7 +108,7 @@ func (p *Policy) unlimited() bool {
 	return p.Preset == PresetSystem && p.Charter == nil && p.MemberLimit >= systemMemberLimit
 }
 
-// addable divides users into those who can be added and those who cannot.
+// addable splits users into those to add and those to skip, with the reason for each skip.
 func (c roster) addable(users []wire.UserID) (added []wire.UserID, skipped []kernel.UserResult) {
 	for _, u := range users {
 		var r kernel.Refusal
@@ -130,8 +131,7 @@ func (c roster) addable(users []wire.UserID) (added []wire.UserID, skipped []ker
 	return added, skipped
 }
 
-// add makes users members, with one entry for all of them, at the time of the
-// last change.
+// add makes users members. It appends one entry for all of them, stamped with Info.Updated.
 func (c roster) add(users []wire.UserID, role func(wire.UserID) Role) wire.Offset {
 	if len(users) == 0 {
 		return 0
@@ -141,24 +141,24 @@ func (c roster) add(users []wire.UserID, role func(wire.UserID) Role) wire.Offse
 	c.joinTopics(offset)
 	for _, u := range users {
 		m := c.t.member(c.scope, u)
-		m.Member = Member{User: u, Role: role(u), Joined: c.t.present(c.info.Updated), JoinedOffset: offset, JoinedSeq: c.head.seq}
-		if IsPair(c.id()) { // it is in the list from the first message on
+		m.Member = Member{User: u, Role: role(u), Joined: c.t.clampToNow(c.info.Updated), JoinedOffset: offset, JoinedSeq: c.head.seq}
+		if IsPair(c.id()) { // a direct chat appears in the chat list only with its first message
 			m.More = &MemberMore{Dismissed: true}
 		}
 		c.restoreMute(&m.Member)
 		c.t.writeMember(c.scope, m)
 		c.reindexRank(u, RoleNone, m.Role)
 		if m.isOfficer() {
-			c.enrol(m)
+			c.updateOfficerIndex(m)
 		}
-		applicants(c).decide(u, true, "")
+		joinRequests(c).decide(u, true, "")
 		c.endInvitation(u)
-		outboxMembership(c.t, c.conversation, membershipChange{user: u, member: true, offset: offset, stamp: c.info.Updated, by: c.t.Header.Actor})
+		enqueueMembership(c.t, c.conversation, membershipChange{user: u, member: true, offset: offset, stamp: c.info.Updated, by: c.t.Header.Actor})
 	}
 	c.indexIfGrown(len(users))
 	if c.t.AtLevel(11) && c.info.Policy.membersApprove() {
-		applicants(c).remind(users[:min(len(users), maxOfficers)]...)
+		joinRequests(c).remind(users[:min(len(users), maxNotifiedApprovers)]...)
 	}
-	listing(c).added(users)
+	listing(c).onMembersAdded(users)
 	return offset
 }

@@ -5,12 +5,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// apply changes who is in a conversation and who is quiet, or refuses all of it.
-// Each list is a command of its own, of which only the first two can refuse, and
-// there are never both: so nothing is done when one does.
+// apply changes the members and their notification settings, all or nothing. Each list runs as a separate command.
+// After the checks below only Add and Remove can be refused. They run first and exclude each other, so a refusal leaves
+// the state unchanged.
 func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, refused kernel.Result) {
 	done = kernel.Result{Conversation: conv.id(), Timestamp: conv.info.Updated}
-	if u.none() {
+	if u.isEmpty() {
 		return done, kernel.Result{}
 	}
 	if len(u.Add) > 0 && len(u.Remove) > 0 || len(u.Quiet) > 0 && len(u.Loud) > 0 {
@@ -37,7 +37,7 @@ func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, 
 			continue
 		}
 		r := one.apply(t, h)
-		if r := forAll(&r, len(distinct(one.users))); r.Refusal != kernel.None {
+		if r := refusalForAll(&r, len(distinct(one.users))); r.Refusal != kernel.None {
 			return done, r
 		}
 		done.Timestamp, done.Offset = max(done.Timestamp, r.Timestamp), max(done.Offset, r.Offset)
@@ -46,9 +46,9 @@ func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, 
 	return done, kernel.Result{}
 }
 
-// forAll returns why a command did nothing for any of the users that it named. That
-// it was so already is no reason.
-func forAll(r *kernel.Result, named int) kernel.Result {
+// refusalForAll returns a command's refusal if it changed none of the users that it named. A user who was already in
+// the requested state does not count as refused.
+func refusalForAll(r *kernel.Result, named int) kernel.Result {
 	already := func(r kernel.Refusal) bool { return r == kernel.Exists || r == kernel.NotMember }
 	if r.Refusal != kernel.None && !already(r.Refusal) {
 		return kernel.Refuse(r.Refusal, r.Text)
@@ -64,15 +64,15 @@ func forAll(r *kernel.Result, named int) kernel.Result {
 	return kernel.Result{}
 }
 
-// UserChange is a change of who is in a conversation, and who wants pushes of it.
-// Of each list at most 500 are named. Who is there already, or not, is passed over.
+// UserChange changes a conversation's members and their push notification settings. Each list holds at most 500 users.
+// Users who are already in the requested state are skipped.
 type UserChange struct {
 	Add, Remove []wire.UserID
-	Quiet, Loud []wire.UserID // see [Quiet]
+	Quiet, Loud []wire.UserID // turn push notifications off and on: see [Quiet]
 }
 
 func (u *UserChange) lists() []*[]wire.UserID {
 	return []*[]wire.UserID{&u.Add, &u.Remove, &u.Quiet, &u.Loud}
 }
 
-func (u *UserChange) none() bool { return len(u.Add)+len(u.Remove)+len(u.Quiet)+len(u.Loud) == 0 }
+func (u *UserChange) isEmpty() bool { return len(u.Add)+len(u.Remove)+len(u.Quiet)+len(u.Loud) == 0 }

@@ -18,12 +18,12 @@ type Application struct {
 	Reason   string
 }
 
-func (a *Application) fields(f *form) {
-	f.of(&a.Text, &a.Asked, &a.Decided, &a.Accepted, &a.By, &a.Reason)
+func (a *Application) fields(f *fieldCodec) {
+	f.values(&a.Text, &a.Asked, &a.Decided, &a.Accepted, &a.By, &a.Reason)
 }
 
 const (
-	maxPending     = 1000 // requests to join one conversation
+	maxPending     = 1000 // pending join requests per conversation
 	maxReasonBytes = 1024
 )
 
@@ -31,11 +31,11 @@ func applicantKey(s kernel.Scope, decided bool, user wire.UserID) []byte {
 	return append(bin.AppendBool(s.Key(nil, tableApplicant), decided), user...)
 }
 
-// applicants is the requests to join a conversation, while a command changes them.
-type applicants roster
+// joinRequests is a roster with the methods that change a conversation's join requests.
+type joinRequests roster
 
-// Apply joins a conversation that is open, or that the user is in (Result.Existed). Where
-// approval is wanted it asks, and Result.More says that somebody has to decide.
+// Apply requests to join a conversation. If it needs no approval, the user joins at once. Otherwise the request is
+// stored, and Result.More reports that it awaits a decision. Result.Existed is set if the user is already a member.
 type Apply struct {
 	Conversation wire.ConversationID
 	Text         string
@@ -43,9 +43,9 @@ type Apply struct {
 
 func (*Apply) Kind() kernel.Kind         { return kindApply }
 func (c *Apply) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Apply) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Apply) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *Apply) fields(f *form)          { f.of(&c.Conversation, &c.Text) }
+func (c *Apply) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Apply) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *Apply) fields(f *fieldCodec)    { f.values(&c.Conversation, &c.Text) }
 
 func (c *Apply) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv, users := t.conversation(t.Scope), []wire.UserID{h.Actor}
@@ -55,14 +55,14 @@ func (c *Apply) apply(t *txn, h *kernel.Header) kernel.Result {
 	if !conv.info.Policy.Has(FeatureApproval) || t.member(conv.scope, h.Actor).User != "" {
 		return (&AddMembers{Conversation: c.Conversation, Users: users}).apply(t, h)
 	}
-	a, key := applicants{conv, t}, applicantKey(conv.scope, false, h.Actor)
-	again := t.Get(key) != nil
+	a, key := joinRequests{conv, t}, applicantKey(conv.scope, false, h.Actor)
+	repeated := t.Get(key) != nil
 	switch {
 	case conv.banned(t, h.Actor):
 		return kernel.Refuse(kernel.Banned, "")
 	case len(c.Text) > maxReasonBytes:
 		return kernel.Refuse(kernel.Limit, "the text is too long")
-	case !again && countRows(t, applicantKey(conv.scope, false, ""), maxPending) == maxPending:
+	case !repeated && countRows(t, applicantKey(conv.scope, false, ""), maxPending) == maxPending:
 		return kernel.Refuse(kernel.Limit, "too many requests wait for a decision")
 	}
 	approvers := roster(a).approvers()
@@ -71,14 +71,14 @@ func (c *Apply) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	t.Delete(applicantKey(conv.scope, true, h.Actor))
 	t.Put(key, encodeRow(&Application{Text: c.Text, Asked: t.Stamp}))
-	if !again { // who asks over and over wakes nobody
-		a.tell(kernel.OutboxNote{On: true, By: h.Actor, Body: []byte(c.Text)}, approvers)
+	if !repeated { // a repeated request notifies nobody
+		a.notify(kernel.OutboxNote{On: true, By: h.Actor, Body: []byte(c.Text)}, approvers)
 		t.recordPeopleEvent(conv.scope, &peopleevent.Event{Type: peopleevent.JoinRequested, User: h.Actor, By: h.Actor, Conversation: c.Conversation})
 	}
 	return kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp, More: true}
 }
 
-// Decide accepts or refuses a request to join. One that was decided is a Conflict.
+// Decide accepts or refuses a join request. It fails with Conflict if the request was already decided.
 type Decide struct {
 	Conversation wire.ConversationID
 	User         wire.UserID
@@ -88,9 +88,9 @@ type Decide struct {
 
 func (*Decide) Kind() kernel.Kind         { return kindDecide }
 func (c *Decide) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Decide) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Decide) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *Decide) fields(f *form)          { f.of(&c.Conversation, &c.User, &c.Accept, &c.Reason) }
+func (c *Decide) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Decide) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *Decide) fields(f *fieldCodec)    { f.values(&c.Conversation, &c.User, &c.Accept, &c.Reason) }
 
 func (c *Decide) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv, users := t.conversation(t.Scope), []wire.UserID{c.User}
@@ -113,7 +113,7 @@ func (c *Decide) apply(t *txn, h *kernel.Header) kernel.Result {
 	if _, skipped := members.addable(users); c.Accept && len(skipped) > 0 {
 		return kernel.Refuse(skipped[0].Refusal, "the user cannot be added")
 	}
-	applicants(members).decide(c.User, c.Accept, c.Reason)
+	joinRequests(members).decide(c.User, c.Accept, c.Reason)
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
 	if c.Accept {
 		result.Timestamp = conv.update(t)
@@ -122,8 +122,8 @@ func (c *Decide) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// decide ends a user's request, if they have one. Who is added or banned otherwise is decided on, too.
-func (c applicants) decide(user wire.UserID, accept bool, reason string) {
+// decide closes a user's pending request, if there is one. It also runs when another command adds or bans the user.
+func (c joinRequests) decide(user wire.UserID, accept bool, reason string) {
 	var a Application
 	key := applicantKey(c.scope, false, user)
 	if c.info.Policy.Charter == nil || !loadRow(c.t, key, &a) {
@@ -137,49 +137,52 @@ func (c applicants) decide(user wire.UserID, accept bool, reason string) {
 		event.Type = peopleevent.JoinAccepted
 	}
 	c.t.recordPeopleEvent(c.scope, &event)
-	note(c.t, c.scope, OutboxDecision, kernel.OutboxNote{On: accept, By: a.By, Body: []byte(reason)}, user)
-	c.tell(kernel.OutboxNote{On: c.waiting()}, roster(c).approvers())
+	enqueueNote(c.t, c.scope, OutboxDecision, kernel.OutboxNote{On: accept, By: a.By, Body: []byte(reason)}, user)
+	c.notify(kernel.OutboxNote{On: c.hasPending()}, roster(c).approvers())
 }
 
-func (c applicants) waiting() bool { return countRows(c.t, applicantKey(c.scope, false, ""), 1) > 0 }
+func (c joinRequests) hasPending() bool {
+	return countRows(c.t, applicantKey(c.scope, false, ""), 1) > 0
+}
 
-// remind tells officers who may be new to it that requests wait, if some do.
-func (c applicants) remind(users ...wire.UserID) {
-	if c.waiting() {
-		c.tell(kernel.OutboxNote{On: true}, users)
+// remind notifies users who may have just become approvers, if any requests are pending.
+func (c joinRequests) remind(users ...wire.UserID) {
+	if c.hasPending() {
+		c.notify(kernel.OutboxNote{On: true}, users)
 	}
 }
 
-// tell tells those of some members who may approve that the requests have changed.
-func (c applicants) tell(n kernel.OutboxNote, users []wire.UserID) {
+// notify reports a change of the join requests to each of the users who has [MayApprove].
+func (c joinRequests) notify(n kernel.OutboxNote, users []wire.UserID) {
 	for _, user := range users {
 		if c.info.Policy.permits(&c.t.member(c.scope, user).Member, MayApprove) {
-			note(c.t, c.scope, OutboxApplicants, n, user)
+			enqueueNote(c.t, c.scope, OutboxApplicants, n, user)
 		}
 	}
 }
 
-// takeApplicants takes, for an officer, whether requests wait in a conversation.
+// takeApplicants applies an [OutboxApplicants] row: it records for an approver whether a conversation has pending
+// requests.
 func takeApplicants(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false
 	}
 	u := t.user(o.App, o.User)
-	if key := listKey(u.scope, listApplied, o.Conversation); o.On {
+	if key := listKey(u.scope, listJoinRequests, o.Conversation); o.On {
 		t.Put(key, marker())
 	} else {
 		t.Delete(key)
 	}
-	u.tell(t, &Entry{Kind: EntryApplied, Conversation: o.Conversation, Actor: o.By, Reason: string(o.Body), Until: o.At})
+	u.appendAndWrite(t, &Entry{Kind: EntryApplied, Conversation: o.Conversation, Actor: o.By, Reason: string(o.Body), Until: o.At})
 	return true
 }
 
-// takeDecision takes, for who has asked, what was decided.
+// takeDecision applies an [OutboxDecision] row: it appends the decision to the requester's user log.
 func takeDecision(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false
 	}
-	t.user(o.App, o.User).tell(t, &Entry{
+	t.user(o.App, o.User).appendAndWrite(t, &Entry{
 		Kind: EntryDecided, Conversation: o.Conversation, Actor: o.By, Users: []wire.UserID{o.User}, Reason: string(o.Body), Until: o.At, Expired: !o.On,
 	})
 	return true

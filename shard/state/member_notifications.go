@@ -6,12 +6,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Quiet says which members want no push notifications of a conversation. A user
-// says it for himself only. Nobody is told, but the conversation was updated.
+// Quiet turns off a conversation's push notifications for some members. A user can do so only for themselves. It
+// appends no log entry, but it advances Info.Updated.
 type Quiet struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
-	Off          bool          // they want them again
+	Off          bool          // turn push notifications back on
 }
 
 func (*Quiet) Kind() kernel.Kind { return kindQuiet }
@@ -45,8 +45,8 @@ func (c *Quiet) apply(t *txn, h *kernel.Header) kernel.Result {
 		switch m := t.member(conv.scope, u); {
 		case m.User == "":
 			result.Users = append(result.Users, kernel.UserResult{User: u, Refusal: kernel.NotMember})
-		case m.Quiet == c.Off, m.more().Muting != Muting{}, conv.isTopic(): // there it also overrides the community's setting
-			roster{conv, t}.notify(m, !c.Off, false)
+		case m.Quiet == c.Off, m.more().Muting != Muting{}, conv.isTopic(): // in a topic, the command also overrides the community's setting
+			roster{conv, t}.setNotifications(m, !c.Off, false)
 			result.Count++
 		}
 	}
@@ -59,7 +59,8 @@ func (c *Quiet) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// quietWithoutMembers changes nothing. Of such conversations, only the broadcasts are pushed.
+// quietWithoutMembers handles [Quiet] in a conversation that stores no members, and changes nothing. The broadcast chat
+// is the only such conversation with push notifications, and it refuses the setting.
 func quietWithoutMembers(t *txn, conv *conversation, actor wire.UserID, result kernel.Result) kernel.Result {
 	switch {
 	case t.AtLevel(11) && actor != "" && conv.banned(t, actor):
@@ -72,58 +73,60 @@ func quietWithoutMembers(t *txn, conv *conversation, actor wire.UserID, result k
 	}
 }
 
-// Muting refines the setting of a quiet member. Its zero value pushes nothing, for ever.
+// Muting refines [Member.Quiet]. The zero value suppresses all push notifications indefinitely.
 type Muting struct {
-	MentionsOnly bool `json:",omitempty"` // mentions and calls are pushed, once Until is 0
+	MentionsOnly bool `json:",omitempty"` // mentions and calls are still pushed; takes effect when Until is 0
 	// Until is when a timer ends the mute, in milliseconds since 1970. The member then stays quiet only with MentionsOnly.
 	Until int64 `json:",omitempty"`
 }
 
-// fieldsWith shares the byte of a flag that is older than format level 22.
-func (m *Muting) fieldsWith(f *form, flag *bool) {
+// fieldsWith encodes or decodes m together with flag. Its bits share flag's byte, which predates format level 22.
+func (m *Muting) fieldsWith(f *fieldCodec, flag *bool) {
 	timed := m.Until != 0
 	if f.flags(flag, &m.MentionsOnly, &timed); timed {
-		f.of(&m.Until)
+		f.values(&m.Until)
 	}
 }
 
-// maxQuietMillis is how far ahead a mute can end.
+// maxQuietMillis is the longest time for which notifications can be muted with an end time.
 const maxQuietMillis = 366 * dayMillis
 
-// Notify says how the actor wants to hear of a conversation. What came while they ignored
-// it counts as read.
+// Notify sets the actor's notification preference for a conversation. Messages that arrive while they ignore it count
+// as read.
 type Notify struct {
 	Conversation wire.ConversationID
 	Quiet        bool   // no push notifications
-	Ignore       bool   // and the chat stands still
-	Muting       Muting // with Quiet: one of its fields. It needs format level 22
+	Ignore       bool   // implies Quiet; new messages also do not update the chat in their list
+	Muting       Muting // with Quiet; set only one of its fields. It needs format level 22
 }
 
 func (*Notify) Kind() kernel.Kind         { return kindNotify }
 func (c *Notify) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Notify) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Notify) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *Notify) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Notify) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *Notify) fields(f *form) {
-	f.of(&c.Conversation, &c.Quiet)
+func (c *Notify) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Quiet)
 	c.Muting.fieldsWith(f, &c.Ignore)
 }
 
 func (c *Notify) apply(t *txn, _ *kernel.Header) kernel.Result {
-	conv, m, r := ownMember(t)
+	conv, m, r := actorAsMember(t)
 	if r.Refusal != kernel.None {
 		return r
 	}
 	if until := c.Muting.Until; until != 0 && (until < t.Stamp-dayMillis || until > t.Stamp+maxQuietMillis) {
 		return kernel.Refuse(kernel.Invalid, "a mute ends within the next 366 days: give its end in milliseconds since 1970")
 	}
-	roster{conv, t}.notifyWith(m, c.Quiet || c.Ignore, c.Ignore, c.Muting)
+	roster{conv, t}.setNotificationsWith(m, c.Quiet || c.Ignore, c.Ignore, c.Muting)
 	return kernel.Result{Timestamp: conv.update(t)}
 }
 
-func (c roster) notify(m *member, quiet, ignores bool) { c.notifyWith(m, quiet, ignores, Muting{}) }
+func (c roster) setNotifications(m *member, quiet, ignores bool) {
+	c.setNotificationsWith(m, quiet, ignores, Muting{})
+}
 
-func (c roster) notifyWith(m *member, quiet, ignores bool, muting Muting) {
+func (c roster) setNotificationsWith(m *member, quiet, ignores bool, muting Muting) {
 	if c.isTopic() {
 		user := m.User
 		c.notifyInTopic(user, quiet, ignores, muting)
@@ -137,8 +140,8 @@ func (c roster) notifyWith(m *member, quiet, ignores bool, muting Muting) {
 	if more := m.more(); more.Ignores != ignores {
 		more.Ignores, more.IgnoredSeq = ignores, c.head.seq
 		m.More = &more
-		for _, topic := range c.topics(c.t) { // so that their push notifications are withdrawn too
-			topic.tellChanged(c.t)
+		for _, topic := range c.topics(c.t) { // so that the topics' push notifications are withdrawn too
+			topic.reportChanged(c.t)
 		}
 	}
 	c.overrideUndo(ImportedQuiet, m.User)
@@ -147,7 +150,8 @@ func (c roster) notifyWith(m *member, quiet, ignores bool, muting Muting) {
 	listing(c).updateMembers(m.User)
 }
 
-// replaceMuting moves a member's timer, and returns what to store. A mute with an end keeps what follows it.
+// replaceMuting reschedules a member's timer, and returns the [Muting] to store. A timed mute keeps the old
+// MentionsOnly, which applies again when the mute ends.
 func (c roster) replaceMuting(user wire.UserID, old, next Muting) Muting {
 	if old.Until != 0 {
 		c.t.ClearTimer(old.Until, timerQuiet, c.mutingKey(user))
@@ -167,7 +171,8 @@ func (c *conversation) mutingKey(user wire.UserID) []byte {
 	return c.scope.Name(nil, tableMember, string(user))
 }
 
-// sweepQuiet ends a mute. The timer of a member who has left finds another time or none, and does nothing.
+// sweepQuiet ends a timed notification mute. It ignores a stale timer, such as that of a member who has left, because
+// the stored end time no longer matches.
 func sweepQuiet(t *txn, w kernel.Timer) {
 	s, name, err := kernel.SplitKey(w.Row)
 	if err != nil {
@@ -189,7 +194,7 @@ func sweepQuiet(t *txn, w kernel.Timer) {
 		m.Quiet, m.More = more.Muting.MentionsOnly, &more
 		t.writeMember(s, m)
 	}
-	if c.live(t.Stamp) == kernel.None { // the revival of a retracted chat updates its members
+	if c.live(t.Stamp) == kernel.None { // a retracted chat updates its members later, when it is revived
 		c.update(t)
 		listing{c, t}.updateMembers(user)
 	}
@@ -203,12 +208,12 @@ type Archive struct {
 
 func (*Archive) Kind() kernel.Kind         { return kindArchive }
 func (c *Archive) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Archive) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Archive) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *Archive) fields(f *form)          { f.of(&c.Conversation, &c.Off) }
+func (c *Archive) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Archive) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *Archive) fields(f *fieldCodec)    { f.values(&c.Conversation, &c.Off) }
 
 func (c *Archive) apply(t *txn, _ *kernel.Header) kernel.Result {
-	conv, m, r := ownMember(t)
+	conv, m, r := actorAsMember(t)
 	if r.Refusal != kernel.None {
 		return r
 	}

@@ -6,30 +6,29 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// MemberMore is what only some members have. It is shared, and never changed: a change
-// makes another.
+// MemberMore holds the optional fields of a [Member]. It is shared and immutable: copy it to change it.
 type MemberMore struct {
-	Title      string // one of the policy's roles
+	Title      string // custom role: the name of one of the policy's roles
 	Properties []Property
 
-	ClearedSeq    wire.Seq    // they have deleted the messages up to here for themselves
-	ClearedOffset wire.Offset // with this entry
-	Hidden        uint32      // and so many later ones
-	Dismissed     bool        // the chat is not in their list while it shows no message
+	ClearedSeq    wire.Seq    // the member cleared their history up to this message
+	ClearedOffset wire.Offset // offset of the entry that cleared it
+	Hidden        uint32      // number of later messages that they deleted for themselves
+	Dismissed     bool        // the chat is left out of their list until it has a visible message
 
-	Ignores    bool // the chat stands still for them
+	Ignores    bool // new messages do not update the chat in their list
 	IgnoredSeq wire.Seq
 
 	Muting   Muting `json:",omitzero"`
-	Archived bool   `json:",omitempty"` // the chat leaves their totals, and pushes only mentions
+	Archived bool   `json:",omitempty"` // the chat is left out of their unread totals, and pushes only mentions
 }
 
-func (m *MemberMore) fields(f *form) {
-	short(f, &m.Title)
-	f.of(&m.Properties, &m.ClearedSeq, &m.ClearedOffset, &m.Hidden)
+func (m *MemberMore) fields(f *fieldCodec) {
+	idField(f, &m.Title)
+	f.values(&m.Properties, &m.ClearedSeq, &m.ClearedOffset, &m.Hidden)
 	f.flags(&m.Dismissed, &m.Archived)
 	m.Muting.fieldsWith(f, &m.Ignores)
-	f.of(&m.IgnoredSeq)
+	f.values(&m.IgnoredSeq)
 }
 
 func (m *Member) more() MemberMore {
@@ -39,9 +38,9 @@ func (m *Member) more() MemberMore {
 	return *m.More
 }
 
-// Limits of what is shown of one person, in bytes.
+// Size limits of profile data, in bytes.
 const (
-	MaxPersonName       = 256 // also of a nickname and a remark
+	MaxPersonName       = 256 // also applies to nicknames and remarks
 	maxMemberProperties = 2 << 10
 )
 
@@ -51,21 +50,21 @@ type PropertyChange struct {
 	Unset []string
 }
 
-func (c *PropertyChange) fields(f *form) {
-	f.of(&c.Set)
-	several(f, &c.Unset)
+func (c *PropertyChange) fields(f *fieldCodec) {
+	f.values(&c.Set)
+	listField(f, &c.Unset)
 }
 
-// of returns the changed properties, and whether they fit into so many bytes.
-func (c *PropertyChange) of(old []Property, room int) ([]Property, bool) {
+// applyTo returns the changed properties, and reports whether they fit within bytesLeft and maxProperties.
+func (c *PropertyChange) applyTo(old []Property, bytesLeft int) ([]Property, bool) {
 	changed := changedProperties(old, c.Set, c.Unset)
 	for _, p := range changed {
-		room -= len(p.Name) + len(p.Value)
+		bytesLeft -= len(p.Name) + len(p.Value)
 	}
-	return changed, room >= 0 && len(changed) <= maxProperties
+	return changed, bytesLeft >= 0 && len(changed) <= maxProperties
 }
 
-// setText sets a text if there is a new one, and tells whether it has at most so many bytes.
+// setText overwrites *text with *to, unless to is nil. It reports whether *text has at most limit bytes.
 func setText(text, to *string, limit int) bool {
 	if to != nil {
 		*text = *to
@@ -73,8 +72,9 @@ func setText(text, to *string, limit int) bool {
 	return len(*text) <= limit
 }
 
-// SetMember changes what a conversation shows of a member. Members change their own
-// nickname and properties, and who may mute those of lower ranks. Who may appoint gives titles.
+// SetMember changes a member's profile in a conversation. Members can change their own nickname and properties. The
+// owner and users with [MayMute] can change those of lower-ranked members. Setting Title, the custom role, needs
+// [MayAppoint].
 type SetMember struct {
 	Conversation    wire.ConversationID
 	User            wire.UserID
@@ -85,15 +85,15 @@ type SetMember struct {
 
 func (*SetMember) Kind() kernel.Kind         { return kindSetMember }
 func (c *SetMember) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *SetMember) Append(b []byte) []byte  { return c.Rules.appendIfSet(appendForm(b, c)) }
+func (c *SetMember) Append(b []byte) []byte  { return c.Rules.appendIfSet(appendFields(b, c)) }
 
 func (c *SetMember) Decode(in *bin.Reader) {
-	readForm(in, c)
+	readFields(in, c)
 	c.Rules.readIfSet(in)
 }
 
-func (c *SetMember) fields(f *form) {
-	f.of(&c.Conversation, &c.User, &c.Nickname, &c.Title, &c.Properties)
+func (c *SetMember) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.User, &c.Nickname, &c.Title, &c.Properties)
 }
 
 func (c *SetMember) apply(t *txn, _ *kernel.Header) kernel.Result {
@@ -110,10 +110,10 @@ func (c *SetMember) apply(t *txn, _ *kernel.Header) kernel.Result {
 	if r := conv.refuseMuted(t); r.Refusal != kernel.None && c.changesText() {
 		return r
 	}
-	if r, silent := estranged(t, conv.scope, t.Header.Actor, c.Rules); silent {
+	if r, silent := directChatRefusal(t, conv.scope, t.Header.Actor, c.Rules); silent {
 		return kernel.Result{Existed: true}
 	} else if r != kernel.None {
-		return refuseEstranged(r)
+		return refuseDirectChat(r)
 	}
 	if c.Title != nil && *c.Title != "" && conv.info.Policy.role(*c.Title) == nil {
 		return kernel.Refuse(kernel.NotFound, "the policy has no such role")
@@ -121,7 +121,7 @@ func (c *SetMember) apply(t *txn, _ *kernel.Header) kernel.Result {
 	m := t.member(conv.scope, c.User)
 	more, nickname := m.more(), m.Nickname
 	var fits bool
-	more.Properties, fits = c.Properties.of(more.Properties, maxMemberProperties)
+	more.Properties, fits = c.Properties.applyTo(more.Properties, maxMemberProperties)
 	if !fits || !setText(&nickname, c.Nickname, MaxPersonName) || !setText(&more.Title, c.Title, wire.MaxIDBytes) {
 		return kernel.Refuse(kernel.Limit, "the nickname or the properties are too large")
 	}
@@ -130,7 +130,7 @@ func (c *SetMember) apply(t *txn, _ *kernel.Header) kernel.Result {
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: conv.update(t)}
 	result.Offset = conv.append(t, &Entry{Kind: EntryMemberChanged, Users: []wire.UserID{c.User}})
 	if c.Title != nil {
-		roster{conv, t}.enrol(m)
+		roster{conv, t}.updateOfficerIndex(m)
 	}
 	return result
 }
@@ -148,12 +148,12 @@ func (c *SetMember) allowed(t *txn, conv *conversation) kernel.Refusal {
 		}
 	}
 	if actor == c.User && c.Title == nil {
-		return conv.allow(t, actor, WhoMember)
+		return conv.checkRole(t, actor, WhoMember)
 	}
 	if c.changesText() || c.Title == nil {
 		if r := conv.may(t, actor, MayMute); r != kernel.None && conv.role(t, actor) != RoleOwner {
 			return r
 		}
 	}
-	return conv.overrules(t, actor, c.User)
+	return conv.checkOutranks(t, actor, c.User)
 }

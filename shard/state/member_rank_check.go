@@ -5,8 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// role returns what the user is in the conversation. Where no members are
-// stored everybody is a member and the creator is the owner.
+// role returns the user's role in the conversation. If no members are stored, everybody is a member and the creator is
+// the owner.
 func (c *conversation) role(t *txn, user wire.UserID) Role {
 	if c.info.Policy.Members {
 		return t.member(c.scope, user).Role
@@ -17,10 +17,10 @@ func (c *conversation) role(t *txn, user wire.UserID) Role {
 	return RoleMember
 }
 
-// overrules refuses an actor whose role is not above that of a member he wants
-// to do something to. Owners overrule everybody, and so does the app; where roles
-// do not count, everybody does.
-func (c *conversation) overrules(t *txn, actor, user wire.UserID) kernel.Refusal {
+// checkOutranks refuses an actor who does not outrank the member that they act on. The app and owners outrank
+// everybody, except that under a [Charter] no user outranks themselves. Without [Policy.Ranked], every actor passes. It
+// returns NotMember if user is not a member.
+func (c *conversation) checkOutranks(t *txn, actor, user wire.UserID) kernel.Refusal {
 	target := c.role(t, user)
 	switch {
 	case target == RoleNone:
@@ -28,14 +28,14 @@ func (c *conversation) overrules(t *txn, actor, user wire.UserID) kernel.Refusal
 	case actor == "", !c.info.Policy.Ranked:
 		return kernel.None
 	}
-	if actor == user && c.info.Policy.Charter != nil || c.role(t, actor) != RoleOwner && weight(t, c, actor) <= weight(t, c, user) {
+	if actor == user && c.info.Policy.Charter != nil || c.role(t, actor) != RoleOwner && rankWeight(t, c, actor) <= rankWeight(t, c, user) {
 		return kernel.Forbidden
 	}
 	return kernel.None
 }
 
-// weight orders members: by their ranks, and of one rank those with a title first.
-func weight(t *txn, c *conversation, user wire.UserID) Role {
+// rankWeight orders members by rank. Within a rank, a member with a custom role weighs more.
+func rankWeight(t *txn, c *conversation, user wire.UserID) Role {
 	w := 2 * c.role(t, user)
 	if p := &c.info.Policy; p.Members && p.role(t.member(c.scope, user).more().Title) != nil {
 		w++
@@ -43,7 +43,8 @@ func weight(t *txn, c *conversation, user wire.UserID) Role {
 	return w
 }
 
-func (c *SetRole) outranks(t *txn, conv *conversation) bool {
+// exceedsActorRank reports whether the actor grants a role above their own, or does not outrank the member.
+func (c *SetRole) exceedsActorRank(t *txn, conv *conversation) bool {
 	actor := t.Header.Actor
-	return actor != "" && (c.Role > conv.role(t, actor) || conv.overrules(t, actor, c.User) != kernel.None)
+	return actor != "" && (c.Role > conv.role(t, actor) || conv.checkOutranks(t, actor, c.User) != kernel.None)
 }

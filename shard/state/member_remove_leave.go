@@ -6,9 +6,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// RemoveMembers removes users from a conversation; a user who removes only
-// himself leaves. Users who are refused are listed in Result.Users. That the only
-// one is no member is a refusal only where the rules are the preset's.
+// RemoveMembers removes users from a conversation. A user who removes only themselves leaves it. Refused users are
+// listed in Result.Users. If the only user named is not a member, the whole command is refused, but only under
+// [RulesPreset].
 type RemoveMembers struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
@@ -80,18 +80,17 @@ func (c *RemoveMembers) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// removable divides users into those whom the actor can remove and those whom he
-// cannot.
+// removable splits users into those to remove and those to keep, with the refusal for each one kept.
 func (c *RemoveMembers) removable(t *txn, conv *conversation, users []wire.UserID) (removed []wire.UserID, kept []kernel.UserResult) {
 	actor := t.Header.Actor
 	for _, u := range users {
-		r := conv.overrules(t, actor, u)
+		r := conv.checkOutranks(t, actor, u)
 		switch {
 		case r == kernel.NotMember:
 		case conv.mustStay(t, u):
 			r = kernel.NeedOwner
 		case len(users) == 1 && u == actor:
-			r = kernel.None // he leaves
+			r = kernel.None // the actor is leaving
 		}
 		if r == kernel.None {
 			removed = append(removed, u)
@@ -102,8 +101,7 @@ func (c *RemoveMembers) removable(t *txn, conv *conversation, users []wire.UserI
 	return removed, kept
 }
 
-// removeMembers ends users' memberships, with one entry for all of them, at the
-// time of the last change.
+// removeMembers ends users' memberships. It appends one entry for all of them, stamped with Info.Updated.
 func (c roster) removeMembers(users []wire.UserID) wire.Offset { return c.removeWithReason(users, "") }
 
 func (c roster) removeWithReason(users []wire.UserID, reason string) wire.Offset {
@@ -113,21 +111,21 @@ func (c roster) removeWithReason(users []wire.UserID, reason string) wire.Offset
 	for _, u := range users {
 		c.overrideUndo(ImportedMember, u)
 		c.keepMute(&c.t.member(c.scope, u).Member)
-		c.forgetMember(u)
-		outboxMembership(c.t, c.conversation, membershipChange{user: u, offset: offset, stamp: c.info.Updated, by: c.t.Header.Actor, reason: text})
+		c.deleteMemberRows(u)
+		enqueueMembership(c.t, c.conversation, membershipChange{user: u, offset: offset, stamp: c.info.Updated, by: c.t.Header.Actor, reason: text})
 	}
 	c.cancelCallsOf(users)
 	return offset
 }
 
-// forgetMember removes a member's rows. His unread exceptions stay: they are a
-// running sum that goes on if he comes back.
-func (c roster) forgetMember(user wire.UserID) {
+// deleteMemberRows deletes a member's rows, except for their unread exceptions. Those are a running sum, which
+// continues if the user rejoins.
+func (c roster) deleteMemberRows(user wire.UserID) {
 	m := c.t.member(c.scope, user)
 	if m.mutedForEver() {
-		c.head.unmuted()
+		c.head.uncountMute()
 	}
-	c.head.demoted(m)
+	c.head.uncountManager(m)
 	c.reindexRank(user, m.Role, RoleNone)
 	if m.more().Hidden > 0 {
 		deleteAll(c.t, hiddenPrefix(c.scope, user))
@@ -141,5 +139,5 @@ func (c roster) forgetMember(user wire.UserID) {
 	if key := c.scope.Name(nil, tableCursor, string(user)); c.t.Get(key) != nil {
 		c.t.Delete(key)
 	}
-	forgetDevices(c.t, c.scope, user)
+	deleteDeviceCursors(c.t, c.scope, user)
 }

@@ -6,9 +6,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// SetRole gives a member a role. Only owners and the app may; when another
-// member is made the owner, the former one becomes a manager. Where the owner stays, managers may,
-// too: both to members of lower roles, who become members or managers.
+// SetRole sets a member's role. It needs [MayAppoint], which by default only owners and the app have. When another
+// member is made the owner, the former owner becomes a manager.
+//
+// With [Policy.OwnerStays], managers may set roles too. A user can then change only lower-ranked members, and only to
+// member or manager.
 type SetRole struct {
 	Conversation wire.ConversationID
 	User         wire.UserID
@@ -66,7 +68,7 @@ func (c *SetRole) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// check refuses a role that the member cannot be given by the actor.
+// check refuses a role that the actor cannot give to the member.
 func (c *SetRole) check(t *txn, conv *conversation, m *member) kernel.Result {
 	actor, stays := t.Header.Actor, conv.info.Policy.OwnerStays
 	switch {
@@ -76,9 +78,9 @@ func (c *SetRole) check(t *txn, conv *conversation, m *member) kernel.Result {
 		return kernel.Refuse(kernel.Forbidden, "nobody sets his own role")
 	case c.Role == RoleManager && !conv.info.Policy.Has(FeatureManagers):
 		return kernel.Refuse(kernel.Forbidden, "this conversation has no managers")
-	case conv.info.Policy.Charter != nil && c.outranks(t, conv):
+	case conv.info.Policy.Charter != nil && c.exceedsActorRank(t, conv):
 		return kernel.Refuse(kernel.Forbidden, "nobody gives a rank above their own, or changes one that is not below it")
-	case stays && actor != "" && (c.Role == RoleOwner || conv.overrules(t, actor, c.User) != kernel.None):
+	case stays && actor != "" && (c.Role == RoleOwner || conv.checkOutranks(t, actor, c.User) != kernel.None):
 		return kernel.Refuse(kernel.Forbidden, "a role is given by a higher one, and the owner stays the owner")
 	case stays && c.Role == RoleManager && m.Role != c.Role && conv.head.managers >= maxManagers:
 		return kernel.Refuse(kernel.Limit, "the conversation has as many managers as it may")
@@ -87,35 +89,34 @@ func (c *SetRole) check(t *txn, conv *conversation, m *member) kernel.Result {
 	}
 }
 
-// givesRoles is who may set roles at all: those who manage, where the owner
-// stays; else the owner, unless it is the app's alone to manage.
-func (p *Policy) givesRoles() Who {
+// whoAssignsRoles returns the default for [MayAppoint]. It is Manage if the owner stays or only the app manages.
+// Otherwise it is the owner.
+func (p *Policy) whoAssignsRoles() Who {
 	if p.OwnerStays || p.Manage == WhoApp {
 		return p.Manage
 	}
 	return WhoOwner
 }
 
-// maxManagers is how many managers there may be where owner and managers share
-// the power.
+// maxManagers limits the managers of a conversation with [Policy.OwnerStays].
 const maxManagers = 50
 
 func (c roster) setRole(m *member, role Role) wire.Offset {
 	c.overrideUndo(ImportedManager, m.User)
 	c.reindexRank(m.User, m.Role, role)
-	c.head.demoted(m)
+	c.head.uncountManager(m)
 	if m.Role = role; role == RoleManager {
 		c.head.managers++
 	}
 	c.head.flags |= headRoles
 	c.t.writeMember(c.scope, m)
-	c.enrol(m)
+	c.updateOfficerIndex(m)
 	return c.append(c.t, &Entry{Kind: EntryRoleChanged, Users: []wire.UserID{m.User}, Role: role})
 }
 
-// demoted counts one manager less, if the member is one. Those from before managers
-// were counted are not in the count.
-func (h *head) demoted(m *member) {
+// uncountManager decrements the number of managers if m is one. It stops at zero, because managers who predate the
+// counter were never counted.
+func (h *head) uncountManager(m *member) {
 	if m.Role == RoleManager && h.managers > 0 {
 		h.managers--
 	}

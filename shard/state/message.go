@@ -12,47 +12,46 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Message is a message as it is now.
+// Message is a message in its current state, after any edit or recall.
 type Message struct {
 	ID          wire.MessageID
 	Seq         wire.Seq
-	Offset      wire.Offset // of its sending
+	Offset      wire.Offset // offset of its EntryMessage in the log
 	From        wire.UserID // empty: the app
-	Timestamp   int64       // milliseconds since 1970; its order
+	Timestamp   int64       // milliseconds since 1970; never decreases within a conversation
 	Body        []byte      // empty when recalled
 	ContentType string
 	Mentions    []wire.UserID
 	MentionAll  bool
-	Targets     []wire.UserID // only for these members and the sender; none: for all
-	Edited      int64         // milliseconds since 1970 of the last edit or recall; 0: as sent
+	Targets     []wire.UserID // visible only to these members and the sender; empty: to all
+	Edited      int64         // milliseconds since 1970 of the last edit or recall; 0: never changed
 	Recalled    bool
-	Imported    bool   // the id was not made of conversation, timestamp and sequence
-	Count       uint64 // C: counted messages up to and with this one
-	Counted     bool   // it counts for unread, of the targets if there are any
-	Receipt     bool   // the sender wants to know when it is delivered and read
-	Deleted     bool   // the app took it away without a word: only its place is left
+	Imported    bool   // the id was assigned externally, not derived from conversation, timestamp and sequence
+	Count       uint64 // C: number of counted messages up to and including this one
+	Counted     bool   // it counts as unread, only for the targets if there are any
+	Receipt     bool   // the sender has requested delivery and read receipts
+	Deleted     bool   // silently deleted; only a placeholder remains
 	Truncated   bool   `json:",omitempty"` // by [Message.Preview]; not stored
 
-	// Brought is of a message that was sent elsewhere and brought in: when that was, in
-	// milliseconds since 1970, and never later than Timestamp. 0: it was sent here.
+	// Brought is the original send time of an imported message, in milliseconds since 1970. It is never later than
+	// Timestamp. It is 0 for a message that was sent here.
 	Brought int64 `json:",omitempty"`
 
-	// Accepted is when it was sent, if an earlier message from a wrong clock has kept Timestamp ahead
-	// of that. Redated is when a repair found that it had such a time itself. Both are usually 0.
+	// Accepted is the real send time, if Timestamp is in the future because an earlier message was stamped by a wrong
+	// clock. Redated is the time at which a repair found that this message had such a wrong stamp itself. Both are
+	// usually 0.
 	Accepted, Redated int64 `json:",omitempty"`
 
-	// Push is what the devices of those show who are away, as the sender wants it. Empty:
-	// what the app says.
+	// Push is the sender's payload for push notifications to offline users. If it is empty, the app's default is used.
 	Push []byte `json:",omitempty"`
 
 	More *MessageMore `json:",omitempty"`
 }
 
-// Sent is when the message was sent, which people are shown; its order is its Timestamp.
+// Sent returns the send time to display. Use Timestamp for ordering.
 func (m *Message) Sent() int64 { return cmp.Or(m.Brought, m.Timestamp) }
 
-// visibleTo tells whether the message is for a reader. The app reads everything
-// that is there.
+// visibleTo reports whether a user may see the message. The app (an empty user) sees every message that is not deleted.
 func (m *Message) visibleTo(user wire.UserID) bool {
 	if m.Deleted || m.Is(TraitCall) && m.More.Call.isBlockedBy(user) {
 		return false
@@ -61,11 +60,11 @@ func (m *Message) visibleTo(user wire.UserID) bool {
 }
 
 const (
-	messageVersion = 4
+	messageVersionMore = 4
 
-	messageBrought = 2
-	messagePush    = 3
-	messageDated   = 5
+	messageVersionImported = 2
+	messageVersionPush     = 3
+	messageVersionDated    = 5
 
 	maxContentType = 128
 )
@@ -79,25 +78,25 @@ const (
 	messageCounted
 	messageLists // mentions and targets follow
 	messageEdited
-	messageImported // the id follows; else it is made of conversation, timestamp and sequence
+	messageImported // the id follows; otherwise it is derived from conversation, timestamp and sequence
 	messageReceipt
-	messageDeleted // the last one that there is room for
+	messageDeleted // takes the last bit of the flags byte
 )
 
-// appendMessage appends the durable form; the sequence is in the key.
+// appendMessage appends a message's stored encoding. The sequence is in the key.
 //
 //	| version, 1 | flags, 1 | offset | timestamp | count | from | content type | body |
 //
-// then by the flags
+// Depending on the flags, these fields follow:
 //
 //	| mentions | targets | edited | id |
 //
-// The second version, of what was brought in, says last how long before its timestamp it
-// was sent. The third one, of what was sent here, has push data there. The fourth has
+// Version 2, for imported messages, ends with Timestamp minus Brought. Version 3, for messages sent here, ends with the
+// push data. Version 4 ends with
 //
-//	| when it was sent elsewhere, or 0 | push data | [MessageMore] |
+//	| brought, or 0 | push data | [MessageMore] |
 //
-// The fifth has | accepted | redated | version | there, and then what that earlier version has.
+// Version 5 ends with | accepted | redated | version |, followed by the ending of that earlier version.
 func appendMessage(b []byte, m *Message) []byte {
 	var flags byte
 	if m.MentionAll {
@@ -145,24 +144,24 @@ func appendMessage(b []byte, m *Message) []byte {
 
 // appendTail appends the part of the row that depends on its version.
 func (m *Message) appendTail(b []byte) []byte {
-	if m.version() == messageDated {
+	if m.version() == messageVersionDated {
 		b = append(bin.AppendVarint(bin.AppendVarint(b, m.Accepted), m.Redated), m.undatedVersion())
 	}
 	switch m.undatedVersion() {
-	case messageBrought:
+	case messageVersionImported:
 		b = bin.AppendUvarint(b, uint64(m.Timestamp-m.Brought))
-	case messagePush:
+	case messageVersionPush:
 		b = bin.AppendString(b, m.Push)
-	case messageVersion:
-		b = appendForm(bin.AppendString(bin.AppendVarint(b, m.Brought), m.Push), m.More)
+	case messageVersionMore:
+		b = appendFields(bin.AppendString(bin.AppendVarint(b, m.Brought), m.Push), m.More)
 	}
 	return b
 }
 
-// version is that of the durable form that has room for what the message has.
+// version returns the oldest row version that can hold the message.
 func (m *Message) version() byte {
 	if m.Accepted != 0 || m.Redated != 0 {
-		return messageDated
+		return messageVersionDated
 	}
 	return m.undatedVersion()
 }
@@ -170,33 +169,32 @@ func (m *Message) version() byte {
 func (m *Message) undatedVersion() byte {
 	switch {
 	case m.More != nil:
-		return messageVersion
+		return messageVersionMore
 	case m.Brought != 0:
-		return messageBrought
+		return messageVersionImported
 	case len(m.Push) > 0:
-		return messagePush
+		return messageVersionPush
 	default:
 		return 1
 	}
 }
 
-// isDeleted tells of a message's row, without reading it, whether only its place is
-// left.
+// isDeleted reports whether a message row has Deleted set, without decoding the row.
 func isDeleted(row []byte) bool { return len(row) > 1 && row[1]&messageDeleted != 0 }
 
-// decodeMessage reads what appendMessage wrote. The result shares nothing with b.
+// decodeMessage decodes the output of appendMessage. The result does not alias b.
 func decodeMessage(conversation wire.ConversationID, seq wire.Seq, b []byte) (*Message, error) {
 	return decodeMessageWith(conversation, seq, b, bytes.Clone)
 }
 
-// decodeWithoutBody is decodeMessage for a message that is about to be deleted. It saves the garbage of a copy.
+// decodeWithoutBody is decodeMessage without the copy of the body, for callers that do not need it.
 func decodeWithoutBody(conversation wire.ConversationID, seq wire.Seq, b []byte) (*Message, error) {
 	return decodeMessageWith(conversation, seq, b, func([]byte) []byte { return nil })
 }
 
 func decodeMessageWith(conversation wire.ConversationID, seq wire.Seq, b []byte, body func([]byte) []byte) (*Message, error) {
 	in := bin.NewReader(b)
-	version := kernel.ReadVersion(in, messageDated)
+	version := kernel.ReadVersion(in, messageVersionDated)
 	flags := in.Byte()
 	m := &Message{
 		Seq: seq, MentionAll: flags&messageMentionAll != 0, Recalled: flags&messageRecalled != 0,
@@ -213,22 +211,22 @@ func decodeMessageWith(conversation wire.ConversationID, seq wire.Seq, b []byte,
 	if flags&messageImported != 0 {
 		m.ID, m.Imported = kernel.ReadID[wire.MessageID](in), true
 	}
-	if version == messageDated {
+	if version == messageVersionDated {
 		m.Accepted, m.Redated = in.Varint(), in.Varint()
-		version = kernel.ReadVersion(in, messageVersion)
+		version = kernel.ReadVersion(in, messageVersionMore)
 	}
 	switch version {
-	case messageBrought:
+	case messageVersionImported:
 		earlier := in.Uvarint()
 		if earlier >= uint64(m.Timestamp) {
 			in.Fail(fmt.Errorf("%w: sent %d ms before %d", bin.ErrRange, earlier, m.Timestamp))
 		}
 		m.Brought = m.Timestamp - int64(earlier)
-	case messagePush:
+	case messageVersionPush:
 		m.Push = bytes.Clone(in.Bytes())
-	case messageVersion:
+	case messageVersionMore:
 		m.Brought, m.Push, m.More = in.Varint(), readBytes(in), new(MessageMore)
-		readForm(in, m.More)
+		readFields(in, m.More)
 	}
 	if err := in.Close(); err != nil {
 		return nil, fmt.Errorf("decode message %d: %w", seq, err)
@@ -239,7 +237,7 @@ func decodeMessageWith(conversation wire.ConversationID, seq wire.Seq, b []byte,
 	return m, nil
 }
 
-// appendImported appends the row of an id that was not made here: | version, 1 | sequence |.
+// appendImported appends the row that maps an externally assigned id to its message: | version, 1 | sequence |.
 func appendImported(b []byte, seq wire.Seq) []byte {
 	return bin.AppendUvarint(append(b, 1), uint64(seq))
 }
@@ -262,8 +260,8 @@ func loadMessage(r kernel.Reader, s kernel.Scope, seq wire.Seq) *Message {
 	return m
 }
 
-// messageTime returns a message's timestamp, if it is stored. It scans, because apply keeps a copy of each row
-// that it gets until the next commit, and retention asks for the oldest messages of many conversations at once.
+// messageTime returns a message's timestamp, if the message is stored. It uses Scan because Get keeps a copy of each
+// row until the next commit, and retention reads the oldest messages of many conversations at once.
 func messageTime(t *txn, s kernel.Scope, seq wire.Seq) (millis int64, ok bool) {
 	t.Scan(s.Number(nil, tableMessage, uint64(seq)), s.Number(nil, tableMessage, uint64(seq)+1), func(_, value []byte) bool {
 		m, err := decodeWithoutBody(wire.ConversationID(s.Root), seq, value)
@@ -275,9 +273,8 @@ func messageTime(t *txn, s kernel.Scope, seq wire.Seq) (millis int64, ok bool) {
 	return millis, ok
 }
 
-// findMessage reads a message by its id: the sequence written in the id is
-// trusted only if the message there has that id; ids that were not made here
-// have a row.
+// findMessage reads a message by its id. It trusts the sequence encoded in the id only if the message at that sequence
+// has the same id. Externally assigned ids are looked up in tableImported.
 func findMessage(r kernel.Reader, s kernel.Scope, id wire.MessageID) *Message {
 	if seq, ok := id.Seq(wire.ConversationID(s.Root)); ok {
 		if m := loadMessage(r, s, seq); m != nil && m.ID == id {
@@ -298,8 +295,8 @@ func findMessage(r kernel.Reader, s kernel.Scope, id wire.MessageID) *Message {
 	return loadMessage(r, s, seq)
 }
 
-// changeable finds a message that the actor can see, or refuses.
-func changeable(t *txn, h *kernel.Header, id wire.ConversationID, message wire.MessageID) (*conversation, *Message, kernel.Refusal) {
+// findVisibleMessage returns a message that the actor can see, or a refusal.
+func findVisibleMessage(t *txn, h *kernel.Header, id wire.ConversationID, message wire.MessageID) (*conversation, *Message, kernel.Refusal) {
 	conv := t.conversation(conversationScope(h.App, id))
 	if r := conv.live(t.Stamp); r != kernel.None {
 		return nil, nil, r
@@ -314,35 +311,35 @@ func changeable(t *txn, h *kernel.Header, id wire.ConversationID, message wire.M
 	if m == nil || m.Seq <= conv.head.floorSeq || !m.visibleTo(h.Actor) {
 		return nil, nil, kernel.NotFound
 	}
-	if h.Actor != "" && conv.info.Policy.Members && !t.member(conv.scope, h.Actor).keeps(t, conv, m.Seq) {
+	if h.Actor != "" && conv.info.Policy.Members && !t.member(conv.scope, h.Actor).hasInHistory(t, conv, m.Seq) {
 		return nil, nil, kernel.NotFound
 	}
 	return conv, m, kernel.None
 }
 
-// moderatable is changeable for taking something away. An actor who has the permission also finds
-// messages from before they joined, and those that they have hidden. Messages for other members
-// only stay out of reach.
-func moderatable(t *txn, id wire.ConversationID, message wire.MessageID, may Permission) (*conversation, *Message, kernel.Refusal) {
-	conv, m, r := changeable(t, t.Header, id, message)
+// findMessageAsModerator is findVisibleMessage for actions such as recalling and unpinning. An actor with the given
+// permission also finds messages from before they joined, and messages that they have hidden. Messages targeted at
+// other members are still not found.
+func findMessageAsModerator(t *txn, id wire.ConversationID, message wire.MessageID, may Permission) (*conversation, *Message, kernel.Refusal) {
+	conv, m, r := findVisibleMessage(t, t.Header, id, message)
 	if r != kernel.NotFound || !t.AtLevel(11) {
 		return conv, m, r
 	}
-	conv, m, r = changeable(t, &kernel.Header{App: t.Header.App}, id, message)
+	conv, m, r = findVisibleMessage(t, &kernel.Header{App: t.Header.App}, id, message)
 	if actor := t.Header.Actor; r != kernel.None || !m.visibleTo(actor) || conv.may(t, actor, may) != kernel.None {
 		return nil, nil, kernel.NotFound
 	}
 	return conv, m, kernel.None
 }
 
-// change writes a message that has a new form, and an entry that says so.
-func (c *conversation) change(t *txn, kind EntryKind, m *Message) kernel.Result {
-	return c.changeWith(t, &Entry{Kind: kind}, m)
+// changeMessage writes a modified message, and appends an entry of the given kind about it.
+func (c *conversation) changeMessage(t *txn, kind EntryKind, m *Message) kernel.Result {
+	return c.changeMessageWith(t, &Entry{Kind: kind}, m)
 }
 
-// changeWith is change for an entry that has more than a kind.
-func (c *conversation) changeWith(t *txn, e *Entry, m *Message) kernel.Result {
-	c.info.Patched = max(c.info.next(t.Stamp), m.Edited+1, m.Timestamp+1)
+// changeMessageWith is changeMessage for an entry that sets more fields than Kind.
+func (c *conversation) changeMessageWith(t *txn, e *Entry, m *Message) kernel.Result {
+	c.info.Patched = max(c.info.nextChangeTime(t.Stamp), m.Edited+1, m.Timestamp+1)
 	c.writeInfo(t)
 	m.Edited = c.info.Patched
 	if e.Kind != EntryRecalled || !mutant.On(mutant.RecallLeavesMessage) { // a planted bug, see package mutant

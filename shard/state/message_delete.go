@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DeleteMessage takes a message away without telling anybody. Only the app may.
-// Its place stays, so that sequences and counts do.
+// DeleteMessage deletes a message silently, without a recall entry. Only the app may do so. A placeholder remains, so
+// that sequences and counts do not change.
 type DeleteMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
@@ -27,39 +27,39 @@ func (c *DeleteMessage) Decode(in *bin.Reader) {
 }
 
 func (c *DeleteMessage) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, m, refused := ofApp(t, h, c.Conversation, c.ID, "only the app takes a message away without a word")
+	conv, m, refused := findMessageAsApp(t, h, c.Conversation, c.ID, "only the app takes a message away without a word")
 	if refused.Refusal != kernel.None {
 		return refused
 	}
 	result := kernel.Result{Existed: m.Deleted, MessageID: m.ID, Seq: m.Seq, Timestamp: m.Timestamp}
 	if !m.Deleted {
-		takeAway(t, conv, m)
+		replaceWithPlaceholder(t, conv, m)
 	}
 	return result
 }
 
-// takeAway leaves of a message only its place.
-func takeAway(t *txn, conv *conversation, m *Message) {
+// replaceWithPlaceholder empties a message, marks it as deleted, and writes it.
+func replaceWithPlaceholder(t *txn, conv *conversation, m *Message) {
 	if m.Counted {
-		unmention(t, conv.scope, m)
-		lower(t, conv.scope, m)
+		deleteMentions(t, conv.scope, m)
+		uncountUnread(t, conv.scope, m)
 	}
 	m.Deleted, m.Body, m.ContentType, m.Push, m.Mentions, m.MentionAll = true, nil, "", nil, nil, false
-	strip(t, conv, m)
+	stripMetadata(t, conv, m)
 	m.More = nil
 	listing{conv, t}.invalidate()
 	conv.writeMessage(t, m)
 }
 
-// ofApp finds a message that the app, and nobody else, changes without a word, or
-// refuses.
-func ofApp(t *txn, h *kernel.Header, id wire.ConversationID, message wire.MessageID, otherwise string) (*conversation, *Message, kernel.Result) {
+// findMessageAsApp finds a message for a command that only the app may run. It refuses any other actor with
+// forbiddenText.
+func findMessageAsApp(t *txn, h *kernel.Header, id wire.ConversationID, message wire.MessageID, forbiddenText string) (*conversation, *Message, kernel.Result) {
 	conv := t.conversation(conversationScope(h.App, id))
 	if r := conv.live(t.Stamp); r != kernel.None {
 		return nil, nil, kernel.Refuse(r, "")
 	}
 	if h.Actor != "" {
-		return nil, nil, kernel.Refuse(kernel.Forbidden, otherwise)
+		return nil, nil, kernel.Refuse(kernel.Forbidden, forbiddenText)
 	}
 	m := findMessage(t, conv.scope, message)
 	if m == nil || m.Seq <= conv.head.floorSeq {
@@ -68,7 +68,7 @@ func ofApp(t *txn, h *kernel.Header, id wire.ConversationID, message wire.Messag
 	return conv, m, kernel.Result{}
 }
 
-// lower has a message that counted for unread not count any more.
-func lower(t *txn, s kernel.Scope, m *Message) {
+// uncountUnread records that a counted message no longer counts as unread.
+func uncountUnread(t *txn, s kernel.Scope, m *Message) {
 	t.Put(s.Number(nil, tableRecalled, uint64(m.Seq)), appendRecalled(nil, recallRow{from: m.From, targets: m.addressees()}))
 }

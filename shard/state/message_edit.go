@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// EditMessage replaces a message's content, and its mentions. Its sender may, the app,
-// and whoever the policy lets edit others' messages.
+// EditMessage replaces a message's content and mentions. It is allowed for the sender, the app, and users with
+// [MayEdit].
 type EditMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
@@ -15,24 +15,24 @@ type EditMessage struct {
 	ContentType  string
 	Mentions     []wire.UserID
 	MentionAll   bool
-	From         wire.UserID // of the app: who it says is the sender; empty: it does not say
+	From         wire.UserID // app only: the expected sender; empty: not checked
 
 	More EditMore
 
-	// Files are the ids of the uploads that Body names. They need format level 12.
+	// Files are the ids of the uploads that Body refers to. They need format level 12.
 	Files []string
 }
 
-// EditMore is what only some edits have.
+// EditMore holds the optional fields of an [EditMessage].
 type EditMore struct {
-	If     *int64  // the [Message.Edited] that is replaced: another is a Conflict
-	Custom *string // nil: it stays
+	If     *int64  // the expected [Message.Edited]; a mismatch is a Conflict
+	Custom *string // nil: unchanged
 	Rules  PairRules
 }
 
-func (m *EditMore) fields(f *form) {
-	f.of(&m.If, &m.Custom)
-	below(f, &m.Rules, pairRulesEnd)
+func (m *EditMore) fields(f *fieldCodec) {
+	f.values(&m.If, &m.Custom)
+	enumField(f, &m.Rules, pairRulesEnd)
 }
 
 func (*EditMessage) Kind() kernel.Kind { return kindEditMessage }
@@ -47,7 +47,7 @@ func (c *EditMessage) Append(b []byte) []byte {
 	b = kernel.AppendIDs(b, c.Mentions)
 	b = bin.AppendBool(b, c.MentionAll)
 	if c.More != (EditMore{}) || len(c.Files) > 0 {
-		return appendFileIDs(appendForm(bin.AppendString(b, c.From), &c.More), c.Files)
+		return appendFileIDs(appendFields(bin.AppendString(b, c.From), &c.More), c.Files)
 	}
 	return appendFrom(b, c.From)
 }
@@ -61,13 +61,12 @@ func (c *EditMessage) Decode(in *bin.Reader) {
 	c.MentionAll = in.Bool()
 	c.From = readFrom(in)
 	if in.Len() > 0 {
-		readForm(in, &c.More)
+		readFields(in, &c.More)
 	}
 	c.Files = readFileIDs(in)
 }
 
-// appendFrom appends the sender that the app names, if it does: else the command
-// is as before it could.
+// appendFrom appends the expected sender, if there is one. Without it the command keeps its older encoding.
 func appendFrom(b []byte, from wire.UserID) []byte {
 	if from == "" {
 		return b
@@ -83,7 +82,7 @@ func readFrom(in *bin.Reader) wire.UserID {
 }
 
 func (c *EditMessage) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, m, r := changeable(t, h, c.Conversation, c.ID)
+	conv, m, r := findVisibleMessage(t, h, c.Conversation, c.ID)
 	switch {
 	case r != kernel.None:
 		return kernel.Refuse(r, "")
@@ -109,29 +108,29 @@ func (c *EditMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	unquoteEditor(t, conv, m)
 	c.More.apply(m, h.Actor)
 	if m.Counted {
-		unmention(t, conv.scope, m)
+		deleteMentions(t, conv.scope, m)
 	}
-	named := m.Mentions
+	oldMentions := m.Mentions
 	m.Body, m.ContentType, m.Push, m.Mentions, m.MentionAll = c.Body, c.ContentType, nil, distinct(c.Mentions), c.MentionAll
 	if m.Counted {
-		mention(t, conv.scope, m)
+		writeMentions(t, conv.scope, m)
 	}
-	conv.editReply(t, m, named)
-	return conv.change(t, EntryEdited, m)
+	conv.editReply(t, m, oldMentions)
+	return conv.changeMessage(t, EntryEdited, m)
 }
 
-// check refuses what the actor may not make of the message.
+// check refuses an edit that the actor may not make, or whose content is invalid.
 func (c *EditMessage) check(t *txn, conv *conversation, m *Message) kernel.Result {
 	actor := t.Header.Actor
 	if r := m.refuseRecordEdit(t); r.Refusal != kernel.None {
 		return r
 	}
-	if r := conv.speechOf(t, actor); r != kernel.None {
+	if r := conv.maySpeak(t, actor); r != kernel.None {
 		return kernel.Refuse(r, "may not speak here")
 	}
-	switch r, silent := estranged(t, conv.scope, actor, c.More.Rules); {
+	switch r, silent := directChatRefusal(t, conv.scope, actor, c.More.Rules); {
 	case r != kernel.None && (!silent || !m.Is(TraitDropped)):
-		return refuseEstranged(r)
+		return refuseDirectChat(r)
 	case c.More.If != nil && *c.More.If != m.Edited:
 		return kernel.Refuse(kernel.Conflict, "the message was edited meanwhile: read it again")
 	case c.More.Custom != nil && len(*c.More.Custom) > maxCustomBytes:

@@ -6,15 +6,15 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// maxHidden is how many messages a member hides one by one; then they have to clear. Counting
-// their unread messages reads those.
+// maxHidden limits how many messages a member can hide individually, because their unread count has to read them all.
+// At the limit the member must clear the history.
 const maxHidden = 1000
 
 func hiddenPrefix(s kernel.Scope, user wire.UserID) []byte {
 	return kernel.AppendShort(s.Key(nil, tableHidden), user)
 }
 
-// loadHidden returns the messages after one that a member has deleted for themselves.
+// loadHidden returns the sequences above after that a member has deleted for themselves.
 func loadHidden(r kernel.Reader, s kernel.Scope, m *Member, after wire.Seq) map[wire.Seq]bool {
 	if m.more().Hidden == 0 {
 		return nil
@@ -30,16 +30,16 @@ func loadHidden(r kernel.Reader, s kernel.Scope, m *Member, after wire.Seq) map[
 
 type seqList []wire.Seq
 
-func (l *seqList) fields(f *form) { several(f, (*[]wire.Seq)(l)) }
+func (l *seqList) fields(f *fieldCodec) { listField(f, (*[]wire.Seq)(l)) }
 
 // Hidden returns the messages that an entry of the kind [EntryHidden] is about.
 func (e *Entry) Hidden() []wire.Seq {
 	var seqs seqList
-	_ = decodeRow(e.Changed, &seqs) // apply has written it
+	_ = decodeRow(e.Changed, &seqs) // cannot fail: apply encoded it
 	return seqs
 }
 
-// Hide deletes messages for the actor alone. Those that they cannot read are passed over.
+// Hide deletes messages for the actor alone. Messages that the actor cannot read are skipped.
 type Hide struct {
 	Conversation wire.ConversationID
 	IDs          []wire.MessageID
@@ -47,21 +47,21 @@ type Hide struct {
 
 func (*Hide) Kind() kernel.Kind         { return kindHide }
 func (c *Hide) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Hide) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Hide) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *Hide) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Hide) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *Hide) fields(f *form) {
-	f.of(&c.Conversation)
-	several(f, &c.IDs)
+func (c *Hide) fields(f *fieldCodec) {
+	f.values(&c.Conversation)
+	listField(f, &c.IDs)
 }
 
 func (c *Hide) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, member, r := ownMember(t)
+	conv, member, r := actorAsMember(t)
 	if r.Refusal != kernel.None {
 		return r
 	}
 	more := member.more()
-	if prefix := hiddenPrefix(conv.scope, h.Actor); more.Hidden > 0 && conv.head.floorSeq > 0 { // those that were trimmed make room
+	if prefix := hiddenPrefix(conv.scope, h.Actor); more.Hidden > 0 && conv.head.floorSeq > 0 { // trimmed messages no longer count toward the limit
 		deleteBetween(t, prefix, appendSeq(prefix, conv.head.floorSeq+1))
 		more.Hidden = uint32(countRows(t, prefix, maxHidden))
 	}
@@ -70,7 +70,7 @@ func (c *Hide) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	var seqs seqList
 	for _, message := range distinct(c.IDs) {
-		if _, m, r := changeable(t, h, c.Conversation, message); r == kernel.None {
+		if _, m, r := findVisibleMessage(t, h, c.Conversation, message); r == kernel.None {
 			t.Put(conv.scope.NameNumber(nil, tableHidden, string(h.Actor), uint64(m.Seq)), marker())
 			if t.AtLevel(11) {
 				t.Put(append(asideKey(conv.scope, m.Seq, asideHidden), h.Actor...), marker())
@@ -93,12 +93,12 @@ type Clear struct {
 
 func (*Clear) Kind() kernel.Kind         { return kindClear }
 func (c *Clear) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Clear) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *Clear) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *Clear) fields(f *form)          { f.of(&c.Conversation, &c.Dismiss) }
+func (c *Clear) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *Clear) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *Clear) fields(f *fieldCodec)    { f.values(&c.Conversation, &c.Dismiss) }
 
 func (c *Clear) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, member, r := ownMember(t)
+	conv, member, r := actorAsMember(t)
 	if r.Refusal != kernel.None {
 		return r
 	}
@@ -109,11 +109,11 @@ func (c *Clear) apply(t *txn, h *kernel.Header) kernel.Result {
 	return changeView(t, conv, member, more, &Entry{Kind: EntryCleared})
 }
 
-// changeView writes what a member sees from now on, with an entry for their other devices.
+// changeView stores which messages a member sees, and appends a private entry that syncs their other devices.
 func changeView(t *txn, conv *conversation, m *member, more MemberMore, e *Entry) kernel.Result {
 	m.More, e.Users = &more, []wire.UserID{m.User}
 	t.writeMember(conv.scope, m)
-	result := conv.appendAside(t, e)
+	result := conv.appendMetadataEntry(t, e)
 	listing{conv, t}.updateMembers(m.User)
 	return result
 }

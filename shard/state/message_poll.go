@@ -13,8 +13,8 @@ import (
 // MaxPollOptions is how many options a poll can have.
 const MaxPollOptions = 20
 
-// Poll is the rules and results of a poll. Its question and options are the message's text, so that
-// word lists, search, push notifications and clients without polls need nothing new.
+// Poll holds the settings and results of a poll. The question and options are in the message's text, so word filters,
+// search, push notifications and clients without poll support need no special handling.
 type Poll struct {
 	Multiple, Anonymous bool
 	Closes              int64 // milliseconds since 1970; 0: only by [ClosePoll]
@@ -24,12 +24,12 @@ type Poll struct {
 	Own                 Choices  // the reader's vote; not stored, see [Asides.MarkOwn]
 }
 
-func (p *Poll) fields(f *form) {
-	f.of(&p.Multiple, &p.Anonymous, &p.Closes, &p.Closed, &p.Voters)
-	several(f, &p.Counts)
+func (p *Poll) fields(f *fieldCodec) {
+	f.values(&p.Multiple, &p.Anonymous, &p.Closes, &p.Closed, &p.Voters)
+	listField(f, &p.Counts)
 }
 
-// check refuses a poll that cannot be sent at a time.
+// check refuses a poll that is not valid for sending at the given time.
 func (p *Poll) check(at int64) kernel.Result {
 	switch {
 	case len(p.Counts) < 2 || len(p.Counts) > MaxPollOptions || slices.Max(p.Counts) != 0 || p.Voters != 0 || p.Closed:
@@ -43,7 +43,7 @@ func (p *Poll) check(at int64) kernel.Result {
 
 func (p *Poll) isOver(now int64) bool { return p.Closed || p.Closes != 0 && now >= p.Closes }
 
-// changePoll gives the message a poll of its own, and returns it to be changed.
+// changePoll replaces the message's poll with a private copy, and returns the copy for modification.
 func (m *Message) changePoll() *Poll {
 	p := *m.More.Poll
 	p.Counts = slices.Clone(p.Counts)
@@ -66,7 +66,7 @@ func dropPoll(t *txn, s kernel.Scope, m *Message) {
 	}
 }
 
-// ClosePoll ends the voting. The sender may, and whoever may recall others' messages.
+// ClosePoll ends the voting. It is allowed for the sender and for users with [MayRecall].
 type ClosePoll struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
@@ -74,12 +74,12 @@ type ClosePoll struct {
 
 func (*ClosePoll) Kind() kernel.Kind         { return kindClosePoll }
 func (c *ClosePoll) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *ClosePoll) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *ClosePoll) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *ClosePoll) fields(f *form)          { f.of(&c.Conversation, &c.ID) }
+func (c *ClosePoll) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *ClosePoll) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *ClosePoll) fields(f *fieldCodec)    { f.values(&c.Conversation, &c.ID) }
 
 func (c *ClosePoll) apply(t *txn, h *kernel.Header) kernel.Result {
-	switch conv, m, r := moderatable(t, c.Conversation, c.ID, MayRecall); {
+	switch conv, m, r := findMessageAsModerator(t, c.Conversation, c.ID, MayRecall); {
 	case r != kernel.None:
 		return kernel.Refuse(r, "")
 	case !m.Is(TraitPoll):
@@ -97,7 +97,7 @@ func (c *conversation) closePoll(t *txn, m *Message) kernel.Result {
 	}
 	m.changePoll().Closed = true
 	c.writeMessage(t, m)
-	return c.appendAside(t, &Entry{Kind: EntryPollClosed, Target: m.Seq, Message: m})
+	return c.appendMetadataEntry(t, &Entry{Kind: EntryPollClosed, Target: m.Seq, Message: m})
 }
 
 // PollText returns the text of a poll: the question, and a numbered line for each option.

@@ -9,26 +9,26 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Reaction is how many have reacted to a message in one way.
+// Reaction is the number of users who reacted to a message with one emoji.
 type Reaction struct {
 	Emoji string
 	Count uint32
 	Own   bool // the reader is among them; not stored, see [Asides.MarkOwn]
 }
 
-func (r *Reaction) fields(f *form) {
-	short(f, &r.Emoji)
-	f.of(&r.Count)
+func (r *Reaction) fields(f *fieldCodec) {
+	idField(f, &r.Emoji)
+	f.values(&r.Count)
 }
 
-// maxReactions is how many different ones a message has.
+// maxReactions limits the distinct emojis on one message.
 const maxReactions = 50
 
 func reactionKey(s kernel.Scope, seq wire.Seq, emoji string, user wire.UserID) []byte {
 	return append(kernel.AppendShort(asideKey(s, seq, asideReaction), emoji), user...)
 }
 
-// React adds the actor's reaction to a message, or takes it back.
+// React adds the actor's reaction to a message, or removes it.
 type React struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
@@ -39,23 +39,23 @@ type React struct {
 
 func (*React) Kind() kernel.Kind         { return kindReact }
 func (c *React) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *React) Append(b []byte) []byte  { return c.Rules.appendIfSet(appendForm(b, c)) }
+func (c *React) Append(b []byte) []byte  { return c.Rules.appendIfSet(appendFields(b, c)) }
 
 func (c *React) Decode(in *bin.Reader) {
-	readForm(in, c)
+	readFields(in, c)
 	c.Rules.readIfSet(in)
 }
 
-func (c *React) fields(f *form) {
-	f.of(&c.Conversation, &c.ID, &c.Remove)
-	short(f, &c.Emoji)
+func (c *React) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.ID, &c.Remove)
+	idField(f, &c.Emoji)
 }
 
 func (c *React) apply(t *txn, h *kernel.Header) kernel.Result {
 	if h.Actor == "" || c.Emoji == "" {
 		return kernel.Refuse(kernel.Invalid, "a reaction is a user's, and not empty")
 	}
-	conv, m, r := touchable(t, c.Conversation, c.ID, c.Rules)
+	conv, m, r := findMessageToAnnotate(t, c.Conversation, c.ID, c.Rules)
 	if r.Refusal != kernel.None {
 		return r
 	}
@@ -82,7 +82,7 @@ func (c *React) apply(t *txn, h *kernel.Header) kernel.Result {
 	e := &Entry{Kind: EntryReacted, Target: m.Seq, Message: m, Expired: c.Remove, Changed: encodeRow(&more.Reactions[i])}
 	more.Reactions = slices.DeleteFunc(more.Reactions, func(r Reaction) bool { return r.Count == 0 })
 	conv.writeMessage(t, m)
-	return conv.appendAside(t, e)
+	return conv.appendMetadataEntry(t, e)
 }
 
 // spelling returns the spelling under which the reaction is stored: the one that the actor has used,
@@ -117,14 +117,14 @@ func (m *Message) spellingsOf(emoji string) (all []string) {
 	return all
 }
 
-// withoutSelectors removes the text and emoji variation selectors, which keyboards add or omit as
-// they like. They are two fixed code points, so apply needs no Unicode table.
+// withoutSelectors removes the text and emoji variation selectors, which keyboards use inconsistently. They are two
+// fixed code points, so apply needs no Unicode table.
 func withoutSelectors(emoji string) string {
 	return strings.ReplaceAll(strings.ReplaceAll(emoji, "\ufe0f", ""), "\ufe0e", "")
 }
 
-// forgetReaction counts one less, for a reaction whose row is erased.
-func forgetReaction(t *txn, c *conversation, m *Message, emoji string) {
+// uncountReaction decrements an emoji's count after a reaction row was erased.
+func uncountReaction(t *txn, c *conversation, m *Message, emoji string) {
 	more := m.changeMore()
 	more.Reactions = slices.Clone(more.Reactions)
 	for i := range more.Reactions {
@@ -136,8 +136,8 @@ func forgetReaction(t *txn, c *conversation, m *Message, emoji string) {
 	c.writeMessage(t, m)
 }
 
-// Reaction returns what an entry of the kind [EntryReacted] has made of it.
+// Reaction returns the emoji of an [EntryReacted] with its new count.
 func (e *Entry) Reaction() (r Reaction) {
-	_ = decodeRow(e.Changed, &r) // apply has written it
+	_ = decodeRow(e.Changed, &r) // cannot fail: apply encoded it
 	return r
 }

@@ -6,12 +6,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// RecallMessage takes a message back: its place stays, its content goes. Its
-// sender, the app and whoever the policy lets recall others' messages can do it.
+// RecallMessage removes a message's content and leaves a placeholder. It is allowed for the sender, the app, and users
+// with [MayRecall].
 type RecallMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
-	From         wire.UserID // of the app: who it says is the sender; empty: it does not say
+	From         wire.UserID // app only: the expected sender; empty: not checked
 }
 
 func (*RecallMessage) Kind() kernel.Kind { return kindRecallMessage }
@@ -29,7 +29,7 @@ func (c *RecallMessage) Decode(in *bin.Reader) {
 }
 
 func (c *RecallMessage) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, m, r := moderatable(t, c.Conversation, c.ID, MayRecall)
+	conv, m, r := findMessageAsModerator(t, c.Conversation, c.ID, MayRecall)
 	if r != kernel.None {
 		return kernel.Refuse(r, "")
 	}
@@ -44,14 +44,14 @@ func (c *RecallMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Result{Existed: true, MessageID: m.ID, Seq: m.Seq, Timestamp: m.Edited}
 	}
 	if m.Counted {
-		unmention(t, conv.scope, m)
+		deleteMentions(t, conv.scope, m)
 	}
 	m.Recalled, m.Body, m.Push, m.Mentions, m.MentionAll = true, nil, nil, nil, false
-	strip(t, conv, m)
+	stripMetadata(t, conv, m)
 	if m.Counted && conv.info.Policy.Lowered {
-		lower(t, conv.scope, m)
+		uncountUnread(t, conv.scope, m)
 	}
-	return conv.change(t, EntryRecalled, m)
+	return conv.changeMessage(t, EntryRecalled, m)
 }
 
 func mayRecall(t *txn, conv *conversation, m *Message) kernel.Result {
@@ -61,15 +61,16 @@ func mayRecall(t *txn, conv *conversation, m *Message) kernel.Result {
 		return kernel.Result{}
 	case actor != m.From:
 		return kernel.Refuse(kernel.Forbidden, "only the sender and managers may recall a message")
-	case window != 0 && t.Stamp > conv.completed(t, m)+window && !m.Recalled:
+	case window != 0 && t.Stamp > conv.completedAt(t, m)+window && !m.Recalled:
 		return kernel.Refuse(kernel.Forbidden, "it is too late to recall the message")
 	default:
 		return kernel.Result{}
 	}
 }
 
-// strip takes from a message that is recalled or taken away what came with its content.
-func strip(t *txn, c *conversation, m *Message) {
+// stripMetadata removes the data attached to a recalled or deleted message, such as its quotes, pin, extensions,
+// reactions and poll.
+func stripMetadata(t *txn, c *conversation, m *Message) {
 	c.dropMessageUndo(t, m)
 	if unquote(t, c, m); m.More == nil {
 		return
@@ -88,5 +89,5 @@ func strip(t *txn, c *conversation, m *Message) {
 	more.Custom, more.ReplyTo, more.ReplySeq, more.Quote, more.Reactions = nil, "", 0, "", nil
 }
 
-// defaultRecallMillis is how long templates let senders recall.
+// defaultRecallMillis is the recall window of conversations created from a [Template].
 const defaultRecallMillis = 2 * 60 * 1000

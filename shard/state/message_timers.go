@@ -8,20 +8,20 @@ import (
 // maxAheadMillis bounds a message's lifetime, a poll's duration, and how far ahead a message is scheduled.
 const maxAheadMillis = 366 * dayMillis
 
-// timedFields are the fields of polls and disappearing messages.
-func (c *Carried) timedFields(f *form) {
+// timedFields encodes or decodes the fields of polls and disappearing messages.
+func (c *Carried) timedFields(f *fieldCodec) {
 	if c.Traits&TraitPoll != 0 {
 		if c.Poll == nil {
 			c.Poll = new(Poll)
 		}
-		f.of(c.Poll)
+		f.values(c.Poll)
 	}
 	if c.Traits&TraitDisappearing != 0 {
-		f.of(&c.Lifetime)
+		f.values(&c.Lifetime)
 	}
 }
 
-// checkTimed refuses the lifetime or the poll of a message that is sent at a time.
+// checkTimed refuses an invalid lifetime or poll for a message that is sent at the given time.
 func (c *Carried) checkTimed(at int64) kernel.Result {
 	switch {
 	case c.Traits&TraitDisappearing != 0 && (c.Lifetime <= 0 || c.Lifetime > maxAheadMillis):
@@ -35,9 +35,9 @@ func (c *Carried) checkTimed(at int64) kernel.Result {
 
 // startTimers applies the conversation's lifetime to a new message, and sets the message's timers.
 func (c *conversation) startTimers(t *txn, m *Message) {
-	if most := c.info.Policy.DisappearMillis; most != 0 && (!m.Is(TraitDisappearing) || m.More.Lifetime > most) {
+	if limit := c.info.Policy.DisappearMillis; limit != 0 && (!m.Is(TraitDisappearing) || m.More.Lifetime > limit) {
 		more := m.changeMore()
-		more.Traits, more.Lifetime = more.Traits|TraitDisappearing, most
+		more.Traits, more.Lifetime = more.Traits|TraitDisappearing, limit
 	}
 	key := c.scope.Number(nil, tableMessage, uint64(m.Seq))
 	if m.Is(TraitDisappearing) {
@@ -48,8 +48,8 @@ func (c *conversation) startTimers(t *txn, m *Message) {
 	}
 }
 
-// sweepMessage runs one of those timers. The message decides whether it is due: a restore also writes
-// the timers of a conversation that exists already, where their sequences name other messages.
+// sweepMessage handles a timer set by startTimers. It checks the message itself before acting, because a restore also
+// writes the timers of a conversation that already exists, and their sequences may refer to other messages there.
 func sweepMessage(t *txn, w kernel.Timer) kernel.Refusal {
 	s, _, err := kernel.SplitKey(w.Row)
 	if err != nil {

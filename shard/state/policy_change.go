@@ -10,8 +10,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Joining says how strangers become members. Its numbers are durable, and are those of
-// the protocol.
+// Joining is the way in which non-members can join. Its numbers are stored on disk and match the protocol's.
 type Joining uint8
 
 // The ways to join.
@@ -23,7 +22,7 @@ const (
 	joiningEnd
 )
 
-// Joining says how strangers become members under the policy.
+// Joining returns how non-members can join under the policy.
 func (p *Policy) Joining() Joining {
 	switch {
 	case p.Join == WhoAnyone:
@@ -37,15 +36,15 @@ func (p *Policy) Joining() Joining {
 	}
 }
 
-// PolicyChange is what is to be otherwise in a policy. Its zero value changes nothing.
+// PolicyChange is a partial update of a policy. Its zero value changes nothing.
 type PolicyChange struct {
 	Join            Joining
 	Rights          []Right
 	On, Off         Feature
 	MemberLimit     uint32
 	RecallMillis    *int64
-	RetentionMillis *int64      // only the app may
-	Roles           []NamedRole // one that grants nothing is removed
+	RetentionMillis *int64      // only the app may set it
+	Roles           []NamedRole // a role that grants nothing is removed
 	SlowMillis      *int64      `json:",omitempty"` // see [PolicyChange.slowModeField]
 }
 
@@ -55,32 +54,32 @@ type Right struct {
 	Who Who
 }
 
-func (r *Right) fields(f *form) {
-	below(f, &r.May, permissionEnd)
-	below(f, &r.Who, WhoAnyone)
+func (r *Right) fields(f *fieldCodec) {
+	enumField(f, &r.May, permissionEnd)
+	enumField(f, &r.Who, WhoAnyone)
 }
 
-func (c *PolicyChange) fields(f *form) {
-	below(f, &c.Join, joiningEnd)
-	several(f, &c.Rights)
-	below(f, &c.On, featureEnd)
-	below(f, &c.Off, featureEnd)
-	f.of(&c.MemberLimit, &c.RecallMillis, &c.RetentionMillis)
-	several(f, &c.Roles)
+func (c *PolicyChange) fields(f *fieldCodec) {
+	enumField(f, &c.Join, joiningEnd)
+	listField(f, &c.Rights)
+	enumField(f, &c.On, featureEnd)
+	enumField(f, &c.Off, featureEnd)
+	f.values(&c.MemberLimit, &c.RecallMillis, &c.RetentionMillis)
+	listField(f, &c.Roles)
 }
 
 const (
 	maxRoles = 50
-	// maxUserLimit is up to where users raise the limit of members; the app goes on.
+	// maxUserLimit is the highest member limit that a user can set. The app can go up to maxMemberLimit.
 	maxUserLimit = 10_000
 )
 
-// onlyJoin tells whether nothing changes but who may join.
+// onlyJoin reports whether the change sets no field other than Join.
 func (c *PolicyChange) onlyJoin() bool {
 	return len(c.Rights)+len(c.Roles) == 0 && c.On|c.Off == 0 && c.MemberLimit == 0 && c.RecallMillis == nil && c.RetentionMillis == nil && c.SlowMillis == nil
 }
 
-// check refuses what an actor cannot make of a policy.
+// check refuses a change that is invalid, or that has values which only the app may set.
 func (c *PolicyChange) check(p *Policy, actor wire.UserID) kernel.Result {
 	outside := func(millis *int64) bool { return millis != nil && (*millis < 0 || *millis > MaxRetentionMillis) }
 	switch {
@@ -92,7 +91,7 @@ func (c *PolicyChange) check(p *Policy, actor wire.UserID) kernel.Result {
 		return kernel.Refuse(kernel.Invalid, "the interval of slow mode is longer than a day")
 	case c.MemberLimit > maxMemberLimit, actor != "" && c.MemberLimit > max(maxUserLimit, p.MemberLimit):
 		return kernel.Refuse(kernel.Limit, "the limit of members is too high")
-	case !p.Members && c.wantsMembers():
+	case !p.Members && c.needsStoredMembers():
 		return kernel.Refuse(kernel.Invalid, "a chat room is open to everybody, and stores no members")
 	case slices.ContainsFunc(c.Rights, func(r Right) bool { return r.May == 0 }):
 		return kernel.Refuse(kernel.Invalid, "no such permission")
@@ -101,16 +100,16 @@ func (c *PolicyChange) check(p *Policy, actor wire.UserID) kernel.Result {
 	}
 }
 
-func (c *PolicyChange) wantsMembers() bool {
+func (c *PolicyChange) needsStoredMembers() bool {
 	return c.Join > JoinAnyone || c.MemberLimit != 0 || len(c.Roles) > 0 || c.Off&FeaturePast != 0 || c.On&(FeatureUnread|FeatureReceipts|FeatureTargets) != 0
 }
 
-// of returns a policy with the change, or refuses.
-func (c *PolicyChange) of(p Policy, actor wire.UserID) (Policy, kernel.Result) {
+// applyTo returns a copy of p with the change applied, or a refusal.
+func (c *PolicyChange) applyTo(p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	if r := c.check(&p, actor); r.Refusal != kernel.None {
 		return p, r
 	}
-	if c.On&FeatureListed != 0 && p.unlimited() { // the charter would end that
+	if c.On&FeatureListed != 0 && p.unlimited() { // with a charter, unlimited would no longer hold
 		p.MemberLimit = math.MaxInt32
 	}
 	charter := p.Chartered()
@@ -118,10 +117,10 @@ func (c *PolicyChange) of(p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	charter.Features = (charter.Features | c.On) &^ (c.Off | FeaturePast | FeatureUnread)
 	p.Past = (p.Past || c.On&FeaturePast != 0) && c.Off&FeaturePast == 0
 	p.Unread = (p.Unread || c.On&FeatureUnread != 0) && c.Off&FeatureUnread == 0
-	c.join(&p)
+	c.applyJoining(&p)
 	for _, r := range c.Rights {
 		if r.May < MayEdit {
-			*p.first(r.May) = r.Who
+			*p.whoField(r.May) = r.Who
 		} else {
 			*charter.who(r.May) = r.Who
 		}
@@ -129,14 +128,14 @@ func (c *PolicyChange) of(p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	if r := c.switchNotices(&p); r.Refusal != kernel.None {
 		return p, r
 	}
-	c.numbers(&p)
+	c.applyLimits(&p)
 	if charter.Roles = changedRoles(charter.Roles, c.Roles); len(charter.Roles) > maxRoles {
 		return p, kernel.Refuse(kernel.Limit, "too many roles")
 	}
 	return p, kernel.Result{}
 }
 
-func (c *PolicyChange) join(p *Policy) {
+func (c *PolicyChange) applyJoining(p *Policy) {
 	if c.Join == 0 {
 		return
 	}
@@ -156,7 +155,7 @@ func (c *PolicyChange) join(p *Policy) {
 	}
 }
 
-func (c *PolicyChange) numbers(p *Policy) {
+func (c *PolicyChange) applyLimits(p *Policy) {
 	if c.MemberLimit != 0 {
 		p.MemberLimit = c.MemberLimit
 	}
@@ -183,7 +182,8 @@ func changedRoles(old, changes []NamedRole) []NamedRole {
 	return roles
 }
 
-// SetPolicy changes a conversation's policy. Who may approve can change who may join.
+// SetPolicy changes a conversation's policy. It needs [MayConfigure]. For a change of Join alone [MayApprove] is
+// enough, unless only the app may configure.
 type SetPolicy struct {
 	Conversation wire.ConversationID
 	Change       PolicyChange
@@ -192,17 +192,17 @@ type SetPolicy struct {
 
 func (*SetPolicy) Kind() kernel.Kind         { return kindSetPolicy }
 func (c *SetPolicy) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *SetPolicy) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *SetPolicy) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *SetPolicy) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *SetPolicy) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *SetPolicy) fields(f *form) {
-	f.of(&c.Conversation, &c.Change)
+func (c *SetPolicy) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Change)
 	if f.in == nil && c.GraceMillis != 0 {
-		f.of(&c.Change.SlowMillis, &c.GraceMillis)
+		f.values(&c.Change.SlowMillis, &c.GraceMillis)
 		return
 	}
 	if c.Change.slowModeField(f); f.in != nil && f.in.Len() > 0 {
-		f.of(&c.GraceMillis)
+		f.values(&c.GraceMillis)
 	}
 }
 
@@ -212,7 +212,7 @@ func (c *SetPolicy) apply(t *txn, h *kernel.Header) kernel.Result {
 		return r
 	}
 	old := conv.info.Policy
-	policy, r := c.Change.of(old, h.Actor)
+	policy, r := c.Change.applyTo(old, h.Actor)
 	if r.Refusal != kernel.None {
 		return r
 	}
@@ -220,8 +220,8 @@ func (c *SetPolicy) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Forbidden, "may not let members invite, as this way of joining would")
 	}
 	for _, topic := range conv.topics(t) {
-		if changed, r := c.Change.of(topic.info.Policy, ""); r.Refusal == kernel.None && !c.Change.onlyJoin() {
-			c.store(t, topic, changed.ofTopic())
+		if changed, r := c.Change.applyTo(topic.info.Policy, ""); r.Refusal == kernel.None && !c.Change.onlyJoin() {
+			c.store(t, topic, changed.forTopic())
 		}
 	}
 	return c.store(t, conv, policy)
@@ -237,7 +237,7 @@ func (c *SetPolicy) store(t *txn, conv *conversation, policy Policy) kernel.Resu
 	conv.info.Policy = policy
 	conv.updateDirectory(t, old.Has(FeatureListed))
 	if old.Charter == nil {
-		roster{conv, t}.findOfficers()
+		roster{conv, t}.buildOfficerIndex()
 	}
 	if c.Change.RetentionMillis != nil {
 		conv.head.flags |= headRetains
@@ -246,7 +246,7 @@ func (c *SetPolicy) store(t *txn, conv *conversation, policy Policy) kernel.Resu
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: conv.update(t)}
 	result.Offset = conv.append(t, &Entry{Kind: EntryPolicy, Expired: policy.Members && old.Past && !policy.Past, Changed: noticesChange(&old, &policy)})
 	if len(c.Change.Rights)+len(c.Change.Roles) > 0 {
-		applicants{conv, t}.remind(roster{conv, t}.approvers()...)
+		joinRequests{conv, t}.remind(roster{conv, t}.approvers()...)
 	}
 	return result
 }

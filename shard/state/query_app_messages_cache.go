@@ -10,22 +10,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The messages of an app lie by their conversations, so what comes next in the order
-// of time is known only when all conversations of the day were looked at. That is
-// done once for many pages: what it finds is kept as a run, a list of places. What is
-// over does not grow any more, so a run stays true: a message of it may only be
-// gone, or say something else, and is read anew.
+// Messages are stored by conversation, so finding an app's next message by time means scanning all conversations that
+// were active on that day. One such scan serves many pages: its result is cached as a run, a sorted list of message
+// positions.
+//
+// Only positions older than the shard's time are cached. New messages cannot appear there, so a run stays valid. A
+// listed message may have been edited or deleted since, so each page reads the messages again.
 
 const (
-	// A run has as many places as there were conversations to look at, so that each
-	// message costs about one look, within these bounds.
+	// A run holds as many positions as its scan has conversations, within these bounds. So each message costs about one
+	// seek.
 	minRun = 5_000
 	maxRun = 50_000
-	// maxRuns is how many runs a shard keeps, of about 100 bytes a place.
+	// maxRuns is how many runs a shard caches. Each position takes about 100 bytes.
 	maxRuns = 4
 )
 
-// runKey says what a run is of.
+// runKey identifies the filter and the direction of a run.
 type runKey struct {
 	app         wire.AppID
 	sender      wire.UserID
@@ -39,25 +40,25 @@ func (k runKey) compare(a, b AppMessagesPlace) int {
 	return a.Compare(b)
 }
 
-// run is where the messages after one place and up to another are, in their order.
+// run lists the messages at the positions (from, upto], in order.
 type run struct {
 	runKey
 
 	from, upto    AppMessagesPlace
-	places        []spot
+	places        []messageRef
 	conversations []wire.ConversationID
 }
 
-// spot is where one message is.
-type spot struct {
+// messageRef locates one message of a run.
+type messageRef struct {
 	place        AppMessagesPlace
 	seq          wire.Seq
-	conversation uint32 // in the run's list
+	conversation uint32 // index into the run's conversations
 }
 
-// after returns the messages after a place.
-func (r *run) after(at AppMessagesPlace) []spot {
-	i, _ := slices.BinarySearchFunc(r.places, at, func(m spot, at AppMessagesPlace) int {
+// after returns the messages after a position.
+func (r *run) after(at AppMessagesPlace) []messageRef {
+	i, _ := slices.BinarySearchFunc(r.places, at, func(m messageRef, at AppMessagesPlace) int {
 		if r.compare(m.place, at) <= 0 {
 			return -1
 		}
@@ -66,9 +67,8 @@ func (r *run) after(at AppMessagesPlace) []spot {
 	return r.places[i:]
 }
 
-// final returns the part of a run to which nothing can be added: what is older than
-// the shard's time.
-func (r *run) final(stamp int64) *run {
+// immutablePart returns the part of a run that is older than the shard's time, where no new message can appear.
+func (r *run) immutablePart(stamp int64) *run {
 	border := AppMessagesPlace{Timestamp: stamp}
 	old := *r
 	if r.newestFirst {
@@ -82,78 +82,79 @@ func (r *run) final(stamp int64) *run {
 	return &old
 }
 
-// runs are those of a shard that were used last.
-type runs struct {
-	mu   sync.Mutex
-	last []*run // the newest use at the end
-	made int    // of all time
-	past uint64 // how often messages were added to the past
+// runCache is an LRU cache of a shard's runs.
+type runCache struct {
+	mu         sync.Mutex
+	lru        []*run // least recently used first
+	built      int    // how many runs were ever built
+	generation uint64 // incremented by clear
 }
 
-// clear forgets all runs: what they are of has grown after all. Nor is one kept that
-// somebody is making.
-func (c *runs) clear() {
+// clear drops all runs. It is needed when messages can appear in cached time ranges: after an import, a restore or a
+// clock rewind. Runs that are being built at this moment will not be cached either.
+func (c *runCache) clear() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.last = nil
-	c.past++
+	c.lru = nil
+	c.generation++
 }
 
-// since returns what keep wants to know, before the rows of a run are read.
-func (c *runs) since() uint64 {
+// currentGeneration returns the value to pass to add. Call it before opening the view from which the run is built.
+func (c *runCache) currentGeneration() uint64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.past
+	return c.generation
 }
 
-// holding returns a run in which what follows a place begins; nil: there is none.
-func (c *runs) holding(k runKey, at AppMessagesPlace) *run {
+// find returns a cached run that covers the messages right after a position, or nil.
+func (c *runCache) find(k runKey, at AppMessagesPlace) *run {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	i := slices.IndexFunc(c.last, func(r *run) bool {
+	i := slices.IndexFunc(c.lru, func(r *run) bool {
 		return r.runKey == k && r.compare(r.from, at) <= 0 && r.compare(at, r.upto) < 0
 	})
 	if i < 0 {
 		return nil
 	}
-	r := c.last[i]
-	c.last = append(slices.Delete(c.last, i, i+1), r)
+	r := c.lru[i]
+	c.lru = append(slices.Delete(c.lru, i, i+1), r)
 	return r
 }
 
-func (c *runs) keep(r *run, since uint64) {
+// add caches a run, unless its range is empty or the cache was cleared since the given generation.
+func (c *runCache) add(r *run, generation uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.made++
-	if r.compare(r.from, r.upto) >= 0 || since != c.past {
+	c.built++
+	if r.compare(r.from, r.upto) >= 0 || generation != c.generation {
 		return
 	}
-	if len(c.last) == maxRuns {
-		c.last = slices.Delete(c.last, 0, 1)
+	if len(c.lru) == maxRuns {
+		c.lru = slices.Delete(c.lru, 0, 1)
 	}
-	c.last = append(c.last, r)
+	c.lru = append(c.lru, r)
 }
 
-// forget gives up the runs of a kind.
-func (c *runs) forget(k runKey) {
+// remove drops the runs with a key.
+func (c *runCache) remove(k runKey) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.last = slices.DeleteFunc(c.last, func(r *run) bool { return r.runKey == k })
+	c.lru = slices.DeleteFunc(c.lru, func(r *run) bool { return r.runKey == k })
 }
 
-// gatherer looks for the first messages of a day after a place.
-type gatherer struct {
+// runBuilder collects the first messages of a day after a position.
+type runBuilder struct {
 	*run
 
-	v     *kernel.View
-	day   int64 // its first moment
-	most  int
-	worst *AppMessagesPlace // nothing after it is wanted any more
+	v      *kernel.View
+	day    int64 // the start of the day, in milliseconds since 1970
+	limit  int
+	cutoff *AppMessagesPlace // once the run is full: its last position. Later messages are ignored
 }
 
-// gather makes the run after a place, of the next day that has messages; nil: there
-// is none before the end.
-func (p *appPage) gather(at, end AppMessagesPlace) *run {
+// buildRun builds the run after a position, from the next day that has messages. It returns nil if there is no such day
+// before the end.
+func (p *appPage) buildRun(at, end AppMessagesPlace) *run {
 	first, last := at.Timestamp, end.Timestamp
 	if p.q.NewestFirst {
 		first, last = last, first
@@ -167,13 +168,13 @@ func (p *appPage) gather(at, end AppMessagesPlace) *run {
 		r.upto = AppMessagesPlace{Timestamp: day*dayMillis - 1, ID: lastID}
 	}
 	rows := p.dayRows(uint32(day))
-	g := gatherer{run: r, v: p.v, most: min(max(len(rows), minRun), maxRun), day: day * dayMillis}
+	g := runBuilder{run: r, v: p.v, limit: min(max(len(rows), minRun), maxRun), day: day * dayMillis}
 	for _, row := range rows {
-		g.conversation(row)
+		g.addConversation(row)
 	}
 	g.prune()
-	if g.worst != nil {
-		r.upto = *g.worst
+	if g.cutoff != nil {
+		r.upto = *g.cutoff
 	}
 	return r
 }
@@ -194,9 +195,9 @@ func (p *appPage) dayRows(day uint32) (rows []DayRow) {
 	return rows
 }
 
-// conversation adds what a conversation has between the run's ends.
-func (g *gatherer) conversation(row DayRow) {
-	c := reading{conversation: &conversation{scope: conversationScope(g.app, row.Conversation)}, v: g.v}
+// addConversation adds a conversation's messages that fall into the run's range.
+func (g *runBuilder) addConversation(row DayRow) {
+	c := conversationView{conversation: &conversation{scope: conversationScope(g.app, row.Conversation)}, v: g.v}
 	b := g.v.Get(c.scope.Key(nil, tableHead))
 	if b == nil {
 		return
@@ -227,8 +228,8 @@ func (g *gatherer) conversation(row DayRow) {
 	}
 }
 
-// reader returns what adds a conversation's messages, until they are not wanted.
-func (g *gatherer) reader(id wire.ConversationID) func(key, value []byte) bool {
+// reader returns a scan callback that adds a conversation's messages, and stops at the end of the run's range.
+func (g *runBuilder) reader(id wire.ConversationID) func(key, value []byte) bool {
 	at := uint32(len(g.conversations))
 	return func(key, value []byte) bool {
 		if isDeleted(value) || !bytes.Contains(value, []byte(g.sender)) {
@@ -243,22 +244,22 @@ func (g *gatherer) reader(id wire.ConversationID) func(key, value []byte) bool {
 		switch {
 		case g.compare(place, g.from) <= 0, g.sender != "" && m.From != g.sender:
 			return true
-		case g.compare(place, g.upto) > 0, g.worst != nil && m.Timestamp != g.worst.Timestamp && g.compare(place, *g.worst) > 0:
+		case g.compare(place, g.upto) > 0, g.cutoff != nil && m.Timestamp != g.cutoff.Timestamp && g.compare(place, *g.cutoff) > 0:
 			return false
 		}
 		if int(at) == len(g.conversations) {
 			g.conversations = append(g.conversations, id)
 		}
-		if g.places = append(g.places, spot{place, m.Seq, at}); len(g.places) >= 2*g.most {
+		if g.places = append(g.places, messageRef{place, m.Seq, at}); len(g.places) >= 2*g.limit {
 			g.prune()
 		}
 		return true
 	}
 }
 
-// prune leaves the first places, and all of those that are the same as the last one.
-func (g *gatherer) prune() {
-	slices.SortFunc(g.places, func(a, b spot) int {
+// prune sorts the positions and keeps the first limit of them, plus any that equal the last one kept.
+func (g *runBuilder) prune() {
+	slices.SortFunc(g.places, func(a, b messageRef) int {
 		if order := g.compare(a.place, b.place); order != 0 {
 			return order
 		}
@@ -268,13 +269,13 @@ func (g *gatherer) prune() {
 		}
 		return copies
 	})
-	n := g.most
+	n := g.limit
 	if len(g.places) <= n {
 		return
 	}
 	for n < len(g.places) && g.places[n].place == g.places[n-1].place {
 		n++
 	}
-	worst := g.places[n-1].place
-	g.places, g.worst = g.places[:n], &worst
+	cutoff := g.places[n-1].place
+	g.places, g.cutoff = g.places[:n], &cutoff
 }

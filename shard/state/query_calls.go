@@ -9,22 +9,23 @@ import (
 )
 
 const (
-	// maxListedCalls bounds a list, so that the largest calls fit into a frame.
+	// maxListedCalls bounds a list of calls, so that it fits into a frame even if all of them are large.
 	maxListedCalls = 25
-	// maxCallConversations is how many of a user's conversations with ringing calls a list considers.
+	// maxCallConversations is the most conversations with ringing calls that are scanned for one user.
 	maxCallConversations = 10_000
 )
 
 // Calls are the queries about calls.
 type Calls struct{ *source }
 
-// readableBy reports whether a member may see a call: they take part, or can read its part of the log.
+// readableBy reports whether a member may see a call: they take part in it, or may read the part of the log in which it
+// began.
 func (c *Call) readableBy(user wire.UserID, a *Access) bool {
-	return c != nil && decide(notifiable{call: c}, &situation{user: user, first: a.First}).visible
+	return c != nil && decide(notifiable{call: c}, &recipientState{user: user, first: a.First}).visible
 }
 
-func (s Calls) withCall(r Reader, id string, query func(reading, *Call) kernel.Refusal) error {
-	return s.read(r, func(c reading, a *Access) kernel.Refusal {
+func (s Calls) withCall(r Reader, id string, query func(conversationView, *Call) kernel.Refusal) error {
+	return s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		if call := loadCall(c.v, c.scope, id); call.readableBy(r.User, a) {
 			return query(c, call)
 		}
@@ -34,17 +35,17 @@ func (s Calls) withCall(r Reader, id string, query func(reading, *Call) kernel.R
 
 // Get returns a call.
 func (s Calls) Get(r Reader, id string) (found *Call, err error) {
-	err = s.withCall(r, id, func(_ reading, call *Call) kernel.Refusal {
+	err = s.withCall(r, id, func(_ conversationView, call *Call) kernel.Refusal {
 		found = call
 		return kernel.None
 	})
 	return found, err
 }
 
-// Ringing returns the [NewestCalls] that ring in a conversation. With own, they are only the
-// reader's incoming and outgoing ones.
+// Ringing returns a conversation's ringing calls, as limited by [NewestCalls]. With own, it returns only the reader's
+// incoming and outgoing calls.
 func (s Calls) Ringing(r Reader, own bool) (calls []*Call, err error) {
-	err = s.read(r, func(c reading, a *Access) kernel.Refusal {
+	err = s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		calls = slices.DeleteFunc(ringingCalls(c.v, c.scope), func(call *Call) bool {
 			return call.OnlineOnly || !call.readableBy(r.User, a) || own && !call.involves(r.User)
 		})
@@ -53,7 +54,7 @@ func (s Calls) Ringing(r Reader, own bool) (calls []*Call, err error) {
 	return NewestCalls(calls), err
 }
 
-// NewestCalls sorts calls, newest first, and cuts them to the length of a list.
+// NewestCalls sorts calls, newest first, and keeps at most maxListedCalls.
 func NewestCalls(calls []*Call) []*Call {
 	slices.SortStableFunc(calls, func(a, b *Call) int {
 		return cmp.Or(cmp.Compare(b.Started, a.Started), cmp.Compare(b.Offset, a.Offset))
@@ -61,7 +62,7 @@ func NewestCalls(calls []*Call) []*Call {
 	return calls[:min(len(calls), maxListedCalls)]
 }
 
-// Conversations returns the conversations in which a user has most recently had a call that may still ring.
+// Conversations returns the conversations in which a user may have a ringing call, most recent first.
 func (s Calls) Conversations(app wire.AppID, user wire.UserID) ([]wire.ConversationID, error) {
 	v, err := s.View()
 	if err != nil {
@@ -81,7 +82,7 @@ func (s Calls) Conversations(app wire.AppID, user wire.UserID) ([]wire.Conversat
 
 // MayJoin refuses a reader who may not join a call's media room, and reports whether they may speak there.
 func (s Calls) MayJoin(r Reader, id string, rules PairRules) (speaks bool, err error) {
-	err = s.withCall(r, id, func(c reading, call *Call) kernel.Refusal {
+	err = s.withCall(r, id, func(c conversationView, call *Call) kernel.Refusal {
 		switch {
 		case r.User != call.Caller && call.stateOf(r.User) != CallAccepted:
 			return kernel.Forbidden
@@ -89,7 +90,7 @@ func (s Calls) MayJoin(r Reader, id string, rules PairRules) (speaks bool, err e
 			return kernel.Gone
 		}
 		m, _ := loadMember(c.v, c.scope, r.User)
-		speaks = c.speech(r.User, &m, c.v.Now()) == kernel.None
+		speaks = c.checkSpeaker(r.User, &m, c.v.Now()) == kernel.None
 		return call.blocked(c.v, c.scope, r.User, rules)
 	})
 	return speaks, err
@@ -97,12 +98,12 @@ func (s Calls) MayJoin(r Reader, id string, rules PairRules) (speaks bool, err e
 
 // ToPush returns a call, and the invitees whose phones should ring now.
 func (s Calls) ToPush(app wire.AppID, ref CallRef) (found *Call, users []wire.UserID, err error) {
-	err = s.withCall(Reader{App: app, Conversation: ref.Conversation}, ref.ID, func(c reading, call *Call) kernel.Refusal {
+	err = s.withCall(Reader{App: app, Conversation: ref.Conversation}, ref.ID, func(c conversationView, call *Call) kernel.Refusal {
 		found = call
-		barred := c.bars(c.v, call.Caller)
+		barred := c.isBarred(c.v, call.Caller)
 		users = slices.DeleteFunc(call.Users(CallRinging), func(user wire.UserID) bool {
 			m, ok := loadMember(c.v, c.scope, user)
-			at := m.situation()
+			at := m.recipientState()
 			at.barred = barred
 			return !ok || !decide(notifiable{call: call}, &at).pushed
 		})

@@ -10,7 +10,7 @@ type UndoEntry struct {
 	Conversation wire.ConversationID
 	What         UndoKind
 	Key          []byte      `json:",omitempty"` // for [UndoImport]
-	Outcome      UndoOutcome // if it were undone now, in a conversation that is not deleted
+	Outcome      UndoOutcome // the outcome of undoing it now, assuming that the conversation is not deleted
 
 	User    wire.UserID    `json:",omitempty"`
 	Message wire.MessageID `json:",omitempty"`
@@ -22,7 +22,7 @@ func (w *ledgerWalk) undoRow(s kernel.Scope, rest, value []byte) []byte {
 	if len(rest) == 0 || !readRow(w.v, value, &item) || item.Import != w.query.Undo {
 		return nil
 	}
-	w.bytes += len(value) + sizeBeside
+	w.bytes += len(value) + frameOverheadBytes
 	if !w.load(s) && !w.current.isRetracted(w.v) {
 		return nil
 	}
@@ -45,8 +45,8 @@ func (w *ledgerWalk) liftedBlock(s kernel.Scope, rest, value []byte) []byte {
 	return nil
 }
 
-// Retraction returns the command that has retracted a conversation, without its condition. It
-// returns nil if the conversation cannot be revived.
+// Retraction returns the command that retracted a conversation, without its precondition. It returns nil if the
+// conversation cannot be revived.
 func (s Imports) Retraction(id wire.ConversationID) (retraction *RetractConversation, err error) {
 	err = s.view(func(v *kernel.View) {
 		var row undoRow

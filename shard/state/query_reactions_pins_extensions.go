@@ -7,20 +7,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Asides are the queries about what lies beside messages.
+// Asides has the queries about data attached to messages, such as reactions, pins, extensions, receipts and threads.
 type Asides struct{ *source }
 
-// find returns a message that the reader may see; nil: there is none.
-func (c reading) find(id wire.MessageID, reader wire.UserID, a *Access) *Message {
+// find returns a message by id, or nil if it does not exist or the reader may not see it.
+func (c conversationView) find(id wire.MessageID, reader wire.UserID, a *Access) *Message {
 	if m := findMessage(c.v, c.scope, id); c.shows(m, reader, a) {
 		return m
 	}
 	return nil
 }
 
-// about runs a query on a message that the reader may see.
-func (s Asides) about(r Reader, id wire.MessageID, query func(c reading, m *Message) kernel.Refusal) error {
-	return s.read(r, func(c reading, a *Access) kernel.Refusal {
+// withMessage runs a query on a message that the reader may see.
+func (s Asides) withMessage(r Reader, id wire.MessageID, query func(c conversationView, m *Message) kernel.Refusal) error {
+	return s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		m := c.find(id, r.User, a)
 		if m == nil {
 			return kernel.NotFound
@@ -29,13 +29,13 @@ func (s Asides) about(r Reader, id wire.MessageID, query func(c reading, m *Mess
 	})
 }
 
-// MarkOwn says in messages that were just read which reactions and votes are the reader's.
+// MarkOwn marks the reader's own reactions and votes in messages that were just read.
 func (s Asides) MarkOwn(r Reader, messages []*Message) error {
 	reacted := func(m *Message) bool { return m.More != nil && len(m.More.Reactions) > 0 || m.Is(TraitPoll) }
 	if !slices.ContainsFunc(messages, reacted) {
 		return nil
 	}
-	return s.read(r, func(c reading, _ *Access) kernel.Refusal {
+	return s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
 		for _, m := range messages {
 			c.markOwn(m, r.User)
 		}
@@ -43,7 +43,7 @@ func (s Asides) MarkOwn(r Reader, messages []*Message) error {
 	})
 }
 
-func (c reading) markOwn(m *Message, reader wire.UserID) {
+func (c conversationView) markOwn(m *Message, reader wire.UserID) {
 	if m.Is(TraitPoll) {
 		loadRow(c.v, voteKey(c.scope, m.Seq, reader), &m.More.Poll.Own)
 	}
@@ -53,21 +53,21 @@ func (c reading) markOwn(m *Message, reader wire.UserID) {
 	}
 }
 
-// Reactors returns a page of who has reacted to a message in one way.
+// Reactors returns a page of the users who have reacted to a message with an emoji.
 func (s Asides) Reactors(r Reader, id wire.MessageID, emoji string, p Paging) (page []wire.UserID, more bool, err error) {
-	err = s.about(r, id, func(c reading, m *Message) kernel.Refusal {
+	err = s.withMessage(r, id, func(c conversationView, m *Message) kernel.Refusal {
 		if stored := m.spellingsOf(emoji); len(stored) > 0 {
 			emoji = stored[0]
 		}
-		scanAfter(c.v, reactionKey(c.scope, m.Seq, emoji, ""), p.After, func(user wire.UserID, _ []byte) bool { return paged(&page, &more, p, user) })
+		scanAfter(c.v, reactionKey(c.scope, m.Seq, emoji, ""), p.After, func(user wire.UserID, _ []byte) bool { return appendToPage(&page, &more, p, user) })
 		return kernel.None
 	})
 	return page, more, err
 }
 
-// Extensions returns a message's sequence and its extensions, by their keys.
+// Extensions returns a message's sequence number and its extensions, ordered by key.
 func (s Asides) Extensions(r Reader, id wire.MessageID) (seq wire.Seq, all []Extension, err error) {
-	err = s.about(r, id, func(c reading, m *Message) kernel.Refusal {
+	err = s.withMessage(r, id, func(c conversationView, m *Message) kernel.Refusal {
 		seq = m.Seq
 		scanAfter(c.v, asideKey(c.scope, m.Seq, asideExtension), "", func(_ string, value []byte) bool {
 			var row extensionRow
@@ -82,7 +82,7 @@ func (s Asides) Extensions(r Reader, id wire.MessageID) (seq wire.Seq, all []Ext
 
 // Pinned returns the pinned messages that the reader may see, the oldest first.
 func (s Asides) Pinned(r Reader) (pinned []*Message, err error) {
-	err = s.read(r, func(c reading, a *Access) kernel.Refusal {
+	err = s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		var seqs []wire.Seq
 		scanAfter(c.v, c.scope.Key(nil, tablePinned), "", func(rest string, _ []byte) bool {
 			seqs = append(seqs, wire.Seq(kernel.LastNumber([]byte(rest))))

@@ -5,8 +5,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// mayCount refuses all but the sender of a message that asks for receipts, and the app.
-func mayCount(m *Message, reader wire.UserID) kernel.Refusal {
+// mayReadReceipts allows only the sender and the app to read a message's receipts. The message must have requested
+// receipts.
+func mayReadReceipts(m *Message, reader wire.UserID) kernel.Refusal {
 	switch {
 	case m == nil || !m.Is(TraitTallied):
 		return kernel.NotFound
@@ -17,11 +18,12 @@ func mayCount(m *Message, reader wire.UserID) kernel.Refusal {
 	}
 }
 
-// Tallies counts the readers of those of some messages that are the reader's own and ask for it.
+// Tallies returns the receipt counts of the given messages. It skips messages that did not request receipts, or whose
+// receipts the reader may not see.
 func (s Asides) Tallies(r Reader, ids []wire.MessageID) (all []Tally, err error) {
-	err = s.read(r, func(c reading, a *Access) kernel.Refusal {
+	err = s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		for _, id := range ids {
-			if m := c.find(id, r.User, a); mayCount(m, r.User) == kernel.None {
+			if m := c.find(id, r.User, a); mayReadReceipts(m, r.User) == kernel.None {
 				all = append(all, loadTally(c.v, c.conversation, m))
 			}
 		}
@@ -30,14 +32,14 @@ func (s Asides) Tallies(r Reader, ids []wire.MessageID) (all []Tally, err error)
 	return all, err
 }
 
-// Readers returns a page of who has read a message or, with unread, of the members in its
+// Readers returns a page of the users who have read a message. With unread, it returns instead the members of its
 // audience who have not.
 func (s Asides) Readers(r Reader, id wire.MessageID, unread bool, p Paging) (page []wire.UserID, more bool, err error) {
-	err = s.about(r, id, func(c reading, m *Message) kernel.Refusal {
-		if refusal := mayCount(m, r.User); refusal != kernel.None {
+	err = s.withMessage(r, id, func(c conversationView, m *Message) kernel.Refusal {
+		if refusal := mayReadReceipts(m, r.User); refusal != kernel.None {
 			return refusal
 		}
-		add := func(user wire.UserID, _ []byte) bool { return paged(&page, &more, p, user) }
+		add := func(user wire.UserID, _ []byte) bool { return appendToPage(&page, &more, p, user) }
 		if unread {
 			c.nonReaders(m, p.After, add)
 		} else {
@@ -48,8 +50,9 @@ func (s Asides) Readers(r Reader, id wire.MessageID, unread bool, p Paging) (pag
 	return page, more, err
 }
 
-// nonReaders goes through members and receipts in steps, since one scan cannot stand inside another.
-func (c reading) nonReaders(m *Message, after wire.UserID, f func(wire.UserID, []byte) bool) {
+// nonReaders calls f with the members of a message's audience who have no receipt. It loads members in batches, because
+// rows cannot be read during a scan.
+func (c conversationView) nonReaders(m *Message, after wire.UserID, f func(wire.UserID, []byte) bool) {
 	const step = 500
 	sent := *m
 	if m.Is(TraitDropped) {
@@ -69,7 +72,7 @@ func (c reading) nonReaders(m *Message, after wire.UserID, f func(wire.UserID, [
 			if c.isTopic() {
 				members[i].inTopic(c.v, c.scope)
 			}
-			if user := members[i].User; sent.isFor(&members[i]) && c.v.Get(receiptKey(c.scope, m.Seq, user)) == nil && !f(user, nil) {
+			if user := members[i].User; sent.hasRecipient(&members[i]) && c.v.Get(receiptKey(c.scope, m.Seq, user)) == nil && !f(user, nil) {
 				return
 			}
 		}

@@ -2,7 +2,7 @@ package state
 
 import "github.com/quorate/quorate/wire"
 
-// SignInState is what a sign-in without a tag needs of a user, at one moment.
+// SignInState is the user data that a sign-in without a tag needs, read from one snapshot.
 type SignInState struct {
 	Devices Devices
 	Card    Card
@@ -17,5 +17,5 @@ func (s *Queries) SignInState(app wire.AppID, user wire.UserID) (SignInState, er
 	}
 	sc := userScope(app, user)
 	head := loadUserHead(v, sc)
-	return SignInState{Devices: loadDevices(v, sc, &head), Card: loadCard(v, sc), Last: head.position().Last}, v.Close()
+	return SignInState{Devices: loadDevices(v, sc, &head), Card: loadProfile(v, sc), Last: head.position().Last}, v.Close()
 }

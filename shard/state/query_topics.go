@@ -7,29 +7,29 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Topic is a topic as one reader sees it. For the app, the glance has only the last message.
+// Topic is a topic as one reader sees it. Glance is its preview, which for the app has only the last message.
 type Topic struct {
 	Conversation Conversation
 	Glance       ChatPreview
 }
 
-// TopicQuery asks for a page of a community's topics, in the order of their ids.
+// TopicQuery selects a page of a community's topics, ordered by id.
 type TopicQuery struct {
 	IDs   []wire.ConversationID // only these; empty: all
 	After wire.ConversationID
 	Limit int
 }
 
-// TopicPage answers a [TopicQuery]. It ends early where it would not fit a frame.
+// TopicPage is the result of a [TopicQuery]. It ends early if it would not fit into a frame.
 type TopicPage struct {
 	Topics  []Topic
 	More    bool
-	Missing []wire.ConversationID // those of the query's ids that name no topic of the community
+	Missing []wire.ConversationID // the requested ids that are not topics of the community
 }
 
 // Topics lists the topics of a community that the reader may read.
 func (s Groups) Topics(r Reader, q TopicQuery) (page TopicPage, err error) {
-	err = s.read(r, func(c reading, _ *Access) kernel.Refusal {
+	err = s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
 		page.Missing = slices.DeleteFunc(slices.Clone(q.IDs), func(id wire.ConversationID) bool { return c.v.Get(c.topicKey(id)) != nil })
 		size := 0
 		for _, row := range c.topicRows(c.v) {
@@ -48,23 +48,23 @@ func (s Groups) Topics(r Reader, q TopicQuery) (page TopicPage, err error) {
 	return page, err
 }
 
-func (c reading) readTopic(id wire.ConversationID, reader wire.UserID) (Topic, bool) {
+func (c conversationView) readTopic(id wire.ConversationID, reader wire.UserID) (Topic, bool) {
 	topic, m, refused := readable(c.v, conversationScope(c.scope.App, id), reader)
 	if refused != nil {
 		return Topic{}, false
 	}
-	out := Topic{Conversation: topic.shown()}
+	out := Topic{Conversation: topic.describe()}
 	out.Conversation.MemberCount = c.head.members
 	if reader != "" {
-		out.Glance.Standing, out.Glance.Read = standingOf(c.v, topic, &m), readOf(c.v, topic, &m)
+		out.Glance.Standing, out.Glance.Read = standingOf(c.v, topic, &m), readPosition(c.v, topic, &m)
 	}
 	out.Glance.fill(c.v, topic, &m)
 	return out, true
 }
 
-// size is about what a topic adds to a frame.
+// size estimates the bytes that a topic adds to a frame.
 func (t *Topic) size() int {
-	n := sizeBeside + len(appendInfo(nil, &t.Conversation.Info))
+	n := frameOverheadBytes + len(appendInfo(nil, &t.Conversation.Info))
 	if t.Glance.Last != nil {
 		n += t.Glance.Last.size()
 	}

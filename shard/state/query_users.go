@@ -13,20 +13,20 @@ import (
 type UserSummary struct {
 	ID   wire.UserID
 	Name string
-	Seen int64    // when they last came or went, in milliseconds; 0: never
+	Seen int64    // when they last went online or offline, in milliseconds; 0: never
 	Ban  *UserBan // nil: they may sign in
 }
 
 func loadUserSummary(r kernel.Reader, s kernel.Scope) UserSummary {
-	head, card := loadUserHead(r, s), loadCard(r, s)
-	u := UserSummary{ID: wire.UserID(s.Root), Name: card.Name, Seen: max(card.Seen, loadDevices(r, s, &head).ActiveAt)}
+	head, profile := loadUserHead(r, s), loadProfile(r, s)
+	u := UserSummary{ID: wire.UserID(s.Root), Name: profile.Name, Seen: max(profile.Seen, loadDevices(r, s, &head).ActiveAt)}
 	if head.bannedAt(r.Now()) {
 		u.Ban = &head.Ban
 	}
 	return u
 }
 
-// Summary describes a user, known or not.
+// Summary returns a user's summary. It also succeeds for an unknown user.
 func (s People) Summary(app wire.AppID, user wire.UserID) (UserSummary, error) {
 	v, err := s.View()
 	if err != nil {
@@ -38,8 +38,8 @@ func (s People) Summary(app wire.AppID, user wire.UserID) (UserSummary, error) {
 
 // Summaries returns a page of the app's users in this shard whose id or name matches, in the order of the ids.
 //
-// Users are not registered: one exists who has signed in, has a profile, or has been a member or
-// banned. There is no index either, so each page reads up to three rows of every user.
+// There is no registry of users: a user exists if they have signed in, have a profile, or have been a member or banned.
+// There is no index either, so each page reads up to three rows of every user.
 func (s People) Summaries(ctx context.Context, app wire.AppID, p Paging, onlyBanned bool, matches func(string) bool) ([]UserSummary, error) {
 	v, err := s.View()
 	if err != nil {
@@ -71,19 +71,19 @@ func (p *userPage) offer(key, value []byte) {
 		return
 	}
 	i, known := slices.BinarySearchFunc(p.users, s.Root, func(u UserSummary, id string) int { return strings.Compare(string(u.ID), id) })
-	if !known && i < p.Limit && p.wants(s, kernel.KeyTable(key), value) {
+	if !known && i < p.Limit && p.accepts(s, kernel.KeyTable(key), value) {
 		p.users = slices.Insert(p.users[:min(len(p.users), p.Limit-1)], i, loadUserSummary(p.v, s))
 	}
 }
 
-// wants reads other rows of a user only if this one matches.
-func (p *userPage) wants(s kernel.Scope, table byte, value []byte) bool {
+// accepts reports whether a user belongs on the page. It reads the user's other rows only if the given row matches.
+func (p *userPage) accepts(s kernel.Scope, table byte, value []byte) bool {
 	if p.onlyBanned {
 		head, err := decodeUserHead(value)
 		p.v.Fail(err)
-		return head.bannedAt(p.v.Now()) && (p.matches(s.Root) || p.matches(loadCard(p.v, s).Name))
+		return head.bannedAt(p.v.Now()) && (p.matches(s.Root) || p.matches(loadProfile(p.v, s).Name))
 	}
-	var card Card
-	found := p.matches(s.Root) || table == tableCard && readRow(p.v, value, &card) && p.matches(card.Name)
-	return found && !isVacant(p.v, s, new(loadCard(p.v, s)))
+	var profile Card
+	found := p.matches(s.Root) || table == tableCard && readRow(p.v, value, &profile) && p.matches(profile.Name)
+	return found && !isVacant(p.v, s, new(loadProfile(p.v, s)))
 }

@@ -8,14 +8,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The repair after a [kernel.Rewind] treats what is dated in the future as if it had happened now. That
-// is later than the truth, so nothing ends early. It never changes a time that retention deletes by, so
-// a rewind to a wrong time cannot delete history.
+// The repair after a [kernel.Rewind] treats future-dated data as if it had been written now. That is later than the
+// real time of writing, so nothing expires early. The repair never changes a time that retention uses, so a rewind to a
+// wrong time cannot delete history.
 //
-// A message's id depends on its timestamp, and LeanCloud's SDKs sort and page by it. So timestamps
-// never change, and never decrease within a conversation. Behind a future-dated message they grow by 1
-// ms each until the clock catches up, and each message also stores its real time. That makes three
-// times:
+// A message's id depends on its timestamp, and LeanCloud's SDKs sort and page by it. So timestamps never change, and
+// never decrease within a conversation. After a future-dated message they grow by 1 ms each until the clock catches up,
+// and each message also stores its real time. So a message has three times:
 //
 //   - Timestamp stays in the future. LeanCloud's protocols, queries by time, the order of search
 //     results and retention use it.
@@ -70,8 +69,8 @@ func (s *subjects) RowRepairs() map[byte]kernel.RowRepair {
 	}
 }
 
-// present returns a stored time, or the entry's if that one is in the future.
-func (t *txn) present(millis int64) int64 {
+// clampToNow returns a stored time, or the Raft entry's time if the stored one is in the future.
+func (t *txn) clampToNow(millis int64) int64 {
 	if t.InFuture(millis) {
 		return t.Stamp
 	}
@@ -96,7 +95,7 @@ func repairNewestMessages(t *txn, r *storedRow) (visited int) {
 	if c.live(t.Stamp) != kernel.None {
 		return 0
 	}
-	for seq := c.head.seq; seq > c.head.floorSeq && visited < activeLook; seq-- {
+	for seq := c.head.seq; seq > c.head.floorSeq && visited < activityScanLimit; seq-- {
 		m := loadMessage(t, c.scope, seq)
 		if visited++; m == nil || !t.InFuture(m.Timestamp) {
 			break
@@ -118,7 +117,7 @@ func repairMember(t *txn, r *storedRow) int {
 	}
 	until, visited := c.repairedMuteEnd(t, stored.User, stored.MutedUntil)
 	if m := t.member(r.scope, stored.User); until != m.MutedUntil || t.InFuture(m.Joined) {
-		m.Joined, m.MutedUntil = t.present(m.Joined), until
+		m.Joined, m.MutedUntil = t.clampToNow(m.Joined), until
 		t.writeMember(r.scope, m)
 		listing{c, t}.invalidate()
 	}
@@ -139,19 +138,20 @@ func repairMute(t *txn, r *storedRow) int {
 	return visited
 }
 
-// muteLookBack is among how many of a log's newest entries the start of a mute is sought.
+// muteLookBack is how many of a log's newest entries are scanned for the start of a mute.
 const muteLookBack = 10_000
 
-// repairedMuteEnd restarts a mute that began in the future. Only the log knows when it began.
+// repairedMuteEnd returns the new end of a mute, which restarts now if it began in the future. Only the log records
+// when it began.
 func (c *conversation) repairedMuteEnd(t *txn, user wire.UserID, until int64) (_ int64, visited int) {
 	if !t.InFuture(until) {
 		return until, 0
 	}
-	younger{v: t, scope: c.scope, table: tableEntry}.each(t.Stamp+kernel.MaxAheadMillis, func(e *Entry) bool {
+	entryScanner{v: t, scope: c.scope, table: tableEntry}.each(t.Stamp+kernel.MaxAheadMillis, func(e *Entry) bool {
 		if visited++; e.Kind != EntryMuted || e.Until != until || !slices.Contains(e.Users, user) {
 			return visited < muteLookBack
 		}
-		// The times of a log's entries run ahead of a shard's time that stands still.
+		// Log entries can be stamped later than the shard's time while that time stands still, so cap the start.
 		if began := min(e.Stamp, t.Jumps().From); began < until && t.InFuture(began) {
 			until += t.Stamp - began
 		}
@@ -201,7 +201,7 @@ func repairChatList(t *txn, r *storedRow) int {
 	case len(r.rest) == 0:
 	case r.rest[0] == listRead:
 		if read := loadRequestsRead(t, r.scope); t.InFuture(max(read.Join, read.Friend)) {
-			t.Put(r.Key, encodeRow(&requestsRead{t.present(read.Join), t.present(read.Friend)}))
+			t.Put(r.Key, encodeRow(&requestsRead{t.clampToNow(read.Join), t.clampToNow(read.Friend)}))
 		}
 	case r.rest[0] == listChat:
 		id := wire.ConversationID(r.rest[1:])
@@ -210,8 +210,8 @@ func repairChatList(t *txn, r *storedRow) int {
 		}
 		d := openChatList(t, r.scope)
 		d.change(t, id, func(c *ChatRow) {
-			if c.Drafted = t.present(c.Drafted); t.InFuture(c.Active) {
-				c.Active, c.Cold = 0, 0 // the next reader asks the conversation
+			if c.Drafted = t.clampToNow(c.Drafted); t.InFuture(c.Active) {
+				c.Active, c.Cold = 0, 0 // the next reader queries the conversation
 			}
 		})
 		d.close(t, id)

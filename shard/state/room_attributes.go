@@ -17,22 +17,22 @@ const (
 	maxAttributeBytes = 16 << 10 // of all keys and values
 )
 
-// SetAttributes changes a conversation's attributes: all of the changes, or none. Attributes have
-// the form of a message's extensions. Result.Offset is the version of those that it has set.
+// SetAttributes changes a conversation's attributes atomically. Attributes have the same structure as a message's
+// extensions. Result.Offset is the new version of the attributes that were set.
 type SetAttributes struct {
 	Conversation wire.ConversationID
 	Changes      []Extension
-	Replace      bool // all others are removed
+	Replace      bool // remove all attributes that are not in Changes
 }
 
 func (*SetAttributes) Kind() kernel.Kind         { return kindSetAttributes }
 func (c *SetAttributes) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *SetAttributes) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *SetAttributes) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *SetAttributes) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *SetAttributes) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *SetAttributes) fields(f *form) {
-	f.of(&c.Conversation, &c.Replace)
-	several(f, &c.Changes)
+func (c *SetAttributes) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.Replace)
+	listField(f, &c.Changes)
 }
 
 func (c *SetAttributes) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -40,7 +40,7 @@ func (c *SetAttributes) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r.Refusal != kernel.None {
 		return r
 	}
-	if r := cmp.Or(conv.speechOf(t, h.Actor), conv.mayWriteRoom(t, h.Actor)); r != kernel.None {
+	if r := cmp.Or(conv.maySpeak(t, h.Actor), conv.mayWriteRoom(t, h.Actor)); r != kernel.None {
 		return kernel.Refuse(r, "may not change the attributes")
 	}
 	old := loadAttributes(t, conv)
@@ -83,7 +83,7 @@ func (c *SetAttributes) check(old []Extension) kernel.Result {
 	return kernel.Result{}
 }
 
-// effect returns what the command removes and sets, or refuses if the result would be too large.
+// effect returns the attributes that the command removes or sets. It refuses if the result would be too large.
 func (c *SetAttributes) effect(old []Extension, version uint64) (changes extensionList, _ kernel.Result) {
 	count, size := 0, 0
 	for _, a := range old {
@@ -124,12 +124,12 @@ func loadAttributes(r kernel.Reader, c *conversation) (all []Extension) {
 	return all
 }
 
-func attributeIsUsers(_ *RowOwner, value []byte, user wire.UserID) bool {
+func attributeBelongsToUser(_ *RowOwner, value []byte, user wire.UserID) bool {
 	var row extensionRow
 	return decodeRow(value, &row) == nil && row.By == user
 }
 
-// logAttributeErased tells readers to read the attributes again. It does not name the key, which
+// logAttributeErased appends an empty entry, which makes readers reload the attributes. It leaves out the key, which
 // the erased user may have chosen.
 func logAttributeErased(c roster, _ *RowOwner, _ []byte) {
 	if c.head.flags&headGone == 0 {

@@ -7,8 +7,8 @@ import "github.com/quorate/quorate/shard/kernel"
 // the columns. Other packages keep their table bytes unexported, so those are numbers here, and a
 // test compares them with the source.
 //
-// What an existing row says cannot be changed without a format level: replicas of older releases
-// apply the same commands and must write the same bytes.
+// Changing an existing declaration needs a new format level: replicas of older releases apply the same commands and
+// must write the same bytes.
 //
 //nolint:gochecknoglobals // a lookup table
 var rowTable = [256]rowKind{
@@ -162,14 +162,14 @@ var rowTable = [256]rowKind{
 	},
 	tableUndo: {
 		name: "Undo", owner: ownerConversation, restore: restoreFirst,
-		user:         userRule{owns: undoIsUsers, names: usersInUndo, note: "a former text is deleted when its message is emptied"},
+		user:         userRule{owns: undoBelongsToUser, names: usersInUndo, note: "a former text is deleted when its message is emptied"},
 		export:       exportRule{section: sectionConversations, record: exportUndo, indirect: true},
 		conversation: rule{action: deleteIfPresent},
 		retention:    rule{trimByOwnCode, "a former text goes with its message, and a timer deletes every row after undoMillis"},
 	},
 	tableAside: {
 		name: "Aside", owner: ownerConversation, restore: restoreFirst,
-		user:         userRule{owns: asideIsUsers, afterRemove: uncount},
+		user:         userRule{owns: asideBelongsToUser, afterRemove: decrementCount},
 		export:       exported(sectionActivity, exportAside),
 		conversation: rule{action: deleteIfPresent},
 		retention:    rule{action: trimBySequence},
@@ -228,14 +228,14 @@ var rowTable = [256]rowKind{
 	},
 	tableInviteLink: {
 		name: "InviteLink", owner: ownerConversation, restore: restoreFirst,
-		user:         userRule{owns: inviteIsUsers},
+		user:         userRule{owns: inviteBelongsToUser},
 		export:       exported(sectionConversations, exportInviteLink),
 		conversation: rule{action: deleteIfPresent},
 		retention:    rule{expireByTimer, "a timer deletes a link that has an end"},
 	},
 	tableInvitation: {
 		name: "Invitation", owner: ownerConversation, restore: restoreFirst,
-		user:         userRule{owns: inviteIsUsers},
+		user:         userRule{owns: inviteBelongsToUser},
 		export:       exported(sectionConversations, exportInvitation),
 		conversation: rule{action: deleteIfPresent},
 		retention:    rule{expireByTimer, "a timer deletes it when it expires, also if it was declined"},
@@ -313,7 +313,7 @@ var rowTable = [256]rowKind{
 	},
 	tableAttribute: {
 		name: "Attribute", owner: ownerConversation, restore: restoreFirst,
-		user:         userRule{owns: attributeIsUsers, afterRemove: logAttributeErased},
+		user:         userRule{owns: attributeBelongsToUser, afterRemove: logAttributeErased},
 		export:       exported(sectionActivity, exportAttribute),
 		conversation: rule{action: deleteIfPresent},
 		retention:    kept("it is about the conversation, not about a message"),
@@ -333,14 +333,14 @@ var rowTable = [256]rowKind{
 	},
 	tableMerged: {
 		name: "Merged", owner: ownerConversation, restore: restoreFirst,
-		user:         userRule{owns: mergedIsUsers, names: usersInMerged},
+		user:         userRule{owns: mergedBelongsToUser, names: usersInMerged},
 		export:       exported(sectionMessages, exportMerged),
 		conversation: rule{deleteIfPresent, "if reports hold files of the conversation, it stays until the row of its file is deleted"},
 		retention:    kept("it is unreadable without its message, and is deleted with the row of its file"),
 	},
 	tableFile: {
 		name: "File", owner: ownerConversation, restore: restoreFirst,
-		user:         userRule{owns: fileIsUsers},
+		user:         userRule{owns: fileBelongsToUser},
 		export:       exported(sectionFiles, exportFile),
 		conversation: rule{keepUntilErased, "it is unreadable at once, and the leader drops it after removing its content"},
 		retention:    kept("it is unreadable without its message, and the leader drops it after removing its content"),
@@ -353,8 +353,8 @@ var rowTable = [256]rowKind{
 	},
 	tableBond: {
 		name: "Bond", owner: ownerConversation, restore: restoreFirst,
-		user:         userRule{owns: bondHasUser},
-		export:       exported(sectionConversations, exportBond),
+		user:         userRule{owns: relationshipHasUser},
+		export:       exported(sectionConversations, exportRelationship),
 		conversation: kept("a friendship or block outlives the direct chat; without any, see deleteEmptyBond"),
 		retention:    kept("it is about a user, not about a message"),
 	},
@@ -462,7 +462,7 @@ var rowTable = [256]rowKind{
 	},
 	tableLists: {
 		name: "Lists", owner: ownerUser, restore: restoreFirst,
-		user:         userRule{owns: listRowIsUsers},
+		user:         userRule{owns: listRowBelongsToUser},
 		export:       exported(sectionLists, exportListRow),
 		conversation: rule{deleteThroughOutbox, "the chat leaves the list with its draft; its version stays"},
 		retention:    kept("it holds counts and settings, no messages"),
@@ -588,7 +588,7 @@ var rowTable = [256]rowKind{
 		retention:    kept("an operator retries or drops a dead letter"),
 	},
 
-	// Package outlet: event delivery. These rows lie under the shard's first slot.
+	// Package outlet: event delivery. These rows are stored under the shard's first slot.
 	0x50: {
 		name: "outlet.Place", owner: ownerApp, restore: restoreNever,
 		user:         namesNoUser("it holds offsets"),

@@ -8,28 +8,28 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// PlaceBroadcasts moves places that a user has among the broadcasts of his app.
-// The larger one wins, but the beginning stays where it was put first.
+// PlaceBroadcasts advances a user's cursors in the app's broadcasts. Cursors only move forward, and [PlaceBegin] keeps
+// its first value.
 type PlaceBroadcasts struct {
 	User   wire.UserID
 	Places []BroadcastPlace // at most 100
 }
 
-// BroadcastPlace is how far a user is among the broadcasts.
+// BroadcastPlace is one of a user's cursors in the broadcasts.
 type BroadcastPlace struct {
-	Name wire.ConversationID // a service: what he has read as its; or one of the names below
-	Seq  wire.Seq            // of the last message
+	Name wire.ConversationID // a service, for the read cursor of its broadcasts; or one of the names below
+	Seq  wire.Seq            // the last message that the cursor covers
 }
 
-// The names of places that are no service's.
+// The names of the cursors that do not belong to a service.
 const (
-	PlaceBegin  wire.ConversationID = "~begin"  // what was before his time
-	PlaceHanded wire.ConversationID = "~handed" // what he was handed
+	PlaceBegin  wire.ConversationID = "~begin"  // the broadcasts up to here predate the user
+	PlaceHanded wire.ConversationID = "~handed" // the broadcasts up to here were delivered to the user
 )
 
 const (
-	maxPlaces     = 100  // in one command
-	maxPlacesKept = 1000 // of one user
+	maxBroadcastCursors       = 100  // per command
+	maxStoredBroadcastCursors = 1000 // per user
 )
 
 func (*PlaceBroadcasts) Kind() kernel.Kind { return kindPlaceBroadcasts }
@@ -52,7 +52,7 @@ func (c *PlaceBroadcasts) Decode(in *bin.Reader) {
 }
 
 func (c *PlaceBroadcasts) apply(t *txn, h *kernel.Header) kernel.Result {
-	if len(c.Places) > maxPlaces {
+	if len(c.Places) > maxBroadcastCursors {
 		return kernel.Refuse(kernel.Limit, "too many places in one command")
 	}
 	s := userScope(h.App, c.User)
@@ -62,35 +62,35 @@ func (c *PlaceBroadcasts) apply(t *txn, h *kernel.Header) kernel.Result {
 			return kernel.Refuse(kernel.Invalid, "a place without a name")
 		}
 		key := s.Name(nil, tableBroadcast, string(p.Name))
-		old, there := loadPlace(t, key)
+		old, exists := loadBroadcastCursor(t, key)
 		switch {
-		case there && (p.Name == PlaceBegin || p.Seq <= old):
+		case exists && (p.Name == PlaceBegin || p.Seq <= old):
 			continue
-		case !there && placesFull(t, s):
+		case !exists && broadcastCursorsFull(t, s):
 			return kernel.Refuse(kernel.Limit, "too many places of one user")
 		}
-		t.Put(key, appendPlace(nil, p.Seq))
+		t.Put(key, appendBroadcastCursor(nil, p.Seq))
 		result.Count++
 	}
 	return result
 }
 
-// placesFull tells whether a user has as many places as he may.
-func placesFull(t *txn, s kernel.Scope) bool {
+// broadcastCursorsFull reports whether a user has the maximum number of cursors.
+func broadcastCursorsFull(t *txn, s kernel.Scope) bool {
 	prefix := s.Key(nil, tableBroadcast)
-	return len(keysOf(t, prefix, kernel.PrefixEnd(prefix), maxPlacesKept)) == maxPlacesKept
+	return len(keysOf(t, prefix, kernel.PrefixEnd(prefix), maxStoredBroadcastCursors)) == maxStoredBroadcastCursors
 }
 
-const placeVersion = 1
+const broadcastCursorVersion = 1
 
-// appendPlace appends the row of a place: | version, 1 | sequence |.
-func appendPlace(b []byte, seq wire.Seq) []byte {
-	return bin.AppendUvarint(append(b, placeVersion), uint64(seq))
+// appendBroadcastCursor encodes a cursor's row: | version, 1 | sequence |.
+func appendBroadcastCursor(b []byte, seq wire.Seq) []byte {
+	return bin.AppendUvarint(append(b, broadcastCursorVersion), uint64(seq))
 }
 
-func decodePlace(b []byte) (wire.Seq, error) {
+func decodeBroadcastCursor(b []byte) (wire.Seq, error) {
 	in := bin.NewReader(b)
-	kernel.CheckVersion(in, placeVersion)
+	kernel.CheckVersion(in, broadcastCursorVersion)
 	seq := wire.Seq(in.Uvarint())
 	if err := in.Close(); err != nil {
 		return 0, fmt.Errorf("decode a place among broadcasts: %w", err)
@@ -98,20 +98,19 @@ func decodePlace(b []byte) (wire.Seq, error) {
 	return seq, nil
 }
 
-func loadPlace(r kernel.Reader, key []byte) (wire.Seq, bool) {
+func loadBroadcastCursor(r kernel.Reader, key []byte) (wire.Seq, bool) {
 	b := r.Get(key)
 	if b == nil {
 		return 0, false
 	}
-	seq, err := decodePlace(b)
+	seq, err := decodeBroadcastCursor(b)
 	if err != nil {
 		r.Fail(err)
 	}
 	return seq, err == nil
 }
 
-// BroadcastPlaces returns the places that a user has among the broadcasts, by
-// name. Of a user who never had any there are none.
+// BroadcastPlaces returns a user's cursors in the broadcasts, ordered by name. The list is empty for a new user.
 func (s *Queries) BroadcastPlaces(app wire.AppID, user wire.UserID) ([]BroadcastPlace, error) {
 	v, err := s.View()
 	if err != nil {
@@ -120,7 +119,7 @@ func (s *Queries) BroadcastPlaces(app wire.AppID, user wire.UserID) ([]Broadcast
 	var places []BroadcastPlace
 	prefix := userScope(app, user).Key(nil, tableBroadcast)
 	v.Scan(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
-		seq, err := decodePlace(value)
+		seq, err := decodeBroadcastCursor(value)
 		if err != nil {
 			v.Fail(err)
 			return false

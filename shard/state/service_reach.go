@@ -5,8 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxAnnouncements is how many of the newest messages one move of a cursor adds to their [Reach], and
-// how many broadcasts can be unread.
+// maxAnnouncements is the most messages whose [Reach] one cursor move updates, counting from the newest. It is also the
+// most broadcasts that can be unread.
 const maxAnnouncements = 100
 
 // Reach counts the users who have received and read a message of a service. Each move of a cursor adds
@@ -14,11 +14,11 @@ const maxAnnouncements = 100
 // cursors instead would include users who came after the message had expired, and lose those who have left.
 type Reach struct{ Received, Read uint64 }
 
-func (r *Reach) fields(f *form) { f.of(&r.Received, &r.Read) }
+func (r *Reach) fields(f *fieldCodec) { f.values(&r.Received, &r.Read) }
 
-// countsReach reports whether the conversation keeps a [Reach] for its messages, and so delivery cursors.
+// countsReach reports whether the conversation keeps a [Reach] for its messages. If so, it also keeps delivery cursors.
 func (c *conversation) countsReach(t *txn) bool {
-	return c.info.Policy.Preset.ofApp() && t.AtLevel(announcementsLevel)
+	return c.info.Policy.Preset.isAppOnly() && t.AtLevel(announcementsLevel)
 }
 
 // addReach counts a user for the messages that their cursors have passed.
@@ -34,7 +34,7 @@ func (c *conversation) addReach(t *txn, user wire.UserID, old, now cursorRow) {
 	}
 	after = max(after, c.head.floorSeq, member.JoinedSeq, upto-min(upto, maxAnnouncements))
 	for seq := after + 1; seq <= upto; seq++ {
-		if m := loadMessage(t, c.scope, seq); m == nil || !m.isNewsFor(member, t.Stamp) {
+		if m := loadMessage(t, c.scope, seq); m == nil || !m.isCurrentFor(member, t.Stamp) {
 			continue
 		}
 		var reach Reach
@@ -49,27 +49,27 @@ func (c *conversation) addReach(t *txn, user wire.UserID, old, now cursorRow) {
 	}
 }
 
-// isNewsFor reports whether a user is in the audience of a service's message at a time.
-func (m *Message) isNewsFor(member *Member, now int64) bool {
-	if m.Recalled || !m.isFor(member) {
+// isCurrentFor reports whether a service's message is addressed to a member, and is neither recalled nor expired.
+func (m *Message) isCurrentFor(member *Member, now int64) bool {
+	if m.Recalled || !m.hasRecipient(member) {
 		return false
 	}
 	if m.ContentType != BroadcastContent {
 		return true
 	}
-	b, _, _ := UnwrapBroadcast(m) // anything else does not expire
+	b, _, _ := UnwrapBroadcast(m) // a message that cannot be unwrapped does not expire
 	return b.ValidTill == 0 || b.ValidTill > now
 }
 
-// Reach returns how many users have received and read a message of a service, of a user's chat with
-// one, or of the broadcasts. Only the app may ask.
+// Reach returns how many users have received and read a message of a service, a service thread or the broadcasts. Only
+// the app may call it.
 func (s Chats) Reach(r Reader, message wire.MessageID) (reach Reach, _ error) {
-	err := s.read(r, func(c reading, a *Access) kernel.Refusal {
+	err := s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		if r.User != "" {
 			return kernel.Forbidden
 		}
 		m := c.find(message, "", a)
-		if m == nil || !a.Policy.Preset.ofApp() {
+		if m == nil || !a.Policy.Preset.isAppOnly() {
 			return kernel.NotFound
 		}
 		loadRow(c.v, asideKey(c.scope, m.Seq, asideReach), &reach)

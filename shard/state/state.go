@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// State is one replica's copy of a shard: the kernel, which applies entries, with
-// conversations, users and documents as its subjects, and the queries about them.
+// State is one replica's copy of a shard. It combines the kernel, which applies Raft entries to conversations, users
+// and documents, with the queries that read them.
 type State struct {
 	*kernel.Core
 	Queries
@@ -28,21 +28,20 @@ type State struct {
 	People People
 }
 
-// Open opens the shard that owns an interval of slots in the store. The store
-// is not closed with it.
+// Open opens the shard that owns a range of slots in the store. Closing the shard does not close the store.
 func Open(db *pebble.DB, rng wire.SlotRange, opts Options) (*State, error) {
 	opts = opts.withDefaults()
-	past, parent := new(runs), opts.Parent
-	opts.Parent = nil // so that it can be collected
+	cache, parent := new(runCache), opts.Parent
+	opts.Parent = nil // so that the parent can be garbage collected
 	core, err := kernel.Open(db, rng, kernel.Options{
 		ScrubAt: opts.ScrubAt, Tokens: opts.Tokens, BatchBytes: opts.BatchBytes, Waiting: opts.Waiting,
 		Packed: opts.Packed, Keys: opts.Keys, Hints: tableHints(), Parent: parent,
 		Answers: []kernel.Answers{conversationAnswers(), userAnswers(), document.Answers()}, Cleanups: []kernel.TimerKind{timerRetention, timerPeopleLog},
-	}, func(t *kernel.Txn) kernel.Subjects { return newSubjects(t, opts, past) })
+	}, func(t *kernel.Txn) kernel.Subjects { return newSubjects(t, opts, cache) })
 	if err != nil {
 		return nil, err
 	}
-	q := newQueries(core.Source, past)
+	q := newQueries(core.Source, cache)
 	return &State{
 		Core: core, Queries: q, Documents: document.NewQueries(core.Source), Outlets: outlet.NewQueries(core.Source),
 		Calls: Calls{q.source}, PeopleEvents: PeopleEvents{core.Source},

@@ -15,20 +15,21 @@ import (
 type AppendMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
-	At           *uint32 // the bytes written before; nil: however many there are
+	At           *uint32 // the expected number of bytes written so far; nil: append at the current end
 	Text         []byte
 	End          bool
 	Rules        PairRules
 	Filtered     *Filtered // nil: the app has no interceptors
 }
 
-// Filtered is what an app's interceptors have made of the withheld text of a stream followed by an append.
+// Filtered is the output of an app's interceptors. Their input is the stream's withheld text followed by the appended
+// text.
 type Filtered struct {
 	Shown    []byte
-	Withheld []byte // may be the beginning of a listed word; lost if the stream is stopped or times out
+	Withheld []byte // may be the start of a blocked word; lost if the stream is stopped or times out
 }
 
-func (v *Filtered) fields(f *form) { f.of(&v.Shown, &v.Withheld) }
+func (v *Filtered) fields(f *fieldCodec) { f.values(&v.Shown, &v.Withheld) }
 
 // Piece is text that was added to a streaming message. It is pushed to readers, and is not in the log.
 type Piece struct {
@@ -36,8 +37,8 @@ type Piece struct {
 	ID      wire.MessageID
 	Seq     wire.Seq
 	Offset  wire.Offset   // of the message
-	Readers []wire.UserID // of a targeted message, with its sender; none: all
-	At      uint32        // the length of the body before it
+	Readers []wire.UserID // for a targeted message: its targets and its sender; empty: all readers
+	At      uint32        // the length of the body before this text
 	Text    []byte
 }
 
@@ -48,20 +49,20 @@ func (*AppendMessage) Kind() kernel.Kind { return kindAppendMessage }
 func (c *AppendMessage) Subject() kernel.Subject { return ofConversation(c.Conversation) }
 
 // Append implements [kernel.Command].
-func (c *AppendMessage) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *AppendMessage) Append(b []byte) []byte { return appendFields(b, c) }
 
 // Decode implements [kernel.Command].
-func (c *AppendMessage) Decode(in *bin.Reader) { readForm(in, c) }
+func (c *AppendMessage) Decode(in *bin.Reader) { readFields(in, c) }
 
-func (c *AppendMessage) fields(f *form) {
-	f.of(&c.Conversation, &c.ID, &c.Text, &c.End)
-	maybe(f, &c.At)
-	maybe(f, &c.Filtered)
-	below(f, &c.Rules, pairRulesEnd)
+func (c *AppendMessage) fields(f *fieldCodec) {
+	f.values(&c.Conversation, &c.ID, &c.Text, &c.End)
+	nullableField(f, &c.At)
+	nullableField(f, &c.Filtered)
+	enumField(f, &c.Rules, pairRulesEnd)
 }
 
 func (c *AppendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
-	conv, m, found := changeable(t, h, c.Conversation, c.ID)
+	conv, m, found := findVisibleMessage(t, h, c.Conversation, c.ID)
 	if found != kernel.None {
 		return kernel.Refuse(found, "")
 	}
@@ -74,11 +75,11 @@ func (c *AppendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 		conv.loadStreamText(t, m)
 		return c.answerRetry(m, &s, at)
 	}
-	if r := conv.speechOf(t, h.Actor); r != kernel.None {
+	if r := conv.maySpeak(t, h.Actor); r != kernel.None {
 		return kernel.Refuse(r, "may not speak here")
 	}
-	if r, silent := estranged(t, conv.scope, h.Actor, c.Rules); r != kernel.None && (!silent || !m.Is(TraitDropped)) {
-		return refuseEstranged(r)
+	if r, silent := directChatRefusal(t, conv.scope, h.Actor, c.Rules); r != kernel.None && (!silent || !m.Is(TraitDropped)) {
+		return refuseDirectChat(r)
 	}
 	shown := c.advance(&s)
 	if max(s.Written, s.Shown) > wire.MaxStreamBytes {
@@ -94,14 +95,14 @@ func (c *AppendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	return c.store(t, conv, m, &s, shown)
 }
 
-// store writes a stream that has advanced by the shown text, and tells its readers.
+// store writes a stream that has advanced by the shown text, and notifies its readers.
 func (c *AppendMessage) store(t *txn, conv *conversation, m *Message, s *Stream, shown []byte) kernel.Result {
 	key := streamKey(conv.scope, m.Seq)
 	if s.Active = t.Stamp; len(s.Tail) >= streamChunkBytes {
 		t.Put(chunkKey(key, s.Shown), encodeRow(&streamChunk{s.Tail}))
 		s.Tail = nil
 	}
-	t.ValBuf = appendForm(append(t.ValBuf[:0], 1), s) // encodeRow, without its allocations
+	t.ValBuf = appendFields(append(t.ValBuf[:0], 1), s) // encodeRow, without its allocations
 	t.Put(key, t.ValBuf)
 	result := kernel.Result{Count: uint64(s.Written)}
 	if c.End {
@@ -112,7 +113,7 @@ func (c *AppendMessage) store(t *txn, conv *conversation, m *Message, s *Stream,
 	return result
 }
 
-// advance adds the text to a stream in memory, and returns what readers get.
+// advance adds the text to a stream in memory, and returns the text to show to readers.
 func (c *AppendMessage) advance(s *Stream) []byte {
 	if len(c.Text) == 0 && !c.End {
 		return nil
@@ -129,7 +130,8 @@ func (c *AppendMessage) advance(s *Stream) []byte {
 	return shown
 }
 
-// answerRetry answers an append that is not at the end of an open stream. It succeeds if its effect is there.
+// answerRetry handles an append that is not at the end of an open stream. It succeeds if the same append was already
+// applied.
 func (c *AppendMessage) answerRetry(m *Message, s *Stream, at uint32) kernel.Result {
 	text, upto := slices.Concat(m.Body, s.Withheld), uint64(at)+uint64(len(c.Text))
 	done := upto <= uint64(s.Written) && (s.Altered || upto <= uint64(len(text)) && bytes.Equal(text[at:upto], c.Text))
@@ -148,18 +150,18 @@ func (c *AppendMessage) answerRetry(m *Message, s *Stream, at uint32) kernel.Res
 	}
 }
 
-// RefusePosition is the answer to an append that would leave a gap or overwrite text.
+// RefusePosition returns the refusal of an append that would leave a gap or overwrite text.
 func RefusePosition(at, written uint32) kernel.Result {
 	return kernel.Refuse(kernel.Conflict, fmt.Sprintf("at is %d, but %d bytes of UTF-8 are written: continue from there", at, written))
 }
 
 func (c *conversation) reportPiece(t *txn, m *Message, at uint32, text []byte) {
-	if t.told == nil {
+	if t.report == nil {
 		return
 	}
 	p := Piece{Log: c.log(), ID: m.ID, Seq: m.Seq, Offset: m.Offset, At: at, Text: text}
 	if len(m.Targets) > 0 {
 		p.Readers = append(slices.Clip(m.Targets), m.From)
 	}
-	t.told.Pieces = append(t.told.Pieces, p)
+	t.report.Pieces = append(t.report.Pieces, p)
 }

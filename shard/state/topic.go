@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A topic is a conversation that has the members of another one, its community. It lies in the
-// community's slot (see [wire.TopicID]), so one command can change both, and no split parts them.
-// It has no member rows of its own, and users' slots know nothing of it: see topic_member.go.
+// A topic is a conversation that shares the members of a parent conversation, its community. It is stored in the
+// community's slot (see [wire.TopicID]), so one command can change both, and no shard split separates them. It has no
+// member rows of its own, and no rows in users' slots: see topic_member.go.
 
 // maxTopics bounds the work of joining, leaving, configuring and destroying a community.
 const maxTopics = 200
@@ -34,17 +34,17 @@ func (c *conversation) mayHaveTopics() bool {
 // topicRow lists a topic in its community.
 type topicRow struct {
 	ID     wire.ConversationID // in the key
-	Marked wire.Seq            // of the topic's last [joinMark]
-	// Unlogged is the first of the topic's offsets that the community's log has yet to name; 0: none.
-	// See topic_activity.go.
+	Marked wire.Seq            // the Seq of the topic's last [joinMark]
+	// Unlogged is the topic's first offset that the community's log does not reference yet, or 0. See
+	// topic_activity.go.
 	Unlogged wire.Offset `json:",omitempty"`
 }
 
 func (r *topicRow) isExtended() bool { return r.Unlogged != 0 }
 
-func (r *topicRow) fields(f *form) {
-	if f.of(&r.Marked); f.extended {
-		f.of(&r.Unlogged)
+func (r *topicRow) fields(f *fieldCodec) {
+	if f.values(&r.Marked); f.extended {
+		f.values(&r.Unlogged)
 	}
 }
 
@@ -86,20 +86,20 @@ func (c *conversation) topics(t *txn) (all []*conversation) {
 
 var errUnlistedTopic = errors.New("the topic's community does not list it")
 
-// isUnlistedTopic reports whether a conversation is a topic that its community does not list. It must
-// not be restored: no removal would reach it, and the community may be another one with the same id.
+// isUnlistedTopic reports whether a conversation is a topic that its community does not list. Such a topic must not be
+// restored: deleting the community would miss it, and the community may be a different one with the same id.
 func (t *txn) isUnlistedTopic(s kernel.Scope) bool {
 	community := memberScope(s)
 	return community != s && t.Get(community.Name(nil, tableTopic, s.Root)) == nil
 }
 
-// TopicChange says what has happened to a topic. Its numbers are durable, and are those of the protocol.
+// TopicChange is the kind of a change to a topic. Its values are stored, and match those of the protocol.
 type TopicChange uint8
 
 // The changes.
 const (
 	TopicCreated TopicChange = iota + 1
-	TopicUpdated             // its name, properties or mute
+	TopicUpdated             // its name, properties or mute changed
 	TopicDeleted
 )
 
@@ -109,9 +109,9 @@ type TopicEvent struct {
 	Change TopicChange
 }
 
-func (e *TopicEvent) fields(f *form) {
-	f.of(&e.ID)
-	below(f, &e.Change, TopicDeleted+1)
+func (e *TopicEvent) fields(f *fieldCodec) {
+	f.values(&e.ID)
+	enumField(f, &e.Change, TopicDeleted+1)
 }
 
 // Topic returns the content of an [EntryTopic].
@@ -120,8 +120,8 @@ func (e *Entry) Topic() (event TopicEvent) {
 	return event
 }
 
-// tellCommunity records the change of a topic in its community. It does nothing for other conversations.
-func (c *conversation) tellCommunity(t *txn, change TopicChange) {
+// notifyCommunity records the change of a topic in its community. It does nothing for other conversations.
+func (c *conversation) notifyCommunity(t *txn, change TopicChange) {
 	if !c.isTopic() {
 		return
 	}
@@ -132,11 +132,11 @@ func (c *conversation) tellCommunity(t *txn, change TopicChange) {
 	if change == TopicDeleted {
 		t.Delete(community.topicKey(c.id()))
 	}
-	community.appendAside(t, &Entry{Kind: EntryTopic, Changed: encodeRow(&TopicEvent{c.id(), change})})
+	community.appendMetadataEntry(t, &Entry{Kind: EntryTopic, Changed: encodeRow(&TopicEvent{c.id(), change})})
 }
 
-// CreateTopic adds a topic to a community. Its owner and managers may. The topic starts with the
-// community's policy.
+// CreateTopic adds a topic to a community. Only the community's owner and managers may do that. The topic starts with
+// the community's policy.
 type CreateTopic struct {
 	Community  wire.ConversationID
 	ID         wire.ConversationID // from [wire.TopicID]
@@ -146,9 +146,9 @@ type CreateTopic struct {
 
 func (*CreateTopic) Kind() kernel.Kind         { return kindCreateTopic }
 func (c *CreateTopic) Subject() kernel.Subject { return ofConversation(c.Community) }
-func (c *CreateTopic) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *CreateTopic) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *CreateTopic) fields(f *form)          { f.of(&c.Community, &c.ID, &c.Name, &c.Properties) }
+func (c *CreateTopic) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *CreateTopic) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *CreateTopic) fields(f *fieldCodec)    { f.values(&c.Community, &c.ID, &c.Name, &c.Properties) }
 
 func (c *CreateTopic) apply(t *txn, h *kernel.Header) kernel.Result {
 	community, r := managedCommunity(t)
@@ -160,13 +160,13 @@ func (c *CreateTopic) apply(t *txn, h *kernel.Header) kernel.Result {
 		return r
 	}
 	topic := &conversation{scope: s, head: head{flags: community.head.flags & headRetains}, info: Info{
-		Policy: community.info.Policy.ofTopic(), Name: c.Name, Creator: h.Actor, Created: t.Stamp, Updated: t.Stamp, Properties: sortedProperties(c.Properties),
+		Policy: community.info.Policy.forTopic(), Name: c.Name, Creator: h.Actor, Created: t.Stamp, Updated: t.Stamp, Properties: sortedProperties(c.Properties),
 	}}
-	t.begin(topic)
+	t.addConversation(topic)
 	topic.writeInfo(t)
 	offset := topic.append(t, &Entry{Kind: EntryCreated})
 	t.Put(community.topicKey(c.ID), encodeRow(&topicRow{}))
-	topic.tellCommunity(t, TopicCreated)
+	topic.notifyCommunity(t, TopicCreated)
 	return kernel.Result{Conversation: c.ID, Offset: offset, Timestamp: t.Stamp}
 }
 
@@ -195,7 +195,7 @@ func managedCommunity(t *txn) (*conversation, kernel.Result) {
 	if r := c.live(t.Stamp); r != kernel.None {
 		return nil, kernel.Refuse(r, "")
 	}
-	if r := c.allow(t, t.Header.Actor, WhoManager); r != kernel.None {
+	if r := c.checkRole(t, t.Header.Actor, WhoManager); r != kernel.None {
 		return nil, kernel.Refuse(r, "only the owner and managers create and delete topics")
 	}
 	if !c.mayHaveTopics() {
@@ -204,7 +204,7 @@ func managedCommunity(t *txn) (*conversation, kernel.Result) {
 	return c, kernel.Result{}
 }
 
-// DeleteTopics destroys topics of a community. Result.Users lists the ids that name none.
+// DeleteTopics destroys topics of a community. Result.Users lists the ids that were not found.
 type DeleteTopics struct {
 	Community wire.ConversationID
 	IDs       []wire.ConversationID
@@ -213,12 +213,12 @@ type DeleteTopics struct {
 
 func (*DeleteTopics) Kind() kernel.Kind         { return kindDeleteTopics }
 func (c *DeleteTopics) Subject() kernel.Subject { return ofConversation(c.Community) }
-func (c *DeleteTopics) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *DeleteTopics) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *DeleteTopics) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *DeleteTopics) Decode(in *bin.Reader)   { readFields(in, c) }
 
-func (c *DeleteTopics) fields(f *form) {
-	f.of(&c.Community, &c.All)
-	several(f, &c.IDs)
+func (c *DeleteTopics) fields(f *fieldCodec) {
+	f.values(&c.Community, &c.All)
+	listField(f, &c.IDs)
 }
 
 func (c *DeleteTopics) apply(t *txn, _ *kernel.Header) kernel.Result {
@@ -246,9 +246,9 @@ func (c *conversation) destroyTopics(t *txn) {
 	}
 }
 
-// ofTopic returns the policy with what holds in every topic: strangers neither find nor join it,
-// managers delete it, and members do not see each other's cursors.
-func (p *Policy) ofTopic() Policy {
+// forTopic returns the policy with the restrictions of every topic: non-members can neither find nor join it, only
+// managers can delete it, and members do not see each other's cursors.
+func (p *Policy) forTopic() Policy {
 	topic, charter := *p, p.Chartered()
 	topic.Join, topic.Invite, topic.Receipts, topic.Charter = WhoApp, WhoApp, 0, &charter
 	charter.Features &^= FeatureFindable | FeatureListed | FeatureApproval

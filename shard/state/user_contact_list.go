@@ -6,19 +6,19 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Bond is what a user knows of how they stand with another: not whether they are blocked.
+// Bond is a user's view of their relationship with another user. It does not reveal whether the other user blocks them.
 type Bond struct {
 	Tie
-	Reverse bool           `json:",omitempty"` // they are in the other's list
-	Asked   *FriendRequest `json:",omitempty"` // by the other
+	Reverse bool           `json:",omitempty"` // the user is in the other's friend list
+	Asked   *FriendRequest `json:",omitempty"` // the other's pending request
 }
 
-func (b *Bond) fields(f *form) {
-	f.of(&b.Tie, &b.Reverse)
-	maybe(f, &b.Asked)
+func (b *Bond) fields(f *fieldCodec) {
+	f.values(&b.Tie, &b.Reverse)
+	nullableField(f, &b.Asked)
 }
 
-// Contact is what a user's slot was told of a bond, and what they keep about the other.
+// Contact is the copy of a relationship in the user's slot, with the user's private notes about the other user.
 type Contact struct {
 	User    wire.UserID // the other; in the key
 	Version uint64
@@ -28,9 +28,9 @@ type Contact struct {
 	Properties []Property `json:",omitempty"`
 }
 
-func (c *Contact) fields(f *form) {
-	f.of(&c.Version, &c.Bond, &c.Remark, &c.Properties)
-	several(f, &c.Labels)
+func (c *Contact) fields(f *fieldCodec) {
+	f.values(&c.Version, &c.Bond, &c.Remark, &c.Properties)
+	listField(f, &c.Labels)
 }
 
 func loadContact(r kernel.Reader, s kernel.Scope, other wire.UserID) Contact {
@@ -40,10 +40,10 @@ func loadContact(r kernel.Reader, s kernel.Scope, other wire.UserID) Contact {
 	return c
 }
 
-// wanted tells whether the other is a friend, or was asked to be one.
-func (c *Contact) wanted() bool { return c.Friend || c.Asks != nil }
+// isFriendOrRequested reports whether the other user is a friend, or has a pending request from this user.
+func (c *Contact) isFriendOrRequested() bool { return c.Friend || c.Asks != nil }
 
-// Relation is a set of what a user is told of a contact. Its bits are durable.
+// Relation is a bit set that describes a contact to the user. Its bits are stored, and must not change.
 type Relation uint64
 
 // The relations.
@@ -54,7 +54,7 @@ const (
 	RelationReceived
 )
 
-// Relation returns what the contact is to the user.
+// Relation returns the relationship as a bit set.
 func (b *Bond) Relation() (r Relation) {
 	for i, is := range [...]bool{b.Friend, b.Blocks, b.Asks != nil, b.Asked != nil} {
 		if is {
@@ -64,8 +64,9 @@ func (b *Bond) Relation() (r Relation) {
 	return r
 }
 
-// takeBond takes, for a user, how they stand with another.
-func takeBond(t *txn, o *kernel.OutboxRow) bool {
+// applyRelationship stores a changed relationship in the user's slot. It reports false for an outdated or malformed
+// outbox row.
+func applyRelationship(t *txn, o *kernel.OutboxRow) bool {
 	u := t.user(o.App, o.User)
 	c := loadContact(t, u.scope, o.By)
 	var now Bond
@@ -73,7 +74,7 @@ func takeBond(t *txn, o *kernel.OutboxRow) bool {
 		return false
 	}
 	was := c.Relation()
-	if c.Version, c.Bond = o.Version, now; !c.wanted() {
+	if c.Version, c.Bond = o.Version, now; !c.isFriendOrRequested() {
 		if c.Remark != "" && t.AtLevel(fanOutLevel) {
 			remarkChanged(t, u.scope, c.User)
 		}
@@ -93,20 +94,21 @@ func remarkChanged(t *txn, s kernel.Scope, other wire.UserID) {
 	}
 }
 
-func writeContact(t *txn, u *user, c *Contact, tell bool) (offset wire.Offset) {
+func writeContact(t *txn, u *user, c *Contact, notify bool) (offset wire.Offset) {
 	t.Put(listKey(u.scope, listContact, c.User), encodeRow(c))
-	changeCard(t, u.scope, func(*Card) {}) // who sees the user's presence may be another now
-	if !tell {
+	changeProfile(t, u.scope, func(*Card) {}) // the change may affect who can see the user's presence
+	if !notify {
 		return 0
 	}
 	e := &Entry{Kind: EntryContact, Users: []wire.UserID{c.User}, Login: uint64(c.Relation())}
 	if c.Asked != nil {
 		e.Reason = c.Asked.Text
 	}
-	return u.tell(t, e)
+	return u.appendAndWrite(t, e)
 }
 
-// SetFriend changes what a user keeps about a friend, or about whom they have asked to be one.
+// SetFriend changes a user's remark and properties for a friend, or for someone to whom they have sent a friend
+// request.
 type SetFriend struct {
 	User, Other wire.UserID
 	Remark      *string
@@ -115,17 +117,17 @@ type SetFriend struct {
 
 func (*SetFriend) Kind() kernel.Kind         { return kindSetFriend }
 func (c *SetFriend) Subject() kernel.Subject { return ofUser(c.User) }
-func (c *SetFriend) Append(b []byte) []byte  { return appendForm(b, c) }
-func (c *SetFriend) Decode(in *bin.Reader)   { readForm(in, c) }
-func (c *SetFriend) fields(f *form)          { f.of(&c.User, &c.Other, &c.Remark, &c.Properties) }
+func (c *SetFriend) Append(b []byte) []byte  { return appendFields(b, c) }
+func (c *SetFriend) Decode(in *bin.Reader)   { readFields(in, c) }
+func (c *SetFriend) fields(f *fieldCodec)    { f.values(&c.User, &c.Other, &c.Remark, &c.Properties) }
 
 func (c *SetFriend) apply(t *txn, h *kernel.Header) kernel.Result {
 	contact := loadContact(t, t.Scope, c.Other)
-	if !contact.wanted() {
+	if !contact.isFriendOrRequested() {
 		return kernel.Refuse(kernel.NotFound, "the user is no friend")
 	}
 	var fits bool
-	contact.Properties, fits = c.Properties.of(contact.Properties, maxMemberProperties)
+	contact.Properties, fits = c.Properties.applyTo(contact.Properties, maxMemberProperties)
 	if !fits || !setText(&contact.Remark, c.Remark, MaxPersonName) {
 		return kernel.Refuse(kernel.Limit, "want a remark of at most 256 bytes, and properties of 2 KiB")
 	}

@@ -6,7 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// requestsRead is until when a user has seen requests, in milliseconds since 1970.
+// requestsRead holds the times up to which a user has seen join requests and friend requests, in milliseconds since
+// 1970.
 type requestsRead struct{ Join, Friend int64 }
 
 func loadRequestsRead(r kernel.Reader, s kernel.Scope) (read requestsRead) {
@@ -14,7 +15,7 @@ func loadRequestsRead(r kernel.Reader, s kernel.Scope) (read requestsRead) {
 	return read
 }
 
-// ReadRequests says that a user has seen the requests so far.
+// ReadRequests marks a user's current join requests, friend requests or both as seen.
 type ReadRequests struct {
 	User         wire.UserID
 	Join, Friend bool
@@ -24,11 +25,11 @@ func (*ReadRequests) Kind() kernel.Kind { return kindReadRequests }
 
 func (c *ReadRequests) Subject() kernel.Subject { return ofUser(c.User) }
 
-func (c *ReadRequests) Append(b []byte) []byte { return appendForm(b, c) }
+func (c *ReadRequests) Append(b []byte) []byte { return appendFields(b, c) }
 
-func (c *ReadRequests) Decode(in *bin.Reader) { readForm(in, c) }
+func (c *ReadRequests) Decode(in *bin.Reader) { readFields(in, c) }
 
-func (c *ReadRequests) fields(f *form) { f.of(&c.User, &c.Join, &c.Friend) }
+func (c *ReadRequests) fields(f *fieldCodec) { f.values(&c.User, &c.Join, &c.Friend) }
 
 func (c *ReadRequests) apply(t *txn, h *kernel.Header) kernel.Result {
 	read := loadRequestsRead(t, t.Scope)
@@ -39,5 +40,5 @@ func (c *ReadRequests) apply(t *txn, h *kernel.Header) kernel.Result {
 		read.Friend = t.Stamp
 	}
 	t.Put(listKey(t.Scope, listRead, ""), encodeRow(&read))
-	return kernel.Result{Offset: t.user(h.App, c.User).tell(t, &Entry{Kind: EntrySettingsChanged, Actor: h.Actor, Tag: OwnRequestsRead})}
+	return kernel.Result{Offset: t.user(h.App, c.User).appendAndWrite(t, &Entry{Kind: EntrySettingsChanged, Actor: h.Actor, Tag: OwnRequestsRead})}
 }
