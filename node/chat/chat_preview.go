@@ -56,6 +56,13 @@ func (c *chat) standing() state.Standing {
 	return s
 }
 
+// settings returns the member's settings. Without a preview, only those in the row are known.
+func (c *chat) settings() state.MemberSettings {
+	s, standing := c.preview.Settings(), c.standing()
+	s.Archived, s.Options = standing.Archived, standing.Options
+	return s
+}
+
 // current returns the row as it would be stored now.
 func (c *chat) current() state.ChatRow {
 	row := c.row
@@ -103,7 +110,7 @@ func (c *chat) toProtoInto(s *chatBuffer, labels *state.Labels) *pb.Chat {
 		Conversation: string(row.Conversation), Kind: pb.Kind(g.Preset), Preset: pb.Preset(g.Template), Peer: string(g.Peer), MemberCount: g.Members,
 		Title: cmp.Or(peerTitle(g.Peer, c.face.Face, c.remark), g.Name, c.fallbackTitle()), Account: string(c.account()),
 		Avatar: c.face.Avatar, Unread: row.Unread, ReadSeq: uint64(g.Read), LastOffset: uint64(g.Offset),
-		ActiveMillis: max(row.Active, row.Drafted), Archived: row.Archived, Pinned: row.Pinned, Marks: row.Marks, Folders: labels.Names(row.Labels), Deleted: row.IsAbsent(),
+		ActiveMillis: max(row.Active, row.Drafted), Pinned: row.Pinned, Marks: row.Marks, Folders: labels.Names(row.Labels), Deleted: row.IsAbsent(),
 	}
 	out.UnreadThreads, out.MentionedThreads = uint32(row.Nested.Threads), uint32(row.Nested.MentionedThreads)
 	out.UnreadTopics, out.MentionedTopics = uint32(row.Nested.Topics), uint32(row.Nested.MentionedTopics)
@@ -118,7 +125,7 @@ func (c *chat) toProtoInto(s *chatBuffer, labels *state.Labels) *pb.Chat {
 	if row.Draft != "" {
 		out.Draft, out.DraftMillis = row.Draft, row.Drafted
 	}
-	out.Notify, out.QuietUntilMillis = protocol.NotifySetting(g)
+	protocol.ShowSettings(out, c.settings())
 	if g.Last != nil {
 		out.Last = protocol.MessageInto(&s.last, g.Last)
 	}

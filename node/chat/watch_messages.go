@@ -166,7 +166,8 @@ func (s *messageStream) handleUpdate(u *tail.ChatUpdate) bool {
 		return s.deferRead(r, covered, u.Preview.Joined)
 	}
 	p := &u.Preview // the preview has all of the member's notification settings
-	member := state.Member{User: s.User, Quiet: p.Quiet, More: &state.MemberMore{Ignores: p.Ignored, Muting: p.Muting, Archived: p.Archived}}
+	member := state.Member{User: s.User}
+	member.SetSettings(p.Settings())
 	return s.extend(r, covered, u.Messages, reader{&member, p.Read})
 }
 

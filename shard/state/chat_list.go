@@ -306,7 +306,9 @@ func (d *chatList) count(b []byte, c *ChatRow, add bool) []byte {
 	}
 	switch {
 	case c.Settled():
-		d.Totals.Add(Standing{Unread: step * c.Unread, Quiet: c.Quiet, Archived: c.Archived, Nested: NestedUnread{Threads: step * c.Nested.Threads, Topics: step * c.Nested.Topics}})
+		s := c.Standing
+		s.Unread, s.Nested.Threads, s.Nested.Topics = step*s.Unread, step*s.Nested.Threads, step*s.Nested.Topics
+		d.Totals.Add(s)
 		return c.appendSortKey(appendListKey(b, d.scope, listOrder, ""))
 	case c.isStray():
 		d.Strays += uint32(step)

@@ -15,12 +15,14 @@ type Standing struct {
 	Quiet  bool   `json:",omitempty"`
 	Absent bool   `json:",omitempty"` // the member deleted the chat, and no message has arrived since
 
-	Archived bool `json:",omitempty"` // the chat is left out of the totals
+	Archived bool          `json:",omitempty"` // the chat is left out of the totals
+	Options  MemberOptions `json:",omitzero"`
 
 	Nested NestedUnread `json:",omitzero"`
 }
 
 func (s *Standing) fields(f *fieldCodec) {
+	s.Options.fields(f)
 	f.values(&s.Active, &s.Unread, &s.Quiet)
 	if f.flags(&s.Absent, &s.Archived); f.nested {
 		f.values(&s.Nested)
@@ -36,8 +38,8 @@ func standingOf(r kernel.Reader, c *conversation, m *Member) Standing {
 }
 
 func standingAfter(r kernel.Reader, c *conversation, m *Member, read wire.Seq) Standing {
-	more := m.more()
-	s := Standing{Active: m.Joined, Unread: unreadCount(r, c, m, read), Quiet: m.Quiet, Absent: more.Dismissed, Archived: more.Archived}
+	more, s := m.more(), m.Settings().standing()
+	s.Active, s.Unread, s.Absent = m.Joined, unreadCount(r, c, m, read), more.Dismissed
 	if one := lastListed(r, c, m, m.JoinedSeq, listedSearch{limit: activityScanLimit}); one != nil {
 		s.Active, s.Absent = max(s.Active, one.Arrived()), s.Absent && one.Seq <= more.ClearedSeq
 	}
@@ -243,9 +245,9 @@ const lastMessageScanLimit = 2 * maxHidden
 const maxAvatarProperty = 2 * maxAvatarBytes
 
 func (g *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
-	p := &c.info.Policy
-	g.Preset, g.Template, g.Name, g.Members, g.Ignored = p.Preset, p.Chartered().Template, c.info.Name, c.head.members, m.more().Ignores
-	g.Muting = m.more().Muting
+	p, settings := &c.info.Policy, m.Settings()
+	g.Preset, g.Template, g.Name, g.Members = p.Preset, p.Chartered().Template, c.info.Name, c.head.members
+	g.Ignored, g.Muting = settings.Ignored, settings.Muting // the standing has the rest
 	if i, ok := findProperty(c.info.Properties, "avatar"); ok && len(c.info.Properties[i].Value) <= maxAvatarProperty {
 		g.Avatar = c.info.Properties[i].Value
 	}

@@ -3,25 +3,30 @@ package state
 import (
 	"bytes"
 	"fmt"
+	"reflect"
 	"sync"
 
+	"github.com/quorate/quorate/internal/tagged"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// form writes a durable form or reads it, by one list of its fields: so the two cannot
-// differ. Numbers are varints, and texts and lists have their length before them. What is
-// read shares nothing with the input.
+// fieldCodec encodes or decodes a row or a command. Both directions use one list of the value's fields, so they cannot
+// differ. Numbers are varints, and strings and lists begin with their length. A decoded value shares no memory with
+// the input.
+//
+// Add a field to a released value with [taggedField]. Row versions, spare flag bits and optional tails are how fields
+// were added up to format level 22. They remain so that stored bytes keep their meaning: do not use them again.
 type fieldCodec struct {
-	in  *bin.Reader // nil: it writes
+	in  *bin.Reader // nil when encoding
 	out []byte
 
-	extended bool // it includes the fields of the second version of [extendable] rows
-	nested   bool // and those of the third version of [nestable] rows
+	extended bool // include the fields of version 2 of [extendable] rows
+	nested   bool // include the fields of version 3 of [nestable] rows
 }
 
-// extendable is a row whose second version has more fields. Without them it keeps the first version.
+// extendable is a row whose version 2 has more fields. It is written as version 1 while those fields are zero.
 type extendable interface{ isExtended() bool }
 
 var _ = []extendable{
@@ -29,12 +34,12 @@ var _ = []extendable{
 	(*blockMarker)(nil), (*replacedRow)(nil), (*Stream)(nil), (*ThreadCursor)(nil), (*topicRow)(nil),
 }
 
-// nestable is a row whose third version has the counts of threads and topics. They are zero below format level 18.
+// nestable is a row whose version 3 has the unread counts of threads and topics. They are zero below format level 18.
 type nestable interface{ hasNested() bool }
 
 var _ = []nestable{(*ChatRow)(nil), (*Totals)(nil), (*chatList)(nil), (*chatNote)(nil), (*StoredChat)(nil), (*ChatUpdate)(nil)}
 
-// formed has a durable form: fields names its fields in their order.
+// encodable is a value with a durable encoding. Its method fields lists the fields in their stored order.
 type encodable interface{ fields(f *fieldCodec) }
 
 func appendFields(b []byte, v encodable) []byte {
@@ -53,7 +58,8 @@ func readFields(in *bin.Reader, v encodable) {
 	*in = f.reader
 }
 
-// rowForm is a form with its reader. It escapes through [formed], and a message takes dozens, so they are reused.
+// pooledCodec is a codec with its reader. A codec escapes to the heap through [encodable], and one message needs dozens,
+// so they are reused.
 type pooledCodec struct {
 	fieldCodec
 	reader bin.Reader
@@ -109,7 +115,7 @@ func decodeRow(b []byte, v encodable) error {
 	return kernel.CloseRow(f.in, fmt.Sprintf("%T", v))
 }
 
-// readRow decodes a value, and tells whether that went well.
+// readRow decodes a value and reports success. It records a failure in r.
 func readRow(r kernel.Reader, b []byte, v encodable) bool {
 	err := decodeRow(b, v)
 	if err != nil {
@@ -118,13 +124,13 @@ func readRow(r kernel.Reader, b []byte, v encodable) bool {
 	return err == nil
 }
 
-// loadRow reads a row, and tells whether there is one.
+// loadRow reads a row, and reports whether it exists.
 func loadRow(r kernel.Reader, key []byte, v encodable) bool {
 	b := getRow(r, key)
 	return b != nil && readRow(r, b, v)
 }
 
-// of reads or writes the fields that are pointed to.
+// values encodes or decodes the fields that its arguments point to.
 //
 //nolint:gocyclo // a flat table
 func (f *fieldCodec) values(fields ...any) {
@@ -168,6 +174,24 @@ func (f *fieldCodec) values(fields ...any) {
 	}
 }
 
+// taggedField is a field that was added to a released row or command. It takes any type that [fieldCodec.values]
+// takes, and no bytes while it is zero. Call it first in the struct's method fields: see package tagged.
+func taggedField[T any](f *fieldCodec, tag tagged.Tag, v *T) {
+	switch {
+	case f.in != nil:
+		*v = tagged.Read(f.in, tag, func(in *bin.Reader) (read T) {
+			(&fieldCodec{in: in}).values(&read)
+			return read
+		})
+	case !reflect.ValueOf(v).Elem().IsZero(): // only saves time
+		f.out = tagged.Append(f.out, tag, *v, func(b []byte, value T) []byte {
+			inner := fieldCodec{out: b}
+			inner.values(&value)
+			return inner.out
+		})
+	}
+}
+
 func customField[T any](f *fieldCodec, v *T, write func([]byte, T) []byte, read func(*bin.Reader) T) {
 	if f.in == nil {
 		f.out = write(f.out, *v)
@@ -183,10 +207,10 @@ func readBytes(in *bin.Reader) []byte {
 	return nil
 }
 
-// short is a text of at most 64 bytes, which may stand in a key.
+// idField is a string of at most 64 bytes, which is short enough to be part of a key.
 func idField[S ~string](f *fieldCodec, v *S) { customField(f, v, bin.AppendString, kernel.ReadID) }
 
-// unsigned is any number without a sign.
+// uintField is an unsigned number of any type. Decoding refuses one that overflows the type.
 func uintField[T ~uint8 | ~uint32 | ~uint64](f *fieldCodec, v *T) {
 	if f.in == nil {
 		f.out = bin.AppendUvarint(f.out, uint64(*v))
@@ -198,15 +222,14 @@ func uintField[T ~uint8 | ~uint32 | ~uint64](f *fieldCodec, v *T) {
 	}
 }
 
-// below is a number of which only those below an end are known.
+// enumField is a number that must be less than end.
 func enumField[T ~uint8 | ~uint32](f *fieldCodec, v *T, end T) {
 	if uintField(f, v); f.in != nil && *v >= end {
 		f.in.Fail(fmt.Errorf("%w: %T %d", bin.ErrRange, *v, *v))
 	}
 }
 
-// flags is a number with a bit for each flag, the first one lowest. A single flag has the form of a bool, so a
-// later format level can add flags to one without a new version.
+// flags packs bools into one number, the first in the lowest bit. A single flag is encoded like a bool.
 func (f *fieldCodec) flags(flags ...*bool) {
 	var bits uint32
 	for i, flag := range flags {
@@ -221,8 +244,7 @@ func (f *fieldCodec) flags(flags ...*bool) {
 	}
 }
 
-// hasTail reports whether fields that a later format level has added to the end of a command are there.
-// They are written only if they are set.
+// hasTail reports whether a command has its optional tail: trailing fields that are written only if they are set.
 func (f *fieldCodec) hasTail(set bool) bool {
 	if f.in != nil {
 		return f.in.Len() > 0
@@ -230,7 +252,7 @@ func (f *fieldCodec) hasTail(set bool) bool {
 	return set
 }
 
-// flag writes a boolean that is no field and returns it, or reads one.
+// flag encodes a bool that is not a field and returns it, or decodes one.
 func (f *fieldCodec) flag(set bool) bool {
 	if f.in != nil {
 		return f.in.Bool()
@@ -239,7 +261,7 @@ func (f *fieldCodec) flag(set bool) bool {
 	return set
 }
 
-// maybe is | whether it is there, 1 | it |.
+// nullableField is | present, 1 | value |.
 func nullableField[T any](f *fieldCodec, v **T) {
 	if !f.flag(*v != nil) {
 		return
@@ -250,7 +272,7 @@ func nullableField[T any](f *fieldCodec, v **T) {
 	f.values(*v)
 }
 
-// several is | count | element ... |, of at most [kernel.MaxListed].
+// listField is | count | element ... |, with at most [kernel.MaxListed] elements.
 func listField[T any](f *fieldCodec, v *[]T) {
 	if f.in == nil {
 		f.out = bin.AppendUvarint(f.out, uint64(len(*v)))
@@ -261,29 +283,3 @@ func listField[T any](f *fieldCodec, v *[]T) {
 		f.values(&(*v)[i])
 	}
 }
-
-// scanAfter calls f with what follows a prefix in the keys that have it, and with their
-// values, from behind a name on; empty: from the first.
-func scanAfter[S ~string](r kernel.Reader, prefix []byte, after S, f func(rest S, value []byte) bool) {
-	lo := prefix
-	if after != "" {
-		lo = append(append(bytes.Clone(prefix), after...), 0)
-	}
-	r.Scan(lo, kernel.PrefixEnd(prefix), func(key, value []byte) bool { return f(S(key[len(prefix):]), value) })
-}
-
-// countRows counts the rows with a prefix, up to a limit.
-func countRows(r kernel.Reader, prefix []byte, limit int) (n int) {
-	r.Scan(prefix, kernel.PrefixEnd(prefix), func(_, _ []byte) bool {
-		n++
-		return n < limit
-	})
-	return n
-}
-
-// deleteAll removes the rows with a prefix. Without such rows it writes nothing, as a
-// program that knows of none.
-func deleteAll(t *txn, prefix []byte) { deleteBetween(t, prefix, kernel.PrefixEnd(prefix)) }
-
-// marker is the value of a row whose key says everything.
-func marker() []byte { return []byte{1} }

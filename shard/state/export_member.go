@@ -21,20 +21,15 @@ func exportMember(x *exportedRow) record.Record {
 	}
 	return x.in("member",
 		"conversation_name", name, "role", roleName(m.Role), "title", more.Title, "nickname", m.Nickname, "properties", propertiesRecord(more.Properties),
-		"joined", record.Time(m.Joined), "muted", m.Muted, "muted_until", record.Time(m.MutedUntil),
-		"notifications_off", m.Quiet, "ignored", more.Ignores, "archived", more.Archived, "cleared_up_to_seq", more.ClearedSeq).
-		With(mutingFields(more.Muting)...)
+		"joined", record.Time(m.Joined), "muted", m.Muted, "muted_until", record.Time(m.MutedUntil)).
+		With(m.Settings().exported(more.ClearedSeq)...)
 }
 
 func exportTopicSettings(x *exportedRow) record.Record {
 	var s topicSettings
 	x.read(&s)
 	return x.in("topic_settings", "notifications", nameOfValue(s.Quiet, "", "off", "on"), "ignored", s.Ignores, "cleared_up_to_seq", s.ClearedSeq).
-		With(mutingFields(s.Muting)...)
-}
-
-func mutingFields(m Muting) record.Record {
-	return record.Record{"notifications_off_until", record.Time(m.Until), "mentions_only", m.MentionsOnly}
+		With(s.Muting.exported()...)
 }
 
 func exportCursor(x *exportedRow) record.Record {

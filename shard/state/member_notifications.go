@@ -199,33 +199,3 @@ func sweepQuiet(t *txn, w kernel.Timer) {
 		listing{c, t}.updateMembers(user)
 	}
 }
-
-// Archive moves a chat into the actor's archive, or out of it.
-type Archive struct {
-	Conversation wire.ConversationID
-	Off          bool
-}
-
-func (*Archive) Kind() kernel.Kind         { return kindArchive }
-func (c *Archive) Subject() kernel.Subject { return ofConversation(c.Conversation) }
-func (c *Archive) Append(b []byte) []byte  { return appendFields(b, c) }
-func (c *Archive) Decode(in *bin.Reader)   { readFields(in, c) }
-func (c *Archive) fields(f *fieldCodec)    { f.values(&c.Conversation, &c.Off) }
-
-func (c *Archive) apply(t *txn, _ *kernel.Header) kernel.Result {
-	conv, m, r := actorAsMember(t)
-	if r.Refusal != kernel.None {
-		return r
-	}
-	if conv.isTopic() {
-		return kernel.Refuse(kernel.Invalid, "a topic is not in the chat list: archive its community")
-	}
-	more := m.more()
-	if more.Archived != c.Off {
-		return kernel.Result{Existed: true}
-	}
-	more.Archived, m.More = !c.Off, &more
-	t.writeMember(conv.scope, m)
-	listing{conv, t}.updateMembers(m.User)
-	return kernel.Result{}
-}

@@ -19,11 +19,14 @@ type MemberMore struct {
 	Ignores    bool // new messages do not update the chat in their list
 	IgnoredSeq wire.Seq
 
-	Muting   Muting `json:",omitzero"`
-	Archived bool   `json:",omitempty"` // the chat is left out of their unread totals, and pushes only mentions
+	// These and Ignores store the [MemberSettings].
+	Options  MemberOptions `json:",omitzero"`
+	Muting   Muting        `json:",omitzero"`
+	Archived bool          `json:",omitempty"` // the chat is left out of their unread totals, and pushes only mentions
 }
 
 func (m *MemberMore) fields(f *fieldCodec) {
+	m.Options.fields(f)
 	idField(f, &m.Title)
 	f.values(&m.Properties, &m.ClearedSeq, &m.ClearedOffset, &m.Hidden)
 	f.flags(&m.Dismissed, &m.Archived)

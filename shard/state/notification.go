@@ -134,10 +134,10 @@ func (m *Message) MayPushTo(member *Member) (may, quiet bool) {
 
 // recipientState returns the fields that can be derived from the member's row alone.
 func (m *Member) recipientState() recipientState {
-	more := m.more()
+	more, s := m.more(), m.Settings()
 	return recipientState{
-		user: m.User, since: max(m.JoinedSeq, more.ClearedSeq, more.IgnoredSeq), ignores: more.Ignores,
-		quiet: m.Quiet || more.Archived, mentionsOnly: !m.Quiet || more.Muting == Muting{MentionsOnly: true},
+		user: m.User, since: max(m.JoinedSeq, more.ClearedSeq, more.IgnoredSeq), ignores: s.Ignored,
+		quiet: s.Quiet || s.Archived, mentionsOnly: !s.Quiet || s.Muting == Muting{MentionsOnly: true},
 	}
 }
 

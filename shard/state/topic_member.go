@@ -64,11 +64,14 @@ func (m *Member) inTopic(r kernel.Reader, topic kernel.Scope) {
 func (m *Member) addTopicSettings(r kernel.Reader, topic kernel.Scope) {
 	var own topicSettings
 	if shared := m.more(); loadRow(r, topic.Name(nil, tableTopicSettings, string(m.User)), &own) || m.More != nil {
-		m.Quiet = shared.Ignores || own.Muting.Until != 0 || own.Quiet.of(m.Quiet)
+		s := m.Settings()
+		s.Quiet = s.Ignored || own.Muting.Until != 0 || own.Quiet.of(s.Quiet)
+		s.Ignored, s.Muting = s.Ignored || own.Ignores, own.muting(s.Muting)
 		m.More = &MemberMore{
-			Title: shared.Title, Properties: shared.Properties, Ignores: shared.Ignores || own.Ignores, IgnoredSeq: own.IgnoredSeq,
-			ClearedSeq: own.ClearedSeq, ClearedOffset: own.ClearedOffset, Hidden: own.Hidden, Muting: own.muting(shared.Muting), Archived: shared.Archived,
+			Title: shared.Title, Properties: shared.Properties,
+			IgnoredSeq: own.IgnoredSeq, ClearedSeq: own.ClearedSeq, ClearedOffset: own.ClearedOffset, Hidden: own.Hidden,
 		}
+		m.SetSettings(s)
 	}
 	mute, muted := loadMuted(r, topic.Name(nil, tableMuted, string(m.User)))
 	if muted && !m.mutedForEver() && (!m.Muted || mute.Until == 0 || mute.Until > m.MutedUntil) { // the longer mute wins

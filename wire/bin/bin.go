@@ -1,11 +1,11 @@
-// Package bin writes and reads the small binary forms that Quorate keeps on
+// Package bin writes and reads the binary encodings that Quorate stores on
 // disk and sends between its nodes: uvarints, fixed big-endian numbers and
 // length-prefixed strings.
 //
 // Writing appends to a slice. Reading is strict and never panics: a [Reader]
 // remembers its first error and returns zero values after it, lengths are
 // checked against what is left before anything is allocated, and [Reader.Close]
-// refuses bytes that nobody asked for.
+// refuses bytes that were left unread.
 package bin
 
 import (
@@ -14,13 +14,13 @@ import (
 	"fmt"
 )
 
-// ErrShort is the cause when the input ends before what it announces.
+// ErrShort means that the input ends in the middle of a value.
 var ErrShort = errors.New("bin: input too short")
 
 // ErrTrailing is returned by Close when bytes are left over.
 var ErrTrailing = errors.New("bin: bytes left over")
 
-// ErrRange is the cause when a number is out of the range asked for.
+// ErrRange means that a number is outside its allowed range.
 var ErrRange = errors.New("bin: number out of range")
 
 // AppendUvarint appends v as a uvarint.
@@ -51,7 +51,7 @@ type Reader struct {
 // NewReader returns a Reader of b. Strings and bytes it returns may share b.
 func NewReader(b []byte) *Reader { return &Reader{rest: b} }
 
-// Reset makes it a Reader of b.
+// Reset starts reading b, and clears the error.
 func (r *Reader) Reset(b []byte) { r.rest, r.err = b, nil }
 
 // Err returns the first error.
@@ -60,8 +60,7 @@ func (r *Reader) Err() error { return r.err }
 // Len returns how many bytes are left.
 func (r *Reader) Len() int { return len(r.rest) }
 
-// Fail sets the error, unless there is one, so that a caller can report what a
-// value is wrong for.
+// Fail records an error, unless there already is one. Callers use it to report an invalid value.
 func (r *Reader) Fail(err error) {
 	if r.err == nil {
 		r.err, r.rest = err, nil
@@ -79,8 +78,8 @@ func (r *Reader) Close() error {
 // Uvarint reads a uvarint.
 func (r *Reader) Uvarint() uint64 {
 	v, n := binary.Uvarint(r.rest)
-	if n <= 0 {
-		r.Fail(ErrShort)
+	if n <= 0 || n == 2 && v == 0 {
+		r.failVarint(n)
 		return 0
 	}
 	r.rest = r.rest[n:]
@@ -90,16 +89,26 @@ func (r *Reader) Uvarint() uint64 {
 // Varint reads a zig-zag varint.
 func (r *Reader) Varint() int64 {
 	v, n := binary.Varint(r.rest)
-	if n <= 0 {
-		r.Fail(ErrShort)
+	if n <= 0 || n == 2 && v == 0 {
+		r.failVarint(n)
 		return 0
 	}
 	r.rest = r.rest[n:]
 	return v
 }
 
-// Count reads a uvarint that says how many items follow, each of at least one
-// byte: more than limit, or more than the bytes left, is an error.
+// failVarint records why a varint of n bytes is invalid. A zero that is padded to two bytes is not a number:
+// it begins a tagged field (internal/tagged) that the decoder does not know.
+func (r *Reader) failVarint(n int) {
+	if n <= 0 {
+		r.Fail(ErrShort)
+		return
+	}
+	r.Fail(fmt.Errorf("%w: a field of a newer format", ErrRange))
+}
+
+// Count reads the number of items that follow. Each item must take at least one byte, so a count above
+// the bytes that are left is an error, as is one above limit.
 func (r *Reader) Count(limit int) int {
 	v := r.Uvarint()
 	if v > uint64(limit) || v > uint64(len(r.rest)) {
@@ -120,7 +129,7 @@ func (r *Reader) Byte() byte {
 	return v
 }
 
-// Bool reads a 0 or a 1; anything else is an error, so that one value has one form.
+// Bool reads a 0 or a 1; anything else is an error, so that each value has one encoding.
 func (r *Reader) Bool() bool {
 	switch r.Byte() {
 	case 0:
@@ -174,7 +183,7 @@ func (r *Reader) Bytes() []byte {
 	return r.Take(int(n))
 }
 
-// String reads a length and that many bytes as a string of its own.
+// String reads a length and that many bytes as a string, which is a copy.
 func (r *Reader) String() string { return string(r.Bytes()) }
 
 // Take reads n bytes, which share the input; nil when there are fewer.

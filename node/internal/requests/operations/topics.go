@@ -72,7 +72,7 @@ func listedTopic(t *state.Topic) (_ *pb.Topic, cursor string) {
 	g := &t.Glance
 	out := &pb.Topic{Conversation: conversation(&t.Conversation), Unread: g.Unread, Mentioned: len(g.Mentions) > 0, ReadSeq: uint64(g.Read)}
 	out.UnreadThreads, out.MentionedThreads = uint32(g.Nested.Threads), uint32(g.Nested.MentionedThreads)
-	out.Notify, out.QuietUntilMillis = protocol.NotifySetting(g)
+	out.Notify, out.QuietUntilMillis = protocol.NotifySetting(g.Settings())
 	if g.Last != nil {
 		out.Last = protocol.Message(g.Last)
 	}

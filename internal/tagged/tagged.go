@@ -1,0 +1,65 @@
+// Package tagged is the one way to add a field to a row or a command that a release has already stored.
+//
+// Those values are positional: a list of fields without names. A tagged field is inserted into that list as
+//
+//	| 0x80 0x00 | tag | length | value |
+//
+// and is left out while its value is zero. So a value that does not use the field keeps its old bytes, and
+// old bytes decode with the field at zero. The first two bytes are a padded varint, which no encoder writes.
+// [bin.Reader] refuses them wherever it expects a number, a length or a bool, so a tag that the decoder does
+// not know is an error and is never skipped: a replica that ignored a field would diverge.
+//
+// The field needs no help from the value around it. It works in a struct that several rows and commands
+// embed, in the elements of a list, and with handwritten encoders. A version byte or a prefix on the whole
+// value would need a change in every container, and a suffix would collide with older optional tails.
+//
+// To add a field:
+//
+//  1. Add a [Tag] in tags.go.
+//  2. Write and read the field before the struct's other fields, but after a row's version byte. The field
+//     that follows must begin with a varint, a length or a bool, as nearly all do. A struct that has only
+//     tagged fields must not directly follow another of its type.
+//  3. Leave the field at zero until the cluster has reached its format level.
+package tagged
+
+import (
+	"bytes"
+	"fmt"
+
+	"github.com/quorate/quorate/wire/bin"
+)
+
+const marker = "\x80\x00"
+
+// Append appends a tagged field, unless v encodes as the zero value does. The encodings are compared, and
+// not the values, so that an empty slice and a nil one give the same bytes on every replica.
+func Append[T any](b []byte, tag Tag, v T, encode func([]byte, T) []byte) []byte {
+	var zero T
+	at := len(b)
+	b = encode(b, v) // the end of b is scratch space, so a zero field allocates nothing
+	size := len(b) - at
+	b = encode(b, zero)
+	if value := b[at : at+size]; !bytes.Equal(value, b[at+size:]) {
+		field := bin.AppendString(bin.AppendUvarint(append(b, marker...), uint64(tag)), value)
+		return append(field[:at], field[len(b):]...)
+	}
+	return b[:at]
+}
+
+// Read reads the field if it comes next, and returns the zero value if it does not. An error is recorded in
+// the reader.
+func Read[T any](in *bin.Reader, tag Tag, decode func(*bin.Reader) T) (v T) {
+	next := *in
+	if next.Len() < len(marker) || string(next.Take(len(marker))) != marker || Tag(next.Uvarint()) != tag {
+		return v
+	}
+	value := bin.NewReader(next.Bytes())
+	if *in = next; in.Err() != nil {
+		return v
+	}
+	v = decode(value)
+	if err := value.Close(); err != nil {
+		in.Fail(fmt.Errorf("tagged field %d: %w", tag, err))
+	}
+	return v
+}

@@ -1,0 +1,33 @@
+package state
+
+import (
+	"bytes"
+
+	"github.com/quorate/quorate/shard/kernel"
+)
+
+// scanAfter scans the rows with a prefix, and calls f with the rest of each key and its value. It starts behind the
+// name after, or at the first row if after is empty.
+func scanAfter[S ~string](r kernel.Reader, prefix []byte, after S, f func(rest S, value []byte) bool) {
+	lo := prefix
+	if after != "" {
+		lo = append(append(bytes.Clone(prefix), after...), 0)
+	}
+	r.Scan(lo, kernel.PrefixEnd(prefix), func(key, value []byte) bool { return f(S(key[len(prefix):]), value) })
+}
+
+// countRows counts the rows with a prefix, up to a limit.
+func countRows(r kernel.Reader, prefix []byte, limit int) (n int) {
+	r.Scan(prefix, kernel.PrefixEnd(prefix), func(_, _ []byte) bool {
+		n++
+		return n < limit
+	})
+	return n
+}
+
+// deleteAll removes the rows with a prefix. If there are none it writes nothing, so the replica stays equal to one of
+// a release that does not know these rows.
+func deleteAll(t *txn, prefix []byte) { deleteBetween(t, prefix, kernel.PrefixEnd(prefix)) }
+
+// marker is the value of a row whose key holds all of its data.
+func marker() []byte { return []byte{1} }
