@@ -21,10 +21,11 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// maxRootsBytes bounds the roots of a directory, which every node keeps in its table.
+// maxRootsBytes limits the size of the root certificates for an ACME directory, because every node keeps them in the
+// cluster table.
 const maxRootsBytes = 32 << 10
 
-// Names returns DNS names as certificates have them: in lower case, and in Punycode.
+// Names normalizes DNS names to the form used in certificates: lower case and Punycode.
 func Names(given []string) ([]string, error) {
 	profile := idna.New(idna.MapForLookup(), idna.BidiRule(), idna.VerifyDNSLength(true))
 	var names []string
@@ -68,7 +69,7 @@ func parseRoots(text string) (*x509.CertPool, error) {
 	return transport.PoolOf(roots...), nil
 }
 
-// Command validates an operator's change, and returns what to propose.
+// Command validates an operator's change, and returns the meta command that applies it.
 func Command(t *cluster.Table, change *adminapi.ACMEChange) (c cluster.ConfigureACME, _ error) {
 	var errs [3]error
 	c.Add, errs[0] = Names(change.Add)

@@ -17,14 +17,14 @@ import (
 
 const (
 	requestTimeout   = 30 * time.Second
-	maxResponseBytes = 64 << 10 // the largest response is a chain, which goes into the table
+	maxResponseBytes = 64 << 10 // the largest response is a certificate chain, which is stored in the cluster table
 	maxNonceRetries  = 10
 )
 
 // client talks to the CA.
 type client struct{ *acme.Client }
 
-// publishFunc makes all nodes answer a challenge.
+// publishFunc distributes a challenge response, so that any node can serve it.
 type publishFunc func(ctx context.Context, token string, response cluster.Secret) error
 
 func newClient(directory, roots string) (client, error) {
@@ -39,8 +39,8 @@ func newClient(directory, roots string) (client, error) {
 	}}, err
 }
 
-// retryBadNonce repeats only requests whose nonce was refused. The library would also repeat those
-// that hit a rate limit, but their backoff must outlast this process.
+// retryBadNonce retries only requests that failed with status 400, which is how the CA rejects a nonce. By default the
+// library also retries rate-limited requests, but their backoff must be stored so that it survives a restart.
 func retryBadNonce(tries int, _ *http.Request, resp *http.Response) time.Duration {
 	if resp.StatusCode == http.StatusBadRequest && tries <= maxNonceRetries {
 		return 100 * time.Millisecond
@@ -80,8 +80,9 @@ func Terms(ctx context.Context, a adminapi.ACMEAccount) (string, error) {
 	return directory.Terms, nil
 }
 
-// signIn finds the account of the key, or creates it. The operator has agreed to the terms.
-func (c client) signIn(ctx context.Context, account cluster.ACMEAccount) (err error) {
+// register looks up the ACME account for the key, or creates it. The operator has already agreed to the terms of
+// service.
+func (c client) register(ctx context.Context, account cluster.ACMEAccount) (err error) {
 	if c.Key, err = parseKey(account.Key); err != nil {
 		return err
 	}
@@ -125,7 +126,7 @@ func (c client) authorize(ctx context.Context, url, kind string, publish publish
 	return err
 }
 
-// respond returns all that a node needs to answer a challenge without the account's key.
+// respond builds the response to a challenge. A node can serve it without the account key.
 func (c client) respond(challenge *acme.Challenge, name string) (cluster.Secret, error) {
 	if challenge.Type == cluster.ChallengeHTTP {
 		body, err := c.HTTP01ChallengeResponse(challenge.Token)

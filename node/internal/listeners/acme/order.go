@@ -15,7 +15,8 @@ import (
 	"github.com/quorate/quorate/cluster"
 )
 
-// maxResumeDelay bounds a wait within an attempt. Longer ones are stored as the name's backoff.
+// maxResumeDelay is the longest wait between retries within one attempt. A longer wait ends the attempt, and is stored
+// as the domain's backoff.
 const maxResumeDelay = 30 * time.Second
 
 // order is one attempt's progress at the CA. It is resumed after a transient failure, because a
@@ -68,10 +69,10 @@ func (o *order) transient(err error) bool {
 	return o.csrSent && !errors.As(err, new(*acme.OrderError))
 }
 
-// resume does the steps that remain, and returns the chain.
+// resume runs the order's remaining steps, and returns the certificate chain.
 func (o *order) resume(ctx context.Context) (chain [][]byte, err error) {
 	if o.placed == nil {
-		if err := o.client.signIn(ctx, o.account); err != nil {
+		if err := o.client.register(ctx, o.account); err != nil {
 			return nil, fmt.Errorf("register at the CA: %w", err)
 		}
 		if o.placed, err = o.place(ctx); err != nil {

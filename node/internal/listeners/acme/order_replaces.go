@@ -15,9 +15,9 @@ import (
 	"golang.org/x/crypto/acme"
 )
 
-// place creates the order. A renewal names the certificate that it replaces (RFC 9773, section 5),
-// which can exempt it from rate limits. If the CA refuses that, for example because an earlier
-// attempt has named it too, the order is placed without.
+// place creates the order. A renewal names the certificate that it replaces (RFC 9773, section 5), which can exempt it
+// from rate limits. The CA may reject that field, for example because an earlier attempt already named the same
+// certificate. Then place sends a plain order.
 func (o *order) place(ctx context.Context) (*acme.Order, error) {
 	if id := o.replacedID(ctx); id != "" {
 		placed, err := o.placeReplacement(ctx, id)
@@ -28,7 +28,8 @@ func (o *order) place(ctx context.Context) (*acme.Order, error) {
 	return o.client.AuthorizeOrder(ctx, acme.DomainIDs(o.domain.Name))
 }
 
-// replacedID is empty for a first certificate, and unless the CA is known to support ARI.
+// replacedID returns the ID of the certificate being renewed. It returns "" if there is none, or if the CA is not known
+// to support ACME Renewal Information (ARI).
 func (o *order) replacedID(ctx context.Context) string {
 	leaf, err := leafOf(o.domain.Certificate.Pair)
 	if err == nil {
@@ -41,10 +42,10 @@ func (o *order) replacedID(ctx context.Context) string {
 }
 
 func (o *order) placeReplacement(ctx context.Context, id string) (*acme.Order, error) {
-	key, badKey := parseKey(o.account.Key)
-	directory, unread := o.client.Discover(ctx)
+	key, keyErr := parseKey(o.account.Key)
+	directory, discoverErr := o.client.Discover(ctx)
 	payload, err := json.Marshal(map[string]any{"identifiers": []map[string]string{{"type": "dns", "value": o.domain.Name}}, "replaces": id})
-	if err = errors.Join(badKey, unread, err); err != nil {
+	if err = errors.Join(keyErr, discoverErr, err); err != nil {
 		return nil, err
 	}
 	web := o.client.HTTPClient
@@ -53,8 +54,8 @@ func (o *order) placeReplacement(ctx context.Context, id string) (*acme.Order, e
 	return o.client.AuthorizeOrder(ctx, acme.DomainIDs(o.domain.Name))
 }
 
-// payloadTransport gives the requests to one URL another payload, and signs them again with ES256.
-// The library cannot add a field to an order, and this keeps its handling of nonces and errors.
+// payloadTransport replaces the payload of POST requests to one URL, and signs them again with ES256. The library
+// cannot add a field to an order. Rewriting the request here keeps the library's nonce and error handling.
 type payloadTransport struct {
 	next    http.RoundTripper
 	url     string

@@ -18,13 +18,13 @@ import (
 
 const (
 	maxProblemBytes = 600
-	// defaultRetryAfter is the wait after a rate limit for which the CA names no end.
+	// defaultRetryAfter is the wait after a rate limit error that has no Retry-After header.
 	defaultRetryAfter = time.Hour
 	// maxRetryAfter is the longest window of Let's Encrypt's rate limits.
 	maxRetryAfter = 7 * 24 * time.Hour
 )
 
-// problemOf returns the CA's refusal in an error, or nil.
+// problemOf returns the CA's problem document from err, or nil if err contains none.
 func problemOf(err error) *acme.Error {
 	if failed, ok := errors.AsType[*acme.AuthorizationError](err); ok {
 		err = errors.Join(failed.Errors...)
@@ -45,7 +45,7 @@ func retryAfter(err error, now time.Time) time.Duration {
 	if wait, ok := parseRetryAfter(problem.Header, now); ok {
 		return wait
 	}
-	if problem.StatusCode == http.StatusServiceUnavailable { // Let's Encrypt says rateLimited when it is only busy
+	if problem.StatusCode == http.StatusServiceUnavailable { // Let's Encrypt reports rateLimited with a 503 when it is only busy
 		return 0
 	}
 	if _, limited := acme.RateLimit(problem); limited || problem.StatusCode == http.StatusTooManyRequests {
@@ -84,7 +84,7 @@ func explain(err error, challenge string) string {
 	return strings.TrimSuffix(cause, ".") + ". " + advice
 }
 
-// adviceFor knows the error types of RFC 8555, section 6.7.
+// adviceFor returns advice to the operator for an error type of RFC 8555, section 6.7, or "".
 func adviceFor(kind, challenge string) string {
 	switch kind {
 	case "connection", "tls", "unauthorized", "incorrectResponse":

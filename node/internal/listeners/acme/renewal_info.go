@@ -22,10 +22,10 @@ import (
 )
 
 const (
-	// How often a certificate's renewal information (ARI, RFC 9773) is fetched. The CA can choose
-	// within the bounds.
+	// A review fetches a certificate's renewal information (ARI, RFC 9773). reviewInterval is the default time between
+	// reviews. The CA can choose another interval between the minimum and the maximum.
 	reviewInterval, minReviewInterval, maxReviewInterval = 6 * time.Hour, time.Minute, 12 * time.Hour
-	// reviewTimeout is short, because orders wait meanwhile.
+	// reviewTimeout is short, because no order runs during a review.
 	reviewTimeout = 10 * time.Second
 )
 
@@ -37,7 +37,8 @@ type renewalInfo struct {
 	Explanation string                         `json:"explanationURL"`
 }
 
-// reviewIfDue corrects the renewal time of one certificate. It leaves a backoff alone.
+// reviewIfDue updates the renewal time of at most one certificate from the CA's renewal information. It skips domains
+// that are backing off after a failed attempt.
 func (r *Renewer) reviewIfDue(ctx context.Context, account cluster.ACMEAccount, domains []cluster.Domain) error {
 	maps.DeleteFunc(r.reviews, func(_ cluster.Secret, next time.Time) bool { return time.Now().After(next) })
 	i := slices.IndexFunc(domains, func(d cluster.Domain) bool {
@@ -53,7 +54,7 @@ func (r *Renewer) reviewIfDue(ctx context.Context, account cluster.ACMEAccount, 
 	}
 	r.reviews[d.Certificate.Pair] = time.Now().Add(min(max(cmp.Or(wait, reviewInterval), minReviewInterval), maxReviewInterval))
 	if next == d.Order.Next || ctx.Err() != nil {
-		return nil //nolint:nilerr // stopping is no failure
+		return nil //nolint:nilerr // a shutdown is not a failure
 	}
 	return r.store(ctx, &cluster.RecordOrder{
 		Directory: account.Directory, Domain: cluster.Domain{Name: d.Name, Version: d.Version, Order: cluster.DomainOrder{Next: next}},
@@ -73,7 +74,8 @@ func (r *Renewer) review(ctx context.Context, account cluster.ACMEAccount, d *cl
 		if !errors.Is(err, errNoRenewalInfo) && ctx.Err() == nil {
 			r.Logger.Warn("the CA's renewal information was not read", "domain", d.Name, "error", explain(err, account.Challenge))
 		}
-		// A clock that was ahead may have stored a time just before the expiry.
+		// A leader whose clock ran ahead may have stored a renewal time just before the expiry, so cap it at the
+		// default.
 		return min(d.Order.Next, defaultRenewal(leaf, r.Wall()).UnixMilli()), wait
 	}
 	if next = info.choose(leaf, d.Order.Next); next != d.Order.Next {
@@ -82,8 +84,8 @@ func (r *Renewer) review(ctx context.Context, account cluster.ACMEAccount, d *cl
 	return next, wait
 }
 
-// choose returns the planned time if it is in the window, or else a random one there. A wrong window
-// neither lets the certificate expire nor causes order after order.
+// choose returns the planned renewal time if it is in the CA's window, and otherwise a random time in the window. It
+// first clamps the window, so that a wrong one can neither let the certificate expire nor cause a loop of renewals.
 func (info *renewalInfo) choose(leaf *x509.Certificate, planned int64) int64 {
 	lifetime := leaf.NotAfter.Sub(leaf.NotBefore)
 	earliest, latest := leaf.NotBefore.Add(min(lifetime/3, 24*time.Hour)), leaf.NotAfter.Add(-lifetime/10)
@@ -117,7 +119,7 @@ func fetchRenewalInfo(ctx context.Context, account cluster.ACMEAccount, leaf *x5
 	return info, header, err
 }
 
-// renewalInfoURL reads an entry of the directory that the library drops.
+// renewalInfoURL reads the directory's renewalInfo entry, which the library does not expose.
 func (c client) renewalInfoURL(ctx context.Context) (string, error) {
 	var directory struct{ RenewalInfo string }
 	if _, err := c.getJSON(ctx, c.DirectoryURL, &directory); err != nil || directory.RenewalInfo == "" {

@@ -17,15 +17,15 @@ import (
 const (
 	checkInterval = 500 * time.Millisecond
 	orderTimeout  = 3 * time.Minute
-	// spreadDelay is the time for a committed challenge to reach the other nodes. One that lags more
-	// makes the CA wait; see [Server.challenge].
-	spreadDelay = time.Second
+	// propagationDelay is the time allowed for a committed challenge to reach the other nodes. A node that lags further
+	// delays its response to the CA; see [Server.challenge].
+	propagationDelay = time.Second
 	// clockSlack allows for the difference between the clocks of two leaders.
 	clockSlack = 5 * time.Minute
 )
 
-// retryDelay is the wait after an attempt, counted from 1. It keeps a failing name below Let's
-// Encrypt's five failed validations an hour, and ends at the one attempt a day that they ask for.
+// retryDelay returns the backoff after an attempt. Attempts are numbered from 1. The schedule keeps a failing domain
+// below Let's Encrypt's limit of five failed validations an hour, and levels off at the recommended one attempt a day.
 func retryDelay(attempt int) time.Duration {
 	delays := [...]time.Duration{15 * time.Second, 5 * time.Minute, 20 * time.Minute, time.Hour, 3 * time.Hour, 6 * time.Hour, 12 * time.Hour, 24 * time.Hour}
 	return delays[min(attempt, len(delays))-1]
@@ -41,14 +41,14 @@ type Renewer struct {
 	Latest func(ctx context.Context, name string) (*cluster.Domain, error)
 	// Wall is the cluster's time.
 	Wall clock.Wall
-	// Skewed reports whether the machine's clock is far from that. The CA is not contacted then.
+	// Skewed reports whether the system clock is far from the cluster's time. While it is, the CA is not contacted.
 	Skewed func() bool
 	Logger *slog.Logger
 
 	reviews map[cluster.Secret]time.Time // when to fetch each certificate's renewal information again
 }
 
-// Run works until ctx is done.
+// Run orders and renews certificates until ctx is done.
 func (r *Renewer) Run(ctx context.Context) error {
 	for clock.Sleep(ctx, checkInterval) == nil {
 		table := r.Table()
@@ -79,12 +79,13 @@ func longestBackoff(o *cluster.DomainOrder) time.Duration {
 	return retryDelay(o.Attempts)
 }
 
-// firstDue returns nil if no order is due.
+// firstDue returns the domain whose order is most overdue, or nil if none is due.
 func firstDue(domains []cluster.Domain, now time.Time) (due *cluster.Domain) {
 	for i := range domains {
 		d := &domains[i]
 		wait := time.UnixMilli(d.Order.Next).Sub(now)
-		// No backoff is this long. A leader whose clock was ahead has set it, and it may outlast the certificate.
+		// A wait beyond the longest possible backoff was set by a leader whose clock ran ahead. It could outlast the
+		// certificate, so the order counts as due.
 		skewed := d.Order.Attempts > 0 && wait > longestBackoff(&d.Order)+clockSlack
 		if (wait <= 0 || skewed) && (due == nil || d.Order.Next < due.Order.Next) {
 			due = d
@@ -108,7 +109,7 @@ func (r *Renewer) attempt(ctx context.Context, account cluster.ACMEAccount, d *c
 		if err := r.store(ctx, &progress); err != nil {
 			return err
 		}
-		return clock.Sleep(ctx, spreadDelay)
+		return clock.Sleep(ctx, propagationDelay)
 	})
 	if err == nil {
 		err = accept(&progress.Domain, pair, r.Wall())
@@ -119,16 +120,17 @@ func (r *Renewer) attempt(ctx context.Context, account cluster.ACMEAccount, d *c
 	case ctx.Err() != nil:
 		return ctx.Err()
 	default:
-		asked := retryAfter(err, r.Wall())
-		next := r.Wall().Add(max(asked, retryDelay(attempts)))
+		requestedWait := retryAfter(err, r.Wall())
+		next := r.Wall().Add(max(requestedWait, retryDelay(attempts)))
 		progress.Order = cluster.DomainOrder{Attempts: attempts, Error: explain(err, account.Challenge), Next: next.UnixMilli()}
-		progress.Order.RateLimited = asked >= retryDelay(attempts)
+		progress.Order.RateLimited = requestedWait >= retryDelay(attempts)
 		r.Logger.Error("a certificate order failed", "domain", d.Name, "error", progress.Order.Error, "next", next.UTC())
 	}
 	return r.store(ctx, &progress)
 }
 
-// store proposes the progress until it is applied or refused, so that an election loses no certificate.
+// store retries the proposal until it is applied or refused, so that a leader election does not lose an issued
+// certificate.
 func (r *Renewer) store(ctx context.Context, progress *cluster.RecordOrder) error {
 	for {
 		try, cancel := context.WithTimeout(ctx, propose.Timeout)
@@ -143,15 +145,16 @@ func (r *Renewer) store(ctx context.Context, progress *cluster.RecordOrder) erro
 	}
 }
 
-// proposeOnce succeeds also if the progress is refused because an earlier proposal of it, which timed out, was applied.
+// proposeOnce proposes the progress. A refusal counts as success if an earlier proposal of the same progress timed out
+// but was applied.
 func (r *Renewer) proposeOnce(ctx context.Context, progress *cluster.RecordOrder) error {
 	err := r.Propose(ctx, *progress)
 	if !errors.As(err, new(*cluster.RefusedError)) {
 		return err
 	}
-	d, unread := r.Latest(ctx, progress.Name)
-	if unread != nil {
-		return unread
+	d, readErr := r.Latest(ctx, progress.Name)
+	if readErr != nil {
+		return readErr
 	}
 	if d != nil && d.Version == progress.Version+1 && d.Order == progress.Order {
 		return nil
@@ -176,8 +179,8 @@ func accept(d *cluster.Domain, pair cluster.Secret, now time.Time) error {
 	return nil
 }
 
-// defaultRenewal is after two thirds of a certificate's lifetime, but never at once, so that a wrong
-// clock does not cause order after order.
+// defaultRenewal returns the time at which two thirds of a certificate's lifetime have passed. It waits at least half
+// of the remaining time, so that a wrong clock does not cause a loop of renewals.
 func defaultRenewal(leaf *x509.Certificate, now time.Time) time.Time {
 	return leaf.NotAfter.Add(-min(leaf.NotAfter.Sub(leaf.NotBefore)/3, leaf.NotAfter.Sub(now)/2))
 }

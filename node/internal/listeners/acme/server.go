@@ -36,8 +36,8 @@ type parsedPair struct {
 	certificate tls.Certificate
 }
 
-// Present makes conf choose the public certificate of the name that a client asks for. Clients that
-// ask for another name, or for none, get what conf had.
+// Present makes conf serve the public certificate for the client's server name (SNI). Clients that send another name,
+// or none, get conf's original certificate.
 func (s *Server) Present(conf *tls.Config) *tls.Config {
 	own := conf.GetCertificate
 	conf.GetCertificate = func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
@@ -92,7 +92,8 @@ func (s *Server) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	http.NotFound(rw, r)
 }
 
-// challenge returns the order with the open challenge of a host.
+// challenge returns the host's order if it has a pending challenge. For a known host, it waits up to challengeWait for
+// one.
 func (s *Server) challenge(ctx context.Context, host string) (_ cluster.DomainOrder, open bool) {
 	ctx, cancel := context.WithTimeout(ctx, challengeWait)
 	defer cancel()

@@ -22,8 +22,9 @@ func (m *Manager) UseClock(c Clock) {
 	}
 }
 
-// now is the time by which certificates are checked. Until it is known, the saved time may be as wrong as
-// the system's, and the earlier one locks no peer out.
+// now returns the time against which certificates are checked. Until the cluster's time is known, either the saved time
+// or the system clock may be wrong. It then returns the earlier of the two, so that no peer's certificate is wrongly
+// rejected as expired.
 func (m *Manager) now() time.Time {
 	now, _ := m.trusted()
 	if system := m.system(); !m.knowsTime() && system.Before(now) {
@@ -41,10 +42,11 @@ func (m *Manager) trusted() (time.Time, bool) {
 
 func (m *Manager) knowsTime() bool { return !m.opts.AwaitClock || m.clock != nil && m.clock.Known() }
 
-// bridge lets a starting node reach its peers although the system clock says that its certificate is not
-// valid. Either may be wrong, and only the peers can tell. So it presents a certificate that covers both
-// times, which is never stored and is dropped once the time is known.
-func (m *Manager) bridge(stored *transport.KeyPair) error {
+// useTemporaryCert lets a starting node reach its peers when its certificate is not valid according to the system
+// clock. Either the clock or the certificate may be wrong, and only the peers' time can decide which. So the node
+// presents a temporary certificate that covers both the system time and the stored certificate's validity period. That
+// certificate is never stored, and is dropped once the cluster's time is known.
+func (m *Manager) useTemporaryCert(stored *transport.KeyPair) error {
 	now, leaf := m.system(), stored.Leaf
 	valid := !now.Before(leaf.NotBefore) && now.Before(leaf.NotAfter)
 	if valid || m.knowsTime() || m.ca == nil || m.opts.Files.NodeKey != "" || !signedBy(leaf, m.ca.Pair().Leaf) {
@@ -60,6 +62,6 @@ func (m *Manager) bridge(stored *transport.KeyPair) error {
 	if err != nil {
 		return err
 	}
-	m.bridged = true
+	m.temporary = true
 	return m.nodes.Renew(pair)
 }

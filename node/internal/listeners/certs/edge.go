@@ -35,7 +35,8 @@ func IssueEdge(ca *transport.CA, id wire.NodeID, host string) (c EdgeCertificate
 	return c, errors.Join(err1, err2)
 }
 
-// RejoinAdvice says what to do with an edge whose certificate has expired. It cannot connect to renew it.
+// RejoinAdvice returns recovery instructions for an edge whose certificate has expired. Such an edge cannot connect to
+// renew the certificate.
 func RejoinAdvice(edge wire.NodeID) string {
 	return fmt.Sprintf(`run "quorate node remove %s", delete the edge's directory, and join again under a new name, with a token from "quorate cluster join-token --role edge"`, edge)
 }
@@ -52,8 +53,9 @@ func (m *Manager) EdgeExpired() error {
 	return nil
 }
 
-// RenewEdge replaces an edge's certificates with those from fetch whenever they are due, until ctx is
-// done. [Manager.Run] then loads them. It leaves the same files alone as a node with the CA's key does.
+// RenewEdge replaces an edge's certificates with those from fetch whenever they are due, until ctx is done.
+// [Manager.Run] then loads them. As on a storage node, a certificate is not replaced if another CA signed it or if its
+// key is in a separate file.
 func (m *Manager) RenewEdge(ctx context.Context, fetch func(context.Context) (EdgeCertificates, error)) error {
 	if m.clock != nil {
 		select {

@@ -22,7 +22,7 @@ const (
 
 const (
 	day = 24 * time.Hour
-	// warnBefore is how long before its expiry a certificate is first warned of.
+	// warnBefore is how long before a certificate expires the first warning is logged.
 	warnBefore = 30 * day
 	// peerCheckInterval is how often a node checks the certificates of its peers.
 	peerCheckInterval = time.Hour
@@ -30,7 +30,7 @@ const (
 
 // Certificate describes a certificate for an operator.
 type Certificate struct {
-	For     string    `json:"for"` // "nodes" or "clients", to whom it is shown, or "authority" for the CA
+	For     string    `json:"for"` // "nodes" or "clients" for the peers that it is presented to, or "authority" for the CA
 	Subject string    `json:"subject"`
 	Issuer  string    `json:"issuer"`
 	Ends    time.Time `json:"ends"` // the earliest expiry in its chain

@@ -50,7 +50,7 @@ func (m *Manager) issue() error {
 		return nil
 	}
 	if _, err := os.Stat(m.opts.Files.Authority); errors.Is(err, fs.ErrNotExist) {
-		return nil // as after a restart: no key is written into a directory that was wiped
+		return nil // the CA file was deleted: behave as after a restart, and write no key into a wiped directory
 	}
 	root := m.ca.Pair().Leaf
 	return errors.Join(
@@ -66,7 +66,7 @@ func (m *Manager) renew(path string, root *x509.Certificate, issue func(hosts []
 			return nil //nolint:nilerr // load reports what is wrong with the file
 		}
 		if m.now().Before(root.NotBefore) {
-			return nil // peers accept the old certificate, but none that is older than its CA
+			return nil // peers accept the old certificate, but would reject a new one dated before its CA
 		}
 		hosts = append(hosts, old.Leaf.DNSNames...)
 		for _, ip := range old.Leaf.IPAddresses {

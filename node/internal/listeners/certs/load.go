@@ -23,7 +23,7 @@ type Files struct {
 	Authority string // the CA's certificate and key; may be empty
 }
 
-// Validate reports whether a required path is empty.
+// Validate returns an error if a required path is empty.
 func (f Files) Validate() error {
 	if f.CA == "" || f.Node == "" || f.Client == "" {
 		return errors.New("tls.ca, tls.node and tls.client are required: only HTTP on loopback works without certificates")

@@ -32,27 +32,28 @@ type Options struct {
 	Hosts  []string
 	Wall   clock.Wall
 	Logger *slog.Logger
-	// AwaitClock renews nothing for its age until the clock of [Manager.UseClock] knows the time.
+	// AwaitClock postpones renewals based on age until the clock passed to [Manager.UseClock] has learned the cluster's
+	// time.
 	AwaitClock bool
 }
 
 // Manager holds a node's current certificates.
 type Manager struct {
-	opts     Options
-	logger   *slog.Logger
-	system   clock.Wall
-	clock    Clock         // nil before UseClock
-	bridged  bool          // nodes has the certificate of [Manager.bridge]; owned by Run
-	ca       *transport.CA // nil if the node does not have the CA's key
-	nodes    *transport.Credentials
-	clients  atomic.Pointer[transport.KeyPair]
-	own      atomic.Pointer[[]Certificate]
-	expiries expiryLog
-	reloads  chan struct{}     // holds a pending call of Reload
-	checksum [sha256.Size]byte // of the files as last read; owned by Run
+	opts      Options
+	logger    *slog.Logger
+	system    clock.Wall
+	clock     Clock         // nil before UseClock
+	temporary bool          // nodes holds the certificate from [Manager.useTemporaryCert]; owned by Run
+	ca        *transport.CA // nil if the node does not have the CA's key
+	nodes     *transport.Credentials
+	clients   atomic.Pointer[transport.KeyPair]
+	own       atomic.Pointer[[]Certificate]
+	expiries  expiryLog
+	reloads   chan struct{}     // holds a pending call of Reload
+	checksum  [sha256.Size]byte // of the files as last read; owned by Run
 }
 
-// Open loads the certificates. It reports whatever other nodes would refuse.
+// Open loads the certificates. It returns an error if other nodes would reject them.
 func Open(opts Options) (*Manager, error) {
 	m := &Manager{opts: opts, logger: opts.Logger, reloads: make(chan struct{}, 1), expiries: expiryLog{logger: opts.Logger}}
 	m.system, m.opts.Wall = opts.Wall, m.now
@@ -66,7 +67,7 @@ func Open(opts Options) (*Manager, error) {
 	m.nodes = credentials
 	m.use(b)
 	m.checksum = opts.Files.checksum()
-	return m, m.bridge(b.node)
+	return m, m.useTemporaryCert(b.node)
 }
 
 // NodeCredentials returns the credentials for connections between nodes. They are
@@ -116,7 +117,7 @@ func (m *Manager) Run(ctx context.Context) error {
 	}
 	for {
 		for _, own := range *m.own.Load() {
-			if learned == nil || m.ca == nil { // otherwise it may be about to be renewed
+			if learned == nil || m.ca == nil { // otherwise wait for the cluster's time: the certificate may be renewed then
 				m.expiries.check(m.opts.Node, own, m.opts.Wall())
 			}
 		}
@@ -134,25 +135,25 @@ func (m *Manager) Run(ctx context.Context) error {
 	}
 }
 
-// refresh renews what is due, and loads what has changed.
+// refresh renews the certificates that are due, and reloads the files if they have changed.
 func (m *Manager) refresh() {
 	if err := m.issue(); err != nil {
 		m.logger.Error("a certificate was not renewed", "error", err)
 	}
-	if sum := m.opts.Files.checksum(); sum != m.checksum || m.bridged && m.knowsTime() {
+	if sum := m.opts.Files.checksum(); sum != m.checksum || m.temporary && m.knowsTime() {
 		m.reload(sum)
 	}
 }
 
 // reload reads the files and uses them, or logs why it cannot.
 func (m *Manager) reload(sum [sha256.Size]byte) {
-	m.checksum, m.bridged = sum, false
+	m.checksum, m.temporary = sum, false
 	b, _, err := load(&m.opts)
 	if err == nil {
 		err = m.refuseExpired(b)
 	}
 	if err == nil {
-		err = errors.Join(m.nodes.Renew(b.node), m.bridge(b.node))
+		err = errors.Join(m.nodes.Renew(b.node), m.useTemporaryCert(b.node))
 	}
 	if err != nil {
 		m.logger.Error("the new certificates cannot be used: keeping the previous ones", "error", err)
@@ -177,7 +178,7 @@ func (m *Manager) refuseExpired(b bundle) error {
 	return errors.Join(errs...)
 }
 
-// use publishes the client-facing certificate and the descriptions of all.
+// use publishes the client-facing certificate and the descriptions of all certificates.
 func (m *Manager) use(b bundle) {
 	m.clients.Store(b.clients)
 	if leaf := b.clients.Leaf; len(leaf.DNSNames)+len(leaf.IPAddresses) == 0 {

@@ -15,7 +15,7 @@ import (
 const (
 	// ticketDays is the lifetime that crypto/tls gives a ticket.
 	ticketDays = 7
-	// maxTicketKeys bounds the cache of derived keys. It holds every day of 200 ACME names.
+	// maxTicketKeys bounds the cache of derived keys. That is enough for all valid days of 200 ACME domains.
 	maxTicketKeys = 2048
 	dayBytes      = 4
 )
@@ -23,11 +23,11 @@ const (
 // ShareTickets makes conf's TLS 1.3 sessions resumable on every node that presents the same certificate
 // for the name, and after a restart. conf must have its final GetCertificate.
 //
-// A ticket is | day, 4 | encrypted session |, and its key is derived from the day and the certificate's
-// private key. So nothing is distributed, and only a node that can already act as the server can read or
-// forge a ticket. Forward secrecy holds, because a resumed TLS 1.3 session has a new key exchange and
-// early data is refused. A TLS 1.2 ticket contains the session's own secret, so it keeps a random key that
-// never leaves the process.
+// A ticket is a 4-byte day number followed by the encrypted session. Its key is derived from the day and the
+// certificate's private key. So no keys are distributed, and only a node that can already act as the server can read or
+// forge a ticket. Forward secrecy holds, because a resumed TLS 1.3 session has a new key exchange and early data is
+// refused. A TLS 1.2 ticket contains the session's own secret, so it still uses a random key that never leaves the
+// process.
 func ShareTickets(conf *tls.Config, wall clock.Wall) *tls.Config {
 	t := &tickets{certificate: conf.GetCertificate, wall: wall, keys: map[ticketKeyID]*tls.Config{}}
 	conf.WrapSession, conf.UnwrapSession = t.wrap, t.unwrap
@@ -103,7 +103,7 @@ func (t *tickets) key(name string, onDay uint32) (*tls.Config, error) {
 	if len(t.keys) >= maxTicketKeys {
 		clear(t.keys)
 	}
-	if id.leaf != nil { // without it, two certificates would share a key
+	if id.leaf != nil { // without a leaf, different certificates would share one cache entry
 		t.keys[id] = key
 	}
 	return key, nil

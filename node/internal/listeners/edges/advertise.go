@@ -8,13 +8,13 @@ import (
 	"github.com/quorate/quorate/cluster"
 )
 
-// A client needs only a few edges to survive the loss of its own. So all clients are told of a new edge
-// only when fewer than enoughEdges of those that every client knows are running.
+// A client needs to know only a few edges to fail over. So a new edge is advertised to all clients only when fewer than
+// enoughEdges of the edges that every client already knows are running.
 const enoughEdges = 4
 
 // RunAdvertiser calls advertise when this edge's clients should learn the list of edges again.
 func (d *Directory) RunAdvertiser(ctx context.Context, advertise func([]cluster.Node)) error {
-	known := d.List(d.self, "") // listed at every sign-in since the last call
+	known := d.List(d.self, "") // the edges that every client knows: they have been in every list since the last advertise call
 	for clock.Sleep(ctx, reportInterval) == nil {
 		list := d.List(d.self, "")
 		known = slices.DeleteFunc(known, func(n cluster.Node) bool { return !slices.Contains(list, n) })

@@ -20,8 +20,8 @@ const (
 	// drainGrace is how long a drain waits for clients after the last one was asked to move.
 	drainGrace = 10 * time.Second
 
-	// An edge moves clients when it has had a fifth more than the mean of its zone, and at least
-	// minSurplus more, for surplusFor.
+	// An edge moves clients away once its load has been above its zone's mean for surplusFor. The surplus must be at
+	// least a fifth of the mean, and at least minSurplus clients.
 	minSurplus = 50
 	surplusFor = 30 * time.Second
 	// futileBackoff is the pause after a move that did not help, because the clients know only this edge.
@@ -35,7 +35,7 @@ type BalancerOptions struct {
 	// Clients counts the connections of both protocols.
 	Clients   func() int
 	Accepting func() bool
-	// Shed asks up to n more clients to move. With force, it also disconnects those that were asked in vain.
+	// Shed asks up to n more clients to move. With force, it also disconnects clients that ignored an earlier request.
 	Shed   func(n int, force bool)
 	Logger *slog.Logger
 }
@@ -46,12 +46,12 @@ type Balancer struct {
 	reporter reporter
 
 	drainBatch int // 0 unless the edge is draining
-	drainLeft  int // of the clients that it had at the start
+	drainLeft  int // how many of the clients present at the start of the drain have not been asked yet
 	drainEnd   time.Time
 
-	left, batch int       // of the surplus that is being moved
-	goal        int       // with more clients than this afterwards, the move was futile; 0 if none is to be judged
-	due         time.Time // when a lasting surplus is moved
+	left, batch int       // surplus clients still to move, and how many to move at a time
+	goal        int       // the last move failed if more clients than this remain; 0 if there is no move to check
+	due         time.Time // when to move clients if the surplus persists
 }
 
 // NewBalancer returns a balancer, and enters this edge in its own directory.
@@ -76,7 +76,7 @@ func (b *Balancer) Run(ctx context.Context) error {
 	return nil
 }
 
-// Report sends a report to the nodes that need it. It may be called beside Run, and does not block.
+// Report sends a report to the nodes that need it. It is safe to call concurrently with Run, and does not block.
 func (b *Balancer) Report(r Report) { b.reporter.report(r) }
 
 func batchFor(clients int) int { return min(clients/int(moveTime/moveInterval)+1, maxBatch) }
@@ -88,7 +88,8 @@ func (b *Balancer) drain(clients int) bool {
 		b.drainEnd = time.Now().Add(time.Duration(clients/b.drainBatch)*moveInterval + drainGrace)
 		b.opts.Logger.Info("the edge is draining", "clients", clients)
 	}
-	// Without another edge, clients are asked only once: those that come now have nowhere else to go.
+	// If there is no other edge, ask only as many clients as there were at the start. Clients that connect later have
+	// nowhere else to go.
 	if _, elsewhere := b.opts.Directory.Other(b.opts.Directory.self, ""); (elsewhere || b.drainLeft > 0) && !mutant.On(mutant.DrainKeepsClients) {
 		b.opts.Shed(b.drainBatch, elsewhere)
 		b.drainLeft = max(0, b.drainLeft-b.drainBatch)

@@ -16,19 +16,19 @@ import (
 )
 
 const (
-	// missedReports is for how many intervals an edge counts as running after a report.
+	// missedReports is the number of report intervals after which a silent edge no longer counts as running.
 	missedReports = 3
-	// forgetAfter is how long clients are still told of a silent edge. It may be restarting, and
-	// released clients learn of edges only when they sign in.
+	// forgetAfter is how long a silent edge stays in the list sent to clients. The edge may be restarting, and already
+	// released client versions receive the list only when they sign in.
 	forgetAfter = 10 * time.Minute
 )
 
-// Report is what an edge tells all nodes. Edges are not in the gossip.
+// Report is the load and state that an edge sends to all nodes. Edges do not take part in gossip.
 type Report struct {
 	Clients   int  `json:"clients"`
 	Accepting bool `json:"accepting,omitempty"` // it is neither stopping nor isolated
 	Drained   bool `json:"drained,omitempty"`   // it is draining, and has moved the clients that it can
-	// Interval is when an unchanged report is repeated, if that is not after reportInterval.
+	// Interval is the time until an unchanged report is repeated. Zero means reportInterval.
 	Interval time.Duration `json:"interval,omitempty"`
 }
 
@@ -40,7 +40,7 @@ type received struct {
 	at time.Time
 }
 
-// Directory knows the load of the edges, and chooses among them for clients.
+// Directory tracks the load of the edges, and chooses edges for clients.
 type Directory struct {
 	self  wire.NodeID
 	table func() *cluster.Table
@@ -96,7 +96,7 @@ func (d *Directory) Accepting(id wire.NodeID) bool {
 	return running && r.Accepting
 }
 
-// last treats an edge that has never reported as one that has just fallen silent.
+// last returns an edge's latest report. An edge that has never reported is treated as if it had just stopped reporting.
 func (d *Directory) last(id wire.NodeID) received {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -118,9 +118,9 @@ func (d *Directory) Moving(id wire.NodeID) int {
 type tier int
 
 const (
-	nearby tier = iota // it accepts clients, in the zone of this edge
-	remote             // it accepts clients
-	silent             // it may be this node that is cut off
+	nearby tier = iota // accepts clients, and is in the same zone as the client's edge
+	remote             // accepts clients, but is not nearby
+	silent             // has no current report, perhaps only because this node is partitioned from it
 	refusing
 )
 
@@ -131,8 +131,8 @@ type candidate struct {
 	clients int
 }
 
-// candidates returns the edges that are neither draining nor long gone, best first for a client of the node at.
-// They serve the app or, without one, all apps that at serves.
+// candidates returns the edges for a client that is connected to node at, best first. It omits draining edges and those
+// silent for longer than forgetAfter. Each candidate serves app or, if app is empty, every app that node at serves.
 func (d *Directory) candidates(at wire.NodeID, app wire.AppID) (all []candidate) {
 	table := d.table()
 	own, onEdge := table.Edge(at)
@@ -160,8 +160,9 @@ func (d *Directory) candidates(at wire.NodeID, app wire.AppID) (all []candidate)
 	return all
 }
 
-// List returns the edges that an app's clients at a node should know, best first. The app may be empty. The list is
-// empty if they should use the storage nodes: there is no edge, or they have reached a storage node and no edge is running.
+// List returns the edges to advertise to an app's clients on node at, best first. The app may be empty. An empty list
+// means that the clients should use the storage nodes. That happens if there is no edge, or if at is a storage node and
+// no edge is accepting clients.
 func (d *Directory) List(at wire.NodeID, app wire.AppID) (nodes []cluster.Node) {
 	all := d.candidates(at, app)
 	if len(all) == 0 || all[0].tier >= silent && !d.table().IsEdge(at) && !mutant.On(mutant.DeadEdgesListed) {

@@ -27,14 +27,14 @@ import (
 
 const (
 	retryDelay = 100 * time.Millisecond
-	// freshTimeout is how long a starting edge insists on a current table. Without a quorum it then
-	// takes what a storage node has, as that node itself does.
+	// freshTimeout is how long a starting edge waits for an up-to-date table. If the meta group has no quorum, the edge
+	// then accepts a storage node's possibly stale copy, as that node itself does.
 	freshTimeout = 5 * time.Second
 	// announceInterval is how often an edge tries to correct its entry in the table.
 	announceInterval = 5 * time.Second
 )
 
-// ErrRemoved ends an edge that is no longer a member.
+// ErrRemoved stops an edge that is no longer a member of the cluster.
 var ErrRemoved = errors.New(identity.WasRemoved + " from the cluster: delete its directory, and join again under a new name")
 
 // FollowerOptions are the dependencies of a [Follower].
@@ -42,15 +42,15 @@ type FollowerOptions struct {
 	Self   cluster.Node
 	Mirror *cluster.Mirror
 	Mux    *mux.Mux
-	// Storage lists the storage nodes, also before there is a table.
+	// Storage lists the storage nodes. It must work before the first table arrives.
 	Storage func() []wire.NodeID
 	Wait    *startup.Wait
 	Logger  *slog.Logger
-	// Certs explain a refused connection. They may be nil.
+	// Certs is used to explain a connection that was refused because of an expired certificate. It may be nil.
 	Certs *certs.Manager
 }
 
-// Follower keeps an edge's table current. It asks the storage nodes in turn.
+// Follower keeps an edge's table current. It polls the storage nodes in round-robin order.
 type Follower struct {
 	*cluster.Mirror
 
@@ -105,7 +105,7 @@ func (f *Follower) tryStart(ctx context.Context) (Secrets, error) {
 	return secrets, err
 }
 
-// Secrets asks again for what Start returned, which may have been withheld.
+// Secrets fetches the secrets again, for example because they were withheld from Start.
 func (f *Follower) Secrets(ctx context.Context) (Secrets, error) { return f.hello(ctx, f.next()) }
 
 func (f *Follower) hello(ctx context.Context, to wire.NodeID) (Secrets, error) {
@@ -118,7 +118,7 @@ func (f *Follower) Run(ctx context.Context) error {
 	logged, announced := rate.Sometimes{Interval: time.Minute}, rate.Sometimes{Interval: announceInterval}
 	for ctx.Err() == nil {
 		to := f.next()
-		linked := f.opts.Mux.Linked(to) // a call without a link holds one of the few slots for new connections
+		linked := f.opts.Mux.Linked(to) // a long poll without a link would occupy one of the few slots for new connections
 		err := f.fetch(ctx, to, tableRequest{Wait: linked})
 		switch code := wire.CodeOf(err); {
 		case code == wire.CodeGone:
@@ -136,13 +136,14 @@ func (f *Follower) Run(ctx context.Context) error {
 	return nil
 }
 
-// misannounced reports whether a copy of this edge has announced other addresses, or an older version, before it was turned away.
+// misannounced reports whether the table has the wrong addresses or zone for this edge, or an older format level. A
+// duplicate of this edge may have announced those before it was rejected.
 func (f *Follower) misannounced() bool {
 	e, ok := f.Table().Edge(f.opts.Self.ID)
 	return ok && (e.Addresses != f.opts.Self.Addresses || e.Zone != f.opts.Self.Zone || e.FormatMax < cluster.FormatLevel)
 }
 
-// Refresh is as [cluster.Meta.Refresh].
+// Refresh is the edge's equivalent of [cluster.Meta.Refresh].
 func (f *Follower) Refresh(ctx context.Context) error {
 	for {
 		if err := f.fetch(ctx, f.next(), tableRequest{Fresh: true}); err == nil || clock.Sleep(ctx, retryDelay) != nil {
@@ -151,7 +152,7 @@ func (f *Follower) Refresh(ctx context.Context) error {
 	}
 }
 
-// Certificates has a storage node issue new certificates.
+// Certificates requests new certificates from a storage node.
 func (f *Follower) Certificates(ctx context.Context) (issued certs.EdgeCertificates, err error) {
 	for _, to := range f.opts.Storage() {
 		if issued, err = peer.Call[certs.EdgeCertificates](ctx, f.call, to, route.MethodEdgeCerts, nil); err == nil {
@@ -171,7 +172,8 @@ func (f *Follower) fetch(ctx context.Context, to wire.NodeID, r tableRequest) er
 	return f.Install(encoded)
 }
 
-// call also works without a link, which a removed edge does not get.
+// call sends an RPC to a storage node. It also works without an established link, because a removed edge is refused
+// one.
 func (f *Follower) call(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error) {
 	timeout := propose.Timeout
 	if !f.opts.Mux.Linked(to) {
@@ -182,7 +184,8 @@ func (f *Follower) call(ctx context.Context, to wire.NodeID, method uint8, body 
 	return f.opts.Mux.Visit(ctx, to, method, body)
 }
 
-// next returns the next storage node with a link, or the next of all if none has one.
+// next returns the next connected storage node in round-robin order. If none is connected, it rotates through all of
+// them.
 func (f *Follower) next() wire.NodeID {
 	all := f.opts.Storage()
 	if linked := slices.DeleteFunc(slices.Clone(all), func(id wire.NodeID) bool { return !f.opts.Mux.Connect(id).Connected }); len(linked) > 0 {

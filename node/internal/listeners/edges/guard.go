@@ -12,19 +12,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ErrKeyless refuses what only an edge with keys may do. It is not final, because the edge may not know of
-// the switch yet, and its clients should retry.
+// ErrKeyless rejects a request that only an edge with keys may make. The error is retryable, because the edge may not
+// have learned yet that it became keyless, and its clients should try again.
 var ErrKeyless = wire.Errorf(wire.CodeUnavailable, "", "the edge has no keys, and must tunnel its clients to a storage node")
 
 // Guard decides which RPCs of edge nodes are served.
 type Guard struct {
-	// Methods also has the RPCs that this node does not serve, so that all nodes refuse the same ones.
+	// Methods also includes the RPCs that this node does not serve, so that all nodes refuse the same ones.
 	Methods peer.Table
 	Table   func() *cluster.Table
-	Changed func() <-chan struct{} // as [cluster.Meta.Changed]
-	// IsEdge must not rely on the table alone, which may be older than the caller.
+	Changed func() <-chan struct{} // see [cluster.Meta.Changed]
+	// IsEdge must not rely on the table alone, because the caller may have joined after this node's last table update.
 	IsEdge func(wire.NodeID) bool
-	// ForbidsQuery reports whether only storage nodes may send the queries with a number.
+	// ForbidsQuery reports whether a query type, given by its number, is reserved for storage nodes.
 	ForbidsQuery func(number byte) bool
 }
 
@@ -63,7 +63,7 @@ func (g Guard) inspect(method uint8, body []byte) (app wire.AppID, forbidden boo
 	}
 }
 
-// Watch wraps the handler of a method's streams. It ends those of an edge that loses its keys while they are open.
+// Watch wraps a method's stream handler. It closes an edge's open stream when that edge becomes keyless.
 func (g Guard) Watch(method uint8, serve peer.StreamHandler) peer.StreamHandler {
 	if g.Methods[method].Callers == peer.AllNodes {
 		return serve
@@ -91,8 +91,9 @@ func (g Guard) Watch(method uint8, serve peer.StreamHandler) peer.StreamHandler 
 	}
 }
 
-// checkAppOpen refuses commands for an app that is closed or gone. Deletions and restores wait until
-// all storage nodes know that it is closed, but not for edges, which may be paused or cut off.
+// checkAppOpen refuses commands for an app that is closed or deleted. A deletion or restore waits until all storage
+// nodes have seen the app close. It does not wait for edges, which may be paused or partitioned, so their commands must
+// be checked here.
 func checkAppOpen(table *cluster.Table, app wire.AppID) error {
 	switch _, open := table.App(app); {
 	case open, app == "":

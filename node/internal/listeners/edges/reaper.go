@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Reaper removes edges that stay down. Those that an orchestrator has replaced would otherwise
-// hold back the next format level, and use up the limit of edges.
+// Reaper removes edges that stay down. Otherwise, edges that an orchestrator has replaced would block the upgrade to
+// the next format level, and count against the limit on edges.
 type Reaper struct {
 	Meta      *cluster.Meta
 	Directory *Directory
@@ -20,8 +20,8 @@ type Reaper struct {
 	Logger    *slog.Logger
 }
 
-// Run works until ctx is done. It counts only the rounds in which this node leads the meta group, so
-// time for which it was itself paused or cut off is not held against an edge.
+// Run removes dead edges until ctx is done. It counts downtime only in rounds in which this node leads the meta group,
+// so an edge is not removed because this node was paused or partitioned.
 func (r *Reaper) Run(ctx context.Context) error {
 	var down map[wire.NodeID]time.Duration
 	for clock.Sleep(ctx, reportInterval) == nil {

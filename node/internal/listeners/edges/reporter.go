@@ -12,14 +12,15 @@ import (
 
 const (
 	reportInterval = time.Second
-	// peersPerReport is for how many nodes the interval of unchanged reports grows by reportInterval.
+	// peersPerReport scales the interval between unchanged reports with the cluster's size: one reportInterval for
+	// every peersPerReport nodes.
 	peersPerReport = 10
-	// A number of clients has changed when it differs by a twentieth, and by at least minChange.
+	// The client count is considered changed when it differs by at least 5%, and by at least minChange.
 	minChange = 10
 )
 
-// reporter sends an edge's reports. A change goes to all nodes within a second. In a large cluster the
-// same report is repeated less often, and nodes learn from their links that the edge has died.
+// reporter sends an edge's reports. A change reaches all nodes within a second. In a large cluster an unchanged report
+// is repeated less often, and nodes detect a dead edge by its broken link instead.
 type reporter struct {
 	directory *Directory
 	peers     peer.Caller

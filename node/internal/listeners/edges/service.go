@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// longPoll is how long a storage node holds a request for a newer table. The edge then asks the next
-// one, so a node that is cut off from the meta group delays a change by no more than this.
+// longPoll is how long a storage node holds a request for a newer table. The edge then polls the next node, so a node
+// that is partitioned from the meta group delays a change by no more than this.
 const longPoll = time.Second
 
 // hello is the request of [route.MethodEdgeHello].
@@ -27,7 +27,7 @@ type hello struct {
 // Secrets is the response to a hello: the configuration that an edge must not have on its disk.
 type Secrets struct {
 	Bucket files.S3Options `json:"bucket"`
-	// Withheld says that the edge is keyless, and has got nothing.
+	// Withheld is true if the edge is keyless, and was therefore sent no secrets.
 	Withheld bool `json:"withheld,omitempty"`
 }
 
@@ -80,7 +80,7 @@ func (s *Service) Table(ctx context.Context, from wire.NodeID, body []byte) ([]b
 		}
 	}
 	if r.Wait {
-		_ = s.Meta.Wait(ctx, r.After+1) // then there is nothing new
+		_ = s.Meta.Wait(ctx, r.After+1) // a timeout only means that nothing has changed
 	}
 	table := s.Meta.Table()
 	if table.Index() <= r.After || table.EdgeRemoved(from) { // it may have been removed while it waited

@@ -1,5 +1,5 @@
-// Package edgescope marks the context of a sign-in or an HTTP request that a keyless edge has tunneled
-// to this node. Whatever finds an app for such a caller must treat those outside the scope as unknown.
+// Package edgescope marks the context of a sign-in or an HTTP request that a keyless edge has tunneled to this node.
+// Code that looks up an app for such a caller must treat apps outside the scope as unknown.
 package edgescope
 
 import (

@@ -1,7 +1,7 @@
-// Package handover has what a tunnel, the LeanMessage frontend and the session registry share to move a
-// connection's sessions to another storage node, while its client stays connected to a keyless edge.
+// Package handover moves a connection's sessions to another storage node while the client stays connected to a keyless
+// edge. It holds the types that the tunnel, the LeanMessage frontend and the session registry share for this.
 //
-// The sessions' state travels through the edge, which is not trusted. So it is signed with the app's master key.
+// The session state travels through the edge, which is not trusted, so it is signed with the app's master key.
 package handover
 
 import (
@@ -15,22 +15,25 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ErrPaused is the result of the read behind the last frame for this node. [Conn.HandOver] should follow.
+// ErrPaused is returned by a read once the edge has sent its last frame to this node. The caller should then call
+// [Conn.HandOver].
 var ErrPaused = errors.New("handover: the edge holds the client's frames for another node")
 
 // Conn is a tunneled connection, as its frontend sees it.
 type Conn interface {
-	// SetIdle sets what reports that the client waits for no response. Call it before the first read.
+	// SetIdle sets a function that reports whether the client has no request in flight. Call it before the first read.
 	SetIdle(idle func() bool)
-	// Leaving reports whether the node is moving its tunnels, so that the client need not be sent away.
+	// Leaving reports whether the node is moving its tunnels to other nodes. If so, the client need not be
+	// disconnected.
 	Leaving() bool
 	// Inherited returns the state from the previous node, or nil for a new connection. Call it before the first read.
 	Inherited() ([]byte, error)
-	// HandOver sends the state behind all that was written, and reports whether another node has resumed it.
+	// HandOver sends the state after all frames written so far, and reports whether another node has resumed the
+	// connection.
 	HandOver(state []byte) bool
 }
 
-// Registry records sessions that move. Neither method calls a hook or reports a loss.
+// Registry records sessions that move between nodes. Neither method calls a hook or reports a session as lost.
 type Registry[Session any] interface {
 	// MovedIn adds a session that another node has run so far.
 	MovedIn(s Session)
@@ -38,10 +41,11 @@ type Registry[Session any] interface {
 	MovedOut(s Session)
 }
 
-// NextName returns a session's name on its next node. It differs, so that the loss of the previous node releases nothing.
+// NextName returns the name that a session gets on its next node. The name changes, so that cleanup after a failure of
+// the previous node does not release the moved session.
 func NextName(name string) string { return FirstName(name) + "." + rand.Text()[:12] }
 
-// FirstName returns the name with which a session has opened.
+// FirstName returns a session's original name, from before any handover.
 func FirstName(name string) string {
 	first, _, _ := strings.Cut(name, ".")
 	return first
@@ -60,7 +64,7 @@ func Sign(app wire.AppID, masterKey string, body []byte) []byte {
 	return append(bin.AppendString(bin.AppendString(nil, app), signature(app, masterKey, body)), body...)
 }
 
-// Decode splits what Sign has encoded. [Signed.Verify] refuses the result of any other input.
+// Decode parses the output of Sign. If the input is anything else, [Signed.Verify] rejects the result.
 func Decode(encoded []byte) Signed {
 	r := bin.NewReader(encoded)
 	return Signed{App: wire.AppID(r.String()), signature: r.Bytes(), body: r.Rest()}
@@ -76,7 +80,8 @@ func (s Signed) Verify(masterKeys []string) (body []byte, ok bool) {
 	return nil, false
 }
 
-// signature has a prefix that no token begins with. Raise its number if older nodes would misread the body.
+// signature computes the HMAC of a body. The input has a prefix that no token begins with, so the result cannot serve
+// as a token's signature. Increase the version in the prefix if older nodes would misread the body.
 func signature(app wire.AppID, masterKey string, body []byte) []byte {
 	mac := hmac.New(sha256.New, []byte(masterKey))
 	mac.Write(bin.AppendString([]byte("\x00handover 1"), app))

@@ -5,6 +5,6 @@
 // [Router] sends the rest to LeanCloud's REST API, to an app's file domain or to
 // the node's own routes.
 //
-// A panic in a handler ends only its request. An error that arises outside an API's handlers,
-// such as a panic or an unknown route, has the form of that API: see [WriteError].
+// A panic in a handler ends only its request. An error that arises outside an API's handlers, such as a panic or an
+// unknown route, is written in that API's error format: see [WriteError].
 package httpfront

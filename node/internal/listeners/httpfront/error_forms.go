@@ -13,11 +13,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// LeanCloud's codes for errors that have none of their own.
+// LeanCloud's generic error codes, for errors without a specific one.
 const leanOther, leanInternal = 1, 4200
 
-// IsNative reports whether a path belongs to Quorate's own APIs, whose error codes are names. All other
-// paths get numbers, as LeanCloud's SDKs expect: any of them may be a file under an app's domain.
+// IsNative reports whether a path belongs to Quorate's own APIs, whose error codes are strings. All other paths get
+// numeric codes, as LeanCloud's SDKs expect, because any such path may be a file under an app's domain.
 func IsNative(path string) bool {
 	switch path = strings.TrimLeft(path, "/"); path {
 	case "", "livez", "readyz", "healthz", "v1":
@@ -34,8 +34,8 @@ func WriteError(rw http.ResponseWriter, r *http.Request, status int, text string
 	writeError(rw, r, status, map[string]any{"error": text})
 }
 
-// NotServing answers a request that the node has not begun, so that any node may be sent it again.
-// The field "status" is what probes read.
+// NotServing responds with 503 to a request that the node has not started to process, so the client can safely retry it
+// on any node. Health probes read the field "status".
 func NotServing(rw http.ResponseWriter, r *http.Request, text string) {
 	if Preflight(rw, r) {
 		return
@@ -45,8 +45,8 @@ func NotServing(rw http.ResponseWriter, r *http.Request, text string) {
 	writeError(rw, r, http.StatusServiceUnavailable, map[string]any{"error": text, "status": text})
 }
 
-// Preflight answers a browser's CORS preflight, and reports whether the request was one. A node that
-// cannot serve must still pass it, or the page never sees the error of the request itself.
+// Preflight answers a browser's CORS preflight, and reports whether the request was one. The preflight must succeed
+// even on a node that cannot serve, or the page never sees the error of the actual request.
 func Preflight(rw http.ResponseWriter, r *http.Request) bool {
 	if r.Method != http.MethodOptions || r.Header.Get("Access-Control-Request-Method") == "" || !forWebPages(r.URL.Path) {
 		return false
@@ -77,29 +77,33 @@ func writeError(rw http.ResponseWriter, r *http.Request, status int, body map[st
 	httpjson.Write(rw, status, body)
 }
 
-// ExplainErrors has requests fail fast while the node is isolated, and completes two kinds of error
-// that next cannot. A 503 of an isolated node gets that reason, whichever step has failed. The errors that
-// package http writes itself, such as for a range outside a file, get the form of their API.
+// ExplainErrors makes requests fail fast while the node is isolated. It also improves two kinds of error response from
+// next:
+//
+//   - While the node is isolated, the reason is appended to every 503, whichever step failed.
+//   - Errors that package http writes itself, such as for a range outside a file, are rewritten in the format of their
+//     API.
 func ExplainErrors(quorums failfast.Quorums, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		next.ServeHTTP(&errorWriter{ResponseWriter: rw, request: r, quorums: quorums}, r.WithContext(failfast.With(r.Context(), quorums)))
 	})
 }
 
-// errorWriter buffers nothing, because the node's handlers write an error in one piece.
+// errorWriter rewrites error responses. It needs no buffer, because the node's handlers write an error with a single
+// Write.
 type errorWriter struct {
 	http.ResponseWriter
 
 	request  *http.Request
 	quorums  failfast.Quorums
 	replaced bool   // the handler's body is discarded
-	reason   string // is added to the next write
+	reason   string // appended to the error in the next write
 }
 
 // WriteHeader implements http.ResponseWriter.
 func (w *errorWriter) WriteHeader(status int) {
 	h := w.Header()
-	bare := status == http.StatusPreconditionFailed && h.Get("ETag") != "" // it has the headers of the file, and no body
+	bare := status == http.StatusPreconditionFailed && h.Get("ETag") != "" // package http sends this with the file's headers and no body
 	if bare || status >= http.StatusBadRequest && strings.HasPrefix(h.Get("Content-Type"), "text/plain") {
 		w.replaced = true
 		h.Del("Content-Length")
@@ -141,6 +145,6 @@ func withReason(body []byte, reason string) []byte {
 		return body
 	}
 	fields["error"], _ = json.Marshal(text + " (" + reason + ")") // strings always encode
-	body, _ = json.Marshal(fields)                                // they were decoded
+	body, _ = json.Marshal(fields)                                // cannot fail: the fields were just decoded
 	return append(body, '\n')
 }

@@ -12,18 +12,18 @@ import (
 // maxStartupWait is the longest that a node usually takes to start.
 const maxStartupWait = 8 * time.Second
 
-// StartupGate answers HTTP requests from before the node serves.
+// StartupGate handles the HTTP requests that arrive before the node is ready.
 //
-// Until then, requests get the startup handler's response. Those of LeanCloud's SDKs
-// and back ends first wait for the node, for up to maxStartupWait. They come through
-// load balancers that check only the port. An SDK queries its missed notifications only
-// once, and some never reconnect if their first connection fails.
+// Those requests get the startup handler's response. Requests from LeanCloud's SDKs and back ends first wait up to
+// maxStartupWait for the node, because they come through load balancers that check only the port. Failing them is
+// costly: an SDK queries its missed notifications only once, and some SDKs never reconnect if their first connection
+// fails.
 type StartupGate struct {
 	handler atomic.Pointer[http.Handler]
 	opened  chan struct{}
 }
 
-// NewStartupGate returns a gate that answers with starting.
+// NewStartupGate returns a gate that sends requests to the handler starting until it is opened.
 func NewStartupGate(starting http.Handler) *StartupGate {
 	g := &StartupGate{opened: make(chan struct{})}
 	g.handler.Store(&starting)

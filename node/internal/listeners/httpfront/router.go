@@ -18,8 +18,8 @@ type Router struct {
 	logger     *slog.Logger
 }
 
-// NewRouter returns a router. fileDomain returns the app that serves its files under
-// a host name, or "". On such a host, rest also gets all requests that own has no route for.
+// NewRouter returns a router. fileDomain returns the app that serves its files under a host name, or "". On such a
+// host, requests that match no route in own also go to the REST handler.
 func NewRouter(rest http.Handler, own *http.ServeMux, fileDomain func(host string) wire.AppID, logger *slog.Logger) *Router {
 	return &Router{rest: rest, own: own, fileDomain: fileDomain, logger: logger}
 }
@@ -59,8 +59,8 @@ func (f *Router) route(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// isFile reports whether a request without a route is for a file. The key of one may begin with "v1/",
-// but an app may also call the APIs under its file domain.
+// isFile reports whether a request without a route is for a file. The path alone does not decide: a file's key may
+// begin with "v1/", and an app may also call the APIs under its file domain.
 func (f *Router) isFile(r *http.Request) bool {
 	reads := r.Method == http.MethodGet || r.Method == http.MethodHead || r.Method == http.MethodOptions
 	return (reads || !IsNative(r.URL.Path)) && !WrongMethod(f.own, r) && f.fileDomain((&url.URL{Host: r.Host}).Hostname()) != ""

@@ -10,20 +10,21 @@ import (
 )
 
 const (
-	// maxSpareSockets bounds the connections beyond the limit. They come out of the stores' reserve.
+	// maxSpareSockets caps the connections accepted beyond the client limit. They use file descriptors that are
+	// reserved for the stores.
 	maxSpareSockets = 256
 	spareLifetime   = 3 * time.Second
 )
 
 type spareKey struct{}
 
-// LimitClients returns the limit for the listeners of a server with at most so many clients. A few
-// more connections get one request each, so that a supervisor does not take a full node for a dead
-// one: /livez is served, and all else refused. full is called for each connection beyond most.
-func LimitClients(server *http.Server, most int, full func()) *transport.SocketLimit {
-	limit := transport.NewSocketLimit(most+min(1+most/16, maxSpareSockets), full)
+// LimitClients limits a server to maxClients connections, and returns the limit for its listeners. A few spare
+// connections get one request each, so that a supervisor does not mistake a full node for a dead one. On those, /livez
+// is served and everything else is refused. full is called for each connection beyond maxClients.
+func LimitClients(server *http.Server, maxClients int, full func()) *transport.SocketLimit {
+	limit := transport.NewSocketLimit(maxClients+min(1+maxClients/16, maxSpareSockets), full)
 	server.ConnContext = func(ctx context.Context, conn net.Conn) context.Context {
-		if limit.Open() <= most {
+		if limit.Open() <= maxClients {
 			return ctx
 		}
 		full()

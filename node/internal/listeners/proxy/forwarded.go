@@ -15,11 +15,11 @@ const (
 	forwardedProto = "X-Forwarded-Proto"
 )
 
-// Handler sets a request's RemoteAddr and Host from the headers of a trusted proxy, and removes
-// those headers from other requests. X-Forwarded-For then has only the client, or is absent if a
-// proxy has not named one. refuse answers a request whose headers are malformed.
+// Handler sets a request's RemoteAddr and Host from the X-Forwarded headers of a trusted proxy, and discards those
+// headers on other requests. Afterwards X-Forwarded-For holds only the client's address, or is absent if a trusted
+// proxy sent none. refuse responds to a request whose headers are malformed.
 //
-// With no trusted address it changes nothing, so that released deployments behave as before.
+// If no address is trusted, Handler changes nothing, for compatibility with existing deployments.
 func (t Trusted) Handler(next http.Handler, refuse func(w http.ResponseWriter, r *http.Request, status int, text string)) http.Handler {
 	if len(t) == 0 {
 		return next
@@ -37,7 +37,8 @@ func (t Trusted) Handler(next http.Handler, refuse func(w http.ResponseWriter, r
 	})
 }
 
-// applyClient takes the last address that is no proxy's. The client may have written all before it.
+// applyClient takes the last address in X-Forwarded-For that is not a trusted proxy. The client may have forged any
+// entry before it.
 func (t Trusted) applyClient(r *http.Request) error {
 	hops := strings.FieldsFunc(strings.Join(r.Header.Values(forwardedFor), ","), func(c rune) bool { return c == ',' || c == ' ' || c == '\t' })
 	for _, hop := range slices.Backward(hops) {

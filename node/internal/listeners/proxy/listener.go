@@ -17,7 +17,7 @@ import (
 
 const (
 	headerTimeout = 10 * time.Second
-	// headerBuffer holds the longest header of version 1.
+	// headerBuffer fits the longest header of PROXY protocol version 1.
 	headerBuffer = 256
 )
 
@@ -98,7 +98,7 @@ func (l *listener) admit(ctx context.Context, raw net.Conn) {
 	_ = raw.Close()
 }
 
-// errNoData is what a TCP health check leads to.
+// errNoData means that a connection ended before its first byte, as a TCP health check does.
 var errNoData = errors.New("the connection sent nothing")
 
 func (l *listener) readHeader(raw net.Conn) (net.Conn, error) {
@@ -116,7 +116,7 @@ func (l *listener) readHeader(raw net.Conn) (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	if client, _, ok := header.TCPAddrs(); ok && header.Command.IsProxy() { // otherwise the proxy speaks for itself
+	if client, _, ok := header.TCPAddrs(); ok && header.Command.IsProxy() { // otherwise the connection is the proxy's own, such as a health check
 		conn.client = client
 	}
 	return conn, raw.SetReadDeadline(time.Time{})

@@ -1,5 +1,5 @@
-// Package proxy finds a client's address behind proxies and load balancers, from the PROXY
-// protocol and the X-Forwarded headers. It believes only trusted addresses.
+// Package proxy finds a client's address behind proxies and load balancers, from the PROXY protocol and the X-Forwarded
+// headers. It accepts this information only from trusted addresses.
 package proxy
 
 import (
@@ -17,7 +17,7 @@ func ParseTrusted(entries []string) (Trusted, error) {
 	var t Trusted
 	for _, entry := range entries {
 		network, err := netip.ParsePrefix(entry)
-		if address, notOne := netip.ParseAddr(entry); notOne == nil {
+		if address, addrErr := netip.ParseAddr(entry); addrErr == nil {
 			network, err = address.Prefix(address.BitLen())
 		}
 		switch {
@@ -37,7 +37,8 @@ func (t Trusted) IsProxy(remote string) bool {
 	return slices.ContainsFunc(t, func(network netip.Prefix) bool { return network.Contains(address) })
 }
 
-// parseAddress drops the port that some proxies add. It returns the zero value for anything else than an address.
+// parseAddress parses an IP address, and drops the port that some proxies add. It returns the zero value if text is not
+// an address.
 func parseAddress(text string) netip.Addr {
 	withPort, err := netip.ParseAddrPort(text)
 	address := withPort.Addr()

@@ -19,7 +19,7 @@ const moveTimeout = 5 * time.Second
 type ClientOptions struct {
 	Mux   *mux.Mux
 	Table func() *cluster.Table
-	// Tasks must end after the listeners for clients.
+	// Tasks must outlive the listeners for clients.
 	Tasks *tasks.Scope
 }
 
@@ -30,9 +30,9 @@ type Client struct {
 	mu       sync.Mutex
 	sessions map[uint64]*session // by id
 	lastID   uint64
-	load     map[wire.NodeID]int       // how many of them each storage node has
-	native   int                       // how many are native and signed in
-	slow     map[wire.NodeID]time.Time // until when a storage node is tried after the others
+	load     map[wire.NodeID]int       // number of sessions on each storage node
+	native   int                       // number of signed-in native sessions
+	slow     map[wire.NodeID]time.Time // storage nodes that are tried after the others, and until when
 	stopping bool
 	closed   bool
 }
@@ -42,7 +42,7 @@ func NewClient(opts ClientOptions) *Client {
 	return &Client{opts: opts, sessions: map[uint64]*session{}, load: map[wire.NodeID]int{}, slow: map[wire.NodeID]time.Time{}}
 }
 
-// add reports false after Close.
+// add registers a session. It returns false if the client is closed.
 func (c *Client) add(s *session) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -84,7 +84,7 @@ func (c *Client) Native() int {
 	return c.native
 }
 
-// signedIn returns the connections whose clients can be told something.
+// signedIn returns the sessions whose clients have signed in.
 func (c *Client) signedIn() (all []*session) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -96,14 +96,15 @@ func (c *Client) signedIn() (all []*session) {
 	return all
 }
 
-// Advertise has all native clients told of the edges again.
+// Advertise makes the storage nodes send the list of edges to all native clients again.
 func (c *Client) Advertise() {
 	for _, s := range c.signedIn() {
 		s.hint(kindAdvertise)
 	}
 }
 
-// Goaway has all clients asked to move, spread over the time given. It returns when the last was asked.
+// Goaway makes the storage nodes ask all clients to move to another edge. It spreads the requests over the given time,
+// and returns after the last one.
 func (c *Client) Goaway(ctx context.Context, within time.Duration) {
 	all, began := c.signedIn(), time.Now()
 	for i, s := range all {
@@ -114,16 +115,16 @@ func (c *Client) Goaway(ctx context.Context, within time.Duration) {
 	}
 }
 
-// Shed has up to n more clients asked to move, and returns how many. With force, it also disconnects up
-// to n that were asked in vain. Only one goroutine may call it.
+// Shed requests that up to n more clients move to another edge, and returns how many it asked. With force, it also
+// disconnects up to n clients that ignored an earlier request. Only one goroutine may call it.
 func (c *Client) Shed(n int, force bool) (asked int) {
 	closed := 0
 	for _, s := range c.signedIn() {
 		switch {
-		case s.asked.IsZero() && asked < n:
+		case s.moveRequested.IsZero() && asked < n:
 			s.hint(kindMove)
-			s.asked, asked = time.Now(), asked+1
-		case force && !s.asked.IsZero() && closed < n && time.Since(s.asked) > moveTimeout:
+			s.moveRequested, asked = time.Now(), asked+1
+		case force && !s.moveRequested.IsZero() && closed < n && time.Since(s.moveRequested) > moveTimeout:
 			_ = s.stream.Load().Close()
 			closed++
 		}
@@ -131,8 +132,8 @@ func (c *Client) Shed(n int, force bool) (asked int) {
 	return asked
 }
 
-// Stopping records that the edge is shutting down. Clients that leave from now on are about to
-// connect elsewhere, so their sessions get the grace of a lost edge.
+// Stopping records that the edge is shutting down. Clients that disconnect from now on are about to connect elsewhere,
+// so their sessions get the same grace period as after an edge failure.
 func (c *Client) Stopping() {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -2,29 +2,30 @@ package tunnel
 
 import "context"
 
-// pause opens a tunnel to another storage node, and then holds the client's frames back for it.
+// pause starts a handover. It opens a tunnel to another storage node, and then stops forwarding the client's frames
+// until switchNode runs.
 func (c *Client) pause(ctx context.Context, s *session) {
 	current, o := s.stream.Load(), s.opening
 	o.Protocol = protocolResume
 	stream, node, err := c.open(ctx, o)
 	if err != nil {
-		_ = current.Send([]byte{kindNoNode}) // if it fails, so does deliver
+		_ = current.Send([]byte{kindNoNode}) // if the send fails, deliver's next Recv fails too
 		return
 	}
 	select {
 	case s.sending <- struct{}{}:
 		s.next <- attempt{node, stream}
-		_ = current.Send([]byte{kindPaused}) // the same
+		_ = current.Send([]byte{kindPaused}) // if the send fails, deliver's next Recv fails too
 	case <-ctx.Done():
 		_ = stream.Close()
 	}
 }
 
-// switchNode passes the sessions' state to the next node, and lets the client's frames follow it.
+// switchNode sends the session state to the next node, and resumes forwarding the client's frames, now to that node.
 func (c *Client) switchNode(s *session, state []byte) {
 	select {
 	case next := <-s.next:
-		_ = next.stream.Send(state) // if it fails, so does deliver
+		_ = next.stream.Send(state) // if the send fails, deliver's next Recv fails too
 		c.mu.Lock()
 		c.load[s.node]--
 		c.load[next.node]++
@@ -39,16 +40,17 @@ func (c *Client) switchNode(s *session, state []byte) {
 	}
 }
 
-// confirmHandover tells the previous node, if there is one, that the next one runs the sessions.
+// confirmHandover notifies the previous node, if any, that the next node has taken over the sessions.
 func (s *session) confirmHandover() {
 	if s.previous != nil {
-		_, _ = s.previous.TrySend([]byte{kindResumed}) // it has read everything, so there is room
+		_, _ = s.previous.TrySend([]byte{kindResumed}) // the node has read all earlier messages, so the send cannot block
 		_ = s.previous.Close()
 		s.previous = nil
 	}
 }
 
-// abandonHandover closes the streams of an unfinished handover, once the session's helpers have ended.
+// abandonHandover closes the streams of an unfinished handover. Call it after the session's helper goroutines have
+// exited.
 func (s *session) abandonHandover() {
 	if s.previous != nil {
 		_ = s.previous.Close()

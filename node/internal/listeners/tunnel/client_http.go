@@ -13,8 +13,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// bodyStall is how long a request's body may pause. The storage node enforces the real limits, which depend on the route.
-const bodyStall = 35 * time.Second
+// bodyIdleTimeout is how long a request's body may pause.
+// The storage node enforces the real limits, which depend on the route.
+const bodyIdleTimeout = 35 * time.Second
 
 var errNoResponse = wire.Errorf(wire.CodeUnavailable, "", "no storage node has answered, and the request may or may not be done: send it again")
 
@@ -23,16 +24,16 @@ type openingKey struct{}
 // Handler tunnels HTTP requests. It calls fail for one that gets no response.
 func (c *Client) Handler(fail func(http.ResponseWriter, *http.Request, error)) http.Handler {
 	proxy := &httputil.ReverseProxy{
-		// Each request has its own tunnel, which names its client.
+		// Each request gets its own tunnel, because the tunnel's opening carries the client's address.
 		Transport:    &http.Transport{DialContext: c.dial, DisableKeepAlives: true, DisableCompression: true},
 		Rewrite:      keepRequest,
 		ErrorHandler: func(rw http.ResponseWriter, r *http.Request, _ error) { fail(rw, r, errNoResponse) },
-		ErrorLog:     log.New(io.Discard, "", 0), // clients that leave in the middle of a response
+		ErrorLog:     log.New(io.Discard, "", 0), // it would only log clients that disconnect in the middle of a response
 	}
 	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		r = r.WithContext(context.WithValue(r.Context(), openingKey{}, opening{Protocol: protocolHTTP, Remote: r.RemoteAddr, TLS: r.TLS != nil}))
 		if r.Body != nil {
-			body := &flowingBody{ReadCloser: r.Body, deadlines: http.NewResponseController(rw)}
+			body := &streamingBody{ReadCloser: r.Body, deadlines: http.NewResponseController(rw)}
 			defer body.release()
 			r.Body = body
 		}
@@ -40,7 +41,7 @@ func (c *Client) Handler(fail func(http.ResponseWriter, *http.Request, error)) h
 	})
 }
 
-// keepRequest undoes what a reverse proxy changes, so that the storage node sees the request that the edge's frontends would have seen.
+// keepRequest undoes the reverse proxy's changes, so that the storage node sees the request as it arrived at the edge.
 func keepRequest(r *httputil.ProxyRequest) {
 	r.Out.URL.Scheme, r.Out.URL.Host, r.Out.URL.RawQuery = "http", "storage", r.In.URL.RawQuery
 	for _, name := range []string{"X-Forwarded-For", "X-Forwarded-Proto"} {
@@ -68,25 +69,25 @@ func (c *Client) dial(ctx context.Context, _, _ string) (net.Conn, error) {
 	return near, nil
 }
 
-// flowingBody replaces the deadline for a whole body with one for each read, because it may be a large file.
-type flowingBody struct {
+// streamingBody applies a deadline to each read instead of to the whole body, which may be a large file.
+type streamingBody struct {
 	io.ReadCloser
 
 	mu        sync.Mutex
-	deadlines *http.ResponseController // nil once the handler has returned, which the transport's last read may outlast
+	deadlines *http.ResponseController // nil once the handler has returned; the transport may still read after that
 }
 
 // Read implements io.Reader.
-func (b *flowingBody) Read(p []byte) (int, error) {
+func (b *streamingBody) Read(p []byte) (int, error) {
 	b.mu.Lock()
 	if b.deadlines != nil {
-		_ = b.deadlines.SetReadDeadline(time.Now().Add(bodyStall)) // only a connection has deadlines
+		_ = b.deadlines.SetReadDeadline(time.Now().Add(bodyIdleTimeout)) // fails only if the writer is not backed by a connection
 	}
 	b.mu.Unlock()
 	return b.ReadCloser.Read(p)
 }
 
-func (b *flowingBody) release() {
+func (b *streamingBody) release() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.deadlines = nil

@@ -18,12 +18,12 @@ import (
 )
 
 const (
-	// openTimeout is how long all storage nodes together have to accept a tunnel.
+	// openTimeout limits the total time to find a storage node that accepts a tunnel.
 	openTimeout = 5 * time.Second
-	// hedgeDelay is how long the edge waits for one storage node before it also asks the next. A hung
-	// node looks connected for seconds, and has the fewest sessions, so every new one would wait for it.
+	// hedgeDelay is how long the edge waits for one storage node before it also tries the next. A hung node looks
+	// connected for seconds and has the fewest sessions, so without hedging every new session would wait for it.
 	hedgeDelay = 200 * time.Millisecond
-	// maxHedged bounds the nodes that are asked at once, because all of them may be slow from overload.
+	// maxHedged limits how many nodes are tried at once, because all of them may be slow from overload.
 	maxHedged = 3
 	// slowFor is how long a node that has missed the hedgeDelay is tried after the others.
 	slowFor = 5 * time.Second
@@ -31,7 +31,7 @@ const (
 
 var errNoStorage = wire.Errorf(wire.CodeUnavailable, "", "this edge reaches no storage node that accepts clients")
 
-// attempt is the outcome of asking one storage node. Its stream is nil if the node has not accepted.
+// attempt is the result of trying one storage node. Its stream is nil if the node did not accept the tunnel.
 type attempt struct {
 	node   wire.NodeID
 	stream *mux.Stream
@@ -43,10 +43,10 @@ func (c *Client) open(ctx context.Context, o opening) (*mux.Stream, wire.NodeID,
 	ids := c.candidates(o.Protocol != protocolHTTP)
 	ctx, cancel := context.WithTimeout(ctx, openTimeout)
 	outcomes := make(chan attempt, maxHedged)
-	var asking sync.WaitGroup
+	var attempts sync.WaitGroup
 	defer func() {
 		cancel()
-		asking.Wait()
+		attempts.Wait()
 		for len(outcomes) > 0 {
 			if late := <-outcomes; late.stream != nil {
 				_ = late.stream.Close()
@@ -60,7 +60,7 @@ func (c *Client) open(ctx context.Context, o opening) (*mux.Stream, wire.NodeID,
 		if len(ids) > 0 && waiting < maxHedged {
 			id := ids[0]
 			newest, ids, waiting = id, ids[1:], waiting+1
-			asking.Go(func() { outcomes <- attempt{id, c.ask(ctx, id, body)} })
+			attempts.Go(func() { outcomes <- attempt{id, c.tryNode(ctx, id, body)} })
 			hedge.Reset(hedgeDelay)
 		}
 		select {
@@ -75,8 +75,9 @@ func (c *Client) open(ctx context.Context, o opening) (*mux.Stream, wire.NodeID,
 	return nil, "", errNoStorage
 }
 
-// ask opens a stream and waits for its first message. It returns nil unless that accepts the tunnel.
-func (c *Client) ask(ctx context.Context, id wire.NodeID, body []byte) *mux.Stream {
+// tryNode opens a stream to one node and waits for the first message. It returns nil unless the node accepts the
+// tunnel.
+func (c *Client) tryNode(ctx context.Context, id wire.NodeID, body []byte) *mux.Stream {
 	stream, err := c.opts.Mux.Open(ctx, id, route.MethodTunnel, body)
 	if err != nil {
 		return nil
@@ -96,9 +97,9 @@ func (c *Client) markSlow(id wire.NodeID) {
 	c.slow[id] = time.Now().Add(slowFor)
 }
 
-// candidates returns the storage nodes, best first. Sessions stay, so they go where this edge has the
-// fewest, which also refills a node after its restart. Requests are spread at random.
-func (c *Client) candidates(lasting bool) []wire.NodeID {
+// candidates returns the storage nodes, best first. Long-lived sessions go to the node on which this edge has the
+// fewest, which also refills a node after a restart. HTTP requests are spread at random.
+func (c *Client) candidates(longLived bool) []wire.NodeID {
 	const relayed, slow, leaving, unreachable = 1, 2, 3, 4
 	var ids []wire.NodeID
 	rank := map[wire.NodeID]int{}
@@ -109,7 +110,7 @@ func (c *Client) candidates(lasting bool) []wire.NodeID {
 			rank[n.ID] = unreachable
 		case n.State != cluster.NodeJoined:
 			rank[n.ID] = leaving
-		case !link.Direct(): // its streams end when a direct link replaces it
+		case !link.Direct(): // streams on a relayed link end when a direct link replaces it
 			rank[n.ID] = relayed
 		}
 	}
@@ -121,7 +122,7 @@ func (c *Client) candidates(lasting bool) []wire.NodeID {
 		rank[id] = max(rank[id], slow)
 	}
 	slices.SortStableFunc(ids, func(a, b wire.NodeID) int {
-		if rank[a] == rank[b] && lasting {
+		if rank[a] == rank[b] && longLived {
 			return cmp.Compare(c.load[a], c.load[b])
 		}
 		return cmp.Compare(rank[a], rank[b])

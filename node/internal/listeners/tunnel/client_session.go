@@ -31,7 +31,7 @@ type socket interface {
 	SignedIn()
 }
 
-// leanSocket makes a LeanMessage connection a socket.
+// leanSocket adapts a LeanMessage connection to the socket interface.
 type leanSocket struct{ leanmessage.Conn }
 
 // ReadFrame implements socket.
@@ -50,21 +50,21 @@ func (s leanSocket) WriteFrames(frames [][]byte) error {
 type session struct {
 	socket
 
-	native transport.ClientConn // exactly one of the two is set
+	native transport.ClientConn // exactly one of native and lean is set
 	lean   leanmessage.Conn
 
-	id       uint64
-	node     wire.NodeID
-	opening  opening
-	stream   atomic.Pointer[mux.Stream] // a handover replaces it
-	wanted   chan struct{}              // the storage node waits for a frame
-	signedIn atomic.Bool
-	asked    time.Time // to move, by [Client.Shed]
-	helpers  sync.WaitGroup
+	id             uint64
+	node           wire.NodeID
+	opening        opening
+	stream         atomic.Pointer[mux.Stream] // a handover replaces it
+	frameRequested chan struct{}              // signaled when the storage node requests a frame
+	signedIn       atomic.Bool
+	moveRequested  time.Time // when [Client.Shed] asked the client to move
+	helpers        sync.WaitGroup
 
-	sending  chan struct{} // full while a frame is being forwarded, and from kindPaused to kindState
-	next     chan attempt  // the next node's tunnel, during that pause
-	previous *mux.Stream   // from kindState to kindResumed; the delivering goroutine's own
+	sending  chan struct{} // a lock, held while a frame is forwarded and from kindPaused until kindState
+	next     chan attempt  // holds the tunnel to the next node from kindPaused until kindState
+	previous *mux.Stream   // the old tunnel, from kindState until kindResumed; owned by the deliver goroutine
 }
 
 // ServeNative tunnels a native connection until it ends.
@@ -88,7 +88,7 @@ func (c *Client) serve(s *session, o opening) {
 	}
 	s.stream.Store(stream)
 	s.node, s.opening = node, o
-	s.wanted, s.sending, s.next = make(chan struct{}, 1), make(chan struct{}, 1), make(chan attempt, 1)
+	s.frameRequested, s.sending, s.next = make(chan struct{}, 1), make(chan struct{}, 1), make(chan attempt, 1)
 	if c.add(s) {
 		s.helpers.Go(func() { c.forward(ctx, s) })
 		c.deliver(ctx, s)
@@ -101,7 +101,7 @@ func (c *Client) serve(s *session, o opening) {
 	s.abandonHandover()
 }
 
-// close closes the connection with the code or the status, whichever its protocol has.
+// close closes the connection. The native protocol uses code, and LeanMessage uses the WebSocket status.
 func (s *session) close(code transport.CloseCode, status int, reason string) {
 	if s.lean != nil {
 		_ = s.lean.Close(status, reason)
@@ -113,12 +113,13 @@ func (s *session) close(code transport.CloseCode, status int, reason string) {
 // hint sends a message without a body, unless that would block.
 func (s *session) hint(kind byte) { _, _ = s.stream.Load().TrySend([]byte{kind}) }
 
-// forward passes the client's frames on. The storage node decides how to close a client that cannot be read.
+// forward sends the client's frames to the storage node. It reports a read error too, and the storage node decides how
+// to close the connection.
 func (c *Client) forward(ctx context.Context, s *session) {
 	for {
 		if !s.signedIn.Load() {
 			select {
-			case <-s.wanted:
+			case <-s.frameRequested:
 			case <-ctx.Done():
 				return
 			}
@@ -135,7 +136,7 @@ func (c *Client) forward(ctx context.Context, s *session) {
 		case c.isStopping():
 			_ = stream.Close()
 		default:
-			_ = stream.Send(encodeEnded(err)) // if it fails, so does deliver
+			_ = stream.Send(encodeEnded(err)) // if the send fails, deliver's next Recv fails too
 		}
 		<-s.sending
 		if err != nil {
@@ -144,7 +145,7 @@ func (c *Client) forward(ctx context.Context, s *session) {
 	}
 }
 
-// deliver does what the storage node says, until the tunnel or the connection ends.
+// deliver handles the storage node's messages until the tunnel or the connection ends.
 func (c *Client) deliver(ctx context.Context, s *session) {
 	for {
 		message, err := s.stream.Load().Recv()
@@ -155,18 +156,18 @@ func (c *Client) deliver(ctx context.Context, s *session) {
 		case kind == kindFrames:
 			if s.write(body) != nil {
 				s.close(transport.CloseSlow, statusSlow, "too much waited to be read")
-				_, _ = s.stream.Load().TrySend(encodeEnded(transport.ErrLost)) // otherwise the session gets the grace of a lost edge
+				_, _ = s.stream.Load().TrySend(encodeEnded(transport.ErrLost)) // without this, the session would get the grace period for an edge failure
 				return
 			}
 		case kind == kindRead:
-			tasks.Signal(s.wanted)
+			tasks.Signal(s.frameRequested)
 		case kind == kindSignedIn:
 			if s.previous == nil {
 				s.SignedIn()
 			}
 			s.confirmHandover()
 			c.markSignedIn(s)
-			tasks.Signal(s.wanted)
+			tasks.Signal(s.frameRequested)
 		case kind == kindClose:
 			code, reason := decodeClose(body)
 			s.close(transport.CloseCode(code), code, reason)
@@ -192,11 +193,11 @@ func (s *session) write(body []byte) error {
 	return s.WriteFrames(frames)
 }
 
-// keepAlive handles what LeanMessage does with the pings of WebSocket, which only the edge sees.
+// keepAlive handles LeanMessage's idle timeout and pings. They rely on WebSocket ping frames, which only the edge sees.
 func (s *session) keepAlive(ctx context.Context, kind byte, body []byte) {
 	switch kind {
 	case kindSilence:
-		_ = s.lean.SetSilence(time.Duration(bin.NewReader(body).Uvarint()) * time.Millisecond) // then the read fails too
+		_ = s.lean.SetSilence(time.Duration(bin.NewReader(body).Uvarint()) * time.Millisecond) // if this fails, the read fails too
 	case kindPing:
 		s.helpers.Go(func() {
 			ctx, cancel := context.WithTimeout(ctx, pingTimeout)

@@ -17,7 +17,8 @@ const (
 	protocolNative = "native"
 	protocolLean   = "leanmessage"
 	protocolHTTP   = "http"
-	// protocolResume is LeanMessage that begins with kindState. A node that cannot resume refuses it as unknown.
+	// protocolResume is a LeanMessage tunnel whose first message is kindState. A node that does not support handovers
+	// rejects it as an unknown protocol.
 	protocolResume = "leanmessage-resume"
 )
 
@@ -28,10 +29,10 @@ const maxRemoteBytes = 128
 type opening struct {
 	Protocol    string `json:"protocol"`
 	Remote      string `json:"remote"`
-	Subprotocol string `json:"subprotocol,omitempty"` // of LeanMessage
-	Origin      string `json:"origin,omitempty"`      // of LeanMessage
-	Handover    bool   `json:"handover,omitempty"`    // of LeanMessage: the edge knows kindPause
-	TLS         bool   `json:"tls,omitempty"`         // of HTTP
+	Subprotocol string `json:"subprotocol,omitempty"` // LeanMessage only
+	Origin      string `json:"origin,omitempty"`      // LeanMessage only
+	Handover    bool   `json:"handover,omitempty"`    // LeanMessage only: the edge supports kindPause
+	TLS         bool   `json:"tls,omitempty"`         // HTTP only
 }
 
 func decodeOpening(body []byte) (o opening, _ error) {
@@ -44,8 +45,8 @@ func decodeOpening(body []byte) (o opening, _ error) {
 	return o, nil
 }
 
-// The first byte of a message. They are on the wire: add at the end, never renumber. Both sides ignore
-// kinds that they do not know. After kindAccepted, the messages of an HTTP tunnel are plain bytes of HTTP/1.1.
+// Message kinds, sent as the first byte of a message. They are part of the wire format: add new ones at the end, and
+// never renumber. Both sides ignore unknown kinds. After kindAccepted, an HTTP tunnel carries raw HTTP/1.1 bytes.
 const (
 	// From the storage node.
 	kindAccepted byte = 1 // the first message; a node that refuses closes the stream
@@ -53,28 +54,29 @@ const (
 	kindRead     byte = 3 // read one frame of a client that has not signed in
 	kindSignedIn byte = 4 // read all frames from now on
 	kindClose    byte = 5 // | close code or WebSocket status | reason |
-	kindSilence  byte = 6 // | milliseconds | for which a LeanMessage client may send nothing, not even a ping
+	kindSilence  byte = 6 // | milliseconds | sets a LeanMessage client's idle timeout; a ping counts as activity
 	kindPing     byte = 7 // ping a LeanMessage client
 
 	// From the edge.
 	kindFrame     byte = 8  // | frame |
-	kindEnded     byte = 9  // | close code, 1 | that says why the client can no longer be read
+	kindEnded     byte = 9  // | close code, 1 byte | gives the reason why reading from the client failed
 	kindPong      byte = 10 // the client has answered a ping
 	kindMove      byte = 11 // ask the client to move to another edge
 	kindAdvertise byte = 12 // send the client the list of edges
 
 	// The steps of a handover, in order.
 	kindPause   byte = 13 // to the edge: open a tunnel to another node
-	kindNoNode  byte = 14 // from the edge: none accepts, and nothing changes
-	kindPaused  byte = 15 // from the edge: one has accepted, and gets all later frames
-	kindState   byte = 16 // | state | behind the last frames for the client; the edge passes it to the next node
+	kindNoNode  byte = 14 // from the edge: no node accepted, so the handover is canceled
+	kindPaused  byte = 15 // from the edge: a node accepted, and gets all later frames
+	kindState   byte = 16 // | state | follows the last frames for the client; the edge passes it to the next node
 	kindResumed byte = 17 // from the edge: the next node has sent kindSignedIn
 )
 
-// batchBytes is the size from which frames go into another message.
+// batchBytes is the message size at which sendFrames starts a new message.
 const batchBytes = 64 << 10
 
-// sendFrames sends frames, which come in two parts, in as few messages as batchBytes allows.
+// sendFrames packs frames into as few messages as batchBytes allows, and sends them. Each frame is given as a head and
+// a body.
 func sendFrames(count int, frame func(i int) (head, body []byte), send func([]byte) error) error {
 	message := []byte{kindFrames}
 	for i := range count {
@@ -90,7 +92,7 @@ func sendFrames(count int, frame func(i int) (head, body []byte), send func([]by
 	return nil
 }
 
-// decodeFrames returns frames that share body.
+// decodeFrames splits a kindFrames body into frames, which alias body.
 func decodeFrames(body []byte) (frames [][]byte, _ error) {
 	for len(body) > 0 {
 		length, n := binary.Uvarint(body)
@@ -113,7 +115,7 @@ func decodeClose(body []byte) (code int, reason string) {
 
 func encodeEnded(err error) []byte { return []byte{kindEnded, byte(transport.CodeFor(err))} }
 
-// decodeEnded returns an error of the same class as the one that the edge has met.
+// decodeEnded returns an error of the same class as the edge's read error.
 func decodeEnded(body []byte) error {
 	switch transport.CloseCode(bin.NewReader(body).Byte()) {
 	case transport.CloseTooLarge:

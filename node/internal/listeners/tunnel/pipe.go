@@ -8,11 +8,11 @@ import (
 	"github.com/quorate/quorate/transport/mux"
 )
 
-// bridge copies between a stream and one end of a [net.Pipe], whose other end has the deadlines that
-// package http needs. It returns when either is closed, and what that side had sent is passed on.
+// bridge copies data in both directions between a stream and one end of a [net.Pipe]. The pipe provides the deadlines
+// that package http needs. bridge returns once either side has closed and its remaining data has been forwarded.
 //
-// A direction that cannot deliver discards, and leaves the closing to the other. So a response that
-// comes before the end of an upload is not lost.
+// If a write fails, that direction discards its data and leaves closing to the other direction. So a response that
+// arrives before the end of an upload is not lost.
 func bridge(stream *mux.Stream, pipe net.Conn) {
 	var sending sync.WaitGroup
 	defer sending.Wait()

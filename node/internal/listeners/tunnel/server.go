@@ -28,8 +28,8 @@ type ServerOptions struct {
 	Isolated func() error
 	// Draining reports whether the node is draining, and another one can take its tunnels.
 	Draining func() bool
-	// Grace is how long a session outlives a tunnel that ends before its client does. That is the
-	// client's time to connect again before its will is sent.
+	// Grace is how long a session survives if its tunnel breaks while the client is still connected. It gives the
+	// client time to reconnect before its will message is sent.
 	Grace time.Duration
 
 	// Native, Lean and HTTP are the frontends. The contexts of Native and HTTP have an [edgescope.Scope].
@@ -60,7 +60,8 @@ func NewServer(opts ServerOptions) *Server {
 	return &Server{opts: opts, web: newWebServer(opts.HTTP, opts.Logger), limits: newLimits(), warning: rate.Sometimes{Interval: time.Minute}, conns: map[uint64]*conn{}}
 }
 
-// Serve serves one tunnel. It reads on after the stream's context has ended, because the last frames may still wait.
+// Serve serves one tunnel. It keeps reading after the stream's context is canceled, because the last frames may still
+// be buffered.
 func (s *Server) Serve(from wire.NodeID, body []byte, stream *mux.Stream) {
 	edge, isEdge := s.opts.Table().Edge(from)
 	o, err := decodeOpening(body)

@@ -16,7 +16,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// conn is a storage node's end of one tunnel. It has what the connections of both protocols share.
+// conn is a storage node's end of one tunnel. It holds the state common to native and LeanMessage connections.
 type conn struct {
 	stream   *mux.Stream
 	edge     wire.NodeID
@@ -25,13 +25,13 @@ type conn struct {
 	table    func() *cluster.Table
 	onSignIn func() // set before the tunnel is accepted
 
-	app      atomic.Pointer[wire.AppID] // the last one that the client has named
+	app      atomic.Pointer[wire.AppID] // the app that the client named most recently
 	signedIn atomic.Bool
-	limit    atomic.Int64 // of a frame, in bytes
+	limit    atomic.Int64 // maximum frame size, in bytes
 	writeBy  atomic.Int64 // Unix nanoseconds; 0: no deadline
 	readBy   *time.Timer
 	incoming chan []byte                   // from receive to the reader
-	heard    atomic.Pointer[chan struct{}] // not nil: closed when the client next shows that it is there
+	activity atomic.Pointer[chan struct{}] // if not nil, closed on the client's next frame or pong
 
 	closeOnce, abortOnce sync.Once
 	closing, aborted     chan struct{}
@@ -39,11 +39,11 @@ type conn struct {
 	// The reading goroutine calls these. They may be nil.
 	onMove, onAdvertise func()
 
-	// These are for [conn.move], which calls the functions only after the sign-in.
+	// The remaining fields are for [conn.move], which calls idle and otherEdge only after the sign-in.
 	idle, otherEdge func() bool // otherEdge may be nil
 	moving          atomic.Bool
 	noNode          atomic.Bool // the edge has sent kindNoNode
-	ended           atomic.Bool // the stream has, although the session may be in its grace
+	ended           atomic.Bool // the stream has ended, although the session may still be in its grace period
 }
 
 func newConn(stream *mux.Stream, edge wire.NodeID, o opening, table func() *cluster.Table) *conn {
@@ -55,19 +55,19 @@ func newConn(stream *mux.Stream, edge wire.NodeID, o opening, table func() *clus
 	return c
 }
 
-// Serves reports whether the edge serves an app, which it takes for the client's.
+// Serves reports whether the edge serves an app. It also records the app as the client's, for [Server.Follow].
 func (c *conn) Serves(app wire.AppID) bool {
 	c.app.Store(&app)
 	return c.table().EdgeServes(c.edge, app)
 }
 
-// OnMove sets what asks the client to move to another edge. Call it before the first read.
+// OnMove sets the function that asks the client to move to another edge. Call it before the first read.
 func (c *conn) OnMove(f func()) { c.onMove = f }
 
-// RemoteAddr returns the client's address, as the edge has named it.
+// RemoteAddr returns the client's address, as reported by the edge.
 func (c *conn) RemoteAddr() string { return c.opening.Remote }
 
-// SetReadDeadline bounds the present and later reads.
+// SetReadDeadline sets the deadline for pending and future reads.
 func (c *conn) SetReadDeadline(t time.Time) error {
 	if t.IsZero() {
 		c.readBy.Stop()
@@ -95,8 +95,8 @@ func (c *conn) receive(grace time.Duration) {
 		if err != nil || len(message) == 0 {
 			break
 		}
-		if (message[0] == kindFrame || message[0] == kindPong) && c.heard.Load() != nil {
-			close(*c.heard.Swap(nil))
+		if (message[0] == kindFrame || message[0] == kindPong) && c.activity.Load() != nil {
+			close(*c.activity.Swap(nil))
 		}
 		select {
 		case c.incoming <- message:
@@ -176,8 +176,8 @@ func (c *conn) write(message []byte) error {
 // control sends a message of the tunnel itself. If that fails, so does the next read.
 func (c *conn) control(message []byte) { _ = c.send(message, writeTimeout) }
 
-// send ends the tunnel if the edge does not take a message in time. While a lost tunnel's grace lasts, it
-// drops the message, as a socket does that has not yet noticed the loss of its peer.
+// send sends a message, and aborts the tunnel if the edge does not accept it in time. During the grace period of a lost
+// tunnel it silently drops the message, like a socket that has not yet detected the loss of its peer.
 func (c *conn) send(message []byte, within time.Duration) error {
 	if sent, err := c.stream.TrySend(message); !sent && err == nil {
 		defer time.AfterFunc(within, c.abort).Stop()
@@ -198,7 +198,7 @@ func isClosed(signal <-chan struct{}) bool {
 	}
 }
 
-// signIn lifts the limits on strangers, here and on the edge. It reports whether this was the first call.
+// signIn lifts the limits on unauthenticated clients, here and on the edge. It reports whether this was the first call.
 func (c *conn) signIn(limit int) bool {
 	if c.signedIn.Swap(true) {
 		return false
@@ -209,8 +209,8 @@ func (c *conn) signIn(limit int) bool {
 	return true
 }
 
-// close has the edge close the client's connection, and lingers until it has, as a socket does. So a
-// dead connection's session is not reported lost while the sign-in that has replaced it is still under way.
+// close makes the edge close the client's connection, and lingers until the edge has done so, like a socket. This keeps
+// the session of a dead connection from being reported as lost while the sign-in that replaced it is still in progress.
 func (c *conn) close(code int, reason string) {
 	c.closeOnce.Do(func() {
 		close(c.closing)
@@ -220,7 +220,8 @@ func (c *conn) close(code int, reason string) {
 	})
 }
 
-// abort ends the tunnel behind what was sent. Without a close before it, the edge tells the client to connect again.
+// abort ends the tunnel after the messages already sent. Unless close was called first, the edge tells the client to
+// reconnect.
 func (c *conn) abort() {
 	c.abortOnce.Do(func() { close(c.aborted) })
 	_ = c.stream.Close()
@@ -230,8 +231,8 @@ func (c *conn) abort() {
 type NativeConn struct {
 	*conn
 
-	sessions *atomic.Int64 // counts it while it is signed in
-	follower func()        // the serving goroutine's own
+	sessions     *atomic.Int64 // includes this connection while it is signed in
+	continuation func()        // set by Continue; owned by the serving goroutine
 }
 
 func newNativeConn(c *conn, sessions *atomic.Int64) *NativeConn {
@@ -239,12 +240,13 @@ func newNativeConn(c *conn, sessions *atomic.Int64) *NativeConn {
 	return &NativeConn{conn: c, sessions: sessions}
 }
 
-// run serves the connection in a goroutine, and in those that [NativeConn.Continue] asks for.
+// run calls serve in a new goroutine. If serve calls [NativeConn.Continue], the continuation then runs in another new
+// goroutine.
 func (c *NativeConn) run(all *sync.WaitGroup, serve func()) {
 	all.Go(func() {
 		serve()
-		if next := c.follower; next != nil {
-			c.follower = nil
+		if next := c.continuation; next != nil {
+			c.continuation = nil
 			c.run(all, next)
 			return
 		}
@@ -258,11 +260,11 @@ func (c *NativeConn) run(all *sync.WaitGroup, serve func()) {
 // Edge returns the edge that the client is connected to.
 func (c *NativeConn) Edge() wire.NodeID { return c.edge }
 
-// OnAdvertise sets what sends the client the list of edges. Call it before the first read.
+// OnAdvertise sets the function that sends the client the list of edges. Call it before the first read.
 func (c *NativeConn) OnAdvertise(f func()) { c.onAdvertise = f }
 
 // Continue implements [transport.ClientConn].
-func (c *NativeConn) Continue(f func()) { c.follower = f }
+func (c *NativeConn) Continue(f func()) { c.continuation = f }
 
 // Kind implements [transport.ClientConn].
 func (*NativeConn) Kind() string { return "tunnel" }
@@ -336,13 +338,13 @@ func (c leanConn) SetSilence(d time.Duration) error {
 
 // Ping implements [leanmessage.Conn].
 func (c leanConn) Ping(ctx context.Context) bool {
-	heard := c.heard.Load()
-	for ; heard == nil; heard = c.heard.Load() {
-		c.heard.CompareAndSwap(nil, new(make(chan struct{})))
+	activity := c.activity.Load()
+	for ; activity == nil; activity = c.activity.Load() {
+		c.activity.CompareAndSwap(nil, new(make(chan struct{})))
 	}
 	_, _ = c.stream.TrySend([]byte{kindPing}) // a client that does not read would not answer it
 	select {
-	case <-*heard:
+	case <-*activity:
 		return true
 	case <-ctx.Done():
 		return false

@@ -55,12 +55,13 @@ func newWebServer(handler http.Handler, logger *slog.Logger) *webServer {
 		},
 		Handler: http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 			if o, _ := r.Context().Value(openingKey{}).(opening); o.TLS {
-				r.TLS = &tls.ConnectionState{HandshakeComplete: true} // handlers only ask whether there is one
+				r.TLS = &tls.ConnectionState{HandshakeComplete: true} // handlers only check that it is not nil
 			}
 			handler.ServeHTTP(rw, r)
 		}),
 	}
-	// It gets the deadlines of a node's own port. [limits] bound the requests, and the edges limit each address.
+	// Use the same timeouts as the node's own port, but no limit on pending connections: [limits] caps the requests,
+	// and the edges limit each address.
 	transport.NewEdge(nil, transport.EdgeOptions{MaxPending: math.MaxInt, MaxPendingPerPrefix: math.MaxInt}).GuardHTTP(w.server)
 	w.serving.Go(func() { _ = w.server.Serve(w) }) // it ends with close
 	return w

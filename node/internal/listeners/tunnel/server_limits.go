@@ -13,8 +13,8 @@ const (
 	maxRequests    = 4096
 )
 
-// sharedLimit divides a capacity among edges. An edge gets a slot only while it holds fewer than are
-// free. So one edge takes at most half, and however many want more, some stay free for the others.
+// sharedLimit divides a capacity among edges. An edge gets a slot only while it holds fewer slots than remain free. So
+// one edge takes at most half, and busy edges leave some slots for the others.
 type sharedLimit struct {
 	mu   sync.Mutex
 	free int
@@ -44,7 +44,7 @@ func (l *sharedLimit) acquire(edge wire.NodeID) (release func(), ok bool) {
 	}), true
 }
 
-// limits admit tunnels before they are accepted, so that the edge can still ask another node.
+// limits is checked before a tunnel is accepted, so that a refused edge can still try another node.
 type limits struct {
 	connections, pending, requests *sharedLimit
 }
@@ -58,13 +58,13 @@ func (l limits) admit(c *conn) (release func(), ok bool) {
 	if c.opening.Protocol == protocolHTTP {
 		return l.requests.acquire(c.edge)
 	}
-	closed, ok := l.connections.acquire(c.edge)
+	releaseConn, ok := l.connections.acquire(c.edge)
 	if !ok {
 		return nil, false
 	}
 	if c.onSignIn, ok = l.pending.acquire(c.edge); !ok {
-		closed()
+		releaseConn()
 		return nil, false
 	}
-	return func() { c.onSignIn(); closed() }, true
+	return func() { c.onSignIn(); releaseConn() }, true
 }

@@ -17,13 +17,14 @@ const (
 	stopTimeout = 15 * time.Second
 	// Moves start moveInterval apart, or closer if all of them would take longer than maxSpread.
 	moveInterval, maxSpread = time.Millisecond, 10 * time.Second
-	// stepTimeout is how long a move waits for each of a sign-in, a client's own move, and an idle moment.
+	// stepTimeout limits each wait of a move: for the sign-in, for the client to switch edges, and for the connection
+	// to become idle.
 	stepTimeout = 2 * time.Second
 	// handoverTimeout is how long the JavaScript SDK waits for a reply.
 	handoverTimeout = 20 * time.Second
-	// flushDelay lets the last responses leave, and the batched acknowledgements of moved sessions be stored.
+	// flushDelay leaves time to send the last responses, and to store the batched acknowledgements of moved sessions.
 	flushDelay = time.Second
-	// pollInterval is how often a move checks what it waits for.
+	// pollInterval is how often [conn.await] checks its condition.
 	pollInterval = 10 * time.Millisecond
 	// maxRequestAge is the age from which an HTTP request no longer holds up a drain.
 	maxRequestAge = 5 * time.Minute
@@ -31,8 +32,8 @@ const (
 
 var _ handover.Conn = leanConn{}
 
-// leaving reports whether the node refuses tunnels, and moves those that it has. An isolated node cannot
-// finish its clients' requests, and sends them away instead.
+// leaving reports whether the node is refusing new tunnels and moving its current ones. It is false on an isolated
+// node, which cannot finish its clients' requests and disconnects them instead.
 func (s *Server) leaving() bool {
 	return (s.stopping.Load() || s.opts.Draining()) && s.opts.Isolated() == nil
 }
@@ -66,7 +67,8 @@ func (s *Server) Stop() {
 	_ = clock.Sleep(ctx, flushDelay) // the node stops in any case
 }
 
-// Move moves the present connections to other storage nodes, for as long as this one drains or stops.
+// Move moves the current connections to other storage nodes. It returns early if this node is no longer draining or
+// stopping.
 func (s *Server) Move(ctx context.Context) {
 	var moves sync.WaitGroup
 	defer moves.Wait()
@@ -82,12 +84,12 @@ func (s *Server) Move(ctx context.Context) {
 	}
 }
 
-// move ends a connection's tunnel in the gentlest way that works:
+// move ends a connection's tunnel in the least disruptive way available:
 //
 //   - A LeanMessage connection is handed over, and stays open.
-//   - A native client signs in at another edge before it leaves. No client does so at the same edge.
-//   - Otherwise the connection is closed between two requests. The session gets the grace of a lost
-//     tunnel, so its user stays online and no will is sent while the client connects again.
+//   - A native client signs in at another edge before it disconnects. Clients cannot do this through the same edge.
+//   - Otherwise the connection is closed between two requests. The session gets the grace period of a lost tunnel, so
+//     its user stays online and no will message is sent while the client reconnects.
 func (c *conn) move(ctx context.Context) {
 	if c.await(ctx, stepTimeout, c.signedIn.Load); c.signedIn.Load() {
 		switch {
@@ -106,11 +108,11 @@ func (c *conn) move(ctx context.Context) {
 	if c.opening.Protocol == protocolNative {
 		code = int(transport.CloseGoingAway)
 	}
-	_ = c.send(encodeClose(code, "the session moves to another storage node: connect again"), stepTimeout) // the same
+	_ = c.send(encodeClose(code, "the session moves to another storage node: connect again"), stepTimeout) // the stream is closed next in any case
 	_ = c.stream.Close()
 }
 
-// redirect has the reader ask the client to move to another edge, and waits for that.
+// redirect makes the reading goroutine ask the client to move to another edge, and waits for the client to disconnect.
 func (c *conn) redirect(ctx context.Context) {
 	select {
 	case c.incoming <- []byte{kindMove}:
@@ -129,10 +131,11 @@ func (c *conn) await(ctx context.Context, timeout time.Duration, done func() boo
 	}
 }
 
-// SetIdle sets what reports that the client waits for no response. Call it before the first read.
+// SetIdle sets a function that reports whether the client has no request in flight. Call it before the first read.
 func (c *conn) SetIdle(idle func() bool) { c.idle = idle }
 
-// SetOtherEdge sets what reports whether another edge would take the client. Call it before the first read.
+// SetOtherEdge sets a function that reports whether another edge would accept the client. Call it before the first
+// read.
 func (c *NativeConn) SetOtherEdge(exists func() bool) { c.otherEdge = exists }
 
 // Leaving implements [handover.Conn].

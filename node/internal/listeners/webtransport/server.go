@@ -29,8 +29,8 @@ const unlimited = 1 << 60
 // Server implements [transport.WebTransportServer].
 type Server struct{}
 
-// Serve implements [transport.WebTransportServer]. Like the WebSocket handler, it accepts
-// pages of any origin: the sign-in says who the user is, and no cookie does.
+// Serve implements [transport.WebTransportServer]. Like the WebSocket handler, it accepts pages of any origin. That is
+// safe because users authenticate by signing in, never with a cookie.
 func (Server) Serve(raw *quic.Conn, accept func(transport.QUICSession, transport.QUICStream)) error {
 	server := &wt.Server{
 		H3: &http3.Server{MaxHeaderBytes: maxHeaderBytes}, CheckOrigin: func(*http.Request) bool { return true },

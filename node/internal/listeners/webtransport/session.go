@@ -32,14 +32,14 @@ const dataFrame = 0
 type session struct {
 	raw     *quic.Conn
 	connect *quic.Stream    // of the CONNECT request
-	ended   context.Context //nolint:containedctx // the session's lifetime, with the cause that the library's lacks
+	ended   context.Context //nolint:containedctx // the session's lifetime; unlike the library's context, it has a cause
 	end     context.CancelCauseFunc
 }
 
 func newSession(raw *quic.Conn, connect *quic.Stream, upgraded *wt.Session) *session {
 	ended, end := context.WithCancelCause(context.Background())
 	context.AfterFunc(upgraded.Context(), func() {
-		_, cause := upgraded.OpenStream() // on a closed session, it returns why
+		_, cause := upgraded.OpenStream() // on a closed session, this returns the reason for the close
 		end(asNative(cause))
 	})
 	context.AfterFunc(ended, func() {
@@ -56,10 +56,11 @@ func (s *session) Context() context.Context { return s.ended }
 
 func (s *session) RemoteAddr() net.Addr { return s.raw.RemoteAddr() }
 
-// CloseWithError writes the capsule itself. The library sends STOP_SENDING with it, and
-// Chromium then reports a lost connection without the code. With session flow control, the library
-// writes to this stream too, when a write blocks. So the capsule bypasses the HTTP/3 stream, which
-// is not safe for concurrent use, as one whole frame.
+// CloseWithError writes the close capsule itself. The library would send STOP_SENDING with the capsule, and Chromium
+// then reports a lost connection without the code.
+//
+// The capsule goes straight to the QUIC stream as one whole frame, because the HTTP/3 stream is not safe for concurrent
+// use. With session flow control, the library also writes to that stream when a write blocks.
 func (s *session) CloseWithError(code quic.ApplicationErrorCode, reason string) error {
 	if s.ended.Err() != nil {
 		return nil
@@ -69,7 +70,7 @@ func (s *session) CloseWithError(code quic.ApplicationErrorCode, reason string) 
 	return errors.Join(s.connect.TryWriteAll(framed(dataFrame, framed(closeCapsule, body))), s.connect.Close())
 }
 
-// framed puts a type and a length before a body, as both frames and capsules have them.
+// framed prefixes a body with its type and length. HTTP/3 frames and capsules share this layout.
 func framed(kind uint64, body []byte) []byte {
 	return append(quicvarint.Append(quicvarint.Append(nil, kind), uint64(len(body))), body...)
 }
@@ -106,8 +107,8 @@ func (s *stream) Write(p []byte) (int, error) {
 	return n, asNative(err)
 }
 
-// asNative returns the error that native QUIC has in the same case. Only a session's code is a
-// [transport.CloseCode], so the errors of HTTP/3 are not wrapped.
+// asNative converts an error to the one that native QUIC returns in the same situation. Only a session's close code is
+// a [transport.CloseCode], so HTTP/3 errors are reduced to text instead of being wrapped.
 func asNative(err error) error {
 	if err == nil || errors.Is(err, io.EOF) || errors.Is(err, os.ErrDeadlineExceeded) {
 		return err
