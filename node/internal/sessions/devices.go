@@ -19,12 +19,12 @@ import (
 const (
 	// maxAgentBytes is how much of a client's name and version is stored.
 	maxAgentBytes = 100
-	// countTimeout is how long a sign-in waits for a write that only counts the user.
+	// countTimeout is how long a sign-in waits for a write that only updates the daily active users.
 	countTimeout = time.Second
 )
 
-// RecordLogin implements [leanmessage.Logins]. It writes only if known, the user's devices as they were
-// read for this sign-in, lacks something. So a reconnect on the same day is a read.
+// RecordLogin implements [leanmessage.Logins]. known holds the user's devices as read for this sign-in. RecordLogin
+// writes only if the login changes them, so a reconnect on the same day needs no write.
 func (m *Manager) RecordLogin(ctx context.Context, app wire.AppID, known *state.Devices, login *state.SignInDevice) (kernel.Result, error) {
 	table := m.opts.Table()
 	login.Platform = appsettings.Platform(login.Platform)
@@ -39,14 +39,14 @@ func (m *Manager) RecordLogin(ctx context.Context, app wire.AppID, known *state.
 	settings := deviceSettings(table, app)
 	login.Max, login.MaxOnPlatform = uint32(settings.Max), uint32(settings.MaxOn(login.Platform))
 	result, err := m.opts.Shards.Change(ctx, kernel.Header{App: app, Actor: login.User}, login)
-	if wire.CodeOf(err) == wire.CodeStorageFull { // users can still read; the device's next sign-in records it
+	if wire.CodeOf(err) == wire.CodeStorageFull { // allow the sign-in, so that users can still read; a later sign-in records the device
 		return kernel.Result{}, nil
 	}
 	return result, err
 }
 
-// countActive counts a user who signs in without a device. A statistic must not keep them out, so
-// it waits only briefly and cannot fail. Their next sign-in tries again.
+// countActive counts a user who signs in without a device as active today. Statistics must not block a sign-in, so it
+// waits only briefly and ignores errors. The user's next sign-in tries again.
 func (m *Manager) countActive(ctx context.Context, app wire.AppID, login *state.SignInDevice) {
 	ctx, cancel := context.WithTimeout(ctx, countTimeout)
 	defer cancel()
@@ -60,14 +60,16 @@ func (m *Manager) EndLogin(ctx context.Context, app wire.AppID, session string, 
 	if logout.Device == "" || !cluster.KnowsRules(m.opts.Table()) {
 		return nil
 	}
-	// Of two sessions that close at once, at least one sees no other, since each is unlisted before it looks.
+	// Mark this session as closing before checking for others. If two sessions close at once, at least one of them then
+	// finds no other, and signs the device out.
 	m.registry.markClosing(session)
-	// If in doubt there is none: a logout that ends too much is safer than one that ends nothing.
+	// If the check fails, assume that there is no other session: signing out too much is safer than signing out
+	// nothing.
 	if m.opts.Presence.IsConnected(ctx, app, logout.User, logout.Device) {
 		return nil
 	}
 	_, err := m.opts.Shards.Apply(ctx, "session.close", kernel.Header{App: app, Actor: logout.User}, logout)
-	if wire.CodeOf(err) == wire.CodeStorageFull { // a session can still be closed; its device stays listed
+	if wire.CodeOf(err) == wire.CodeStorageFull { // let the session close anyway; its device stays listed
 		return nil
 	}
 	return err

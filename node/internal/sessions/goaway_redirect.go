@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// lateMoveDelay is when a session that starts on an isolated node is asked to move. The next node may
-// be isolated too, so it must not be at once.
+// lateMoveDelay is how long after starting on an isolated node a session is asked to move. The next node may be
+// isolated too, so without a delay the client could reconnect in a tight loop.
 const lateMoveDelay = 2 * time.Second
 
 // moveTimeout is how long a client that was asked to move has before [Manager.Shed] may disconnect it.
@@ -40,8 +40,8 @@ func (m *Manager) Goaway(within time.Duration) {
 	}
 }
 
-// Shed asks up to n more native clients to move now, and returns how many. With force, it also disconnects
-// up to n that were asked in vain, such as those that reach the cluster only through a load balancer.
+// Shed asks up to n more native clients to move now, and returns how many it asked. With force, it also disconnects up
+// to n clients that ignored an earlier request, such as those that reach the cluster only through a load balancer.
 func (m *Manager) Shed(n int, force bool) int {
 	fresh, overdue := m.registry.toMove(n)
 	for _, s := range fresh {
@@ -55,7 +55,7 @@ func (m *Manager) Shed(n int, force bool) int {
 	return len(fresh)
 }
 
-// Advertise tells all native clients of the edges, so that they know where to go if this one fails.
+// Advertise sends the list of edges to all native clients, so that they can fail over if this edge goes down.
 func (m *Manager) Advertise(edges []cluster.Node) {
 	nodes := m.failoverList(m.opts.Self, edges)
 	for _, s := range m.registry.native() {
@@ -71,8 +71,8 @@ func (m *Manager) AdvertiseAt(edge wire.NodeID, s *session.Session) {
 	s.Advertise(m.nodesFor(edge, s.Identity.App))
 }
 
-// otherEdge returns where a client of an edge should go, or nil. A client of a storage node has
-// chosen that kind, and keeps its own order.
+// otherEdge returns the edge to which a client of edge at should move, or nil if there is none. It also returns nil if
+// at is a storage node: such a client chose storage nodes, and picks the next one from its own list.
 func (m *Manager) otherEdge(at wire.NodeID, s *session.Session) *pb.NodeInfo {
 	if !m.opts.Table().IsEdge(at) {
 		return nil
@@ -104,7 +104,7 @@ func (m *Manager) CloseAll(cause error) {
 // reported lost, and new clients are sent to other nodes first.
 func (m *Manager) Stopping() { m.stopping.Store(true) }
 
-// nodesFor lists the nodes that an app's clients at a node can connect to.
+// nodesFor returns the failover list for an app's clients that are connected to node at.
 func (m *Manager) nodesFor(at wire.NodeID, app wire.AppID) []*pb.NodeInfo {
 	if edges := m.opts.Edges.List(at, app); len(edges) > 0 {
 		return m.failoverList(at, edges)
@@ -118,8 +118,8 @@ func (m *Manager) failoverList(at wire.NodeID, all []cluster.Node) []*pb.NodeInf
 	return m.serving(outsideZone(&own, all, func(id wire.NodeID) bool { return !table.IsEdge(id) || m.opts.Edges.Accepting(id) }))
 }
 
-// outsideZone leaves out the other nodes of a node's zone, if two more zones can take its clients.
-// Clients try the list in random order, and each node that has failed with theirs would cost a timeout.
+// outsideZone removes the other nodes of own's zone from the list, if at least two other zones accept clients. Clients
+// try the list in random order, so after a zone failure each dead node in it would cost them a timeout.
 func outsideZone(own *cluster.Node, all []cluster.Node, accepting func(wire.NodeID) bool) []cluster.Node {
 	zones := map[string]bool{}
 	for i := range all {
@@ -157,7 +157,8 @@ func (m *Manager) nodeInfo(n *cluster.Node) *pb.NodeInfo {
 // ClientURLs implements [frontend.Host]. Where there are edges it lists only those, the least loaded first.
 func (m *Manager) ClientURLs() []string { return m.ClientURLsFor("") }
 
-// ClientURLsFor is ClientURLs for the clients of one app, which only some edges or none may serve.
+// ClientURLsFor is ClientURLs for the clients of one app. It lists only the edges that serve the app, or the storage
+// nodes if no edge does.
 func (m *Manager) ClientURLsFor(app wire.AppID) (urls []string) {
 	edges := m.serving(m.opts.Edges.List(m.opts.Self, app))
 	if len(edges) == 0 {
@@ -170,8 +171,8 @@ func (m *Manager) ClientURLsFor(app wire.AppID) (urls []string) {
 	return urls
 }
 
-// OwnURLs lists the URLs by which a client may have reached this node, its own first. Unlike ClientURLs,
-// it does not depend on the load of the edges, and does not add to it.
+// OwnURLs lists the URLs by which a client may have reached this node, its own first. Unlike ClientURLs, it neither
+// reads nor updates the load estimates of the edges.
 func (m *Manager) OwnURLs() []string {
 	if own, ok := m.opts.Table().Edge(m.opts.Self); ok {
 		return []string{m.opts.BaseURL(own.Addresses.HTTP)}
@@ -179,11 +180,12 @@ func (m *Manager) OwnURLs() []string {
 	return m.storageURLs()
 }
 
-// storageURLs lists the storage nodes. This node comes first unless it is stopping or isolated. The
-// others are shuffled, with those that gossip misses last, or first if this node is isolated from them.
+// storageURLs lists the URLs of the storage nodes. This node comes first, or last if it is stopping or isolated. The
+// others are shuffled. Nodes that are missing from the gossip come after the live ones, unless this node is isolated:
+// then they are probably the healthy side, and come first.
 func (m *Manager) storageURLs() []string {
 	up := m.alive()
-	var own, urls, away []string
+	var own, urls, unreachable []string
 	nodes := m.serving(m.opts.Table().Nodes())
 	rand.Shuffle(len(nodes), func(i, j int) { nodes[i], nodes[j] = nodes[j], nodes[i] })
 	for _, n := range nodes {
@@ -193,13 +195,13 @@ func (m *Manager) storageURLs() []string {
 		case up == nil || up[n.GetName()]:
 			urls = append(urls, n.GetHttp())
 		default:
-			away = append(away, n.GetHttp())
+			unreachable = append(unreachable, n.GetHttp())
 		}
 	}
 	if m.opts.Isolated() != nil {
-		return slices.Concat(away, urls, own)
+		return slices.Concat(unreachable, urls, own)
 	}
-	urls = append(urls, away...)
+	urls = append(urls, unreachable...)
 	if m.stopping.Load() {
 		return append(urls, own...)
 	}

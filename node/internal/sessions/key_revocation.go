@@ -36,7 +36,7 @@ func sameKeys(a, b *cluster.Table) bool {
 
 // checkSigningKey closes a session whose token depends on a revoked key, or whose app is gone.
 func (m *Manager) checkSigningKey(t *cluster.Table, s *session.Session) {
-	if t.Keyless(m.opts.Self) { // the app is not gone, and the edge closes its sessions so that they come back
+	if t.Keyless(m.opts.Self) { // a keyless edge has no apps in its table; it closes its sessions elsewhere, so that the clients reconnect
 		return
 	}
 	app, ok := t.App(s.Identity.App)

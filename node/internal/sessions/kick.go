@@ -16,17 +16,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Why a session is closed.
+// Reasons for closing a session.
 var (
 	errReplaced = loginEnded(wire.EndTagTaken)
-	// The node was taken for dead meanwhile. The client signs in again, and claims its tag anew.
+	// The node's lease expired, which released the tag. The client signs in again and reclaims it.
 	errLeaseExpired = wire.Errorf(wire.CodeUnavailable, "session", "the node was away: sign in again")
-	// A sign-in that the client gave up on, as during an election, can be applied after its next one.
+	// A sign-in that the client abandoned, for example during an election, can be applied after the client's next
+	// sign-in.
 	errOwnSignIn = wire.Errorf(wire.CodeUnavailable, "session", "another sign-in of this client has taken the tag: sign in again")
 )
 
-// loginEnded returns the error for a login that has ended. Released clients stop at "conflict", so
-// two devices do not replace each other in turns.
+// loginEnded returns the error for a login that has ended. A replaced login gets the code "conflict", after which
+// released clients do not reconnect. Otherwise two devices would keep replacing each other.
 func loginEnded(reason wire.EndReason) *wire.Error {
 	e := &wire.Error{Code: wire.CodeUnauthenticated, Op: "session", Text: "the user was signed out", Ended: reason}
 	switch reason {
@@ -66,7 +67,8 @@ func (m *Manager) followUserLog(s *session.Session) {
 	_, err := m.opts.Shards.Follow(tail.Request{
 		Log: state.LogKey{App: s.Identity.App, User: s.Identity.User}, User: s.Identity.User, FromEnd: true, Sink: sink, Set: &sink.set, Into: &sink.sub,
 		Done: func(at tail.Started, err error) {
-			// Nothing is delivered of what happened since the sign-in. A tag can expire without an entry.
+			// The subscription starts at the end of the log, so it misses entries written since the sign-in. A tag can
+			// also expire without an entry. In both cases, reload the user's state.
 			if err != nil || at.Last+1 != s.NextEntry || s.Tag != "" {
 				m.refreshSoon(s)
 			}
@@ -96,7 +98,7 @@ func (u *userLogSink) Deliver(b *tail.Batch) bool {
 			u.manager.refreshSoon(u.s)
 		case state.EntryTagTaken:
 			if u.s.Tag != "" && e.Tag == u.s.Tag {
-				u.manager.refreshSoon(u.s) // it may be this session's own login
+				u.manager.refreshSoon(u.s) // the entry may come from this session's own login, so check before closing
 			}
 		default:
 		}
@@ -125,10 +127,10 @@ func (m *Manager) Refresh(s *session.Session) {
 		user, err := m.queryUser(ctx, s.Identity.App, s.Identity.User, s.Tag)
 		cancel()
 		if err != nil && !errors.Is(err, errMalformedUserState) {
-			_ = clock.Sleep(running, refreshRetryDelay) // some errors come at once
+			_ = clock.Sleep(running, refreshRetryDelay) // avoid a busy loop if the query fails immediately
 			continue
 		}
-		updateFace(s, user.face)
+		updateNameAndAvatar(s, user.face)
 		switch ended := user.devices.Revokes(state.Credential{Device: s.Identity.Device, Login: s.Identity.Login}); {
 		case err != nil:
 			s.Close(transport.CloseInternal, err)
@@ -148,8 +150,8 @@ func (m *Manager) Refresh(s *session.Session) {
 	}
 }
 
-// updateFace sets a session's name and avatar, unless it has newer ones.
-func updateFace(s *session.Session, face *session.Face) {
+// updateNameAndAvatar sets a session's name and avatar, unless it has newer ones.
+func updateNameAndAvatar(s *session.Session, face *session.Face) {
 	for face != nil {
 		if had := s.Face.Load(); had != nil && had.Updated >= face.Updated || s.Face.CompareAndSwap(had, face) {
 			return

@@ -2,13 +2,12 @@
 // them in, closes them when they are kicked or replaced, and releases what they
 // held when they end. Package session has the connection loop of one native session.
 //
-// What always holds:
+// Invariants:
 //
-//   - A kick, a revoked key, or a login with the same tag closes the session,
-//     whichever node it is on.
-//   - What a session holds in a shard (tag, will, chat room) is released when it
-//     signs out. Otherwise the session is reported lost until a leader accepts
-//     that, or the node's lease expires; see package presence.
+//   - A kick, a revoked key, or a login with the same tag closes the session, whichever node it is on.
+//   - A session's state in a shard (tag, will, chat room) is released when it signs out. If it ends without signing
+//     out, the node reports it as lost, and retries until a leader accepts the report or the node's lease expires; see
+//     package presence.
 package sessions
 
 import (
@@ -71,20 +70,20 @@ type Options struct {
 
 // Manager owns the sessions of this node.
 //
-// When a node dies, all its clients return at once, so a return must be cheap. TestReturnCosts counts
-// what it takes between nodes:
+// When a node dies, all its clients reconnect at once, so a reconnect must be cheap. TestReturnCosts counts the
+// requests between nodes:
 //
-//  1. The sign-in is one strong read, of the ban, revoked logins, the profile and the end of the user's
-//     log. A known device writes nothing on the same day.
-//  2. The subscription to the user's log, which makes them online, is one registration. The user is
-//     read again only if the log has grown since, or the session has a tag.
-//  3. A chat list is one registration, whose grant brings the list's version, totals and unsettled
-//     chats. It needs a query only if the client's cursor has another version.
-//  4. Titles of direct chats take one registration for each peer that the node does not follow yet.
-//     These are batched, so a changed title can arrive just after the list.
+//   - The sign-in is one linearizable read, which fetches the ban, the revoked logins, the profile and the end of the
+//     user's log. A known device causes no write on the same day.
+//   - The subscription to the user's log, which marks the user online, is one registration. The user is read again only
+//     if the log has grown since the sign-in, or if the session has a tag.
+//   - A chat list is one registration. Its response carries the list's version, its totals, and the chats whose stored
+//     rows are not final yet. A query is needed only if the client's cursor has a different version.
+//   - Titles of direct chats take one registration for each peer that the node does not follow yet. These are batched,
+//     so a changed title can arrive just after the list.
 //
-// There is no Raft round, unless the user was away for more than 3 s, or the session has a tag or a
-// will. Below format level 20, a return also repeats the sign-in's read and queries the list.
+// A reconnect needs no Raft round, unless the user was offline for more than 3 s, or the session has a tag or a will.
+// Below format level 20, it also repeats the sign-in's read and queries the list.
 type Manager struct {
 	opts     Options
 	registry registry
@@ -95,8 +94,8 @@ type Manager struct {
 // New returns a manager without sessions.
 func New(opts Options) *Manager { return &Manager{opts: opts} }
 
-// NewIncarnation names one run of a node. What the sessions of an earlier run left behind belongs
-// to nobody, although the node is back.
+// NewIncarnation returns a unique name for one run of a node. It lets leaders recognize the session state of an earlier
+// run as orphaned, even though the node is back.
 func NewIncarnation(node wire.NodeID) string {
 	name := newName()
 	if suffix := "/" + name[:8]; len(node)+len(suffix) <= wire.MaxIDBytes {
@@ -178,7 +177,7 @@ func (m *Manager) collectIfDue() {
 	}
 }
 
-// describe returns a native session in the form that both protocols share.
+// describe converts a native session to the protocol-independent [frontend.Session].
 func describe(s *session.Session) frontend.Session {
 	return frontend.Session{
 		App: s.Identity.App, User: s.Identity.User, Name: s.Name, Tag: s.Tag, Device: s.Identity.Device, HasWill: s.HasWill, InRoom: s.InRoom.Load(), Replaced: s.Replaced(),

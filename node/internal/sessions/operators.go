@@ -12,13 +12,13 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// commandLineAgent begins the agent of the command line's sessions.
+// commandLineAgent is the prefix of the user agent that the CLI sends.
 const commandLineAgent = "quorate-cli"
 
 var errOperatorKeyEnded = wire.Errorf(wire.CodeUnauthenticated, "session", "the operator key was revoked or has expired")
 
-// signInOperator signs in with an operator key, as the app or as a user. The session leaves nothing
-// behind, and gets no session token, which would outlive the key.
+// signInOperator signs in with an operator key, as the app or as a user. The session stores no device, tag or will. It
+// gets no session token, which would outlive the key.
 func (m *Manager) signInOperator(ctx context.Context, hello *pb.Hello, secret string, user wire.UserID) (session.Grant, error) {
 	key, err := m.opts.Operators(ctx, secret)
 	if err != nil {
@@ -37,7 +37,7 @@ func (m *Manager) signInOperator(ctx context.Context, hello *pb.Hello, secret st
 	case hello.GetTag() != "" || hello.GetWill() != nil:
 		err = wire.Errorf(wire.CodeInvalid, signInOp, "a session with an operator key has no tag and no will")
 	case user == "":
-	case key.ReadOnly: // the user would appear online
+	case key.ReadOnly: // signing in as a user would make them appear online
 		m.opts.Audit.Refuse(&audit.Request{
 			Actor: audit.OperatorActor(key), App: app.ID, Action: signInOp, Target: audit.Target("").With("as", string(user)), Remote: session.RemoteAddr(ctx),
 		}, wire.CodeForbidden.String())
@@ -60,7 +60,8 @@ func (m *Manager) signInOperator(ctx context.Context, hello *pb.Hello, secret st
 	}, nil
 }
 
-// auditOf returns what records the requests of a session with an access token, or nil for an ordinary user.
+// auditOf returns the audit recorder for a session that signed in with an access token. It returns nil for an ordinary
+// user, whose requests are not audited.
 func (m *Manager) auditOf(ctx context.Context, id *auth.Identity, agent string) *audit.Session {
 	commandLine := strings.HasPrefix(agent, commandLineAgent)
 	if id.User != "" && !commandLine {

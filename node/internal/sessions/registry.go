@@ -17,7 +17,7 @@ type userKey struct {
 	user wire.UserID
 }
 
-// userSession refers to a session: a native one, or else one of another protocol by its name.
+// userSession refers to a native session by pointer, or to a session of another protocol by name.
 type userSession struct {
 	native *session.Session
 	name   string
@@ -25,36 +25,36 @@ type userSession struct {
 
 // registry holds the sessions of this node. The zero value is empty.
 type registry struct {
-	mu      sync.Mutex
-	all     map[uint64]*session.Session // native sessions, by ID
-	others  map[string]frontend.Session // sessions of other protocols, by name
-	user    map[userKey][]userSession   // of both kinds
-	closing map[string]bool             // names in others whose clients have logged out
-	asked   map[uint64]time.Time        // when native sessions were asked to move, by ID
-	settled int                         // sessions at the last garbage collection
+	mu            sync.Mutex
+	all           map[uint64]*session.Session // native sessions, by ID
+	others        map[string]frontend.Session // sessions of other protocols, by name
+	user          map[userKey][]userSession   // sessions of all protocols, by user
+	closing       map[string]bool             // names in others whose clients have logged out
+	moveRequested map[uint64]time.Time        // when native sessions were asked to move, by ID
+	atLastGC      int                         // number of sessions at the last garbage collection
 }
 
-// A garbage collection is due when the sessions have grown by minGrowth, or by one in growthShare
-// if that is more. So its cost per session stays constant.
+// A garbage collection is due when the number of sessions has grown by minGrowth, or by 1/growthShare if that is more.
+// This keeps the cost of collections per session constant.
 const minGrowth, growthShare = 512, 8
 
-// collectionDue follows a sign-in, and reports whether to collect garbage. A sign-in allocates ten
-// times what the session keeps, and Go does not compact the heap. If a thousand clients arrived
-// without a collection, each would take twice its memory for as long as it stays.
+// collectionDue is called after a sign-in, and reports whether to force a garbage collection. A sign-in allocates ten
+// times as much memory as the session retains, and Go does not compact the heap. If a thousand clients arrived without
+// a collection, fragmentation would double the memory of each session for its lifetime.
 //
-// Sessions that replace others fill the gaps of those, and start none. An overloaded node whose
-// clients reconnect would otherwise spend most of its time collecting.
+// Only net growth triggers a collection, because sessions that replace others reuse the freed memory. Otherwise an
+// overloaded node with reconnecting clients would spend most of its time collecting.
 func (l *registry) collectionDue() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	open := len(l.all) + len(l.others)
-	if 2*open < l.settled { // the heap has shrunk with them
-		l.settled = open
+	if 2*open < l.atLastGC { // most sessions have left and the heap has shrunk, so reset the baseline
+		l.atLastGC = open
 	}
-	if open-l.settled < max(minGrowth, open/growthShare) {
+	if open-l.atLastGC < max(minGrowth, open/growthShare) {
 		return false
 	}
-	l.settled = open
+	l.atLastGC = open
 	return true
 }
 
@@ -71,7 +71,7 @@ func (l *registry) add(s *session.Session) {
 func (l *registry) initLocked() {
 	if l.all == nil {
 		l.all, l.others, l.user = map[uint64]*session.Session{}, map[string]frontend.Session{}, map[userKey][]userSession{}
-		l.closing, l.asked = map[string]bool{}, map[uint64]time.Time{}
+		l.closing, l.moveRequested = map[string]bool{}, map[uint64]time.Time{}
 	}
 }
 
@@ -82,7 +82,7 @@ func (l *registry) remove(s *session.Session) {
 		return
 	}
 	delete(l.all, s.ID)
-	delete(l.asked, s.ID)
+	delete(l.moveRequested, s.ID)
 	l.unlistLocked(keyOf(s), userSession{native: s})
 }
 
@@ -147,7 +147,8 @@ func (l *registry) countApp(app wire.AppID) (n int) {
 	return n
 }
 
-// connections returns the sessions of some users. LeanCloud's SDKs disconnect in the background.
+// connections returns the distinct connections of the given users. Only native sessions can be in the background,
+// because LeanCloud's SDKs disconnect there.
 func (l *registry) connections(app wire.AppID, users []wire.UserID) (all []presence.Connection) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -183,7 +184,8 @@ func (l *registry) toPing(app wire.AppID, users []wire.UserID, device string) (a
 	return all
 }
 
-// named returns a session of another protocol. Known is true for a native session of that name too.
+// named looks up a session of another protocol by name. If the name belongs to a native session, known is true and s is
+// zero.
 func (l *registry) named(name string) (s frontend.Session, known bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -225,16 +227,16 @@ func (l *registry) len() int {
 	return len(l.all)
 }
 
-// toMove returns up to n native sessions that it has not returned before, and up to n that it returned
-// more than moveTimeout ago.
+// toMove returns up to n native sessions that were not yet asked to move, and marks them as asked. It also returns up
+// to n sessions that were asked more than moveTimeout ago.
 func (l *registry) toMove(n int) (fresh, overdue []*session.Session) {
 	now := time.Now()
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for id, s := range l.all {
-		switch at, asked := l.asked[id]; {
+		switch at, asked := l.moveRequested[id]; {
 		case !asked && len(fresh) < n:
-			l.asked[id], fresh = now, append(fresh, s)
+			l.moveRequested[id], fresh = now, append(fresh, s)
 		case asked && len(overdue) < n && now.Sub(at) > moveTimeout:
 			overdue = append(overdue, s)
 		}

@@ -38,7 +38,7 @@ func (m *Manager) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, e
 	}
 	name := sessionname.OfClient(newName(), hello.GetInstance(), id.Device)
 	var user userState
-	if id.User != "" { // the app itself has no such state, and leaves nothing behind
+	if id.User != "" { // the app's own sessions have no state on a user's shard
 		if user, err = m.signInUser(ctx, &id, hello, name); err != nil {
 			return session.Grant{}, err
 		}
@@ -58,7 +58,8 @@ func (m *Manager) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, e
 	}}, nil
 }
 
-// receiptDelayMillis is how long a client gathers delivery receipts. A message that is read meanwhile needs none.
+// receiptDelayMillis returns how long a client batches delivery receipts. A message that is read in that time needs no
+// receipt.
 func receiptDelayMillis(user wire.UserID) uint32 {
 	if user == "" {
 		return 0
@@ -66,7 +67,7 @@ func receiptDelayMillis(user wire.UserID) uint32 {
 	return 1000
 }
 
-// signInUser does the part of a sign-in that needs the user's shard, when it has its turn.
+// signInUser waits for an admission permit, and then runs the part of a sign-in that needs the user's shard.
 func (m *Manager) signInUser(ctx context.Context, id *auth.Identity, hello *pb.Hello, name string) (userState, error) {
 	permit, err := m.opts.SignIns.AdmitUser(ctx, id.App, id.User, 0)
 	if err != nil {
@@ -107,8 +108,8 @@ func (m *Manager) authenticate(ctx context.Context, name wire.AppID, token strin
 	}
 }
 
-// bindDevice completes an identity with the device that the client names. What the token says comes
-// first, and a session token is only for the device that it was issued to.
+// bindDevice fills in an identity's device and platform from the client's hello. Values in the token take precedence,
+// and a session token is valid only for the device that it was issued to.
 func bindDevice(id *auth.Identity, device, platform string) error {
 	if err := wire.ValidID(id.Device); id.Device != "" && err != nil {
 		return wire.Errorf(wire.CodeInvalid, signInOp, "the token's device %v", err)
@@ -120,8 +121,8 @@ func bindDevice(id *auth.Identity, device, platform string) error {
 	return nil
 }
 
-// admit is checkUser within the app's limits on sign-ins and sessions. An isolated node refuses at
-// once, so that the client tries the next one.
+// admit runs checkUser and enforces the app's limits on sign-ins and sessions. An isolated node refuses immediately, so
+// that the client tries the next node.
 func (m *Manager) admit(ctx context.Context, id *auth.Identity, resumed int64) (userState, error) {
 	if err := m.opts.Isolated(); err != nil {
 		return userState{}, protocol.WithOp(signInOp, err)
@@ -173,7 +174,7 @@ func (m *Manager) recordDevice(ctx context.Context, id *auth.Identity, known *st
 	switch {
 	case err != nil:
 		return protocol.WithOp(signInOp, err)
-	case result.Refusal == kernel.SignedOut: // the next attempt finds out why
+	case result.Refusal == kernel.SignedOut: // signed out since the check; the client's retry gets the exact reason
 		return wire.Errorf(wire.CodeUnavailable, signInOp, "%s", result.Text)
 	case result.Refusal != kernel.None:
 		return protocol.Refused(signInOp, result.Refusal, result.Text)
@@ -182,7 +183,7 @@ func (m *Manager) recordDevice(ctx context.Context, id *auth.Identity, known *st
 	}
 }
 
-// claim records what outlives the connection on the user's shard: the session's tag, device and will.
+// claim stores the session's tag, device and will on the user's shard, where they outlive the connection.
 func (m *Manager) claim(ctx context.Context, id *auth.Identity, known *state.Devices, hello *pb.Hello, name string) error {
 	will := hello.GetWill()
 	if will != nil {
@@ -200,7 +201,7 @@ func (m *Manager) claim(ctx context.Context, id *auth.Identity, known *state.Dev
 		}
 	}
 	token := id.Fingerprint
-	if hello.GetLogin() != 0 || hello.GetReconnect() { // a client that signs its own tokens has a new one each time
+	if hello.GetLogin() != 0 || hello.GetReconnect() { // skip the fingerprint on a reconnect: a client that signs its own tokens has a new one each time
 		token = 0
 	}
 	err := m.recordDevice(ctx, id, known, state.DeviceInfo{Name: id.Device, Platform: id.Platform, Agent: hello.GetAgent(), Tag: hello.GetTag()}, token)

@@ -18,10 +18,10 @@ import (
 // lossRetryDelay is the delay before a lost session is reported again.
 const lossRetryDelay = time.Second
 
-// release gives up what an ended session held on its user's shard. Clean says that it signed out.
+// release frees an ended session's state on its user's shard. clean is true if the session signed out.
 func (m *Manager) release(s frontend.Session, clean bool) {
 	announced := s
-	announced.Name = handover.FirstName(s.Name) // as in the hook for its start
+	announced.Name = handover.FirstName(s.Name) // the name that the ClientOnline hook got
 	m.opts.Engine(s.App).ClientOffline(announced, clean, m.opts.Shards.Go)
 	holds := s.Tag != "" || s.HasWill || s.InRoom
 	switch {
@@ -33,16 +33,16 @@ func (m *Manager) release(s frontend.Session, clean bool) {
 				m.cancelWill(ctx, s)
 			}
 		})
-	case !holds, m.stopping.Load(): // the client moves to another node; what it does not claim again expires with this node's lease
-	case s.Replaced && !s.Resumed && s.HasWill && !s.InRoom: // a user in a chat room may come back to it
+	case !holds, m.stopping.Load(): // on shutdown the client moves to another node; state that it does not reclaim expires with this node's lease
+	case s.Replaced && !s.Resumed && s.HasWill && !s.InRoom: // drop a replaced session's will unsent; a session in a chat room is reported lost instead, as its user may return
 		m.opts.Tasks.Go(func(ctx context.Context) { m.signOut(ctx, s, "") })
 	default:
 		m.opts.Tasks.Go(func(ctx context.Context) { m.reportLost(ctx, s, false) })
 	}
 }
 
-// recordSignOut notes that a user has signed out of their last session on this node. If they have
-// none elsewhere, their presence becomes "signed out" rather than "lost".
+// recordSignOut records that a user has signed out of their last session on this node. If they have no session
+// elsewhere, their presence becomes "signed out" rather than "lost".
 func (m *Manager) recordSignOut(s frontend.Session) {
 	if table := m.opts.Table(); m.Count(s.App, s.User) > 0 || !cluster.KnowsChats(table) || apps.ChatSettings(table, s.App).Presence == state.AudienceNobody {
 		return
@@ -50,7 +50,8 @@ func (m *Manager) recordSignOut(s frontend.Session) {
 	m.opts.Tasks.Go(func(ctx context.Context) { _ = m.opts.Presence.ReportSignOut(ctx, s.App, s.User) }) // if it fails, they count as lost
 }
 
-// signOut releases what a session held. If that fails, it reports the session as lost, so that nothing stays.
+// signOut releases a session's state, and reports whether that succeeded. On failure it reports the session as lost, so
+// that the state is still cleaned up.
 func (m *Manager) signOut(ctx context.Context, s frontend.Session, tag string) bool {
 	err := m.logout(ctx, s, tag)
 	if err != nil {
@@ -66,8 +67,8 @@ func (m *Manager) logout(ctx context.Context, s frontend.Session, tag string) er
 	return err
 }
 
-// reportLost retries until a leader has accepted the report, or ctx is done. An edge that has lost its
-// keys may not report, and what its sessions held expires with its lease.
+// reportLost reports a session as lost, and retries until a leader accepts the report or ctx is done. An edge that has
+// become keyless is not allowed to report. Its sessions' state expires with its lease instead.
 func (m *Manager) reportLost(ctx context.Context, s frontend.Session, cancelWill bool) {
 	for ctx.Err() == nil && !m.opts.Table().Keyless(m.opts.Self) {
 		loss := presence.Loss{App: s.App, User: s.User, Tag: s.Tag, Session: s.Name, Others: s.Replaced || m.Count(s.App, s.User) > 0, CancelWill: cancelWill}

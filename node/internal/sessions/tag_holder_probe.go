@@ -14,13 +14,14 @@ import (
 )
 
 const (
-	// probeTimeout is a little more than a client has to answer a ping.
+	// probeTimeout is slightly longer than the time that a client has to answer a ping.
 	probeTimeout = 4 * time.Second
-	// signInGrace is how long a session can hold its tag before this node's registry has it.
+	// signInGrace covers the gap between a session claiming its tag and appearing in this node's registry.
 	signInGrace = time.Second
 )
 
-// probe asks the node of a session that holds a tag whether its client is still connected:
+// probe is a request to the node that runs a tag's current holder. It checks whether that session's client is still
+// connected:
 //
 //	| version 1 | incarnation | app | user | tag | session | device |
 //
@@ -31,7 +32,7 @@ type probe struct {
 	user        wire.UserID
 	tag         string
 	session     string
-	device      string // that claims to be the holder; may be empty
+	device      string // the device that claims to be the current holder; may be empty
 }
 
 func (q probe) encode() []byte {
@@ -51,9 +52,8 @@ func decodeProbe(b []byte) (probe, error) {
 	return q, r.Close()
 }
 
-// IsThere implements [leanmessage.Host]. A node that does not respond in time is gone, and its
-// sessions will be declared lost. A node that does not know the RPC is older, and the holder
-// counts as connected.
+// IsThere implements [leanmessage.Host]. If the holder's node does not respond in time, the holder counts as
+// disconnected, and will be declared lost. If the node is too old to support the RPC, the holder counts as connected.
 func (m *Manager) IsThere(ctx context.Context, h leanmessage.Holder) bool {
 	i := strings.LastIndexByte(h.Node, '/')
 	if i < 0 {
@@ -69,8 +69,8 @@ func (m *Manager) IsThere(ctx context.Context, h leanmessage.Holder) bool {
 	return len(response) == 1 && response[0] == 1
 }
 
-// ServeProbe answers on the session's node. An unknown session has failed to open after it claimed
-// the tag. It is reported lost, or it would hold the tag forever.
+// ServeProbe handles a probe on the session's node. If the session is unknown here, it claimed the tag and then failed
+// to open. ServeProbe reports it as lost, because it would otherwise hold the tag forever.
 func (m *Manager) ServeProbe(ctx context.Context, body []byte) ([]byte, error) {
 	p, err := decodeProbe(body)
 	if err != nil {

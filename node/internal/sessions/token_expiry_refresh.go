@@ -43,7 +43,8 @@ func (m *Manager) RefreshToken(ctx context.Context, s *session.Session, token st
 	return &pb.Refreshed{SessionToken: sessionToken, ExpiresMillis: m.refreshDeadline(&id), ServerMillis: m.opts.Wall.Millis()}, nil
 }
 
-// recordToken checks a new token of a login, and notes it in the device's record, so that a sign-out revokes it.
+// recordToken checks a login's new token, and stores its fingerprint in the device's record, so that a sign-out revokes
+// it.
 func (m *Manager) recordToken(ctx context.Context, id *auth.Identity, login int64) error {
 	user, err := m.checkUser(ctx, id, login)
 	if err != nil {
@@ -58,7 +59,7 @@ func (m *Manager) recordToken(ctx context.Context, id *auth.Identity, login int6
 // watchToken closes a session when the key of its token is revoked, or the token expires.
 func (m *Manager) watchToken(s *session.Session) {
 	table, id := m.opts.Table(), s.Token()
-	m.checkSigningKey(table, s) // the key may have been revoked before the registry had the session
+	m.checkSigningKey(table, s) // the key may have been revoked before the session was registered
 	if hasOperatorKey(s) {
 		if expires := s.Audit.Key.Expires; expires != 0 {
 			s.CloseAfter(time.UnixMilli(expires).Sub(m.opts.Wall()), transport.CloseUnauthenticated, errOperatorKeyEnded)
@@ -72,13 +73,14 @@ func (m *Manager) watchToken(s *session.Session) {
 	}
 }
 
-// expired reports whether the app ends sessions with their tokens, and this token has expired.
+// expired reports whether a token has expired and the app is configured to end sessions when their tokens expire.
 func (m *Manager) expired(app *cluster.App, id *auth.Identity) bool {
 	return !m.opts.Wall().Before(id.Expires) && appsettings.ParseDeviceSettings(app.Settings).Expire
 }
 
-// refreshDeadline returns when a session ends, or else when its session token expires. It is 0 while
-// the cluster does not offer refresh_token.
+// refreshDeadline returns the Unix time in milliseconds by which the client must refresh its token. That is the access
+// token's expiry if the app enforces it, and otherwise the session token's expiry. It returns 0 while the cluster does
+// not support refresh_token.
 func (m *Manager) refreshDeadline(id *auth.Identity) int64 {
 	switch table := m.opts.Table(); {
 	case !cluster.KnowsRules(table):

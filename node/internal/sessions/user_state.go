@@ -22,9 +22,9 @@ type userState struct {
 	banned     bool
 	face       *session.Face
 
-	devices state.Devices // a [UserDevicesQuery] has | length, the above | devices |
+	devices state.Devices // a [UserDevicesQuery] response is | length | the encoding above | devices |
 
-	nextEntry wire.Offset // of the user's log; 0: unknown. A [SignInQuery] has it before all the above
+	nextEntry wire.Offset // next offset of the user's log; 0 if unknown. A [SignInQuery] response puts it first
 }
 
 const userStateVersion = 2
@@ -57,8 +57,8 @@ func decodeUserState(b []byte) (userState, error) {
 // signInLevel is the format level from which nodes know [query.SignIn].
 const signInLevel = 20
 
-// SignInQuery reads what a sign-in needs of a user. Its predecessors are UserDevicesQuery, without the end
-// of the user's log, and UserQuery, also without the devices.
+// SignInQuery reads the user state that a sign-in needs. It has two older versions. UserDevicesQuery lacks the end of
+// the user's log, and UserQuery also lacks the devices.
 //
 //nolint:gochecknoglobals // kinds of queries
 var (
@@ -80,7 +80,7 @@ func (m *Manager) queryUser(ctx context.Context, app wire.AppID, user wire.UserI
 	if wire.CodeOf(err) != wire.CodeInvalid {
 		return a, err
 	}
-	// The leader is of an earlier release, so no devices are recorded.
+	// The leader runs an earlier release, which does not record devices.
 	a, err = query.One(ctx, shards, UserQuery, to, tag)
 	a.devices = state.Devices{ValidAfter: a.validAfter, Banned: a.banned}
 	return a, err

@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// setWill stores a will. It passes the app's interceptors now, since nobody could be told of a
-// refusal when it is sent.
+// setWill stores a will message. The app's interceptors run now, because when the will is sent there is no client left
+// to receive a refusal.
 func (m *Manager) setWill(ctx context.Context, h kernel.Header, will *state.SetWill) error {
 	if chain := m.opts.Apps.Gates(h.App); chain != nil {
 		act := &gate.Act{Kind: gate.Send, App: h.App, By: h.Actor, Conversation: will.Conversation, Message: gate.Message{
@@ -28,9 +28,9 @@ func (m *Manager) setWill(ctx context.Context, h kernel.Header, will *state.SetW
 	return err
 }
 
-// cancelWill runs when a user has signed out of their last session here. It cancels the will of a
-// session that was lost while they were still online. The will is read first and then named, so a
-// later one stays.
+// cancelWill runs when a user has signed out of their last session on this node. It cancels the pending will of an
+// earlier session, which was lost while the user was still online. It reads the will first and cancels it by session
+// name, so a newer will is not affected.
 func (m *Manager) cancelWill(ctx context.Context, s frontend.Session) {
 	if m.Count(s.App, s.User) > 0 {
 		return
@@ -38,7 +38,7 @@ func (m *Manager) cancelWill(ctx context.Context, s frontend.Session) {
 	reading, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 	defer cancel()
 	a, err := m.opts.Shards.Ask(reading, s.App, s.User, string(s.User), &ask.Request{Sessions: &ask.Sessions{}})
-	if err == nil && a.Sessions != nil && a.Sessions.Will != nil { // after an error, the next sign-out does it
+	if err == nil && a.Sessions != nil && a.Sessions.Will != nil { // after an error, the next sign-out tries again
 		m.reportLost(ctx, frontend.Session{App: s.App, User: s.User, Name: a.Sessions.Will.Session}, true)
 	}
 }

@@ -11,17 +11,17 @@ type Request struct {
 	App   wire.AppID
 	User  wire.UserID // empty: the app's back end, or a sign-in's unknown user
 	Class Class
-	// Patience is how long it waits in all, for a protocol whose clients do not retry by themselves.
-	// If it is 0, a request that has no chance is refused at once.
+	// Patience is the total time to wait for a permit. It is for protocols whose clients do not retry by themselves. If
+	// it is 0, the class's default applies, and a request that does not fit in the queue is refused immediately.
 	Patience time.Duration
 	// Conversation is where a message is to be stored. It is empty for other requests.
 	Conversation string
 
-	bestRank float32 // of a patient request that tries again, so that it keeps its place
+	bestRank float32 // lowest rank so far of a request with Patience, so that it keeps its position when it is queued again
 }
 
-// Each class has two lanes: one for an app's users, and one for its back end. The back end works for all
-// users, so ranked among them it would always be the last.
+// Each class has two lanes: one for an app's users, and one for its back end. The back end acts for all users, so it
+// has the highest usage and would always be served last in a shared lane.
 const (
 	lanes = 2 * int(classes)
 	// backEndWeight is the weight of the back end's lane, relative to the users'.
@@ -49,9 +49,9 @@ type Class uint8
 
 // The classes.
 const (
-	Messages Class = iota // and other changes that a user makes
+	Messages Class = iota // messages, and other changes that a user makes
 	SignIn
-	Reads   // and subscriptions
+	Reads   // reads and subscriptions
 	Signals // read marks, presence and typing
 	Bulk    // searches, scans and batches
 	classes
@@ -59,23 +59,24 @@ const (
 
 // classRule declares how the requests of a class wait.
 type classRule struct {
-	// weight is its share of an app's permits while other classes wait too. With strict priorities, a
+	// weight is the class's share of an app's permits while other classes are waiting too. With strict priorities, a
 	// flood of messages would keep all users of the app from signing in.
 	weight     float64
 	maxWait    time.Duration
 	maxWaiting int // in one lane of one app
-	// Refused clients are spread over at least minSpread, and at most maxSpread.
+	// The retries of refused clients are spread over a period between minSpread and maxSpread.
 	minSpread, maxSpread time.Duration
 }
 
-// MaxWait is how long a request waits for its turn. A session reads nothing meanwhile, not even a
-// ping, so it is well below the 2 s after which the Go client leaves a silent node.
+// MaxWait is how long a request waits for a permit. A session reads nothing meanwhile, not even a ping, so MaxWait is
+// well below the 2 s after which the Go client abandons a silent node.
 const MaxWait = 500 * time.Millisecond
 
 //nolint:gochecknoglobals // a lookup table
 var classRules = [classes]classRule{
 	Messages: {16, MaxWait, 256, 200 * time.Millisecond, 10 * time.Second},
-	// A refused sign-in costs a new connection, so more of them wait, for half of the Go client's timeout.
+	// A refused sign-in costs a new connection, so sign-ins get a longer queue, and wait up to half of the Go client's
+	// timeout.
 	SignIn:  {4, time.Second, 4096, time.Second, 20 * time.Second},
 	Reads:   {4, MaxWait, 256, 200 * time.Millisecond, 10 * time.Second},
 	Signals: {2, MaxWait, 256, 200 * time.Millisecond, 10 * time.Second},

@@ -18,8 +18,9 @@ const (
 	targetDelay = 5 * time.Millisecond
 	// permitsPerProcessor is the lowest limit, and the limit of sign-ins. Smaller batches would cost throughput.
 	permitsPerProcessor = 16
-	// A flood is a queue of messages that stands for floodWindows, and that lighter apps or users have to
-	// pass. For their latency, the node then uses stricter values, and loses up to a quarter of its throughput.
+	// A flood is a queue of messages that persists for floodWindows while requests of lighter apps or users have to
+	// overtake it. To protect their latency, the node then uses the stricter values below, at a cost of up to a quarter
+	// of its throughput.
 	floodWindows             = 15
 	floodTargetDelay         = 2500 * time.Microsecond
 	floodPermitsPerProcessor = 6
@@ -27,7 +28,7 @@ const (
 	window = 100 * time.Millisecond
 	// limitLinger keeps a limit after it was last needed, because the limit itself hides the overload.
 	limitLinger = 3 * time.Second
-	// requeueDelay is how soon a patient request that was pushed out of the queue tries again.
+	// requeueDelay is how soon a request with Patience tries again after it was rejected from a full queue.
 	requeueDelay = 250 * time.Millisecond
 	// maxWaitingPerClass bounds the waiters of all apps together.
 	maxWaitingPerClass = 16384
@@ -36,21 +37,22 @@ const (
 // Controller is a node's admission policy. Each request of each protocol takes a permit before any work
 // is queued for it, and holds it until its response is ready. A nil Controller admits everything.
 //
-// Go's scheduler has no priorities: whatever is admitted delays Raft, health checks and every other user
-// alike. So the excess must wait outside, where it can be ordered:
+// Go's scheduler has no priorities: admitted work delays Raft, health checks and every other user alike. So excess work
+// must wait outside the scheduler, where it can be ordered:
 //
-//  1. The [Scheduler] measures how long runnable work waits for the CPU. Unlike a request's latency,
-//     that does not depend on disks, distances or hooks, and it includes work that other nodes cause.
-//  2. There is no limit until that delay exceeds targetDelay in two windows in a row. The limit on
-//     permits then shrinks by a fifth in each slow window, and grows by a tenth in each other one that
-//     reaches it. A limit on concurrency follows the node's speed by itself; one on the rate would lag.
-//  3. Requests wait for a permit in a fair [queue]. A session reads nothing meanwhile, so it has one
-//     decoded request waiting, and the rest stay in its socket.
-//  4. A request that gets no permit is refused, with a retry time after the app's earlier refused ones.
-//     A short fixed time would have the node spend its CPU on refusing the same requests again.
+//   - The [Scheduler] measures how long runnable work waits for the CPU. Unlike request latency, that delay does not
+//     depend on disks, the network or hooks, and it includes work that other nodes cause.
+//   - There is no limit until the delay exceeds targetDelay in two consecutive windows. The permit limit then shrinks
+//     by a fifth in each slow window, and grows by a tenth in each fast window in which it is reached. A concurrency
+//     limit adapts to the node's speed by itself, whereas a rate limit would lag.
+//   - Requests wait for a permit in a fair [queue]. A session reads nothing meanwhile, so it has one decoded request
+//     waiting, and the rest stay in its socket.
+//   - A request that gets no permit is refused. Its retry time is later than those of the app's earlier refused
+//     requests. With a short fixed time, the node would spend its CPU on refusing the same requests again.
 type Controller struct {
-	// ShardFull reports whether a send to a slot would only wait in a queue: a shard can be slow for a node
-	// that has CPU to spare. It is optional, and is set before the first request.
+	// ShardFull reports whether the shard of a slot is backlogged, so that a message would only wait in its queue. A
+	// shard can be slow even when this node has CPU to spare. ShardFull is optional, and must be set before the first
+	// request.
 	ShardFull func(wire.Slot) bool
 
 	scheduler  *Scheduler
@@ -62,15 +64,15 @@ type Controller struct {
 	requests, signIns outcomes
 
 	epoch     time.Time
-	windowEnd atomic.Int64 // since epoch
-	// The queue's lock guards these.
-	wasSlow    bool
-	standing   int // recent windows in which messages waited, less the others
-	limitUntil time.Time
-	usageUntil time.Time
+	windowEnd atomic.Int64 // in nanoseconds since epoch
+	// The queue's lock guards the fields below.
+	wasSlow        bool
+	backlogWindows int // +1 for each window in which messages waited, -1 for each other window
+	limitUntil     time.Time
+	usageUntil     time.Time
 }
 
-// outcomes counts how requests have left a queue.
+// outcomes counts a queue's refusals, and records the wait times of admitted requests.
 type outcomes struct {
 	refused atomic.Uint64
 	waits   histogram.Histogram
@@ -80,17 +82,17 @@ func (o *outcomes) metrics(waiting int) Metrics {
 	return Metrics{Waiting: waiting, Refused: o.refused.Load(), Waits: o.waits.Counts()}
 }
 
-// NewController returns the controller of a node with so many processors.
+// NewController returns a controller for a node with the given number of processors.
 func NewController(processors int, logger *slog.Logger) *Controller {
 	c := &Controller{
 		scheduler: newScheduler(), queue: newQueue(unlimited, maxWaitingPerClass), processors: max(2, processors),
 		logger: logger, epoch: time.Now(),
 	}
-	c.queue.classLimit[SignIn] = permitsPerProcessor * c.processors // a storm of them comes faster than it could be detected
+	c.queue.classLimit[SignIn] = permitsPerProcessor * c.processors // always limited: a sign-in storm builds up faster than it can be detected
 	return c
 }
 
-// Scheduler returns what the writers of client sockets must yield to.
+// Scheduler returns the scheduler through which the writers of client sockets must yield.
 func (c *Controller) Scheduler() *Scheduler {
 	if c == nil {
 		return nil
@@ -131,8 +133,8 @@ func (c *Controller) Admit(ctx context.Context, r Request) (*Permit, error) {
 	return nil, c.refuse(r, c.serviceTime(r.Class))
 }
 
-// checkShard refuses a message to a shard that has a standing queue, unless its app or user is light.
-// A patient one is only delayed: its caller would not retry, and the shard bounds its own queue.
+// checkShard refuses a message to a backlogged shard, unless its app or user has low usage. A request with Patience is
+// only delayed, because its caller would not retry, and the shard bounds its own queue.
 func (c *Controller) checkShard(ctx context.Context, r Request) error {
 	if r.Conversation == "" || c.ShardFull == nil || !c.ShardFull(wire.SlotOf(r.App, r.Conversation)) {
 		return nil
@@ -152,7 +154,7 @@ func (c *Controller) checkShard(ctx context.Context, r Request) error {
 	return nil
 }
 
-// Overloaded reports whether requests are waiting for the node's CPU. Work that can be merged should be.
+// Overloaded reports whether all permits are in use. Callers should then batch work where they can.
 func (c *Controller) Overloaded() bool {
 	if c == nil {
 		return false
@@ -163,7 +165,7 @@ func (c *Controller) Overloaded() bool {
 	return c.queue.held.count >= c.queue.limit
 }
 
-// serviceTime estimates how long it takes until one app has had one more permit of a class.
+// serviceTime estimates the interval between two permits of a class for one app.
 func (c *Controller) serviceTime(class Class) time.Duration {
 	q := c.queue
 	q.mu.Lock()
@@ -184,7 +186,7 @@ func (c *Controller) adjust(now time.Time) {
 	if c.detectFloodLocked(now) {
 		target, minLimit = floodTargetDelay, floodPermitsPerProcessor*c.processors
 	}
-	slow := c.scheduler.takeMeanDelay() > target && elapsed-end < int64(limitLinger) // else it is old news
+	slow := c.scheduler.takeMeanDelay() > target && elapsed-end < int64(limitLinger) // ignore stale measurements from before an idle period
 	switch limited := q.limit != unlimited; {
 	case slow && (limited || c.wasSlow):
 		q.limit = max(minLimit, min(q.limit, q.held.peak)*4/5)
@@ -205,14 +207,14 @@ func (c *Controller) adjust(now time.Time) {
 	q.dispatchLocked(now)
 }
 
-// detectFloodLocked is called once in each window.
+// detectFloodLocked reports whether the node is flooded; see floodWindows. Call it once in each window.
 func (c *Controller) detectFloodLocked(now time.Time) bool {
 	if c.queue.waiting[Messages] > 0 {
-		c.standing = min(c.standing+1, 2*floodWindows)
+		c.backlogWindows = min(c.backlogWindows+1, 2*floodWindows)
 	} else {
-		c.standing = max(c.standing-1, 0)
+		c.backlogWindows = max(c.backlogWindows-1, 0)
 	}
-	return c.standing >= floodWindows && now.Sub(c.queue.lastExcess) < limitLinger
+	return c.backlogWindows >= floodWindows && now.Sub(c.queue.lastExcess) < limitLinger
 }
 
 func (c *Controller) keepUsageLocked(now time.Time) {

@@ -28,7 +28,7 @@ type Semaphore struct {
 
 	mu      sync.Mutex
 	free    int
-	now     uint64 // counts the permits handed out
+	now     uint64 // logical clock: the number of permits granted so far
 	apps    map[wire.AppID]*share
 	callers map[Caller]*share
 	waiting []*semaphoreWaiter // in order of arrival
@@ -40,10 +40,10 @@ type Caller struct {
 	User wire.UserID
 }
 
-// share is what an app or caller holds and waits for. It is dropped when both are zero.
+// share counts the held permits and the waiting requests of an app or caller. It is dropped when both are zero.
 type share struct {
 	held, waiting int
-	last          uint64 // when it last got a permit; a newcomer counts as having had the last but one
+	last          uint64 // the value of now at its last permit; a new share starts at now-1
 }
 
 type semaphoreWaiter struct {
@@ -77,7 +77,7 @@ func (q *Semaphore) enqueue(by Caller) (*semaphoreWaiter, error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	w := &semaphoreWaiter{by: by, granted: make(chan struct{})}
-	if q.free > 0 { // then nobody waits
+	if q.free > 0 { // a free permit implies that nobody is waiting
 		q.free--
 		q.grant(w)
 		return w, nil

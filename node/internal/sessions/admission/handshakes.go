@@ -12,13 +12,13 @@ import (
 )
 
 const (
-	// Each handshake holds a permit for handshakeHold, whatever its client does. That allows 500 a second
-	// for each processor, which take about half of it together with their sign-ins.
+	// Each handshake holds a permit for exactly handshakeHold, however fast its client is. That allows 500 handshakes a
+	// second per processor. Together with their sign-ins, they use about half of that processor.
 	handshakesPerProcessor = 4
 	handshakeHold          = 8 * time.Millisecond
-	// A permit's timer is as late as any other work on the node. Beyond normalLag, which covers the
-	// timer's precision, the permit is held lagFactor times that much longer. The cap leaves a node
-	// that stays busy about 50 handshakes a second for each processor.
+	// A permit's timer fires late on a busy node, so its lag measures the load. Lag beyond normalLag, which covers the
+	// timer's precision, extends the hold by lagFactor times the excess. maxPenalty caps the extension, so a node that
+	// stays busy still allows about 50 handshakes a second per processor.
 	normalLag  = 2 * time.Millisecond
 	lagFactor  = 4
 	maxPenalty = 64 * time.Millisecond
@@ -38,7 +38,7 @@ type Handshakes struct {
 	yield   func() // lets all runnable goroutines go first
 }
 
-// NewHandshakes returns the limit for a node with so many processors.
+// NewHandshakes returns a handshake limiter for a node with the given number of processors.
 func NewHandshakes(processors int) *Handshakes {
 	return &Handshakes{queue: newQueue(handshakesPerProcessor*max(2, processors), maxHandshakesWaiting), yield: runtime.Gosched}
 }

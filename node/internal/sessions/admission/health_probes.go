@@ -12,14 +12,15 @@ import (
 )
 
 const (
-	// Anybody can send a probe, so the exemption is small: so many addresses, with so many handshakes a second each.
+	// Anybody can send a probe, so the exemption is small: at most maxProbers addresses, with probesPerSecond
+	// handshakes each.
 	maxProbers, probesPerSecond = 32, 3
 	// proberLife is how long an address is remembered after its last probe.
 	proberLife = 2 * time.Minute
 )
 
-// probers are the addresses that have recently checked the node's health. Their handshakes skip the
-// queue: a load balancer that took a busy node for dead would send the storm on to the next one.
+// probers are the addresses that have recently checked the node's health. Their handshakes skip the queue. Otherwise a
+// load balancer could mistake a busy node for a dead one, and shift the overload to the next node.
 type probers struct {
 	mu        sync.Mutex
 	byNetwork map[string]*prober

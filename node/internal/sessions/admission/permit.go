@@ -2,7 +2,8 @@ package admission
 
 import "time"
 
-// maxHold is how long a permit counts. Work that takes longer waits for a shard or a hook, not for the CPU.
+// maxHold is the time after which a permit expires. Work that takes longer is waiting for a shard or a hook, not for
+// the CPU.
 const maxHold = 250 * time.Millisecond
 
 // Permit is the right to run one request. It should be released when the response is ready.
@@ -29,14 +30,14 @@ func (p *Permit) Release() {
 	}
 }
 
-// holdSamples is about how many permits a mean hold time covers.
+// holdSamples is roughly how many permits the moving average of the hold time covers.
 const holdSamples = 32
 
-// heldPermits are the permits that count, oldest first. They expire in that order, so none needs a timer.
+// heldPermits lists the outstanding permits, oldest first. They expire in that order, so none needs its own timer.
 type heldPermits struct {
-	ring     Permit // its next is the oldest
+	ring     Permit // sentinel of a circular list; ring.next is the oldest permit
 	count    int
-	peak     int // since the controller last looked
+	peak     int // highest count in the controller's current window
 	byClass  [classes]int
 	byKey    map[string]int
 	meanHold [classes]time.Duration

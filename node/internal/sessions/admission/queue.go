@@ -18,7 +18,7 @@ const unlimited = math.MaxInt
 type Metrics struct {
 	Waiting int
 	Refused uint64
-	Waits   histogram.Counts // of all who were admitted
+	Waits   histogram.Counts // wait times of the admitted requests
 }
 
 // queue is a semaphore that is fair at three levels. A free permit goes to:
@@ -27,8 +27,10 @@ type Metrics struct {
 //  2. one of that key's lanes, in proportion to their weights;
 //  3. the waiter of that lane whose user has the lowest recent usage, and among those the oldest.
 //
-// When a lane of a key has too many waiters, its last one is refused. So a heavy user is refused at
-// once, and a light one passes the others. No waiter could use a free permit while the lock is free.
+// When a lane of a key is full, the waiter with the highest usage is refused. So a heavy user is refused immediately,
+// and a light user overtakes the others.
+//
+// Invariant: whenever mu is unlocked, no waiter is eligible for a free permit.
 type queue struct {
 	maxWaiting int // of all keys together
 
@@ -37,11 +39,11 @@ type queue struct {
 	classLimit [classes]int
 	held       heldPermits
 	lastExcess time.Time // see mayExceedLocked
-	usage      *usage    // nil: users are not told apart
+	usage      *usage    // nil while per-user usage is not tracked
 	waiting    [classes]int
 	byKey      map[string]*keyQueue
 	turns      list.List   // of *keyQueue
-	expiry     *time.Timer // for the oldest permit, while somebody waits
+	expiry     *time.Timer // fires when the oldest permit expires; set only while there are waiters
 }
 
 // keyQueue holds the waiters of one key. It is never empty.
@@ -59,7 +61,7 @@ type waiter struct {
 
 	rank    float32      // its user's usage when it arrived
 	in      *keyQueue    // nil once it has its outcome
-	outcome chan *Permit // nil is a refusal
+	outcome chan *Permit // receives a permit, or nil for a refusal
 }
 
 func newQueue(limit, maxWaiting int) *queue {
@@ -97,7 +99,7 @@ func (q *queue) acquire(ctx context.Context, r Request, now, deadline time.Time)
 func (q *queue) enqueue(r Request, now time.Time) (*Permit, *waiter) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if q.dispatchLocked(now); q.hasRoomLocked(r.Class) {
+	if q.dispatchLocked(now); q.hasCapacityLocked(r.Class) {
 		return q.grantLocked(r, now), nil
 	}
 	if q.mayExceedLocked(r) {
@@ -128,12 +130,12 @@ func (q *queue) enqueue(r Request, now time.Time) (*Permit, *waiter) {
 
 func (k *keyQueue) insert(w *waiter) {
 	all := k.waiters[w.lane()]
-	k.pass[w.lane()] = max(k.pass[w.lane()], k.lastPass) // an idle lane saves nothing up
+	k.pass[w.lane()] = max(k.pass[w.lane()], k.lastPass) // an idle lane accumulates no credit
 	k.waiters[w.lane()] = slices.Insert(all, sort.Search(len(all), func(i int) bool { return all[i].rank > w.rank }), w)
 }
 
-// decayLocked halves the waiters' ranks together with the usage. Otherwise every later request of the
-// same user would pass them.
+// decayLocked halves the waiters' ranks whenever the usage is halved. Otherwise every later request of the same user
+// would overtake them.
 func (q *queue) decayLocked(now time.Time) {
 	if !q.usage.decay(now) {
 		return
@@ -147,19 +149,20 @@ func (q *queue) decayLocked(now time.Time) {
 	}
 }
 
-func (q *queue) hasRoomLocked(class Class) bool {
+func (q *queue) hasCapacityLocked(class Class) bool {
 	return q.held.count < q.limit && q.held.byClass[class] < q.classLimit[class]
 }
 
-// mayExceedLocked lets a request that would be next anyway exceed the limit, by up to half. Permits come
-// back together, after a Raft round, so even the first waiter would lose much of a round.
+// mayExceedLocked reports whether a request that would be served next anyway may exceed the limit, by up to half.
+// Permits are released in bursts, after a Raft round, so even the first waiter would otherwise wait for much of a
+// round.
 func (q *queue) mayExceedLocked(r Request) bool {
 	if q.usage == nil || q.held.count-q.limit >= q.limit/2 || q.held.byClass[r.Class] >= q.classLimit[r.Class] {
 		return false
 	}
 	in := q.byKey[string(r.App)]
 	switch {
-	case len(q.byKey) == 0: // nobody to be ahead of
+	case len(q.byKey) == 0: // there is no waiter to overtake
 		return false
 	case in == nil:
 		held := q.held.byKey[string(r.App)]
@@ -171,8 +174,8 @@ func (q *queue) mayExceedLocked(r Request) bool {
 	}
 }
 
-// waitersHoldMoreLocked reports whether each waiting key has more than so many permits. Waiters get none
-// during an excess, so passing an equal key could starve it.
+// waitersHoldMoreLocked reports whether every waiting key holds more than the given number of permits. Waiters get no
+// permit while the limit is exceeded, so overtaking a key that holds equally many could starve it.
 func (q *queue) waitersHoldMoreLocked(permits int) bool {
 	for key := range q.byKey {
 		if q.held.byKey[key] <= permits {
@@ -218,7 +221,8 @@ func (q *queue) dispatchLocked(now time.Time) {
 	}
 }
 
-// nextLocked returns whose turn it is, or nil. It stops at a key without permits, and few keys have any.
+// nextLocked returns the next waiter to serve, or nil. The scan is short, because it stops at the first eligible key
+// that holds no permit, and few keys hold any.
 func (q *queue) nextLocked() (next *waiter) {
 	fewest := unlimited
 	for turn := q.turns.Front(); turn != nil && fewest > 0; turn = turn.Next() {
@@ -234,14 +238,14 @@ func (q *queue) nextLocked() (next *waiter) {
 
 func (q *queue) dueLocked(in *keyQueue) (due *waiter) {
 	for lane, all := range &in.waiters {
-		if len(all) > 0 && q.hasRoomLocked(all[0].Class) && (due == nil || in.pass[lane] < in.pass[due.lane()]) {
+		if len(all) > 0 && q.hasCapacityLocked(all[0].Class) && (due == nil || in.pass[lane] < in.pass[due.lane()]) {
 			due = all[0]
 		}
 	}
 	return due
 }
 
-// armLocked makes sure that waiters get the permits that expire.
+// armLocked starts the timer that hands expired permits to waiters.
 func (q *queue) armLocked(now time.Time) {
 	if q.expiry != nil || len(q.byKey) == 0 {
 		return

@@ -10,11 +10,11 @@ import (
 )
 
 const (
-	// The run queue is bounded for congestedFor after a goroutine has waited slowTurn to run.
+	// After a yield takes longer than slowTurn, the run queue is bounded for congestedFor.
 	slowTurn     = 50 * time.Millisecond
 	congestedFor = 5 * time.Second
-	// runnablePerProcessor is how many sessions may then be in Go's run queue. With much fewer, they get
-	// too little of the CPU beside apply and compactions, and stay queued for as long as the node is busy.
+	// runnablePerProcessor is how many sessions may be in Go's run queue while it is bounded. With a much lower value,
+	// sessions would lose the CPU to apply and compactions, and stay queued for as long as the node is busy.
 	runnablePerProcessor = 128
 	// probeEvery is how often a request measures the delay if no socket's writer does.
 	probeEvery = 20 * time.Millisecond
@@ -22,14 +22,15 @@ const (
 
 // Scheduler measures how long runnable work waits for the CPU, from the time that a yield takes.
 //
-// It also keeps deliveries from crowding out the shards. One admitted message can wake the writers of
-// thousands of sockets, and apply and each heartbeat would wait behind them all. So after a slow yield,
-// all but a few wait here, in order. One app gets only half of the permits, so the others pass it.
+// It also keeps message delivery from starving the shards. One admitted message can wake the writers of thousands of
+// sockets, and apply and heartbeats would wait behind all of them. So after a slow yield, only a limited number of
+// writers may be runnable, and the rest wait here in order. One app gets at most half of the permits, so other apps can
+// overtake it.
 //
 // A nil Scheduler only yields.
 type Scheduler struct {
 	permits chan struct{}
-	byApp   sync.Map // wire.AppID to a channel like permits
+	byApp   sync.Map // from wire.AppID to that app's semaphore channel
 	gosched func()
 	began   time.Time
 
@@ -89,7 +90,8 @@ func (s *Scheduler) YieldIfFull(app wire.AppID) {
 	}
 }
 
-// probe yields unless somebody has recently, so that a node with only HTTP requests has measurements too.
+// probe yields unless another goroutine has done so recently, so that a node with only HTTP requests has measurements
+// too.
 func (s *Scheduler) probe(app wire.AppID, now time.Time) {
 	if now.Sub(s.began)-time.Duration(s.lastYield.Load()) > probeEvery {
 		s.Yield(app)

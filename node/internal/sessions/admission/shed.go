@@ -17,16 +17,18 @@ const RefusalText = "the cluster is overloaded: try again"
 // episodeGap is how long after its last refusal an app still counts as being shed.
 const episodeGap = time.Minute
 
-// Shed says whose load a node is shedding.
+// Shed describes an app whose load the node is shedding.
 type Shed struct {
 	App wire.AppID `json:"app"`
-	// Requests were refused or delayed since the app last had a minute without that.
+	// Requests counts the refused or delayed requests in the current episode. An episode ends after a minute without
+	// any.
 	Requests uint64 `json:"requests"`
-	// User causes at least a tenth of the app's load. It is empty if nobody does, or the back end.
+	// User is the heaviest user, if they cause at least a tenth of the app's load. It is empty if no user does, or if
+	// the back end is the heaviest.
 	User wire.UserID `json:"user,omitempty"`
 }
 
-// shedLog has the refusals of each app that has had any.
+// shedLog counts refusals by app.
 type shedLog struct {
 	atShards atomic.Uint64
 

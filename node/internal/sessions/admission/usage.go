@@ -8,15 +8,15 @@ import (
 
 const (
 	usageHalfLife = 10 * time.Second
-	// forgotten is the usage below which a user is dropped: a single request is remembered for 30 s.
-	forgotten = 0.2
-	// Light users can pass a full shard's limit with one in exemptEvery of their app's messages, and with
-	// exemptBurst at once. Without a bound, a flood from many new users would pass entirely.
+	// minUsage is the usage below which a user is dropped, so a single request is remembered for 30 s.
+	minUsage = 0.2
+	// Light users are exempt from a full shard's limit for one in exemptEvery of their app's messages, in bursts of up
+	// to exemptBurst. Without this bound, a flood from many new users would be exempt entirely.
 	exemptEvery, exemptBurst = 4, 64
 )
 
-// usage counts the permits that users have recently had. Each class has its own counts, so opening an
-// app does not make a user's first message wait. It exists only during an overload; nil counts nothing.
+// usage counts the permits that each user has received recently. Each class has its own counts, so the reads at app
+// startup do not delay a user's first message. It exists only during an overload. A nil usage counts nothing.
 type usage struct {
 	halved time.Time
 	flows  map[flow]*flowUsage
@@ -69,7 +69,7 @@ func (u *usage) decay(now time.Time) bool {
 	for key, f := range u.flows {
 		f.total = 0
 		for user, n := range f.users {
-			if n /= 2; n < forgotten {
+			if n /= 2; n < minUsage {
 				delete(f.users, user)
 			} else {
 				f.users[user], f.total = n, f.total+n
@@ -82,7 +82,8 @@ func (u *usage) decay(now time.Time) bool {
 	return true
 }
 
-// exempts reports whether a request's app, or else its user, has had less than half of the mean.
+// exempts reports whether a request may bypass a full shard's limit. It may if its app has less than half of the mean
+// usage of all apps, or if its user has less than half of the mean within the app.
 func (u *usage) exempts(r Request) bool {
 	var total, apps float32
 	for key, f := range u.flows {
@@ -101,7 +102,7 @@ func (u *usage) exempts(r Request) bool {
 	return true
 }
 
-// heaviest returns the user who has had at least a tenth of an app's permits, and the most, or "".
+// heaviest returns the app's user with the most permits, or "" if that user has less than a tenth of them.
 func (u *usage) heaviest(app wire.AppID) (user wire.UserID) {
 	if u == nil {
 		return ""

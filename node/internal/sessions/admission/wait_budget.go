@@ -5,12 +5,13 @@ import (
 	"time"
 )
 
-// minPatience still slows down a socket whose budget is spent.
-const minPatience = MaxWait / 10
+// minWait is how long a request may still wait once its socket's budget is spent, so that the socket is still slowed
+// down.
+const minWait = MaxWait / 10
 
-// WaitBudget makes the requests of one socket share their patience. Those behind a waiting request wait
-// in the socket, so the delays would add up. The budget refills while the socket is not kept waiting.
-// Only the reading goroutine may use it.
+// WaitBudget makes the requests of one socket share a single wait timeout. Later requests are stuck in the socket while
+// an earlier one waits, so separate timeouts would add up. The budget refills while no request is waiting. Only the
+// reading goroutine may use it.
 type WaitBudget struct {
 	fullAt time.Time
 }
@@ -20,7 +21,7 @@ func (b *WaitBudget) Admit(ctx context.Context, c *Controller, r Request) (*Perm
 	began := time.Now()
 	spent := max(b.fullAt.Sub(began), 0)
 	left := max(r.Patience-spent, 0)
-	r.Patience = max(left, minPatience)
+	r.Patience = max(left, minWait)
 	permit, err := c.Admit(ctx, r)
 	now := time.Now()
 	b.fullAt = now.Add(spent + min(now.Sub(began), left))

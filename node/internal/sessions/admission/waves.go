@@ -10,27 +10,27 @@ import (
 	"github.com/quorate/quorate/clock"
 )
 
-// A lone sign-in wakes this node, a shard's leader and a follower several times, which costs more than its
-// reads. So beyond a low rate they start in waves, and share those messages and wake-ups.
+// A single sign-in wakes this node, a shard's leader and a follower several times, which costs more than its reads. So
+// above a low rate, sign-ins start in batches, called waves, that share those messages and wake-ups.
 const (
 	waveEvery = 50 * time.Millisecond
-	// The rate limit, per second, of sign-ins that never wait for a wave.
+	// The burst size and the rate per second of sign-ins that start without waiting for a wave.
 	loneBurst, loneRate = 32, 20
-	// A wave with fewer than minWave saves nothing, and may hold up a program that signs in one user
-	// after another. After one, there are none for wavePause.
+	// A wave of fewer than minWave sign-ins saves nothing, and may slow down a program that signs in one user after
+	// another. After such a wave, batching is off for wavePause.
 	minWave   = 4
 	wavePause = time.Second
 )
 
-// waves gathers sign-ins, in effect from about 80 a second. A program whose four or more workers sign
-// in back to back therefore gets about 20 sign-ins a second from each. The metrics do not count the
-// wait for a wave.
+// waves batches sign-ins. In practice it takes effect from about 80 sign-ins a second. A program with four or more
+// workers that sign in back to back therefore gets about 20 sign-ins a second per worker. The metrics do not include
+// the wait for a wave.
 type waves struct {
 	lone *rate.Limiter
 
 	mu          sync.Mutex
 	start       time.Time // of the newest wave
-	size        int       // of that one; 0 after a pause
+	size        int       // sign-ins in the newest wave; 0 after a pause
 	pausedUntil time.Time
 }
 
@@ -39,7 +39,7 @@ func newWaves() *waves { return &waves{lone: rate.NewLimiter(loneRate, loneBurst
 // await returns when a sign-in may start.
 func (w *waves) await(ctx context.Context) {
 	if wait := w.join(time.Now()); wait > 0 {
-		_ = clock.Sleep(ctx, wait) // the sign-in fails by itself if ctx is done
+		_ = clock.Sleep(ctx, wait) // the sign-in handles a canceled context itself
 	}
 }
 

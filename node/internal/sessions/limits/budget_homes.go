@@ -9,20 +9,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Telling every node of every use would make a request's cost grow with the cluster. So in a large
-// cluster each budget has a home node. Nodes report their uses there, and the home passes them on
-// only to the other nodes on which that budget is in use. Nodes of earlier releases still get all uses.
+// A budget is the counter for one rate limit of one user, and its level is the amount used so far.
 //
-// The home is chosen by the budget's hash among the nodes that can be reached. If it dies, each node
-// keeps the count that it has. A node that is new to a budget accepts one request before the home tells
-// it the level, and counts the retry of another node's request again.
+// Broadcasting every use to every node would make a request's cost grow with the cluster. So in a large cluster each
+// budget has a home node. Nodes report their uses to the home, which forwards them only to the other nodes that use
+// that budget. Nodes of earlier releases still get all uses.
+//
+// The home is chosen among the reachable nodes by the budget's hash. If it dies, each node keeps its current count. A
+// node that has not seen a budget before accepts one request before the home sends it the level. It also counts a
+// request again if the client first sent it to another node.
 
-// largeCluster is the number of nodes from which budgets have homes, and unchanged quota reports are rare.
+// largeCluster is the number of nodes from which budgets have homes, and unchanged quota reports are sent less often.
 const largeCluster = 20
 
 func (c *config) isLarge() bool { return len(c.hosts) >= largeCluster }
 
-// homeOf returns the first node from a budget's hash on that can be its home now.
+// homeOf returns a budget's home: the first node, starting at the budget's hash, that is connected and supports homes.
 func (l *Limiter) homeOf(c *config, b ratelimit.Budget) wire.NodeID {
 	hash := fnv.New32a()
 	_, _ = hash.Write([]byte(b.App + "/" + b.User)) // never fails
@@ -66,13 +68,15 @@ func (l *Limiter) share(c *config, uses []ratelimit.Use) {
 	}
 }
 
-// isScarce reports whether all nodes must know a budget. A node that does not know it accepts one use of
-// any size, so a user could otherwise spend an hour's budget again at each node.
+// isScarce reports whether a budget's level must be sent to all nodes: its period is long, and it is at least half
+// used. A node that has not seen a budget accepts one use of any size, so a user could otherwise spend an hour's budget
+// again on each node.
 func isScarce(use ratelimit.Use, level int64) bool {
 	return use.Class.Period() >= time.Hour && 2*level >= use.Limit
 }
 
-// collect counts uses at their home. It passes them on, and tells nodes the level of each budget that is new to them.
+// collect counts uses on their home node, and forwards them to the other nodes that use the same budgets. A node that
+// is new to a budget is sent its current level.
 func (l *Limiter) collect(c *config, from wire.NodeID, uses []ratelimit.Use) {
 	passed, levels := map[string][]ratelimit.Use{}, map[string][]ratelimit.Use{}
 	for _, use := range uses {
@@ -81,7 +85,7 @@ func (l *Limiter) collect(c *config, from wire.NodeID, uses []ratelimit.Use) {
 		}
 		before, added, level := l.users.Join(use, string(from))
 		if level <= max(use.Amount, 0) {
-			added = nil // its node knows that much
+			added = nil // the reporting node has already counted this much
 		}
 		if isScarce(use, level) {
 			_, rest, _ := l.users.Join(use, l.homeClients(c)...)
@@ -103,7 +107,7 @@ func (l *Limiter) collect(c *config, from wire.NodeID, uses []ratelimit.Use) {
 	}
 }
 
-// homeClients returns the other nodes that learn of uses from homes.
+// homeClients returns the other nodes that receive uses through homes.
 func (l *Limiter) homeClients(c *config) (nodes []string) {
 	for _, id := range c.others {
 		if l.opts.Link(id).CanIdle() {

@@ -20,12 +20,13 @@ const (
 	usesPerReport = 256
 )
 
-// report is what a node tells others. Nodes of older releases refuse it, which is harmless.
+// report is the message with which a node shares its counts. Nodes of older releases reject it, which is harmless.
 type report struct {
 	Uses   []ratelimit.Use `json:"uses,omitempty"`
 	Quotas *quotaReport    `json:"quotas,omitempty"`
 
-	// ForHome are uses for their budgets' home, and Levels is what a home tells a new node of a budget.
+	// ForHome holds uses that are sent to their budgets' home. Levels holds the current levels that a home sends to a
+	// node that is new to those budgets.
 	ForHome []ratelimit.Use `json:"for_home,omitempty"`
 	Levels  []ratelimit.Use `json:"levels,omitempty"`
 }
@@ -45,7 +46,7 @@ func (l *Limiter) RunReports(ctx context.Context) error {
 			}
 			due = time.After(quotaInterval - time.Since(quotasSent))
 		}
-		_ = clock.Sleep(ctx, ratelimit.ShareInterval) // the select notices an ended context
+		_ = clock.Sleep(ctx, ratelimit.ShareInterval) // the select below handles a canceled context
 		select {
 		case <-l.toShare:
 		case <-due:

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxRefusals is how many refusals a user gets from one node at full speed, in the period
-// of [ratelimit.Refusals].
+// maxRefusals is how many of a user's requests one node refuses without delay in each period of [ratelimit.Refusals].
+// Further refusals are throttled.
 const maxRefusals = 1000
 
 // Throttle implements [frontend.AppLimits].

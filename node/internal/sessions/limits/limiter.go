@@ -16,7 +16,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// slowMode names slow mode in metrics, where other limits have the name of their setting.
+// slowMode is the metric label for slow mode. Other limits are labeled with the name of their setting.
 const slowMode = "slow_mode"
 
 // Options are the dependencies of a [Limiter].
@@ -45,12 +45,12 @@ type Limiter struct {
 	exceeded map[string]uint64 // by the name of the limit
 }
 
-// config is what one version of the cluster's table says about limits.
+// config holds the limit settings from one version of the cluster table.
 type config struct {
 	table  *cluster.Table
-	apps   map[wire.AppID]*appLimits // only those with a setting
-	hosts  []wire.NodeID             // of sessions
-	others []wire.NodeID             // those without this node
+	apps   map[wire.AppID]*appLimits // only apps that have a limit
+	hosts  []wire.NodeID             // the nodes that run sessions
+	others []wire.NodeID             // hosts, without this node
 
 	sessionQuotas bool
 	storageQuotas map[wire.AppID]bool

@@ -8,23 +8,25 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// nodesPerQuotaInterval is for how many nodes the interval of unchanged reports grows by quotaInterval.
+// nodesPerQuotaInterval scales the interval between unchanged reports with the cluster's size: one quotaInterval for
+// every nodesPerQuotaInterval nodes.
 const nodesPerQuotaInterval = 10
 
 type quotaReport struct {
 	Sessions map[wire.AppID]int64 `json:"sessions,omitempty"`
 	Storage  []shardSize          `json:"storage,omitempty"`
-	// Interval is when an unchanged report is repeated, if that is not after quotaInterval.
+	// Interval is the time until an unchanged report is repeated. Zero means quotaInterval.
 	Interval time.Duration `json:"interval,omitempty"`
 }
 
-// quotaReporter remembers what all nodes were told last.
+// quotaReporter remembers the last report that was sent to all nodes.
 type quotaReporter struct {
 	body []byte
 	at   time.Time
 }
 
-// send reports a change to all nodes. In a large cluster a repeat is rare, except for nodes that need it.
+// send sends this node's quota usage to the other nodes. In a large cluster an unchanged report is repeated only every
+// Interval, except to nodes that run an older release or have just reconnected.
 func (q *quotaReporter) send(l *Limiter, c *config) {
 	r := &quotaReport{Storage: l.storage.own()}
 	if c.sessionQuotas {
@@ -43,7 +45,7 @@ func (q *quotaReporter) send(l *Limiter, c *config) {
 	var to []wire.NodeID
 	for _, id := range c.others {
 		switch link := l.opts.Link(id); {
-		case !link.Connected: // its users sign in elsewhere long before its report expires
+		case !link.Connected: // drop its count now: its users reconnect elsewhere long before its report expires
 			l.sessions.forget(id)
 		case due, !link.CanIdle(), link.Since.After(q.at):
 			to = append(to, id)

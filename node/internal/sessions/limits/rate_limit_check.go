@@ -21,7 +21,7 @@ const (
 	// A connection pauses for at least minPause, so that a flood is read in batches.
 	minPause, maxPause = 100 * time.Millisecond, time.Second
 
-	// noLimit stands in for a limit that is off, where only the idempotency keys matter.
+	// noLimit replaces a disabled limit when a use must still be recorded for its idempotency key.
 	noLimit = 1 << 40
 )
 
@@ -45,7 +45,7 @@ func exemptUsers(s *appsettings.AbuseSettings) map[wire.UserID]bool {
 // Settings implements [frontend.AppLimits].
 func (a *appLimits) Settings() *appsettings.AbuseSettings { return &a.settings }
 
-// counted converts a use. Its limit is 0 if none applies.
+// counted converts a frontend's use to the rate limiter's form. Its Limit is 0 if no limit applies.
 func (a *appLimits) counted(use frontend.Use) ratelimit.Use {
 	u := ratelimit.Use{Budget: ratelimit.Budget{App: string(a.id), User: string(use.User), Class: use.Class}, Amount: use.Amount}
 	if use.User != "" && !a.exempt[use.User] {
@@ -74,7 +74,7 @@ func (a *appLimits) Take(ctx context.Context, use frontend.Use) error {
 				used, a.settings.Storage, appsettings.SettingStorageQuota)
 		}
 	}
-	if use.Class == ratelimit.Conversations { // one that exists is refunded, but finding it is a write
+	if use.Class == ratelimit.Conversations { // also charge a write: the use is refunded if the conversation exists, but the lookup is still a write
 		if err := a.take(ctx, a.counted(frontend.Use{User: use.User, Class: ratelimit.Writes, Amount: 1})); err != nil {
 			return err
 		}
@@ -89,7 +89,7 @@ func (a *appLimits) take(ctx context.Context, u ratelimit.Use) error {
 	return nil
 }
 
-// await counts a use and returns 0, or returns how long it takes until the use fits.
+// await counts a use and returns 0 if the limit allows it. Otherwise it returns the time until the limit would.
 func (a *appLimits) await(ctx context.Context, u ratelimit.Use) time.Duration {
 	for u.Limit > 0 {
 		verdict := a.limiter.users.Take(u, a.nodes)
@@ -139,6 +139,6 @@ func (a *appLimits) Pace(ctx context.Context, use frontend.Use) {
 	if wait := a.await(ctx, u); wait > 0 {
 		a.limiter.count(u.Class.Setting())
 		// Charging first makes the user's other sessions wait behind this one.
-		_ = clock.Sleep(ctx, min(a.limiter.users.Charge(u), maxPause)) // the request notices an ended context
+		_ = clock.Sleep(ctx, min(a.limiter.users.Charge(u), maxPause)) // the request handles a canceled context itself
 	}
 }

@@ -9,10 +9,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// sessionRetryAfter is when a client should try again to sign in.
+// sessionRetryAfter is the retry delay for a sign-in that exceeds the session quota.
 const sessionRetryAfter = 5 * time.Second
 
-// missedReports is for how many intervals another node's sessions count after its last report.
+// missedReports is the number of report intervals after which a silent node's sessions stop counting.
 const missedReports = 3
 
 // sessionCounts estimates the sessions of each app in the cluster.

@@ -20,8 +20,8 @@ import (
 const (
 	// scanInterval is the shortest time between two scans of a node's shards.
 	scanInterval = 5 * time.Second
-	// A scan reads scanRows rows at a time, and then rests scanRest times as long as that took.
-	scanRows, scanRest = 10_000, 9
+	// A scan reads scanRows rows at a time, and then sleeps scanSleepFactor times as long as the read took.
+	scanRows, scanSleepFactor = 10_000, 9
 )
 
 // Shard is a shard that this node leads.
@@ -31,7 +31,7 @@ type Shard struct {
 	Valid func() bool
 }
 
-// shardSize is what the apps with a quota store in one shard.
+// shardSize holds the bytes that each app with a quota stores in one shard.
 type shardSize struct {
 	Slots wire.SlotRange       `json:"slots"`
 	Bytes map[wire.AppID]int64 `json:"bytes"`
@@ -54,7 +54,7 @@ func (s *storageSizes) of(app wire.AppID) int64 {
 	return 0
 }
 
-// record replaces what is known about the slots of some shards, also after a split or merge.
+// record stores new shard sizes. Each replaces all sizes whose slots overlap it, which handles splits and merges.
 func (s *storageSizes) record(sizes ...shardSize) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -132,7 +132,7 @@ func measure(ctx context.Context, shard Shard, apps map[wire.AppID]bool) (shardS
 		if err := view.Close(); err != nil {
 			return size, err
 		}
-		if err := clock.Sleep(ctx, scanRest*time.Since(began)); err != nil {
+		if err := clock.Sleep(ctx, scanSleepFactor*time.Since(began)); err != nil {
 			return size, err
 		}
 	}
@@ -153,7 +153,7 @@ func measure(ctx context.Context, shard Shard, apps map[wire.AppID]bool) (shardS
 	return size, cmp.Or(err, ctx.Err())
 }
 
-// fileSize returns the size of a file's content. For a file in a bucket, only its metadata knows.
+// fileSize returns the size of a file's content. For a file in a bucket, it uses the size in the file's metadata.
 func fileSize(d *document.Document) int64 {
 	var content files.Content
 	var meta struct {
@@ -170,6 +170,6 @@ func fileSize(d *document.Document) int64 {
 	if content.Bucket == "" {
 		return content.Size
 	}
-	const maxFileBytes = 5 << 30 // clients write the metadata
+	const maxFileBytes = 5 << 30 // a cap, because clients write the metadata
 	return min(max(meta.Size, 0), maxFileBytes)
 }

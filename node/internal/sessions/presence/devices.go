@@ -19,11 +19,11 @@ import (
 )
 
 const (
-	// maxDevicesQueried is how many users one query for devices names. Each can take 40 KiB.
+	// maxDevicesQueried is the most users in one query for devices. One user's devices can take 40 KiB.
 	maxDevicesQueried = 100
-	// connectionsTimeout is how long a node may take to list its sessions. After it they count as gone.
+	// connectionsTimeout is how long a node may take to list its sessions. After that, they count as disconnected.
 	connectionsTimeout = time.Second
-	// pingTimeout is how much longer it may take if it pings them.
+	// pingTimeout is added to connectionsTimeout if the node must ping the sessions first.
 	pingTimeout = 3 * time.Second
 )
 
@@ -74,17 +74,17 @@ func (c *Client) callConnections(ctx context.Context, node wire.NodeID, r Connec
 	return format.Response.Decode(body)
 }
 
-// Devices returns the devices of some users. The shards' leaders know the logins, and which nodes the
-// users are connected to. Those nodes know the sessions. While some node is too old for that, a user
-// who is online has one session without a device, in the foreground.
+// Devices returns the devices of the given users. It fetches the logins and each user's nodes from the shards' leaders,
+// and then the sessions from those nodes. While any node is too old to support this, an online user is reported with
+// one foreground session that has no device.
 func (c *Client) Devices(ctx context.Context, app wire.AppID, users []wire.UserID) (map[wire.UserID]Devices, error) {
 	return c.devices(ctx, app, users, "")
 }
 
-// IsConnected reports whether a device is known to have a session on some node. A socket that only
-// looks open, as after a change of network, does not count.
+// IsConnected reports whether a device is known to have a session on some node. A half-open LeanMessage socket, such as
+// one left by a network change, does not count.
 func (c *Client) IsConnected(ctx context.Context, app wire.AppID, user wire.UserID, device string) bool {
-	all, _ := c.devices(ctx, app, []wire.UserID{user}, device) // with an error it is not known
+	all, _ := c.devices(ctx, app, []wire.UserID{user}, device) // an error counts as not connected
 	return slices.Contains(all[user].Connected, device)
 }
 
@@ -118,8 +118,8 @@ func (c *Client) devices(ctx context.Context, app wire.AppID, users []wire.UserI
 	return all, ctx.Err()
 }
 
-// connections asks nodes for their sessions. A node that does not respond has none: its users get a
-// notification too many rather than miss one.
+// connections asks nodes for their sessions. A node that does not respond is treated as having none, because an extra
+// push notification is better than a missed one.
 func (c *Client) connections(ctx context.Context, app wire.AppID, byNode map[wire.NodeID][]wire.UserID, ping string) []Connection {
 	timeout := connectionsTimeout
 	if ping != "" {
@@ -146,11 +146,11 @@ func (c *Client) connections(ctx context.Context, app wire.AppID, byNode map[wir
 	return all
 }
 
-// storedDevices is what a shard's leader knows of one user.
+// storedDevices is the shard leader's response for one user.
 type storedDevices struct {
 	user    wire.UserID // set by the caller
 	devices state.Devices
-	nodes   []wire.NodeID // that have sessions
+	nodes   []wire.NodeID // the nodes on which the user has sessions
 }
 
 func (c *Client) queryDevices(ctx context.Context, app wire.AppID, users []wire.UserID) ([]storedDevices, error) {

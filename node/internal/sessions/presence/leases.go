@@ -18,8 +18,8 @@ const (
 	// Lease is how long a node can be without a stream to a shard's leader before its sessions
 	// count as lost. A new leader declares nothing lost until one lease has passed.
 	Lease = 5 * time.Second
-	// fullCheckInterval is how often a leader compares its whole state with the connected nodes
-	// although nothing has changed. A node may have died before it had a stream here.
+	// fullCheckInterval is how often a leader compares its whole state with the connected nodes, even if no lease has
+	// expired. That catches a node that died before it opened a stream to this leader.
 	fullCheckInterval = 5 * time.Minute
 	// lossesPerCommand bounds one SessionsLost command.
 	lossesPerCommand = 200
@@ -27,8 +27,9 @@ const (
 
 // Tracker keeps presence for the shards that this node leads.
 //
-// It writes who is online to the shard's state, many users in one command. So others can watch it, and
-// "last seen" survives a failover. A new leader compares the stored presence with who is connected.
+// It writes users' online status to the shard's state, batching many users into one command. That lets other users
+// watch the status, and keeps "last seen" across a failover. A new leader reconciles the stored status with the users
+// who are connected.
 type Tracker struct {
 	Replicas *replicas.Set
 	Router   *route.Router
@@ -37,12 +38,12 @@ type Tracker struct {
 	Logger   *slog.Logger
 }
 
-// leases is what the leader of one shard knows of the nodes. A node is known by its incarnation,
-// which changes each time it starts.
+// leases tracks the nodes' leases on the leader of one shard. A node is identified by its incarnation, which changes
+// each time it starts.
 type leases struct {
-	leading time.Time            // since when the replica leads; zero if it does not
+	leading time.Time            // when the replica became leader; zero if it is not the leader
 	seen    map[string]time.Time // when each incarnation last had a stream; dropped a lease later
-	checked time.Time            // when lost sessions were last checked for; zero if that is due
+	checked time.Time            // time of the last check for lost sessions; zero if a check is due
 }
 
 // ExpireLeases reports the sessions of nodes whose lease has expired as lost, until ctx is done.
@@ -76,8 +77,8 @@ func (t *Tracker) ExpireLeases(ctx context.Context) error {
 	}
 }
 
-// renew notes the connected nodes, and reports whether to look for lost sessions: one lease after
-// the replica became leader, and whenever a lease has expired.
+// renew extends the leases of the connected nodes, and reports whether to check for lost sessions. A check is due one
+// lease after the replica became leader, whenever a lease expires, and every fullCheckInterval.
 func (w *leases) renew(now time.Time, r *replicas.Replica) bool {
 	if !r.Leads() || r.Sealed() {
 		*w = leases{}
@@ -110,7 +111,7 @@ func (w *leases) live() map[string]bool {
 	return live
 }
 
-// reportLost declares the sessions of all other incarnations lost.
+// reportLost declares lost the sessions of all incarnations that are not in live.
 func (t *Tracker) reportLost(ctx context.Context, r *replicas.Replica, live map[string]bool) error {
 	all, err := r.State.SessionsElsewhere(live)
 	if err != nil || len(all) == 0 {

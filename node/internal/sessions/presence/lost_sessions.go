@@ -22,7 +22,7 @@ type Loss struct {
 	User    wire.UserID
 	Tag     string
 	Session string
-	// Others says that the reporting node knows of other sessions of the user, now or before.
+	// Others is true if the user has another session on the reporting node, or if a newer session replaced this one.
 	Others bool
 	// CancelWill says that the session was lost earlier, and that the user has now signed out of
 	// their last session on the reporting node.

@@ -25,8 +25,8 @@ const (
 	maxListed  = 1000 // users in one response
 )
 
-// errNewLeader comes from a leader that has not heard from all nodes yet. To it, everybody would
-// seem to be offline.
+// errNewLeader is returned by a leader to which not all nodes have connected yet. It would wrongly report their users
+// as offline.
 var errNewLeader = wire.Errorf(wire.CodeUnavailable, "", "the leader is too new to know who is online")
 
 // Query and DevicesQuery have the same number, request and handler. Only their responses differ.
@@ -101,9 +101,9 @@ func appendUsers(b []byte, users []wire.UserID) []byte {
 	return b
 }
 
-func readUsers(r *bin.Reader, most int) []wire.UserID {
+func readUsers(r *bin.Reader, limit int) []wire.UserID {
 	var users []wire.UserID
-	for range r.Count(most) {
+	for range r.Count(limit) {
 		users = append(users, wire.UserID(r.String()))
 	}
 	return users

@@ -25,8 +25,8 @@ const (
 	movesPerCommand = 500
 )
 
-// Record writes to the state who comes online and goes offline, while the replica leads. A new
-// leader compares the whole state with what its hub knows, and every leader does so periodically.
+// Record writes users' online and offline transitions to the state while the replica leads. A new leader reconciles the
+// whole stored state with its hub's connections, and every leader repeats that periodically.
 func (t *Tracker) Record(ctx context.Context, r *replicas.Replica) {
 	var compared time.Time
 	movers := r.Hub.Movers()
@@ -44,7 +44,8 @@ func (t *Tracker) Record(ctx context.Context, r *replicas.Replica) {
 			}
 		}
 		moves, waiting := movers.Take()
-		// After a split a node may still follow a user of the other half here. That move would fail the whole command.
+		// After a split, a node may still be subscribed here to a user who now belongs to the other shard. A change for
+		// that user would fail the whole command.
 		moves = slices.DeleteFunc(moves, func(m tail.Move) bool { return !r.Slots.Contains(m.User.Slot()) })
 		if len(moves) == 0 || !cluster.KnowsChats(t.Table()) {
 			return waiting, nil
@@ -61,7 +62,7 @@ func (t *Tracker) Record(ctx context.Context, r *replicas.Replica) {
 	})
 }
 
-// writeMoves proposes those moves that change the state.
+// writeMoves proposes the presence changes that differ from the stored state.
 func (t *Tracker) writeMoves(ctx context.Context, r *replicas.Replica, users []state.LogKey, moves []tail.Move) error {
 	online, err := r.State.People.AreOnline(users)
 	if err != nil {

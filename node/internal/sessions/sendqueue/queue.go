@@ -4,7 +4,8 @@ package sendqueue
 
 import "sync"
 
-// maxSpare is the capacity of the largest slice that is reused. An idle queue does not keep a burst's.
+// maxSpare is the capacity of the largest slice that is reused, so that an idle queue does not keep a large slice from
+// a burst.
 const maxSpare = 64
 
 // Socket is a protocol's side of a [Queue]. The queue calls one method at a time, without its lock.
@@ -22,11 +23,10 @@ type Socket[F any] interface {
 // Queue is the send queue of one socket. The first frame starts a goroutine, which drains the queue
 // in as few writes as it can and then ends. A permanent writer would cost each idle socket a stack.
 //
-// The owner bounds the queue in two ways. It refuses a push if [Queue.FullLocked], and asks for a
-// catch-up instead. A response always fits, but the owner calls [Queue.AwaitRoom] before it reads
-// the next request.
+// The owner bounds the queue in two ways. If [Queue.FullLocked] is true, it drops a pushed frame and schedules a
+// catch-up instead. It always queues a response, but calls [Queue.AwaitRoom] before it reads the next request.
 //
-// Methods that end in Locked need the queue's lock, with which the owner makes several steps atomic.
+// Methods that end in Locked require the queue's lock, so that the owner can make several steps atomic.
 type Queue[F any] struct {
 	sync.Mutex
 
@@ -35,10 +35,10 @@ type Queue[F any] struct {
 
 	frames   []F
 	spare    []F           // the last batch's slice, for reuse
-	bytes    int           // of frames
-	unsent   int           // bytes of frames, and of the batch that is being written
-	room     chan struct{} // closed after the next write, or with the queue; nil: nobody waits
-	draining bool          // stays set once the socket is closed
+	bytes    int           // total size of frames
+	unsent   int           // bytes, plus the size of the batch that is being written
+	space    chan struct{} // closed after the next write, or when the queue closes; nil if nobody waits
+	draining bool          // the drain goroutine is running; stays set once the socket is closed
 	behind   bool          // a catch-up is due
 	closed   bool
 	code     int32
@@ -63,7 +63,7 @@ func (q *Queue[F]) AddLocked(frame F, size int) bool {
 	return true
 }
 
-// CatchUpLocked has the socket catch up once the queue is empty. A closed queue ignores it.
+// CatchUpLocked schedules a call of [Socket.CatchUp] for when the queue is empty. It does nothing on a closed queue.
 func (q *Queue[F]) CatchUpLocked() {
 	if !q.closed {
 		q.behind = true
@@ -95,24 +95,24 @@ func (q *Queue[F]) AwaitRoom(limit int) bool {
 	q.Lock()
 	defer q.Unlock()
 	for !q.closed && q.unsent > limit {
-		if q.room == nil {
-			q.room = make(chan struct{})
+		if q.space == nil {
+			q.space = make(chan struct{})
 		}
-		room := q.room
+		space := q.space
 		q.Unlock()
-		<-room
+		<-space
 		q.Lock()
 	}
 	return !q.closed
 }
 
-// Wait waits for the queue's goroutine. If the queue was closed before, the socket then is too.
+// Wait waits for the drain goroutine. If the queue was closed before the call, the socket is closed when Wait returns.
 func (q *Queue[F]) Wait() { q.drainer.Wait() }
 
 func (q *Queue[F]) wakeLocked() {
-	if q.room != nil {
-		close(q.room)
-		q.room = nil
+	if q.space != nil {
+		close(q.space)
+		q.space = nil
 	}
 }
 
@@ -144,7 +144,7 @@ func (q *Queue[F]) drain() {
 			q.socket.CatchUp()
 		case q.closed:
 			q.Unlock()
-			q.socket.Disconnect(int(q.code), q.reason) // neither changes any more
+			q.socket.Disconnect(int(q.code), q.reason) // safe without the lock: both are fixed once the queue is closed
 			return
 		default:
 			q.draining = false
@@ -154,8 +154,8 @@ func (q *Queue[F]) drain() {
 	}
 }
 
-// release frees the room of a batch that has been written. It ends the draining if nothing is left,
-// which saves most writers a second turn in the scheduler's queue.
+// release accounts for a batch that has been written, and wakes the waiters in AwaitRoom. It reports whether the queue
+// is drained, so that the goroutine can usually exit without yielding again.
 func (q *Queue[F]) release(batch []F, size int) (drained bool) {
 	clear(batch)
 	q.Lock()

@@ -51,8 +51,8 @@ func (r *Relay) Send(one frontend.Signal, done func(error)) {
 	})
 }
 
-// Serve runs on the leader. If the sender may speak, it hands the message to the nodes that follow
-// the conversation.
+// Serve handles a transient message on the conversation's leader. If the sender is allowed to send, it delivers the
+// message to the nodes that follow the conversation.
 func (r *Relay) Serve(body []byte) error {
 	m, err := decodeEnvelope(body)
 	if err != nil {
@@ -84,13 +84,13 @@ func (r *Relay) Serve(body []byte) error {
 	return nil
 }
 
-// admit refuses a sender who may not speak, and a message that exceeds a room's budget.
+// admit refuses a sender who is not allowed to send, and a message that exceeds a chat room's rate limit.
 func admit(h *replicas.Replica, m *envelope, priority state.Priority) error {
 	if err := h.State.MaySpeak(m.app, m.conversation, m.user); err != nil {
 		return err
 	}
 	log := state.LogKey{App: m.app, Conversation: m.conversation}
-	if viewers, _, _ := h.Hub.Present(log, 0); viewers == 0 { // also in everything but rooms
+	if viewers, _, _ := h.Hub.Present(log, 0); viewers == 0 { // conversations other than chat rooms never have viewers
 		return nil
 	}
 	room, err := h.State.RoomAccess(state.Reader{App: m.app, Conversation: m.conversation, User: m.user})

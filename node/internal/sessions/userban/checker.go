@@ -1,8 +1,8 @@
 // Package userban refuses users whom the app has banned or erased, on the paths that have no
 // session to end: the server API and LeanCloud's REST API.
 //
-// A user who is allowed is remembered for a second, so a node reads each active user's shard at
-// most once a second, and a ban takes effect within that time. Refusals are not remembered.
+// A positive result is cached for a second. So a node reads each active user's shard at most once a second, and a ban
+// takes effect within that time. Refusals are not cached.
 package userban
 
 import (
@@ -17,7 +17,7 @@ import (
 
 const (
 	cacheMillis = 1000
-	maxCached   = 50_000 // users; more are read each time
+	maxCached   = 50_000 // users beyond this limit are not cached
 )
 
 // The reasons why a user may not act.
@@ -37,7 +37,7 @@ type Checker struct {
 	shards Shards
 
 	mu      sync.Mutex
-	second  int64 // the period of cacheMillis in which the allowed users were read
+	second  int64 // the time at which allowed was filled, in units of cacheMillis
 	allowed map[appUser]bool
 }
 

@@ -24,8 +24,8 @@ func AnswerSummary(st *state.State, h query.Header, _ struct{}) (state.UserSumma
 	return st.People.Summary(h.App, h.User)
 }
 
-// Explain adds a ban's end and reason to an error for the banned user, who does not learn the moderator's name.
-// They are also in the text, for apps that show only that.
+// Explain adds a ban's end time and reason to an error for the banned user. It omits the moderator's name. The end time
+// and reason are also appended to the error's text, for apps that show only the text.
 func Explain(e *wire.Error, ban *state.UserBan) {
 	e.Ban = &wire.Ban{Reason: ban.Reason, UntilMillis: ban.Until}
 	if ban.Until != 0 {
