@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// MaxKeys bounds the keys of one object in all indexes. A shard allows 64 claims, and accounts need
-// some for their names and logins.
+// MaxKeys limits the keys of one object across all indexes. A shard allows 64 uniqueness claims per object, and
+// accounts need some of them for their names and logins.
 const MaxKeys = 48
 
 // maxCombinations bounds the work on one index for arrays whose elements repeat.
@@ -25,7 +25,8 @@ type Key struct {
 	Columns []string
 	Values  []any // by column; nil for a missing value
 
-	// Oversize stands for all entries of an object that has too many in this index. It has no values.
+	// Oversize marks a placeholder key, which replaces all entries of an object that has too many in this index. It has
+	// no values.
 	Oversize bool
 }
 
@@ -39,13 +40,13 @@ func (s Set) Keys(columns map[string]json.RawMessage) map[string]Key {
 	}
 	all := map[string]Key{}
 	for i, x := range s.Indexes {
-		room := MaxKeys - len(all) - (len(s.Indexes) - 1 - i) // each later index keeps room for one
-		maps.Copy(all, x.keys(object, room))
+		limit := MaxKeys - len(all) - (len(s.Indexes) - 1 - i) // reserve one key for each later index
+		maps.Copy(all, x.keys(object, limit))
 	}
 	return all
 }
 
-func (x Index) keys(object map[string]any, room int) map[string]Key {
+func (x Index) keys(object map[string]any, limit int) map[string]Key {
 	cursors := make([]cursor, len(x.Columns))
 	for i, path := range x.Columns {
 		cursors[i] = cursor{path: strings.Split(path, "."), value: object}
@@ -60,7 +61,7 @@ func (x Index) keys(object map[string]any, room int) map[string]Key {
 			keys[key.digest()] = key
 		}
 		combinations++
-		return len(keys) <= room && combinations <= maxCombinations
+		return len(keys) <= limit && combinations <= maxCombinations
 	})
 	if !fits {
 		key := Key{Columns: x.Columns, Oversize: true}
@@ -78,8 +79,8 @@ type cursor struct {
 	element bool // value is an element of an array, so it is not expanded again
 }
 
-// advance follows the path to its end, or to an array whose elements each give a key. It returns
-// that array.
+// advance follows the path to its end, or until it reaches an array whose elements each produce a key. It returns that
+// array, or nil.
 func (c *cursor) advance() []any {
 	for ; c.depth < len(c.path); c.depth, c.element = c.depth+1, false {
 		list, _ := c.value.([]any)
@@ -163,7 +164,7 @@ func canonical(value any) any {
 func canonicalTyped(value map[string]any) map[string]any {
 	switch kind, _ := value["__type"].(string); kind {
 	case "Pointer", "Object", "File":
-		for _, name := range []string{"objectId", "id"} { // SDKs name a file by either
+		for _, name := range []string{"objectId", "id"} { // SDKs use either field for a file's id
 			if id, ok := value[name].(string); ok {
 				return map[string]any{"__type": "Pointer", "objectId": id}
 			}

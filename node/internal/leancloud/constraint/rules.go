@@ -21,7 +21,7 @@ const (
 	MaxIndexes = 16
 	// MaxCounters bounds its auto-increment columns.
 	MaxCounters = 4
-	// MaxNumber is the highest auto-increment number. JavaScript cannot tell higher ones apart.
+	// MaxNumber is the highest auto-increment number. JavaScript cannot represent all integers above it.
 	MaxNumber = 1<<53 - 1
 
 	maxColumns   = 32 // of one index
@@ -30,7 +30,7 @@ const (
 
 // Index is a unique index.
 type Index struct {
-	Columns []string `json:"columns"`          // or paths inside them: "column.key"
+	Columns []string `json:"columns"`          // column names, or paths such as "column.key"
 	Sparse  bool     `json:"sparse,omitempty"` // objects that lack all of the columns are exempt
 }
 
@@ -89,7 +89,7 @@ func badPath(path string) bool {
 	return len(path) > maxPathBytes || slices.ContainsFunc(strings.Split(path, "."), func(key string) bool { return key == "" || key[0] == '$' })
 }
 
-// add adds an index. Of two on the same columns, the stricter one counts.
+// add adds an index. If one with the same columns exists, the stricter (non-sparse) one wins.
 func (s *Set) add(x Index) {
 	i, found := slices.BinarySearchFunc(s.Indexes, x, func(a, b Index) int { return slices.Compare(a.Columns, b.Columns) })
 	if found {
@@ -113,8 +113,8 @@ func (s Set) Covers(path string) bool {
 	})
 }
 
-// Number returns the number that a counter must pass because of a stored value. It is 0 for a value
-// that no counter can reach.
+// Number converts a stored column value to the number that the column's counter must exceed. It returns 0 for a value
+// that a counter could never produce.
 func Number(value json.RawMessage) int64 {
 	n, err := strconv.ParseFloat(string(value), 64)
 	if err != nil || n < 0 || n > MaxNumber {

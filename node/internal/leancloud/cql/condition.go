@@ -17,8 +17,8 @@ func (p *parser) disjunction() object {
 	return object{"$or": branches}
 }
 
-// conjunction merges its terms into one object. Only a repeated key goes into $and, since a where
-// has limits on nesting and on conditions.
+// conjunction merges its terms into one object. Only a repeated key goes into $and, because the REST API limits the
+// nesting and the number of conditions in a where clause.
 func (p *parser) conjunction() object {
 	merged := object{}
 	var repeated []any
@@ -104,7 +104,8 @@ func (p *parser) predicate() any {
 	}
 }
 
-// equalTo keeps an object whose keys look like operators from being read as them.
+// equalTo returns an equality condition. It wraps an object with $-prefixed keys in $eq, so that those keys are not
+// read as operators.
 func equalTo(value any) any {
 	o, _ := value.(object)
 	for key := range o {

@@ -6,8 +6,8 @@
 // It runs nothing. The caller sends a [Statement] through the handlers of those queries, so CQL has
 // no permissions, indexes or budgets of its own.
 //
-// What always holds:
+// Invariants:
 //
-//   - A placeholder is a value. Whatever it contains, it adds no operator, subquery or operation.
-//   - Time, memory and the size of the result are proportional to the statement and its values.
+//   - A placeholder is always a value. Whatever it contains, it cannot inject an operator, a subquery or an operation.
+//   - Time, memory and the size of the result are proportional to the size of the statement and its values.
 package cql

@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 )
 
-// The limits of a statement. LeanCloud reads 4,096 bytes.
+// The limits of a statement. For comparison, LeanCloud accepts 4,096 bytes.
 const (
 	maxBytes      = 64 << 10
 	maxValueBytes = 1 << 20 // of all placeholders
@@ -25,8 +25,8 @@ func (e *Error) Error() string {
 	return fmt.Sprintf("CQL syntax error at line %d, column %d: %s", e.Line, e.Column, e.Reason)
 }
 
-// parser is a recursive descent parser. It keeps the first error and sees only the end of the
-// statement from then on, so every loop ends and no rule has to check for errors.
+// parser is a recursive descent parser. It keeps the first error, and from then on returns only the end token. So every
+// loop ends, and no rule has to check for errors.
 type parser struct {
 	source string
 	tokens []token // those not read yet
@@ -68,7 +68,7 @@ func (p *parser) next() token {
 	return t
 }
 
-// at tells whether the next tokens are these keywords or symbols.
+// at reports whether the next tokens are these keywords or symbols.
 func (p *parser) at(texts ...string) bool {
 	for i, text := range texts { // the last token matches nothing, so i stays in range
 		if t := p.tokens[i]; t.kind != kindWord && t.kind != kindSymbol || !strings.EqualFold(t.text, text) {
@@ -93,7 +93,8 @@ func (p *parser) expect(text string) {
 	}
 }
 
-// atKeywordBeforeName tells a keyword such as include from a column of the same name.
+// atKeywordBeforeName reports whether the next token is a keyword, such as include, followed by a name. This
+// distinguishes the keyword from a column of the same name.
 func (p *parser) atKeywordBeforeName(keyword string) bool {
 	if !p.at(keyword) {
 		return false

@@ -24,7 +24,7 @@ func (p *parser) query() *query {
 	if q.class = p.class(); p.accept("where") {
 		q.where = p.disjunction()
 	}
-	for { // the guide has limit first, and apps use both orders
+	for { // LeanCloud's guide puts limit before order, but apps use both sequences
 		switch {
 		case q.limit == "" && p.accept("limit"):
 			if q.limit = p.wholeNumber(); p.accept(",") {
@@ -59,8 +59,8 @@ func (p *parser) selected(q *query) {
 	}
 }
 
-// order reads sort keys. A key without a sign or a direction takes the direction after the last
-// key, which differs from SQL: "a, b desc" sorts both descending.
+// order reads sort keys. A key without its own sign or direction inherits the direction of the last key. This differs
+// from SQL: "a, b desc" sorts both keys descending.
 func (p *parser) order() []string {
 	var columns, signs []string
 	last := ""
@@ -94,7 +94,8 @@ func (p *parser) direction() (sign string) {
 	}
 }
 
-// wholeNumber also takes digits in a string: some SDKs send every placeholder as one.
+// wholeNumber reads a non-negative integer. It also accepts a string of digits, because some SDKs send every
+// placeholder as a string.
 func (p *parser) wholeNumber() json.Number {
 	start := p.peek()
 	var text string
@@ -143,7 +144,8 @@ func (q *query) statement() *Statement {
 	return s
 }
 
-// subquery reads "(select …)". It compares pointers if it selects *, and else values of its column.
+// subquery reads "(select …)". A subquery that selects * is compared by pointer, and any other by the values of its
+// column.
 func (p *parser) subquery(negated bool) object {
 	p.expect("(")
 	start, q := p.next(), &query{}

@@ -23,7 +23,7 @@ const (
 type Statement struct {
 	Verb  Verb
 	Class string
-	Where json.RawMessage // empty without conditions; in Update and Delete, those beside the id
+	Where json.RawMessage // empty if there are no conditions; for Update and Delete, the conditions other than the id
 
 	// Parameters are the other parameters of a Select: keys, include, order, skip, limit and count.
 	Parameters map[string]string
@@ -124,7 +124,8 @@ func (p *parser) insert() *Statement {
 	return s
 }
 
-// maxRepeatedNames bounds the only part of a statement that its translation repeats.
+// maxRepeatedNames limits the total bytes of column names in an insert's rows. They are the only part of a statement
+// that the translation repeats.
 const maxRepeatedNames = 4 * maxBytes
 
 func (p *parser) update() *Statement {
@@ -154,13 +155,13 @@ func (p *parser) assign(row object, column string) {
 	row[column] = p.value()
 	members, _ := row[column].(object)
 	for key := range members {
-		if placeholder && strings.EqualFold(key, "__op") { // a save reads this key in any case
+		if placeholder && strings.EqualFold(key, "__op") { // the save handler matches this key case-insensitively
 			p.fail(start, "a placeholder is a value and cannot have __op: write op('Increment', {'amount': ?})")
 		}
 	}
 }
 
-// target reads the where of an update or a delete.
+// target reads the where clause of an update or a delete.
 func (p *parser) target(s *Statement) {
 	start, where := p.peek(), object{}
 	if p.accept("where") {

@@ -97,8 +97,8 @@ func scan(s string) (token, int) {
 	return token{kind: kindInvalid, text: fmt.Sprintf("unexpected character %q", first)}, 0
 }
 
-// leadingName returns the name that s starts with. A name has no character that means something in
-// a path, a list of keys or a where.
+// leadingName returns the name that s starts with. A name cannot contain characters that are special in a URL path, a
+// list of keys or a where clause.
 func leadingName(s string) string {
 	for i, r := range s {
 		if r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r) && (r != '.' || i == 0) {

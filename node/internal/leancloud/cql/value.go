@@ -130,7 +130,7 @@ func (p *parser) function(name token) object {
 	}
 }
 
-// date reads the argument of date(): a string, or the Date that an SDK makes of a placeholder.
+// date reads the argument of date(): a string, or a Date object, which is how SDKs encode a date placeholder.
 func (p *parser) date() object {
 	start, v := p.peek(), p.value()
 	if o, ok := v.(object); ok && o["__type"] == "Date" {

@@ -23,7 +23,7 @@ const (
 	Reset
 )
 
-// State is how far the user has come.
+// State is the user's progress on a page.
 type State int
 
 // The states. The first three show the form.
@@ -70,12 +70,12 @@ func (p *Page) Write(rw http.ResponseWriter) {
 }
 
 func (p *Page) html() string {
-	title, email := p.say("Verify your email address", "验证邮箱"), html.EscapeString(p.Email)
+	title, email := p.localized("Verify your email address", "验证邮箱"), html.EscapeString(p.Email)
 	if p.Kind == Reset {
-		title = p.say("Choose a new password", "重设密码")
+		title = p.localized("Choose a new password", "重设密码")
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, `<!doctype html><html lang="%s"><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">`, p.say("en", "zh-CN"))
+	fmt.Fprintf(&b, `<!doctype html><html lang="%s"><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">`, p.localized("en", "zh-CN"))
 	fmt.Fprintf(&b, `<title>%s</title><style>%s</style><main><p>%s</p><h1>%[1]s</h1><p>%[4]s</p>`, title, style, html.EscapeString(p.AppName), email)
 	if p.State == Done {
 		fmt.Fprintf(&b, `<p role="status">%s</p>`, p.message())
@@ -88,13 +88,13 @@ func (p *Page) html() string {
 	switch {
 	case p.State >= Done:
 	case p.Kind == Verify:
-		fmt.Fprintf(&b, `<form method="post"><button>%s</button></form>`, p.say("Verify this address", "确认验证"))
+		fmt.Fprintf(&b, `<form method="post"><button>%s</button></form>`, p.localized("Verify this address", "确认验证"))
 	default:
 		const field = `<label>%s<input type="password" name="%s" autocomplete="new-password" required></label>`
 		fmt.Fprintf(&b, `<form method="post"><input hidden autocomplete="username" value="%s">`, email) // for password managers
-		fmt.Fprintf(&b, field, p.say("New password", "新密码"), "password")
-		fmt.Fprintf(&b, field, p.say("Repeat it", "再次输入新密码"), "repeated")
-		fmt.Fprintf(&b, `<button>%s</button></form>`, p.say("Change password", "修改密码"))
+		fmt.Fprintf(&b, field, p.localized("New password", "新密码"), "password")
+		fmt.Fprintf(&b, field, p.localized("Repeat it", "再次输入新密码"), "repeated")
+		fmt.Fprintf(&b, `<button>%s</button></form>`, p.localized("Change password", "修改密码"))
 	}
 	return b.String() + "</main></html>\n"
 }
@@ -102,30 +102,30 @@ func (p *Page) html() string {
 func (p *Page) message() string {
 	switch {
 	case p.State == Mismatch:
-		return p.say("The two passwords differ. Type them again.", "两次输入的密码不一致，请重新输入。")
+		return p.localized("The two passwords differ. Type them again.", "两次输入的密码不一致，请重新输入。")
 	case p.State == BadPassword:
-		return p.say("The password is empty or too long. Choose another one.", "密码为空或过长，请重新输入。")
+		return p.localized("The password is empty or too long. Choose another one.", "密码为空或过长，请重新输入。")
 	case p.State == Expired:
-		return p.say("This link has expired or was already used. Request a new mail in the app.", "链接已过期或已被使用，请在应用中重新发送邮件。")
+		return p.localized("This link has expired or was already used. Request a new mail in the app.", "链接已过期或已被使用，请在应用中重新发送邮件。")
 	case p.State == Failed:
-		return p.say("That did not work. Open the link again in a few minutes.", "操作失败，请稍后重新打开链接。")
+		return p.localized("That did not work. Open the link again in a few minutes.", "操作失败，请稍后重新打开链接。")
 	case p.Kind == Verify:
-		return p.say("Your address is verified. You can return to the app.", "邮箱验证成功，现在可以返回应用了。")
+		return p.localized("Your address is verified. You can return to the app.", "邮箱验证成功，现在可以返回应用了。")
 	default:
-		return p.say("Your password is changed. Sign in with it in the app.", "密码已修改，请在应用中使用新密码登录。")
+		return p.localized("Your password is changed. Sign in with it in the app.", "密码已修改，请在应用中使用新密码登录。")
 	}
 }
 
 func (p *Page) unlinkWarning() string {
 	if p.State == Done {
-		return p.say("Your third-party logins, such as WeChat, were removed. Sign in with the new password and link them again. Until then, they open a new, empty account.",
+		return p.localized("Your third-party logins, such as WeChat, were removed. Sign in with the new password and link them again. Until then, they open a new, empty account.",
 			"微信等第三方登录已解除绑定。请先用新密码登录，再重新绑定。重新绑定之前，使用第三方登录会创建一个新的空账号。")
 	}
-	return p.say("To protect your account, this reset removes its third-party logins, such as WeChat. Afterwards, sign in with the new password and link them again. Until then, they open a new, empty account.",
+	return p.localized("To protect your account, this reset removes its third-party logins, such as WeChat. Afterwards, sign in with the new password and link them again. Until then, they open a new, empty account.",
 		"为保护账号安全，本次重设密码将解除微信等第三方登录的绑定。之后请先用新密码登录，再重新绑定。重新绑定之前，使用第三方登录会创建一个新的空账号。")
 }
 
-func (p *Page) say(english, chinese string) string {
+func (p *Page) localized(english, chinese string) string {
 	if p.Chinese {
 		return chinese
 	}

@@ -14,16 +14,16 @@ type opcode uint8
 
 const (
 	opAccept    opcode = iota // the end of the expression, a lookaround or an atomic group
-	opCharacter               // one that is in set
-	opAssert                  // the position is as empty says
+	opCharacter               // match one character in set
+	opAssert                  // check the zero-width assertion in empty
 	opEnd                     // the position is the end, or before a final newline
 	opSplit                   // go to next, and to other if that fails
 	opSave                    // store the position in register
-	opProgress                // go to other if the position is that in register: a loop ends after an empty round
-	opCapture                 // a group that opSave has opened ends
-	opReference               // the text of the group at register
-	opAtomic                  // the first match of other
-	opLook                    // other matches from here, or up to here
+	opProgress                // go to other if the position equals register, so that an empty iteration ends a loop
+	opCapture                 // close the group that opSave opened
+	opReference               // match the text captured by the group at register
+	opAtomic                  // match other, and never backtrack into it
+	opLook                    // check that other matches ahead of the position, or behind it
 )
 
 // The registers of a group.
@@ -43,7 +43,7 @@ type instruction struct {
 	empty       syntax.EmptyOp
 
 	fold, negated, behind bool
-	least, most           int // characters that a lookbehind matches
+	least, most           int // the range of characters that a lookbehind can match
 }
 
 // Program is an expression for the backtracking matcher. It is safe for concurrent use.
@@ -62,7 +62,7 @@ type compiler struct {
 	err    error
 }
 
-// Compile compiles an expression. Repetitions are written out, so x{1000} takes 1,000 instructions.
+// Compile compiles an expression. Repetitions are unrolled, so x{1000} takes 1,000 instructions.
 func Compile(e *Expression) (*Program, error) {
 	tree := e.Tree.Simplify()
 	c := &compiler{Program: &Program{code: []instruction{{op: opAccept}}}, groups: map[int]int{}}
@@ -90,7 +90,7 @@ func (c *compiler) emit(in instruction) int {
 	return len(c.code) - 1
 }
 
-// node compiles a node that goes on at next, and returns its first instruction.
+// node compiles a syntax node that continues at next, and returns its first instruction.
 func (c *compiler) node(re *syntax.Regexp, next int) int {
 	switch re.Op {
 	case syntax.OpConcat:
@@ -136,7 +136,7 @@ var assertions = map[syntax.Op]syntax.EmptyOp{ //nolint:gochecknoglobals // a lo
 
 // character matches one rune, or one in a list of ranges.
 func (c *compiler) character(runes []rune, fold syntax.Flags, next int) int {
-	const smallClass = 8 // the ends of four ranges are compared one by one
+	const smallClass = 8 // up to four ranges are searched linearly
 	in := instruction{op: opCharacter, next: next, set: syntax.Inst{Op: syntax.InstRune, Rune: runes, Arg: uint32(fold)}}
 	if len(runes) > smallClass || fold != 0 && runes[0] > unicode.MaxASCII {
 		in.work = tableWork

@@ -10,7 +10,7 @@ import (
 	"unicode/utf16"
 )
 
-// The members of \h and \v. Each ends with a range, so that a - after it starts none.
+// The members of \h and \v. Each list ends with a range, so that a following "-" cannot start a new range.
 const (
 	horizontalSpace = `\t \x{a0}\x{1680}\x{180e}\x{202f}\x{205f}\x{3000}\x{2000}-\x{200a}`
 	verticalSpace   = `\x{85}\x{2028}\x{2029}\n-\r`
@@ -32,7 +32,8 @@ var outsideClasses = map[string]string{ //nolint:gochecknoglobals // a lookup ta
 	"H": "[^" + horizontalSpace + "]", "V": "[^" + verticalSpace + "]", "R": "(?P<" + nameAtomic + `>\r\n|[` + verticalSpace + "])",
 }
 
-// sets are the escapes for several characters, as members of a class. Go's \s lacks the vertical tab.
+// sets maps the character class escapes to their members in Go's syntax. PCRE's \s includes the vertical tab, and Go's
+// does not.
 var sets = map[string]string{ //nolint:gochecknoglobals // a lookup table
 	"d": `\d`, "D": `\D`, "w": `\w`, "W": `\W`, "s": "[:space:]", "S": "[:^space:]", "h": horizontalSpace, "v": verticalSpace,
 }
@@ -94,7 +95,7 @@ func (t *translator) quoted() (text string) {
 	return text
 }
 
-// set reads an escape for several characters; empty: the next one is none.
+// set reads a character class escape such as \d. It returns "" if the next escape is not one.
 func (t *translator) set() string {
 	if match := t.acceptPattern(propertyPattern); match != nil {
 		return `\` + match[0]
@@ -130,7 +131,8 @@ func (t *translator) character() (rune, error) {
 	return r, nil
 }
 
-// hexadecimal joins the two halves in which Java and JavaScript write a character beyond \uffff.
+// hexadecimal decodes a hexadecimal escape. It joins a surrogate pair, which is how Java and JavaScript write a
+// character beyond \uffff.
 func (t *translator) hexadecimal(match []string) (rune, error) {
 	r, err := codePoint(match, 16)
 	if err != nil || r < 0xd800 || r > 0xdbff {

@@ -11,7 +11,7 @@ import (
 
 // Expression is a parsed expression.
 type Expression struct {
-	// Tree tells its size, which the caller must bound before it compiles the expression.
+	// Tree is the syntax tree. The caller must check its size before compiling the expression.
 	Tree *syntax.Regexp
 	// Backtracks is true if only [Compile] can run it.
 	Backtracks bool
@@ -21,7 +21,7 @@ type Expression struct {
 func Parse(translated string) (*Expression, error) {
 	tree, err := syntax.Parse(translated, syntax.Perl)
 	if e, ok := errors.AsType[*syntax.Error](err); ok {
-		if strings.Contains(e.Expr, "(?") { // the caller has not written this text
+		if strings.Contains(e.Expr, "(?") { // do not quote text that the translation generated
 			return nil, errors.New(e.Code.String())
 		}
 		return nil, fmt.Errorf("%s: %.40s", e.Code, e.Expr)
@@ -39,8 +39,8 @@ func kindOf(re *syntax.Regexp) (kind string, number int) {
 	return kind, number
 }
 
-// backtracks tells whether a node needs a Program. A $ does not if it is last: with nothing after
-// it, it may as well consume the final newline.
+// backtracks reports whether a node needs a Program. A $ at the very end does not: nothing follows it, so it can simply
+// consume the final newline.
 func backtracks(re *syntax.Regexp, last bool) bool {
 	if kind, _ := kindOf(re); kind != "" && kind != nameGroup {
 		return kind != nameEnd || !last
@@ -54,10 +54,10 @@ func backtracks(re *syntax.Regexp, last bool) bool {
 	return false
 }
 
-// unbounded is more characters than a bounded expression matches.
+// unbounded stands for an unlimited width. It exceeds the width of any bounded expression.
 const unbounded = 1 << 20
 
-// width returns the least and the most characters that a simplified node matches.
+// width returns the minimum and maximum number of characters that a simplified node matches.
 func width(re *syntax.Regexp) (least, most int) {
 	switch re.Op {
 	case syntax.OpLiteral:
@@ -107,9 +107,9 @@ func sequence(re *syntax.Regexp) []*syntax.Regexp {
 	return []*syntax.Regexp{re}
 }
 
-// matchesFromLineStart tells whether an expression without backreferences that matches anywhere in a
-// line also matches at its start. That holds for (?=.*a)(?=.*b), the usual search for several
-// words, which would else take quadratic time.
+// matchesFromLineStart reports whether it is enough to try an expression at the start of each line: if it matches
+// anywhere in a line, it also matches at the start. The expression must have no backreferences. This holds for
+// (?=.*a)(?=.*b), the usual search for several words, which would otherwise take quadratic time.
 func matchesFromLineStart(re *syntax.Regexp) bool {
 	for _, item := range sequence(re) {
 		if item.Name == nameAhead && matchesFromLineStart(item.Sub[0]) {

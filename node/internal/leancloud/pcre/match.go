@@ -7,15 +7,15 @@ import (
 	"unicode/utf8"
 )
 
-// What matching costs, in nanoseconds of a processor at most.
+// Upper bounds on the cost of matching, in nanoseconds of CPU time.
 const (
 	stepWork  = 20
-	tableWork = 60      // to search a large class, or the cases of a character
-	batchWork = 100_000 // is done before it is reported
+	tableWork = 60      // to search a large class, or the case variants of a character
+	batchWork = 100_000 // the work that accumulates before it is reported
 
-	// maxFrames bounds the stack to 4 MiB. A repetition takes a frame for each round.
+	// maxFrames bounds the stack to 4 MiB. A repetition takes a frame for each iteration.
 	maxFrames = 256 << 10
-	// anywhere stands for a position at which a match must end, if there is none.
+	// anywhere, passed as mustEnd, lets a match end at any position.
 	anywhere = -1
 )
 
@@ -36,8 +36,8 @@ type matcher struct {
 	stopped bool
 }
 
-// Match tells whether a part of the text matches. It reports its work to spend as it goes. Finished
-// is false, and matched means nothing, if spend has returned false or the stack is full.
+// Match reports whether any part of the text matches. It reports its work to spend as it goes. If spend returns false
+// or the stack overflows, finished is false and matched is meaningless.
 func (p *Program) Match(text string, spend func(work int64) bool) (matched, finished bool) {
 	m := &matcher{code: p.code, text: text, spend: spend, registers: slices.Repeat([]int{-1}, p.registers), work: int64(p.registers)}
 	for start := 0; !matched && !m.stopped && start <= len(text); start = p.nextStart(text, start) {
@@ -125,9 +125,9 @@ func (m *matcher) step(in *instruction, at int) (pc, next int, ok bool) {
 	case opAtomic:
 		next, ok = m.once(in.other, at, anywhere)
 		return in.next, next, ok
-	case opLook: // if a negated one matches, backtracking undoes its captures
+	case opLook: // if a negative lookaround matches, backtracking undoes its captures
 		return in.next, at, m.look(in, at) != in.negated
-	case opAccept: // of a lookbehind, at another position than it must end at
+	case opAccept: // a lookbehind has ended at the wrong position
 		return 0, 0, false
 	}
 	return in.next, at, true
@@ -150,7 +150,7 @@ func contextAt(text string, at int) syntax.EmptyOp {
 	return syntax.EmptyOpContext(before, after)
 }
 
-// once is run without the alternatives that a match leaves.
+// once is like run, but discards the alternatives after a match, so that nothing backtracks into it.
 func (m *matcher) once(pc, at, mustEnd int) (end int, ok bool) {
 	base := len(m.stack)
 	if end, ok = m.run(pc, at, mustEnd); ok {
@@ -181,7 +181,7 @@ func (m *matcher) look(in *instruction, at int) bool {
 	return false
 }
 
-// reference matches the text of a group again. As in PCRE, a group that took no part matches nothing.
+// reference matches a backreference. As in PCRE, it fails if the group has captured nothing.
 func (m *matcher) reference(in *instruction, at int) (end int, ok bool) {
 	start := m.registers[in.register+groupStart]
 	if start < 0 {
@@ -192,7 +192,7 @@ func (m *matcher) reference(in *instruction, at int) (end int, ok bool) {
 		m.work += int64(len(group)) / 8
 		return at + len(group), strings.HasPrefix(m.text[at:], group)
 	}
-	for _, want := range group { // two cases of a letter may differ in length
+	for _, want := range group { // the upper and lower case of a letter may differ in byte length
 		m.work += stepWork + tableWork
 		r, size := utf8.DecodeRuneInString(m.text[at:])
 		if size == 0 || r != want && !strings.EqualFold(string(r), string(want)) {

@@ -11,8 +11,8 @@ import (
 
 // NFA matches an expression that does not backtrack, in linear time. It is safe for concurrent use.
 //
-// It runs the same program as package regexp, but tracks neither the position nor the priority of
-// a match. With many active states, package regexp takes more time than the work limit charges.
+// It runs the same program as package regexp, but tracks neither the position nor the priority of a match. Package
+// regexp is not used because, with many active states, it takes longer than the work limit accounts for.
 type NFA struct {
 	states   []nfaState
 	start    uint32
@@ -98,11 +98,11 @@ type nfaRun struct {
 	pending []uint32 // the states to visit in the next step
 	spare   []uint32
 	visited []uint64 // for each state, the last step that visited it
-	steps   uint64   // of all matches, so that visited is never cleared
+	steps   uint64   // counts across all matches, so that visited never needs clearing
 }
 
-// step visits each reachable state once, and consumes the first character of rest. holding has the
-// assertions that are true before it. It returns the character's size, which is 0 at the end of the text.
+// step visits each reachable state once, and consumes the first character of rest. holding is the set of zero-width
+// assertions that are true before that character. step returns the character's size, which is 0 at the end of the text.
 func (r *nfaRun) step(rest string, holding uint32) (size int, matched bool) {
 	char, size := utf8.DecodeRuneInString(rest)
 	r.steps++

@@ -204,7 +204,8 @@ func (t *translator) groupName() (string, error) {
 	return nameGroup + strconv.Itoa(t.groups), nil
 }
 
-// setFlags writes (?on-off) or (?on-off: without the option x, which only the translation knows.
+// setFlags applies flags and writes "(?on-off)" or "(?on-off:". It omits the flag x, which the translator handles
+// itself.
 func (t *translator) setFlags(on, off, end string) {
 	t.flags.set(on, true)
 	t.flags.set(off, false)
@@ -224,7 +225,7 @@ func (t *translator) closeGroup() error {
 	return nil
 }
 
-// reference writes a backreference to a name, a number, or a negative number that counts back.
+// reference writes a backreference. The target is a group name, a group number, or a negative relative number.
 func (t *translator) reference(to string) error {
 	n, err := strconv.Atoi(to)
 	switch {
@@ -274,7 +275,7 @@ func (t *translator) class() error {
 	return nil
 }
 
-// literal writes a character so that it means itself, inside a class and outside.
+// literal escapes a character so that it matches itself, both inside and outside a class.
 func literal(r rune) string {
 	switch {
 	case !utf8.ValidRune(r):

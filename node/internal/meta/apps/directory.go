@@ -1,9 +1,8 @@
 // Package apps looks up apps and their keys in this node's copy of the meta
 // group's table.
 //
-// A new app or key works on every node at once: before a node refuses one that
-// it does not know, it catches up with the meta group. That is rate limited, so
-// wrong keys cannot overload the meta group.
+// A new app or key works on every node immediately: before a node rejects an unknown one, it catches up with the meta
+// group. Catching up is rate limited, so wrong keys cannot overload the meta group.
 package apps
 
 import (
@@ -30,8 +29,8 @@ func New(table func() *cluster.Table, refresh func(context.Context) error, inter
 	return &Directory{table: table, refresher: newRefresher(refresh), interceptors: interceptors}
 }
 
-// App implements [frontend.Apps]. An app that does not exist has no keys, so it signs nobody in.
-// The same goes for one that the caller's edge does not serve.
+// App implements [frontend.Apps]. For an unknown app it returns an empty App, which has no keys and so authenticates
+// nobody. An app that the caller's edge does not serve is treated as unknown.
 func (d *Directory) App(ctx context.Context, id wire.AppID) (cluster.App, bool, error) {
 	if !edgescope.Allows(ctx, id) {
 		return cluster.App{}, false, nil

@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// OperatorKey returns the operator key with a secret, if it is valid at a time in Unix milliseconds.
+// OperatorKey looks up an operator key by its secret. It fails unless the key is valid at now, in Unix milliseconds.
 func (d *Directory) OperatorKey(ctx context.Context, secret string, now int64) (cluster.OperatorKey, error) {
 	key, ok := FindOperatorKey(d.table(), secret)
 	if !ok {
@@ -23,7 +23,7 @@ func (d *Directory) OperatorKey(ctx context.Context, secret string, now int64) (
 	return key, nil
 }
 
-// FindOperatorKey returns the key with a secret. It may be a moderator's, and may have expired.
+// FindOperatorKey looks up a key by its secret. The result may be a moderator's key, and may have expired.
 func FindOperatorKey(t *cluster.Table, secret string) (cluster.OperatorKey, bool) {
 	if key, _ := t.OperatorKey(operatorkey.ModeratorHash(secret)); key.Moderates != "" {
 		return key, true

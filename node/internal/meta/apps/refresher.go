@@ -27,9 +27,9 @@ type refresher struct {
 
 	mu struct {
 		sync.Mutex
-		next    *round // has not started, so a new caller can wait for it; may be nil
+		next    *round // the round that has not started yet, which new callers join; may be nil
 		began   time.Time
-		unknown map[uint64]bool // the negative cache: what was still unknown after a refresh
+		unknown map[uint64]bool // the negative cache: hashes of credentials that have already caused a refresh
 		since   time.Time       // when the cache was last emptied
 	}
 }

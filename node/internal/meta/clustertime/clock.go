@@ -17,7 +17,7 @@ const (
 	MaxSkew = 10 * time.Second
 )
 
-// Reading is what a node knows of the time at one moment.
+// Reading is a snapshot of a node's system clock and its view of the cluster's time.
 type Reading struct {
 	System time.Time `json:"system"`
 	// Now is the cluster's time. Until that is Known, it is the last saved time plus the uptime, or zero.
@@ -25,7 +25,7 @@ type Reading struct {
 	Known bool      `json:"known,omitempty"`
 	// Disputed says that the times of the nodes were far apart, and no majority has agreed since.
 	Disputed bool `json:"disputed,omitempty"`
-	// Jump is the sum of the unconfirmed jumps. It counts as confirmed after Wait.
+	// Jump is the sum of the unconfirmed time jumps. It is confirmed automatically once Wait has elapsed.
 	Jump time.Duration `json:"jump,omitempty"`
 	Wait time.Duration `json:"wait,omitempty"`
 }
@@ -38,7 +38,7 @@ func (r *Reading) Skew() time.Duration {
 	return r.System.Sub(r.Now)
 }
 
-// Confirmed reports whether the cluster's time is beyond doubt.
+// Confirmed reports whether the cluster's time is known, is undisputed, and has no unconfirmed jump.
 func (r *Reading) Confirmed() bool { return r.Known && !r.Disputed && r.Jump == 0 }
 
 // after returns the reading as it will be after d, if no clock jumps.
@@ -65,7 +65,7 @@ type Clock struct {
 	system clock.Wall
 	anchor atomic.Pointer[anchor]
 	update sync.Mutex    // orders the writers of anchor
-	jumped chan struct{} // holds a request to compare now
+	jumped chan struct{} // signals the Monitor to compare clocks now
 	known  chan struct{}
 }
 
@@ -84,7 +84,7 @@ func (c *Clock) Now() time.Time {
 	return now
 }
 
-// Trusted returns [Clock.Now], and whether data may be deleted by it.
+// Trusted returns [Clock.Now], and whether that time is reliable enough for deleting expired data.
 func (c *Clock) Trusted() (time.Time, bool) {
 	r := c.Read()
 	switch ahead := r.System.Sub(r.Now); {
@@ -120,7 +120,7 @@ func (c *Clock) Read() Reading {
 		case c.jumped <- struct{}{}:
 		default:
 		}
-		if a.alone { // so that the first request after a sleep already sees the new time
+		if a.alone { // so that the first request after a system suspend already sees the new time
 			return c.apply(&round{voters: 1, votes: true})
 		}
 	}
@@ -128,12 +128,13 @@ func (c *Clock) Read() Reading {
 	return r
 }
 
-// Confirm declares the cluster's time right, if it is within a minute of the caller's.
-func (c *Clock) Confirm(callers time.Time) bool {
+// Confirm accepts the cluster's time as correct if it is within a minute of the caller's time, and reports whether it
+// was.
+func (c *Clock) Confirm(callerTime time.Time) bool {
 	c.update.Lock()
 	defer c.update.Unlock()
 	a := *c.anchor.Load()
-	if !a.Known || a.after(time.Since(a.at)).Now.Sub(callers).Abs() > time.Minute {
+	if !a.Known || a.after(time.Since(a.at)).Now.Sub(callerTime).Abs() > time.Minute {
 		return false
 	}
 	a.Disputed, a.Jump, a.Wait = false, 0, 0
@@ -141,7 +142,7 @@ func (c *Clock) Confirm(callers time.Time) bool {
 	return true
 }
 
-// apply sets the time by a round of readings.
+// apply updates the time from a round of readings.
 func (c *Clock) apply(r *round) Reading {
 	c.update.Lock()
 	defer c.update.Unlock()

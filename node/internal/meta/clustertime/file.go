@@ -18,7 +18,7 @@ const (
 	maxFileBytes = 1 << 10
 )
 
-// file is the last time that a node knew.
+// file is the on-disk form of a node's last known time.
 type file struct {
 	Version int           `json:"v"`
 	Now     time.Time     `json:"now"`

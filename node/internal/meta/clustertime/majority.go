@@ -26,14 +26,14 @@ type sample struct {
 // round is one comparison with the other storage nodes.
 type round struct {
 	samples []sample
-	voters  int  // the storage nodes, whether they have responded or not
-	old     int  // those of them whose version does not compare clocks
-	votes   bool // this node is one of them
+	voters  int  // number of storage nodes, whether or not they responded
+	old     int  // number of voters whose release does not compare clocks
+	votes   bool // this node is a voter
 	// guess allows a node that does not know the time to choose one without a majority.
 	guess bool
 }
 
-// align returns this node's reading and then the samples, all as of one moment.
+// align returns this node's reading followed by the samples, all extrapolated to the moment at.
 func (r *round) align(own Reading, at time.Time) []sample {
 	all := []sample{{Reading: own}}
 	for _, s := range r.samples {
@@ -42,11 +42,11 @@ func (r *round) align(own Reading, at time.Time) []sample {
 	return all
 }
 
-// majority returns the first clock that a majority agrees with. This node's comes first, and the
-// others are in the order of their round trips.
+// majority returns the first clock that a majority agrees with. This node's clock is tried first, and then the others,
+// fastest response first.
 func (r *round) majority(all []sample) (sample, bool) {
 	if r.voters-r.old <= r.voters/2 {
-		return all[0], true // there can be none, so the node is on its own
+		return all[0], true // too many old nodes for any majority, so use this node's own clock
 	}
 	voting := all
 	if !r.votes {
@@ -74,12 +74,12 @@ func (r *round) decide(own Reading, at time.Time) Reading {
 	switch {
 	case ok:
 		next.Disputed = false
-		if !own.Known || agreed.System.Sub(own.Now).Abs() > agreed.margin { // less is the network's jitter
+		if !own.Known || agreed.System.Sub(own.Now).Abs() > agreed.margin { // a smaller difference is network jitter
 			next.Now = agreed.System
 		}
 	case own.Known: // a paused virtual machine loses monotonic time, so either side may be wrong
 		next.Disputed = own.Disputed || contradicts(known, own.Now)
-	case r.old > 0: // the others may have been on their own
+	case r.old > 0: // during an upgrade the other nodes may have used their own clocks, so do the same
 		next.Now, next.Disputed = own.System, contradicts(known, own.System)
 		all, known = all[:1], nil
 	case len(known) > 0:
@@ -90,7 +90,7 @@ func (r *round) decide(own Reading, at time.Time) Reading {
 	default:
 		return own
 	}
-	if len(known) > 0 { // they have seen the time pass, and the others only know when they stopped
+	if len(known) > 0 { // prefer nodes that have tracked the time; the others only have the time saved when they stopped
 		all = known
 	}
 	next.Known = true
@@ -102,7 +102,8 @@ func contradicts(known []sample, now time.Time) bool {
 	return slices.ContainsFunc(known, func(s sample) bool { return s.Now.Sub(now).Abs() > MaxSkew })
 }
 
-// compareKnown orders undisputed times first, and then earlier ones, by which less expires.
+// compareKnown orders undisputed times first, and then earlier times. An earlier time is safer, because less data
+// expires.
 func compareKnown(a, b sample) int {
 	switch {
 	case a.Disputed == b.Disputed:
@@ -126,8 +127,9 @@ func guess(all []sample) (now time.Time, disputed bool) {
 	return sorted[(len(sorted)-1)/2].System, disputed
 }
 
-// unconfirmed returns the smallest jump that now is for any of the nodes. So one node that has seen the
-// time pass, or has had it confirmed, convinces the others. A new node has no say.
+// unconfirmed computes the jump that the time now represents for each node, and returns the one with the shortest
+// remaining wait. So if a single node saw the time pass normally, or had it confirmed, all nodes accept it. A new node
+// without a saved time is ignored.
 func unconfirmed(now time.Time, all []sample) (jump, wait time.Duration) {
 	var views []Reading
 	for _, s := range all {

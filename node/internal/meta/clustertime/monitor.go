@@ -12,19 +12,19 @@ import (
 )
 
 const (
-	// The pause between two comparisons: until the time is known, while it is in doubt, and otherwise.
-	startInterval, doubtInterval, interval = 100 * time.Millisecond, time.Second, 5 * time.Second
+	// The interval between comparisons: until the time is known, while it is unconfirmed or skewed, and otherwise.
+	startInterval, unconfirmedInterval, interval = 100 * time.Millisecond, time.Second, 5 * time.Second
 	// roundTimeout bounds a comparison, and so the error of a reading.
 	roundTimeout = 2 * time.Second
-	// MaxDelay is how long it can take a node to notice that its time is not the others'.
+	// MaxDelay is how long it can take a node to notice that its time differs from that of the other nodes.
 	MaxDelay = interval + roundTimeout
-	// guessAfter is how long starting nodes that disagree wait for a further one.
+	// guessAfter is how long starting nodes whose clocks disagree wait for another node before they guess the time.
 	guessAfter = 2 * time.Second
 	// saveInterval is how old the saved time may get.
 	saveInterval = time.Minute
 )
 
-// ErrOldNode is the error of a node whose version does not compare clocks. It never agrees.
+// ErrOldNode is returned for a node whose release does not compare clocks. Such a node never counts toward a majority.
 var ErrOldNode = errors.New("the node does not compare clocks")
 
 // Options connect a [Monitor] to its node.
@@ -35,7 +35,7 @@ type Options struct {
 	Peers func() []wire.NodeID
 	// HasQuorum reports whether the nodes that this one reaches could commit. A minority never guesses the time.
 	HasQuorum func() bool
-	// Read returns the [Clock.Read] of one of them.
+	// Read fetches the [Clock.Read] result of one peer.
 	Read   func(context.Context, wire.NodeID) (Reading, error)
 	Save   func(Reading) error
 	Logger *slog.Logger
@@ -48,7 +48,7 @@ type Monitor struct {
 
 	unreached     chan struct{} // closed after a round without a response
 	markUnreached func()
-	firstResponse time.Time // of the rounds since the last one without any
+	firstResponse time.Time // start of the current streak of rounds with a response
 	logged        Reading
 
 	saving sync.Mutex // orders the writes of the file
@@ -81,7 +81,7 @@ func (m *Monitor) Run(ctx context.Context) error {
 		case !now.Known:
 			pause = startInterval
 		case !now.Confirmed() || now.Skew().Abs() > tolerance:
-			pause = doubtInterval
+			pause = unconfirmedInterval
 		}
 		if changed := m.log(now); now.Known && (changed || time.Since(savedAt) >= saveInterval) {
 			err := m.save()
@@ -100,12 +100,12 @@ func (m *Monitor) Run(ctx context.Context) error {
 }
 
 // Confirm calls [Clock.Confirm], and saves the result.
-func (m *Monitor) Confirm(callers time.Time) error {
-	if !m.clock.Confirm(callers) {
+func (m *Monitor) Confirm(callerTime time.Time) error {
+	if !m.clock.Confirm(callerTime) {
 		return fmt.Errorf("the cluster's time is %s, but the caller's is %s: correct the wrong clock first",
-			m.clock.Now().UTC().Format(time.RFC3339), callers.UTC().Format(time.RFC3339))
+			m.clock.Now().UTC().Format(time.RFC3339), callerTime.UTC().Format(time.RFC3339))
 	}
-	if err := m.save(); err != nil { // retention must be able to free a full disk
+	if err := m.save(); err != nil { // succeed anyway: the disk may be full, and retention needs the confirmation to free it
 		m.opts.Logger.Warn("the confirmation of the time was not saved, and may be needed again after a restart", "error", err)
 	}
 	return nil
@@ -177,7 +177,7 @@ func (m *Monitor) collect(ctx context.Context, r *round, peers []wire.NodeID) (r
 	return responses
 }
 
-// log reports what has changed since its last call, and whether the unconfirmed jump has.
+// log logs the state changes since its last call, and reports whether the unconfirmed jump has changed.
 func (m *Monitor) log(now Reading) (changed bool) {
 	was, logger := m.logged, m.opts.Logger
 	m.logged = now

@@ -11,11 +11,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// spotPeers is how many nodes a spot check asks. It misses a majority with another time once in 256 checks at most.
+// spotPeers is how many nodes a spot check samples. If a majority has a different time, a check misses that with a
+// probability of at most 1/256.
 const spotPeers = 8
 
-// passesSpotCheck reports whether a node of a large cluster can skip a round, because nothing is in doubt
-// and some random nodes have its time. It never changes the time: only a majority does.
+// passesSpotCheck reports whether a node of a large cluster can skip a full round, because its time is confirmed and a
+// random sample of nodes agrees with it. A spot check never changes the time: only a majority does.
 func (m *Monitor) passesSpotCheck(ctx context.Context, peers []wire.NodeID) bool {
 	if own := m.clock.Read(); len(peers) <= 2*spotPeers || !own.Confirmed() || own.Skew().Abs() > tolerance/4 {
 		return false
@@ -25,7 +26,7 @@ func (m *Monitor) passesSpotCheck(ctx context.Context, peers []wire.NodeID) bool
 	peers = slices.Clone(peers)
 	rand.Shuffle(len(peers), func(i, k int) { peers[i], peers[k] = peers[k], peers[i] })
 	var agree, differ atomic.Int32
-	_ = tasks.All(peers[:spotPeers], func(_ int, id wire.NodeID) error { // a node that is down has no say
+	_ = tasks.All(peers[:spotPeers], func(_ int, id wire.NodeID) error { // nodes that do not respond are ignored
 		began := time.Now()
 		theirs, err := m.opts.Read(ctx, id)
 		switch own := m.clock.Read(); {

@@ -7,11 +7,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// isolated reports whether clients would be better off at the nodes that are away, if those run.
+// isolated reports whether clients would be better served by the unreachable nodes in away, assuming that those are
+// running.
 //
-// A node cannot tell a partition from dead peers, and in the second case giving up its clients turns a
-// partial outage into a total one. So the other side must have a quorum of more shards, and this side
-// must also be the smaller one or have no shard at all. Of two sides, at most one is isolated.
+// A node cannot distinguish a partition from dead peers. If the peers are dead, sending clients away turns a partial
+// outage into a total one. So two conditions must hold. The other side must have a quorum for more shards than this
+// side. This side must also have fewer nodes, or no quorum for any shard. Of the two sides of a partition, at most one
+// is isolated.
 func isolated(nodes []cluster.Node, shards []cluster.Shard, away []wire.NodeID, leader func(wire.ShardID) wire.NodeID) bool {
 	var here, there int
 	for i := range shards {
@@ -31,13 +33,13 @@ func isolated(nodes []cluster.Node, shards []cluster.Shard, away []wire.NodeID, 
 	return there > here && (here == 0 || advantage(serving, away) < 0)
 }
 
-// hasQuorum reports whether a Raft group can work without the nodes that are away. A live leader
-// counts for more than the placement, which lags behind Raft's configuration.
+// hasQuorum reports whether a Raft group can work without the unreachable nodes in away. A reachable leader overrides
+// the voter list, which comes from the placement and lags behind Raft's configuration.
 func hasQuorum(voters, away []wire.NodeID, leader wire.NodeID) bool {
 	return advantage(voters, away) > 0 || leader != "" && !slices.Contains(away, leader)
 }
 
-// advantage returns how many more of the nodes are reachable than away.
+// advantage returns the number of reachable nodes minus the number of unreachable ones.
 func advantage(nodes, away []wire.NodeID) int {
 	lead := len(nodes)
 	for _, id := range nodes {

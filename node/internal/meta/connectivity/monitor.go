@@ -22,10 +22,10 @@ import (
 
 const (
 	checkInterval = 500 * time.Millisecond
-	// isolatedChecks is how many checks in a row must find the node isolated. They leave time to
-	// reconnect or to find a relay. They are counted, not timed, because the process may have been paused.
+	// isolatedChecks is how many consecutive checks must find the node isolated. The delay leaves time to reconnect or
+	// to find a relay. Checks are counted instead of timed, because the process may have been paused.
 	isolatedChecks = 3
-	// faultChecks is the same for reporting a link.
+	// faultChecks is how many consecutive checks must find no direct link before a fault is reported.
 	faultChecks = 6
 )
 
@@ -47,7 +47,7 @@ type Monitor struct {
 	opts        Options
 	isolation   atomic.Pointer[wire.Error] // nil unless the node is isolated
 	unreachable atomic.Pointer[func()]
-	suspected   int // checks in a row that found it isolated
+	suspected   int // consecutive checks that found the node isolated
 	logged      map[wire.NodeID]adminapi.LinkFault
 
 	mu     sync.Mutex
@@ -57,7 +57,7 @@ type Monitor struct {
 // New returns a monitor, which reports nothing until it runs.
 func New(opts Options) *Monitor { return &Monitor{opts: opts} }
 
-// OnUnreachable sets what is called whenever a peer is reported as unreachable. It must not block.
+// OnUnreachable sets a function to call whenever a peer is reported as unreachable. The function must not block.
 func (m *Monitor) OnUnreachable(notify func()) { m.unreachable.Store(&notify) }
 
 // Run checks the links until ctx is done.
@@ -86,7 +86,7 @@ func (m *Monitor) Faults() []adminapi.LinkFault { return m.faults(m.Links()) }
 
 // Isolated returns why clients should use another node, or nil.
 func (m *Monitor) Isolated() error {
-	// The links are read again, so that clients are accepted as soon as those are back.
+	// Check the links again, so that clients are accepted as soon as the links recover.
 	if err := m.isolation.Load(); err != nil && m.isolatedFrom(unreachable(m.Links())) {
 		return err
 	}

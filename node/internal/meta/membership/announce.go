@@ -35,7 +35,8 @@ func (a *Announcer) Run(ctx context.Context) error {
 	return nil
 }
 
-// announce also reports whether its announcement was for a held upgrade.
+// announce updates this node's entry in the table if it is outdated, and reports whether the upgrade was held at the
+// time.
 func (a *Announcer) announce(ctx context.Context) (held bool, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()

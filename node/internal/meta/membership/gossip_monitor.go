@@ -14,7 +14,7 @@ import (
 const (
 	// GossipCheckInterval is how often a [GossipMonitor] looks for missing peers.
 	GossipCheckInterval = 30 * time.Second
-	// readyTimeout bounds the query whether a peer is serving.
+	// readyTimeout limits the request that checks whether a peer is serving.
 	readyTimeout = time.Second
 )
 

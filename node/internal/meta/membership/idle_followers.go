@@ -14,8 +14,8 @@ import (
 // votersTTL is how long the list of voters is reused. It is far below Raft's election timeout.
 const votersTTL = 100 * time.Millisecond
 
-// IdleFollowers tells the meta group's leader which followers need few heartbeats. Every storage node follows
-// the group, and at most five vote.
+// IdleFollowers identifies the followers to which the meta group's leader can send heartbeats less often: the
+// non-voters. Every storage node follows the group, but at most five vote.
 type IdleFollowers struct {
 	// Meta returns nil until the group is open.
 	Meta func() *cluster.Meta
@@ -24,13 +24,14 @@ type IdleFollowers struct {
 	voters atomic.Pointer[voterList]
 }
 
-// voterList has the nodes that vote, or that the table wants to.
+// voterList holds the current voters and the planned voters from the table.
 type voterList struct {
 	nodes []wire.NodeID
 	at    time.Time
 }
 
-// Idle is [raftnet.Options.Idle]. A node of an earlier release would forget its leader between slow heartbeats.
+// Idle implements [raftnet.Options.Idle]. A node of an earlier release is never idle, because it would forget its
+// leader between slow heartbeats.
 func (f *IdleFollowers) Idle(follower raftnet.Server) (connected time.Time, idle bool) {
 	meta, link := f.Meta(), f.Link(follower.Node)
 	if meta == nil || !meta.IsLeader() || !link.CanIdle() {

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Admit is [Joins.Redeem] for a machine that has proved to know the join secret of a role. It
-// needs no token: one is made for it, and used at once.
+// Admit is [Joins.Redeem] for a machine that has proved that it knows the join secret of a role. The machine needs no
+// token: Admit creates one and redeems it immediately.
 func (s *Joins) Admit(ctx context.Context, r *JoinRequest, edge bool) (wire.NodeID, error) {
 	if err := s.meta.Refresh(ctx); err != nil {
 		return "", err
@@ -28,8 +28,8 @@ func (s *Joins) Admit(ctx context.Context, r *JoinRequest, edge bool) (wire.Node
 	return s.Redeem(ctx, &admitted)
 }
 
-// currentName returns the first of NAME, NAME.2, NAME.3 … that was not removed. A StatefulSet that
-// shrinks and grows uses its pods' names again, which a cluster never does.
+// currentName returns the first of NAME, NAME.2, NAME.3 … that does not belong to a removed node. A StatefulSet reuses
+// pod names when it shrinks and grows again, but a cluster never reuses a node id.
 func currentName(t *cluster.Table, name wire.NodeID) wire.NodeID {
 	for id, next := name, 2; ; next++ {
 		if n, _ := t.Node(id); n.State != cluster.NodeRemoved && !t.EdgeRemoved(id) {

@@ -59,8 +59,8 @@ func (s *Joins) create(ctx context.Context, lifetime time.Duration, ticket clust
 
 // JoinRequest describes a machine that wants to join.
 type JoinRequest struct {
-	Secret []byte       // of its token
-	Node   cluster.Node // without an id, the cluster assigns one
+	Secret []byte       // the join token's secret
+	Node   cluster.Node // if it has no id, the cluster assigns one
 	Store  string       // the id of its store
 	Level  uint32       // cluster.FormatLevel of its program
 	Lost   bool         // see [cluster.Join]

@@ -19,7 +19,7 @@ const (
 	removalQueryTimeout = time.Second
 )
 
-// ErrRemoved is what a removed node answers operators until it has stopped.
+// ErrRemoved is the error that a removed node returns to operators until it has stopped.
 var ErrRemoved = errors.New(identity.WasRemoved + " from the cluster, and is stopping")
 
 // RemovalOptions configure a [RemovalWatch].
@@ -35,8 +35,8 @@ type RemovalOptions struct {
 	Stop func(reporter wire.NodeID)
 }
 
-// RemovalWatch detects that this node was removed from the cluster. The node's own
-// table rarely shows that, because peers close their links as soon as theirs does.
+// RemovalWatch detects that this node was removed from the cluster. The node's own table rarely shows the removal,
+// because peers close their links as soon as they have applied it.
 type RemovalWatch struct {
 	opts     RemovalOptions
 	reported atomic.Bool

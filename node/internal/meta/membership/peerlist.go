@@ -105,10 +105,10 @@ func (p *PeerList) Others() []wire.NodeID {
 
 // DisconnectRemoved calls shun for each removed peer, to close its link for good.
 // Its certificate then gives it no access.
-func (p *PeerList) DisconnectRemoved(shun func(wire.NodeID)) {
+func (p *PeerList) DisconnectRemoved(disconnect func(wire.NodeID)) {
 	for _, node := range p.nodes() {
 		if node.State == cluster.NodeRemoved && node.ID != p.opts.Self {
-			shun(node.ID)
+			disconnect(node.ID)
 		}
 	}
 }

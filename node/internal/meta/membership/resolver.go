@@ -9,9 +9,8 @@ import (
 
 // Resolver finds the addresses of peers for the mux.
 //
-// If the peer list and the configuration disagree about a node, either may be the
-// newer one, so each call picks one at random. If they alternated, a caller with a
-// regular rhythm could get the stale address every time.
+// If the peer list and the configuration disagree about a node, either may be the newer one, so each call picks one at
+// random. With strict alternation, a periodic caller could get the stale address every time.
 type Resolver struct {
 	peers      *PeerList
 	configured map[wire.NodeID]string

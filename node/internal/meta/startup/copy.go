@@ -2,7 +2,7 @@ package startup
 
 import "fmt"
 
-// CopyAdvice tells the operator of a process what to do if another process is its node already.
+// CopyAdvice returns instructions for the operator when another process is already running with this node's identity.
 func CopyAdvice(dir string, edge bool) string {
 	role := ""
 	if edge {

@@ -1,5 +1,5 @@
-// Package cursors batches lazy moves of read and delivery cursors, so that many
-// readers cost one command per shard and second.
+// Package cursors batches updates ("moves") of read and delivery cursors, so that many readers cost only one command
+// per shard per second.
 package cursors
 
 import (
@@ -31,10 +31,10 @@ var errFull = errors.New("too many cursor moves are pending")
 type Batcher struct {
 	shards   query.Divider
 	interval time.Duration
-	// propose waits for a bounded time. It proposes even if the context is done.
+	// propose proposes a command and waits for a bounded time. It proposes even if the context is done.
 	propose func(context.Context, kernel.Header, kernel.Command) (kernel.Result, error)
-	submit  SubmitFunc                  // nil unless on demand
-	spawn   func(func(context.Context)) // nil unless on demand
+	submit  SubmitFunc                  // set only by NewOnDemand
+	spawn   func(func(context.Context)) // set only by NewOnDemand
 
 	mu      sync.Mutex
 	members map[memberKey]position
@@ -76,8 +76,8 @@ func New(router *route.Router, shards query.Divider) *Batcher {
 	return c
 }
 
-// NewOnDemand returns a batcher for an owner that cannot call Run. While moves wait, it runs itself
-// in a goroutine that spawn starts.
+// NewOnDemand returns a batcher for an owner that cannot call Run. While moves are pending, the batcher runs in a
+// goroutine that it starts with spawn.
 func NewOnDemand(shards query.Divider, submit SubmitFunc, spawn func(func(context.Context)), interval time.Duration) *Batcher {
 	c := newBatcher(shards, interval)
 	c.submit, c.spawn = submit, spawn
@@ -100,8 +100,8 @@ func newBatcher(shards query.Divider, interval time.Duration) *Batcher {
 	return c
 }
 
-// Add queues a move, without its DeliveredAt. Its ids must be valid, or the whole command that it
-// joins is dropped.
+// Add queues a move, and ignores its DeliveredAt. The move's ids must be valid, because an invalid one fails the whole
+// batch.
 func (c *Batcher) Add(app wire.AppID, m state.CursorMove) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -180,7 +180,8 @@ func (c *Batcher) run(ctx context.Context) {
 	}
 }
 
-// flush reports whether there were moves. It does not wait, so that a shard without a leader delays no other.
+// flush proposes the pending moves, and reports whether there were any. It does not wait for the results, so a shard
+// without a leader does not delay the others.
 func (c *Batcher) flush(ctx context.Context, proposing *sync.WaitGroup) bool {
 	c.mu.Lock()
 	if c.lenLocked() == 0 {
@@ -215,8 +216,8 @@ func (c *Batcher) grouping(app wire.AppID, moves int) query.Grouping {
 	return query.Grouping{Shards: c.shards, App: app, Size: movesPerCommand, Parallel: moves}
 }
 
-// move proposes lazy moves to all their shards at once, and waits. A split loses none of them. If a
-// shard stays unavailable, its cursors stay behind until the clients' next moves.
+// move proposes unconfirmed moves to all their shards concurrently, and waits. It retries after a shard split. If a
+// shard stays unavailable, its moves are dropped, and those cursors lag until the clients' next moves.
 func (c *Batcher) move(ctx context.Context, app wire.AppID, moves []state.CursorMove, send func(context.Context, state.MoveCursors) (kernel.Result, error)) {
 	root := func(m state.CursorMove) string { return string(m.Conversation) }
 	_ = query.EachOf(ctx, c.grouping(app, len(moves)), moves, root, func(ctx context.Context, group []state.CursorMove) error {

@@ -12,14 +12,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// confirmInterval is how long moves that somebody waits for are gathered.
+// confirmInterval is the batching delay for moves whose clients wait for a confirmation.
 const confirmInterval = 200 * time.Millisecond
 
 // confirmedMoves are moves whose clients wait for the outcome. The batcher's lock guards them.
 type confirmedMoves struct {
 	byApp map[wire.AppID][]*confirmedMove
 	count int
-	due   *time.Timer // runs while there are some
+	due   *time.Timer // running while moves are pending
 }
 
 type confirmedMove struct {

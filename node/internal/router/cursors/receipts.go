@@ -11,20 +11,22 @@ import (
 )
 
 const (
-	// receiptTicks is after how many flushes of cursors the delivery receipts follow. Nearly every message
-	// causes one, so they wait longer.
+	// receiptTicks is the number of cursor flushes for each flush of delivery receipts. Nearly every message causes a
+	// receipt, so receipts are batched for longer.
 	receiptTicks = 2
-	// unkeptFor is how long a conversation is known to keep no receipts. A group may shrink.
-	unkeptFor = time.Minute
+	// disabledTTL is how long the batcher caches that a conversation stores no receipts. The entry must expire, because
+	// a large group may shrink and store them again.
+	disabledTTL = time.Minute
 )
 
-// receipts are the delivery receipts that wait. Only a conversation's shard knows whether it keeps them, so
-// the result of a batch says which do not. A large group then costs one batch a minute, and its clients stop.
+// receipts holds the pending delivery receipts. Only a conversation's shard knows whether the conversation stores
+// receipts, so the result of a batch lists those that do not. The batcher caches that list. A large group then costs
+// one batch a minute, and its clients stop sending receipts.
 type receipts struct {
-	mu      sync.Mutex
-	pending map[memberKey]wire.Seq
-	unkept  map[memberKey]bool // without users; at most maxPending
-	since   time.Time          // of unkept
+	mu       sync.Mutex
+	pending  map[memberKey]wire.Seq
+	disabled map[memberKey]bool // conversations that store no receipts, keyed without a user; at most maxPending
+	since    time.Time          // when the first entry was added to disabled
 }
 
 // AddReceipt queues a delivery receipt, unless the conversation is known to keep none. The ids must be valid,
@@ -33,7 +35,7 @@ func (c *Batcher) AddReceipt(app wire.AppID, id wire.ConversationID, user wire.U
 	r, k := &c.receipts, memberKey{app, id, user}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.unkept[memberKey{app: app, conversation: id}] || id.Community() != "" {
+	if r.disabled[memberKey{app: app, conversation: id}] || id.Community() != "" {
 		return false, nil
 	}
 	old, there := r.pending[k]
@@ -52,19 +54,19 @@ func (c *Batcher) flushReceipts(ctx context.Context, proposing *sync.WaitGroup) 
 		proposing.Go(func() {
 			c.move(ctx, app, moves, func(ctx context.Context, group state.MoveCursors) (kernel.Result, error) {
 				result, err := c.propose(ctx, kernel.Header{App: app}, &state.MarkDelivered{MoveCursors: group})
-				c.receipts.noteUnkept(app, result.Users)
+				c.receipts.markDisabled(app, result.Users)
 				return result, err
 			})
 		})
 	}
 }
 
-// take removes the receipts that wait, and forgets what is outdated.
+// take removes and returns the pending receipts. It also clears the disabled cache once that has expired.
 func (r *receipts) take() map[wire.AppID][]state.CursorMove {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if time.Since(r.since) > unkeptFor {
-		r.unkept = nil
+	if time.Since(r.since) > disabledTTL {
+		r.disabled = nil
 	}
 	byApp := map[wire.AppID][]state.CursorMove{}
 	for k, seq := range r.pending {
@@ -74,15 +76,15 @@ func (r *receipts) take() map[wire.AppID][]state.CursorMove {
 	return byApp
 }
 
-func (r *receipts) noteUnkept(app wire.AppID, conversations []kernel.UserResult) {
+func (r *receipts) markDisabled(app wire.AppID, conversations []kernel.UserResult) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, one := range conversations {
-		if r.unkept == nil {
-			r.unkept, r.since = map[memberKey]bool{}, time.Now()
+		if r.disabled == nil {
+			r.disabled, r.since = map[memberKey]bool{}, time.Now()
 		}
-		if len(r.unkept) < maxPending {
-			r.unkept[memberKey{app: app, conversation: wire.ConversationID(one.User)}] = true
+		if len(r.disabled) < maxPending {
+			r.disabled[memberKey{app: app, conversation: wire.ConversationID(one.User)}] = true
 		}
 	}
 }

@@ -1,10 +1,9 @@
 // Package peer makes RPCs to other nodes, and serves theirs ([Server]). Requests
 // and responses are JSON.
 //
-// [Call] is for short requests. [CallStream] is for those that take as long as
-// they take: closing the stream cancels the work on the other node. The method
-// numbers are in package route. Proposals, queries and transient messages have
-// binary encodings, and use a [Caller] directly.
+// [Call] is for short requests. [CallStream] is for long-running ones: closing the stream cancels the work on the other
+// node. The method numbers are in package route. Proposals, queries and transient messages have binary encodings, and
+// use a [Caller] directly.
 package peer
 
 import (
@@ -54,7 +53,8 @@ func Members(table *cluster.Table) []cluster.Node {
 	return slices.DeleteFunc(slices.Clone(table.Nodes()), func(n cluster.Node) bool { return n.State == cluster.NodeRemoved })
 }
 
-// SessionHosts returns the nodes that run sessions. Only they may be told of apps and users.
+// SessionHosts returns the nodes that run sessions, which excludes keyless edges. Only these nodes may receive data
+// about apps and users.
 func SessionHosts(table *cluster.Table) []cluster.Node {
 	return slices.DeleteFunc(MembersAndEdges(table), func(n cluster.Node) bool { return table.Keyless(n.ID) })
 }

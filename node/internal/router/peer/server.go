@@ -23,7 +23,7 @@ type Server struct {
 	Refuse func(from wire.NodeID, method uint8, reply func([]byte, error)) bool
 	// Authorize returns why a node may not make a request, or nil. It must not block.
 	Authorize func(from wire.NodeID, method uint8, body []byte) error
-	// NotServing returns why the node does not serve yet, or any more. It is nil while it does.
+	// NotServing returns an error while the node is starting or stopping, and nil while it is serving.
 	NotServing func() error
 	Tasks      *tasks.Group
 	Timeout    time.Duration

@@ -6,19 +6,20 @@ type Callers uint8
 const (
 	// StorageNodes is the zero value, so edges are refused unless a row admits them.
 	StorageNodes Callers = iota
-	// EdgesWithKeys is for the RPCs that it takes to serve clients.
+	// EdgesWithKeys is for the RPCs that an edge needs to serve clients.
 	EdgesWithKeys
-	// AllNodes includes keyless edges, which are not trusted. Such an RPC must not read or change
-	// what belongs to an app, except for a client who signs in through it.
+	// AllNodes includes keyless edges, which are not trusted. Such an RPC must not read or change an app's data, except
+	// on behalf of a client that signs in through that RPC.
 	AllNodes
 )
 
 // Method declares one RPC. Exactly one of Handle, Inline and Stream is set.
 type Method struct {
 	Callers Callers
-	// OnEdges has edge nodes serve it too. Its handler must then need no replica and no meta group.
+	// OnEdges makes edge nodes serve the RPC too. Its handler must then work without replicas and without the meta
+	// group.
 	OnEdges bool
-	// WhileStarting has Handle or Inline called even before the node serves.
+	// WhileStarting allows Handle or Inline to be called before the node is ready.
 	WhileStarting bool
 
 	// Handle runs in a goroutine of its own, with a timeout. The mux bounds how many requests

@@ -20,7 +20,7 @@ const (
 	maxDepth      = 200 // of nested structs
 	// maxPrealloc is how many elements of a list are allocated before they have been read.
 	maxPrealloc = 128
-	// maxGuessBytes is how much room is made for the elements of a list before they have been written.
+	// maxGuessBytes caps the buffer space that is reserved for a list's elements, based on the size of the first one.
 	maxGuessBytes = 8 << 10
 )
 
@@ -71,7 +71,7 @@ func (in *decoder) require(ok bool) {
 	}
 }
 
-// layoutOf compiles a type. Known has the types that were begun, so that one may contain itself.
+// layoutOf builds the layout of a type. known holds the layouts already started, which supports recursive types.
 func layoutOf(t reflect.Type, known map[reflect.Type]*layout) *layout {
 	if known[t] != nil {
 		return known[t]
@@ -210,7 +210,7 @@ type field struct {
 	key   uint16 // never 0
 }
 
-// nameOf returns a field's name on the wire, or "" if it does not travel.
+// nameOf returns a field's name on the wire, or "" if the field is not encoded.
 func nameOf(f reflect.StructField) string {
 	name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
 	if embedded := f.Anonymous && f.Type.Kind() == reflect.Struct; name == "-" || !f.IsExported() && !embedded {

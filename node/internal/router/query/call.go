@@ -14,11 +14,11 @@ type Router interface {
 	Query(ctx context.Context, q route.Query) ([]byte, error)
 }
 
-// Client is what a node sends queries with.
+// Client sends a node's queries.
 type Client struct {
 	Router Router
 	Table  func() *cluster.Table
-	// Timeout bounds each query. 0: only its context does.
+	// Timeout bounds each query. If it is 0, only the query's context does.
 	Timeout time.Duration
 }
 
@@ -63,7 +63,7 @@ type call[Request, Response any] struct {
 	table   func() *cluster.Table
 	request Request
 
-	sentAs   *Format[Request, Response] // by the last attempt; nil: that was local
+	sentAs   *Format[Request, Response] // the format of the last attempt; nil if that attempt was local
 	response Response                   // of a local attempt
 }
 

@@ -30,10 +30,10 @@ type Divider interface {
 	Divide(app wire.AppID, roots []string) [][]string
 }
 
-// Host is a feature's host that runs typed queries, as a node does.
+// Host is implemented by hosts that can run typed queries, such as a node.
 type Host interface{ Queries() Client }
 
-// Divide implements [Divider]. It anticipates a split that is under way.
+// Divide implements [Divider]. If a split is in progress, it groups by the resulting shards.
 func (c Client) Divide(app wire.AppID, roots []string) [][]string {
 	table := c.Table()
 	index := map[wire.Slot]int{}
@@ -54,8 +54,8 @@ func (c Client) Divide(app wire.AppID, roots []string) [][]string {
 type Grouping struct {
 	Shards   Divider
 	App      wire.AppID
-	Size     int // the most items in a group; 0: any number
-	Parallel int // how many groups are worked on at once; 0: eight
+	Size     int // maximum items in a group; 0 means no limit
+	Parallel int // how many groups run concurrently; 0 means 8
 }
 
 // Each calls work concurrently for groups of ids, each of one shard, and joins the errors.
@@ -97,8 +97,8 @@ func EachGroup[S ~string](ctx context.Context, g Grouping, groups [][]S, work fu
 
 func asRoot[S ~string](id S) string { return string(id) }
 
-// Moved passes on the outcome of a command for a group. If a split has divided the group, the shard
-// has refused the whole command, and Moved returns the error on which [Each] regroups.
+// Moved wraps the outcome of a command for a group. If a split has divided the group, the shard refuses the whole
+// command, and Moved converts that refusal to the error that makes [Each] regroup.
 func Moved(result kernel.Result, err error) (kernel.Result, error) {
 	if result.Refusal == kernel.Moved {
 		err = wire.Errorf(wire.CodeStaleRoute, "", "%s", result.Text)
@@ -155,7 +155,7 @@ func (s scatter[T]) runAll(ctx context.Context, groups [][]T) error {
 	errs, permits := make([]error, len(groups)), make(chan struct{}, parallel)
 	var running sync.WaitGroup
 	for i, group := range groups {
-		if permits <- struct{}{}; i == len(groups)-1 { // the caller would only wait
+		if permits <- struct{}{}; i == len(groups)-1 { // run the last group on the calling goroutine
 			errs[i] = s.run(ctx, i, group, 0)
 			break
 		}
@@ -169,7 +169,7 @@ func (s scatter[T]) runAll(ctx context.Context, groups [][]T) error {
 	return errors.Join(errs...)
 }
 
-// run works on one group. What a split makes of it runs in turn, so that Parallel holds.
+// run processes one group. If a split divides the group, the parts run sequentially, so that Parallel is not exceeded.
 func (s scatter[T]) run(ctx context.Context, i int, group []T, regroups int) error {
 	span := wire.SlotRange{First: wire.Slots - 1}
 	for _, item := range group {
@@ -191,8 +191,8 @@ func (s scatter[T]) run(ctx context.Context, i int, group []T, regroups int) err
 	return errors.Join(errs...)
 }
 
-// spanKey is the context key of the slots from a group's lowest to its highest. They travel in the
-// context because released interfaces, such as frontend.Log, stand between [Each] and [One].
+// spanKey is the context key for a group's slot range. The range is passed in the context because the calls between
+// [Each] and [One] go through released interfaces, such as frontend.Log, which cannot gain a parameter.
 type spanKey struct{}
 
 // spanOf returns the slots that must be in one shard for a query to slot.
@@ -203,9 +203,9 @@ func spanOf(ctx context.Context, slot wire.Slot) wire.SlotRange {
 	return wire.SlotRange{}
 }
 
-// All calls work concurrently with the first slot of every shard. It starts over if shards were split
-// or merged meanwhile, since slots would be missed or counted twice. With an error, it still returns
-// what each call has returned.
+// All calls work concurrently with the first slot of every shard. It starts over if shards were split or merged
+// meanwhile, since slots would be missed or counted twice. If some calls fail, it returns the error along with every
+// call's result.
 func All[T any](ctx context.Context, c Client, work func(context.Context, wire.Slot) (T, error)) ([]T, error) {
 	for {
 		table := c.Table()

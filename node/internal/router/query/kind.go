@@ -1,13 +1,13 @@
 // Package query sends typed queries to shards, and serves them. A feature declares a [Kind], and
 // node/shard_queries.go has the table that gives each kind its handler.
 //
-// What always holds:
+// Invariants:
 //
-//   - A replica on the caller's node answers without any encoding. So a handler must not change or
-//     keep its request, and its response must not share memory with a cache.
-//   - Between nodes, a query has the newest format that the cluster's format level allows.
-//   - Every query passes the router, which counts it and makes the read linearizable.
-//   - No shard answers for ids that a split has given to another: [Each] groups them again.
+//   - A replica on the caller's node answers without any encoding. So a handler must not modify or retain its request,
+//     and its response must not share memory with a cache.
+//   - Between nodes, a query uses the newest format that the cluster's format level allows.
+//   - Every query goes through the router, which counts it and makes the read linearizable.
+//   - A shard never answers for ids that a split has moved to another shard: [Each] regroups them.
 package query
 
 import (
@@ -17,9 +17,9 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// Kind is one kind of query. It is identified by its address, and never changed.
+// Kind is one kind of query. It is identified by its pointer, and is immutable.
 type Kind[Request, Response any] struct {
-	Name    string                      // for errors, and of its golden file
+	Name    string                      // used in errors, and as the name of its golden file
 	Formats []Format[Request, Response] // the oldest first
 }
 
@@ -27,7 +27,7 @@ type Kind[Request, Response any] struct {
 type Format[Request, Response any] struct {
 	Number byte   // the first byte of the request; see numbers.go
 	Level  uint32 // the format level from which it replaces the format before it
-	// Borrowed marks the number as another kind's, whose handler serves what is sent in this format.
+	// Borrowed means that Number belongs to another kind, whose handler serves the requests in this format.
 	Borrowed bool
 
 	Request  Codec[Request]

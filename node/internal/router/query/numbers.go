@@ -23,7 +23,7 @@ const (
 	ImportedChats     byte = 75 // who can join an app's imported conversations; release 0.5.0 refuses it
 	Screen            byte = 76 // which rows LeanCloud's format can carry; from release 0.6.0
 
-	// The binary formats of 3, 9 and 5.
+	// The binary versions of AskJSON, FilesJSON and LoginAttemptsJSON.
 	Ask           byte = 20
 	Files         byte = 21
 	LoginAttempts byte = 22

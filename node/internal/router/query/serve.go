@@ -24,10 +24,10 @@ type Replica interface {
 
 // Rules say who may send a kind of query, and how many run at once.
 type Rules struct {
-	// Edges lets edge nodes send it.
+	// Edges allows edge nodes to send the query.
 	Edges bool
-	// Running bounds the queries that run at once, and may be shared by several kinds. The others wait
-	// here instead of in the scheduler, where hundreds would delay Raft's heartbeats. Nil: no bound.
+	// Running limits how many queries run at once, and may be shared by several kinds. Excess queries wait here instead
+	// of in Go's scheduler, where hundreds of them would delay Raft's heartbeats. Nil means no limit.
 	Running *semaphore.Weighted
 }
 
@@ -99,8 +99,8 @@ func (t *Table[R]) Names() (names []string) {
 	return names
 }
 
-// ForbidsEdges reports whether only storage nodes may send a format. It is false for an unknown
-// number, which [Table.Serve] refuses as invalid: newer callers fall back on that code.
+// ForbidsEdges reports whether only storage nodes may send a format. It is false for an unknown number, so that
+// [Table.Serve] rejects the query as invalid. Newer callers rely on that error code to fall back to an older format.
 func (t *Table[R]) ForbidsEdges(number byte) bool {
 	return t.byNumber[number] != nil && !t.byNumber[number].rules.Edges
 }
@@ -117,7 +117,7 @@ func (t *Table[R]) Serve(ctx context.Context, replica R, q route.Query) (respons
 		}
 		defer running.Release(1)
 	}
-	if !replica.Ended() { // a view would wait for rows that are gone
+	if !replica.Ended() { // on an ended replica, a view would block waiting for rows that are gone
 		response, err = row.serve(ctx, replica, q)
 	}
 	switch {

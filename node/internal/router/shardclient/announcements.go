@@ -13,19 +13,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// AnnouncedQuery has a storage node record in the meta group that the app has sent a message to all
-// users. Edge nodes cannot propose there themselves.
+// AnnouncedQuery asks a storage node to record in the meta group that the app has sent a message to all users. Edge
+// nodes cannot propose to the meta group themselves.
 var AnnouncedQuery = query.NewKind("announced", query.Announced, query.Binary[struct{}](), query.Binary[struct{}]()) //nolint:gochecknoglobals // a kind of query
 
 const (
-	// announcementsLevel is the format level from which chat lists show messages to all users.
+	// announcementsLevel is the format level from which chat lists include broadcast messages.
 	announcementsLevel = 22
-	// After the app's first one, a node polls its table for the change, for a bounded time.
+	// After an app's first broadcast, the node polls its table for the change, for a bounded time.
 	tablePoll, tablePolls = 10 * time.Millisecond, 100
 )
 
-// noteAnnouncement follows a command that has succeeded. The app's first message to all users, through
-// whichever protocol, makes chat lists read those messages. If that fails, a retry or the next one does it.
+// noteAnnouncement runs after a successful command. On an app's first broadcast message, from any protocol, it sets the
+// flag that makes chat lists read broadcasts. If that fails, the client's retry or the next broadcast sets the flag.
 func (c *Client) noteAnnouncement(ctx context.Context, app wire.AppID, command kernel.Command) error {
 	noted := func() bool { return apps.ChatSettings(c.opts.Table(), app).Announced }
 	send, ok := command.(*state.SendMessage)

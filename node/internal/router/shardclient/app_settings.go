@@ -30,7 +30,7 @@ func ApplySettings(t *cluster.Table, app wire.AppID, command kernel.Command) {
 		c.Files = knownFiles(t, c.Files)
 		c.More.Rules = directChatRules(t, app, c.Conversation)
 	case *state.React:
-		if !c.Remove { // a former friend can take a reaction back, as they can recall a message
+		if !c.Remove { // a former friend can still remove a reaction, just as they can recall a message
 			c.Rules = laterDirectChatRules(t, app, c.Conversation)
 		}
 	case *state.BeginCopy:
@@ -78,7 +78,7 @@ func directChatRules(t *cluster.Table, app wire.AppID, id wire.ConversationID) s
 	return apps.ChatSettings(t, app).Pairs
 }
 
-// laterDirectChatRules is directChatRules for the commands that carry them since format level 11.
+// laterDirectChatRules is directChatRules for commands that have a Rules field only from format level 11.
 func laterDirectChatRules(t *cluster.Table, app wire.AppID, id wire.ConversationID) state.PairRules {
 	if !cluster.KnowsRules(t) {
 		return 0
@@ -86,7 +86,7 @@ func laterDirectChatRules(t *cluster.Table, app wire.AppID, id wire.Conversation
 	return directChatRules(t, app, id)
 }
 
-// applyJoinDefault applies the app's join policy for protocols in which a client cannot give one.
+// applyJoinDefault applies the app's default join policy, for protocols in which a client cannot specify one.
 func applyJoinDefault(t *cluster.Table, id wire.AppID, command kernel.Command) {
 	if create, ok := command.(*state.CreateConversation); ok && create.Preset == state.PresetBasic {
 		if app, _ := t.App(id); appsettings.ByInvitation(app.Settings) {

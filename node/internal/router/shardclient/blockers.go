@@ -15,13 +15,14 @@ import (
 )
 
 const (
-	// screenTimeout is below a client's silence timeout, because its session reads nothing meanwhile.
+	// screenTimeout must be shorter than a client's idle timeout, because the session reads nothing while a command is
+	// screened.
 	screenTimeout = 5 * time.Second
 
 	personsPerQuery, parallelContactQueries = 100, 32
 )
 
-// Screened is what [Client.Screen] leaves of a command.
+// Screened is the outcome of [Client.Screen]: the command that remains to be proposed, and the users who were skipped.
 type Screened struct {
 	// Command is nil if nothing is left to do.
 	Command kernel.Command
@@ -30,7 +31,7 @@ type Screened struct {
 	decided *kernel.Result // the result, if there is no Command
 }
 
-// Result adds the users who were left out to the result of Command, or to the zero value if that is nil.
+// Result adds the skipped users to r, the result of Command. If Command is nil, pass the zero value.
 func (s *Screened) Result(r kernel.Result) kernel.Result {
 	if s.decided != nil {
 		return *s.decided
@@ -41,11 +42,12 @@ func (s *Screened) Result(r kernel.Result) kernel.Result {
 	return r
 }
 
-// SkipBlockers applies the setting conversation.adders to a command, which it does not change. Whoever
-// has blocked the actor is treated like a user who has blocked the conversation: they are skipped, and
-// the command is refused if it adds only them or creates a unique conversation.
+// SkipBlockers applies the setting conversation.adders to a command, without modifying the original. Users who have
+// blocked the actor are treated like users who have blocked the conversation, and are skipped. The command is refused
+// if it adds nobody else, or if it creates a unique conversation.
 //
-// Apply cannot check this, because blocks are in other slots. A block that was acknowledged before the call counts.
+// Apply cannot check this, because blocks are stored in other slots. Any block that was acknowledged before the call
+// takes effect.
 func (c *Client) SkipBlockers(ctx context.Context, app wire.AppID, actor wire.UserID, command kernel.Command) (Screened, error) {
 	s, added := Screened{Command: command}, addedBy(command)
 	if len(added) == 0 || actor == "" || !apps.ChatSettings(c.opts.Table(), app).BlocksStopAdds || !cluster.KnowsChats(c.opts.Table()) {
@@ -63,7 +65,8 @@ func (c *Client) SkipBlockers(ctx context.Context, app wire.AppID, actor wire.Us
 	return s, nil
 }
 
-// addedBy returns the users whom a user's command makes members. Others ask to join by themselves.
+// addedBy returns the users that a command adds as members. It returns nil for other commands, including a user's own
+// request to join.
 func addedBy(command kernel.Command) []wire.UserID {
 	switch c := command.(type) {
 	case *state.AddMembers:
@@ -105,8 +108,8 @@ func (s *Screened) leaveOut(blockers []wire.UserID) {
 	}
 }
 
-// BlockersOf returns those of some users who have blocked the actor. A block hides presence, so one
-// query for each shard rules out most of them. Only those who hide it are asked one by one.
+// BlockersOf returns the given users who have blocked the actor. A block hides the blocker's presence, so one presence
+// query per shard rules out most users. Only users whose presence is hidden are then queried individually.
 func (c *Client) BlockersOf(ctx context.Context, app wire.AppID, actor wire.UserID, users []wire.UserID) ([]wire.UserID, error) {
 	if len(users) == 0 {
 		return nil, nil

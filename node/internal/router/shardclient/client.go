@@ -1,13 +1,11 @@
 // Package shardclient is how protocol frontends and jobs reach the shards: it
 // proposes commands, sends queries, and follows logs.
 //
-// What always holds:
+// Invariants:
 //
-//   - The app's settings are put into a command before it is encoded, since
-//     apply reads no settings.
-//   - Every Change and Ask is charged to the budget of its request, so that no
-//     route can forget to.
-//   - The pages in memory, and the queries that go to all shards, are bounded.
+//   - The app's settings are put into a command before it is encoded, since apply reads no settings.
+//   - Every Change and Ask is charged to its request's budget here, so that no route can forget to do so.
+//   - The number of result pages in memory and the number of concurrent queries to all shards are bounded.
 package shardclient
 
 import (
@@ -31,14 +29,15 @@ import (
 const RequestTimeout = 10 * time.Second
 
 const (
-	// maxPages is how many pages of results a node builds or buffers at once, for all its clients.
-	// At half a MiB each, it bounds what clients who do not read can make the node hold.
+	// maxPages is how many pages of results a node builds or buffers at once, for all its clients. A page is up to half
+	// a MiB, so this bounds the memory that slow readers can make the node hold.
 	maxPages = 512
 
-	// maxScans is how many queries go to all shards at once: each can take a second.
-	// maxScansWaiting is how many of one app can wait.
+	// maxScans limits the concurrent queries to all shards, each of which can take a second. maxScansWaiting limits how
+	// many of one app's queries can wait for their turn.
 	maxScans, maxScansWaiting = 2, 64
-	// The same for searches of objects. Nearly all of those use an index, and apps depend on them.
+	// The same limits for object searches. They are higher because nearly all such searches use an index, and apps
+	// depend on them.
 	maxSearches, maxSearchesWaiting = 16, 1000
 	// The same for searches of messages and names.
 	maxTextSearches, maxTextSearchesWaiting = 16, 256
@@ -52,9 +51,9 @@ type Options struct {
 	// SendTransient delivers a message that is not stored.
 	SendTransient func(m frontend.Signal, done func(error))
 
-	Tasks  *tasks.Scope // of requests, which end with the node and not with their session
+	Tasks  *tasks.Scope // runs requests, which are canceled when the node stops but not when their session ends
 	Wall   clock.Wall
-	Memory uint64 // of the node, in bytes; requests get a part of it
+	Memory uint64 // the node's memory in bytes; a share of it is available to requests
 }
 
 // Client sends commands and queries to shards.
@@ -120,7 +119,7 @@ func (c *Client) AcquirePage(ctx context.Context) error {
 	}
 }
 
-// ReleasePage ends an [Client.AcquirePage].
+// ReleasePage releases a page that was acquired with [Client.AcquirePage].
 func (c *Client) ReleasePage() { <-c.pages }
 
 // Pages returns how many pages are being read, or wait to be written to a client.

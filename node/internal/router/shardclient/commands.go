@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxUniqueAttempts is how often a set of members is looked up again after its candidates turned
-// out to be deleted or changed.
+// maxUniqueAttempts limits the lookups of a unique conversation. The lookup is repeated if all candidates were deleted
+// or have different members.
 const maxUniqueAttempts = 8
 
 // SubmitChange proposes an encoded command without waiting. Done gets the result within [RequestTimeout].
@@ -33,8 +33,8 @@ func (c *Client) Propose(ctx context.Context, app wire.AppID, change protocol.Ch
 	return c.opts.Router.Propose(ctx, change.Slot, shard.KeyOf(app, change.Root), change.Encoded)
 }
 
-// Apply proposes a command as it is, in the fair queue of the header's actor, and waits. A refusal
-// is an error for a client, which names op.
+// Apply proposes a command unmodified, in the fair queue of the header's actor, and waits. It returns a refusal as a
+// client-facing error for the operation op.
 func (c *Client) Apply(ctx context.Context, op string, h kernel.Header, command kernel.Command) (kernel.Result, error) {
 	change, err := protocol.Encode(op, string(h.Actor), h, command)
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// HoldFiles places or releases a report's holds. Before format level 18 it does nothing, so that
-// users can report messages during an upgrade.
+// HoldFiles places or releases the holds that keep a reported message's files from being deleted. Before format level
+// 18 it does nothing, so that users can still report messages during an upgrade.
 func (c *Client) HoldFiles(ctx context.Context, app wire.AppID, command *state.HoldFiles) error {
 	if !cluster.KnowsNotifications(c.opts.Table()) {
 		return nil

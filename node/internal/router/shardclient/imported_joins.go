@@ -16,8 +16,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Screen applies the settings that need a query to a command, which it does not change:
-// conversation.join for imported conversations, and conversation.adders.
+// Screen applies the settings that cannot be checked without a query: conversation.join for imported conversations, and
+// conversation.adders. It does not modify the original command.
 func (c *Client) Screen(ctx context.Context, app wire.AppID, actor wire.UserID, command kernel.Command) (Screened, error) {
 	if usesStoredJoinRule(actor, command) && importedchats.ClosedIn(c.opts.Table(), app) {
 		return c.keepImportedClosed(ctx, kernel.Header{App: app, Actor: actor}, command)
@@ -25,7 +25,8 @@ func (c *Client) Screen(ctx context.Context, app wire.AppID, actor wire.UserID, 
 	return c.SkipBlockers(ctx, app, actor, command)
 }
 
-// usesStoredJoinRule reports whether a command is a join, or makes the stored rule the conversation's own.
+// usesStoredJoinRule reports whether a command depends on the conversation's stored join rule. That is true for a join,
+// and for a policy change without a join rule, which makes the stored rule explicit.
 func usesStoredJoinRule(actor wire.UserID, command kernel.Command) bool {
 	switch c := command.(type) {
 	case *state.AddMembers:
@@ -39,9 +40,11 @@ func usesStoredJoinRule(actor wire.UserID, command kernel.Command) bool {
 	}
 }
 
-// keepImportedClosed proposes a join only to a conversation that exists and has its own rule, which
-// stays true until apply. An import could create or revive a missing conversation meanwhile, and a
-// member of an imported one could be removed. So these joins get their result here.
+// keepImportedClosed enforces invitation-only joins for imported conversations that follow the app's setting.
+//
+// It lets a join be proposed only if the conversation exists and has an explicit join rule, because that cannot change
+// before apply. Other joins could race: an import could create or restore a missing conversation, or a member of an
+// imported one could be removed. So their result is decided here, without a proposal.
 func (c *Client) keepImportedClosed(ctx context.Context, h kernel.Header, command kernel.Command) (Screened, error) {
 	ctx, cancel := context.WithTimeout(ctx, screenTimeout)
 	defer cancel()
@@ -67,7 +70,7 @@ func (c *Client) keepImportedClosed(ctx context.Context, h kernel.Header, comman
 	}
 }
 
-// readInfo returns an empty info with a refusal or an error.
+// readInfo reads a conversation's info. On a refusal or an error, the info is empty but not nil.
 func (c *Client) readInfo(ctx context.Context, app wire.AppID, id wire.ConversationID) (*state.Info, kernel.Refusal, error) {
 	noMembers := &ask.ImportCursor{Conversation: id, After: wire.UserID(utf8.MaxRune)}
 	a, err := c.Ask(ctx, app, "", string(id), &ask.Request{AppRequest: ask.AppRequest{Imports: &ask.Imports{State: noMembers}}})
@@ -96,7 +99,8 @@ func (c *Client) awaitEarlierCommands(ctx context.Context, h kernel.Header, id w
 	}
 }
 
-// closedJoinResult returns what [state.AddMembers] would for a join of an invitation-only conversation.
+// closedJoinResult computes the result that [state.AddMembers] would return for a join of an invitation-only
+// conversation.
 func (c *Client) closedJoinResult(ctx context.Context, h kernel.Header, id wire.ConversationID) (kernel.Result, error) {
 	req := &pb.Request{Op: &pb.Request_GetMembers{GetMembers: &pb.GetMembers{Conversation: string(id), Users: []string{string(h.Actor)}}}}
 	resp, err := c.Query(ctx, protocol.Caller{App: h.App}, string(id), req)

@@ -32,7 +32,7 @@ func appendFrame(b []byte, r NativeResponse) ([]byte, error) {
 }
 
 // QueryFrame sends a request of the native protocol to the shard of root, and returns the encoded
-// frame of the response. With atLeast, any replica that has this offset may answer.
+// frame of the response. If atLeast is not 0, any replica that has applied that offset may answer.
 func (c *Client) QueryFrame(ctx context.Context, caller *protocol.Caller, root string, atLeast wire.Offset, req *pb.Request) ([]byte, error) {
 	h := query.To(caller.App, caller.User, root)
 	h.AtLeast = atLeast

@@ -12,25 +12,26 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The work of all nodes, in the units of package budget.
+// Estimated CPU costs, summed over all nodes, in the units of package budget.
 const (
 	queryWork   = int64(700 * time.Microsecond)
 	commandWork = int64(500 * time.Microsecond)
 
-	fieldWork      = 1500                          // of each field in the answer to a query that is no search
-	syncWork       = int64(150 * time.Microsecond) // to count what is unread in one conversation
+	fieldWork      = 1500                          // per field in the response to a query other than a search
+	syncWork       = int64(150 * time.Microsecond) // to count the unread messages of one conversation
 	schemaWork     = int64(300 * time.Millisecond) // to sample the classes of one shard
 	membershipWork = int64(400 * time.Microsecond) // to notify a user's shard of a conversation
 
-	// Each replica decodes the values of a command, and writes the object that it changes. Package data
-	// charges the stored columns that it decodes.
+	// Costs per byte: each replica decodes a command's values, and writes the changed object. Package data charges
+	// separately for the stored columns that it decodes.
 	commandByteWork, objectByteWork = 300, 25
 )
 
 // RequestMemory returns the pool that [budget.PoolOf] looks for.
 func (c *Client) RequestMemory() *budget.Pool { return c.memory }
 
-// withAllowance returns a search with the work that it may cause, or refuses it.
+// withAllowance returns a copy of a search request with its work allowance set, or an error if the budget is spent.
+// Other requests are returned unchanged.
 func withAllowance(ctx context.Context, r *ask.Request) (*ask.Request, error) {
 	if !r.Searches() {
 		return r, nil
@@ -38,7 +39,7 @@ func withAllowance(ctx context.Context, r *ask.Request) (*ask.Request, error) {
 	if err := budget.Of(ctx).Check(); err != nil {
 		return nil, &wire.Error{Code: wire.CodeLimit, Text: err.Error(), Err: err}
 	}
-	allowed := *r // other shards are asked the same
+	allowed := *r // copy it, because the same request goes to other shards concurrently
 	allowed.Allowance = budget.Allowance(ctx)
 	return &allowed, nil
 }
@@ -66,8 +67,8 @@ func chargeQuery(ctx context.Context, r *ask.Request, a *ask.Answer, err error) 
 	b.Hold(answer.bytes)
 }
 
-// size estimates a value as JSON. It does not depend on how the value has travelled, so a request
-// costs the same on every node.
+// size estimates the size of a value as JSON. The estimate does not depend on the actual encoding between nodes, so a
+// request costs the same on every node.
 type size struct{ bytes, fields int64 }
 
 // The bytes that JSON adds to a field of a struct, and to an element of a list or a map.
@@ -95,7 +96,8 @@ func (s *size) add(v reflect.Value) {
 	}
 }
 
-// searchWork is what a shard has done for a search. A refusal does not say how much.
+// searchWork returns the work that a shard did for a search. A search that hit its limit reports no figure, and is
+// charged its whole allowance.
 func searchWork(r *ask.Request, a *ask.Answer, err error) int64 {
 	switch {
 	case err == nil:
@@ -107,7 +109,7 @@ func searchWork(r *ask.Request, a *ask.Answer, err error) int64 {
 	}
 }
 
-// chargeCommand charges a command, and the object that it has left.
+// chargeCommand charges the request's budget for a command and the object that it wrote.
 func chargeCommand(ctx context.Context, c kernel.Command, encoded, object []byte) {
 	b := budget.Of(ctx)
 	if b == nil {
@@ -116,7 +118,7 @@ func chargeCommand(ctx context.Context, c kernel.Command, encoded, object []byte
 	b.Charge(commandWork + int64(commandByteWork*len(encoded)+objectByteWork*len(object)) + membershipWork*int64(membersOf(c)))
 }
 
-// membersOf returns how many users a command puts into a conversation, or out of it.
+// membersOf returns how many members a command adds or removes.
 func membersOf(c kernel.Command) int {
 	switch c := c.(type) {
 	case *state.CreateConversation:
@@ -132,8 +134,8 @@ func membersOf(c kernel.Command) int {
 	}
 }
 
-// admitted returns the answer of shards once the request may go on with it. It waits only after the
-// query has released its permit, which the request that runs may need.
+// admitted waits until the request's budget allows it to continue, and then returns the shards' answer. Call it only
+// after the query has released its permit, because the request that this one waits for may need that permit.
 func admitted[T any](ctx context.Context, answer T, err error) (T, error) {
 	if err != nil {
 		return answer, err

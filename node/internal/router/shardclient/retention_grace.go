@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// RetentionGrace returns the grace period for a conversation's shorter retention, in milliseconds.
-// Below format level 16 none can be stored.
+// RetentionGrace returns the grace period before a conversation's shortened retention takes effect, in milliseconds. It
+// returns 0 below format level 16, which cannot store one.
 func RetentionGrace(t *cluster.Table, id wire.AppID) int64 {
 	if !cluster.KnowsSafeguards(t) {
 		return 0

@@ -13,12 +13,13 @@ import (
 
 // AskAll implements [frontend.Log].
 func (c *Client) AskAll(ctx context.Context, app wire.AppID, user wire.UserID, r *ask.Request) ([]*ask.Answer, error) {
-	answers, err := c.askAll(ctx, admission.Caller{App: app, User: user}, r)
+	answers, err := c.queryAll(ctx, admission.Caller{App: app, User: user}, r)
 	return admitted(ctx, answers, err)
 }
 
-// askAll takes a permit first: the answers can be large, and all shards work on them.
-func (c *Client) askAll(ctx context.Context, by admission.Caller, r *ask.Request) ([]*ask.Answer, error) {
+// queryAll sends a query to all shards. It takes a permit first, because the query loads every shard and the responses
+// can be large.
+func (c *Client) queryAll(ctx context.Context, by admission.Caller, r *ask.Request) ([]*ask.Answer, error) {
 	permits := c.scans
 	if r.Objects != nil {
 		permits = c.searches

@@ -17,7 +17,7 @@ type TailDialer struct {
 	router      *route.Router
 	mux         *mux.Mux
 	table       func() *cluster.Table
-	slots       *cluster.Table // the slot map by which the edge has sorted its logs; guarded by the edge
+	slots       *cluster.Table // the slot map by which the tail.Edge has assigned its logs to shards; guarded by the edge's lock
 }
 
 // NewTailDialer returns a dialer that starts with the current slot map.
@@ -25,7 +25,7 @@ func NewTailDialer(incarnation string, router *route.Router, nodes *mux.Mux, tab
 	return &TailDialer{incarnation: incarnation, router: router, mux: nodes, table: table, slots: table()}
 }
 
-// Reroute moves the edge's logs to the shards of a table's slot map, if that is a new one.
+// Reroute reassigns the edge's logs to shards if the table has a new slot map.
 func (d *TailDialer) Reroute(edge *tail.Edge, table *cluster.Table) {
 	if table.Epoch() == d.slots.Epoch() {
 		return
@@ -54,13 +54,13 @@ func (d *TailDialer) Open(ctx context.Context, s wire.ShardID, try int) (tail.St
 		return nil, tail.ErrNoRoute
 	}
 	_, leader, _ := d.router.Leader(sh.First)
-	return d.mux.Open(ctx, hubAt(leader, sh.Placement.Voters, try), route.MethodTail, tail.EncodeOpen(s, d.incarnation))
+	return d.mux.Open(ctx, dialTarget(leader, sh.Placement.Voters, try), route.MethodTail, tail.EncodeOpen(s, d.incarnation))
 }
 
-// hubAt returns the node that an attempt dials: the known leader, and every other time the next
-// voter. On an edge, or a node that has missed the new leader's announcement, only a command
-// corrects the known leader, and there may be none for a long time.
-func hubAt(known wire.NodeID, voters []wire.NodeID, try int) wire.NodeID {
+// dialTarget returns the node to dial on a given attempt. It alternates between the known leader and the voters in
+// turn, because the known leader may be stale. On an edge, or on a node that missed the new leader's announcement, only
+// a command corrects it, and there may be no command for a long time.
+func dialTarget(known wire.NodeID, voters []wire.NodeID, try int) wire.NodeID {
 	switch {
 	case known == "":
 		return voters[try%len(voters)]
