@@ -8,47 +8,47 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxEvents is how many entries of an app a backlog knows, of a shard. Behind them the
-// dispatcher looks into all conversations.
+// maxEvents is the most events that one backlog holds. A dispatcher whose cursor is older than the backlog scans all
+// conversations instead.
 const maxEvents = 50_000
 
-// event says that a conversation had an entry.
+// event records that an entry was appended to a conversation's log.
 type event struct {
-	index  uint64 // of the entry of the raft log
+	index  uint64 // index of the Raft entry
 	stamp  int64
 	id     wire.ConversationID
 	before wire.Offset
 	offset wire.Offset
-	gone   *state.Entry // the conversation was destroyed by this one, and its log cannot be read any more
+	gone   *state.Entry // set if this entry destroyed the conversation, whose log can no longer be read
 }
 
-// backlog is what the conversations of an app had lately, in the order of the raft log.
+// backlog holds the recent events of one [source] in Raft log order. It is safe for concurrent use.
 type backlog struct {
-	mu      sync.Mutex
-	from    uint64 // it has everything after this entry
-	begun   uint64 // where it was at first, and when
-	stamp   int64
-	reloads uint64 // of the rows that it is about
-	events  []event
+	mu         sync.Mutex
+	from       uint64 // the backlog has every event after this Raft index
+	startIndex uint64 // with startStamp, the shard's position when tracking began
+	startStamp int64
+	reloads    uint64 // the state's reload count when tracking began
+	events     []event
 }
 
-// add adds something that an entry of the raft log has appended.
+// add records a log entry that a Raft entry has appended.
 func (b *backlog) add(a *state.Applied, e *state.Appended, reloads uint64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.followLocked(reloads, a.Index-1, a.Stamp)
-	had := event{index: a.Index, stamp: a.Stamp, id: e.Log.Conversation, before: e.After, offset: e.Offset}
+	ev := event{index: a.Index, stamp: a.Stamp, id: e.Log.Conversation, before: e.After, offset: e.Offset}
 	if e.Entry != nil && e.Entry.Kind == state.EntryDestroyed {
-		had.gone = e.Entry
+		ev.gone = e.Entry
 	}
-	b.events = append(b.events, had)
+	b.events = append(b.events, ev)
 	if over := len(b.events) - maxEvents; over > 0 {
-		b.forget(b.events[over+maxEvents/4].index) // some more, so that it is not always full
+		b.dropUpto(b.events[over+maxEvents/4].index) // drop an extra quarter, so that not every add has to drop events
 	}
 }
 
-// follow begins, or begins anew if the rows were replaced since: what they had then, it
-// does not know.
+// follow starts tracking at a Raft index. If tracking has started already, it restarts only if the state was reloaded
+// since, because the backlog lacks the events of the reloaded state.
 func (b *backlog) follow(reloads, applied uint64, stamp int64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -58,19 +58,19 @@ func (b *backlog) follow(reloads, applied uint64, stamp int64) {
 func (b *backlog) followLocked(reloads, applied uint64, stamp int64) {
 	if b.reloads != reloads {
 		b.reloads, b.from, b.events = reloads, applied, nil
-		b.begun, b.stamp = applied, stamp
+		b.startIndex, b.startStamp = applied, stamp
 	}
 }
 
-// beginning returns where it began.
-func (b *backlog) beginning() (applied uint64, stamp int64) {
+// startPosition returns the Raft index and timestamp at which tracking began.
+func (b *backlog) startPosition() (applied uint64, stamp int64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return b.begun, b.stamp
+	return b.startIndex, b.startStamp
 }
 
-// forget drops the events up to an entry.
-func (b *backlog) forget(upto uint64) {
+// dropUpto drops the events up to and including a Raft index. The caller holds b.mu.
+func (b *backlog) dropUpto(upto uint64) {
 	n, _ := slices.BinarySearchFunc(b.events, upto+1, func(e event, index uint64) int {
 		return int(int64(e.index - index))
 	})
@@ -78,17 +78,17 @@ func (b *backlog) forget(upto uint64) {
 	b.from = max(b.from, upto)
 }
 
-// told says that the events up to an entry are wanted by nobody any more.
-func (b *backlog) told(upto uint64) {
+// release drops the events up to a Raft index, once every sink's cursor has reached it.
+func (b *backlog) release(upto uint64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if len(b.events) > 0 && b.events[0].index <= upto {
-		b.forget(upto)
+		b.dropUpto(upto)
 	}
 }
 
-// after returns events after an entry, whole entries, some more than limit if the last one
-// has many. False: it does not know that far back.
+// after returns up to limit events after a Raft index. It exceeds limit where necessary to keep the events of one Raft
+// entry together. It returns false if the backlog does not reach back that far.
 func (b *backlog) after(index uint64, limit int, reloads uint64) ([]event, bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

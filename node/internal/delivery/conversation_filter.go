@@ -7,35 +7,35 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// sifting is about how many entries a [eventsink.Filter] is asked at once.
-const sifting = 10_000
+// filterBatch is the approximate number of events that one call of an [eventsink.Filter] covers.
+const filterBatch = 10_000
 
-// sifted is what a sieve wants of the entries up to an index of the raft log.
-type sifted struct {
+// filterResult holds the conversations that a filter selected from the events up to a Raft index.
+type filterResult struct {
 	upto   uint64
 	wanted map[wire.ConversationID]bool
 }
 
-// next returns the events of the next round, and those of them that are to be told. False: the
-// backlog does not know that far back.
+// next returns the events of the next round, and the subset that the sink wants. It returns false if the backlog does
+// not reach back to the cursor.
 func (t *dispatcher) next(ctx context.Context, b *backlog) (all, wanted []event, ok bool) {
-	sieve, sifts := t.outlet.(eventsink.Filter)
-	if !sifts {
-		all, ok = b.after(t.place.Upto, round, t.r.state.Reloads())
+	filter, filters := t.sink.(eventsink.Filter)
+	if !filters {
+		all, ok = b.after(t.cursor.Upto, roundSize, t.r.state.Reloads())
 		return all, all, ok
 	}
-	if all, ok = b.after(t.place.Upto, sifting, t.r.state.Reloads()); len(all) == 0 {
+	if all, ok = b.after(t.cursor.Upto, filterBatch, t.r.state.Reloads()); len(all) == 0 {
 		return nil, nil, ok
 	}
-	if last := all[len(all)-1]; all[0].index > t.sifted.upto {
-		t.sifted = sifted{last.index, sieve.Sift(ctx, conversationsIn(all), last.stamp)}
+	if last := all[len(all)-1]; all[0].index > t.filtered.upto {
+		t.filtered = filterResult{last.index, filter.Sift(ctx, conversationsIn(all), last.stamp)}
 	}
 	for i := range all {
 		e := &all[i]
-		if e.index > t.sifted.upto || len(wanted) >= round && e.index != all[i-1].index {
+		if e.index > t.filtered.upto || len(wanted) >= roundSize && e.index != all[i-1].index {
 			return all[:i], wanted, true
 		}
-		if t.sifted.wanted[e.id] {
+		if t.filtered.wanted[e.id] {
 			wanted = append(wanted, *e)
 		}
 	}

@@ -11,10 +11,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// choosy is an ear that takes a second to say that it wants everything but gossip.
-type choosy struct{ *ear }
+// filteringSink is a fakeSink whose filter takes a second, and selects every conversation except gossip.
+type filteringSink struct{ *fakeSink }
 
-func (choosy) Sift(ctx context.Context, ids []wire.ConversationID, _ int64) map[wire.ConversationID]bool {
+func (filteringSink) Sift(ctx context.Context, ids []wire.ConversationID, _ int64) map[wire.ConversationID]bool {
 	_ = clock.Sleep(ctx, time.Second)
 	wanted := map[wire.ConversationID]bool{}
 	for _, id := range ids {
@@ -26,15 +26,15 @@ func (choosy) Sift(ctx context.Context, ids []wire.ConversationID, _ int64) map[
 // TestSieve: what is wanted is told once and in order, over several rounds, and also if it came
 // while the sieve was asked about others. The rest is passed over in few moves.
 func TestSieve(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("tea", "cake", "gossip")
 		time.Sleep(time.Second) // of the bubble's clock
-		w.leadWith(map[wire.AppID][]eventsink.Sink{"app": {choosy{w.ear}}})
-		w.takes(nil)
-		clear(w.heard)
+		w.leadWith(map[wire.AppID][]eventsink.Sink{"app": {filteringSink{w.fakeSink}}})
+		w.respondWith(nil)
+		clear(w.received)
 		moves := w.place().Moves
 		var want []string
-		for i := range 2*round + 10 {
+		for i := range 2*roundSize + 10 {
 			want = append(want, fmt.Sprint(i))
 			w.send("tea", want[i])
 			w.send("gossip", "no")

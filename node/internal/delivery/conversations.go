@@ -19,28 +19,28 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ConversationOptions are what a [Conversations] stands on.
+// ConversationOptions configure a [Conversations].
 type ConversationOptions struct {
 	Millis func() int64 // the wall clock
 	Logger *slog.Logger
-	Counts *Counts // nil: its own
+	Counts *Counts // nil: it allocates its own counters
 	// Tracer records the spans of messages. Nil: tracing is off.
 	Tracer *tracing.Tracer
-	// Sure returns which outlets the apps have by now, also if this node was not told yet;
-	// nil: that is not known.
+	// Sure returns the apps' current sinks, including changes that have not reached Want yet. A nil map means that the
+	// sinks are unknown.
 	Sure func(context.Context) (map[wire.AppID][]eventsink.Sink, error)
-	// Background saves a cursor that no event waits behind, and may delay that until the shard's next
-	// entry. Nil: it is proposed like any other command.
+	// Background saves a cursor that has caught up with the newest event, and may delay that until the shard's next
+	// Raft entry. If it is nil, such a cursor is proposed like any other command.
 	Background Propose
 }
 
-// Propose has the shard do something for an app. A refusal is an error.
+// Propose submits a command to the shard on behalf of an app. It returns a refusal as an error.
 type Propose func(ctx context.Context, app wire.AppID, c kernel.Command) error
 
 // Conversations delivers the entries of one shard's logs to the sinks of all apps, while its replica leads.
 // Its methods may be called from any goroutine.
 //
-//   - A conversation waits for a slow one for about a second, unless the sink is slow for very many.
+//   - A slow conversation delays the others by about a second, unless the sink is slow for very many.
 //   - Undelivered entries stay in their logs; only their offsets are stored. After a day of retries they
 //     become a dead letter.
 //   - When a conversation is destroyed, its undelivered entries are dropped and only the destruction is
@@ -53,19 +53,19 @@ type Conversations struct {
 	state *state.State
 	opts  ConversationOptions
 
-	heard atomic.Pointer[map[source]*backlog] // of the apps that have outlets
+	backlogs atomic.Pointer[map[source]*backlog] // one for each source that has a sink; replaced as a whole
 
 	mu          sync.Mutex
-	outlets     map[wire.AppID][]eventsink.Sink
+	sinks       map[wire.AppID][]eventsink.Sink
 	leads       bool
-	propose     Propose // nil: it has not begun, or has ended
+	propose     Propose // nil before Begin and after Close
 	dispatchers map[key]*running
-	ending      map[key]<-chan struct{} // tellers that were stopped, and when they have
-	places      map[key]uint64          // how far they were told, as applied here
-	since       map[key]kernel.Record   // where the shard was when this node learned of each outlet
+	ending      map[key]<-chan struct{} // for each stopped dispatcher, a channel that closes when it has exited
+	cursors     map[key]uint64          // each sink's cursor as a Raft index, as applied on this replica
+	since       map[key]kernel.Record   // the shard's position when this node learned of each sink
 	all         sync.WaitGroup
 
-	forgetting context.CancelFunc // ends the last time that others were forgotten; nil: there was none
+	stopCleanup context.CancelFunc // cancels the latest cleanup of stale cursors; nil if none has started
 }
 
 type key struct {
@@ -82,44 +82,44 @@ type source struct {
 func (k key) source() source { return source{k.app, k.name == peopleevent.SinkName} }
 
 // backlog returns the backlog of a source, or nil if no sink reads it.
-func (r *Conversations) backlog(s source) *backlog { return (*r.heard.Load())[s] }
+func (r *Conversations) backlog(s source) *backlog { return (*r.backlogs.Load())[s] }
 
-// running is a teller at work.
+// running is a started dispatcher.
 type running struct {
 	*dispatcher
 
-	outlet eventsink.Sink
-	stop   context.CancelFunc
-	ended  chan struct{}
+	sink  eventsink.Sink
+	stop  context.CancelFunc
+	ended chan struct{}
 }
 
-// NewConversations returns the outlets of a shard's replica. Nobody is told anything as yet.
+// NewConversations returns the conversation delivery of one replica. It delivers nothing before [Conversations.Begin].
 func NewConversations(st *state.State, opts ConversationOptions) *Conversations {
 	if opts.Counts == nil {
 		opts.Counts = &Counts{}
 	}
-	r := &Conversations{state: st, opts: opts, dispatchers: map[key]*running{}, ending: map[key]<-chan struct{}{}, places: map[key]uint64{}}
-	r.heard.Store(&map[source]*backlog{})
+	r := &Conversations{state: st, opts: opts, dispatchers: map[key]*running{}, ending: map[key]<-chan struct{}{}, cursors: map[key]uint64{}}
+	r.backlogs.Store(&map[source]*backlog{})
 	return r
 }
 
-// Want says which outlets the apps have from now on. What is known of others is forgotten;
-// nil: it is not known yet which there are.
-func (r *Conversations) Want(outlets map[wire.AppID][]eventsink.Sink) {
+// Want sets the sinks of all apps. The leader deletes the stored cursors of all other sinks. A nil map means that the
+// sinks are not known yet, and deletes nothing.
+func (r *Conversations) Want(sinks map[wire.AppID][]eventsink.Sink) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.outlets = outlets
-	heard := map[source]*backlog{}
-	for app, all := range outlets {
+	r.sinks = sinks
+	backlogs := map[source]*backlog{}
+	for app, all := range sinks {
 		for _, o := range all {
 			s := key{app, o.Name()}.source()
-			heard[s] = cmp.Or(r.backlog(s), &backlog{})
+			backlogs[s] = cmp.Or(r.backlog(s), &backlog{})
 		}
 	}
-	r.heard.Store(&heard)
-	now := r.follow() // whatever is applied from here on finds the new ones
+	r.backlogs.Store(&backlogs)
+	now := r.follow() // every entry applied from here on reaches the new backlogs
 	since := map[key]kernel.Record{}
-	for app, all := range outlets {
+	for app, all := range sinks {
 		for _, o := range all {
 			k := key{app, o.Name()}
 			since[k] = now
@@ -129,26 +129,27 @@ func (r *Conversations) Want(outlets map[wire.AppID][]eventsink.Sink) {
 		}
 	}
 	r.since = since
-	r.arrange()
+	r.reconcile()
 }
 
-// follow has the backlogs begin that have not, or that are of rows that were replaced.
+// follow starts the new backlogs, and restarts all of them if the state was reloaded. It returns the shard's current
+// position.
 func (r *Conversations) follow() kernel.Record {
 	reloads, record := r.state.Reloads(), r.state.Record()
-	for _, b := range *r.heard.Load() {
+	for _, b := range *r.backlogs.Load() {
 		b.follow(reloads, record.Applied, record.Stamp)
 	}
 	return record
 }
 
-// Applied notes what an entry has changed. It must be told of each one.
+// Applied records the changes of a Raft entry. It must be called for every entry, in order.
 func (r *Conversations) Applied(a state.Applied) {
-	if len(*r.heard.Load()) > 0 {
+	if len(*r.backlogs.Load()) > 0 {
 		r.addToBacklogs(&a, a.Appended, false)
 		r.addToBacklogs(&a, a.PeopleEvents, true)
 	}
 	for _, m := range a.Outlets {
-		r.moved(m)
+		r.cursorMoved(m)
 	}
 }
 
@@ -159,7 +160,7 @@ func (r *Conversations) addToBacklogs(a *state.Applied, appended []state.Appende
 		e := &appended[i]
 		s := source{e.Log.App, people}
 		b := r.backlog(s)
-		if b == nil || !isTold(e.Log.Conversation) {
+		if b == nil || !isDeliverable(e.Log.Conversation) {
 			continue
 		}
 		b.add(a, e, r.state.Reloads())
@@ -170,88 +171,90 @@ func (r *Conversations) addToBacklogs(a *state.Applied, appended []state.Appende
 	}
 }
 
-// isTold tells whether an entry is of a conversation that those outside know. Users have logs,
-// too, and what an app says to all of its users is in a conversation of the cluster's own.
-func isTold(id wire.ConversationID) bool { return id != "" && id != state.BroadcastLog }
+// isDeliverable reports whether a log's entries go to sinks. It excludes users' logs, which have no conversation id,
+// and the internal conversation that holds an app's broadcasts.
+func isDeliverable(id wire.ConversationID) bool { return id != "" && id != state.BroadcastLog }
 
-// moved takes it that an outlet was told something.
-func (r *Conversations) moved(m state.OutletMoved) {
+// cursorMoved handles an applied change of a sink's delivery state. It wakes the dispatcher after an operator's
+// request, and releases the events that all sinks of the source have passed.
+func (r *Conversations) cursorMoved(m state.OutletMoved) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if t := r.dispatchers[key{m.App, m.Name}]; t != nil && m.Decided {
-		t.decided.Store(true)
-		t.hurried.Store(true)
+		t.lettersChanged.Store(true)
+		t.retryNow.Store(true)
 		t.wake()
 	}
 	if m.Upto == 0 {
 		return
 	}
 	moved := key{m.App, m.Name}
-	r.places[moved] = m.Upto
+	r.cursors[moved] = m.Upto
 	least := m.Upto
-	for _, o := range r.outlets[m.App] {
+	for _, o := range r.sinks[m.App] {
 		if k := (key{m.App, o.Name()}); k.source() == moved.source() {
-			least = min(least, r.places[k])
+			least = min(least, r.cursors[k])
 		}
 	}
 	if b := r.backlog(moved.source()); b != nil {
-		b.told(least)
+		b.release(least)
 	}
 }
 
-// wake has the tellers of a source look again.
+// wake wakes the dispatchers of a source.
 func (r *Conversations) wake(s source) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if !r.leads {
 		return
 	}
-	for _, o := range r.outlets[s.app] {
+	for _, o := range r.sinks[s.app] {
 		if t := r.dispatchers[key{s.app, o.Name()}]; t != nil && t.key.source() == s {
 			t.wake()
 		}
 	}
 }
 
-// Begin has what is new told from now on, if and when the replica leads.
+// Begin enables delivery, which runs whenever the replica leads.
 func (r *Conversations) Begin(propose Propose) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.propose = propose
-	r.arrange()
+	r.reconcile()
 }
 
-// Lead says whether the replica leads, and is ready.
+// Lead sets whether the replica is the leader and is ready.
 func (r *Conversations) Lead(leads bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.leads = leads
-	r.arrange()
+	r.reconcile()
 }
 
-// Close ends the telling, and waits for that.
+// Close stops all deliveries and waits for them to end.
 func (r *Conversations) Close() {
 	r.Begin(nil)
 	r.mu.Lock()
-	if r.forgetting != nil {
-		r.forgetting()
+	if r.stopCleanup != nil {
+		r.stopCleanup()
 	}
 	r.mu.Unlock()
 	r.all.Wait()
 }
 
-// arrange has a teller at work for each outlet, if the replica leads, and no other one.
-func (r *Conversations) arrange() {
+// reconcile starts and stops dispatchers, so that a leader runs one for each sink and a follower runs none. The caller
+// holds r.mu.
+func (r *Conversations) reconcile() {
 	wanted := map[key]eventsink.Sink{}
 	if r.leads && r.propose != nil {
-		for app, outlets := range r.outlets {
-			for _, o := range outlets {
+		for app, sinks := range r.sinks {
+			for _, o := range sinks {
 				wanted[key{app, o.Name()}] = o
 			}
 		}
 	}
 	for k, t := range r.dispatchers {
-		if wanted[k] != t.outlet {
+		if wanted[k] != t.sink {
 			t.stop()
 			r.ending[k] = t.ended
 			delete(r.dispatchers, k)
@@ -262,52 +265,53 @@ func (r *Conversations) arrange() {
 			r.start(k, o)
 		}
 	}
-	if r.leads && r.propose != nil && r.outlets != nil {
-		r.forgetOthers()
+	if r.leads && r.propose != nil && r.sinks != nil {
+		r.startCleanup()
 	}
 }
 
-// forgetOthers forgets what the shard knows of outlets that no app has any more.
-func (r *Conversations) forgetOthers() {
-	if r.forgetting != nil {
-		r.forgetting()
+// startCleanup deletes the stored cursors of removed sinks in the background, and retries until that succeeds. It
+// cancels the previous cleanup. The caller holds r.mu.
+func (r *Conversations) startCleanup() {
+	if r.stopCleanup != nil {
+		r.stopCleanup()
 	}
 	ctx, stop := context.WithCancel(context.Background())
-	r.forgetting = stop
-	wanted, propose := r.outlets, r.propose
+	r.stopCleanup = stop
+	wanted, propose := r.sinks, r.propose
 	r.all.Go(func() {
 		for ctx.Err() == nil {
-			err := r.forget(ctx, wanted, propose)
+			err := r.deleteStaleCursors(ctx, wanted, propose)
 			if err == nil || ctx.Err() != nil {
 				return
 			}
 			r.opts.Logger.Debug("outlets that nobody wants are still known; that is tried again in a moment", "error", err)
-			_ = clock.Sleep(ctx, pause)
+			_ = clock.Sleep(ctx, errorDelay)
 		}
 	})
 }
 
-func (r *Conversations) forget(ctx context.Context, wanted map[wire.AppID][]eventsink.Sink, propose Propose) error {
+func (r *Conversations) deleteStaleCursors(ctx context.Context, wanted map[wire.AppID][]eventsink.Sink, propose Propose) error {
 	names, err := r.state.Outlets.Names()
 	if err != nil {
 		return err
 	}
-	if names = others(names, wanted); len(names) == 0 {
+	if names = staleNames(names, wanted); len(names) == 0 {
 		return nil
 	}
-	// The last leader may have known of an outlet that this node has not heard of yet.
-	sure, err := r.opts.Sure(ctx)
-	if err != nil || sure == nil {
+	// The previous leader may have used a sink whose settings have not reached this node yet.
+	latest, err := r.opts.Sure(ctx)
+	if err != nil || latest == nil {
 		return err
 	}
-	for app, of := range others(names, sure) {
+	for app, of := range staleNames(names, latest) {
 		for _, name := range of {
 			for {
-				place, err := r.state.Outlets.Place(app, name)
-				if err != nil || place.Moves == 0 {
+				cursor, err := r.state.Outlets.Place(app, name)
+				if err != nil || cursor.Moves == 0 {
 					break
 				}
-				if err := propose(ctx, app, &outlet.Move{Shard: r.state.Slots().First, Name: name, After: place.Moves, End: true}); err != nil {
+				if err := propose(ctx, app, &outlet.Move{Shard: r.state.Slots().First, Name: name, After: cursor.Moves, End: true}); err != nil {
 					return err
 				}
 			}
@@ -316,12 +320,12 @@ func (r *Conversations) forget(ctx context.Context, wanted map[wire.AppID][]even
 	return nil
 }
 
-// others returns the names that are of none of the outlets.
-func others(names map[wire.AppID][]string, outlets map[wire.AppID][]eventsink.Sink) map[wire.AppID][]string {
+// staleNames returns the names that belong to none of the given sinks.
+func staleNames(names map[wire.AppID][]string, sinks map[wire.AppID][]eventsink.Sink) map[wire.AppID][]string {
 	all := map[wire.AppID][]string{}
 	for app, of := range names {
 		for _, name := range of {
-			if !slices.ContainsFunc(outlets[app], func(o eventsink.Sink) bool { return o.Name() == name }) {
+			if !slices.ContainsFunc(sinks[app], func(o eventsink.Sink) bool { return o.Name() == name }) {
 				all[app] = append(all[app], name)
 			}
 		}
@@ -329,7 +333,7 @@ func others(names map[wire.AppID][]string, outlets map[wire.AppID][]eventsink.Si
 	return all
 }
 
-// start starts a teller, when the one before has ended.
+// start starts a dispatcher, which first waits for the sink's previous dispatcher to exit. The caller holds r.mu.
 func (r *Conversations) start(k key, o eventsink.Sink) {
 	ctx, stop := context.WithCancel(context.Background())
 	t := &running{newDispatcher(r, k, o, r.propose), o, stop, make(chan struct{})}
@@ -345,11 +349,11 @@ func (r *Conversations) start(k key, o eventsink.Sink) {
 	})
 }
 
-// pause is how long a teller rests after an error that is not the outlet's.
-const pause = time.Second
+// errorDelay is the delay before a retry after an error that did not come from the sink.
+const errorDelay = time.Second
 
-// place reads how far an outlet was told.
-func (r *Conversations) place(k key) (outlet.Place, []outlet.Late, error) {
+// loadCursor reads a sink's stored cursor and retry queue.
+func (r *Conversations) loadCursor(k key) (outlet.Place, []outlet.Late, error) {
 	p, err := r.state.Outlets.Place(k.app, k.name)
 	if err != nil || p.Late == 0 {
 		return p, nil, err

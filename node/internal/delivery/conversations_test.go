@@ -20,18 +20,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ear is an outlet that remembers what it was told.
-type ear struct {
-	mu      sync.Mutex
-	heard   map[wire.ConversationID][]string
-	answers func(id wire.ConversationID, e *state.Entry) error // nil: it takes everything
-	delays  map[wire.ConversationID]time.Duration              // for one call
-	calls   int
+// fakeSink is a sink that records the entries it receives.
+type fakeSink struct {
+	mu       sync.Mutex
+	received map[wire.ConversationID][]string
+	respond  func(id wire.ConversationID, e *state.Entry) error // nil: it takes everything
+	delays   map[wire.ConversationID]time.Duration              // for one call
+	calls    int
 }
 
-func (*ear) Name() string { return "ear" }
+func (*fakeSink) Name() string { return "ear" }
 
-func (e *ear) Tell(_ context.Context, _ wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
+func (e *fakeSink) Tell(_ context.Context, _ wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	e.mu.Lock()
 	slow := e.delays[id]
 	e.mu.Unlock()
@@ -40,8 +40,8 @@ func (e *ear) Tell(_ context.Context, _ wire.AppID, id wire.ConversationID, entr
 	defer e.mu.Unlock()
 	e.calls++
 	for i, one := range entries {
-		if e.answers != nil {
-			if err := e.answers(id, one); err != nil {
+		if e.respond != nil {
+			if err := e.respond(id, one); err != nil {
 				return i, err
 			}
 		}
@@ -49,32 +49,32 @@ func (e *ear) Tell(_ context.Context, _ wire.AppID, id wire.ConversationID, entr
 		if one.Message != nil {
 			text = string(one.Message.Body)
 		}
-		e.heard[id] = append(e.heard[id], text)
+		e.received[id] = append(e.received[id], text)
 	}
 	return len(entries), nil
 }
 
-func (e *ear) takes(answers func(wire.ConversationID, *state.Entry) error) {
+func (e *fakeSink) respondWith(answers func(wire.ConversationID, *state.Entry) error) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	e.answers = answers
+	e.respond = answers
 }
 
-// world is a shard whose replicas tell an ear.
-type world struct {
-	*ear
+// fixture is a shard whose replicas deliver to a fakeSink.
+type fixture struct {
+	*fakeSink
 
-	t    *testing.T
-	mu   sync.Mutex // of changes
-	st   *statetest.State
-	r    *Conversations
-	has  map[wire.AppID][]eventsink.Sink // what the app has set
-	down bool                            // nothing is proposed
-	full int                             // so many proposals are refused for now
+	t     *testing.T
+	mu    sync.Mutex // of changes
+	st    *statetest.State
+	r     *Conversations
+	sinks map[wire.AppID][]eventsink.Sink // what the app has set
+	down  bool                            // nothing is proposed
+	full  int                             // so many proposals are refused for now
 }
 
-func newWorld(t *testing.T) *world {
-	w := &world{t: t, ear: &ear{heard: map[wire.ConversationID][]string{}}}
+func newFixture(t *testing.T) *fixture {
+	w := &fixture{t: t, fakeSink: &fakeSink{received: map[wire.ConversationID][]string{}}}
 	w.st = statetest.Open(t, state.Options{Applied: func(a state.Applied) {
 		if w.r != nil {
 			w.r.Applied(a)
@@ -84,20 +84,20 @@ func newWorld(t *testing.T) *world {
 	return w
 }
 
-func (w *world) do(c kernel.Command) (kernel.Result, error) {
+func (w *fixture) do(c kernel.Command) (kernel.Result, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.st.Do(time.Now().UnixMilli(), kernel.Header{App: "app"}, c)
 }
 
-func (w *world) send(id wire.ConversationID, text string) {
+func (w *fixture) send(id wire.ConversationID, text string) {
 	w.t.Helper()
 	if r, err := w.do(&state.SendMessage{Conversation: id, Body: []byte(text)}); err != nil || r.Refusal != kernel.None {
 		w.t.Fatal(err, r.Refusal)
 	}
 }
 
-func (w *world) create(ids ...wire.ConversationID) {
+func (w *fixture) create(ids ...wire.ConversationID) {
 	w.t.Helper()
 	for _, id := range ids {
 		if r, err := w.do(&state.CreateConversation{ID: id, Preset: state.PresetBasic}); err != nil || r.Refusal != kernel.None {
@@ -107,19 +107,19 @@ func (w *world) create(ids ...wire.ConversationID) {
 }
 
 // restart has another process lead, with nothing in memory.
-func (w *world) restart() {
-	w.has = map[wire.AppID][]eventsink.Sink{"app": {w.ear}}
-	w.leadWith(w.has)
+func (w *fixture) restart() {
+	w.sinks = map[wire.AppID][]eventsink.Sink{"app": {w.fakeSink}}
+	w.leadWith(w.sinks)
 }
 
 // leadWith is restart, with a node that knows of these outlets.
-func (w *world) leadWith(outlets map[wire.AppID][]eventsink.Sink) {
+func (w *fixture) leadWith(outlets map[wire.AppID][]eventsink.Sink) {
 	if w.r != nil {
 		w.r.Close()
 	}
 	r := NewConversations(w.st.State, ConversationOptions{
 		Millis: func() int64 { return time.Now().UnixMilli() }, Logger: slog.New(slog.DiscardHandler),
-		Sure: func(context.Context) (map[wire.AppID][]eventsink.Sink, error) { return w.has, nil },
+		Sure: func(context.Context) (map[wire.AppID][]eventsink.Sink, error) { return w.sinks, nil },
 	})
 	r.Want(outlets)
 	w.mu.Lock()
@@ -143,17 +143,17 @@ func (w *world) leadWith(outlets map[wire.AppID][]eventsink.Sink) {
 	synctest.Wait()
 }
 
-func (w *world) want(id wire.ConversationID, texts ...string) {
+func (w *fixture) want(id wire.ConversationID, texts ...string) {
 	w.t.Helper()
 	synctest.Wait()
-	w.ear.mu.Lock()
-	defer w.ear.mu.Unlock()
-	if got := w.heard[id]; !slices.Equal(got, texts) {
+	w.fakeSink.mu.Lock()
+	defer w.fakeSink.mu.Unlock()
+	if got := w.received[id]; !slices.Equal(got, texts) {
 		w.t.Errorf("of %s was told %q, want %q", id, got, texts)
 	}
 }
 
-func (w *world) place() outlet.Place {
+func (w *fixture) place() outlet.Place {
 	w.t.Helper()
 	p, err := w.st.Outlets.Place("app", "ear")
 	if err != nil {
@@ -162,10 +162,10 @@ func (w *world) place() outlet.Place {
 	return p
 }
 
-func test(t *testing.T, f func(w *world)) {
+func test(t *testing.T, f func(w *fixture)) {
 	t.Helper()
 	virtual.Test(t, func(t *testing.T) {
-		w := newWorld(t)
+		w := newFixture(t)
 		defer func() { w.r.Close() }()
 		f(w)
 	})
@@ -175,7 +175,7 @@ var created = fmt.Sprint("entry ", state.EntryCreated)
 
 // TestTellsInOrder: what comes while others are told comes after them, and once.
 func TestTellsInOrder(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a", "b")
 		for i := range 3 {
 			w.send("a", fmt.Sprint(i))
@@ -192,10 +192,10 @@ func TestTellsInOrder(t *testing.T) {
 // TestOneWaitsAlone: a conversation that nobody takes holds up no other, and what it had
 // meanwhile comes behind it, also after its leader died.
 func TestOneWaitsAlone(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a", "b")
 		w.want("a", created)
-		w.takes(func(id wire.ConversationID, _ *state.Entry) error {
+		w.respondWith(func(id wire.ConversationID, _ *state.Entry) error {
 			if id == "a" {
 				return errors.New("status 500")
 			}
@@ -211,7 +211,7 @@ func TestOneWaitsAlone(t *testing.T) {
 		}
 		w.restart()
 		w.send("a", "3")
-		w.takes(nil)
+		w.respondWith(nil)
 		time.Sleep(time.Minute) // of the bubble's clock
 		w.want("a", created, "1", "2", "3")
 		w.send("a", "4")
@@ -225,7 +225,7 @@ func TestOneWaitsAlone(t *testing.T) {
 // TestWhatWasNotNoted: a leader that dies before the place is noted leaves it to the next
 // one, who has nothing in memory, to find what was appended.
 func TestWhatWasNotNoted(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a", "b")
 		w.want("b", created)
 		time.Sleep(time.Second) // of the bubble's clock
@@ -243,7 +243,7 @@ func TestWhatWasNotNoted(t *testing.T) {
 
 // TestOneMillisecondInTwoRounds: the next leader repeats nothing that was noted.
 func TestOneMillisecondInTwoRounds(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a")
 		w.want("a", created)
 		w.create("b")
@@ -259,9 +259,9 @@ func TestOneMillisecondInTwoRounds(t *testing.T) {
 // TestLetters: an entry that is refused again and again does not hold up those behind it,
 // and an operator decides about it.
 func TestLetters(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a")
-		w.takes(func(_ wire.ConversationID, e *state.Entry) error {
+		w.respondWith(func(_ wire.ConversationID, e *state.Entry) error {
 			if e.Message != nil && string(e.Message.Body) == "bad" {
 				return fmt.Errorf("%w: status 400", eventsink.ErrRefused)
 			}
@@ -276,7 +276,7 @@ func TestLetters(t *testing.T) {
 		if err != nil || len(letters) != 1 || letters[0].Upto-letters[0].After != 1 || letters[0].Reason != "refused: status 400" {
 			t.Fatalf("%+v, %v", letters, err)
 		}
-		w.takes(nil)
+		w.respondWith(nil)
 		if _, err := w.do(&outlet.Decide{Name: "ear", Letters: []outlet.LetterID{letters[0].LetterID}}); err != nil {
 			t.Fatal(err)
 		}
@@ -290,10 +290,10 @@ func TestLetters(t *testing.T) {
 // TestPatience: after a day without an answer, what waited is a letter, and what comes
 // then is told at once.
 func TestPatience(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a")
 		w.want("a", created)
-		w.takes(func(wire.ConversationID, *state.Entry) error { return errors.New("it does not answer") })
+		w.respondWith(func(wire.ConversationID, *state.Entry) error { return errors.New("it does not answer") })
 		w.send("a", "1")
 		w.send("a", "2")
 		time.Sleep(25 * time.Hour) // of the bubble's clock
@@ -304,7 +304,7 @@ func TestPatience(t *testing.T) {
 		if w.calls > 200 {
 			t.Errorf("it was asked %d times in a day", w.calls)
 		}
-		w.takes(nil)
+		w.respondWith(nil)
 		w.send("a", "3")
 		w.want("a", created, "3")
 	})
@@ -312,7 +312,7 @@ func TestPatience(t *testing.T) {
 
 // TestDestroyed: of a conversation that is gone, that is told.
 func TestDestroyed(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a")
 		w.want("a", created)
 		if _, err := w.do(&state.DestroyConversation{ID: "a"}); err != nil {
@@ -324,10 +324,10 @@ func TestDestroyed(t *testing.T) {
 
 // TestDestroyedLate: that is told also if it could not be told at first, and after a restart.
 func TestDestroyedLate(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a", "b")
 		w.want("b", created)
-		w.takes(func(wire.ConversationID, *state.Entry) error { return errors.New("status 500") })
+		w.respondWith(func(wire.ConversationID, *state.Entry) error { return errors.New("status 500") })
 		for _, id := range []wire.ConversationID{"a", "b"} {
 			time.Sleep(time.Second) // of the bubble's clock
 			if _, err := w.do(&state.DestroyConversation{ID: id}); err != nil {
@@ -338,7 +338,7 @@ func TestDestroyedLate(t *testing.T) {
 				w.r.Close() // so nobody hears of the other one
 			}
 		}
-		w.takes(nil)
+		w.respondWith(nil)
 		w.restart()
 		time.Sleep(time.Minute) // of the bubble's clock
 		w.want("a", created, fmt.Sprint("entry ", state.EntryDestroyed))
@@ -349,13 +349,13 @@ func TestDestroyedLate(t *testing.T) {
 // TestSlowOnesHoldUpNobody: neither what one has in great number, nor one that is tried again
 // and takes its time to fail.
 func TestSlowOnesHoldUpNobody(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("many", "late", "quick")
 		w.want("quick", created)
-		w.ear.mu.Lock()
+		w.fakeSink.mu.Lock()
 		w.delays = map[wire.ConversationID]time.Duration{"many": time.Second, "late": 15 * time.Second}
-		w.ear.mu.Unlock()
-		w.takes(func(id wire.ConversationID, _ *state.Entry) error {
+		w.fakeSink.mu.Unlock()
+		w.respondWith(func(id wire.ConversationID, _ *state.Entry) error {
 			if id == "late" {
 				return errors.New("it does not answer")
 			}
@@ -372,9 +372,9 @@ func TestSlowOnesHoldUpNobody(t *testing.T) {
 		w.want("quick", created, "1")
 		time.Sleep(20 * time.Second) // of the bubble's clock
 		synctest.Wait()
-		w.ear.mu.Lock()
-		defer w.ear.mu.Unlock()
-		if got := w.heard["many"]; len(got) != 1001 || got[1000] != "999" {
+		w.fakeSink.mu.Lock()
+		defer w.fakeSink.mu.Unlock()
+		if got := w.received["many"]; len(got) != 1001 || got[1000] != "999" {
 			t.Errorf("of many %d entries were told, want 1001", len(got))
 		}
 	})
@@ -382,17 +382,17 @@ func TestSlowOnesHoldUpNobody(t *testing.T) {
 
 // TestMoreWhileTriedAgain: what a conversation has while it is tried again comes behind that.
 func TestMoreWhileTriedAgain(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a")
 		w.want("a", created)
-		w.takes(func(wire.ConversationID, *state.Entry) error { return errors.New("status 500") })
+		w.respondWith(func(wire.ConversationID, *state.Entry) error { return errors.New("status 500") })
 		w.send("a", "1")
 		synctest.Wait()
-		w.takes(nil)
-		w.ear.mu.Lock()
+		w.respondWith(nil)
+		w.fakeSink.mu.Lock()
 		w.delays = map[wire.ConversationID]time.Duration{"a": time.Second}
-		w.ear.mu.Unlock()
-		time.Sleep(firstWait + time.Second/2) // of the bubble's clock: it is being told
+		w.fakeSink.mu.Unlock()
+		time.Sleep(firstRetryDelay + time.Second/2) // of the bubble's clock: it is being told
 		w.send("a", "2")
 		time.Sleep(5 * time.Second) // of the bubble's clock
 		w.want("a", created, "1", "2")
@@ -401,7 +401,7 @@ func TestMoreWhileTriedAgain(t *testing.T) {
 
 // TestNotedLater: when the shard takes no more commands for a while, nothing is told twice.
 func TestNotedLater(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a")
 		w.want("a", created)
 		w.full = 3
@@ -414,17 +414,17 @@ func TestNotedLater(t *testing.T) {
 
 // TestWantedAgain: an outlet that was not wanted for a while hears nothing of that time.
 func TestWantedAgain(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a")
 		w.want("a", created)
-		w.has = map[wire.AppID][]eventsink.Sink{}
-		w.r.Want(w.has)
+		w.sinks = map[wire.AppID][]eventsink.Sink{}
+		w.r.Want(w.sinks)
 		synctest.Wait()
 		if names, err := w.st.Outlets.Names(); err != nil || len(names) > 0 {
 			t.Errorf("it knows %v, %v", names, err)
 		}
 		w.send("a", "1")
-		w.r.Want(map[wire.AppID][]eventsink.Sink{"app": {w.ear}})
+		w.r.Want(map[wire.AppID][]eventsink.Sink{"app": {w.fakeSink}})
 		synctest.Wait()
 		w.send("a", "2")
 		w.want("a", created, "2")
@@ -434,7 +434,7 @@ func TestWantedAgain(t *testing.T) {
 // TestHeardLate: a leader that hears later than the last one that somebody wants to be told goes
 // on where that one was.
 func TestHeardLate(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a")
 		w.want("a", created)
 		w.r.Close()
@@ -442,14 +442,14 @@ func TestHeardLate(t *testing.T) {
 		w.leadWith(map[wire.AppID][]eventsink.Sink{})
 		w.send("a", "2")
 		time.Sleep(time.Minute) // of the bubble's clock
-		w.r.Want(w.has)
+		w.r.Want(w.sinks)
 		w.want("a", created, "1", "2")
 	})
 }
 
 // TestLongBacklog: who was away for long finds everything, with many conversations.
 func TestLongBacklog(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.r.Close()
 		const conversations = 600
 		for i := range conversations {
@@ -464,22 +464,22 @@ func TestLongBacklog(t *testing.T) {
 	})
 }
 
-// second is another outlet beside the world's own.
-type second struct{ *ear }
+// secondSink is another sink beside the fixture's own.
+type secondSink struct{ *fakeSink }
 
-func (second) Name() string { return "second" }
+func (secondSink) Name() string { return "second" }
 
 // TestSecondOutlet: an outlet begins when it is set, not when the app's first one was.
 func TestSecondOutlet(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("tea")
 		w.send("tea", "old")
 		time.Sleep(time.Second) // of the bubble's clock
-		other := second{&ear{heard: map[wire.ConversationID][]string{}}}
-		w.r.Want(map[wire.AppID][]eventsink.Sink{"app": {w.ear, other}})
+		other := secondSink{&fakeSink{received: map[wire.ConversationID][]string{}}}
+		w.r.Want(map[wire.AppID][]eventsink.Sink{"app": {w.fakeSink, other}})
 		w.send("tea", "new")
 		synctest.Wait()
-		if got := other.heard["tea"]; !slices.Equal(got, []string{"new"}) {
+		if got := other.received["tea"]; !slices.Equal(got, []string{"new"}) {
 			w.t.Errorf("it was told %q", got)
 		}
 	})
@@ -487,7 +487,7 @@ func TestSecondOutlet(t *testing.T) {
 
 // TestCatchUpAfterRewind: a cursor from the future hides nothing, and future timestamps repeat nothing.
 func TestCatchUpAfterRewind(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a", "b")
 		time.Sleep(time.Second) // of the bubble's clock
 		w.mu.Lock()

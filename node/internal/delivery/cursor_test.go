@@ -13,8 +13,8 @@ import (
 
 // Only the last cursor of a backlog is saved in the background.
 func TestCursorInBackground(t *testing.T) {
-	test(t, func(w *world) {
-		ids := make([]wire.ConversationID, 3*round)
+	test(t, func(w *fixture) {
+		ids := make([]wire.ConversationID, 3*roundSize)
 		for i := range ids {
 			ids[i] = wire.ConversationID("c" + strconv.Itoa(i))
 		}

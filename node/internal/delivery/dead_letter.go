@@ -12,20 +12,20 @@ import (
 // They stay until an operator redelivers or drops them.
 
 const (
-	// patience is how long a conversation is retried before what it has becomes a letter.
-	patience = 24 * time.Hour
-	// refusals is how often one entry is refused before it becomes a letter alone.
-	refusals = 5
+	// maxRetryAge is how long a conversation is retried before all its undelivered entries become a dead letter.
+	maxRetryAge = 24 * time.Hour
+	// maxEntryRefusals is the number of refusals after which a single entry becomes a dead letter.
+	maxEntryRefusals = 5
 )
 
-// letters returns the dead letters that an operator has asked to redeliver.
-func (t *dispatcher) letters() ([]*task, error) {
-	if t.background.letters > 0 || !t.decided.Swap(false) {
+// redeliveries returns tasks for the dead letters that an operator has marked for redelivery.
+func (t *dispatcher) redeliveries() ([]*task, error) {
+	if t.background.letters > 0 || !t.lettersChanged.Swap(false) {
 		return nil, nil
 	}
 	var all []*task
 	for last := (outlet.LetterID{}); ; {
-		letters, err := t.r.state.Outlets.Letters(t.key.app, t.key.name, last, round)
+		letters, err := t.r.state.Outlets.Letters(t.key.app, t.key.name, last, roundSize)
 		if err != nil || len(letters) == 0 {
 			return all, err
 		}
@@ -34,9 +34,9 @@ func (t *dispatcher) letters() ([]*task, error) {
 			if last = l.LetterID; !l.Again {
 				continue
 			}
-			all = append(all, &task{id: l.Conversation, after: l.After, upto: l.Upto, pages: latePages, letter: l})
-			if len(all) == retried {
-				t.decided.Store(true) // there may be more
+			all = append(all, &task{id: l.Conversation, after: l.After, upto: l.Upto, pages: retryPages, letter: l})
+			if len(all) == maxRedeliveries {
+				t.lettersChanged.Store(true) // there may be more
 				return all, nil
 			}
 		}
@@ -46,58 +46,59 @@ func (t *dispatcher) letters() ([]*task, error) {
 // settleLetter records the result of redelivering a dead letter.
 func (t *dispatcher) settleLetter(k *task, m *outlet.Move) {
 	l := *k.letter
-	l.After = k.told
+	l.After = k.delivered
 	switch {
 	case k.err != nil:
 		l.Again, l.Reason = false, reason(k.err)
 		l.Tries++
-	case k.told < k.upto:
-		t.decided.Store(true) // the rest of it
+	case k.delivered < k.upto:
+		t.lettersChanged.Store(true) // the rest of the letter is still to be delivered
 	default:
 		m.Arrived = append(m.Arrived, l.LetterID)
 		return
 	}
 	before := outlet.LetterID{Conversation: l.Conversation, Upto: l.Upto - 1}
 	if there, err := t.r.state.Outlets.Letters(t.key.app, t.key.name, before, 1); err == nil && len(there) == 1 && there[0].LetterID == l.LetterID {
-		m.Letters = append(m.Letters, l) // else somebody has dropped it meanwhile
+		m.Letters = append(m.Letters, l) // otherwise an operator has dropped it in the meantime
 	}
 }
 
-// backOff counts a failed attempt, and begins the next backoff. One that was early, or whose request
-// is still open, does not count.
-func (l *late) backOff(k *task) {
+// backOff counts a failed attempt and starts the next backoff. An attempt does not count if it began during the
+// backoff, or if its request is still open.
+func (l *retryState) backOff(k *task) {
 	if k.began.Before(l.backoffEnd) || errors.Is(k.err, eventsink.ErrPending) {
 		return
 	}
 	l.Tries++
-	wait := waitAfter(l.Tries)
+	wait := backoffAfter(l.Tries)
 	if errors.Is(k.err, eventsink.ErrRefused) {
-		// However long the other side was away before: it answers now, and a leader that counts
-		// the refusals anew comes to an end of them soon.
+		// The receiver is reachable again, so an earlier outage must not lengthen the delay. Short delays also let a
+		// new leader, which counts refusals from zero, reach the limit soon.
 		l.refused++
-		wait = waitAfter(uint32(l.refused))
+		wait = backoffAfter(uint32(l.refused))
 	}
 	l.backoffEnd = time.Now().Add(wait)
 }
 
-// postpone has a conversation tried again later, or gives up what nobody takes.
+// postpone schedules a retry for a failed task. When the retries are used up, it turns the failing entries into a dead
+// letter.
 func (t *dispatcher) postpone(k *task, m *outlet.Move) {
-	l := k.late
-	if l == nil || k.told > l.After || l.Since == 0 { // it is another entry than last time
-		l = &late{Late: outlet.Late{Conversation: k.id, Trouble: outlet.Trouble{Since: t.r.opts.Millis()}}}
+	l := k.retry
+	if l == nil || k.delivered > l.After || l.Since == 0 { // this entry has not failed before
+		l = &retryState{Late: outlet.Late{Conversation: k.id, Trouble: outlet.Trouble{Since: t.r.opts.Millis()}}}
 	}
 	saved := l.Late
-	l.After, l.Reason, l.running, l.wantsNew = k.told, reason(k.err), false, k.wantsNew
+	l.After, l.Reason, l.running, l.wantsNew = k.delivered, reason(k.err), false, k.wantsNew
 	l.backOff(k)
 	l.next = k.nextAttempt(l.backoffEnd)
-	t.late[k.id] = l
+	t.retries[k.id] = l
 	letter := outlet.Letter{LetterID: outlet.LetterID{Conversation: k.id}, After: l.After, Trouble: l.Trouble}
-	alone := l.refused >= refusals && k.next != 0
-	all := time.Duration(t.r.opts.Millis()-l.Since)*time.Millisecond > patience
+	alone := l.refused >= maxEntryRefusals && k.next != 0
+	all := time.Duration(t.r.opts.Millis()-l.Since)*time.Millisecond > maxRetryAge
 	switch {
 	case !alone && !all:
-	case int(t.place.Letters)+len(m.Letters) >= outlet.MaxLetters:
-		l.next = time.Now().Add(longestWait) // until an operator has looked at what is there
+	case int(t.cursor.Letters)+len(m.Letters) >= outlet.MaxLetters:
+		l.next = time.Now().Add(maxRetryDelay) // no more dead letters fit until an operator clears some
 	case alone:
 		letter.Upto = k.next
 		m.Letters = append(m.Letters, letter)
@@ -105,12 +106,12 @@ func (t *dispatcher) postpone(k *task, m *outlet.Move) {
 	default:
 		letter.Upto = k.upto
 		m.Letters = append(m.Letters, letter)
-		delete(t.late, k.id)
-		k.told = max(k.told, k.upto)
+		delete(t.retries, k.id)
+		k.delivered = max(k.delivered, k.upto)
 		t.proceed(k, m)
 		return
 	}
-	if l != k.late || l.Late != saved {
+	if l != k.retry || l.Late != saved {
 		m.Late = append(m.Late, l.Late)
 	}
 }

@@ -21,11 +21,11 @@ import (
 )
 
 const (
-	// round is how many entries, or conversations, one round is about, after which the
-	// place is noted. A packed entry of the raft log may have some more.
-	round = 250
-	// retried is how many letters are tried at a time.
-	retried = 64
+	// roundSize is the number of events, or of conversations in a search, that one round handles before it saves its
+	// progress. A round may exceed it to finish a packed Raft entry.
+	roundSize = 250
+	// maxRedeliveries is the most dead letters that are redelivered concurrently.
+	maxRedeliveries = 64
 )
 
 // dispatcher delivers a shard's events to one sink of one app. A send writes nothing for the sinks, because
@@ -39,28 +39,30 @@ const (
 // conversations that have grown since. So a crash repeats a few events and loses none.
 //
 // A conversation whose delivery fails, or takes longer than slowAfter, goes into the retry queue, and
-// the cursor moves on without it. Retries run beside the rounds, so they hold nobody up.
+// the cursor moves on without it. Retries run beside the rounds, so they delay no other conversation.
+//
+// The goroutine that calls run owns all mutable fields, except the atomics and channels.
 type dispatcher struct {
-	r       *Conversations
-	key     key
-	outlet  eventsink.Sink
-	logs    logs
-	propose Propose
-	since   kernel.Record // what is older is not told, unless the shard has a place for the outlet
-	told    chan struct{} // there may be something
-	decided atomic.Bool   // some letters may have to be told again
-	hurried atomic.Bool   // what is late is tried without waiting any longer
+	r              *Conversations
+	key            key
+	sink           eventsink.Sink
+	logs           logs
+	propose        Propose
+	since          kernel.Record // where delivery starts if the shard has no cursor for the sink
+	wakeup         chan struct{} // capacity 1: there may be work
+	lettersChanged atomic.Bool   // dead letters may have been marked for redelivery
+	retryNow       atomic.Bool   // an operator has requested an immediate retry of the whole queue
 
-	place   outlet.Place
-	behind  atomic.Pointer[outlet.Place] // the same, for others
-	late    waiting
-	reached map[wire.ConversationID]reached
-	sifted  sifted
+	cursor       outlet.Place
+	sharedCursor atomic.Pointer[outlet.Place] // a copy of cursor for other goroutines
+	retries      retryQueue
+	delivered    map[wire.ConversationID]deliveredOffset
+	filtered     filterResult
 
 	running    sync.WaitGroup
 	finished   chan *task
 	background background
-	done       []*task // of the background, not settled yet
+	done       []*task // background tasks that have ended and are not settled yet
 }
 
 // logs reads the logs of a [source].
@@ -70,30 +72,30 @@ type logs interface {
 	Grown(app wire.AppID, after wire.ConversationID, since int64, f func(wire.ConversationID, wire.Offset) bool) error
 }
 
-// reached is how far a conversation was told, where that may be beyond the place.
-type reached struct {
+// deliveredOffset is a conversation's delivery progress, kept while it may be ahead of the cursor.
+type deliveredOffset struct {
 	offset wire.Offset
-	index  uint64 // entries of the raft log after this one have nothing up to the offset
+	index  uint64 // Raft entries after this index append nothing at or below offset
 }
 
-// newDispatcher is called with the lock of the replica.
+// newDispatcher must be called with r.mu held.
 func newDispatcher(r *Conversations, k key, o eventsink.Sink, propose Propose) *dispatcher {
-	t := &dispatcher{r: r, key: k, outlet: o, logs: r.state, propose: propose, since: r.since[k], told: make(chan struct{}, 1)}
+	t := &dispatcher{r: r, key: k, sink: o, logs: r.state, propose: propose, since: r.since[k], wakeup: make(chan struct{}, 1)}
 	if k.source().people {
 		t.logs = r.state.PeopleEvents
 	}
 	return t
 }
 
-// wake has the teller look again.
+// wake makes the dispatcher check for work. It does not block.
 func (t *dispatcher) wake() {
 	select {
-	case t.told <- struct{}{}:
+	case t.wakeup <- struct{}{}:
 	default:
 	}
 }
 
-// run works until the context ends.
+// run delivers events until ctx is done, and restarts from the stored cursor after an error.
 func (t *dispatcher) run(ctx context.Context) {
 	for ctx.Err() == nil {
 		err := t.lead(ctx)
@@ -102,28 +104,28 @@ func (t *dispatcher) run(ctx context.Context) {
 		}
 		t.r.opts.Logger.Warn("what is new in a shard is not told outside; that is tried again in a moment",
 			"app", t.key.app, "outlet", t.key.name, "error", err)
-		_ = clock.Sleep(ctx, pause)
+		_ = clock.Sleep(ctx, errorDelay)
 	}
 }
 
-// lead begins where the last leader has ended.
+// lead loads the stored cursor and retry queue, and runs rounds until an error occurs or ctx is done.
 func (t *dispatcher) lead(ctx context.Context) error {
-	place, rows, err := t.r.place(t.key)
+	cursor, rows, err := t.r.loadCursor(t.key)
 	if err != nil {
 		return err
 	}
-	t.stand(place)
-	t.late, t.reached = newWaiting(rows), map[wire.ConversationID]reached{}
-	for _, r := range place.Edge {
-		t.reached[r.Conversation] = reached{r.Offset, place.Upto + 1}
+	t.setCursor(cursor)
+	t.retries, t.delivered = newRetryQueue(rows), map[wire.ConversationID]deliveredOffset{}
+	for _, r := range cursor.Edge {
+		t.delivered[r.Conversation] = deliveredOffset{r.Offset, cursor.Upto + 1}
 	}
-	t.decided.Store(true)
-	t.finished, t.background, t.done = make(chan *task, atOnce), background{}, nil
+	t.lettersChanged.Store(true)
+	t.finished, t.background, t.done = make(chan *task, maxConcurrent), background{}, nil
 	ctx, stop := context.WithCancel(ctx)
 	defer t.running.Wait()
 	defer stop()
-	if b := t.r.backlog(t.key.source()); b != nil && t.place.Moves == 0 { // it begins where this node learned of it
-		upto, stamp := b.beginning()
+	if b := t.r.backlog(t.key.source()); b != nil && t.cursor.Moves == 0 { // a new sink starts where this node learned of it
+		upto, stamp := b.startPosition()
 		if err := t.move(ctx, &outlet.Move{Upto: max(upto, t.since.Applied), Time: max(stamp, t.since.Stamp)}); err != nil {
 			return err
 		}
@@ -143,10 +145,11 @@ func (t *dispatcher) lead(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// storeTypes has the shard record what a [peopleevent.Sink] wants. It reads the stored cursor, because
-// without one no event would come whose delivery could notice that.
+// storeTypes stores the event types that a [peopleevent.Sink] has selected, so that the shard records those events. It
+// compares with the stored cursor, not the cached one: if the stored cursor were missing, no event would be recorded,
+// so no delivery would detect that.
 func (t *dispatcher) storeTypes(ctx context.Context) error {
-	sink, ok := t.outlet.(peopleevent.Sink)
+	sink, ok := t.sink.(peopleevent.Sink)
 	if !ok {
 		return nil
 	}
@@ -157,19 +160,19 @@ func (t *dispatcher) storeTypes(ctx context.Context) error {
 	return t.move(ctx, &outlet.Move{Types: sink.Types()})
 }
 
-// wait returns when there may be something to do.
+// wait blocks until there may be work.
 func (t *dispatcher) wait(ctx context.Context) {
 	if len(t.done) > 0 {
 		return
 	}
 	var due <-chan time.Time
-	if next, some := t.late.next(&t.background); some {
+	if next, some := t.retries.next(&t.background); some {
 		timer := time.NewTimer(time.Until(next))
 		defer timer.Stop()
 		due = timer.C
 	}
 	select {
-	case <-t.told:
+	case <-t.wakeup:
 	case k := <-t.finished:
 		t.receive(k)
 	case <-due:
@@ -177,8 +180,8 @@ func (t *dispatcher) wait(ctx context.Context) {
 	}
 }
 
-// work is one round: what is new, and what has come of what was tried again. It says
-// whether there may be more.
+// work runs one round: it settles finished retries, starts those that are due, and delivers new events. It reports
+// whether more events may be waiting.
 func (t *dispatcher) work(ctx context.Context) (more bool, err error) {
 	m := &outlet.Move{}
 	if err := t.retry(ctx, m); err != nil {
@@ -188,21 +191,21 @@ func (t *dispatcher) work(ctx context.Context) (more bool, err error) {
 	if b := t.r.backlog(t.key.source()); b != nil && !t.full() {
 		events, wanted, ok := t.next(ctx, b)
 		if !ok {
-			if err := t.do(ctx, nil, m); err != nil {
+			if err := t.runAndSave(ctx, nil, m); err != nil {
 				return false, err
 			}
 			return true, t.search(ctx)
 		}
 		tasks = t.tasks(wanted)
 		if n := len(events); n > 0 {
-			m.Upto, m.Time, m.Edge, more = events[n-1].index, events[n-1].stamp, edge(events, &t.place), true
+			m.Upto, m.Time, m.Edge, more = events[n-1].index, events[n-1].stamp, edge(events, &t.cursor), true
 		}
 	}
-	return more, t.do(ctx, tasks, m)
+	return more, t.runAndSave(ctx, tasks, m)
 }
 
-// edge says how far the conversations are that had something in the last millisecond, which
-// may have begun in the round before.
+// edge returns the last offset of each conversation that had an event in the round's last millisecond. That millisecond
+// may have begun in the previous round. A new leader that searches by time uses these offsets to avoid duplicates.
 func edge(events []event, before *outlet.Place) []outlet.Reached {
 	of := map[wire.ConversationID]wire.Offset{}
 	if before.Time == events[len(events)-1].stamp {
@@ -225,18 +228,18 @@ func edge(events []event, before *outlet.Place) []outlet.Reached {
 	return all
 }
 
-// full tells whether so many conversations are late that no other one may be.
-func (t *dispatcher) full() bool { return len(t.late) > outlet.MaxLate-4*round }
+// full reports whether the retry queue is too full to start another round.
+func (t *dispatcher) full() bool { return len(t.retries) > outlet.MaxLate-4*roundSize }
 
-// do does tasks, and notes what came of them.
-func (t *dispatcher) do(ctx context.Context, tasks []*task, m *outlet.Move) error {
+// runAndSave runs tasks, and proposes a move that records their results.
+func (t *dispatcher) runAndSave(ctx context.Context, tasks []*task, m *outlet.Move) error {
 	if mutant.On(mutant.NotedBeforeTold) && m.Upto != 0 { // a planted bug, see package mutant
 		if err := t.move(ctx, &outlet.Move{Upto: m.Upto, Time: m.Time, Edge: m.Edge}); err != nil {
 			return err
 		}
 		m.Upto = 0
 	}
-	t.tell(ctx, tasks, m)
+	t.runTasks(ctx, tasks, m)
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
@@ -246,22 +249,22 @@ func (t *dispatcher) do(ctx context.Context, tasks []*task, m *outlet.Move) erro
 	return t.move(ctx, m)
 }
 
-// tasks makes one task of all that a conversation had.
+// tasks merges the events of each conversation into one task.
 func (t *dispatcher) tasks(events []event) []*task {
 	var all []*task
 	of := map[wire.ConversationID]*task{}
 	for i := range events {
 		e := &events[i]
-		if l := t.late[e.id]; l != nil {
-			l.noteGrowth() // it is told with what it could not be told before
+		if l := t.retries[e.id]; l != nil {
+			l.noteGrowth() // the conversation's retry will deliver this entry too
 			continue
 		}
-		if e.offset <= t.reached[e.id].offset {
+		if e.offset <= t.delivered[e.id].offset {
 			continue
 		}
 		k := of[e.id]
 		if k == nil {
-			k = &task{id: e.id, after: max(e.before, t.reached[e.id].offset), pages: 1}
+			k = &task{id: e.id, after: max(e.before, t.delivered[e.id].offset), pages: 1}
 			of[e.id] = k
 			all = append(all, k)
 		}
@@ -270,16 +273,16 @@ func (t *dispatcher) tasks(events []event) []*task {
 	return all
 }
 
-// reach remembers how far a conversation was told, until the place is there.
-func (t *dispatcher) reach(k *task) {
-	t.reached[k.id] = reached{k.told, t.r.state.Record().Applied}
+// recordDelivered remembers a conversation's progress until the cursor passes it.
+func (t *dispatcher) recordDelivered(k *task) {
+	t.delivered[k.id] = deliveredOffset{k.delivered, t.r.state.Record().Applied}
 }
 
-// search tells what the conversations of the app have had since the time of the place. It
-// is for a replica that does not know it by heart.
+// search scans for the app's conversations that have grown since the cursor's time, and delivers their new entries. It
+// is the fallback when the backlog does not reach back to the cursor.
 func (t *dispatcher) search(ctx context.Context) error {
-	now, upto := t.r.follow(), t.place.Upto
-	for _, part := range t.place.Told(t.r.state.Slots()) {
+	now, upto := t.r.follow(), t.cursor.Upto
+	for _, part := range t.cursor.Told(t.r.state.Slots()) {
 		// Entries after a rewind have earlier times than a cursor from before it.
 		rewound := now.Jumps.To != 0 && (part.Time > now.Stamp || upto <= now.Jumps.Index)
 		if rewound && !mutant.On(mutant.CursorStaysAhead) { // a planted bug, see package mutant
@@ -298,18 +301,18 @@ func (t *dispatcher) searchIn(ctx context.Context, part outlet.Part) error {
 		found := 0
 		err := t.logs.Grown(t.key.app, last, part.Time, func(id wire.ConversationID, behind wire.Offset) bool {
 			last = id
-			if l := t.late[id]; l != nil {
+			if l := t.retries[id]; l != nil {
 				l.noteGrowth()
-			} else if isTold(id) && part.Slots.Contains(peopleevent.SlotOf(t.key.app, t.key.name, id)) {
-				tasks = append(tasks, &task{id: id, after: max(behind, t.reached[id].offset), pages: 1})
+			} else if isDeliverable(id) && part.Slots.Contains(peopleevent.SlotOf(t.key.app, t.key.name, id)) {
+				tasks = append(tasks, &task{id: id, after: max(behind, t.delivered[id].offset), pages: 1})
 			}
 			found++
-			return found < round
+			return found < roundSize
 		})
 		if err != nil || found == 0 {
 			return err
 		}
-		if err := t.do(ctx, tasks, &outlet.Move{}); err != nil {
+		if err := t.runAndSave(ctx, tasks, &outlet.Move{}); err != nil {
 			return err
 		}
 		for first := true; first || t.full(); first = false {
@@ -320,48 +323,48 @@ func (t *dispatcher) searchIn(ctx context.Context, part outlet.Part) error {
 			if err := t.retry(ctx, m); err != nil {
 				return err
 			}
-			if err := t.do(ctx, nil, m); err != nil {
+			if err := t.runAndSave(ctx, nil, m); err != nil {
 				return err
 			}
 		}
 	}
 }
 
-// caughtUp reports whether a move only advances the cursor, to the newest event. The Raft entry of the
-// next event then takes the move along.
+// caughtUp reports whether a move only advances the cursor to the newest event. Such a move can wait, and share the
+// Raft entry of the next event.
 func (t *dispatcher) caughtUp(m *outlet.Move) bool {
 	b := t.r.backlog(t.key.source())
-	if b == nil || m.Upto == 0 || m.After == 0 || len(t.late)+len(m.Late)+len(m.Told)+len(m.Letters)+len(m.Arrived) > 0 {
+	if b == nil || m.Upto == 0 || m.After == 0 || len(t.retries)+len(m.Late)+len(m.Told)+len(m.Letters)+len(m.Arrived) > 0 {
 		return false
 	}
 	events, known := b.after(m.Upto, 1, t.r.state.Reloads())
 	return known && len(events) == 0
 }
 
-// move notes what was told. It is tried until it is clear whether it was noted: what was told
-// would be told again.
+// move proposes a change of the sink's cursor, retry queue and dead letters. It retries until the outcome is known,
+// because giving up would deliver the same events again.
 func (t *dispatcher) move(ctx context.Context, m *outlet.Move) error {
-	m.Shard, m.Name, m.After = t.r.state.Slots().First, t.key.name, t.place.Moves
+	m.Shard, m.Name, m.After = t.r.state.Slots().First, t.key.name, t.cursor.Moves
 	propose := t.propose
-	// A crash repeats what the cursor does not cover yet. Push sinks, which sift, would show that to
-	// users, and they save few cursors anyway.
-	if _, sifts := t.outlet.(eventsink.Filter); !sifts && t.r.opts.Background != nil && t.caughtUp(m) {
+	// After a crash, the events beyond the stored cursor are delivered again. Users would see such duplicates from a
+	// push sink, so a filtering sink saves its cursor at once. It saves few cursors anyway.
+	if _, filters := t.sink.(eventsink.Filter); !filters && t.r.opts.Background != nil && t.caughtUp(m) {
 		propose = t.r.opts.Background
 	}
 	for unclear := false; ; unclear = true {
 		err := propose(ctx, t.key.app, m)
-		place, failed := t.r.state.Outlets.Place(t.key.app, t.key.name)
+		cursor, failed := t.r.state.Outlets.Place(t.key.app, t.key.name)
 		if failed != nil {
 			return failed
 		}
 		refused, _ := errors.AsType[*kernel.RefusedError](err)
-		ours := refused != nil && refused.Refusal == kernel.Conflict && unclear && place.Moves == m.After+1 && place.Upto >= m.Upto
+		ours := refused != nil && refused.Refusal == kernel.Conflict && unclear && cursor.Moves == m.After+1 && cursor.Upto >= m.Upto
 		if err == nil || ours {
-			t.stand(place)
-			maps.DeleteFunc(t.reached, func(_ wire.ConversationID, r reached) bool { return r.index <= place.Upto })
+			t.setCursor(cursor)
+			maps.DeleteFunc(t.delivered, func(_ wire.ConversationID, r deliveredOffset) bool { return r.index <= cursor.Upto })
 			return nil
 		}
-		if refused != nil && refused.Refusal != kernel.Backlogged || clock.Sleep(ctx, pause/4) != nil {
+		if refused != nil && refused.Refusal != kernel.Backlogged || clock.Sleep(ctx, errorDelay/4) != nil {
 			return fmt.Errorf("save the delivery cursor: %w", err)
 		}
 	}

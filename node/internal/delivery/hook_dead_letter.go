@@ -9,10 +9,10 @@ import (
 	"github.com/quorate/quorate/shard/document"
 )
 
-// An event becomes a dead letter when it was refused maxRefusals times, or fails at the age of maxAge.
+// An event becomes a dead letter after maxRefusals refusals, or when it fails and is at least maxAge old.
 const maxRefusals, maxAge = 5, 24 * time.Hour
 
-// failed counts a failure of an event, and reports whether it has become a dead letter by that.
+// failed counts a failed delivery, and reports whether it turned the event into a dead letter.
 func (c *hookCaller) failed(ctx context.Context, o *object, e *document.Event, cause error) bool {
 	c.opts.Counts.Failed.Add(1)
 	if o.head != e.Number {

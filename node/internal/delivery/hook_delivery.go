@@ -15,9 +15,10 @@ import (
 const (
 	// pageBytes is how much of an object's events is read at a time, plus one event.
 	pageBytes = 256 << 10
-	// turn is how long an object's events are delivered before they are acknowledged and others go first.
-	turn = time.Second
-	// maxHookReason bounds the reason of a failure.
+	// timeSlice is how long one object's events are delivered before they are acknowledged and other objects get their
+	// turn.
+	timeSlice = time.Second
+	// maxHookReason is the maximum length of a failure reason, in bytes.
 	maxHookReason = 200
 )
 
@@ -28,13 +29,13 @@ type hookCaller struct {
 	opts hookOptions
 }
 
-// hookResult is what has come of an object's turn.
+// hookResult is the outcome of one call of [hookCaller.deliver].
 type hookResult struct {
-	more        bool // it may have further events
-	retry       bool // after a backoff
-	reached     bool // the app's server has answered
+	more        bool // the object may have more events
+	retry       bool // retry after a backoff
+	reached     bool // the app's server responded
 	unreachable bool
-	reason      string // why its event has failed and is retried
+	reason      string // why the event that will be retried failed
 }
 
 // deliver delivers the oldest events of an object, and acknowledges them.
@@ -47,7 +48,7 @@ func (c *hookCaller) deliver(ctx context.Context, o *object) hookResult {
 		_ = c.settle(ctx, o, &document.Settle{Outcome: document.Delivered}, events)
 	}
 	delivered := 0
-	for began := time.Now(); err == nil && delivered < len(events) && time.Since(began) < turn; {
+	for began := time.Now(); err == nil && delivered < len(events) && time.Since(began) < timeSlice; {
 		if err = c.opts.Deliver(ctx, c.app, events[delivered]); err == nil {
 			c.opts.Counts.Delivered.Add(1)
 			delivered++

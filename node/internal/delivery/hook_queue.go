@@ -18,19 +18,19 @@ type hookRows interface {
 	Events(key document.Key, mostBytes int) ([]*document.Event, error)
 }
 
-// hookOptions are what a [HookQueue] needs.
+// hookOptions configure a [HookQueue].
 type hookOptions struct {
-	// Deliver calls an event's hook. A [eventsink.ErrRefused] says that the fault lies with this event;
-	// any other error, that the app's server is unreachable.
+	// Deliver calls an event's hook. [eventsink.ErrRefused] means that the server rejected this event. Any other error
+	// means that the app's server is unreachable.
 	Deliver func(ctx context.Context, app wire.AppID, e *document.Event) error
-	// SettleHookEvents proposes a command to the shard.
+	// Settle proposes the outcome of events to the shard.
 	Settle func(ctx context.Context, app wire.AppID, c *document.Settle) error
 	Millis func() int64 // the wall clock
 	Logger *slog.Logger
 	Counts *HookCounts
 }
 
-// HookCounts are a node's metrics of deliveries.
+// HookCounts are a node's metrics of hook deliveries.
 type HookCounts struct {
 	Delivered, Failed, Letters atomic.Uint64
 	Waiting                    atomic.Int64 // objects with events, in the shards that the node leads
@@ -61,15 +61,15 @@ type HookQueue struct {
 	running     sync.WaitGroup
 }
 
-// newHookQueue returns the delivery of a shard's replica, which does nothing before [HookQueue.Begin].
+// newHookQueue returns the hook queue of one replica. It delivers nothing before [HookQueue.Begin].
 func newHookQueue(rows hookRows, opts hookOptions) *HookQueue {
 	return &HookQueue{rows: rows, opts: opts, dispatchers: map[wire.AppID]*hookDispatcher{}}
 }
 
-// Want sets the apps that have a server. The events of others stay where they are.
+// Want sets the apps that have a server. The events of other apps stay queued.
 func (r *HookQueue) Want(apps []wire.AppID) { r.change(func() { r.apps = apps }) }
 
-// Lead says whether the replica leads, and is ready.
+// Lead sets whether the replica is the leader and is ready.
 func (r *HookQueue) Lead(leads bool) { r.change(func() { r.leads = leads }) }
 
 // Begin allows deliveries.
@@ -81,7 +81,7 @@ func (r *HookQueue) Close() {
 	r.running.Wait()
 }
 
-// change applies a change, and has one dispatcher run for each app that needs one.
+// change calls apply under the lock, and then starts and stops dispatchers so that each app that needs one has one.
 func (r *HookQueue) change(apply func()) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -106,7 +106,7 @@ func (r *HookQueue) change(apply func()) {
 	}
 }
 
-// Reason returns why an app's events wait. It is empty if this replica knows of no failure.
+// Reason returns why an app's events are waiting. It is empty if this replica has seen no failure.
 func (r *HookQueue) Reason(app wire.AppID) string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -119,7 +119,7 @@ func (r *HookQueue) Reason(app wire.AppID) string {
 	return ""
 }
 
-// Applied takes note of the events that an entry has queued.
+// Applied schedules the events that a Raft entry has queued.
 func (r *HookQueue) Applied(a *state.Applied) {
 	if len(a.Events)+len(a.Hurried) == 0 {
 		return

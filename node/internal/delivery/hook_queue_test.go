@@ -23,8 +23,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// stage is a shard that leads, and an app's server that a function plays.
-type stage struct {
+// hookFixture is a leading shard, with a handler function that stands in for the app's server.
+type hookFixture struct {
 	*HookQueue
 
 	t      *testing.T
@@ -33,15 +33,15 @@ type stage struct {
 	applying sync.Mutex
 	state    *statetest.State
 
-	mu    sync.Mutex
-	play  func(ctx context.Context, id, n string) error
-	calls int
-	got   map[string]string // the values of n that were delivered, by object
+	mu      sync.Mutex
+	handler func(ctx context.Context, id, n string) error
+	calls   int
+	got     map[string]string // the values of n that were delivered, by object
 }
 
-func newStage(t *testing.T) *stage {
+func newHookFixture(t *testing.T) *hookFixture {
 	t.Helper()
-	s := &stage{t: t, got: map[string]string{}}
+	s := &hookFixture{t: t, got: map[string]string{}}
 	s.state = statetest.Open(t, state.Options{Applied: func(a state.Applied) { s.Applied(&a) }})
 	s.HookQueue = newHookQueue(s.state.Documents, hookOptions{
 		Deliver: s.deliver, Millis: func() int64 { return time.Now().UnixMilli() }, Logger: slog.New(slog.DiscardHandler), Counts: &s.counts,
@@ -59,7 +59,7 @@ func newStage(t *testing.T) *stage {
 	return s
 }
 
-func (s *stage) do(c kernel.Command) {
+func (s *hookFixture) do(c kernel.Command) {
 	s.applying.Lock()
 	defer s.applying.Unlock()
 	if r, err := s.state.Do(time.Now().UnixMilli(), kernel.Header{App: "app"}, c); err != nil || r.Refusal != kernel.None {
@@ -68,9 +68,9 @@ func (s *stage) do(c kernel.Command) {
 }
 
 // write counts an object up, so many times.
-func (s *stage) write(id string, times int) { s.writeIn("Tea", id, times) }
+func (s *hookFixture) write(id string, times int) { s.writeIn("Tea", id, times) }
 
-func (s *stage) writeIn(class, id string, times int) {
+func (s *hookFixture) writeIn(class, id string, times int) {
 	for range times {
 		s.do(&document.Notify{Notice: document.Notice{Hook: "afterUpdate"}, Write: &document.Save{
 			Class: class, ID: id, Mode: document.Upsert, Changes: []document.Change{{Path: "n", Op: jsonop.Increment, Value: []byte("1")}},
@@ -78,15 +78,15 @@ func (s *stage) writeIn(class, id string, times int) {
 	}
 }
 
-func (s *stage) plays(play func(ctx context.Context, id, n string) error) {
+func (s *hookFixture) setHandler(play func(ctx context.Context, id, n string) error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.play = play
+	s.handler = play
 }
 
-func (s *stage) deliver(ctx context.Context, _ wire.AppID, e *document.Event) (err error) {
+func (s *hookFixture) deliver(ctx context.Context, _ wire.AppID, e *document.Event) (err error) {
 	s.mu.Lock()
-	play, id, n := s.play, e.Object.ID, string(e.Object.Column("n"))
+	play, id, n := s.handler, e.Object.ID, string(e.Object.Column("n"))
 	s.calls++
 	s.mu.Unlock()
 	if play != nil {
@@ -101,7 +101,7 @@ func (s *stage) deliver(ctx context.Context, _ wire.AppID, e *document.Event) (e
 }
 
 // after lets time pass, and compares what an object's hook has got by then.
-func (s *stage) after(d time.Duration, id, want string) (calls int) {
+func (s *hookFixture) after(d time.Duration, id, want string) (calls int) {
 	s.t.Helper()
 	time.Sleep(d)
 	s.mu.Lock()
@@ -112,7 +112,7 @@ func (s *stage) after(d time.Duration, id, want string) (calls int) {
 	return s.calls
 }
 
-func (s *stage) letters() (all []*document.Event) {
+func (s *hookFixture) letters() (all []*document.Event) {
 	_ = s.state.Documents.Letters("app", nil, func(_ []byte, e *document.Event) bool { all = append(all, e); return true })
 	return all
 }
@@ -121,8 +121,8 @@ var errDown = errors.New("connection refused")
 
 func TestRefusedEventBecomesALetter(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		s := newStage(t)
-		s.plays(func(_ context.Context, id, n string) error {
+		s := newHookFixture(t)
+		s.setHandler(func(_ context.Context, id, n string) error {
 			if id == "bad" && n == "2" {
 				return fmt.Errorf("%w: too large", eventsink.ErrRefused)
 			}
@@ -137,7 +137,7 @@ func TestRefusedEventBecomesALetter(t *testing.T) {
 		if len(letters) != 1 || letters[0].Tries != maxRefusals || letters[0].Reason != "refused: too large" {
 			t.Fatalf("%+v", letters)
 		}
-		s.plays(nil)
+		s.setHandler(nil)
 		s.do(&document.Settle{Class: "Tea", ID: "bad", Outcome: document.Requeued, Numbers: []uint64{letters[0].Number}})
 		s.after(time.Millisecond, "bad", "1 3 2")
 		if waiting := s.counts.Waiting.Load(); waiting != 0 || len(s.letters()) != 0 {
@@ -148,15 +148,15 @@ func TestRefusedEventBecomesALetter(t *testing.T) {
 
 func TestOutageIsProbed(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		s := newStage(t)
-		s.plays(func(context.Context, string, string) error { return errDown })
+		s := newHookFixture(t)
+		s.setHandler(func(context.Context, string, string) error { return errDown })
 		for i := range 200 {
 			s.write(strconv.Itoa(i), 2)
 		}
 		if calls := s.after(time.Hour, "0", ""); calls > 2*maxHookCalls+int(time.Hour/maxBackoff)+10 {
 			t.Errorf("%d calls in an hour without a server", calls)
 		}
-		s.plays(nil)
+		s.setHandler(nil)
 		s.do(&document.Settle{Class: "Tea", ID: "0", Outcome: document.Hurried})
 		for i := range 200 {
 			s.after(time.Millisecond, strconv.Itoa(i), "1 2")
@@ -167,8 +167,8 @@ func TestOutageIsProbed(t *testing.T) {
 // TestOneObjectFails has an event that ends the server's connection, and one that it never answers.
 func TestOneObjectFails(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		s := newStage(t)
-		s.plays(func(ctx context.Context, id, n string) error {
+		s := newHookFixture(t)
+		s.setHandler(func(ctx context.Context, id, n string) error {
 			switch id + n {
 			case "slow1":
 				return errors.Join(clock.Sleep(ctx, 20*time.Second), eventsink.ErrRefused)
@@ -197,8 +197,8 @@ func TestOneObjectFails(t *testing.T) {
 func TestOneClassDelaysNoOther(t *testing.T) {
 	for _, takes := range []time.Duration{0, 20 * time.Second} {
 		virtual.Test(t, func(t *testing.T) {
-			s := newStage(t)
-			s.plays(func(ctx context.Context, id, _ string) error {
+			s := newHookFixture(t)
+			s.setHandler(func(ctx context.Context, id, _ string) error {
 				if id == "good" {
 					return nil
 				}
@@ -218,11 +218,11 @@ func TestOneClassDelaysNoOther(t *testing.T) {
 
 func TestNewLeaderRepeats(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		s := newStage(t)
+		s := newHookFixture(t)
 		s.Lead(false)
 		s.write("a", 3)
 		s.after(time.Minute, "a", "")
-		s.plays(func(ctx context.Context, _, _ string) error { return clock.Sleep(ctx, 100*time.Millisecond) })
+		s.setHandler(func(ctx context.Context, _, _ string) error { return clock.Sleep(ctx, 100*time.Millisecond) })
 		s.Lead(true)
 		s.after(150*time.Millisecond, "a", "1")
 		s.Lead(false)
@@ -232,13 +232,13 @@ func TestNewLeaderRepeats(t *testing.T) {
 	})
 }
 
-// endless has more objects with one event each than a dispatcher tracks.
-type endless struct {
+// fakeHookRows has more objects with one event each than a dispatcher tracks.
+type fakeHookRows struct {
 	mu      sync.Mutex
 	waiting []bool
 }
 
-func (r *endless) Queues(app wire.AppID, f func(document.Key) bool) error {
+func (r *fakeHookRows) Queues(app wire.AppID, f func(document.Key) bool) error {
 	r.mu.Lock()
 	waiting := slices.Clone(r.waiting)
 	r.mu.Unlock()
@@ -248,7 +248,7 @@ func (r *endless) Queues(app wire.AppID, f func(document.Key) bool) error {
 	return nil
 }
 
-func (r *endless) Events(key document.Key, _ int) ([]*document.Event, error) {
+func (r *fakeHookRows) Events(key document.Key, _ int) ([]*document.Event, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if i, _ := strconv.Atoi(key.ID); r.waiting[i] {
@@ -259,7 +259,7 @@ func (r *endless) Events(key document.Key, _ int) ([]*document.Event, error) {
 
 func TestMoreObjectsThanAreTracked(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		rows, counts := &endless{waiting: slices.Repeat([]bool{true}, maxTracked+500)}, &HookCounts{}
+		rows, counts := &fakeHookRows{waiting: slices.Repeat([]bool{true}, maxTracked+500)}, &HookCounts{}
 		r := newHookQueue(rows, hookOptions{
 			Counts: counts,
 			Deliver: func(context.Context, wire.AppID, *document.Event) error {

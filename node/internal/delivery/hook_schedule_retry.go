@@ -12,33 +12,33 @@ import (
 )
 
 const (
-	// maxHookCalls is for how many objects of a class a shard delivers at the same time.
+	// maxHookCalls is the most objects of one class whose events a shard delivers concurrently.
 	maxHookCalls = 16
-	// maxTracked is how many objects of a class a dispatcher keeps in memory, at about 300 bytes each. It
-	// finds further ones in the rows when half of these are done.
+	// maxTracked is the most objects of one class that a dispatcher keeps in memory, at about 300 bytes each. When half
+	// of them are done, it scans the store for more.
 	maxTracked = 20_000
-	// outageAfter is how many events fail in a row before the server is taken to be down.
+	// outageAfter is the number of consecutive failed events after which the server is considered down.
 	outageAfter = 4
 	// A retry comes after firstBackoff, and each further one after twice as long, up to maxBackoff.
 	firstBackoff, maxBackoff = 500 * time.Millisecond, 30 * time.Second
 )
 
-// object is one with events that wait.
+// object is a stored object that has undelivered events.
 type object struct {
 	key document.Key
 
 	// Guarded by the dispatcher's lock.
 	due   time.Time
-	order uint64 // among those that are due at the same time
-	grown bool   // it has got an event since its delivery began
+	order uint64 // breaks ties between objects that are due at the same time
+	grown bool   // an event was queued after the current delivery began
 
-	// Of the goroutine that delivers.
-	head     uint64 // the number of the event that has failed last
-	tries    uint32 // how often it has
-	refusals int    // how often that was its own fault
+	// Owned by the goroutine that delivers the object's events.
+	head     uint64 // the number of the event that failed last
+	tries    uint32 // failed attempts of that event
+	refusals int    // how many of those attempts were refusals
 }
 
-// schedule is a heap of the objects that are not being delivered, by when they are due.
+// schedule is a heap of the objects that are not being delivered, ordered by due time.
 type schedule []*object
 
 func (s *schedule) Len() int      { return len(*s) }
@@ -57,14 +57,14 @@ func (s *schedule) Pop() any {
 	return o
 }
 
-// lane is the objects of one class. Each class has its own hooks, so each has its own limits and backoff.
+// lane holds the objects of one class. Each class has its own hooks, so each has its own limits and backoff.
 type lane struct {
 	schedule  schedule
 	tracked   int
 	active    int
-	untracked bool      // the rows may have objects that are not tracked
-	outages   int       // events and probes that have failed since a hook has last answered
-	paused    time.Time // until when no probe is sent
+	untracked bool      // the store may have objects with events that are not tracked
+	outages   int       // failed events and probes since a hook last responded
+	paused    time.Time // no probe is sent before this time
 }
 
 // wait returns how long it is until the next delivery may begin.
@@ -86,9 +86,9 @@ type hookDispatcher struct {
 	tracked   map[document.Key]*object
 	lanes     map[string]*lane // by class; only classes with after-hooks have events
 	order     uint64
-	unscanned bool    // the rows have not been read yet, or that has failed
-	failing   *object // the one whose event has failed last
-	reason    string  // why; empty once that event is settled
+	unscanned bool    // the store has not been scanned yet, or the scan failed
+	failing   *object // the object whose event failed last
+	reason    string  // why it failed; empty once that event is settled
 }
 
 func newHookDispatcher(app wire.AppID, rows hookRows, opts hookOptions, stop context.CancelFunc) *hookDispatcher {
@@ -105,7 +105,7 @@ func (d *hookDispatcher) signal() {
 	}
 }
 
-// queued takes note that an object has an event.
+// queued records that an object has a new event.
 func (d *hookDispatcher) queued(key document.Key) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -149,7 +149,7 @@ func (d *hookDispatcher) hurry() {
 	d.signal()
 }
 
-// run works until the context ends.
+// run delivers events until ctx is done.
 func (d *hookDispatcher) run(ctx context.Context) {
 	var deliveries sync.WaitGroup
 	timer := time.NewTimer(maxBackoff)
@@ -174,7 +174,7 @@ func (d *hookDispatcher) run(ctx context.Context) {
 	d.opts.Counts.Waiting.Add(-int64(len(d.tracked)))
 }
 
-// scan looks in the rows for objects that are not tracked, if there may be any and there is room.
+// scan searches the store for untracked objects, if there may be any and their lane has capacity.
 func (d *hookDispatcher) scan(ctx context.Context) {
 	d.mu.Lock()
 	wanted := d.unscanned
@@ -200,8 +200,8 @@ func (d *hookDispatcher) scan(ctx context.Context) {
 	}
 }
 
-// next returns an object whose delivery is to begin and whether that probes a server that was
-// unreachable, or else how long to wait for one.
+// next returns an object that is due, and whether its delivery probes an unreachable server. If no object is due, it
+// returns nil and the time to wait.
 func (d *hookDispatcher) next() (_ *object, probe bool, wait time.Duration) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -217,7 +217,7 @@ func (d *hookDispatcher) next() (_ *object, probe bool, wait time.Duration) {
 	return nil, false, wait
 }
 
-// done takes the result of a delivery.
+// done records the result of a delivery, and reschedules or forgets the object.
 func (d *hookDispatcher) done(o *object, probe bool, r hookResult) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -231,7 +231,7 @@ func (d *hookDispatcher) done(o *object, probe bool, r hookResult) {
 	case r.reached:
 		l.outages, l.paused = 0, time.Time{}
 	case r.unreachable && (probe || l.outages < outageAfter) && (o.tries == 1 || l.outages >= outageAfter):
-		// Only an event's first failure counts towards an outage: one event may make the server fail for ever.
+		// Only an event's first failure counts towards an outage, because a single bad event may fail on every attempt.
 		if l.outages++; l.outages >= outageAfter {
 			l.paused = time.Now().Add(retryDelay(l.outages - outageAfter + 1))
 		}
@@ -248,14 +248,14 @@ func (d *hookDispatcher) done(o *object, probe bool, r hookResult) {
 	}
 }
 
-// lastFailure returns why the event that has failed last still waits.
+// lastFailure returns the reason of the latest failure, or "" once that event is settled.
 func (d *hookDispatcher) lastFailure() string {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.reason
 }
 
-// retryDelay is the time to wait after so many failures.
+// retryDelay returns the backoff after the given number of failures.
 func retryDelay(failures int) time.Duration {
 	return backoff.Policy{First: firstBackoff, Max: maxBackoff}.Delay(failures - 1)
 }

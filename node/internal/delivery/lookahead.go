@@ -10,23 +10,24 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// maxAhead is how many of a conversation's newest entries a [eventsink.LookAheader] gets. It saw the older
-// ones when they were new.
-const maxAhead = latePages * page
+// maxAhead is how many of a conversation's newest entries an [eventsink.LookAheader] gets. It has seen the older ones
+// in earlier attempts.
+const maxAhead = retryPages * pageSize
 
-// lookAhead shows a sink the entries behind the one at which a task has failed, if the sink wants them.
+// lookAhead passes the entries after a task's failed entry to the sink, if it is an [eventsink.LookAheader].
 func (t *dispatcher) lookAhead(ctx context.Context, k *task) {
-	sink, ok := t.outlet.(eventsink.LookAheader)
+	sink, ok := t.sink.(eventsink.LookAheader)
 	if !ok || k.next == 0 || k.letter != nil || ctx.Err() != nil {
 		return
 	}
 	defer t.recoverSink(new(error)) // the task has failed already
-	delay, wantsNew := sink.LookAhead(ctx, k.id, k.next, t.entriesBehind(k))
+	delay, wantsNew := sink.LookAhead(ctx, k.id, k.next, t.laterEntries(k))
 	k.retryBy, k.wantsNew = time.Now().Add(delay), wantsNew
 }
 
-// entriesBehind reads those entries. It ends at an error, which their regular delivery will report.
-func (t *dispatcher) entriesBehind(k *task) iter.Seq[*state.Entry] {
+// laterEntries iterates over the newest entries after a task's failed entry. It stops silently at a read error, which
+// the regular delivery of those entries will report.
+func (t *dispatcher) laterEntries(k *task) iter.Seq[*state.Entry] {
 	return func(yield func(*state.Entry) bool) {
 		log := state.LogKey{App: t.key.app, Conversation: k.id}
 		end, err := t.r.state.Last(log)
@@ -34,7 +35,7 @@ func (t *dispatcher) entriesBehind(k *task) iter.Seq[*state.Entry] {
 			return
 		}
 		for after := max(k.next, end.Last-min(end.Last, maxAhead)); after < end.Last; {
-			p, err := t.r.state.ReadLog(state.LogQuery{Log: log, After: after, Limit: page, Onward: true})
+			p, err := t.r.state.ReadLog(state.LogQuery{Log: log, After: after, Limit: pageSize, Onward: true})
 			if err != nil || p.Upto <= after {
 				return
 			}
@@ -48,23 +49,24 @@ func (t *dispatcher) entriesBehind(k *task) iter.Seq[*state.Entry] {
 	}
 }
 
-// noteGrowth records that a late conversation has new entries. A [eventsink.LookAheader] may want them at once.
-func (l *late) noteGrowth() {
+// noteGrowth records that a conversation in the retry queue has new entries. An [eventsink.LookAheader] may want them
+// at once.
+func (l *retryState) noteGrowth() {
 	l.more = true
 	if l.wantsNew {
 		l.next = time.Time{}
 	}
 }
 
-// nextAttempt returns when a task that has failed is repeated, given the end of its backoff.
+// nextAttempt returns when to retry a failed task, given the end of its backoff.
 func (k *task) nextAttempt(backoffEnd time.Time) time.Time {
 	if errors.Is(k.err, eventsink.ErrPending) {
-		backoffEnd = time.Now().Add(firstWait)
+		backoffEnd = time.Now().Add(firstRetryDelay)
 	}
 	switch {
 	case k.retryBy.IsZero():
 		return backoffEnd
-	case k.wantsNew && k.late != nil && k.late.more:
+	case k.wantsNew && k.retry != nil && k.retry.more:
 		return time.Now()
 	case k.retryBy.Before(backoffEnd):
 		return k.retryBy

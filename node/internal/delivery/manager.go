@@ -102,7 +102,7 @@ func (m *Manager) saveCursor(ctx context.Context, app wire.AppID, c kernel.Comma
 	return err
 }
 
-// SettleHookEvents proposes the outcome of some events of an object, and returns how many it affected.
+// SettleHookEvents proposes the outcome of some events of an object, and returns how many events it affected.
 func SettleHookEvents(ctx context.Context, router *route.Router, app wire.AppID, c *document.Settle) (int, error) {
 	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()
@@ -126,8 +126,8 @@ func (m *Manager) update() {
 	}
 }
 
-// latest is current after catching up with the meta group, so it reflects every change of settings
-// that was committed before the call.
+// latest catches up with the meta group and then calls current. Its result reflects every change of settings that was
+// committed before the call.
 func (m *Manager) latest(ctx context.Context) (map[wire.AppID][]eventsink.Sink, error) {
 	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()
@@ -137,8 +137,8 @@ func (m *Manager) latest(ctx context.Context) (map[wire.AppID][]eventsink.Sink, 
 	return m.current(), nil
 }
 
-// current returns the sinks of each app by the node's table. It returns nil until every node understands
-// the commands that store cursors.
+// current returns the sinks of each app according to the node's table. It returns nil until every node supports the
+// commands that store cursors.
 func (m *Manager) current() map[wire.AppID][]eventsink.Sink {
 	m.listing.Lock()
 	defer m.listing.Unlock()

@@ -6,25 +6,25 @@ import (
 	"github.com/quorate/quorate/shard/outlet"
 )
 
-// Counts is what the replicas of a node have told, together.
+// Counts are the delivery metrics of all replicas on a node.
 type Counts struct {
-	Told   atomic.Uint64 // entries that outlets took
-	Failed atomic.Uint64 // calls of outlets that did not take everything
+	Told   atomic.Uint64 // entries that sinks accepted
+	Failed atomic.Uint64 // sink calls that did not accept every entry
 }
 
-// stand takes the place as it is now.
-func (t *dispatcher) stand(p outlet.Place) {
-	t.place = p
-	t.behind.Store(&p)
+// setCursor updates the cached cursor, and its copy for metrics.
+func (t *dispatcher) setCursor(p outlet.Place) {
+	t.cursor = p
+	t.sharedCursor.Store(&p)
 }
 
-// Behind returns how many conversations are late, and how many letters there are, of all
-// apps; none, if the replica does not lead.
+// Behind returns the number of conversations in retry queues and the number of dead letters, summed over all apps. Both
+// are zero if the replica does not lead.
 func (r *Conversations) Behind() (late, letters int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, t := range r.dispatchers {
-		if p := t.behind.Load(); p != nil {
+		if p := t.sharedCursor.Load(); p != nil {
 			late, letters = late+int(p.Late), letters+int(p.Letters)
 		}
 	}

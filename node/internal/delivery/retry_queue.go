@@ -11,49 +11,49 @@ import (
 )
 
 const (
-	// firstWait is how long a conversation waits after it could not be told for the first
-	// time; after each further time twice as long, up to longestWait.
-	firstWait   = time.Second
-	longestWait = 10 * time.Minute
-	// latePages is how many pages one that is late is told at a time.
-	latePages = 5
-	// maxReason is how much is noted of why something was not taken.
+	// firstRetryDelay is the backoff after a conversation's first failed delivery. It doubles after each further
+	// failure, up to maxRetryDelay.
+	firstRetryDelay = time.Second
+	maxRetryDelay   = 10 * time.Minute
+	// retryPages is the most pages that one retry delivers.
+	retryPages = 5
+	// maxReason is the maximum stored length of a failure reason, in bytes.
 	maxReason = 120
 )
 
-// late is a conversation that is behind, and when it is tried again.
-type late struct {
+// retryState is the state of one conversation in the retry queue.
+type retryState struct {
 	outlet.Late
 
 	next       time.Time
-	backoffEnd time.Time // only a sink that looks ahead is tried earlier, and those attempts do not count
-	refused    int       // how often the entry was refused that is next, since this replica leads
+	backoffEnd time.Time // only a sink that looks ahead is retried earlier, and those attempts do not count
+	refused    int       // refusals of the next entry since this replica became the leader
 
-	more     bool // it had something since it was tried again: it is looked at once more
+	more     bool // entries were appended after the last attempt began, so another attempt follows
 	wantsNew bool // new entries cause an attempt during the backoff
 
-	running bool // it is being told
-	hurried bool // meanwhile an operator wanted it tried at once
+	running bool // an attempt is running
+	hurried bool // an operator requested an immediate retry during that attempt
 }
 
-// waitAfter is how long something waits after so many tries.
-func waitAfter(tries uint32) time.Duration {
-	return backoff.Policy{First: firstWait, Max: longestWait}.Delay(int(tries) - 1)
+// backoffAfter returns the backoff after the given number of failed attempts.
+func backoffAfter(tries uint32) time.Duration {
+	return backoff.Policy{First: firstRetryDelay, Max: maxRetryDelay}.Delay(int(tries) - 1)
 }
 
-// waiting is the conversations that are late at an outlet.
-type waiting map[wire.ConversationID]*late
+// retryQueue holds the conversations whose delivery to one sink is behind the cursor.
+type retryQueue map[wire.ConversationID]*retryState
 
-func newWaiting(rows []outlet.Late) waiting {
-	w := waiting{}
+func newRetryQueue(rows []outlet.Late) retryQueue {
+	w := retryQueue{}
 	for _, l := range rows {
-		w[l.Conversation] = &late{Late: l} // a new leader tries all of them at once
+		w[l.Conversation] = &retryState{Late: l} // a new leader retries all of them at once
 	}
 	return w
 }
 
-// next returns when the first of those that may be told is due; false: there is none.
-func (w waiting) next(b *background) (first time.Time, some bool) {
+// next returns the earliest due time among the conversations that may start now. It returns false if there is none.
+func (w retryQueue) next(b *background) (first time.Time, some bool) {
 	for _, l := range w {
 		if b.admits(l) && (!some || l.next.Before(first)) {
 			first, some = l.next, true
@@ -63,11 +63,11 @@ func (w waiting) next(b *background) (first time.Time, some bool) {
 }
 
 // hurry ends the backoffs of some conversations, and those of the sink.
-func (t *dispatcher) hurry(these waiting) {
+func (t *dispatcher) hurry(these retryQueue) {
 	for _, l := range these {
 		l.next, l.backoffEnd, l.hurried = time.Time{}, time.Time{}, l.running
 	}
-	if o, ok := t.outlet.(eventsink.Pausing); ok {
+	if o, ok := t.sink.(eventsink.Pausing); ok {
 		o.Hurry()
 	}
 }
@@ -81,26 +81,26 @@ func (t *dispatcher) retry(ctx context.Context, m *outlet.Move) error {
 	for _, k := range t.done {
 		t.settle(k, m)
 		settledLetter = settledLetter || k.letter != nil
-		if l := t.late[k.id]; l != nil && k.late != nil && k.late.hurried {
-			t.hurry(waiting{k.id: l})
+		if l := t.retries[k.id]; l != nil && k.retry != nil && k.retry.hurried {
+			t.hurry(retryQueue{k.id: l})
 		}
 	}
 	t.done = nil
-	if t.hurried.Swap(false) {
-		t.hurry(t.late)
+	if t.retryNow.Swap(false) {
+		t.hurry(t.retries)
 	}
 	now := time.Now()
-	for _, l := range t.late {
+	for _, l := range t.retries {
 		if t.background.admits(l) && !l.next.After(now) {
 			l.more, l.running = false, true
-			t.startRetry(ctx, &task{id: l.Conversation, after: l.After, pages: latePages, late: l})
+			t.startRetry(ctx, &task{id: l.Conversation, after: l.After, pages: retryPages, retry: l})
 		}
 	}
 	if settledLetter {
-		t.wake() // the letters are read again when the move is applied
+		t.wake() // reread the dead letters only after the move is applied
 		return nil
 	}
-	letters, err := t.letters()
+	letters, err := t.redeliveries()
 	for _, k := range letters {
 		t.startRetry(ctx, k)
 	}
@@ -108,11 +108,11 @@ func (t *dispatcher) retry(ctx context.Context, m *outlet.Move) error {
 }
 
 func (t *dispatcher) startRetry(ctx context.Context, k *task) {
-	*t.background.of(k)++
+	*t.background.counter(k)++
 	t.start(ctx, k)
 }
 
-// settle takes what came of a task, and adds to a move what is to be noted of it.
+// settle adds the outcome of a finished task to a move.
 func (t *dispatcher) settle(k *task, m *outlet.Move) {
 	switch {
 	case k.letter != nil:
@@ -124,19 +124,20 @@ func (t *dispatcher) settle(k *task, m *outlet.Move) {
 	}
 }
 
-// proceed goes on behind what a task has told.
+// proceed records a task's progress. The conversation is in the retry queue afterwards only if it has more entries to
+// deliver.
 func (t *dispatcher) proceed(k *task, m *outlet.Move) {
-	if k.told < k.upto || k.late != nil && k.late.more { // the rest waits for its turn
-		l := &late{Late: outlet.Late{Conversation: k.id, After: k.told}}
-		t.late[k.id] = l
+	if k.delivered < k.upto || k.retry != nil && k.retry.more { // the remaining entries wait in the retry queue
+		l := &retryState{Late: outlet.Late{Conversation: k.id, After: k.delivered}}
+		t.retries[k.id] = l
 		m.Late = append(m.Late, l.Late)
 		return
 	}
-	if k.late != nil {
-		delete(t.late, k.id)
+	if k.retry != nil {
+		delete(t.retries, k.id)
 		m.Told = append(m.Told, k.id)
 	}
-	t.reach(k)
+	t.recordDelivered(k)
 }
 
 func reason(err error) string {

@@ -16,14 +16,14 @@ import (
 // TestRefusedAfterAnOutage: an entry that could not be told for long, and is refused then,
 // becomes a letter soon, while leaders change.
 func TestRefusedAfterAnOutage(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a")
 		w.want("a", created)
-		w.takes(func(wire.ConversationID, *state.Entry) error { return errors.New("connection refused") })
+		w.respondWith(func(wire.ConversationID, *state.Entry) error { return errors.New("connection refused") })
 		w.send("a", "bad")
 		w.send("a", "good")
 		time.Sleep(time.Hour) // of the bubble's clock
-		w.takes(func(_ wire.ConversationID, e *state.Entry) error {
+		w.respondWith(func(_ wire.ConversationID, e *state.Entry) error {
 			if string(e.Message.Body) == "bad" {
 				return fmt.Errorf("%w with status 422", eventsink.ErrRefused)
 			}
@@ -51,11 +51,11 @@ func TestRefusedAfterAnOutage(t *testing.T) {
 // TestHurried: what waits is tried at once when an operator says so, also if it is just being
 // tried in vain.
 func TestHurried(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a")
 		w.want("a", created)
 		down := errors.New("connection refused")
-		w.takes(func(wire.ConversationID, *state.Entry) error { return down })
+		w.respondWith(func(wire.ConversationID, *state.Entry) error { return down })
 		w.send("a", "1")
 		time.Sleep(time.Hour) // of the bubble's clock
 		hurry := func() {
@@ -65,19 +65,19 @@ func TestHurried(t *testing.T) {
 			}
 			synctest.Wait()
 		}
-		w.ear.mu.Lock()
+		w.fakeSink.mu.Lock()
 		w.delays = map[wire.ConversationID]time.Duration{"a": time.Second}
 		calls := w.calls
-		w.ear.mu.Unlock()
+		w.fakeSink.mu.Unlock()
 		hurry()
 		hurry()
 		time.Sleep(3 * time.Second) // of the bubble's clock
-		w.ear.mu.Lock()
+		w.fakeSink.mu.Lock()
 		if w.calls != calls+2 {
 			t.Errorf("it was tried %d times, want 2", w.calls-calls)
 		}
-		w.ear.mu.Unlock()
-		w.takes(nil)
+		w.fakeSink.mu.Unlock()
+		w.respondWith(nil)
 		hurry()
 		time.Sleep(2 * time.Second) // of the bubble's clock
 		w.want("a", created, "1")

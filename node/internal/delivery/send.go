@@ -15,31 +15,31 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// page is how many entries are told with one call.
-const page = 100
+// pageSize is the most entries that one call of a sink gets.
+const pageSize = 100
 
-// task is a part of a conversation's log that is to be told, and what came of it.
+// task is one attempt to deliver a range of a conversation's log, and its outcome.
 type task struct {
 	id    wire.ConversationID
 	after wire.Offset
-	upto  wire.Offset  // 0: whatever there is
-	pages int          // at most so many at a time: the rest waits for its turn
-	gone  *state.Entry // the conversation was destroyed by this one
+	upto  wire.Offset  // 0: up to the end of the log
+	pages int          // the most pages to deliver; the rest goes to the retry queue
+	gone  *state.Entry // the entry that destroyed the conversation, if any
 
-	late   *late          // it was late before
-	letter *outlet.Letter // it is one
+	retry  *retryState    // set if the conversation is in the retry queue
+	letter *outlet.Letter // set if the task redelivers a dead letter
 
-	began time.Time
-	told  wire.Offset // how far it came
-	next  wire.Offset // the entry that was not taken; 0: none was shown
-	err   error
+	began     time.Time
+	delivered wire.Offset // the offset up to which the log is delivered
+	next      wire.Offset // the first entry that the sink did not accept; 0: none
+	err       error
 
-	retryBy  time.Time // when a sink that has looked ahead wants the next attempt; zero: it has not
-	wantsNew bool      // that sink also wants one for each new entry
+	retryBy  time.Time // when a sink that looked ahead wants the next attempt; zero if it did not look ahead
+	wantsNew bool      // that sink also wants an attempt for each new entry
 }
 
-// tellLog tells a part of a conversation's log, or the first pages of it.
-func (t *dispatcher) tellLog(ctx context.Context, k *task) error {
+// deliverLog delivers a task's range of the log, up to the task's page limit.
+func (t *dispatcher) deliverLog(ctx context.Context, k *task) error {
 	log := state.LogKey{App: t.key.app, Conversation: k.id}
 	if k.upto == 0 {
 		p, err := t.logs.Last(log)
@@ -48,12 +48,12 @@ func (t *dispatcher) tellLog(ctx context.Context, k *task) error {
 		}
 		k.upto = p.Last
 	}
-	for ; k.told < k.upto && k.pages > 0; k.pages-- {
-		p, err := t.logs.ReadLog(state.LogQuery{Log: log, After: k.told, Limit: page, Onward: true})
+	for ; k.delivered < k.upto && k.pages > 0; k.pages-- {
+		p, err := t.logs.ReadLog(state.LogQuery{Log: log, After: k.delivered, Limit: pageSize, Onward: true})
 		if refused, ok := errors.AsType[*kernel.RefusedError](err); ok {
-			err = t.passOver(ctx, k, refused)
+			err = t.skipUnreadable(ctx, k, refused)
 		} else if err == nil {
-			err = t.tellPage(ctx, k, &p)
+			err = t.deliverPage(ctx, k, &p)
 		}
 		if err != nil {
 			return err
@@ -62,14 +62,14 @@ func (t *dispatcher) tellLog(ctx context.Context, k *task) error {
 	return ctx.Err()
 }
 
-func (t *dispatcher) tellPage(ctx context.Context, k *task, p *state.LogPage) error {
+func (t *dispatcher) deliverPage(ctx context.Context, k *task, p *state.LogPage) error {
 	entries := slices.DeleteFunc(p.Entries, func(e *state.Entry) bool {
 		return e.Offset > k.upto || isImported(e)
 	})
 	if len(entries) > 0 {
-		n, err := t.show(ctx, k.id, entries)
+		n, err := t.deliverEntries(ctx, k.id, entries)
 		if n > 0 {
-			k.told = entries[n-1].Offset
+			k.delivered = entries[n-1].Offset
 		}
 		if n < len(entries) {
 			k.next = entries[n].Offset
@@ -82,24 +82,24 @@ func (t *dispatcher) tellPage(ctx context.Context, k *task, p *state.LogPage) er
 	if p.Upto <= p.After {
 		return fmt.Errorf("bug: the log does not go on behind %d", p.After)
 	}
-	k.told = max(k.told, min(p.Upto, k.upto))
+	k.delivered = max(k.delivered, min(p.Upto, k.upto))
 	return nil
 }
 
-// isImported reports whether an entry is old history, which no sink gets.
+// isImported reports whether an entry is an imported message, which no sink gets.
 func isImported(e *state.Entry) bool { return e.Kind == state.EntryMessage && e.Message.Brought != 0 }
 
-// passOver is for a log that cannot be read from there: what is not kept any more is not
-// told.
-func (t *dispatcher) passOver(ctx context.Context, k *task, refused *kernel.RefusedError) error {
+// skipUnreadable handles a refused read of the log by skipping the entries that no longer exist. If the conversation
+// was destroyed, it delivers only the entry that destroyed it.
+func (t *dispatcher) skipUnreadable(ctx context.Context, k *task, refused *kernel.RefusedError) error {
 	switch refused.Refusal {
-	case kernel.StartOver: // it was trimmed meanwhile
+	case kernel.StartOver: // the log was trimmed in the meantime
 		p, err := t.r.state.Last(state.LogKey{App: t.key.app, Conversation: k.id})
 		if err != nil {
 			return err
 		}
-		if k.told < p.Floor && p.Floor < k.upto {
-			k.told = p.Floor
+		if k.delivered < p.Floor && p.Floor < k.upto {
+			k.delivered = p.Floor
 			return nil
 		}
 	case kernel.Gone, kernel.NotFound:
@@ -110,8 +110,8 @@ func (t *dispatcher) passOver(ctx context.Context, k *task, refused *kernel.Refu
 				return err
 			}
 		}
-		if end != nil && k.told < end.Offset && end.Offset <= k.upto {
-			if n, err := t.show(ctx, k.id, []*state.Entry{end}); n == 0 {
+		if end != nil && k.delivered < end.Offset && end.Offset <= k.upto {
+			if n, err := t.deliverEntries(ctx, k.id, []*state.Entry{end}); n == 0 {
 				k.next = end.Offset
 				return fmt.Errorf("it was destroyed: %w", err)
 			}
@@ -119,13 +119,13 @@ func (t *dispatcher) passOver(ctx context.Context, k *task, refused *kernel.Refu
 	default:
 		return refused
 	}
-	k.told = k.upto
+	k.delivered = k.upto
 	return nil
 }
 
-// show tells entries, and counts them.
-func (t *dispatcher) show(ctx context.Context, id wire.ConversationID, entries []*state.Entry) (int, error) {
-	n, err := t.ask(ctx, id, entries)
+// deliverEntries passes entries to the sink and updates the metrics. It returns how many the sink accepted.
+func (t *dispatcher) deliverEntries(ctx context.Context, id wire.ConversationID, entries []*state.Entry) (int, error) {
+	n, err := t.callSink(ctx, id, entries)
 	t.r.opts.Counts.Told.Add(uint64(n))
 	if n < len(entries) && ctx.Err() == nil && !errors.Is(err, eventsink.ErrPending) {
 		t.r.opts.Counts.Failed.Add(1)
@@ -133,8 +133,8 @@ func (t *dispatcher) show(ctx context.Context, id wire.ConversationID, entries [
 	return n, err
 }
 
-// recoverSink is deferred around a call of the sink, and turns its panic into an error. A panic would
-// end the node, and the next one that leads: what users write must not do that.
+// recoverSink is deferred around a call of the sink, and turns its panic into an error. Otherwise a user's message that
+// triggers a panic would crash this node, and then each new leader.
 func (t *dispatcher) recoverSink(err *error) {
 	if fault := recover(); fault != nil {
 		t.r.opts.Logger.Error("an outlet has failed", "app", t.key.app, "outlet", t.key.name, "panic", fault, "stack", string(debug.Stack()))
@@ -142,12 +142,12 @@ func (t *dispatcher) recoverSink(err *error) {
 	}
 }
 
-// ask has the outlet tell entries.
-func (t *dispatcher) ask(ctx context.Context, id wire.ConversationID, entries []*state.Entry) (_ int, err error) {
+// callSink passes entries to the sink, and records their trace spans.
+func (t *dispatcher) callSink(ctx context.Context, id wire.ConversationID, entries []*state.Entry) (_ int, err error) {
 	defer t.recoverSink(&err)
 	tracer, log := t.r.opts.Tracer, state.LogKey{App: t.key.app, Conversation: id}
 	start := tracer.Now()
-	n, err := t.outlet.Tell(ctx, t.key.app, id, entries)
+	n, err := t.sink.Tell(ctx, t.key.app, id, entries)
 	tracer.Notified(log, entries[:n], start, t.key.name, nil)
 	if err != nil && n < len(entries) && !errors.Is(err, eventsink.ErrPending) {
 		tracer.Notified(log, entries[n:n+1], start, t.key.name, err)

@@ -9,40 +9,41 @@ import (
 )
 
 const (
-	// atOnce is how many conversations of a round are told at the same time, and how many that have failed.
-	atOnce = 32
-	// slowAfter is how long a round waits for one conversation. It then goes on without it.
+	// maxConcurrent is the most conversations that a round delivers concurrently. Retries of failed conversations have
+	// a separate limit of the same size.
+	maxConcurrent = 32
+	// slowAfter is how long a round waits for one conversation before it continues without it.
 	slowAfter = time.Second
-	// maxSlow bounds the conversations that are told outside of rounds without having failed. Beyond
-	// it the sink itself is slow, and rounds wait.
+	// maxSlow is the most conversations that are delivered in the background without having failed. Beyond that, the
+	// sink itself is slow, and rounds wait for it.
 	maxSlow = 128
 )
 
 // background counts the tasks that run outside of rounds.
 type background struct{ slow, failed, letters int }
 
-// of returns the counter of a task that is late, or a letter.
-func (b *background) of(k *task) *int {
+// counter returns the counter for a background task, which is a retry or a redelivery.
+func (b *background) counter(k *task) *int {
 	switch {
 	case k.letter != nil:
 		return &b.letters
-	case k.late.Tries > 0:
+	case k.retry.Tries > 0:
 		return &b.failed
 	default:
 		return &b.slow
 	}
 }
 
-// admits reports whether a conversation that is late may be told now.
-func (b *background) admits(l *late) bool {
-	return !l.running && (l.Tries > 0 && b.failed < atOnce || l.Tries == 0 && b.slow < maxSlow)
+// admits reports whether a conversation in the retry queue may start an attempt, given the concurrency limits.
+func (b *background) admits(l *retryState) bool {
+	return !l.running && (l.Tries > 0 && b.failed < maxConcurrent || l.Tries == 0 && b.slow < maxSlow)
 }
 
-// start runs a task, which then comes back through t.finished.
+// start runs a task in a goroutine, which sends it to t.finished when it ends.
 func (t *dispatcher) start(ctx context.Context, k *task) {
-	k.began, k.told = time.Now(), k.after
+	k.began, k.delivered = time.Now(), k.after
 	t.running.Go(func() {
-		k.err = t.tellLog(ctx, k)
+		k.err = t.deliverLog(ctx, k)
 		t.lookAhead(ctx, k)
 		select {
 		case t.finished <- k:
@@ -51,20 +52,20 @@ func (t *dispatcher) start(ctx context.Context, k *task) {
 	})
 }
 
-// receive takes a task that ran in the background. The next round settles it.
+// receive collects a finished background task. The next round settles it.
 func (t *dispatcher) receive(k *task) {
-	*t.background.of(k)--
+	*t.background.counter(k)--
 	t.done = append(t.done, k)
 }
 
-// tell does the tasks of a round, and adds to a move what came of them. One that is slow is recorded
-// as late and goes on in the background, so that the cursor can pass it.
-func (t *dispatcher) tell(ctx context.Context, tasks []*task, m *outlet.Move) {
+// runTasks runs the tasks of a round, and adds their outcomes to a move. A slow task enters the retry queue and
+// continues in the background, so that the cursor can pass it.
+func (t *dispatcher) runTasks(ctx context.Context, tasks []*task, m *outlet.Move) {
 	var active []*task // oldest first
 	timer := time.NewTimer(slowAfter)
 	defer timer.Stop()
 	for len(tasks)+len(active) > 0 && ctx.Err() == nil {
-		for ; len(tasks) > 0 && len(active) < atOnce; tasks = tasks[1:] {
+		for ; len(tasks) > 0 && len(active) < maxConcurrent; tasks = tasks[1:] {
 			t.start(ctx, tasks[0])
 			active = append(active, tasks[0])
 		}
@@ -81,8 +82,8 @@ func (t *dispatcher) tell(ctx context.Context, tasks []*task, m *outlet.Move) {
 			}
 		case <-timer.C:
 			k := active[0]
-			k.late = &late{Late: outlet.Late{Conversation: k.id, After: k.after}, running: true}
-			t.late[k.id], m.Late, active = k.late, append(m.Late, k.late.Late), active[1:]
+			k.retry = &retryState{Late: outlet.Late{Conversation: k.id, After: k.after}, running: true}
+			t.retries[k.id], m.Late, active = k.retry, append(m.Late, k.retry.Late), active[1:]
 			t.background.slow++
 		case <-ctx.Done():
 		}

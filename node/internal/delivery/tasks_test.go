@@ -12,10 +12,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-func (w *world) delay(d time.Duration, ids ...wire.ConversationID) {
+func (w *fixture) delay(d time.Duration, ids ...wire.ConversationID) {
 	synctest.Wait()
-	w.ear.mu.Lock()
-	defer w.ear.mu.Unlock()
+	w.fakeSink.mu.Lock()
+	defer w.fakeSink.mu.Unlock()
 	w.delays = map[wire.ConversationID]time.Duration{}
 	for _, id := range ids {
 		w.delays[id] = d
@@ -24,9 +24,9 @@ func (w *world) delay(d time.Duration, ids ...wire.ConversationID) {
 
 // Conversations whose delivery hangs delay another by seconds at most, and keep their order.
 func TestHangingOnesAreLeftBehind(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		var slow []wire.ConversationID
-		for i := range 2 * atOnce {
+		for i := range 2 * maxConcurrent {
 			slow = append(slow, wire.ConversationID(fmt.Sprint("slow", i)))
 		}
 		w.create(append(slow, "quick")...)
@@ -51,16 +51,16 @@ func TestHangingOnesAreLeftBehind(t *testing.T) {
 
 // The cursor passes a slow conversation only together with its record, so the next leader delivers it.
 func TestSlowOneSurvivesItsLeader(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("slow", "quick")
 		w.delay(15*time.Second, "slow")
 		w.send("slow", "1")
 		time.Sleep(2 * slowAfter)
 		w.send("quick", "1")
 		w.want("quick", created, "1")
-		w.takes(func(wire.ConversationID, *state.Entry) error { return errors.New("the leader has died") })
+		w.respondWith(func(wire.ConversationID, *state.Entry) error { return errors.New("the leader has died") })
 		w.r.Close()
-		w.takes(nil)
+		w.respondWith(nil)
 		w.delay(0)
 		w.restart()
 		w.want("slow", created, "1")
@@ -70,27 +70,27 @@ func TestSlowOneSurvivesItsLeader(t *testing.T) {
 
 // A retry that hangs delays no other retry.
 func TestRetriesAreIndependent(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("hangs", "recovers")
 		synctest.Wait()
-		w.takes(func(wire.ConversationID, *state.Entry) error { return errors.New("status 500") })
+		w.respondWith(func(wire.ConversationID, *state.Entry) error { return errors.New("status 500") })
 		w.send("hangs", "1")
 		w.delay(15*time.Second, "hangs")
-		time.Sleep(2 * firstWait)
+		time.Sleep(2 * firstRetryDelay)
 		w.send("recovers", "1")
 		synctest.Wait()
-		w.takes(nil)
-		time.Sleep(firstWait)
+		w.respondWith(nil)
+		time.Sleep(firstRetryDelay)
 		w.want("recovers", created, "1")
 	})
 }
 
 // A sink that hangs delays no other sink of its app.
 func TestSinksAreIndependent(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a")
-		other := second{&ear{heard: map[wire.ConversationID][]string{}, delays: map[wire.ConversationID]time.Duration{"a": time.Minute}}}
-		w.r.Want(map[wire.AppID][]eventsink.Sink{"app": {other, w.ear}})
+		other := secondSink{&fakeSink{received: map[wire.ConversationID][]string{}, delays: map[wire.ConversationID]time.Duration{"a": time.Minute}}}
+		w.r.Want(map[wire.AppID][]eventsink.Sink{"app": {other, w.fakeSink}})
 		w.send("a", "1")
 		w.want("a", created, "1")
 		w.send("a", "2")
@@ -100,15 +100,15 @@ func TestSinksAreIndependent(t *testing.T) {
 
 // What arrives during the attempt that gives a conversation up is still delivered.
 func TestMoreWhileGivenUp(t *testing.T) {
-	test(t, func(w *world) {
+	test(t, func(w *fixture) {
 		w.create("a")
 		synctest.Wait()
 		began, sent := time.Now(), false
-		w.takes(func(_ wire.ConversationID, e *state.Entry) error {
+		w.respondWith(func(_ wire.ConversationID, e *state.Entry) error {
 			if string(e.Message.Body) != "old" {
 				return nil
 			}
-			if time.Since(began) > patience && !sent {
+			if time.Since(began) > maxRetryAge && !sent {
 				sent = true
 				w.send("a", "new")
 				time.Sleep(time.Millisecond) // the dispatcher sees it first
@@ -116,7 +116,7 @@ func TestMoreWhileGivenUp(t *testing.T) {
 			return errors.New("status 500")
 		})
 		w.send("a", "old")
-		time.Sleep(patience + 2*longestWait)
+		time.Sleep(maxRetryAge + 2*maxRetryDelay)
 		w.want("a", created, "new")
 	})
 }

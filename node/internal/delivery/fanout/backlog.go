@@ -12,16 +12,16 @@ import (
 )
 
 const (
-	// maxBacklogBytes bounds the unpublished chats, and again the unstored ones. Whatever is dropped
-	// beyond it still has its mark, and is found by a scan.
+	// maxBacklogBytes bounds the unpublished chats and, separately, the unstored ones. A chat that is dropped at this
+	// limit keeps its dirty mark, so a later scan finds it.
 	maxBacklogBytes = 16 << 20
-	// The most memory that a chat and a member's note take, with the longest ids.
+	// The maximum memory use of a chat and of a member's note, assuming the longest ids.
 	chatBytes = 640
 	noteBytes = 192
-	// A change for more members than this counts as one for all.
+	// A change that affects more members than this is treated as affecting all members.
 	maxNamedUsers = 4
 
-	// A conversation publishes a burst at once, and then once in each interval.
+	// A conversation may publish publishBurst times without delay, and then once per publishInterval.
 	publishBurst    = 10
 	publishInterval = 50 * time.Millisecond
 )
@@ -36,28 +36,28 @@ func keyOf(m state.DirtyMark) chatKey { return chatKey{m.App, m.Conversation} }
 // backlog is a leader's dirty chats. Each is first unpublished, and then unstored.
 type backlog struct {
 	changed chan struct{} // capacity 1: there may be something to publish
-	filled  chan struct{} // capacity 1: or to store
+	filled  chan struct{} // capacity 1: there may be something to store
 
 	mu          sync.Mutex
 	unpublished map[chatKey]*state.DirtyChat
-	order       []*state.DirtyChat // the same, oldest first
+	order       []*state.DirtyChat // the unpublished chats, oldest first
 	unstored    map[chatKey]*unstored
-	bytes       int       // of the unstored
-	repeats     []chatKey // those of them that are to be published again
+	bytes       int       // memory use of the unstored chats
+	repeats     []chatKey // unstored chats to publish again
 
-	// While these differ, the store may have marks that are not here. A change for one member then counts
-	// for all, because clearing its mark would also clear that of an unknown change.
+	// While these counts differ, the store may have marks that the backlog lacks. A change for one member is then
+	// published for all members, because clearing its mark would also clear the mark of an unknown change.
 	losses, scannedLosses uint64
 }
 
-// unstored is a chat whose updates were sent.
+// unstored is a chat whose updates are published but not stored yet.
 type unstored struct {
-	mark   state.DirtyMark // the notes cover all changes up to it
-	notes  []state.MemberNote
-	since  time.Time
-	paidAt time.Time // when its publications so far would end, at one for each publishInterval
-	failed bool
-	repeat bool // it is among the backlog's repeats
+	mark      state.DirtyMark // the notes cover all changes up to this mark
+	notes     []state.MemberNote
+	since     time.Time
+	rateClock time.Time // rate limit state: each publication moves it forward by publishInterval
+	failed    bool
+	repeat    bool // the chat is in backlog.repeats
 }
 
 func (u *unstored) size() int { return chatBytes + len(u.notes)*noteBytes }
@@ -75,7 +75,7 @@ func (b *backlog) len() int {
 	return len(b.unpublished) + len(b.unstored)
 }
 
-// add takes changes in the order of the log.
+// add queues changed chats for publishing. It must be called in Raft log order.
 func (b *backlog) add(dirty []state.DirtyChat) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -98,7 +98,7 @@ func (b *backlog) insertLocked(d state.DirtyChat) {
 	b.unpublished[keyOf(d.DirtyMark)], b.order = &d, append(b.order, &d)
 }
 
-// mergeUsers returns the union of two lists, of which an empty one stands for all members.
+// mergeUsers returns the union of two lists. An empty list stands for all members.
 func mergeUsers(a, b []wire.UserID) []wire.UserID {
 	if len(a) == 0 || len(b) == 0 || len(a)+len(b) > maxNamedUsers {
 		return nil
@@ -106,7 +106,7 @@ func mergeUsers(a, b []wire.UserID) []wire.UserID {
 	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
 }
 
-// lose records that marks were forgotten.
+// lose records that the backlog has lost track of some marks, which triggers a scan.
 func (b *backlog) lose() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -114,23 +114,27 @@ func (b *backlog) lose() {
 	tasks.Signal(b.changed)
 }
 
-// needsScan reports whether marks are missing and there is room for them. A scan that begins now repairs so many losses.
-// Chats that cannot be stored give way, so that the scan reaches the marks of all others.
+// needsScan reports whether marks are missing and the backlog has space for them. It also returns the loss count that a
+// scan starting now would repair. If space is short, it drops the chats that failed to be stored, so that the scan
+// reaches the marks of all others.
 func (b *backlog) needsScan() (losses uint64, needed bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.losses == b.scannedLosses {
 		return b.losses, false
 	}
-	if !b.hasScanRoomLocked() {
+	if !b.hasScanSpaceLocked() {
 		b.dropFailedLocked()
 	}
-	return b.losses, b.hasScanRoomLocked()
+	return b.losses, b.hasScanSpaceLocked()
 }
 
-func (b *backlog) hasScanRoomLocked() bool { return b.bytes+len(b.order)*chatBytes < maxBacklogBytes/2 }
+func (b *backlog) hasScanSpaceLocked() bool {
+	return b.bytes+len(b.order)*chatBytes < maxBacklogBytes/2
+}
 
-// addScanned takes a page of marks, and with the last page the losses that the scan has repaired.
+// addScanned queues a page of scanned marks. With the last page, repaired is the loss count that the scan has repaired.
+// Otherwise it is 0.
 func (b *backlog) addScanned(marks []state.DirtyMark, repaired uint64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -140,7 +144,7 @@ func (b *backlog) addScanned(marks []state.DirtyMark, repaired uint64) {
 	b.scannedLosses = max(b.scannedLosses, repaired)
 }
 
-// addForAllLocked has a chat published for all its members.
+// addForAllLocked queues a chat to be published to all its members.
 func (b *backlog) addForAllLocked(m state.DirtyMark) {
 	if had := b.unpublished[keyOf(m)]; had != nil {
 		had.Users = nil // it keeps its nonce, which may be the newer one
@@ -149,8 +153,8 @@ func (b *backlog) addForAllLocked(m state.DirtyMark) {
 	}
 }
 
-// repeat has an unstored chat published again. Only take queues it, because until then a newer mark may be on
-// its way to published, and this one would replace it.
+// repeat requests that an unstored chat is published again. The chat is queued only in the next call of take. Until
+// then, the publisher may be about to pass a newer mark to published, and the older mark would replace it.
 func (b *backlog) repeat(key chatKey) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -170,8 +174,8 @@ func (b *backlog) queueRepeatsLocked() {
 	b.repeats = nil
 }
 
-// take appends the next chats to publish, up to the capacity of batch, and reports whether more work
-// waits. Each must be passed to published before the next call.
+// take appends the next chats to publish, up to the capacity of batch, and reports whether more work is waiting. Each
+// chat must be passed to published before the next call.
 func (b *backlog) take(batch []state.DirtyChat) (_ []state.DirtyChat, waiting bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -184,7 +188,7 @@ func (b *backlog) take(batch []state.DirtyChat) (_ []state.DirtyChat, waiting bo
 		if len(batch) == cap(batch) {
 			return false
 		}
-		if u := b.unstored[keyOf(d.DirtyMark)]; u != nil && u.paidAt.After(limit) {
+		if u := b.unstored[keyOf(d.DirtyMark)]; u != nil && u.rateClock.After(limit) {
 			return false
 		}
 		if b.losses != b.scannedLosses {
@@ -197,7 +201,8 @@ func (b *backlog) take(batch []state.DirtyChat) (_ []state.DirtyChat, waiting bo
 	return batch, len(b.order) > 0 || b.losses != b.scannedLosses
 }
 
-// dropFailedLocked makes room, so that one unavailable shard does not stop the updates for all others.
+// dropFailedLocked drops the chats that failed to be stored, so that one unavailable shard does not fill the backlog
+// and stop the updates for all others.
 func (b *backlog) dropFailedLocked() {
 	maps.DeleteFunc(b.unstored, func(_ chatKey, u *unstored) bool {
 		if u.failed {
@@ -208,7 +213,7 @@ func (b *backlog) dropFailedLocked() {
 	})
 }
 
-// published keeps what is to be stored of a chat's updates.
+// published records the notes of a chat's published updates, to be stored later.
 func (b *backlog) published(mark state.DirtyMark, updates []state.ChatUpdate) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -219,7 +224,7 @@ func (b *backlog) published(mark state.DirtyMark, updates []state.ChatUpdate) {
 		b.bytes += chatBytes
 		tasks.Signal(b.filled)
 	}
-	u.mark, u.paidAt = mark, now.Add(max(u.paidAt.Sub(now), 0)+publishInterval)
+	u.mark, u.rateClock = mark, now.Add(max(u.rateClock.Sub(now), 0)+publishInterval)
 	for i := range updates {
 		note := updates[i].Note()
 		if at := slices.IndexFunc(u.notes, func(n state.MemberNote) bool { return n.User == note.User }); at >= 0 {
@@ -231,7 +236,7 @@ func (b *backlog) published(mark state.DirtyMark, updates []state.ChatUpdate) {
 	}
 }
 
-// copies returns those of some unstored chats.
+// copies returns copies of the unstored chats that match wanted.
 func (b *backlog) copies(wanted func(*unstored) bool) (chats []unstored) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -243,7 +248,7 @@ func (b *backlog) copies(wanted func(*unstored) bool) (chats []unstored) {
 	return chats
 }
 
-// stored takes the outcome for such copies, and returns the marks that can be cleared.
+// stored records the outcome of storing chats that copies returned. It returns the marks that can be cleared.
 func (b *backlog) stored(chats []unstored) (marks []state.DirtyMark) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -9,12 +9,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// delivery is the records for the users of one local shard.
+// delivery holds the records for the users of one local shard.
 type delivery struct {
 	shard   wire.ShardID
 	records []record
 
-	// Of those records that have a subscriber.
+	// refs and updates cover only the records that have a subscriber.
 	refs    []state.ChatRef
 	updates []tail.EncodedChatUpdate
 }

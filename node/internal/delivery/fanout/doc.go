@@ -1,4 +1,4 @@
-// Package fanout takes the changes of small conversations to their members' chat lists. See
+// Package fanout propagates the changes of small conversations to their members' chat lists. See
 // docs/design/chat-list.md.
 //
 // After each Raft entry, the conversation's leader computes each member's update and sends it to the leader of

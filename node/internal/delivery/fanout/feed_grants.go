@@ -7,13 +7,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// GrantedListLevel is the format level from which hubs know [tail.Request.WithList].
+// GrantedListLevel is the first format level at which hubs support [tail.Request.WithList].
 const GrantedListLevel = 20
 
-// maxGrantedRows bounds the rows that a grant carries. A list with more unsettled chats is queried.
+// maxGrantedRows bounds the rows that a grant carries. If a list has more warm and pending chats, the subscriber
+// queries it instead.
 const maxGrantedRows = 32
 
-// GrantedList is the codec of [tail.Started.List]: the response to a query for no page.
+// GrantedList is the codec of [tail.Started.List], which holds the response to a list query that requests no page.
 var GrantedList = query.Binary[state.ChatRows]() //nolint:gochecknoglobals // a codec
 
 // FeedGrants implements [tail.FeedGrants].
@@ -41,7 +42,8 @@ func (s *Shard) FeedGrants(logs []state.LogKey) ([]tail.Grant, error) {
 	return grants, err
 }
 
-// listGrant does not wait, so a new leader that still asks for unstored changes sends no list.
+// listGrant returns the grant for a user's chat list. It does not wait, so the grant has no list while a new leader is
+// still recovering unstored updates.
 func (s *Shard) listGrant(app wire.AppID, user wire.UserID) (tail.Grant, error) {
 	var pending map[wire.ConversationID]uint64
 	if t := s.currentTerm(); t != nil {

@@ -12,12 +12,12 @@ import (
 )
 
 const (
-	// chatsPerRound is how many chats one view of the state serves.
+	// chatsPerRound is how many chats are read from one view of the state.
 	chatsPerRound = 128
-	// sendBytes is how much a round encodes before it sends.
+	// sendBytes is how many bytes a round encodes before it sends them.
 	sendBytes = 64 << 10
-	// rescanDelay follows a scan during which marks were dropped again. While a shard is down, each
-	// scan publishes the same chats in vain.
+	// rescanDelay is the delay after a scan during which marks were dropped again. While a shard is down, each scan
+	// would only publish the same chats again.
 	rescanDelay = 10 * time.Second
 )
 
@@ -25,15 +25,15 @@ const (
 type publisher struct {
 	chats   state.Chats
 	backlog *backlog
-	send    func([]record) // keeps no update's bytes
+	send    func([]record) // must not retain the records' update bytes
 	logger  *slog.Logger
 
 	scanFrom   []byte // nil: no scan is under way
 	scanLosses uint64
-	nextScan   time.Time // none begins earlier
+	nextScan   time.Time // no scan begins before this time
 
 	records []record
-	encoded []byte // their updates
+	encoded []byte // the buffer that holds the records' updates
 }
 
 // run publishes until ctx is done. It calls scanned whenever no scan is under way.

@@ -8,11 +8,11 @@ import (
 )
 
 const (
-	// keepRecent is how long an update is remembered at least, unless maxRecentBytes newer ones arrive.
-	// It outlasts the delay of storing it, and a failover of its sender.
+	// keepRecent is the minimum time that an update is remembered, unless maxRecentBytes of newer updates arrive. It is
+	// longer than the delay before the update is stored, plus a failover of its sender.
 	keepRecent     = 8 * time.Second
 	maxRecentBytes = 8 << 20
-	recentOverhead = 160 // the bytes of an entry beside its ids
+	recentOverhead = 160 // the bytes of an entry, excluding its ids
 )
 
 type member struct {
@@ -30,8 +30,8 @@ type revision struct {
 type recent struct {
 	mu           sync.Mutex
 	newer, older map[member][]revision
-	bytes        int       // of the newer
-	began        time.Time // the newer
+	bytes        int       // size of the newer generation
+	began        time.Time // start of the newer generation
 }
 
 func (r *recent) add(records []record) {
@@ -55,7 +55,7 @@ func (r *recent) add(records []record) {
 	}
 }
 
-// expireLocked drops both generations after a pause, in which no update has rotated them.
+// expireLocked drops both generations after an idle period, in which no update rotated them.
 func (r *recent) expireLocked(now time.Time) {
 	if now.Sub(r.began) > 2*keepRecent {
 		r.newer, r.older = nil, nil

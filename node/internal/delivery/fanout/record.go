@@ -16,7 +16,7 @@ const frameVersion = 1
 type record struct {
 	state.ChatRef
 	revision  uint64
-	forwarded bool   // by a node that did not lead the slot
+	forwarded bool   // a node that did not lead the slot has forwarded it
 	update    []byte // an encoded [state.ChatUpdate]; empty in a recovery
 }
 

@@ -13,11 +13,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// recoveryTimeout is how long reads of lists wait for a node that does not answer. Its shards get new
-// leaders, which send their updates again.
+// recoveryTimeout is how long reads of chat lists wait for an unresponsive node. That node's shards get new leaders,
+// which send their updates again.
 const recoveryTimeout = 300 * time.Millisecond
 
-// recoverRecent asks all nodes which updates for a new leader's users are not stored yet. The request is
+// recoverRecent queries all nodes for the unstored updates of a new leader's users. The request is
 //
 //	| version, 1 | first slot | last slot |
 func (s *Service) recoverRecent(ctx context.Context, slots wire.SlotRange, t *term) {
@@ -44,8 +44,8 @@ func (s *Service) recoverRecent(ctx context.Context, slots wire.SlotRange, t *te
 	}))
 }
 
-// ServeRecovery answers a new leader with a frame of the unstored updates for its slots, without their content.
-// It also publishes them again, because the previous leader may not have passed them on.
+// ServeRecovery responds to a new leader with a frame of the unstored updates for its slots, without their content. It
+// also publishes them again, because the previous leader may not have passed them on.
 func (s *Service) ServeRecovery(ctx context.Context, leader wire.NodeID, request []byte) (frame []byte, _ error) {
 	in := bin.NewReader(request)
 	kernel.CheckVersion(in, frameVersion)
@@ -53,7 +53,7 @@ func (s *Service) ServeRecovery(ctx context.Context, leader wire.NodeID, request
 	if err := in.Close(); err != nil {
 		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a request for chat updates: %v", err)
 	}
-	s.cluster.Elected(slots.First, leader) // first, so that each update either goes there or is found below
+	s.cluster.Elected(slots.First, leader) // first, so that each update either goes to the new leader or is found below
 	ctx, cancel := context.WithTimeout(ctx, recoveryTimeout/2)
 	defer cancel()
 	for _, sh := range s.cluster.AllLocal() {
@@ -61,7 +61,7 @@ func (s *Service) ServeRecovery(ctx context.Context, leader wire.NodeID, request
 		if t == nil {
 			continue
 		}
-		t.await(ctx, t.scanned) // what a longer scan finds is sent as usual
+		t.await(ctx, t.scanned) // if the scan takes longer, its results are published as usual
 		for _, c := range t.backlog.copies(func(*unstored) bool { return true }) {
 			for _, n := range c.notes {
 				r := record{ChatRef: state.ChatRef{App: c.mark.App, User: n.User, Conversation: c.mark.Conversation}, revision: n.Revision}

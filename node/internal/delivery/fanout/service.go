@@ -16,7 +16,7 @@ type Cluster interface {
 	peer.Caller
 	// Leader returns the shard of a slot, and the node that most likely leads it.
 	Leader(slot wire.Slot) (wire.ShardID, wire.NodeID, bool)
-	// Elected tells Leader of a new one.
+	// Elected records a slot's new leader, which Leader returns from then on.
 	Elected(slot wire.Slot, leader wire.NodeID)
 	// Local returns this node's part of a shard, or nil. AllLocal returns those of all shards.
 	Local(id wire.ShardID) *Shard
@@ -104,7 +104,7 @@ func (s *Service) runTerm(ctx context.Context, sh *Shard, t *term) {
 	t.await(ctx, nil)
 }
 
-// ServeUpdates takes a frame from another node.
+// ServeUpdates handles a frame of updates from another node.
 func (s *Service) ServeUpdates(body []byte) error {
 	records, err := decodeFrame(body)
 	s.route(records, true)
@@ -113,7 +113,8 @@ func (s *Service) ServeUpdates(body []byte) error {
 
 func (s *Service) send(records []record) { s.route(records, false) }
 
-// route takes records to the leaders of their users' slots. A node that is no longer the leader forwards them, once.
+// route sends records to the leaders of their users' slots. A node that is no longer the leader forwards them, but each
+// record is forwarded at most once.
 func (s *Service) route(records []record, received bool) {
 	local := newDeliveries()
 	defer local.release()
@@ -138,7 +139,7 @@ func (s *Service) route(records []record, received bool) {
 	}
 }
 
-// enqueue adds the node's queue to idle if the caller must flush it.
+// enqueue appends a record to a node's queue. If the caller must flush that queue, enqueue adds it to idle.
 func (s *Service) enqueue(idle []*queue, node wire.NodeID, r *record) []*queue {
 	s.mu.Lock()
 	defer s.mu.Unlock()

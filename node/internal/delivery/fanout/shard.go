@@ -24,17 +24,17 @@ type Shard struct {
 	term *term // nil: the replica does not lead
 }
 
-// term is the soft state of one leadership.
+// term is the soft state of one leadership term.
 type term struct {
-	backlog *backlog // as the leader of conversations
-	recent  recent   // as the leader of users
+	backlog *backlog // changes of the shard's conversations
+	recent  recent   // updates for the shard's users
 
 	scanned   chan struct{} // closed when the marks of earlier leaders are published
-	recovered chan struct{} // closed when recent has what was sent to earlier leaders
+	recovered chan struct{} // closed when recent has the updates that were sent to earlier leaders
 	ended     chan struct{}
 }
 
-// NewShard returns the part of a replica that does not lead yet.
+// NewShard returns the fan-out state of a replica, which starts as a follower.
 func NewShard(st *state.State, hub *tail.Hub) *Shard {
 	return &Shard{chats: st.Chats, people: st.People, hub: hub, elected: make(chan struct{}, 1), storing: semaphore.NewWeighted(storeJobs)}
 }
@@ -58,7 +58,7 @@ func (s *Shard) currentTerm() *term {
 	return s.term
 }
 
-// Applied takes the dirty chats of an entry. It does not block.
+// Applied queues the dirty chats of a Raft entry. It does not block.
 func (s *Shard) Applied(dirty []state.DirtyChat) {
 	if len(dirty) == 0 {
 		return
@@ -68,7 +68,7 @@ func (s *Shard) Applied(dirty []state.DirtyChat) {
 	}
 }
 
-// List reads a user's chats, and says which of them have an update that is not stored yet.
+// List reads a user's chats, and reports which of them have an update that is not stored yet.
 func (s *Shard) List(ctx context.Context, app wire.AppID, user wire.UserID, q *state.ChatListQuery) (state.ChatRows, error) {
 	t := s.currentTerm()
 	if t == nil || !t.await(ctx, t.recovered) {
@@ -80,7 +80,7 @@ func (s *Shard) List(ctx context.Context, app wire.AppID, user wire.UserID, q *s
 	return s.chats.List(app, user, q, t.recent.of(member{app, user}))
 }
 
-// await reports whether an event has happened during the term.
+// await waits for an event. It returns false if the term ends or ctx is done first.
 func (t *term) await(ctx context.Context, event <-chan struct{}) bool {
 	select {
 	case <-event:
@@ -109,7 +109,7 @@ func (s *Shard) Backlog() int {
 func (s *Shard) deliver(d *delivery) error {
 	t := s.currentTerm()
 	if t == nil {
-		return nil // the next leader asks for them
+		return nil // the next leader recovers them
 	}
 	t.recent.add(d.records) // first, so that a new watch either gets an update or reads its chat
 	keeps := s.hub.KeepsChatUpdates()

@@ -20,11 +20,11 @@ import (
 )
 
 const (
-	// storeDelay is how long a change waits to be stored, so that one write covers a message and its read
-	// mark. With storeInterval it is also how late a lost update reaches a session.
+	// storeDelay is how long a change waits to be stored, so that one write covers a message and its read mark. A lost
+	// update reaches a session after storeDelay plus storeInterval.
 	storeDelay    = 1500 * time.Millisecond
 	storeInterval = 250 * time.Millisecond
-	// perCommand is how many rows or marks a command has. Sends wait while it is applied.
+	// perCommand is the most rows or marks in one command. It is small because sends wait while the command is applied.
 	perCommand = 200
 	storeJobs  = 2
 )
@@ -93,8 +93,8 @@ type noteRef struct {
 	note *state.MemberNote
 }
 
-// deliverNotes proposes the chats' notes to their members' shards, and flags the chats for which that fails.
-// They are grouped anew at the next attempt, which covers a split.
+// deliverNotes proposes the chats' notes to their members' shards, and flags the chats for which that fails. Each
+// attempt groups the notes by shard again, in case a shard has split.
 func (s *storer) deliverNotes(ctx context.Context, chats []unstored, retry bool) error {
 	byShard := map[wire.ShardID][]noteRef{}
 	for i := range chats {
@@ -123,7 +123,8 @@ func (s *storer) deliverNotes(ctx context.Context, chats []unstored, retry bool)
 	})
 }
 
-// deliverTo proposes notes to one shard, a few commands at a time. After an error it returns those that may not have arrived.
+// deliverTo proposes notes to one shard, a few commands at a time. After an error it returns the notes that may not
+// have arrived.
 func (s *storer) deliverTo(ctx context.Context, refs []noteRef) (left []noteRef, _ error) {
 	const commandsAtOnce = 4
 	for len(refs) > 0 {

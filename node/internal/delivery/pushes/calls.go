@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ring starts the pushes of a call, if the entry is its first.
+// ring starts the push notifications for a call, if the entry starts one.
 func (h *Host) ring(app *push.App, appended *state.Appended) {
 	if e := appended.Entry; e != nil && e.Kind == state.EntryCallStarted {
 		id, _ := e.CallStep()

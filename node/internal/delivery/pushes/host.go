@@ -22,7 +22,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Queries is what [Host] needs that may involve other nodes.
+// Queries are the dependencies of [Host] that may involve other nodes.
 type Queries interface {
 	frontend.Log
 	frontend.BanChecker
@@ -108,8 +108,8 @@ func (h *Host) Logins(ctx context.Context, app wire.AppID, users []wire.UserID) 
 	return all, err
 }
 
-// Totals implements [push.Node]. It makes the request that a client would, so both see one number.
-// Naming the conversation reads it directly, in case its change has not reached the list yet.
+// Totals implements [push.Node]. It makes the same request as a client, so both get the same count. The request names
+// the changed conversation, which is then read directly, in case its change has not reached the chat list yet.
 func (h *Host) Totals(ctx context.Context, app wire.AppID, user wire.UserID, changed wire.ConversationID) (push.Totals, error) {
 	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 	defer cancel()
@@ -165,7 +165,7 @@ func (h *Host) Leads(at data.Place) bool {
 	return r != nil && r.Leads()
 }
 
-// replicaOf returns the local replica that stores a root, or nil.
+// replicaOf returns the local replica that stores a root, such as a conversation, or nil.
 func (h *Host) replicaOf(app wire.AppID, root string) *replicas.Replica {
 	route, _ := h.Meta.Table().Route(wire.SlotOf(app, root))
 	return h.Replica(route.Shard)

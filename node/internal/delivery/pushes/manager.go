@@ -30,8 +30,8 @@ type Manager struct {
 	apps map[wire.AppID]*push.App
 }
 
-// NewManager returns a manager without apps. services says where the push services are; it is
-// called once for each app.
+// NewManager returns a manager without apps. services returns the endpoints of the push services, and is called once
+// for each app.
 func NewManager(host *Host, services func() *push.Options, logger *slog.Logger) *Manager {
 	return &Manager{host: host, services: services, logger: logger, added: make(chan struct{}, 1), apps: map[wire.AppID]*push.App{}}
 }
@@ -77,7 +77,7 @@ func (m *Manager) Run(ctx context.Context) error {
 	}
 }
 
-// Forget stops the apps that are gone, so that a later app of the same id does not get their credentials.
+// Forget stops deleted apps, so that a later app with the same id does not get their credentials.
 func (m *Manager) Forget(gone func(wire.AppID) bool) {
 	m.mu.RLock()
 	apps := maps.Clone(m.apps)
@@ -160,7 +160,7 @@ func (m *Manager) Close() error {
 	return nil
 }
 
-// revoked has the notifications of topics withdrawn from those who have left their communities.
+// revoked withdraws a topic's notifications from the users who have left its community.
 func (m *Manager) revoked(all []state.Revocation) {
 	for _, r := range all {
 		if app := m.get(r.Log.App); app != nil {

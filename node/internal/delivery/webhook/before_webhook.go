@@ -22,11 +22,11 @@ import (
 )
 
 const (
-	maxSaid     = 512 << 10 // of an answer: a message of the largest size, as JSON
-	askedAtOnce = 128       // questions to an app's server on their way from this node
+	maxHookResponse    = 512 << 10 // fits a message of the maximum size, as JSON
+	maxConcurrentHooks = 128       // concurrent hook calls from this node to one app's server
 )
 
-// hookTypes has the acts that the server is asked about, each with a summary.
+// hookTypes lists the kinds of request that the hook is called for, each with a summary.
 //
 //nolint:gochecknoglobals // a table
 var hookTypes = map[gate.Kind]string{
@@ -39,28 +39,28 @@ var hookTypes = map[gate.Kind]string{
 	gate.Update: "A user is about to update a conversation",
 }
 
-// Before asks an app's server before messages are stored or changed, and before conversations
-// are. It is a [gate.Gate].
+// Before is the before-hook: it calls an app's server before a message or conversation is stored or changed. It
+// implements [gate.Gate].
 type Before struct {
 	settings appsettings.EventSettings
 	signer   outbound.Signer
-	asker    *outbound.Asker
-	turns    chan struct{}
+	client   *outbound.Asker
+	permits  chan struct{}
 	wall     clock.Wall
-	down     atomic.Bool // the last question has failed
+	down     atomic.Bool // the last call failed
 	logger   *slog.Logger
 }
 
-// NewBefore returns the server that an app has asked. The dialer says where it may be.
+// NewBefore returns the before-hook for an app's settings. The dialer restricts the addresses that it may connect to.
 func NewBefore(s appsettings.EventSettings, dialer *outbound.Dialer, wall clock.Wall, logger *slog.Logger) *Before {
 	signer, _ := outbound.NewSigner(s.Secret) // it was checked when it was set
 	return &Before{
-		settings: s, signer: signer, asker: outbound.NewAsker(dialer, maxSaid, askedAtOnce/4), turns: make(chan struct{}, askedAtOnce), wall: wall, logger: logger,
+		settings: s, signer: signer, client: outbound.NewAsker(dialer, maxHookResponse, maxConcurrentHooks/4), permits: make(chan struct{}, maxConcurrentHooks), wall: wall, logger: logger,
 	}
 }
 
-// said is what the server may answer. Nothing, or an empty object, lets the request through.
-type said struct {
+// hookResponse is the server's decision. An empty body or object allows the request.
+type hookResponse struct {
 	Refuse bool            `json:"refuse,omitempty" help:"refuses the request"`
 	Code   int32           `json:"code,omitempty" help:"your own code for the refusal or change, which the sender gets"`
 	Detail string          `json:"detail,omitempty" help:"an explanation, which the sender gets"`
@@ -78,16 +78,16 @@ func (b *Before) Pass(ctx context.Context, a *gate.Act) *gate.Refusal {
 	}
 	ctx, cancel := context.WithTimeout(ctx, b.settings.Before.Patience)
 	defer cancel()
-	answer, err := b.ask(ctx, a)
-	if err == nil && !answer.Refuse {
-		err = answer.apply(a)
+	response, err := b.call(ctx, a)
+	if err == nil && !response.Refuse {
+		err = response.apply(a)
 	}
 	if was := b.down.Swap(err != nil); err != nil && !was {
 		b.logger.Warn("an app's server (events.before) does not answer", "app", a.App, "error", err)
 	}
 	switch {
-	case answer != nil && answer.Refuse: // whatever else is wrong with it
-		return &gate.Refusal{Code: answer.Code, Detail: answer.Detail}
+	case response != nil && response.Refuse: // even if the rest of the response is invalid
+		return &gate.Refusal{Code: response.Code, Detail: response.Detail}
 	case err != nil && b.settings.Before.Down == "refuse":
 		return &gate.Refusal{Detail: "the app's server does not answer", Later: true}
 	default:
@@ -95,12 +95,12 @@ func (b *Before) Pass(ctx context.Context, a *gate.Act) *gate.Refusal {
 	}
 }
 
-func (b *Before) ask(ctx context.Context, a *gate.Act) (*said, error) {
+func (b *Before) call(ctx context.Context, a *gate.Act) (*hookResponse, error) {
 	select {
-	case b.turns <- struct{}{}:
-		defer func() { <-b.turns }()
+	case b.permits <- struct{}{}:
+		defer func() { <-b.permits }()
 	case <-ctx.Done():
-		return nil, fmt.Errorf("%d questions are waited for: %w", askedAtOnce, ctx.Err())
+		return nil, fmt.Errorf("%d questions are waited for: %w", maxConcurrentHooks, ctx.Err())
 	}
 	now := b.wall.Millis()
 	d := eventData{App: a.App, Conversation: a.Conversation, By: a.By, Users: a.Users, Changed: a.Attributes}
@@ -117,24 +117,24 @@ func (b *Before) ask(ctx context.Context, a *gate.Act) (*said, error) {
 	}
 	header := http.Header{}
 	b.signer.Sign(header, "req_"+rand.Text(), now/1000, body)
-	status, text, err := b.asker.Post(ctx, b.settings.Before.URL, header, body)
+	status, text, err := b.client.Post(ctx, b.settings.Before.URL, header, body)
 	if err != nil {
 		return nil, err
 	}
-	answer := &said{}
+	response := &hookResponse{}
 	if status < 200 || status > 299 {
 		return nil, fmt.Errorf("it has answered with status %d", status)
 	}
 	if len(text) == 0 {
-		return answer, nil
+		return response, nil
 	}
-	return answer, json.Unmarshal(text, answer)
+	return response, json.Unmarshal(text, response)
 }
 
-var errSaid = errors.New("its answer has no message that could be sent")
+var errBadReplacement = errors.New("its answer has no message that could be sent")
 
-// apply changes a message as the server has said.
-func (s *said) apply(a *gate.Act) error {
+// apply replaces the content of a message as the response specifies.
+func (s *hookResponse) apply(a *gate.Act) error {
 	body, contentType := a.Message.Body, a.Message.ContentType
 	switch {
 	case a.Kind != gate.Send && a.Kind != gate.Edit:
@@ -142,7 +142,7 @@ func (s *said) apply(a *gate.Act) error {
 	case len(s.Typed) > 0 && string(s.Typed) != "null":
 		body, contentType = s.Typed, ""
 		if _, ok := wire.ParseTyped(body); !ok {
-			return errSaid
+			return errBadReplacement
 		}
 	case s.Text == nil:
 		return nil
@@ -153,22 +153,21 @@ func (s *said) apply(a *gate.Act) error {
 		}
 	}
 	if len(body) > a.Message.MaxBodyBytes() {
-		return errSaid
+		return errBadReplacement
 	}
 	a.Replace(body, gate.Change{Code: max(s.Code, 1), Reason: s.Detail})
 	a.Message.ContentType = contentType
 	return nil
 }
 
-// withText is a message's body with another text. What an SDK of LeanMessage has sent keeps
-// its other fields.
+// withText returns a message body with its text replaced. A typed message of a LeanMessage SDK keeps its other fields.
 func withText(body []byte, text string) []byte {
 	if _, ok := wire.ParseTyped(body); !ok {
 		return []byte(text)
 	}
 	var all map[string]json.RawMessage
 	_ = json.Unmarshal(body, &all)                                                                              // it is an object
-	maps.DeleteFunc(all, func(key string, _ json.RawMessage) bool { return strings.EqualFold(key, "_lctext") }) // decoders take any case
+	maps.DeleteFunc(all, func(key string, _ json.RawMessage) bool { return strings.EqualFold(key, "_lctext") }) // decoders match keys case-insensitively
 	all["_lctext"], _ = json.Marshal(text)
 	changed, _ := json.Marshal(all)
 	return changed

@@ -68,5 +68,5 @@ func (c *Cache) Sinks(table *cluster.Table, app wire.AppID, s appsettings.EventS
 	return []eventsink.Sink{w, peopleSink{w, c, chosen}}
 }
 
-// EndPass drops the webhooks that nobody has asked for since the previous call.
+// EndPass drops the webhooks that were not requested since the previous call.
 func (c *Cache) EndPass() { c.previous, c.current = c.current, nil }

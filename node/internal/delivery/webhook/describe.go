@@ -23,7 +23,7 @@ func Describe() []webhookdoc.Webhook {
 		Title: "Hooks", Schema: "HookRequest", Types: map[string]string{}, Data: payload,
 		Description: "Sent to the URL in the app setting `events.before`, before a user's request runs. " +
 			"Answer with 2xx within `events.before.timeout`, or `events.before.down` decides.",
-		Response: webhookdoc.Object{Schema: "HookResponse", Description: "A hook's decision. An empty body or object allows the request.", Type: reflect.TypeFor[said]()},
+		Response: webhookdoc.Object{Schema: "HookResponse", Description: "A hook's decision. An empty body or object allows the request.", Type: reflect.TypeFor[hookResponse]()},
 	}
 	for kind, summary := range hookTypes {
 		before.Types[kind.String()] = summary

@@ -50,7 +50,7 @@ type reaction struct {
 	Count uint32 `json:"count" help:"how many users had this reaction afterwards"`
 }
 
-// message has the names that the command line's JSON has.
+// message uses the same JSON keys as the command line's output.
 type message struct {
 	ID          wire.MessageID  `json:"id" help:"the message's id; empty in the hook message.send"`
 	Seq         wire.Seq        `json:"seq" help:"its position among the conversation's messages; 0 in a hook"`
@@ -72,7 +72,7 @@ type message struct {
 	Bytes       []byte          `json:"bytes,omitempty" help:"the body, if it is not UTF-8"`
 }
 
-// encode returns the body for an entry; none: it is not told.
+// encode returns the request body for an entry, or nil if the entry causes no event.
 func encode(app wire.AppID, id wire.ConversationID, e *state.Entry) ([]byte, error) {
 	name, _ := eventsink.TypeOf(e)
 	if name == "" {
@@ -109,8 +109,8 @@ func encode(app wire.AppID, id wire.ConversationID, e *state.Entry) ([]byte, err
 	return []byte(strings.TrimSuffix(b.String(), "\n")), err
 }
 
-// changesOf returns what an update has changed, with null for each removed property. For an update by
-// a LeanCloud SDK, only the change as it was sent names those.
+// changesOf returns the changes of an update, with null for each removed property. If a LeanCloud SDK made the update,
+// the removed properties appear only in the change as it was sent.
 func changesOf(e *state.Entry) json.RawMessage {
 	if e.Kind == state.EntryAttributes || e.Kind == state.EntryCounters {
 		return roomChanges(e)
@@ -158,7 +158,7 @@ func messageOf(m *state.Message) *message {
 	return out
 }
 
-// ID returns the id of an event: the same one whenever it is told.
+// ID returns the id of an event, which is the same for every delivery attempt.
 func ID(app wire.AppID, id wire.ConversationID, offset wire.Offset) string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%d %s %d %s %d", len(app), app, len(id), id, offset))
 	return "evt_" + hex.EncodeToString(sum[:16])

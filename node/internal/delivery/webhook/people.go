@@ -34,7 +34,8 @@ func (s peopleSink) Tell(ctx context.Context, app wire.AppID, log wire.Conversat
 	for i, entry := range entries {
 		body, err := s.encode(ctx, app, entry)
 		if err == nil && body != nil {
-			// Offsets begin anew in a restored cluster, so the id also has the time. No conversation has this name.
+			// Offsets restart in a restored cluster, so the id includes the time. The newline prevents a collision with
+			// a conversation id.
 			err = s.webhook.Post(ctx, ID(app, wire.ConversationID(fmt.Sprint(log, "\n", entry.Stamp)), entry.Offset), body)
 		}
 		if err != nil {
@@ -94,7 +95,7 @@ var reasons = map[wire.EndReason]string{
 	wire.EndKicked: "kicked", wire.EndSignedOut: "signed_out", wire.EndDeviceLimit: "device_limit", wire.EndTagTaken: "tag_taken",
 }
 
-// encode returns the body of an event's request, or nil if it has none.
+// encode returns the request body for an event, or nil if the event is skipped.
 func (s peopleSink) encode(ctx context.Context, app wire.AppID, entry *state.Entry) ([]byte, error) {
 	e, err := peopleevent.Decode(entry.Changed)
 	if err != nil || !s.chosen.Has(e.Type) {
@@ -124,7 +125,7 @@ func (s peopleSink) encode(ctx context.Context, app wire.AppID, entry *state.Ent
 	return bytes.TrimSuffix(body.Bytes(), []byte("\n")), err
 }
 
-// DescribePeople returns the documentation of these events.
+// DescribePeople returns the documentation of the events about people.
 func DescribePeople() webhookdoc.Webhook {
 	w := webhookdoc.Webhook{
 		Title: "Events about people", Schema: "PeopleEvent", Types: map[string]string{},

@@ -18,26 +18,26 @@ import (
 )
 
 const (
-	patience  = 15 * time.Second // for one event, with the way of both bodies
-	maxAnswer = 64 << 10         // of which nothing is read but the status
-	atOnce    = 64               // events of an app on their way from this node
+	requestTimeout = 15 * time.Second // for one event, including the transfer of both bodies
+	maxResponse    = 64 << 10         // only the status of the response is used
+	maxConcurrent  = 64               // concurrent requests from this node to one app's webhook
 )
 
-// Webhook is the server of an app, as an outlet.
+// Webhook is an [eventsink.Sink] that posts events to an app's server.
 type Webhook struct {
 	Settings appsettings.EventSettings
 
-	signer outbound.Signer
-	types  []string
-	asker  *outbound.Asker
-	wall   clock.Wall
-	turns  chan struct{}
+	signer  outbound.Signer
+	types   []string
+	client  *outbound.Asker
+	wall    clock.Wall
+	permits chan struct{}
 }
 
-// New returns the webhook of an app. The dialer says where it may be.
+// New returns the webhook of an app. The dialer restricts the addresses that it may connect to.
 func New(s appsettings.EventSettings, dialer *outbound.Dialer, wall clock.Wall) (*Webhook, error) {
 	w := &Webhook{
-		Settings: s, types: strings.Fields(s.Types), asker: outbound.NewAsker(dialer, maxAnswer, atOnce), wall: wall, turns: make(chan struct{}, atOnce),
+		Settings: s, types: strings.Fields(s.Types), client: outbound.NewAsker(dialer, maxResponse, maxConcurrent), wall: wall, permits: make(chan struct{}, maxConcurrent),
 	}
 	var err error
 	w.signer, err = outbound.NewSigner(s.Secret)
@@ -76,28 +76,28 @@ func (w *Webhook) Tell(ctx context.Context, app wire.AppID, id wire.Conversation
 	return len(entries), nil
 }
 
-// Post posts an event, and says why the server has not taken it.
+// Post posts one event. It returns an error unless the server accepts it.
 func (w *Webhook) Post(ctx context.Context, id string, body []byte) error {
 	select {
-	case w.turns <- struct{}{}:
-		defer func() { <-w.turns }()
+	case w.permits <- struct{}{}:
+		defer func() { <-w.permits }()
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	header := http.Header{}
 	w.signer.Sign(header, id, w.wall.Millis()/1000, body)
-	status, _, err := w.asker.Post(ctx, w.Settings.URL, header, body)
+	status, _, err := w.client.Post(ctx, w.Settings.URL, header, body)
 	if status == 0 {
 		return err
 	}
-	return verdict(status) // whatever else it has said
+	return statusError(status) // the status decides, even if the body could not be read
 }
 
-// verdict says what a status means: most refusals are about this very event, and will be
-// the same the next time.
-func verdict(status int) error {
+// statusError converts an HTTP status to an error. Most 4xx statuses reject this particular event and would recur, so
+// they wrap [eventsink.ErrRefused].
+func statusError(status int) error {
 	switch {
 	case status >= 200 && status < 300:
 		return nil

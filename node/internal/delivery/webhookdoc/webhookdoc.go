@@ -1,5 +1,6 @@
-// Package webhookdoc lets the packages that call an app's server describe their requests, from the
-// tables and structs that they send them with. Package api turns that into documentation.
+// Package webhookdoc describes the requests that nodes send to an app's server. Each sending package builds its
+// description from the tables and structs that it uses for those requests. Package api turns the descriptions into
+// documentation.
 package webhookdoc
 
 import "reflect"
@@ -7,8 +8,8 @@ import "reflect"
 // Webhook describes the requests to one URL of an app. Each is a Standard Webhooks event, with a type,
 // a timestamp and data.
 //
-// The fields of its structs have the tags json and help. One that holds a struct also has the tag schema,
-// which names that struct. A field without omitempty is required.
+// The fields of its structs have the tags json and help. A field that holds a struct also has the tag schema, which
+// names that struct. A field without omitempty is required.
 type Webhook struct {
 	Title, Description string
 	Schema             string            // names the request's schema
