@@ -10,10 +10,10 @@ import (
 
 // AbuseSettings limit what an app's users can do, in all protocols. The zero value limits nothing.
 type AbuseSettings struct {
-	PerUser  [ratelimit.Classes]int64 // in the period of each class; 0: no limit
+	PerUser  [ratelimit.Classes]int64 // per period of each class; 0: no limit
 	Exempt   string                   // the users to whom PerUser does not apply, separated by commas
-	Storage  int64                    // bytes of the app; 0: no limit
-	Sessions int64                    // of the app's users; 0: no limit
+	Storage  int64                    // the app's storage quota in bytes; 0: no limit
+	Sessions int64                    // the quota of user sessions; 0: no limit
 
 	AppChoosesIDs     bool // clients can only propose generated ids for new conversations
 	AppListsGroups    bool // clients cannot put a conversation into the directory
@@ -21,7 +21,7 @@ type AbuseSettings struct {
 	AppCreatesClasses bool // clients can create objects only in classes that exist
 }
 
-// The names of the quotas. [ratelimit.Class.Setting] has those of the rate limits.
+// The names of the quota settings. [ratelimit.Class.Setting] returns the names of the rate limits.
 const (
 	SettingStorageQuota = "quota.storage"
 	SettingSessionQuota = "quota.sessions"
@@ -38,7 +38,7 @@ const (
 	maxCount, maxBytes = 1_000_000_000, 1 << 50
 )
 
-// ParseAbuseSettings reads them without reading all settings.
+// ParseAbuseSettings parses only the abuse settings, which is cheaper than parsing all settings.
 func ParseAbuseSettings(texts map[string]string) (s AbuseSettings) {
 	for _, o := range s.all() {
 		if text, ok := texts[o.Name]; ok {

@@ -8,10 +8,11 @@ import (
 	"time"
 )
 
-// maxCachedSettings is how many versions of settings are kept, of all apps. Beyond it, a new one replaces any other.
+// maxCachedSettings is the most versions of settings that are cached, across all apps. Beyond it, a new version evicts
+// an arbitrary one.
 const maxCachedSettings = 4096
 
-// settingsIdleTime is how long a version stays at least after its last use.
+// settingsIdleTime is the minimum time that a version stays cached after its last use.
 const settingsIdleTime = time.Minute
 
 // settingsCache memoizes parsing, which takes hundreds of allocations. Its key is the texts themselves, so
@@ -25,7 +26,7 @@ type settingsCache struct {
 	swept    time.Time
 }
 
-// cachedSettings are shared. Only idle ever changes.
+// cachedSettings is one parsed version. Goroutines share it, so only idle may change.
 type cachedSettings struct {
 	texts map[string]string
 	all   Settings

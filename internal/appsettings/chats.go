@@ -6,14 +6,14 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// ChatSettings are of presence, pairs, and conversations with a preset.
+// ChatSettings configure presence, direct chats, and conversations with a preset.
 type ChatSettings struct {
-	Presence     state.Audience // the widest that users can choose; nobody: it is not even written down
+	Presence     state.Audience // the widest audience that users can choose; with nobody, presence is not stored
 	Pairs        state.PairRules
-	RecallMillis *int64 // for how long senders can recall in new ones; nil: as the preset says
+	RecallMillis *int64 // the recall window of new conversations; nil: the preset's default
 
 	BlocksStopAdds bool // a user cannot add somebody who has blocked them to a conversation
-	Announced      bool // the app has sent a message to all users, so chat lists show those
+	Announced      bool // the app has sent a broadcast, so chat lists include broadcasts
 }
 
 // The names of these settings.
@@ -25,12 +25,12 @@ const (
 	settingAdders   = "conversation.adders"
 )
 
-// SettingAnnounced is set by the app's first message to all users, and by nobody else.
+// SettingAnnounced is set only by the app's first broadcast to all users.
 const SettingAnnounced = "chats.announced"
 
 const onlyUnblocked = "unblocked"
 
-// ParseChatSettings reads them without copying all settings.
+// ParseChatSettings returns the chat settings without copying all settings.
 func ParseChatSettings(texts map[string]string) (s ChatSettings) {
 	if len(texts[settingPresence])+len(texts[settingWriters])+len(texts[settingBlocked])+len(texts[settingRecall])+len(texts[settingAdders]) > 0 {
 		s = parsedSettings.of(texts).chats

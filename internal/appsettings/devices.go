@@ -7,7 +7,7 @@ import (
 
 // DeviceSettings bound a user's devices and sessions.
 type DeviceSettings struct {
-	Max    int  // devices on which a user can be signed in; 0: any number
+	Max    int  // devices on which a user can be signed in; 0: no limit
 	Expire bool // a native session ends when the app's token expires
 
 	onPlatform [len(platforms)]int
@@ -19,17 +19,17 @@ const otherPlatform = "other"
 //nolint:gochecknoglobals // a table
 var platforms = [...]string{otherPlatform, "android", "ios", "ipad", "web", "windows", "mac", "linux"}
 
-// Platform returns the platform that a device counts for.
-func Platform(said string) string {
-	return platforms[max(0, slices.Index(platforms[:], strings.ToLower(said)))]
+// Platform normalizes the platform that a device reports. An unknown platform counts as "other".
+func Platform(reported string) string {
+	return platforms[max(0, slices.Index(platforms[:], strings.ToLower(reported)))]
 }
 
-// MaxOn returns on how many devices of a platform a user can be signed in; 0: any number.
+// MaxOn returns the most devices of a platform on which a user can be signed in, or 0 for no limit.
 func (s *DeviceSettings) MaxOn(platform string) int {
 	return s.onPlatform[slices.Index(platforms[:], Platform(platform))]
 }
 
-// ParseDeviceSettings returns that part of [Parse].
+// ParseDeviceSettings returns the Devices field of the result of [Parse].
 func ParseDeviceSettings(texts map[string]string) DeviceSettings {
 	return parsedSettings.of(texts).all.Devices
 }
@@ -41,7 +41,7 @@ const (
 
 func (s *DeviceSettings) all() []setting {
 	limit := func(name string, at *int, devices string) setting {
-		o := number("", at, limits{usual: 0, least: 0, most: 50},
+		o := number("", at, limits{def: 0, least: 0, most: 50},
 			"On how many "+devices+" a user can be signed in. One more signs the oldest out. 0: no limit.")
 		o.Name = name
 		return o

@@ -8,24 +8,23 @@ import (
 	"time"
 )
 
-// FileSettings are about pictures, voice messages and other files.
+// FileSettings configure pictures, voice messages and other files.
 type FileSettings struct {
-	MaxBytes int    // of one file
-	URL      string // what the URLs of files begin with; empty: the address at which the upload was asked for
-	Domains  string // names under which files were before they were brought in, separated by spaces
-	IDURLs   bool   // the id alone downloads a file that release 0.3.0 or an earlier one has stored
+	MaxBytes int    // maximum size of one file
+	URL      string // base URL of files; empty: the address at which the client requested the upload
+	Domains  string // the domains that served the files before their import, separated by spaces
+	IDURLs   bool   // files stored by release 0.3.0 or earlier can be downloaded by their id alone
 
 	Uploads, Bytes RateLimit
 
-	LinkTTL      time.Duration // of the links to the files of messages
-	PermanentURL string        // what their permanent links begin with; empty: they have none
+	LinkTTL      time.Duration // lifetime of the links to message attachments
+	PermanentURL string        // base URL of permanent links to attachments; empty: there are none
 }
 
-// settingDomains is in the settings of few apps.
+// settingDomains names the setting for [FileSettings.Domains], which few apps set.
 const settingDomains = filesPrefix + "domains"
 
-// IsFileDomain tells whether an app's files were under a name before they were brought in,
-// without reading all settings.
+// IsFileDomain reports whether a domain served an app's files before their import. It does not parse all settings.
 func IsFileDomain(texts map[string]string, name string) bool {
 	domains := texts[settingDomains]
 	return domains != "" && slices.Contains(strings.Fields(domains), strings.ToLower(name))
@@ -38,12 +37,12 @@ func (s *Settings) files() []setting {
 	size.Name = filesPrefix + "size"
 	ttl := duration("", &s.Files.LinkTTL, bounds{"1h", time.Minute, 7 * 24 * time.Hour}, "How long the links of begin_upload and get_file_links work.")
 	ttl.Name = filesPrefix + "links.ttl"
-	permanent := base(filesPrefix+"links.permanent", &s.Files.PermanentURL, "https://chat.example.com",
+	permanent := baseURL(filesPrefix+"links.permanent", &s.Files.PermanentURL, "https://chat.example.com",
 		"The nodes' public URL, to give files of the native protocol a link that LeanCloud's SDKs can show. Anyone who has it can read the file until its message is gone.")
 	byID := toggle("", &s.Files.IDURLs, "Files that release 0.3.0 or earlier stored can be downloaded by their id, whatever their ACL says. off: their readers get new URLs, and the old ones stop working.")
 	byID.Name, byID.Default = filesPrefix+"id-urls", "on"
 	return slices.Concat(
-		[]setting{size, ttl, permanent, byID, domains(&s.Files.Domains), base(filesPrefix+"url", &s.Files.URL, "https://files.example.com",
+		[]setting{size, ttl, permanent, byID, domains(&s.Files.Domains), baseURL(filesPrefix+"url", &s.Files.URL, "https://files.example.com",
 			"Base URL of new and imported files, such as a CDN or a separate domain. none: the address that the client used.")},
 		s.Files.Uploads.settings(filesPrefix+"rate.uploads", 600, 10_000, "new files"),
 		s.Files.Bytes.settings(filesPrefix+"rate.bytes", 1<<30, 4<<30, "uploaded bytes"),
@@ -68,8 +67,8 @@ func domains(at *string) setting {
 	}}
 }
 
-// base is a setting with a URL that others begin with.
-func base(name string, at *string, example, help string) setting {
+// baseURL returns a setting that holds a base URL. It strips trailing slashes.
+func baseURL(name string, at *string, example, help string) setting {
 	const none = "none"
 	values := "none, or a URL such as " + example
 	return setting{Setting{name, none, values, help}, func(text string) error {

@@ -20,7 +20,7 @@ func GroupDefaults(texts map[string]string, preset state.Template) *state.Policy
 		return nil
 	}
 	change, err := protocol.ParseDefaults(preset, text)
-	if err != nil { // as in ParseSettings
+	if err != nil { // ignore a bad value, as Parse does
 		return nil
 	}
 	return change
@@ -28,7 +28,7 @@ func GroupDefaults(texts map[string]string, preset state.Template) *state.Policy
 
 const noDefaults = "{}"
 
-// groupDefaults lists these settings. [GroupDefaults] converts the one that a new group needs.
+// groupDefaults lists the settings that change presets. [GroupDefaults] parses the one that a new group needs.
 func (s *Settings) groupDefaults() (all []setting) {
 	for preset := state.TemplateWork; preset < state.TemplatePair; preset++ {
 		help := "Changes to " + pb.Preset(preset).String() + " for new groups. A creator's own policy overrides them, unless they set \"configure\" to WHO_APP."

@@ -19,8 +19,8 @@ type Hardening struct {
 	Open string `json:"-"`
 }
 
-// Harden returns the changes that "quorate app harden" makes to an app's settings. It keeps
-// every value that is as strict already.
+// Harden returns the changes that "quorate app harden" makes to an app's settings. It keeps every value that is already
+// at least as strict.
 func Harden(texts map[string]string) (changes []Hardening) {
 	s, known := Parse(texts), List()
 	change := func(needed bool, h Hardening) {

@@ -7,13 +7,13 @@ import (
 	"time"
 )
 
-// HookSettings say when the app's own server is asked before something is done.
+// HookSettings configure the hooks that nodes call on the app's own server.
 type HookSettings struct {
-	Names    string        // of LeanEngine's hooks that are called, separated by spaces
-	Key      string        // which the engine knows as LEANCLOUD_APP_HOOK_KEY
-	Patience time.Duration // how long one has
-	Down     string        // HookDownPass or HookDownRefuse: what becomes of a request when it has not answered
-	Services string        // URL of the server that is told what users say to service conversations; empty: none
+	Names    string        // the LeanEngine hooks to call, separated by spaces
+	Key      string        // the hook key, which the engine gets as LEANCLOUD_APP_HOOK_KEY
+	Patience time.Duration // the timeout of one call
+	Down     string        // HookDownPass or HookDownRefuse: the outcome of a request whose hook does not respond
+	Services string        // URL of the webhook that receives users' messages to service conversations; empty: none
 	Classes  string        // ClassHooksOn or ClassHooksOff
 }
 
@@ -23,13 +23,13 @@ const (
 	ClassHooksOff = "off"
 )
 
-// What becomes of a request whose hook has not answered.
+// The possible outcomes of a request whose hook does not respond.
 const (
 	HookDownPass   = "pass"
 	HookDownRefuse = "refuse"
 )
 
-// HookNames are LeanEngine's hooks that can be called.
+// HookNames returns the LeanEngine hooks that nodes can call.
 func HookNames() []string {
 	return []string{
 		"_messageReceived", "_messageUpdate", "_receiversOffline",
@@ -50,10 +50,10 @@ func (s *Settings) hooks() []setting {
 		Name: hooksPrefix + secretSuffix, Default: "none", Values: "16 to 128 letters, digits, - and _",
 		Help: "The hook key, which LeanEngine gets as LEANCLOUD_APP_HOOK_KEY. It is never shown.",
 	}, &h.Key, checkHookKey)
-	patience := duration("", &h.Patience, bounds{"3s", 100 * time.Millisecond, 8 * time.Second}, "Timeout for a messaging hook.")
-	patience.Name = hooksPrefix + ".timeout"
+	timeout := duration("", &h.Patience, bounds{"3s", 100 * time.Millisecond, 8 * time.Second}, "Timeout for a messaging hook.")
+	timeout.Name = hooksPrefix + ".timeout"
 	return []setting{
-		names, key, patience,
+		names, key, timeout,
 		webhook(settingPrefix+"services.webhook", &h.Services, "URL of the webhook that receives users' messages to service conversations. Its requests are signed with events.secret."),
 		choice(hooksPrefix+".down", &h.Down, []string{HookDownPass, HookDownRefuse}, "What happens to a request when its messaging hook gives no valid response in time."),
 		choice(hooksPrefix+".classes", &h.Classes, []string{ClassHooksOn, ClassHooksOff}, "Whether nodes call the class and account hooks that the app's LeanEngine lists. They need leancloud.hooks.secret. When off, writes never depend on the engine."),

@@ -11,7 +11,7 @@ import (
 // LiveKitSettings name the LiveKit server that carries the audio and video of an app's calls.
 type LiveKitSettings struct{ URL, Key, Secret string }
 
-// ParseLiveKitSettings returns that part of [Parse].
+// ParseLiveKitSettings returns the LiveKit field of the result of [Parse].
 func ParseLiveKitSettings(texts map[string]string) LiveKitSettings {
 	return parsedSettings.of(texts).all.LiveKit
 }

@@ -2,11 +2,11 @@ package appsettings
 
 import "github.com/quorate/quorate/internal/mailer"
 
-// What an app does about e-mail addresses that are not verified.
+// The policies for unverified e-mail addresses.
 const (
-	VerifyOnRequest = "request" // a mail is sent when a client asks for one
-	VerifyAlways    = "send"    // and for each new address
-	VerifyRequired  = "require" // and a password does not sign in until the address is verified
+	VerifyOnRequest = "request" // send a verification mail when a client requests one
+	VerifyAlways    = "send"    // also send one for each new address
+	VerifyRequired  = "require" // also refuse sign-in by password until the address is verified
 )
 
 const mailPrefix = usersPrefix + "mail."
@@ -43,7 +43,7 @@ func (u *UserSettings) mail() []setting {
 		checked(Setting{
 			Name: mailPrefix + "oauth.scope", Default: mailer.MicrosoftScope, Values: anyText, Help: "The scope of the access token.",
 		}, &m.OAuth.Scope, acceptAny),
-		base(mailPrefix+"url", &m.URL, "https://api.example.com", "The address at which users reach the nodes, required with users.mail.server. Links in mails begin with it. A proxy must pass /1.1/mail/."),
+		baseURL(mailPrefix+"url", &m.URL, "https://api.example.com", "The address at which users reach the nodes, required with users.mail.server. Links in mails begin with it. A proxy must pass /1.1/mail/."),
 		choice(mailPrefix+"verify", &u.VerifyEmail, []string{VerifyOnRequest, VerifyAlways, VerifyRequired},
 			"When verification mails are sent. request: when a client asks for one. send: also at sign-up and when the address changes. require: as send, and a login by password gets error 216 until the address is verified."),
 	}

@@ -26,7 +26,7 @@ func toggle(name string, at *bool, help string) setting {
 
 func number(name string, at *int, l limits, help string) setting {
 	values := fmt.Sprintf("%d to %d", l.least, l.most)
-	return setting{Setting{settingPrefix + name, strconv.Itoa(l.usual), values, help}, func(text string) error {
+	return setting{Setting{settingPrefix + name, strconv.Itoa(l.def), values, help}, func(text string) error {
 		n, err := strconv.Atoi(text)
 		if err != nil || n < l.least || n > l.most {
 			return fmt.Errorf("is %q, expected a number from %s", text, values)
@@ -37,12 +37,12 @@ func number(name string, at *int, l limits, help string) setting {
 }
 
 type bounds struct {
-	usual       string
+	def         string
 	least, most time.Duration
 }
 
-// shortly writes a time without the zeros that Go's has: 24h, not 24h0m0s.
-func shortly(d time.Duration) string {
+// formatDuration formats a duration without trailing zero units: 24h, not 24h0m0s.
+func formatDuration(d time.Duration) string {
 	text := d.String()
 	if rest, ok := strings.CutSuffix(text, "m0s"); ok {
 		text = rest + "m"
@@ -54,8 +54,8 @@ func shortly(d time.Duration) string {
 }
 
 func duration(name string, at *time.Duration, b bounds, help string) setting {
-	values := shortly(b.least) + " to " + shortly(b.most)
-	return setting{Setting{settingPrefix + name, b.usual, values, help}, func(text string) error {
+	values := formatDuration(b.least) + " to " + formatDuration(b.most)
+	return setting{Setting{settingPrefix + name, b.def, values, help}, func(text string) error {
 		d, err := time.ParseDuration(text)
 		if err != nil || d < b.least || d > b.most {
 			return fmt.Errorf("is %q, expected a duration such as 90s or 24h, from %s", text, values)
@@ -91,7 +91,8 @@ func size(name string, at *int64, help string) setting {
 	}}
 }
 
-// numbered is a choice that is kept as the number of its value; the first is its default.
+// numbered returns a setting with one of several values, and passes the chosen value's index to choose. The first value
+// is the default.
 func numbered(name string, choose func(int), help string, values ...string) setting {
 	all := strings.Join(values, ", ")
 	return setting{Setting{name, values[0], all, help}, func(text string) error {
@@ -104,7 +105,7 @@ func numbered(name string, choose func(int), help string, values ...string) sett
 	}}
 }
 
-// checked is a setting that is empty at its default, and else what a function lets pass.
+// checked returns a string setting that is validated by check. Its default is stored as the empty string.
 func checked(s Setting, at *string, check func(string) error) setting {
 	return setting{s, func(text string) error {
 		if text == s.Default {
@@ -123,7 +124,7 @@ const anyText = "any text"
 
 func acceptAny(string) error { return nil }
 
-// choice is a setting with one of some values, of which the first is the usual one.
+// choice returns a setting with one of several values. The first value is the default.
 func choice(name string, at *string, values []string, help string) setting {
 	list := strings.Join(values, ", ")
 	return setting{Setting{name, values[0], list, help}, func(text string) error {

@@ -10,24 +10,24 @@ import (
 	"strings"
 )
 
-// PushSettings say what the devices of members show who are away.
+// PushSettings configure the push notifications for offline members.
 type PushSettings struct {
-	Notice   string // a JSON object; empty: only messages that bring their own push data are shown
-	Withdraw bool   // notices are taken back when their messages are read
-	Clients  bool   // may send pushes without a message
+	Notice   string // the default notification, a JSON object; empty: only messages with their own push data are pushed
+	Withdraw bool   // notifications are withdrawn when their messages are read
+	Clients  bool   // clients may send push notifications without a message
 
 	PerUser      bool   // a session in the foreground silences all of its user's devices
 	Placeholders string // a JSON object of texts, by the kind of element
 
-	VerifiedSender bool // the title of a notification whose content a user has set is their name
+	VerifiedSender bool // if a user sets a notification's content, its title is that user's name
 }
 
 const (
 	pushNotice         = "push.notice"
 	pushVerifiedSender = "push.verified_sender"
 
-	// pushServices says for which services an app has credentials, and of which version they
-	// are. It is set with them, and by nobody else.
+	// pushServices lists the push services for which an app has credentials, and the version of those credentials. It
+	// changes only together with the credentials.
 	pushServices = "push.services"
 	versionMark  = "@"
 
@@ -81,8 +81,7 @@ func checkPlaceholders(text string) error {
 	return nil
 }
 
-// PushServices returns the push services of an app, by its settings, and the version of their
-// credentials.
+// PushServices returns the push services in an app's settings, and the version of their credentials.
 func PushServices(texts map[string]string) (kinds []string, version uint64) {
 	kinds = strings.Fields(texts[pushServices])
 	if len(kinds) == 0 {
@@ -97,7 +96,7 @@ func PushServices(texts map[string]string) (kinds []string, version uint64) {
 	return kinds[:last], version
 }
 
-// WithPushServices returns the settings that say which push services an app has.
+// WithPushServices returns the settings that record an app's push services and the version of their credentials.
 func WithPushServices(kinds []string, version uint64) map[string]string {
 	if len(kinds) == 0 {
 		return map[string]string{pushServices: ""}

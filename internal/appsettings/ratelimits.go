@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/node/ratelimit"
 )
 
-// RateLimit is an hourly limit by client address and by app. The half that an app has not set has
-// its default if the app's key is public, and is off otherwise.
+// RateLimit is a pair of hourly limits: per client address and per app. A limit that the app has not set has its
+// default if the app's key is public, and is off otherwise.
 type RateLimit struct {
 	ratelimit.Limit
 
@@ -21,7 +21,7 @@ const (
 	maxRateLimit  = 1 << 42
 )
 
-// settings returns the limit's two settings. Address and app are the defaults.
+// settings returns the limit's two settings. The parameters address and app are their defaults.
 func (l *RateLimit) settings(name string, address, app int64, what string) []setting {
 	l.Name = name
 	return []setting{

@@ -9,16 +9,17 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// SettingRetention says for how long an app's conversations keep their messages.
+// SettingRetention sets how long an app's conversations keep their messages.
 const SettingRetention = "messages.retention"
 
-// SettingRetentionGrace says for how long a shorter retention can be undone.
+// SettingRetentionGrace sets how long a shortened retention can be undone.
 const SettingRetentionGrace = SettingRetention + "-grace"
 
-// SettingIdle says after how long without activity an app's conversations are deleted.
+// SettingIdle sets the period of inactivity after which an app's conversations are deleted.
 const SettingIdle = settingPrefix + "idle"
 
-// PendingSuffix follows the name of one of those settings in the hidden setting that records its grace period.
+// PendingSuffix is appended to SettingRetention or SettingIdle to name the hidden setting that records its grace
+// period.
 const PendingSuffix = ".pending"
 
 func retentionGrace(at *time.Duration) setting {
@@ -27,7 +28,7 @@ func retentionGrace(at *time.Duration) setting {
 	return s
 }
 
-// ParseRetention reads a time such as 90d or 12h, or "forever", which is 0.
+// ParseRetention parses a duration such as 90d or 12h. It returns 0 for "forever".
 func ParseRetention(text string) (time.Duration, error) {
 	const day, most = 24 * time.Hour, state.MaxRetentionMillis * time.Millisecond
 	keep, err := time.ParseDuration(text)

@@ -5,7 +5,7 @@ import "fmt"
 // SettingSearchIndex says whether shards store search filters for an app's messages.
 const SettingSearchIndex = "search.index"
 
-// IndexesMessages reads that setting alone.
+// IndexesMessages reports whether [SettingSearchIndex] is on, without parsing all settings.
 func IndexesMessages(texts map[string]string) bool { return texts[SettingSearchIndex] != "off" }
 
 func searchIndex() setting {

@@ -13,13 +13,12 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// Settings are an app's switches and bounds. Make them
-// with [Parse]; [List] says what each is called and means.
+// Settings are an app's parsed settings. [Parse] creates them, and [List] gives the name and meaning of each.
 type Settings struct {
-	Invited   bool // nobody joins new basic conversations by himself
-	KeyPublic bool // this setting alone; [auth.KeyIsPublic] also counts those that imply it
+	Invited   bool // users cannot join new basic conversations on their own
+	KeyPublic bool // only the explicit setting; [auth.KeyIsPublic] also checks the settings that imply it
 
-	RetentionGrace time.Duration // for which a shorter retention or idle limit can be undone
+	RetentionGrace time.Duration // how long a shortened retention or idle limit can be undone
 
 	Defaults [state.TemplatePair]string // changes to each preset, in JSON
 
@@ -42,66 +41,66 @@ type Settings struct {
 	Push    PushSettings
 }
 
-// SignSettings say which actions want a signature.
+// SignSettings say which actions need a signature.
 type SignSettings struct {
 	Login, Conversation, History, Blacklist bool
-	Loose                                   bool // a start may be signed without its members
+	Loose                                   bool // the signature for creating a conversation may omit the members
 }
 
-// AllowSettings are features.
+// AllowSettings turn features on and off.
 type AllowSettings struct {
 	Roles, Blacklist, Edit, Recall bool
-	StrictIDs                      bool   // of users: letters, digits, _ and -, not beginning with a digit
-	Enabled                        bool   // SDKs of LeanMessage open sessions
-	PrivateQueries                 bool   // conversation queries find what one is in, chat rooms and services
-	Origins                        string // of web pages, separated by spaces; empty: any
+	StrictIDs                      bool   // user ids have only letters, digits, _ and -, and do not begin with a digit
+	Enabled                        bool   // LeanMessage SDKs can open sessions
+	PrivateQueries                 bool   // conversation queries find only the user's own conversations, chat rooms and services
+	Origins                        string // allowed origins of web pages, separated by spaces; empty: any
 }
 
-// Origin tells whether a web page of an origin may connect. Who names none is no
-// page.
+// Origin reports whether a web page with this origin may connect. An empty origin is always allowed, because it does
+// not come from a web page.
 func (a *AllowSettings) Origin(origin string) bool {
 	return a.Origins == "" || origin == "" || slices.Contains(strings.Fields(a.Origins), origin)
 }
 
-// LimitSettings bound numbers and sizes.
+// LimitSettings bound counts and sizes.
 type LimitSettings struct {
 	MessageBytes        int
-	Work                int // of one request, in percent of [budget.MaxWork]
+	Work                int // work limit of one request, in percent of [budget.MaxWork]
 	Managers            int
-	OnlineQuery         int // ids that one question for who is online may have
-	Recipients          int // ids of a message to some users of a service, and of mentions over REST
-	UnreadConversations int // told at login
-	UnreadMessages      int // told of one conversation
-	Replay              int // messages of one conversation replayed to a client of the old mode
+	OnlineQuery         int // ids in one query for online users
+	Recipients          int // named recipients of a service message, and mentions in a message sent over REST
+	UnreadConversations int // conversations with unread messages that are reported at sign-in
+	UnreadMessages      int // the highest unread count that is reported for one conversation
+	Replay              int // missed messages per conversation that are replayed in the old offline mode
 	ConversationPage    int
-	RoomSample          int // ids of users in a chat room
+	RoomSample          int // users in the member list of a chat room
 	SubscriberPage      int
 	KickReason          int // characters
 }
 
-// TimeSettings bound times.
+// TimeSettings are lifetimes and time limits.
 type TimeSettings struct {
-	RoomRejoin   time.Duration // a client that comes back is in its chat room again
-	MuteLife     time.Duration // of a temporary mute
-	SessionToken time.Duration // a session token is good for
-	Idle         time.Duration // a conversation or chat room in which nothing happens lives; 0: for ever
-	Retention    time.Duration // a message is kept; 0: for ever; below: as its conversation says
+	RoomRejoin   time.Duration // a client that reconnects within this time rejoins its chat room
+	MuteLife     time.Duration // maximum duration of a temporary mute
+	SessionToken time.Duration // lifetime of a session token
+	Idle         time.Duration // inactivity after which a conversation or chat room is deleted; 0: never
+	Retention    time.Duration // how long messages are kept; 0: forever; negative: each conversation keeps its own retention
 }
 
-// RateSettings are a client's commands in a minute; 0: any number.
+// RateSettings limit a client's commands per minute. Zero means no limit.
 type RateSettings struct {
 	Send, History, Other int
 }
 
-// RESTSettings are of the REST door.
+// RESTSettings configure the REST frontend.
 type RESTSettings struct {
-	SignAge     time.Duration // of a digest of the master key; 0: any
+	SignAge     time.Duration // maximum age of a master key digest; 0: no limit
 	Open        bool          // the app's key is enough to change conversations
-	Upstream    string        // base URL of the app's own server, for cloud functions and what is not built; empty: none
-	Wrapped     bool          // sends of version 1.1 answer within "result"
-	PerMinute   int           // messages sent, edited and recalled; 0: any number
-	Subscribers int           // the same, to all subscribers of services
-	Broadcasts  int           // and to all users
+	Upstream    string        // base URL of the app's own server, for cloud functions and unimplemented APIs; empty: none
+	Wrapped     bool          // sends through version 1.1 wrap their response in "result"
+	PerMinute   int           // messages sent, edited and recalled per minute; 0: no limit
+	Subscribers int           // messages per minute to all subscribers of a service
+	Broadcasts  int           // broadcasts per minute to all users
 }
 
 // Setting describes one setting.
@@ -112,28 +111,28 @@ type Setting struct {
 	Help    string `json:"help"`   // full sentences; docs/reference/settings.md is generated from them
 }
 
-// settingPrefix begins the names of what concerns the LeanMessage doors alone.
+// settingPrefix is the prefix of the settings that concern only the LeanMessage frontends.
 const settingPrefix = "leanmessage."
 
-// The setting that says who comes into new basic conversations, through every door.
+// The setting that decides who can join new basic conversations, in all protocols, and its values.
 const (
 	settingJoin = "conversation.join"
 	joinAnyone  = "anyone"
 	joinInvited = "invited"
 )
 
-// ByInvitation tells whether the settings of an app keep users from joining new
-// basic conversations by themselves, without reading all settings.
+// ByInvitation reports whether an app keeps users from joining new basic conversations on their own. It does not parse
+// all settings.
 func ByInvitation(texts map[string]string) bool { return texts[settingJoin] == joinInvited }
 
-// setting is one of them, with the way from its text to its place.
+// setting is a [Setting] with a parser that stores its value in a field of [Settings].
 type setting struct {
 	Setting
 
 	parse func(text string) error
 }
 
-// List lists all settings, by name.
+// List returns all settings, sorted by name.
 func List() []Setting {
 	var list []Setting
 	for _, o := range new(Settings).all() {
@@ -142,7 +141,7 @@ func List() []Setting {
 	return list
 }
 
-// secretSuffix ends the names of settings whose values are shown to nobody.
+// secretSuffix ends the names of settings whose values are never shown.
 const secretSuffix = ".secret"
 
 // Redact returns the settings of an app without the values of secrets.
@@ -162,15 +161,16 @@ func Redact(texts map[string]string) map[string]string {
 	return shown
 }
 
-// Parse reads the settings of an app. What is wrong has its default: a
-// door must open, also with settings that a newer node has let in. They are
-// checked when they are set, see [Check]. Each version is parsed once, so a request may call it.
+// Parse parses the settings of an app. An invalid value gets its default, because frontends must keep working with
+// values that only a newer node accepts. [Check] validates values when they are set.
+//
+// Results are cached, so Parse is cheap enough to call for each request.
 func Parse(texts map[string]string) Settings { return parsedSettings.of(texts).all }
 
 func parseSettings(texts map[string]string) Settings {
 	var s Settings
 	for _, o := range s.all() {
-		_ = o.parse(o.Default) // a test parses all
+		_ = o.parse(o.Default) // a test checks that every default parses
 		if text, ok := texts[o.Name]; ok {
 			_ = o.parse(text) // it sets nothing if it fails
 		}
@@ -179,8 +179,8 @@ func parseSettings(texts map[string]string) Settings {
 	return s
 }
 
-// Check says everything that is wrong with settings that somebody wants
-// to change. An empty value removes a setting, and is right for every name.
+// Check validates a change of settings, and returns all its errors joined. An empty value removes a setting, and is
+// valid for every name that does not end in [PendingSuffix].
 func Check(texts map[string]string) error {
 	known := map[string]setting{}
 	for _, o := range new(Settings).all() {
@@ -193,7 +193,7 @@ func Check(texts map[string]string) error {
 		switch {
 		case text == "" && !strings.HasSuffix(name, PendingSuffix):
 		case !ok:
-			errs = append(errs, fmt.Errorf("unknown setting %q%s", name, similar(name, known)))
+			errs = append(errs, fmt.Errorf("unknown setting %q%s", name, suggestion(name, known)))
 		case strings.HasPrefix(name, SettingWords) && text != o.Default:
 			errs = append(errs, fmt.Errorf("setting %s: %w", name, errWords))
 		default:
@@ -205,15 +205,15 @@ func Check(texts map[string]string) error {
 	return errors.Join(errs...)
 }
 
-// similar suggests the setting that somebody may have meant.
-func similar(name string, known map[string]setting) string {
+// suggestion returns a hint to append to the error for an unknown setting.
+func suggestion(name string, known map[string]setting) string {
 	if _, ok := known[settingPrefix+name]; ok {
 		return fmt.Sprintf(": did you mean %q?", settingPrefix+name)
 	}
 	return `: "quorate app show" lists all settings`
 }
 
-// all lists the settings, sorted by name, each with its place in s.
+// all lists the settings, sorted by name. Each one's parser writes to its field in s.
 func (s *Settings) all() []setting {
 	list := slices.Concat(s.signatures(), s.features(), s.limits(), s.times(), s.rates(), s.users(), s.files(), s.events(), s.hooks(), s.words(), s.push(), s.Chats.all(), s.groupDefaults(), s.Abuse.all(), s.Devices.all(), s.LiveKit.all(), []setting{joining(&s.Invited), keyPublic(&s.KeyPublic), upstream(&s.REST.Upstream), searchIndex()})
 	slices.SortFunc(list, func(a, b setting) int { return strings.Compare(a.Name, b.Name) })
@@ -306,7 +306,7 @@ func keyPublic(at *bool) setting {
 const settingUpstream = "leancloud.upstream"
 
 func upstream(at *string) setting {
-	return base(settingUpstream, at, "https://engine.example.com",
+	return baseURL(settingUpstream, at, "https://engine.example.com",
 		"Base URL of the app's own server, such as its LeanEngine. Nodes call it for cloud functions and hooks, and forward the LeanCloud API calls that Quorate does not implement.")
 }
 
@@ -330,4 +330,4 @@ func origins(name string, at *string, help string) setting {
 	}}
 }
 
-type limits struct{ usual, least, most int }
+type limits struct{ def, least, most int }

@@ -8,12 +8,12 @@ import (
 	"github.com/quorate/quorate/internal/mailer"
 )
 
-// UserSettings are about the accounts of an app's users.
+// UserSettings configure the accounts of an app's users.
 type UserSettings struct {
-	Webhook    string // URL of the app's server that sends codes and vouches for logins elsewhere; empty: none
+	Webhook    string // URL of the app's server that sends codes and verifies third-party logins; empty: none
 	ThirdParty string // ThirdPartyOff, ThirdPartyAsked or ThirdPartyTrusted
 	Search     bool   // clients may search the accounts
-	Contacts   bool   // and read the e-mail addresses and phone numbers of others
+	Contacts   bool   // clients may read other users' e-mail addresses and phone numbers
 
 	SignUps, Codes RateLimit
 
@@ -23,10 +23,10 @@ type UserSettings struct {
 	WeChat      WeChatSettings
 }
 
-// Chinese tells whether the app addresses its users in Chinese.
+// Chinese reports whether the app addresses its users in Chinese.
 func (u *UserSettings) Chinese() bool { return u.Language == "zh" }
 
-// What an app makes of logins at other platforms.
+// The policies for third-party logins: refuse them, verify them with the webhook, or trust the client.
 const (
 	ThirdPartyOff     = "off"
 	ThirdPartyAsked   = "ask"

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/internal/wechat"
 )
 
-// WeChatSettings say which platforms of authData are verified with WeChat. AppIDs and secrets
-// are lists of PLATFORM=VALUE. A value alone is for the platform that LeanCloud's SDKs use.
+// WeChatSettings say which platforms of authData are verified with WeChat. AppIDs and secrets are lists of
+// PLATFORM=VALUE. A value without a platform applies to the default platform of LeanCloud's SDKs.
 type WeChatSettings struct {
 	API string // base URL; empty: WeChat's own
 
@@ -25,10 +25,10 @@ const (
 	platformApp  = "weixin"
 )
 
-// Enabled tells whether any platform is verified with WeChat.
+// Enabled reports whether any platform is verified with WeChat.
 func (w *WeChatSettings) Enabled() bool { return w.MiniIDs != "" || w.AppIDs != "" }
 
-// App returns the registration at WeChat that a platform of authData stands for.
+// App returns the WeChat app that is configured for a platform of authData.
 func (w *WeChatSettings) App(platform string) (app wechat.App, ok bool) {
 	app.API = cmp.Or(w.API, wechat.DefaultAPI)
 	if app.ID = byPlatform(w.MiniIDs, platformMini, platform); app.ID != "" {
@@ -64,7 +64,7 @@ var (
 const weChatPrefix = usersPrefix + "wechat."
 
 func (w *WeChatSettings) all() []setting {
-	api := base(weChatPrefix+"api", &w.API, "https://wechat-proxy.example.com", "Base URL of a proxy for WeChat's API. The proxy sees the AppSecrets. none: "+wechat.DefaultAPI+".")
+	api := baseURL(weChatPrefix+"api", &w.API, "https://wechat-proxy.example.com", "Base URL of a proxy for WeChat's API. The proxy sees the AppSecrets. none: "+wechat.DefaultAPI+".")
 	list := []setting{api}
 	for _, kind := range []struct {
 		name, usual, what string

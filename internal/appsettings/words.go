@@ -4,10 +4,10 @@ import (
 	"errors"
 )
 
-// WordSettings say which versions of its word lists an app has in force; empty: it has none.
+// WordSettings hold the active version of each of an app's word lists. An empty version means that there is no list.
 type WordSettings struct{ Replace, Refuse, Report string }
 
-// SettingWords begins the names of the settings with them, which end with the action.
+// SettingWords is the prefix of the word list settings. The list's action follows it.
 const SettingWords = "moderation."
 
 const noWords = "none"
@@ -29,5 +29,5 @@ func wordList(action string, at *string, help string) setting {
 	}}
 }
 
-// errWords is why nobody else sets such a setting: it names what is stored.
+// errWords refuses a direct change of a word list setting, whose value must refer to a stored list.
 var errWords = errors.New(`only "quorate app words set" can change it`)

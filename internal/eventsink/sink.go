@@ -24,11 +24,11 @@ type Sink interface {
 // After a few attempts the entry becomes a dead letter, and delivery continues with the next one.
 var ErrRefused = errors.New("refused")
 
-// Filter is a sink that has no use for most conversations. The logs of those are not read.
+// Filter is a sink that ignores most conversations. Delivery does not read the logs of ignored conversations.
 type Filter interface {
-	// Sift returns the conversations that the sink wants, out of those that had entries up to a time, in
-	// milliseconds since 1970. In doubt it must include a conversation. It may delay its result, so that
-	// more entries share the next round. The sink may still receive conversations that it left out.
+	// Sift selects the conversations that the sink wants from ids, which had entries up to the time until, in Unix
+	// milliseconds. If in doubt, it must include a conversation. It may delay its result, so that more entries share
+	// the next round. The sink may still receive conversations that it left out.
 	Sift(ctx context.Context, ids []wire.ConversationID, until int64) map[wire.ConversationID]bool
 }
 

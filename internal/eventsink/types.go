@@ -44,7 +44,8 @@ var types = map[state.EntryKind]struct{ name, summary string }{
 	state.EntryScheduleFailed:  {"message.schedule_failed", "A scheduled message could not be sent"},
 }
 
-// TypeOf returns the type of an entry's event, or "", and whether it is sent only if it is turned on.
+// TypeOf returns the type of an entry's event, or "" if it causes none. An optional type is sent only if the app turns
+// it on.
 func TypeOf(e *state.Entry) (name string, optional bool) {
 	switch {
 	case e.CompletesMessage():
