@@ -16,8 +16,8 @@ func (s *Service) AsUpload(app wire.AppID, user wire.UserID, work func() error) 
 	return s.uploads.run(appUser{app, user}, maxUploadsPerUser, work)
 }
 
-// Copy copies a file that a reader may see, and returns the copy's element. The command says where
-// the copy goes. After a step that ends past the given time it returns nil: the next call resumes.
+// Copy copies a file that a reader may see, and returns the copy's element. The command to names the destination. If a
+// step ends after until, Copy returns nil, and the next call resumes the copy.
 //
 // The copy has blobs of its own, because a blob is placed and removed with the row that names it.
 func (s *Service) Copy(ctx context.Context, from state.Reader, id string, to *state.BeginCopy, until time.Time) (*pb.Element, error) {
@@ -35,7 +35,7 @@ func (s *Service) Copy(ctx context.Context, from state.Reader, id string, to *st
 	}
 	for len(file.Parts) < len(source.Parts) {
 		switch err := s.copyPart(ctx, source, file); {
-		case err != nil && wire.CodeOf(err) != wire.CodeConflict: // a conflict is with an earlier attempt that still runs
+		case err != nil && wire.CodeOf(err) != wire.CodeConflict: // a conflict means that an earlier attempt is still running
 			return nil, err
 		case err != nil, time.Now().After(until):
 			return nil, nil //nolint:nilerr // not done yet

@@ -8,7 +8,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Describe returns what [Service.Finish] has returned for each of the finished uploads that a reader may see, by id.
+// Describe returns the metadata of the finished uploads that a reader may see, by id. It is the same metadata that
+// [Service.Finish] returned.
 func (s *Service) Describe(ctx context.Context, r state.Reader, ids []string) (map[string]*pb.Media, error) {
 	found, err := s.find(ctx, r, filesRequest{IDs: ids})
 	if err != nil && !isDenial(err) {

@@ -8,7 +8,7 @@
 //
 //   - A blob is stored before a row names it, and is never overwritten.
 //   - Every request reads the row from the shard, as the user for whom its link was made.
-//   - A row is deleted only after its blobs have left the bucket. On the nodes' disks, the stewards
-//     collect the blobs that no row names.
+//   - A row is deleted only after its blobs are deleted from the bucket. On the nodes' disks, garbage collection
+//     removes the blobs that no row names.
 //   - The memory of a transfer does not depend on the size of the file.
 package attachments

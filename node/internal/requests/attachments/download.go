@@ -29,7 +29,7 @@ func (s *Service) download(rw http.ResponseWriter, r *http.Request, file state.F
 	from, etag := s.open(r.Context(), file, blobs), "empty"
 	defer func() { _ = from.Close() }()
 	if len(blobs) > 0 {
-		if err := from.position(); err != nil { // while the status can still say so
+		if err := from.position(); err != nil { // open it now, while an error can still set the HTTP status
 			return storeError(err)
 		}
 		etag = blobs[0].Name
@@ -38,7 +38,7 @@ func (s *Service) download(rw http.ResponseWriter, r *http.Request, file state.F
 	if !shown {
 		rw.Header().Set("Content-Security-Policy", mediatype.Sandbox)
 	}
-	// A browser may keep a copy, but must ask again: the message may have been recalled.
+	// A browser may cache the file, but must revalidate it, because the message may have been recalled.
 	mediatype.SetHeaders(rw.Header(), kind, mediatype.Disposition(shown, name), etag, "private, no-cache")
 	if isMultiRange(r) {
 		r.Header.Del("Range")
@@ -57,7 +57,7 @@ type blobReader struct {
 	blobs   []state.Blob
 	size    int64
 	offset  int64
-	failure error // of the store; decoders do not tell it from an invalid file
+	failure error // the store's error, kept because decoders report it as an invalid file
 
 	current io.ReadSeekCloser // nil: none is open
 	index   int64             // of current

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// Drop freezes a file with the given step, calls remove for each of its blobs, and deletes its row.
-// After a failure the row is an orphan, so the work is found again.
+// Drop freezes a file with the given step, calls remove for each of its blobs, and deletes its row. After a failure the
+// row remains as an orphan, so a later cleanup finds it again.
 func Drop(ctx context.Context, router *route.Router, file state.FileRow, step state.DropStep, remove func(context.Context, files.Place, files.Content) error) error {
 	const queue = "drop files"
 	h := kernel.Header{App: file.App}

@@ -73,8 +73,8 @@ func family(file *state.File) string {
 	return name
 }
 
-// elementKind returns "image", "audio" or "video" for a file that an app can show or play: one
-// that has such a type, or whose content could be measured.
+// elementKind returns "image", "audio" or "video" for a file that an app can show or play, and otherwise "". A file
+// qualifies by its media type, or because its dimensions or duration could be measured.
 func elementKind(file *state.File) string {
 	if file.Width > 0 || file.Millis > 0 {
 		return family(file)
@@ -82,7 +82,7 @@ func elementKind(file *state.File) string {
 	return mediatype.Family(file.Type)
 }
 
-// inspect measures a file. With an error, it returns the thumbnails that it has stored.
+// inspect measures a file. On an error, it still returns the thumbnails that it has stored.
 func (s *Service) inspect(ctx context.Context, file state.FileRow) (state.FileMedia, error) {
 	switch family(file.File) {
 	case "image":
@@ -102,8 +102,8 @@ func (s *Service) inspect(ctx context.Context, file state.FileRow) (state.FileMe
 	}
 }
 
-// inspectImage returns what is ready within imageTimeout. An error would keep the image from being
-// sent for as long as the node is overloaded, because each retry would take as long.
+// inspectImage returns the dimensions and thumbnails that are ready within imageTimeout. A timeout is not an error:
+// every retry would also time out, so the image could not be sent while the node is overloaded.
 func (s *Service) inspectImage(request context.Context, file state.FileRow) (state.FileMedia, error) {
 	ctx, cancel := context.WithTimeout(request, imageTimeout)
 	defer cancel()
@@ -136,8 +136,8 @@ func (s *Service) inspectImage(request context.Context, file state.FileRow) (sta
 	return media, nil
 }
 
-// awaitThumbnail retries while the renderer is busy or the store fails, until ctx ends. A retry joins
-// the job that is still running. A job that has timed out would do so again.
+// awaitThumbnail retries while the renderer is busy or the store fails, until ctx ends. A retry joins the job that is
+// still running. A job that has timed out is not retried, because it would time out again.
 func (s *Service) awaitThumbnail(ctx context.Context, file state.FileRow, wanted thumbnail.Wanted) (state.Thumbnail, error) {
 	for {
 		t, err := s.storeThumbnail(ctx, file, wanted)

@@ -44,7 +44,7 @@ func (s *Service) authorize(ctx context.Context, token string) (l link, file sta
 	if l.purpose != forAnyone && s.Shards.Millis() >= l.expires {
 		return l, file, wire.Errorf(wire.CodeUnauthenticated, "", "the link has expired: request a new one")
 	}
-	file, err = s.loadAs(ctx, l.Reader, l.id, l.purpose <= forOriginal) // a permanent link has no user either, but is not the app's
+	file, err = s.loadAs(ctx, l.Reader, l.id, l.purpose <= forOriginal) // a permanent link has no user either, but must not get the app's access to evidence
 	switch {
 	case err != nil && !isDenial(err):
 		return l, file, err

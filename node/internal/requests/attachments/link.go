@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Path is what the paths of all links begin with. A token follows.
+// Path is the path prefix of all links. A token follows it.
 const Path = "/v1/media/"
 
 // purpose says what a link is for. Its numbers are durable, since messages hold permanent links.
@@ -65,7 +65,7 @@ func parseLink(token string) (l link, ok bool) {
 // cannot name the key instead, because edge nodes serve links and know no operator keys.
 const operatorLinkTTL = 5 * time.Minute
 
-// Links returns download links for the files that a reader may see. Those for an operator key are short-lived.
+// Links returns download links for the files that a reader may see. Links for an operator key are short-lived.
 func (s *Service) Links(ctx context.Context, r state.Reader, ids []string, operator bool) (*pb.FileLinks, error) {
 	found, err := s.find(ctx, r, filesRequest{IDs: ids, Evidence: true})
 	if err != nil {

@@ -38,12 +38,12 @@ func (s *Service) settings(id wire.AppID) appsettings.FileSettings {
 	return appsettings.Parse(app.Settings).Files
 }
 
-// filesRequest asks a shard for the files that a user may see.
+// filesRequest queries a shard for the files that a user may see.
 type filesRequest struct {
 	Conversation wire.ConversationID
 	IDs          []string
 	Now          int64
-	Parts        bool // return them too
+	Parts        bool // also return each file's parts
 	Evidence     bool `json:",omitempty"` // for the app: also return the files that reports hold
 }
 
@@ -87,7 +87,7 @@ func (s *Service) load(ctx context.Context, r state.Reader, id string) (state.Fi
 	return s.loadAs(ctx, r, id, false)
 }
 
-// loadAs is load, and with evidence lets the app have a file that only a report keeps.
+// loadAs is like load. With evidence, the app also gets a file that is kept only for a moderation report.
 func (s *Service) loadAs(ctx context.Context, r state.Reader, id string, evidence bool) (state.FileRow, error) {
 	found, err := s.find(ctx, r, filesRequest{IDs: []string{id}, Parts: true, Evidence: evidence})
 	if err != nil {
@@ -99,8 +99,8 @@ func (s *Service) loadAs(ctx context.Context, r state.Reader, id string, evidenc
 	return state.FileRow{App: r.App, FileRef: state.FileRef{Conversation: r.Conversation, ID: id}, File: found[0]}, nil
 }
 
-// record proposes a command that names new blobs, and removes them if it is refused. It goes on
-// if the client leaves, since nothing would remove them from a bucket later.
+// record proposes a command that names new blobs, and removes the blobs if the command is refused. It continues if the
+// client disconnects, because nothing would remove them from a bucket later.
 func (s *Service) record(ctx context.Context, file state.FileRow, c kernel.Command, blobs ...state.Blob) (kernel.Result, error) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shardclient.RequestTimeout)
 	defer cancel()

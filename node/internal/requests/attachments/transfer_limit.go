@@ -6,7 +6,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// How many transfers one user may have on a node. The file store has few places, and a slow transfer holds one.
+// The most concurrent transfers of one user on a node. The file store allows only a few concurrent transfers, and a
+// slow one occupies its slot for long.
 const maxUploadsPerUser, maxDownloadsPerUser = 4, 32
 
 type appUser struct {
@@ -20,7 +21,7 @@ type transfers struct {
 	running map[appUser]int
 }
 
-// run runs a transfer unless its user is at the limit. The app has none.
+// run runs a transfer unless its user is at the limit. The app itself has no limit.
 func (t *transfers) run(u appUser, limit int, transfer func() error) error {
 	n := t.add(u, 1)
 	defer t.add(u, -1)

@@ -67,7 +67,7 @@ func (s *Service) Charge(ctx context.Context, app wire.AppID, user wire.UserID, 
 	return nil
 }
 
-// receive stores the parts in the body of a PUT. Those before a failure stay stored.
+// receive stores the parts in the body of a PUT. Parts that were stored before a failure are kept.
 func (s *Service) receive(rw http.ResponseWriter, r *http.Request, file state.FileRow) error {
 	if err := checkRange(r, file.File); err != nil {
 		return err
@@ -94,7 +94,7 @@ func (s *Service) receive(rw http.ResponseWriter, r *http.Request, file state.Fi
 	return nil
 }
 
-// checkRange refuses a PUT that is not the next whole parts of a file.
+// checkRange refuses a PUT unless it continues the file at its current offset, with whole parts.
 func checkRange(r *http.Request, file *state.File) (err error) {
 	var offset int64
 	if query := r.URL.Query(); query.Has("offset") {

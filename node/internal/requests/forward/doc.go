@@ -1,7 +1,7 @@
 // Package forward copies messages and their files into a conversation, alone or merged into one.
 //
-// It only prepares content, as an upload does. The client then sends an ordinary message, so
-// ordering, deduplication, hooks and word lists need nothing of their own.
+// It only prepares content, as an upload does. The client then sends an ordinary message, so ordering, deduplication,
+// hooks and word lists need no special handling.
 //
 // Invariants:
 //

@@ -25,7 +25,7 @@ func check(m *pb.Message, user wire.UserID) error {
 	}
 }
 
-// copyOf keeps a message's content and who wrote it, and nothing that belongs to its conversation.
+// copyOf copies a message's content and author, without the fields that belong to its conversation.
 func copyOf(m *pb.Message, position wire.Seq) state.MergedMessage {
 	return state.MergedMessage{
 		Position: position, From: wire.UserID(m.GetFrom()), Face: state.Face{Name: m.GetSender().GetName(), Avatar: m.GetSender().GetAvatar()},

@@ -33,7 +33,7 @@ type Files interface {
 	Copy(ctx context.Context, from state.Reader, id string, to *state.BeginCopy, until time.Time) (*pb.Element, error)
 }
 
-// Prepare answers prepare_forward.
+// Prepare handles prepare_forward.
 func Prepare(ctx context.Context, shards Shards, files Files, caller protocol.Caller, r *pb.PrepareForward) (*pb.PreparedForward, error) {
 	id, err := identify(&caller, r)
 	if err != nil {
@@ -55,7 +55,7 @@ func Prepare(ctx context.Context, shards Shards, files Files, caller protocol.Ca
 	return prepared, err
 }
 
-// identify checks a request, and returns the id from which those of its copies derive.
+// identify validates a request, and returns a base id from which the ids of its copies are derived.
 func identify(caller *protocol.Caller, r *pb.PrepareForward) (string, error) {
 	var k protocol.Checker
 	id, count := derive(string(k.Conversation(r.GetConversation())), string(caller.User), k.ID("key", r.GetKey())), 0

@@ -10,10 +10,10 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// The bounds of one forward, with all that is nested in it. A merged message counts as a file.
+// The limits of one forward, including all nested messages. A merged message counts as a file.
 const maxDepth, maxMessages, maxFiles, maxBytes = 5, 1000, 100, 4 << 20
 
-// original is a message to be copied, with what its body names.
+// original is a message to be copied, with the files and merged messages that its body names.
 type original struct {
 	state.MergedMessage
 
@@ -64,7 +64,7 @@ func (r *reader) read(ctx context.Context, req *pb.PrepareForward) (all []*origi
 	return all, nil
 }
 
-// page returns the messages of the first ids, at least one.
+// page returns the messages for a prefix of ids. It returns at least one message, or an error.
 func (r *reader) page(ctx context.Context, conversation string, ids []string) ([]*pb.Message, error) {
 	get := &pb.Request_GetMessages{GetMessages: &pb.GetMessages{Conversation: conversation, Ids: ids}}
 	resp, err := r.shards.Query(ctx, r.caller, conversation, &pb.Request{Op: get})
@@ -83,7 +83,8 @@ func (r *reader) page(ctx context.Context, conversation string, ids []string) ([
 	return page[:n], nil
 }
 
-// expand finds a message's files, and reads what is merged in it. Depth counts the merged files around it.
+// expand collects a message's files, and reads the messages merged into it. The parameter depth counts the merged files
+// that enclose it.
 func (r *reader) expand(ctx context.Context, o *original, elements []*pb.Element, depth int) error {
 	r.messages, r.bytes = r.messages+1, r.bytes+o.Size()
 	var merged []string

@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// commandBytes is about how much of the copies one command carries.
+// commandBytes is the approximate size of the copied messages in one command.
 const commandBytes = 48 << 10
 
 // errPending ends a request whose time for copying files is used up.
@@ -47,7 +47,8 @@ func (w *writer) begin(id string, origin state.FileCopy) *state.BeginCopy {
 	return &state.BeginCopy{BeginUpload: state.BeginUpload{FileRef: state.FileRef{Conversation: w.conversation, ID: id}}, Copy: origin}
 }
 
-// copyFiles copies what a message's body names, and makes the body name the copies. Their ids derive from seed.
+// copyFiles copies the files that a message's body names, and rewrites the body to name the copies. Their ids are
+// derived from seed.
 func (w *writer) copyFiles(ctx context.Context, o *original, seed, within string) error {
 	from := state.Reader{App: w.caller.App, Conversation: o.conversation, User: w.caller.User}
 	for _, media := range o.files {
@@ -75,7 +76,7 @@ func (w *writer) copyFiles(ctx context.Context, o *original, seed, within string
 	return nil
 }
 
-// urlField is a file's permanent link as a body has it.
+// urlField returns a file's permanent link as it appears in a JSON body.
 func urlField(m *pb.Media) []byte { return []byte(`"url":` + strconv.Quote(m.GetUrl())) }
 
 // writeMerged stores a merged file, unless an earlier attempt has finished it.

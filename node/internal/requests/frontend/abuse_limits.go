@@ -9,20 +9,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Use is what one request needs of a user's rate limits and of the app's storage quota.
+// Use is the cost of one request against a user's rate limits and the app's storage quota.
 type Use struct {
 	User   wire.UserID // empty: the app itself, which has no rate limits
 	Class  ratelimit.Class
 	Amount int64
-	// Key is the idempotency key of a request that runs once, with its conversation. A retry
-	// of an accepted request is free.
+	// Key is the request's idempotency key, combined with its conversation. A retry of an accepted request is free.
 	Key string
 	// Stores marks a request that is refused while the app is above its storage quota.
 	Stores bool
 }
 
-// SignIn returns the use of a user's new session. A frontend checks it first, but takes it only when
-// it knows that the credentials are not revoked: a stolen device must not lock its user out.
+// SignIn returns the use of a user's new session. A frontend calls Check first, and Take only after it has verified
+// that the credentials are not revoked. Otherwise a stolen device could lock its user out.
 func SignIn(user wire.UserID) Use { return Use{User: user, Class: ratelimit.SignIns, Amount: 1} }
 
 // AppLimits enforces one app's [appsettings.AbuseSettings]. Its errors are a [*wire.Error] with the code
@@ -31,9 +30,9 @@ type AppLimits interface {
 	Settings() *appsettings.AbuseSettings
 	// Take counts a use, or refuses it. It may wait a moment for other nodes' counts.
 	Take(ctx context.Context, use Use) error
-	// Check returns the refusal that the amount of a use would get, and counts nothing.
+	// Check returns the error that Take would return for the use's amount, and counts nothing.
 	Check(use Use) error
-	// Refund gives back what a use has taken.
+	// Refund undoes a successful Take.
 	Refund(use Use)
 	// Pace counts a use that must not be refused. Above the limit it waits, for up to a second.
 	Pace(ctx context.Context, use Use)

@@ -12,59 +12,62 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// AppMessages reads messages of all conversations of an app, as the question wants
-// them. Whoever goes on from the last one misses none: copies of one message come
-// together, and from the oldest on nothing is told while something older may still be
-// on its way. So a page that is short, or empty, is the end for now.
+// AppMessages reads a page of messages from all conversations of an app. A caller that continues from the last message
+// misses none, for two reasons:
+//
+//   - All copies of one message are on the same page.
+//   - In ascending order, a message is withheld while a shard may still commit an older one.
+//
+// So a short or empty page means that there are no more messages for now.
 func AppMessages(ctx context.Context, log Log, app wire.AppID, q ask.AppMessages) ([]ask.AppMessage, error) {
 	e := export{log: log, app: app, q: q}
-	for each := max(q.Limit/fewShards, 1); ; each *= 2 {
+	for each := max(q.Limit/pageDivisor, 1); ; each *= 2 {
 		e.want = q.Limit - len(e.found)
 		e.q.Limit = min(e.want, each)
-		more, err := e.ask(ctx)
+		more, err := e.queryShards(ctx)
 		if err != nil || !more || len(e.found) >= q.Limit {
 			return e.found, err
 		}
 	}
 }
 
-// fewShards says which part of a page each shard is asked for at first. One may have all of it,
-// but reading a whole page in each costs as much as so many pages.
-const fewShards = 8
+// pageDivisor sets the size of the first query to each shard, as a fraction of the page. One shard may hold the whole
+// page, but reading a full page from every shard would multiply the cost by the number of shards.
+const pageDivisor = 8
 
 // export reads one page from all shards.
 type export struct {
-	log    Log
-	app    wire.AppID
-	q      ask.AppMessages // what is left to be asked
-	want   int             // messages that the page lacks
-	found  []ask.AppMessage
-	passed bool // the shards' times were moved, and nothing has come since
+	log      Log
+	app      wire.AppID
+	q        ask.AppMessages // the query for the rest of the page
+	want     int             // messages that the page still lacks
+	found    []ask.AppMessage
+	advanced bool // the shards' clocks were advanced, and no message has been found since
 }
 
-// ask asks all shards once, and tells whether there may be more.
-func (e *export) ask(ctx context.Context) (more bool, err error) {
+// queryShards queries all shards once, and reports whether there may be more messages.
+func (e *export) queryShards(ctx context.Context) (more bool, err error) {
 	answers, err := e.log.AskAll(ctx, e.app, "", &ask.Request{AppRequest: ask.AppRequest{AppMessages: &e.q}})
 	if err != nil {
 		return false, err
 	}
 	messages, cut := e.merged(answers)
-	if held := e.held(answers, messages); held < len(messages) {
-		late := messages[held:]
-		messages = messages[:held]
+	if final := e.countFinal(answers, messages); final < len(messages) {
+		withheld := messages[final:]
+		messages = messages[:final]
 		cut = nil
 		switch {
 		case len(messages) >= e.want:
-		case !e.passed:
-			e.passed = true
-			return true, e.pass(ctx, answers, late[len(late)-1].Message.Timestamp)
-		case held > 0: // there may be more behind them
-			last := messages[held-1].Place()
+		case !e.advanced:
+			e.advanced = true
+			return true, e.advanceClocks(ctx, answers, withheld[len(withheld)-1].Message.Timestamp)
+		case final > 0: // more messages may follow these
+			last := messages[final-1].Place()
 			cut = &last
 		}
 	}
 	e.found = append(e.found, messages...)
-	e.passed = e.passed && len(messages) == 0
+	e.advanced = e.advanced && len(messages) == 0
 	if cut == nil {
 		return false, nil
 	}
@@ -72,8 +75,8 @@ func (e *export) ask(ctx context.Context) (more bool, err error) {
 	return true, nil
 }
 
-// merged brings what the shards have answered into one order. Where one of them was
-// cut short, what the others have beyond that is left.
+// merged sorts the shards' responses into one list. If a response was truncated, cut is the earliest such position, and
+// all messages beyond it are left out.
 func (e *export) merged(answers []*ask.Answer) (all []ask.AppMessage, cut *state.AppMessagesPlace) {
 	order := state.AppMessagesPlace.Compare
 	if !e.q.Newer {
@@ -97,25 +100,25 @@ func (e *export) merged(answers []*ask.Answer) (all []ask.AppMessage, cut *state
 	return all[:n], cut
 }
 
-// held returns how many of the messages can be told: from the oldest on, those that
-// are older than whatever may still come.
-func (e *export) held(answers []*ask.Answer, messages []ask.AppMessage) int {
+// countFinal returns how many of the messages can be returned. In ascending order, that is only the messages older than
+// any that a shard may still commit.
+func (e *export) countFinal(answers []*ask.Answer, messages []ask.AppMessage) int {
 	if !e.q.Newer {
 		return len(messages)
 	}
 	n := len(messages)
 	for _, a := range answers {
-		late := slices.IndexFunc(messages[:n], func(m ask.AppMessage) bool { return m.Message.Timestamp >= a.AppMessages.Final })
-		if late >= 0 {
-			n = late
+		firstWithheld := slices.IndexFunc(messages[:n], func(m ask.AppMessage) bool { return m.Message.Timestamp >= a.AppMessages.Final })
+		if firstWithheld >= 0 {
+			n = firstWithheld
 		}
 	}
 	return n
 }
 
-// pass moves the times of the shards on that have not come past one: what was on its
-// way there has arrived when it returns.
-func (e *export) pass(ctx context.Context, answers []*ask.Answer, upto int64) error {
+// advanceClocks advances the clock of each shard that has not passed upto. When it returns, the messages that were in
+// flight to those shards are committed.
+func (e *export) advanceClocks(ctx context.Context, answers []*ask.Answer, upto int64) error {
 	errs := make([]error, len(answers))
 	var all sync.WaitGroup
 	for i, a := range answers {

@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Caller is for whom questions are asked.
+// Caller is the identity on whose behalf a query runs.
 type Caller struct {
 	App  wire.AppID
 	User wire.UserID // empty: the app
@@ -23,12 +23,11 @@ func ConversationIDs(roots []string) []wire.ConversationID {
 	return ids
 }
 
-// AskEach asks the shards of roots, each about those that are its own and about as many
-// at once as any question may name, and returns their answers in no order. If one does
-// not answer, neither does it.
-func AskEach(ctx context.Context, log Log, by Caller, roots []string, question func(roots []string) *ask.Request) ([]*ask.Answer, error) {
+// AskEach groups roots (conversation or user ids) by shard, and sends one query for each group of at most
+// [ask.MaxSynced]. It returns the responses in no particular order. It fails if any query fails.
+func AskEach(ctx context.Context, log Log, by Caller, roots []string, newQuery func(roots []string) *ask.Request) ([]*ask.Answer, error) {
 	return query.Collect(ctx, query.Grouping{Shards: log, App: by.App, Size: ask.MaxSynced}, roots, func(ctx context.Context, group []string) ([]*ask.Answer, error) {
-		answer, err := log.Ask(ctx, by.App, by.User, group[0], question(group))
+		answer, err := log.Ask(ctx, by.App, by.User, group[0], newQuery(group))
 		return []*ask.Answer{answer}, err
 	})
 }

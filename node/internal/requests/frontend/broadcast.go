@@ -10,32 +10,30 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxNews is how many broadcasts a user is told of that came while he was away,
-// the newest ones.
+// maxNews is the most missed broadcasts that a user gets at sign-in. They get the newest ones.
 const maxNews = 100
 
-// SendBroadcast sends what a service says to all users of the app. The header is
-// the app's.
+// SendBroadcast sends a service's message to all users of the app. The header must be the app's own, without an actor.
 func SendBroadcast(ctx context.Context, log Log, h kernel.Header, b state.Broadcast, send state.SendMessage) (kernel.Result, error) {
 	wrap(&send, b)
 	r, err := log.Change(ctx, h, &send)
 	if err != nil || r.Refusal != kernel.NotFound {
 		return r, err
 	}
-	if _, err := makeBroadcasts(ctx, log, h.App); err != nil {
+	if _, err := createBroadcastLog(ctx, log, h.App); err != nil {
 		return kernel.Result{}, err
 	}
 	return log.Change(ctx, h, &send)
 }
 
-// SignalBroadcast tells what is not stored to the users who are there.
+// SignalBroadcast sends a transient broadcast to the users who are online.
 func SignalBroadcast(log Log, app wire.AppID, b state.Broadcast, m state.Message, done func(error)) {
 	m.Body, m.ContentType = state.WrapBroadcast(b, m.ContentType, m.Body), state.BroadcastContent
 	log.Signal(Signal{App: app, Conversation: state.BroadcastLog, Message: &m}, done)
 }
 
-// EditBroadcast changes a broadcast for those who have not read it yet: nobody is
-// told. What it is shown as, and how long it is news, stays.
+// EditBroadcast edits a broadcast without notifying anyone, so only users who have not read it yet see the change. The
+// broadcast keeps its service and its expiry.
 func EditBroadcast(ctx context.Context, log Log, h kernel.Header, edit state.EditMessage) (kernel.Result, error) {
 	q := &ask.Broadcasts{Start: ask.Place{Message: edit.ID, Included: true}, Newer: true, Limit: 1}
 	a, err := log.Ask(ctx, h.App, "", string(state.BroadcastLog), &ask.Request{Broadcasts: q})
@@ -56,9 +54,9 @@ func wrap(send *state.SendMessage, b state.Broadcast) {
 	send.Body, send.ContentType = state.WrapBroadcast(b, send.ContentType, send.Body), state.BroadcastContent
 }
 
-// makeBroadcasts makes the conversation of an app's broadcasts, and returns where
-// its log ends if it was not there.
-func makeBroadcasts(ctx context.Context, log Log, app wire.AppID) (wire.Offset, error) {
+// createBroadcastLog creates the conversation that holds an app's broadcasts. If the conversation is new, it returns
+// the last offset of its log.
+func createBroadcastLog(ctx context.Context, log Log, app wire.AppID) (wire.Offset, error) {
 	create := &state.CreateConversation{ID: state.BroadcastLog, Preset: state.PresetBroadcast}
 	r, err := log.Change(ctx, kernel.Header{App: app}, create)
 	if err == nil && r.Refusal != kernel.None && r.Refusal != kernel.Exists {
@@ -67,21 +65,20 @@ func makeBroadcasts(ctx context.Context, log Log, app wire.AppID) (wire.Offset, 
 	return r.Offset, err
 }
 
-// News is what a user was told to all while he was away.
+// News holds the broadcasts that a user missed while offline.
 type News struct {
-	// After is where to follow the log of [state.BroadcastLog] from.
+	// After is the offset from which to subscribe to [state.BroadcastLog].
 	After wire.Offset
-	Seq   wire.Seq // the last message up to there
-	// Unread are the broadcasts that are still valid and that the user has not read,
-	// in ascending order. One who is new has at most the newest one.
+	Seq   wire.Seq // the last message at or before After
+	// Unread are the broadcasts that are still valid and that the user has not read, in ascending order. A new user
+	// gets at most the newest one.
 	Unread []ask.Broadcast
-	// Handed is the last one that he was handed, with [MarkBroadcastsDelivered].
+	// Handed is the last broadcast delivered to the user, as recorded by [MarkBroadcastsDelivered].
 	Handed wire.Seq
 }
 
-// OpenBroadcasts says what is to be told to a user who comes at a time, in
-// milliseconds. In an app that has said something to all it notes when he came
-// first.
+// OpenBroadcasts returns the broadcasts for a user who signs in at the time now, in Unix milliseconds. If the app has
+// sent any broadcast, the user's first call stores their starting position.
 func OpenBroadcasts(ctx context.Context, log Log, app wire.AppID, user wire.UserID, now int64) (News, error) {
 	q := &ask.Broadcasts{ValidAt: now, Limit: maxNews}
 	a, err := log.Ask(ctx, app, user, string(state.BroadcastLog), &ask.Request{Broadcasts: q})
@@ -90,40 +87,40 @@ func OpenBroadcasts(ctx context.Context, log Log, app wire.AppID, user wire.User
 	}
 	page := a.Broadcasts
 	if page.Missing {
-		last, err := makeBroadcasts(ctx, log, app)
+		last, err := createBroadcastLog(ctx, log, app)
 		return News{After: last}, err
 	}
 	news := News{After: page.Last, Seq: page.LastSeq}
 	if page.LastSeq == 0 {
 		return news, nil
 	}
-	places, err := placesOf(ctx, log, app, user, page)
+	cursors, err := broadcastCursors(ctx, log, app, user, page)
 	if err != nil {
 		return News{}, err
 	}
-	news.Handed = places[state.PlaceHanded]
+	news.Handed = cursors[state.PlaceHanded]
 	for _, b := range page.Broadcasts {
-		if b.Message.Seq > max(places[state.PlaceBegin], places[b.Service]) {
+		if b.Message.Seq > max(cursors[state.PlaceBegin], cursors[b.Service]) {
 			news.Unread = append(news.Unread, b)
 		}
 	}
 	return news, nil
 }
 
-// placesOf returns the places of a user among the broadcasts. One whom nobody has
-// met begins before the newest that is valid still; one who was there before there
-// were any, at the beginning.
-func placesOf(ctx context.Context, log Log, app wire.AppID, user wire.UserID, page *ask.BroadcastPage) (map[wire.ConversationID]wire.Seq, error) {
+// broadcastCursors returns a user's cursors in the broadcast log, and stores a starting position if there is none. A
+// new user starts just before the newest valid broadcast. A user who signed in before the first broadcast starts at the
+// beginning.
+func broadcastCursors(ctx context.Context, log Log, app wire.AppID, user wire.UserID, page *ask.BroadcastPage) (map[wire.ConversationID]wire.Seq, error) {
 	a, err := log.Ask(ctx, app, user, string(user), &ask.Request{BroadcastPlaces: &ask.BroadcastPlaces{}})
 	if err != nil {
 		return nil, err
 	}
-	places := map[wire.ConversationID]wire.Seq{}
+	cursors := map[wire.ConversationID]wire.Seq{}
 	for _, p := range a.BroadcastPlaces.Places {
-		places[p.Name] = p.Seq
+		cursors[p.Name] = p.Seq
 	}
-	if _, known := places[state.PlaceBegin]; known {
-		return places, nil
+	if _, known := cursors[state.PlaceBegin]; known {
+		return cursors, nil
 	}
 	begin := wire.Seq(0)
 	if n := len(page.Broadcasts); !a.BroadcastPlaces.Met && n > 0 {
@@ -131,19 +128,20 @@ func placesOf(ctx context.Context, log Log, app wire.AppID, user wire.UserID, pa
 	} else if !a.BroadcastPlaces.Met {
 		begin = page.LastSeq
 	}
-	places[state.PlaceBegin] = begin
-	return places, place(ctx, log, app, user, state.BroadcastPlace{Name: state.PlaceBegin, Seq: begin})
+	cursors[state.PlaceBegin] = begin
+	return cursors, moveBroadcastCursor(ctx, log, app, user, state.BroadcastPlace{Name: state.PlaceBegin, Seq: begin})
 }
 
-// MarkBroadcastsDelivered notes that a user was handed broadcasts up to one.
+// MarkBroadcastsDelivered records that the broadcasts up to a sequence number were delivered to a user.
 func MarkBroadcastsDelivered(ctx context.Context, log Log, app wire.AppID, user wire.UserID, upto wire.Seq) error {
-	return placeWithCursor(ctx, log, app, state.BroadcastPlace{Name: state.PlaceHanded, Seq: upto}, state.CursorMove{User: user, Delivered: upto})
+	return moveBothCursors(ctx, log, app, state.BroadcastPlace{Name: state.PlaceHanded, Seq: upto}, state.CursorMove{User: user, Delivered: upto})
 }
 
-// placeWithCursor also moves the user's cursor in the broadcasts, for native chat lists and the counts of
-// readers. That cursor covers all services. Below format level 22 its move is refused, which is no error.
-func placeWithCursor(ctx context.Context, log Log, app wire.AppID, p state.BroadcastPlace, move state.CursorMove) error {
-	if err := place(ctx, log, app, move.User, p); err != nil {
+// moveBothCursors moves a named broadcast cursor, and also the user's ordinary cursor in the broadcast log. Native chat
+// lists and reader counts use the ordinary cursor, which covers all services. Below format level 22 its move is
+// refused, which is not an error.
+func moveBothCursors(ctx context.Context, log Log, app wire.AppID, p state.BroadcastPlace, move state.CursorMove) error {
+	if err := moveBroadcastCursor(ctx, log, app, move.User, p); err != nil {
 		return err
 	}
 	move.Conversation = state.BroadcastLog
@@ -151,7 +149,7 @@ func placeWithCursor(ctx context.Context, log Log, app wire.AppID, p state.Broad
 	return err
 }
 
-func place(ctx context.Context, log Log, app wire.AppID, user wire.UserID, p state.BroadcastPlace) error {
+func moveBroadcastCursor(ctx context.Context, log Log, app wire.AppID, user wire.UserID, p state.BroadcastPlace) error {
 	move := &state.PlaceBroadcasts{User: user, Places: []state.BroadcastPlace{p}}
 	r, err := log.Change(ctx, kernel.Header{App: app, Actor: user}, move)
 	if err == nil && r.Refusal != kernel.None {
@@ -160,15 +158,14 @@ func place(ctx context.Context, log Log, app wire.AppID, user wire.UserID, p sta
 	return err
 }
 
-// ReadService notes that a user has read what a service said, to all, to its
-// subscribers and to him, up to a place: a message and whatever is older. The
-// header is his.
+// ReadService records that a user has read a service's messages up to and including a position. That covers its
+// broadcasts, its messages to subscribers, and its thread with the user. The header's actor is the user.
 func ReadService(ctx context.Context, log Log, h kernel.Header, service wire.ConversationID, at ask.Place) error {
 	logs := []wire.ConversationID{service, state.BroadcastLog}
 	if t, ok := state.ThreadOf(service, h.Actor); ok {
 		logs = append(logs, t)
 	}
-	return together(logs, func(id wire.ConversationID) error {
+	return forEachParallel(logs, func(id wire.ConversationID) error {
 		in := ask.PlaceIn{Conversation: id, Message: at.Message, Time: at.Time}
 		a, err := log.Ask(ctx, h.App, h.Actor, string(id), &ask.Request{Places: &ask.Places{Of: []ask.PlaceIn{in}}})
 		if err != nil {
@@ -177,18 +174,18 @@ func ReadService(ctx context.Context, log Log, h kernel.Header, service wire.Con
 		seq := a.Places.Seqs[0]
 		switch {
 		case seq == 0:
-			return nil // nothing of this log is read, or there is none
+			return nil // the log has no message up to that position, or does not exist
 		case id == state.BroadcastLog:
-			return placeWithCursor(ctx, log, h.App, state.BroadcastPlace{Name: service, Seq: seq}, state.CursorMove{User: h.Actor, Read: seq})
+			return moveBothCursors(ctx, log, h.App, state.BroadcastPlace{Name: service, Seq: seq}, state.CursorMove{User: h.Actor, Read: seq})
 		default:
 			_, err = log.Change(ctx, h, &state.MoveCursors{Moves: []state.CursorMove{{Conversation: id, User: h.Actor, Read: seq}}})
-			return err // who is no member has no place to move
+			return err // ignore a refusal: a non-member has no cursor to move
 		}
 	})
 }
 
-// together calls f for each, all at once, and joins the errors.
-func together(ids []wire.ConversationID, f func(wire.ConversationID) error) error {
+// forEachParallel calls f concurrently for each id, and joins the errors.
+func forEachParallel(ids []wire.ConversationID, f func(wire.ConversationID) error) error {
 	answers := make(chan error)
 	for _, id := range ids {
 		go func() { answers <- f(id) }()

@@ -14,10 +14,10 @@ import (
 // each by type assertion, and does without it if the host lacks it. So the type that a node passes as the
 // host asserts each of them at compile time.
 
-// Admitter has the controller that admits the requests of all frontends.
+// Admitter provides the admission controller that all frontends share.
 type Admitter interface{ Admission() *admission.Controller }
 
-// BanChecker knows whom an app has banned.
+// BanChecker reports whether an app has banned a user.
 type BanChecker interface {
 	IsBanned(ctx context.Context, app wire.AppID, user wire.UserID) (bool, error)
 }
@@ -37,12 +37,12 @@ type BackgroundSubmitter interface {
 	SubmitBackground(h kernel.Header, c kernel.Command, done func(kernel.Result, error))
 }
 
-// ShardShares knows the largest fraction of the slots that one shard has.
+// ShardShares reports the largest fraction of the slots that one shard owns.
 type ShardShares interface{ LargestShare() float64 }
 
 // AppURLs lists the nodes that serve the clients of one app.
 type AppURLs interface{ ClientURLsFor(app wire.AppID) []string }
 
-// Thumbnailer has one thumbnail service for all frontends. Its type is a parameter, so that
-// the other features do not import the image codecs.
+// Thumbnailer provides one thumbnail service for all frontends. Its type is a parameter, so that the other features do
+// not import the image codecs.
 type Thumbnailer[Service any] interface{ Thumbnails() *Service }

@@ -12,39 +12,38 @@ import (
 )
 
 const (
-	// maxWhole is how many conversations a shard is asked for in full, of which only
-	// a page is wanted.
-	maxWhole = 200
+	// maxFullDocuments is the largest limit plus skip for which each shard returns that many full documents. Larger
+	// searches start with a smaller limit per shard and, if they skip results, with sort keys only.
+	maxFullDocuments = 200
 )
 
-// Search looks for conversations of an app.
+// Search is a query for conversations of an app.
 type Search struct {
 	App   wire.AppID
-	User  wire.UserID // who looks; empty: the app
+	User  wire.UserID // the caller; empty: the app
 	Where []byte      // see [where]
 	Sort  string
 	Limit int
 	Skip  int
-	After []byte // only what comes after it: see [where.Order.Edge]
+	After []byte // return only results after this position: see [where.Order.Edge]
 
-	// Temporary, if there are any, are the only conversations that are looked at.
+	// Temporary, if not empty, restricts the search to these temporary conversations.
 	Temporary []wire.ConversationID
-	// Recent are conversations that the user has just come into: what its members are
-	// in may not say so yet.
+	// Recent are conversations that the user has just joined, which their membership list may not include yet.
 	Recent []wire.ConversationID
 
-	Now     int64 // milliseconds since 1970: what has ended by then is not found; 0: what the shards know of
-	Private bool  // only those that the user is in, chat rooms and services
-	Compact bool  // without their members
-	Last    bool  // with their last message
+	Now     int64 // Unix milliseconds; conversations that have expired by then are left out; 0: only the shards filter
+	Private bool  // find only the user's own conversations, chat rooms and services
+	Compact bool  // omit the members
+	Last    bool  // include the last message
 
-	// Stranger searches as a member of no conversation, where User is empty.
+	// Stranger, if User is empty, searches as a member of no conversation instead of as the app.
 	Stranger bool
 }
 
-// Find finds conversations, in the order that is asked for. A search by id or by
-// member asks the shards that it concerns, any other one asks all of them. An
-// error that wraps [where.ErrInvalid] says that the search makes no sense.
+// Find returns the matching conversations in the requested order. A search by id or by member queries only the shards
+// concerned. Any other search queries all shards. An error that wraps [where.ErrInvalid] means that the search is
+// invalid.
 func Find(ctx context.Context, log Log, s Search) ([]ask.Document, error) {
 	if s.Limit < 0 || s.Skip < 0 || s.Limit+s.Skip > ask.MaxFound {
 		return nil, fmt.Errorf("%w: skip and limit go beyond %d", where.ErrInvalid, ask.MaxFound)
@@ -65,40 +64,40 @@ func Find(ctx context.Context, log Log, s Search) ([]ask.Document, error) {
 		find.Where = s.Where
 	}
 	find.Where, find.After = order.Narrow(find.Where, s.After), s.After
-	find.Places = s.Skip > 0 && find.Limit > maxWhole
+	find.Places = s.Skip > 0 && find.Limit > maxFullDocuments
 	found, err := s.first(ctx, log, query, order, find)
 	if err != nil || !find.Places || len(found) <= s.Skip {
 		return s.page(found), err
 	}
-	if found, err = s.inFull(ctx, log, s.page(found), order, find); err != nil {
+	if found, err = s.loadDocuments(ctx, log, s.page(found), order, find); err != nil {
 		return nil, err
 	}
 	s.Skip = 0
 	return s.page(found), nil
 }
 
-// first returns the first matches, in their order. Each shard is asked for a part of them at first:
-// one may have all, but that is seldom so, and reading a whole page in each costs as much as so
-// many pages.
+// first returns the first matches, sorted. For a large limit, it first requests only a fraction from each shard, and
+// repeats the query in full if that was too little. One shard rarely has all the matches, and reading a full page from
+// every shard would multiply the cost by the number of shards.
 func (s *Search) first(ctx context.Context, log Log, query *where.Query, order where.Order, find ask.Find) ([]match, error) {
 	most := find.Limit
-	if most > maxWhole {
-		find.Limit = most / fewShards
+	if most > maxFullDocuments {
+		find.Limit = most / pageDivisor
 	}
 	for {
-		answers, err := s.ask(ctx, log, query, &find)
+		answers, err := s.queryShards(ctx, log, query, &find)
 		if err != nil {
 			return nil, err
 		}
 		found, cut, err := s.merge(answers, order, find.Limit)
-		if err != nil || find.Limit == most || cut == nil || len(found) >= most && order.Compare(found[most-1].place, *cut) <= 0 {
+		if err != nil || find.Limit == most || cut == nil || len(found) >= most && order.Compare(found[most-1].sortKey, *cut) <= 0 {
 			return found, err
 		}
 		find.Limit = most
 	}
 }
 
-// Count says how many conversations match at all.
+// Count returns the total number of matching conversations.
 func Count(ctx context.Context, log Log, s Search) (int, error) {
 	query, err := s.query()
 	if err != nil {
@@ -108,7 +107,7 @@ func Count(ctx context.Context, log Log, s Search) (int, error) {
 	if !query.Empty() {
 		find.Where = s.Where
 	}
-	answers, err := s.ask(ctx, log, query, find)
+	answers, err := s.queryShards(ctx, log, query, find)
 	count := 0
 	for _, a := range answers {
 		if a.Find != nil {
@@ -118,14 +117,14 @@ func Count(ctx context.Context, log Log, s Search) (int, error) {
 	return count, err
 }
 
-// inFull asks for the conversations of a page, of which only the places are known.
-func (s *Search) inFull(ctx context.Context, log Log, page []ask.Document, order where.Order, find ask.Find) ([]match, error) {
-	of := make([]string, len(page))
+// loadDocuments fetches the full documents of a page for which only the sort keys were read.
+func (s *Search) loadDocuments(ctx context.Context, log Log, page []ask.Document, order where.Order, find ask.Find) ([]match, error) {
+	ids := make([]string, len(page))
 	for i := range page {
-		of[i] = string(page[i].Conversation)
+		ids[i] = string(page[i].Conversation)
 	}
-	find.All, find.Places, find.Limit = false, false, len(of)
-	answers, err := s.askEach(ctx, log, of, &find)
+	find.All, find.Places, find.Limit = false, false, len(ids)
+	answers, err := s.queryEach(ctx, log, ids, &find)
 	if err != nil {
 		return nil, err
 	}
@@ -133,7 +132,7 @@ func (s *Search) inFull(ctx context.Context, log Log, page []ask.Document, order
 	return found, err
 }
 
-// query reads what is looked for; Where is that from then on.
+// query parses Where. For a private search it first adds the restriction to Where itself.
 func (s *Search) query() (*where.Query, error) {
 	query, err := where.Parse(s.Where)
 	if err != nil || !s.Private || s.User == "" {
@@ -153,36 +152,36 @@ func (s *Search) query() (*where.Query, error) {
 	return where.Parse(s.Where)
 }
 
-// ask asks the shards that may have matches.
-func (s *Search) ask(ctx context.Context, log Log, query *where.Query, find *ask.Find) ([]*ask.Answer, error) {
+// queryShards queries the shards that may have matches.
+func (s *Search) queryShards(ctx context.Context, log Log, query *where.Query, find *ask.Find) ([]*ask.Answer, error) {
 	plan := query.Plan(string(s.User))
-	var of []string
+	var ids []string
 	switch {
 	case len(s.Temporary) > 0:
 		for _, id := range s.Temporary {
-			of = append(of, string(id))
+			ids = append(ids, string(id))
 		}
 	case plan.ByID:
-		of = plan.IDs
+		ids = plan.IDs
 	case plan.Member != "":
 		var err error
-		if of, err = s.of(ctx, log, wire.UserID(plan.Member)); err != nil {
+		if ids, err = s.conversationsOf(ctx, log, wire.UserID(plan.Member)); err != nil {
 			return nil, err
 		}
 	default:
 		find.All = true
 		answers, err := log.AskAll(ctx, s.App, s.User, &ask.Request{Find: find})
 		if err != nil {
-			return nil, err // some shards' answers are not all
+			return nil, err // partial results would be wrong
 		}
 		return answers, nil
 	}
-	return s.askEach(ctx, log, of, find)
+	return s.queryEach(ctx, log, ids, find)
 }
 
-// askEach asks the shards of some conversations.
-func (s *Search) askEach(ctx context.Context, log Log, of []string, find *ask.Find) ([]*ask.Answer, error) {
-	return AskEach(ctx, log, Caller{s.App, s.User}, of, func(roots []string) *ask.Request {
+// queryEach queries the shards of the given conversations.
+func (s *Search) queryEach(ctx context.Context, log Log, ids []string, find *ask.Find) ([]*ask.Answer, error) {
+	return AskEach(ctx, log, Caller{s.App, s.User}, ids, func(roots []string) *ask.Request {
 		some := *find
 		for _, root := range roots {
 			some.Of = append(some.Of, wire.ConversationID(root))
@@ -191,9 +190,8 @@ func (s *Search) askEach(ctx context.Context, log Log, of []string, find *ask.Fi
 	})
 }
 
-// of lists what a user is in, and what the one who looks has just come into: it
-// may be the same.
-func (s *Search) of(ctx context.Context, log Log, user wire.UserID) ([]string, error) {
+// conversationsOf lists a user's conversations. It adds Recent, because that user may be the caller.
+func (s *Search) conversationsOf(ctx context.Context, log Log, user wire.UserID) ([]string, error) {
 	memberships, err := Memberships(ctx, log, s.App, user, 0)
 	if err != nil {
 		return nil, err
@@ -210,15 +208,15 @@ func (s *Search) of(ctx context.Context, log Log, user wire.UserID) ([]string, e
 	return ids, nil
 }
 
-// match is a conversation that was found, and its place in the order.
+// match is a matching conversation and its sort key.
 type match struct {
 	document *ask.Document
-	place    where.Place
+	sortKey  where.Place
 }
 
-// merge brings what shards have found into one order, without what has ended. Each was asked for
-// so many: cut is where the first begins that may have more.
-func (s *Search) merge(answers []*ask.Answer, order where.Order, most int) (found []match, cut *where.Place, err error) {
+// merge sorts the shards' results into one list, without expired conversations. A shard that returned a full limit of
+// results may have more: cut is the smallest last sort key among such shards, or nil.
+func (s *Search) merge(answers []*ask.Answer, order where.Order, limit int) (found []match, cut *where.Place, err error) {
 	for _, a := range answers {
 		if a.Find == nil {
 			continue
@@ -229,20 +227,20 @@ func (s *Search) merge(answers []*ask.Answer, order where.Order, most int) (foun
 			if err != nil {
 				return nil, nil, err
 			}
-			place := order.PlaceOf(columns) // the columns in full are many times as large
-			if i == most-1 && (cut == nil || order.Compare(place, *cut) < 0) {
-				cut = &place
+			sortKey := order.PlaceOf(columns) // keep only the sort key, which is much smaller than the columns
+			if i == limit-1 && (cut == nil || order.Compare(sortKey, *cut) < 0) {
+				cut = &sortKey
 			}
 			if d.Expires == 0 || s.Now < d.Expires {
-				found = append(found, match{d, place})
+				found = append(found, match{d, sortKey})
 			}
 		}
 	}
-	slices.SortFunc(found, func(a, b match) int { return order.Compare(a.place, b.place) })
+	slices.SortFunc(found, func(a, b match) int { return order.Compare(a.sortKey, b.sortKey) })
 	return found, cut, nil
 }
 
-// page returns the documents of the page that is wanted.
+// page applies Skip and Limit to the matches.
 func (s *Search) page(found []match) []ask.Document {
 	found = found[min(s.Skip, len(found)):]
 	page := make([]ask.Document, min(s.Limit, len(found)))

@@ -12,8 +12,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Host is the node that a door stands in. Its methods may be called from any
-// goroutine.
+// Host is the node as a protocol frontend sees it. Its methods may be called from any goroutine.
 type Host interface {
 	Apps
 	Log
@@ -21,8 +20,8 @@ type Host interface {
 
 	// Self is the node's id, for the origin of commands.
 	Self() wire.NodeID
-	// Place names this life of the node, for what sessions leave behind: a node
-	// that starts again is in another place.
+	// Place identifies the current run of the node, and changes at each restart. It is stored with the state that
+	// sessions leave in shards.
 	Place() string
 	// Millis is the node's wall time in milliseconds since 1970.
 	Millis() int64
@@ -34,78 +33,77 @@ type Host interface {
 	Go(task func(ctx context.Context))
 }
 
-// Apps knows the tenants.
+// Apps looks up apps, which are the cluster's tenants.
 type Apps interface {
-	// App returns an app; false: there is none. A node that does not know it asks
-	// the meta group first.
+	// App returns an app, or false if it does not exist. If the app is missing from the node's table, App queries the
+	// meta group first.
 	App(ctx context.Context, id wire.AppID) (cluster.App, bool, error)
-	// Newer returns an app that has other keys by now than those that are known of
-	// it; false: it has none. It is for something that fits none of these, and asks
-	// the meta group once for each such thing. See TryKeys.
+	// Newer returns the current version of an app if its keys differ from those of known, and false otherwise. Call it
+	// when the credential shown matches none of the known keys. It queries the meta group once for each such
+	// credential. See [TryKeys].
 	Newer(ctx context.Context, known cluster.App, shown string) (cluster.App, bool, error)
-	// Gates returns what an app has messages pass before they are stored; nil: nothing.
+	// Gates returns the interceptors that an app's messages pass before they are stored, or nil if it has none.
 	Gates(id wire.AppID) *gate.Line
 }
 
-// Log changes and reads what is stored.
+// Log changes and reads stored state.
 type Log interface {
-	// Submit brings a command to the leader of its subject's shard. Commands that
-	// are submitted one after another for one subject arrive in that order. done
-	// is called once, from any goroutine, and must not block; a refusal is a
-	// result, the error is a *wire.Error and means that the outcome is not known
-	// unless its code says that nothing was done.
+	// Submit sends a command to the leader of its subject's shard. Commands that are submitted one after another for
+	// one subject arrive in that order.
+	//
+	// done is called once, from any goroutine, and must not block. A refusal is reported in the result. An error is a
+	// *wire.Error, and means that the outcome is unknown, unless its code guarantees that nothing was done.
 	Submit(h kernel.Header, c kernel.Command, done func(kernel.Result, error))
-	// Change is Submit for who waits.
+	// Change is the blocking form of Submit.
 	Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error)
-	// Unique finds or makes the conversation of exactly these members, of which
-	// the actor is one. The create has no id.
+	// Unique finds or creates the conversation with exactly the given members, who include the actor. The command must
+	// have no id.
 	Unique(ctx context.Context, h kernel.Header, create *state.CreateConversation) (kernel.Result, error)
 
-	// Ask asks the shard of a root, a conversation or a user, with a strong read:
-	// the answer knows whatever was acknowledged before. A refusal is a
-	// *state.RefusedError, anything else a *wire.Error.
+	// Ask queries the shard of a root, which is a conversation or user id. It is a strong read: the response reflects
+	// every write that was acknowledged before the call. A refusal is a *kernel.RefusedError, and any other error is a
+	// *wire.Error.
 	Ask(ctx context.Context, app wire.AppID, user wire.UserID, root string, r *ask.Request) (*ask.Answer, error)
-	// Divide divides roots by their shards.
+	// Divide groups roots by shard.
 	Divide(app wire.AppID, roots []string) [][]string
-	// AskAll asks every shard, and returns their answers in no order, without
-	// those of shards that did not answer: then the error says so.
+	// AskAll queries every shard, and returns the responses in no particular order. If some shards fail, it returns the
+	// other responses and an error.
 	AskAll(ctx context.Context, app wire.AppID, user wire.UserID, r *ask.Request) ([]*ask.Answer, error)
 
-	// Follow asks to follow a log, and Unfollow ends it; see [tail.Edge].
+	// Follow subscribes to a log, and Unfollow ends the subscription; see [tail.Edge].
 	Follow(r tail.Request) (*tail.Subscription, error)
 	Unfollow(s *tail.Subscription)
-	// Signal sends a transient message to who follows the conversation, if the
-	// sender may speak there. done is called once and must not block.
+	// Signal sends a transient message to the conversation's subscribers, if the sender may send there. done is called
+	// once and must not block.
 	Signal(s Signal, done func(error))
 }
 
-// Signal is a transient message: told to who is there, never stored.
+// Signal is a transient message. It is delivered to the current subscribers and never stored.
 type Signal struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
-	From         wire.UserID // empty: the app, whose message may be from anybody
+	From         wire.UserID // empty: the app, which may name any sender in Message
 	Origin       kernel.Origin
-	Message      *state.Message // without a place in the log, and without an id unless it is Imported
+	Message      *state.Message // has no log position, and no id unless it is Imported
 }
 
-// Presence knows who is there.
+// Presence tracks which users are online.
 type Presence interface {
-	// Opened and Closed tell the node of a session, by its unique name: while it
-	// is open its user counts as there. A session that ends without a logout is
-	// reported to the user's shard, and so is the loss of the whole node.
+	// Opened and Closed register and unregister a session by its unique name. A user is online while one of their
+	// sessions is open. A session that ends without a logout is reported to the user's shard, and so is the loss of the
+	// whole node.
 	Opened(s Session)
 	Closed(s Session, clean bool)
-	// Online returns those of the users who have a session on any node.
+	// Online returns the given users who have a session on any node.
 	Online(ctx context.Context, app wire.AppID, users []wire.UserID) ([]wire.UserID, error)
-	// Present says how many users follow a conversation's log now, on all nodes,
-	// and names at most limit of them.
+	// Present counts the users who are subscribed to a conversation's log on any node, and lists at most limit of them.
 	Present(ctx context.Context, app wire.AppID, id wire.ConversationID, limit int) (Audience, error)
 }
 
-// Audience is who follows a conversation now.
+// Audience is the users who are currently subscribed to a conversation.
 type Audience struct {
 	Count int
-	Users []wire.UserID // some of them
+	Users []wire.UserID // a sample
 }
 
 // Session is one session of a user on this node.
@@ -113,25 +111,25 @@ type Session struct {
 	App     wire.AppID
 	User    wire.UserID
 	Name    string // unique in the cluster: 24 hex digits
-	Tag     string // that it holds; empty: none
-	Device  string // empty: it names none
-	Address string // IP address of its client; empty: not known
-	HasWill bool   // it left the user's will
-	InRoom  bool   // it is in the user's chat room
+	Tag     string // the tag that the session holds; empty: none
+	Device  string // empty: the client named no device
+	Address string // the client's IP address; empty: unknown
+	HasWill bool   // the session has set the user's will
+	InRoom  bool   // the session is in the user's chat room
 
-	// Replaced says that another session of the user has taken its tag: he was there
-	// when it ended, though nobody may have heard of that session yet, or any more.
+	// Replaced means that another session of the user has taken this session's tag. So the user was online when this
+	// session ended, even if the other session is not registered yet or has ended since.
 	Replaced bool
-	// Resumed says that this other session is of the same device, and has its will.
+	// Resumed means that the replacing session is on the same device, and has inherited the will.
 	Resumed bool
 
-	// IsThere says whether the session's client is there, to a device that comes back
-	// for its tag; an empty one has no name. If not, the session ends. Nil: it is.
+	// IsThere reports whether the session's client is still connected. It is called when a device reconnects and claims
+	// the session's tag; device is empty if that device has no name. If the client is gone, the session ends. A nil
+	// function counts as true.
 	IsThere func(ctx context.Context, device string) bool
 
-	// Doubt is called when the node was away from the user's shard for so long that
-	// the session may have been taken for lost, and its tag with it: the door asks,
-	// until there is an answer, whether it still holds it. It must not block. Nil:
-	// nobody is told.
+	// Doubt is called when the node was disconnected from the user's shard for so long that the session may have been
+	// declared lost, and its tag released. The frontend then checks whether the session still holds the tag, and
+	// retries until it gets a response. Doubt must not block, and may be nil.
 	Doubt func()
 }

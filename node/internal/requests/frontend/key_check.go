@@ -9,20 +9,19 @@ import (
 	"github.com/quorate/quorate/node/lean/leansign"
 )
 
-// TryKeys has try compare what somebody shows, a key or what one has signed, with the keys
-// of an app. If it fits none of them, it tries once more with those that the app has by
-// now: a node knows a new key a moment after it was made. It returns the app with the keys
-// that were tried last. When nobody can say which there are by now, that is no refusal, and
-// the error is "unavailable".
+// TryKeys calls try to verify a credential, which is a key or a signature, against an app's keys. If none matches, it
+// tries once more with the app's latest keys, because a new key takes a moment to reach every node. It returns the app
+// with the keys that were tried last. If the latest keys cannot be fetched, the error is "unavailable" and not a
+// refusal.
 func TryKeys(ctx context.Context, apps Apps, app cluster.App, shown string, try func(auth.Keys) error) (cluster.App, error) {
 	err := try(auth.KeysOf(&app))
-	unfit := errors.Is(err, leansign.ErrWrong) || errors.Is(err, auth.ErrRefused) && !errors.Is(err, auth.ErrExpired)
-	if !unfit || app.ID == "" || shown == "" {
+	mismatch := errors.Is(err, leansign.ErrWrong) || errors.Is(err, auth.ErrRefused) && !errors.Is(err, auth.ErrExpired)
+	if !mismatch || app.ID == "" || shown == "" {
 		return app, err
 	}
-	newer, ok, behind := apps.Newer(ctx, app, shown)
-	if behind != nil {
-		return app, behind
+	newer, ok, refreshErr := apps.Newer(ctx, app, shown)
+	if refreshErr != nil {
+		return app, refreshErr
 	}
 	if !ok {
 		return app, err

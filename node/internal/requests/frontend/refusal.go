@@ -5,8 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// RefusalOf turns the code of a host's error that stands for a refusal back into
-// it; false: it stands for none.
+// RefusalOf converts the code of a host's error back to the refusal that it represents. It returns false for any other
+// code.
 func RefusalOf(c wire.Code) (kernel.Refusal, bool) {
 	r, ok := map[wire.Code]kernel.Refusal{
 		wire.CodeNotFound: kernel.NotFound, wire.CodeNotMember: kernel.NotMember, wire.CodeForbidden: kernel.Forbidden,

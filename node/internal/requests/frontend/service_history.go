@@ -13,36 +13,36 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Each log is asked for more messages than are wanted: those of the very time of the start
-// may turn out to lie before it. Where that is too few, it is asked again for more.
+// Each log is queried for extra messages, because those with the same timestamp as the start may turn out to sort
+// before it. If the extra messages are too few, the query is repeated with more, until maxExtraForTies is reached.
 const (
-	moreForTies = 50
-	mostForTies = 12_800
+	extraForTies    = 50
+	maxExtraForTies = 12_800
 )
 
-// ServiceHistory returns the history of a service as a user sees it: what it said to its
-// subscribers, if they are one, to them and to all, and what they said to it, by time, and
-// within a millisecond log by log. The app names a user too. The question is about the service.
+// ServiceHistory returns the history of a service as a user sees it. That includes its broadcasts, its thread with the
+// user and, if the user is a subscriber, its messages to subscribers. Messages are sorted by time, and within one
+// millisecond by log. A query by the app also names a user. q.Conversation is the service.
 func ServiceHistory(ctx context.Context, log Log, app wire.AppID, user wire.UserID, q ask.History) (*ask.HistoryPage, error) {
-	for more := moreForTies; ; more *= 4 {
-		view := &serviceView{History: q, log: log, app: app, user: user, more: more}
+	for extra := extraForTies; ; extra *= 4 {
+		view := &serviceView{History: q, log: log, app: app, user: user, extra: extra}
 		if err := view.gather(ctx); err != nil {
 			return nil, err
 		}
-		if view.ties() < more || more >= mostForTies {
+		if view.ties() < extra || extra >= maxExtraForTies {
 			return &ask.HistoryPage{Messages: view.page(), Preset: state.PresetSystem}, nil
 		}
 	}
 }
 
-// serviceView gathers what a user sees of a service.
+// serviceView collects the messages of a service that one user can see.
 type serviceView struct {
 	ask.History
 
-	log  Log
-	app  wire.AppID
-	user wire.UserID
-	more int // messages than are wanted, of each log
+	log   Log
+	app   wire.AppID
+	user  wire.UserID
+	extra int // messages to read from each log beyond the limit
 
 	mu       sync.Mutex
 	messages []logMessage
@@ -55,7 +55,8 @@ type logMessage struct {
 	log wire.ConversationID
 }
 
-// compare keeps the order of each log, which ids of one time need not have.
+// compare orders messages by time, log and sequence number. Sorting by id could reorder a log's messages that have the
+// same timestamp.
 func (m logMessage) compare(other logMessage) int {
 	return cmp.Or(cmp.Compare(m.Timestamp, other.Timestamp), cmp.Compare(m.log, other.log), cmp.Compare(m.Seq, other.Seq))
 }
@@ -72,7 +73,7 @@ func (v *serviceView) gather(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// ties counts the messages of the very time of the start.
+// ties counts the messages that have the same timestamp as the start.
 func (v *serviceView) ties() (n int) {
 	for _, m := range v.messages {
 		if m.Timestamp == v.Start.Time {
@@ -82,12 +83,12 @@ func (v *serviceView) ties() (n int) {
 	return n
 }
 
-// conversation reads the service's own log, or the user's thread. Who may not
-// read it, or who has none, sees nothing of it.
+// conversation reads the service's own log, or the user's thread. It adds no messages if the user is not a member, or
+// has no thread.
 func (v *serviceView) conversation(ctx context.Context, id wire.ConversationID) error {
 	q := v.History
-	q.Conversation, q.Limit = id, v.asked()
-	q.Start, q.End = v.placeIn(id, q.Start), v.placeIn(id, q.End)
+	q.Conversation, q.Limit = id, v.queryLimit()
+	q.Start, q.End = v.boundIn(id, q.Start), v.boundIn(id, q.End)
 	a, err := v.log.Ask(ctx, v.app, v.user, string(id), &ask.Request{History: &q})
 	if refused, ok := errors.AsType[*kernel.RefusedError](err); ok {
 		if refused.Refusal == kernel.NotMember || refused.Refusal == kernel.NotFound && id != v.Conversation {
@@ -107,8 +108,8 @@ func (v *serviceView) conversation(ctx context.Context, id wire.ConversationID) 
 
 func (v *serviceView) broadcasts(ctx context.Context) error {
 	q := &ask.Broadcasts{
-		Service: v.Conversation, Newer: v.Newer, Type: v.Type, Limit: v.asked(),
-		Start: v.placeIn(state.BroadcastLog, v.Start), End: v.placeIn(state.BroadcastLog, v.End),
+		Service: v.Conversation, Newer: v.Newer, Type: v.Type, Limit: v.queryLimit(),
+		Start: v.boundIn(state.BroadcastLog, v.Start), End: v.boundIn(state.BroadcastLog, v.End),
 	}
 	a, err := v.log.Ask(ctx, v.app, v.user, string(state.BroadcastLog), &ask.Request{Broadcasts: q})
 	if err != nil {
@@ -122,17 +123,16 @@ func (v *serviceView) broadcasts(ctx context.Context) error {
 	return nil
 }
 
-func (v *serviceView) asked() int {
+func (v *serviceView) queryLimit() int {
 	if v.Limit <= 0 {
 		return 0
 	}
-	return v.Limit + v.more
+	return v.Limit + v.extra
 }
 
-// placeIn is a place as one log is asked about it. The place may be a message of
-// another log: so each is asked for all of its time, and page decides what of it
-// lies beyond the place.
-func (v *serviceView) placeIn(id wire.ConversationID, p ask.Place) ask.Place {
+// boundIn converts a bound for a query to one log. The bound may name a message of another log. So the query includes
+// the bound's whole millisecond, and page removes the messages beyond the bound.
+func (v *serviceView) boundIn(id wire.ConversationID, p ask.Place) ask.Place {
 	if p.Message == "" {
 		return p
 	}
@@ -145,7 +145,7 @@ func (v *serviceView) placeIn(id wire.ConversationID, p ask.Place) ask.Place {
 	return ask.Place{}
 }
 
-// page returns the messages between the places that are nearest to the start.
+// page returns the messages between the bounds that are nearest to the start.
 func (v *serviceView) page() []ask.Message {
 	if v.Limit <= 0 {
 		return nil
@@ -168,9 +168,9 @@ func (v *serviceView) page() []ask.Message {
 	return page[max(len(page)-v.Limit, 0):]
 }
 
-// beyond returns the test whether a message lies before a bound (side -1) or behind it (1).
-// A bound whose message is gone, or not of the wanted type, includes all of its time: better a
-// message twice than a hole.
+// beyond returns a function that reports whether a message is before a bound (side -1) or after it (side 1). If the
+// bound's message is deleted or filtered out by type, the bound includes its whole millisecond, because a duplicate is
+// better than a gap.
 func (v *serviceView) beyond(bound ask.Place, side int) func(logMessage) bool {
 	at := slices.IndexFunc(v.messages, func(m logMessage) bool { return m.ID == bound.Message && m.Timestamp == bound.Time })
 	included := bound.Included || at < 0 && bound.Message != ""
@@ -183,9 +183,8 @@ func (v *serviceView) beyond(bound ask.Place, side int) func(logMessage) bool {
 	}
 }
 
-// JoinServices joins what is told of services to a user who comes: of their own
-// logs, of his threads with them and of broadcasts, to one state for each service.
-// Of other conversations nothing changes.
+// JoinServices merges the states that a user gets at sign-in into one state for each service. It combines the service's
+// own log, its thread with the user, and its broadcasts. The states of other conversations are unchanged.
 func JoinServices(states []ask.State, news []ask.Broadcast) []ask.State {
 	var joined []ask.State
 	at := map[wire.ConversationID]int{}

@@ -14,41 +14,39 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// MaxToUsers is how many users one message of a service can be for that is not
-// for all of its subscribers.
+// MaxToUsers is the most users that a service's message can name as its recipients.
 const MaxToUsers = 20
 
-// SendToService sends what a user says to a service: into his thread with it,
-// which is made if there is none. No other user sees it. A service that is not
-// there refuses with NotFound.
+// SendToService sends a user's message to a service. The message goes to the user's thread with the service, which is
+// created if necessary, and no other user sees it. If the service does not exist, the refusal is NotFound.
 func SendToService(ctx context.Context, log Log, h kernel.Header, service wire.ConversationID, send *state.SendMessage) (kernel.Result, error) {
 	return sendInThread(ctx, log, h, thread{app: h.App, service: service, user: h.Actor}, send)
 }
 
-// OpenServiceChat makes a user's thread with a service, unless it is there. It refuses as [SendToService] does.
+// OpenServiceChat creates a user's thread with a service, unless it exists. It refuses as [SendToService] does.
 func OpenServiceChat(ctx context.Context, log Log, app wire.AppID, service wire.ConversationID, user wire.UserID) (kernel.Result, error) {
 	id, ok := state.ThreadOf(service, user)
 	if !ok {
 		return kernel.Result{Refusal: kernel.NotFound}, nil
 	}
-	return thread{app: app, service: service, user: user}.make(ctx, log, id)
+	return thread{app: app, service: service, user: user}.open(ctx, log, id)
 }
 
-// SentToUsers is what became of a message to some users.
+// SentToUsers is the result of [SendToUsers].
 type SentToUsers struct {
-	ID      wire.MessageID // the same for all of them
-	Sent    kernel.Result  // to the first of those whom it was sent to
+	ID      wire.MessageID // the same for all recipients
+	Sent    kernel.Result  // the result for the first recipient whose send succeeded
 	Refused []kernel.UserResult
 }
 
-// SendToUsers sends what a service says to some users, to each into his thread.
-// They need not be subscribed. The header is the app's; with a token, which it
-// must have to be repeated, a repetition sends to those who have not got it.
+// SendToUsers sends a service's message to each user's thread with the service. The users need not be subscribers. The
+// header must be the app's own. A retry is safe only if the header has an idempotency key: it then sends only to the
+// users who have not got the message.
 func SendToUsers(ctx context.Context, log Log, h kernel.Header, service wire.ConversationID, users []wire.UserID, send state.SendMessage) (SentToUsers, error) { //nolint:revive // what is sent, by whom, as what, to whom
 	if len(users) == 0 || len(users) > MaxToUsers {
 		return SentToUsers{}, wire.Errorf(wire.CodeLimit, "message.send", "%d users, expected 1 to %d", len(users), MaxToUsers)
 	}
-	id, err := idOf(h.Token)
+	id, err := sharedMessageID(h.Token)
 	if err != nil {
 		return SentToUsers{}, err
 	}
@@ -75,9 +73,9 @@ func SendToUsers(ctx context.Context, log Log, h kernel.Header, service wire.Con
 	return sent, errors.Join(errs...)
 }
 
-// idOf makes the id of a message that is sent into several conversations. One
-// that is repeated with its token has the same id.
-func idOf(token kernel.Token) (wire.MessageID, error) {
+// sharedMessageID returns the id of a message that is sent to several conversations. A retry with the same idempotency
+// key gets the same id.
+func sharedMessageID(token kernel.Token) (wire.MessageID, error) {
 	var b [32]byte
 	if token.Random != "" {
 		b = sha256.Sum256([]byte(token.Random))
@@ -87,15 +85,15 @@ func idOf(token kernel.Token) (wire.MessageID, error) {
 	return wire.MessageID(hex.EncodeToString(b[:12])), nil
 }
 
-// thread is a user's with a service.
+// thread identifies the private conversation between a user and a service.
 type thread struct {
 	app     wire.AppID
 	service wire.ConversationID
 	user    wire.UserID
 }
 
-// sendInThread sends into a thread, and makes it first if it is not there, or if
-// its user is not in it any more.
+// sendInThread sends a message to a thread. If the thread does not exist or its user has left, it opens the thread and
+// sends again.
 func sendInThread(ctx context.Context, log Log, h kernel.Header, t thread, send *state.SendMessage) (kernel.Result, error) {
 	id, ok := state.ThreadOf(t.service, t.user)
 	if !ok || t.user == "" {
@@ -106,14 +104,14 @@ func sendInThread(ctx context.Context, log Log, h kernel.Header, t thread, send 
 	if err != nil || r.Refusal != kernel.NotFound && r.Refusal != kernel.NotMember {
 		return r, err
 	}
-	if r, err := t.make(ctx, log, id); err != nil || r.Refusal != kernel.None {
+	if r, err := t.open(ctx, log, id); err != nil || r.Refusal != kernel.None {
 		return r, err
 	}
 	return log.Change(ctx, h, send)
 }
 
-// make makes the thread, or brings its user back.
-func (t thread) make(ctx context.Context, log Log, id wire.ConversationID) (kernel.Result, error) {
+// open creates the thread, or adds its user back to it.
+func (t thread) open(ctx context.Context, log Log, id wire.ConversationID) (kernel.Result, error) {
 	a, err := log.Ask(ctx, t.app, "", string(t.service), &ask.Request{Kinds: &ask.Kinds{Of: []wire.ConversationID{t.service}}})
 	if err != nil {
 		return kernel.Result{}, err

@@ -200,7 +200,7 @@ func TestLM056_ToUsers(t *testing.T) {
 func TestAnAnswerStaysBehindItsQuestion(t *testing.T) {
 	s := newShard(t)
 	s.still = true
-	const pairs = 2 * moreForTies
+	const pairs = 2 * extraForTies
 	for range pairs {
 		s.up("ann", "?")
 		s.down("!", "ann")

@@ -8,9 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Unread counts the messages that a user has not read in some conversations; none: in all of theirs.
-// Of each conversation at most so many count. A service and the user's thread of it are one conversation.
-func Unread(ctx context.Context, log Log, by Caller, conversations []string, most uint64) (uint64, error) {
+// Unread counts a user's unread messages in the given conversations, or in all of theirs if none is given. Each
+// conversation contributes at most perConversation. A service and the user's thread with it count as one conversation.
+func Unread(ctx context.Context, log Log, by Caller, conversations []string, perConversation uint64) (uint64, error) {
 	if len(conversations) == 0 {
 		all, err := Memberships(ctx, log, by.App, by.User, 0)
 		if err != nil {
@@ -34,7 +34,7 @@ func Unread(ctx context.Context, log Log, by Caller, conversations []string, mos
 			if service, ok := state.ServiceOf(id); ok {
 				id = service
 			}
-			more := min(a.Sync.Conversations[i].Unread, most-counted[id])
+			more := min(a.Sync.Conversations[i].Unread, perConversation-counted[id])
 			counted[id] += more
 			count += more
 		}

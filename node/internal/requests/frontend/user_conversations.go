@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Memberships lists what a user is in, the newest first, and at most so many; 0: all.
-// It may be behind the conversations.
+// Memberships lists a user's conversations, newest first. It stops paging once it has limit of them; 0 means no limit.
+// The list may lag behind the conversations' own member lists.
 func Memberships(ctx context.Context, log Log, app wire.AppID, user wire.UserID, limit int) ([]state.Membership, error) {
 	var all []state.Membership
 	q := &ask.Memberships{User: user, Limit: ask.MaxMemberships}

@@ -48,7 +48,7 @@ type storedHookList struct {
 	Names    []string `json:"names"`
 }
 
-// Load implements [hooks.ListStore]. A list from another upstream does not count.
+// Load implements [hooks.ListStore]. It ignores a list that was saved for another upstream.
 func (l hookListStore) Load(ctx context.Context) ([]string, bool, error) {
 	o, err := l.objects().Get(ctx, l.at, data.Asker{Node: true})
 	if errors.Is(err, data.ErrNotFound) {

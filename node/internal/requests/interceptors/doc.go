@@ -1,6 +1,6 @@
-// Package interceptors builds, from each app's settings, what inspects a message or another action
-// before it is stored: the word filter, the LeanEngine hooks and the before-webhook. It also holds
-// each app's hook engine and class hooks. Package gate runs a chain.
+// Package interceptors builds each app's interceptors from its settings. An interceptor inspects a message or another
+// action before it is stored: the word filter, the LeanEngine hooks and the before-webhook. This package also holds
+// each app's hook engine and class hooks. Package gate runs a chain of interceptors.
 //
 // What always holds:
 //

@@ -20,7 +20,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Host is what interceptors use of the node when they run. Building a chain does not call it.
+// Host is the part of the node that interceptors use when they run. Building a chain does not call it.
 type Host interface {
 	hooks.Host
 	// Go runs a task that the node cancels and waits for when it stops.
@@ -58,14 +58,14 @@ type snapshot struct {
 	apps  map[wire.AppID]App
 }
 
-// App is the interceptors of one app.
+// App holds the interceptors of one app.
 type App struct {
 	Chain      *gate.Line         // nil if the app has no interceptors
 	Engine     *hooks.Engine      // nil if it has no LeanEngine with messaging hooks
 	Filter     *moderation.Filter // nil if it has no words to replace or refuse
 	ClassHooks *hooks.Classes     // nil if it has no LeanEngine
 
-	source cluster.App // what they were built from
+	source cluster.App // the settings and keys that they were built from
 }
 
 // NewRegistry returns a registry, which builds interceptors at the first lookup.

@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// WebhookReports returns the function with which webhooks read the reports that their events name.
+// WebhookReports returns the function that webhooks use to read the moderation report of an event.
 func WebhookReports(reports func() moderation.Reports) func(context.Context, wire.AppID, string) (*webhook.Report, error) {
 	return func(ctx context.Context, app wire.AppID, id string) (*webhook.Report, error) {
 		ctx, cancel := context.WithTimeout(ctx, propose.Timeout)

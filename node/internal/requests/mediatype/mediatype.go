@@ -15,8 +15,8 @@ const Sandbox = "default-src 'none'; style-src 'unsafe-inline'; sandbox"
 // Binary is the type of a file about which nothing is known.
 const Binary = "application/octet-stream"
 
-// OfName guesses a file's type from its name. What phones send comes first: not every
-// machine knows it.
+// OfName guesses a file's type from its name. Types that phones commonly send are built in, because not every machine's
+// MIME table has them.
 func OfName(name string) string {
 	ext := strings.ToLower(path.Ext(name))
 	switch ext {
@@ -51,16 +51,16 @@ func OfName(name string) string {
 	return Binary
 }
 
-// Harmless returns the type with which a file is served, and whether a browser may show
-// it. Whoever can upload says of which type a file is, and a page of the same origin
-// would be the app's own: so what could be a script or a page is only bytes.
+// Harmless returns the type with which a file is served, and whether a browser may display it inline. The uploader
+// chooses a file's type, and a page served from this origin would run with the app's privileges. So anything that could
+// be a script or a page is served as [Binary].
 func Harmless(kind string) (served string, shown bool) {
 	plain, _, err := mime.ParseMediaType(kind)
 	if err != nil {
 		return Binary, false
 	}
 	switch {
-	case plain == "image/svg+xml": // an img shows it, and the sandbox is for who opens it
+	case plain == "image/svg+xml": // an img element shows it, and the sandbox protects a user who opens it directly
 		return plain, false
 	case strings.HasSuffix(plain, "+xml"), strings.HasSuffix(plain, "/xml"): // a browser runs the scripts in any XML
 		return Binary, false
@@ -98,7 +98,8 @@ func SetHeaders(h http.Header, kind, disposition, etag, cacheControl string) {
 	h.Set("ETag", strconv.Quote(etag))
 }
 
-// Disposition says whether a browser shows a file or saves it, and under which name.
+// Disposition returns the Content-Disposition header, which says whether a browser displays or saves a file, and under
+// which name.
 func Disposition(shown bool, name string) string {
 	how := "attachment"
 	if shown {

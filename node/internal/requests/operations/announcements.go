@@ -33,7 +33,8 @@ const (
 	maxAnnouncementLife = 366 * 24 * time.Hour
 )
 
-// announcedSend returns the message of an announce as a request that shares it, for the stages of send_message.
+// announcedSend wraps the message of an announce request in a send_message request, so that the stages of send_message
+// can process it. The message is shared, not copied.
 func announcedSend(req *pb.Request) *pb.Request {
 	return &pb.Request{N: req.GetN(), AgeMillis: req.GetAgeMillis(), Op: &pb.Request_SendMessage{SendMessage: req.GetAnnounce().GetMessage()}}
 }
@@ -125,7 +126,7 @@ func announceToAll(ctx context.Context, c *call, h kernel.Header, send *state.Se
 	return &pb.Announced{Id: string(result.MessageID), TimestampMillis: result.ShownTime()}, err
 }
 
-// pushToAll orders the push notifications of an announcement, unless an earlier attempt has.
+// pushToAll schedules the push notifications of an announcement, unless an earlier attempt has done so.
 func pushToAll(ctx context.Context, c *call, sent *kernel.Result, until int64) error {
 	app, _ := c.Table().App(c.caller.App)
 	if kinds, _ := appsettings.PushServices(app.Settings); len(kinds) == 0 {
@@ -175,7 +176,7 @@ func announceToUsers(ctx context.Context, c *call, h kernel.Header, send *state.
 	return out, nil
 }
 
-// withoutErased leaves out the erased users, because whoever gets an id next would read what was sent to it.
+// withoutErased leaves out erased users, because the next user with the same id would read what was sent to it.
 func withoutErased(ctx context.Context, c *call, users []wire.UserID) (left []wire.UserID, erased []*pb.Skipped, _ error) {
 	var mu sync.Mutex
 	isErased := map[wire.UserID]bool{}
@@ -199,7 +200,8 @@ func withoutErased(ctx context.Context, c *call, users []wire.UserID) (left []wi
 	return left, erased, err
 }
 
-// getReach asks the conversation that has the message: the broadcasts, the account, or each user's chat with it.
+// getReach queries the conversation that holds the message: the broadcast log, the account, or each user's chat with
+// the account.
 func getReach(ctx context.Context, c *call) (*pb.Response, error) {
 	r := c.req.GetGetReach()
 	account, id := c.Conversation(r.GetAccount()), c.Message(r.GetId())

@@ -31,7 +31,7 @@ var targetFields = []struct {
 	{"user", "user"},
 	{"users", "user"},
 	{"log", ""},
-	{"positions", ""}, // messages that have such fields
+	{"positions", ""}, // nested messages that have these fields
 }
 
 // Describe returns what the audit log records of a known request, except for its origin.

@@ -30,10 +30,10 @@ type call struct {
 	to     Responder
 	limits frontend.AppLimits // nil: the app has none
 	permit *admission.Permit  // released with the response; may be nil
-	merged bool               // it is a read mark that joins a batch, and has no permit
-	stream *gate.Stream       // of a streaming send that interceptors have seen
+	merged bool               // the request is a read mark that joins a batch, and has no permit
+	stream *gate.Stream       // set for a streaming send that has passed the interceptors
 
-	shardTable *cluster.Table // replaces the Dispatcher's on the shard's side; may be nil
+	shardTable *cluster.Table // replaces Dispatcher.Table on the shard's side; may be nil
 }
 
 func (op *Operation) newCall(caller protocol.Caller, req *pb.Request) *call {
@@ -71,8 +71,8 @@ func (c *call) fail(err error) {
 	c.to.Fail(c.req.GetId(), err)
 }
 
-// failFast keeps a call of the server API from waiting for a shard that an isolated node has lost.
-// A session's request waits, because its client would only repeat it at this node.
+// failFast makes a server API call fail at once if this node is isolated from the shard. A session's request waits
+// instead, because its client would only retry at the same node.
 func (c *call) failFast(ctx context.Context) context.Context {
 	if c.caller.Key == "" {
 		return ctx

@@ -36,7 +36,8 @@ func startCall(c *call) kernel.Command {
 	}
 }
 
-// handleStartCall adds what the conversation's shard cannot know: the caller's name, and who blocks them.
+// handleStartCall adds the data that the conversation's shard lacks: the caller's name, and the invitees who have
+// blocked the caller.
 func handleStartCall(c *call) {
 	if !cluster.KnowsNotifications(c.Table()) {
 		c.runCommand()

@@ -62,8 +62,8 @@ func notifyFields(req *pb.Request) uint32 {
 	return 8
 }
 
-// archiveFields is the FieldLevel of list_chats and watch_chats. Leaving the archive out needs no level:
-// until there is one, a node that ignores the filter is right too.
+// archiveFields is the FieldLevel of list_chats and watch_chats. Excluding archived chats needs no higher level: below
+// level 22 no chat is archived, so a node that ignores the filter is still correct.
 func archiveFields(req *pb.Request) uint32 {
 	if only := pb.ArchiveFilter_ARCHIVE_FILTER_ONLY; req.GetListChats().GetArchive() == only || req.GetWatchChats().GetArchive() == only {
 		return 22

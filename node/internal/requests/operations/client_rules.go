@@ -3,7 +3,7 @@ package operations
 // Order says how a client keeps a request in order with others, and whether it gives it an
 // idempotency key. The client libraries are generated from it.
 //
-// Any other value names a queue for requests that have no key, and of which the last one wins. A
+// A value other than the constants below names a queue. Its requests have no idempotency key, and the last one wins. A
 // client sends the requests of one queue one at a time.
 type Order string
 

@@ -33,7 +33,7 @@ func handleCreateConversation(c *call) {
 
 // createWithDefaults creates a group whose preset the app has changed.
 func createWithDefaults(c *call, defaults *state.PolicyChange, settings map[string]string) {
-	if !cluster.Knows(c.Table(), 22) { // without them the group could be more open than the app wants
+	if !cluster.Knows(c.Table(), 22) { // without the defaults, the group could be more open than the app wants
 		c.fail(wire.Errorf(wire.CodeUnavailable, c.Op, "the app has defaults for this preset: %v", cluster.ErrOldNodes))
 		return
 	}
@@ -134,10 +134,10 @@ func addPolicy(k *protocol.Checker, r *pb.CreateConversation, c *state.CreateCon
 }
 
 func createdConversation(req *pb.Request, r kernel.Result) *pb.Response {
-	asked := req.GetCreateConversation()
+	requested := req.GetCreateConversation()
 	return &pb.Response{Result: &pb.Response_Conversation{Conversation: &pb.Conversation{
-		Id: string(r.Conversation), Name: asked.GetName(), Kind: asked.GetKind(), CreatedMillis: r.Timestamp,
-		UpdatedMillis: r.Timestamp, LastOffset: uint64(r.Offset), LastSeq: uint64(r.Seq), Existed: r.Existed, Unique: asked.GetUnique(),
+		Id: string(r.Conversation), Name: requested.GetName(), Kind: requested.GetKind(), CreatedMillis: r.Timestamp,
+		UpdatedMillis: r.Timestamp, LastOffset: uint64(r.Offset), LastSeq: uint64(r.Seq), Existed: r.Existed, Unique: requested.GetUnique(),
 		Skipped: skipped("conversation.create", r.Users),
 	}}}
 }

@@ -16,8 +16,8 @@ import (
 
 // createUnique finds or creates the conversation of exactly these members.
 func createUnique(ctx context.Context, c *call) (*pb.Response, error) {
-	asked := c.req.GetCreateConversation()
-	resolve := ResolveUnique(&c.Checker, c.caller.User, asked)
+	requested := c.req.GetCreateConversation()
+	resolve := ResolveUnique(&c.Checker, c.caller.User, requested)
 	if c.Err != nil {
 		return nil, c.Err
 	}
@@ -31,10 +31,10 @@ func createUnique(ctx context.Context, c *call) (*pb.Response, error) {
 	result, err := shardclient.FindUnique(resolve,
 		func() (kernel.Result, error) { return c.Shards.Apply(ctx, c.Op, c.header(), resolve) },
 		func(id wire.ConversationID) (kernel.Result, error) {
-			create := proto.CloneOf(asked)
+			create := proto.CloneOf(requested)
 			create.Id = string(id)
-			// No request number: the client has counted it for its user, not for this
-			// conversation, and finding the conversation again is harmless.
+			// Omit the request number: the client took it from its user's counter, not from this conversation's. A
+			// retry is harmless, because it finds the same conversation.
 			attempt := c.op.newCall(c.caller, &pb.Request{Op: &pb.Request_CreateConversation{CreateConversation: create}})
 			change, err := attempt.encodeCommand(c.applySettings)
 			if err != nil {

@@ -34,7 +34,7 @@ type Responder interface {
 
 // Sessions is what handlers need from the owner of this node's sessions.
 type Sessions interface {
-	// Incarnation names this run of the node in what sessions leave behind.
+	// Incarnation identifies this run of the node. It is stored with the state that sessions leave in shards.
 	Incarnation() string
 	// Watches returns the sessions' live chat lists and presence subscriptions.
 	Watches() *chat.Watches
@@ -65,7 +65,7 @@ type Dispatcher struct {
 	Export func(ctx context.Context, app wire.AppID, user wire.UserID, after string) (*pb.UserExport, error)
 	// Admission delays and refuses requests while the node is overloaded.
 	Admission *admission.Controller
-	// MaySpeakLocally asks this node's replica. Only a planted bug does: apply decides.
+	// MaySpeakLocally checks this node's replica. Only a planted bug calls it; normally apply decides.
 	MaySpeakLocally func(wire.AppID, wire.ConversationID, wire.UserID) bool
 
 	readingFiles tasks.Order[lane] // requests that wait for the files of a message
@@ -107,12 +107,12 @@ func (d *Dispatcher) Dispatch(to Responder, caller protocol.Caller, req *pb.Requ
 		return
 	}
 	if !c.awaitFiles() {
-		c.pass()
+		c.interceptAndRun()
 	}
 }
 
-// pass runs the handler, after the app's interceptors if it has any.
-func (c *call) pass() {
+// interceptAndRun runs the handler, after the app's interceptors if it has any.
+func (c *call) interceptAndRun() {
 	if chain := c.Interceptors(c.caller.App); chain != nil {
 		c.intercept(chain)
 		return

@@ -11,10 +11,10 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// A message's element describes its file, and readers take that as fact. So a message with files waits
-// for one read of them, and is corrected before interceptors see it.
+// A message's element describes its file, and readers trust that description. So a message with files waits for one
+// read of their metadata, and is corrected before interceptors see it.
 
-// lane is where a user's requests keep their order.
+// lane identifies the requests of one user in one conversation, which must stay in order.
 type lane struct {
 	app          wire.AppID
 	user         wire.UserID
@@ -37,7 +37,8 @@ func contentOf(req *pb.Request) (body *[]byte, contentType string) {
 	}
 }
 
-// awaitFiles takes over a request that names files, or that must not overtake one that does.
+// awaitFiles handles a request asynchronously if it names files, or must not overtake a request that does. It reports
+// whether it has taken over the request.
 func (c *call) awaitFiles() bool {
 	var ids []string
 	body, contentType := contentOf(c.req)
@@ -65,12 +66,13 @@ func (c *call) awaitFiles() bool {
 			c.fail(protocol.WithOp(c.Op, err))
 			return
 		}
-		c.pass()
+		c.interceptAndRun()
 	})
 	return true
 }
 
-// correctFiles reads as the app. Whether the files are the sender's is for apply to decide.
+// correctFiles corrects the file metadata in a body. It reads the files as the app; apply checks that they belong to
+// the sender.
 func (c *call) correctFiles(ctx context.Context, conversation string, body []byte, ids []string) (_ []byte, err error) {
 	invalid := func(id string) bool { return wire.ValidID(id) != nil }
 	if len(ids) > state.MaxFilesPerMessage || invalid(conversation) || slices.ContainsFunc(ids, invalid) {

@@ -67,12 +67,12 @@ func (c *call) fileReader(conversation string) state.Reader {
 
 // filesIn returns the uploads that a message's body names.
 func filesIn(c *call, contentType string, body []byte) []string {
-	ids := protocol.FileIDs(state.ShownType(contentType), body) // interceptors leave the stored type
+	ids := protocol.FileIDs(state.ShownType(contentType), body) // interceptors leave the content type in its stored form
 	if len(ids) > state.MaxFilesPerMessage {
 		c.Fail(wire.CodeLimit, "the message has %d files, expected at most %d", len(ids), state.MaxFilesPerMessage)
 	}
 	for _, id := range ids {
-		// Apply looks for these bytes to tell whether the message still has the file.
+		// Apply searches the body for these bytes to check whether the message still has the file.
 		if c.ID("file id", id); !bytes.Contains(body, []byte(id)) {
 			c.Fail(wire.CodeInvalid, "a file id must be as finish_upload has returned it")
 		}

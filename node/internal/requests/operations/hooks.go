@@ -11,7 +11,7 @@ import (
 // Hook says how an app's interceptors (hooks and word filters) see a request.
 type Hook struct {
 	Kind gate.Kind
-	// describe fills in what the request is about. It sets Kind to 0 for a request that they need not see.
+	// describe fills in the act from the request. It sets Kind to 0 for a request that interceptors need not see.
 	describe func(*gate.Act, *pb.Request)
 	// rewrite copies the interceptors' changes back. Nil: they can only refuse.
 	rewrite func(*gate.Act, *pb.Request)
@@ -63,7 +63,7 @@ func (op *Operation) Act(caller protocol.Caller, req *pb.Request) *gate.Act {
 	if op.Hook == nil && op.Names == nil || op.checkCaller(&caller) != nil {
 		return nil
 	}
-	// A unique conversation has no id yet, and a transient message is no command.
+	// Skip two cases: a unique conversation has no id yet, and a transient message is not a command.
 	if op.Command != nil && !req.GetCreateConversation().GetUnique() && !req.GetSendMessage().GetTransient() {
 		check := op.newCall(caller, req)
 		if op.Command(check); check.Err != nil {

@@ -30,7 +30,7 @@ func inviteUsers(c *call) kernel.Command {
 	}
 }
 
-// handleInviteUsers looks up who has blocked the caller. It waits for that, as runAddition does.
+// handleInviteUsers looks up who has blocked the caller. It blocks during that lookup, as runScreened does.
 func handleInviteUsers(c *call) {
 	command, err := inviteUsers(c).(*state.InviteUsers), c.Err
 	if err == nil && c.caller.User != "" {
@@ -76,8 +76,8 @@ func handleListInvitations(c *call) {
 	}
 }
 
-// listInvitations is answered by the conversation's shard. Without a conversation the user's shard
-// answers, and knows only the ids.
+// listInvitations queries the conversation's shard. Without a conversation it queries the user's shard, which has only
+// the conversation ids.
 func listInvitations(c *call) query {
 	q := c.req.GetListInvitations()
 	p := state.Paging{After: wire.UserID(q.GetAfter()), Limit: min(pageSize(q.GetLimit(), defaultInvitationPage), protocol.MaxIDs)}
@@ -108,8 +108,8 @@ func (c *call) ownInvitation(st *state.State, r state.Reader) (*pb.Response, err
 	return invitationPage([]*pb.Invitation{out}, ""), nil
 }
 
-// listOwnInvitations reads each invitation from its conversation. It leaves out those that have
-// ended, of which the user's shard learns late or never.
+// listOwnInvitations reads each invitation from its conversation. It leaves out invitations that have ended, which the
+// user's shard may still list.
 func listOwnInvitations(ctx context.Context, c *call) (*pb.Response, error) {
 	resp, err := c.Shards.Query(ctx, c.caller, string(c.caller.User), c.req)
 	if err != nil {

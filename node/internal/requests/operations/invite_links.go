@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// A link's code is its secret, followed by its conversation's id in base64url, which routes it.
+// A link's code is its secret, followed by its conversation's id in base64url. The id routes the request to a shard.
 const secretLength = 26 // characters of base32
 
 func linkCode(conversation wire.ConversationID, secret string) string {
@@ -38,10 +38,10 @@ func createInviteLink(c *call) kernel.Command {
 }
 
 func createdInviteLink(req *pb.Request, r kernel.Result) *pb.Response {
-	asked := req.GetCreateInviteLink()
-	link := &state.Invite{ID: string(r.Data), Created: r.Timestamp, MaxUses: asked.GetMaxUses()}
-	if asked.GetTtlSeconds() != 0 {
-		link.Expires = r.Timestamp + int64(asked.GetTtlSeconds())*1000
+	requested := req.GetCreateInviteLink()
+	link := &state.Invite{ID: string(r.Data), Created: r.Timestamp, MaxUses: requested.GetMaxUses()}
+	if requested.GetTtlSeconds() != 0 {
+		link.Expires = r.Timestamp + int64(requested.GetTtlSeconds())*1000
 	}
 	return &pb.Response{Result: &pb.Response_InviteLink{InviteLink: inviteLink(r.Conversation, link)}}
 }
@@ -122,7 +122,8 @@ func joinByLink(ctx context.Context, c *call) (*pb.Response, error) {
 	if refusal := wire.CodeOf(unusable); unusable != nil && refusal != wire.CodeNotFound && refusal != wire.CodeForbidden {
 		return nil, unusable
 	}
-	// After such a refusal apply refuses too, unless this is the retry of a join that has used the link up.
+	// If the preview was refused, apply refuses the join too, unless this is the retry of a join that has used up the
+	// link.
 	if err := c.checkLinkCreator(ctx, resp.GetInviteLink()); err != nil {
 		return nil, err
 	}

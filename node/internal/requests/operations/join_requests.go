@@ -41,8 +41,8 @@ func markRequestsRead(c *call) kernel.Command {
 	return &state.ReadRequests{User: c.caller.User, Join: r.GetJoin(), Friend: r.GetFriend()}
 }
 
-// handleListJoinRequests lists the requests of one conversation or, if none is named, those of
-// all conversations in which the caller decides.
+// handleListJoinRequests lists the requests of one conversation. If none is named, it lists those of all conversations
+// in which the caller may approve requests.
 func handleListJoinRequests(c *call) {
 	switch {
 	case c.req.GetListJoinRequests().GetConversation() != "":

@@ -46,7 +46,7 @@ func describeAddMembers(act *gate.Act, req *pb.Request) {
 
 func removeMembers(c *call) kernel.Command {
 	r := c.req.GetRemoveMembers()
-	if r.GetReason() != "" && slices.Contains(r.GetUsers(), string(c.caller.User)) { // or a muted member could speak by leaving
+	if r.GetReason() != "" && slices.Contains(r.GetUsers(), string(c.caller.User)) { // otherwise a muted member could post text by leaving
 		c.Fail(wire.CodeInvalid, "a reason is for removing others: leave without one")
 	}
 	return &state.RemoveMembers{

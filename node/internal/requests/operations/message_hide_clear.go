@@ -20,8 +20,9 @@ func clearHistory(c *call) kernel.Command {
 	return &state.Clear{Conversation: c.Conversation(r.GetConversation()), Dismiss: r.GetDeleteChat()}
 }
 
-// handleClearHistory also resets the settings of a deleted chat, which are in the user's slot. It responds only
-// after that: an outbox row could arrive after the user's next draft, and remove it. A retry completes both steps.
+// handleClearHistory also resets the settings of a deleted chat, which are in the user's slot. It uses a second command
+// and responds only after that. An outbox row would not work, because it could arrive after the user's next draft and
+// remove it. A retry completes both steps.
 func handleClearHistory(c *call) {
 	r := c.req.GetClearHistory()
 	reset := &state.ResetChat{User: c.caller.User, Conversation: wire.ConversationID(r.GetConversation())}

@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// innerSend returns the message of a schedule_message as a request that shares it, for the stages of send_message.
+// innerSend wraps the message of a schedule_message request in a send_message request, so that the stages of
+// send_message can process it. The message is shared, not copied.
 func innerSend(req *pb.Request) *pb.Request {
 	return &pb.Request{Op: &pb.Request_SendMessage{SendMessage: req.GetScheduleMessage().GetMessage()}}
 }

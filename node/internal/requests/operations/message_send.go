@@ -48,8 +48,8 @@ func sendMessage(c *call) kernel.Command {
 	return send
 }
 
-// optionalFields converts what only some messages carry, and adds the sender's name and avatar.
-// It returns nil if there is nothing.
+// optionalFields converts the fields that only some messages have, and adds the sender's name and avatar. It returns
+// nil if there are none.
 func optionalFields(c *call, r *pb.SendMessage) *state.SendMore {
 	if !r.Carries() && c.caller.Face == nil {
 		return nil

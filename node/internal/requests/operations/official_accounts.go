@@ -60,7 +60,8 @@ func accountChat(account wire.ConversationID, user wire.UserID) (wire.Conversati
 	return id, nil
 }
 
-// officialAccount reads an account as the app. It does not tell users other conversations from missing ones.
+// officialAccount reads an account as the app. Any other conversation gives the same error as a missing one, so that
+// users cannot probe for ids.
 func officialAccount(ctx context.Context, c *call, id wire.ConversationID) (*pb.Conversation, error) {
 	info, err := queryConversation(ctx, c, "", id)
 	if err == nil && info.GetKind() != pb.Kind_KIND_SYSTEM || wire.CodeOf(err) == wire.CodeNotFound {
@@ -69,13 +70,13 @@ func officialAccount(ctx context.Context, c *call, id wire.ConversationID) (*pb.
 	return info, err
 }
 
-// maxSenderAvatar is the size in bytes up to which a message can carry an avatar's address.
+// maxSenderAvatar is the longest avatar URL that a message can carry, in bytes.
 const maxSenderAvatar = 512
 
 // faceOf returns an account's name and avatar, as far as a message can carry them.
 func faceOf(account *pb.Conversation) state.Face {
 	face := state.Face{Name: truncate.UTF8(account.GetName(), state.MaxPersonName)}
-	_ = json.Unmarshal(account.GetProperties()["avatar"], &face.Avatar) // an app may keep what it likes under that name
+	_ = json.Unmarshal(account.GetProperties()["avatar"], &face.Avatar) // an app may store any type of value in this property
 	if len(face.Avatar) > maxSenderAvatar {
 		face.Avatar = ""
 	}

@@ -38,7 +38,7 @@ type Operation struct {
 	// AllowsBanned marks the few requests that the server API still runs as a user who is banned
 	// from the app or erased: those with which a back end inspects the user or signs them out.
 	AllowsBanned bool
-	// Hook is what the app's hooks and word filters see before the request runs. Nil: nothing.
+	// Hook describes the request for the app's hooks and word filters, before it runs. It may be nil.
 	Hook *Hook
 	// Names lists the request's string fields that other users will see. Word lists filter them.
 	Names []protoreflect.Name
@@ -61,7 +61,7 @@ type Operation struct {
 	Result  func(*pb.Request, kernel.Result) *pb.Response
 	// Query converts a request that one shard answers.
 	Query func(*call) query
-	// Handle runs any other request. Beside Command or Query, it runs first, and may fall back to them.
+	// Handle runs any other request. If Command or Query is also set, Handle runs instead, and may call them.
 	Handle func(*call)
 }
 
@@ -71,7 +71,7 @@ type Callers uint8
 // The values of Callers.
 const (
 	Anyone    Callers = iota + 1 // users, and the app with its master key
-	UsersOnly                    // the request is about the caller, and the app is no user
+	UsersOnly                    // the request is about the caller, and the app is not a user
 	AppOnly
 )
 
@@ -92,9 +92,9 @@ type RateClass uint8
 
 // The rate classes.
 const (
-	Housekeeping     RateClass = iota + 1 // what clients send by themselves: cursors, receipts, subscriptions
+	Housekeeping     RateClass = iota + 1 // requests that clients send automatically: cursors, receipts, subscriptions
 	Reads                                 // queries
-	Sends                                 // what other members get as a message, or on one
+	Sends                                 // messages, and additions to messages such as reactions
 	NewConversations                      // of all kinds
 	FriendRequests                        // to other users
 	Writes                                // all other changes
@@ -125,7 +125,7 @@ func (op *Operation) checkLevel(t *cluster.Table, req *pb.Request) error {
 	return nil
 }
 
-// chatFields is the FieldLevel of the first release's requests that gained fields with level 8.
+// chatFields is the FieldLevel of the level 1 requests that gained fields at level 8.
 func chatFields(req *pb.Request) uint32 {
 	if req.IsChat() {
 		return 8

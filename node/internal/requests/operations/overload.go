@@ -13,13 +13,13 @@ import (
 )
 
 const (
-	// heldRetry is the longest retry time of a command behind a refused one, and twice the shortest.
+	// heldRetry is the longest retry delay for a command that follows a refused one. Jitter shortens it by up to half.
 	heldRetry = 200 * time.Millisecond
-	// overloadHold is how long after its retry time a refused command still holds later ones back. It must
-	// exceed the time that they can wait in the socket of a busy node.
+	// overloadHold is how long after its retry time a refused command still holds back later commands. It must exceed
+	// the time that they can wait in the socket of a busy node.
 	overloadHold = 10 * time.Second
-	// backEndPatience is how long a call of the server API waits before it gets 429.
-	backEndPatience = 5 * time.Second
+	// backEndTimeout is how long a call of the server API waits for admission before it gets 429.
+	backEndTimeout = 5 * time.Second
 )
 
 // checkOverload takes the request's permit from the node's admission controller, before any work is spent on it.
@@ -33,7 +33,7 @@ func (c *call) checkOverload() (err error) {
 	}
 	s, ok := c.to.(*session.Session)
 	if !ok {
-		r.Patience = backEndPatience
+		r.Patience = backEndTimeout
 		c.permit, err = c.Admission.Admit(c.Context, r)
 		return protocol.WithOp(c.Op, err)
 	}
@@ -53,8 +53,8 @@ func (c *call) checkOverload() (err error) {
 	return c.admitInOrder(s, r)
 }
 
-// admitInOrder admits a session's request. If it refuses a command, it also refuses those that the
-// client has numbered behind it, until the retry.
+// admitInOrder admits a session's request. If it refuses a command, it also refuses the commands that the client has
+// numbered after it, until the client retries.
 func (c *call) admitInOrder(s *session.Session, r admission.Request) (err error) {
 	n := c.req.GetN()
 	if n > 0 && !s.Shed.Empty() && s.Shed.Behind(laneOf(c.req), n) > 0 {

@@ -7,16 +7,16 @@ import (
 )
 
 // pageSize bounds the size that a client asks for.
-func pageSize(asked uint32, byDefault int) int {
-	if asked == 0 {
+func pageSize(requested uint32, byDefault int) int {
+	if requested == 0 {
 		return byDefault
 	}
-	return int(min(asked, wire.MaxPageEntries))
+	return int(min(requested, wire.MaxPageEntries))
 }
 
 // paging converts a page of a list that is ordered by user.
-func paging(after string, asked uint32) state.Paging {
-	return state.Paging{After: wire.UserID(after), Limit: pageSize(asked, defaultPage)}
+func paging(after string, requested uint32) state.Paging {
+	return state.Paging{After: wire.UserID(after), Limit: pageSize(requested, defaultPage)}
 }
 
 // pageOf converts a page, and returns the cursor of the next one.

@@ -46,7 +46,8 @@ func setProfile(c *call) kernel.Command {
 // lastingStatusLevel is the format level from which the app sets statuses.
 const lastingStatusLevel = 22
 
-// setsLastingStatus reports whether the caller has no session of a user, with which the status could end.
+// setsLastingStatus reports whether the status is not tied to a user's session, because the app or the server API sets
+// it.
 func (c *call) setsLastingStatus() bool { return c.caller.User == "" || c.caller.Key != "" }
 
 func handleSetStatus(c *call) {

@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// What the name of a sound consists of. Some services put it into a URI.
+// The limits of a sound's name. They are strict because some push services put the name into a URI.
 const (
 	maxSoundBytes   = 64
 	soundCharacters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"

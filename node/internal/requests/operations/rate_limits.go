@@ -14,8 +14,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// checkLimits applies the node's admission control and the app's rate limits and quotas, and refuses what the app
-// reserves for its back end. A user who is being slowed down holds no permit meanwhile.
+// checkLimits applies the node's admission control and the app's rate limits and quotas. It also refuses actions that
+// the app reserves for its back end. A user who is being slowed down holds no permit meanwhile.
 func (c *call) checkLimits() error {
 	c.limits = frontend.LimitsOf(c.Limits, c.caller.App)
 	s, ok := c.to.(*session.Session)
@@ -62,7 +62,7 @@ func (c *call) takeInOrder(holds *session.Holds) error {
 	return err
 }
 
-// use returns what the request needs of the limits.
+// use returns the request's cost against the app's limits.
 func (c *call) use() frontend.Use {
 	use := frontend.Use{User: c.caller.User, Amount: 1, Class: [...]ratelimit.Class{
 		Housekeeping: ratelimit.Background, Reads: ratelimit.Reads, Sends: ratelimit.Sends,
@@ -98,14 +98,14 @@ func laneOf(req *pb.Request) string {
 	return ""
 }
 
-// refundExisting gives back the charge for a conversation that was only found.
+// refundExisting refunds the rate limit charge for a conversation that already existed.
 func (c *call) refundExisting(resp *pb.Response) {
 	if c.limits != nil && c.op.Rate == NewConversations && resp.GetConversation().GetExisted() {
 		c.limits.Refund(c.use())
 	}
 }
 
-// checkReserved refuses a user's client what the app has reserved for its back end.
+// checkReserved refuses a user's request for an action that the app has reserved for its back end.
 func (c *call) checkReserved(s *appsettings.AbuseSettings) error {
 	id, profile := wire.ConversationID(c.req.GetCreateConversation().GetId()), c.req.GetSetProfile()
 	switch {

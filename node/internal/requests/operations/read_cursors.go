@@ -14,7 +14,7 @@ import (
 // maxCursors is how many members' cursors one response lists.
 const maxCursors = 1000
 
-// moveCursor moves the caller's read and delivery cursors. Lazy moves are batched, and so are all during an overload.
+// moveCursor moves the caller's read and delivery cursors. Lazy moves are batched. During an overload, all moves are.
 func moveCursor(c *call) {
 	r := c.req.GetMoveCursor()
 	move := state.CursorMove{
@@ -46,13 +46,13 @@ func moveCursor(c *call) {
 	c.Cursors.AddAndConfirm(c.caller.App, move, func(stored bool) {
 		if stored {
 			c.respond(done())
-		} else { // alone, it gets its own error
+		} else { // the batch failed: submit this move alone to get its own result
 			c.submit(change)
 		}
 	})
 }
 
-// markDelivered queues the caller's delivery receipts, and names the conversations that keep none.
+// markDelivered queues the caller's delivery receipts. The response lists the conversations that keep no receipts.
 func markDelivered(c *call) {
 	seqs := c.req.GetMarkDelivered().GetSeqs()
 	ids := protocol.IDs[wire.ConversationID](&c.Checker, "conversation", slices.Sorted(maps.Keys(seqs)), 1)

@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// report needs no idempotency key, since a report's id follows from who reports what.
+// report needs no idempotency key, because a report's id is derived from the reporter and the reported message or user.
 func report(ctx context.Context, c *call) (*pb.Response, error) {
 	r := c.req.GetReport()
 	c.Text("reason", r.GetReason(), moderation.MaxReasonBytes)

@@ -20,7 +20,7 @@ const (
 	minMark = 1000
 )
 
-// listViewers asks the room's leader, and adds names and avatars from the viewers' own shards.
+// listViewers queries the room's leader, and adds names and avatars from the viewers' own shards.
 func listViewers(ctx context.Context, c *call) (*pb.Response, error) {
 	resp, err := queryViewers(ctx, c, c.req.GetListViewers().GetConversation())
 	page := resp.GetViewers()
@@ -110,7 +110,7 @@ func applyMark(hub *tail.Hub, log state.LogKey, r *pb.MarkViewers) (left []*pb.S
 	if err != nil {
 		return nil, wire.Errorf(wire.CodeLimit, "", "%v", err)
 	}
-	if r.GetRemove() { // absent users have no mark, as was asked
+	if r.GetRemove() { // absent users have no mark, which is the requested result
 		return nil, nil
 	}
 	for _, user := range absent {

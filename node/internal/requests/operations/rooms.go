@@ -17,7 +17,7 @@ func enterRoom(ctx context.Context, c *call) (*pb.Response, error) {
 	if c.Err != nil {
 		return nil, c.Err
 	}
-	// The user's shard knows nothing of the room, so the room's shard says whether it is there for them.
+	// The user's shard has no data about the room, so first check at the room's shard that the user can see it.
 	lookup := &pb.Request{Op: &pb.Request_GetConversation{GetConversation: &pb.GetConversation{Conversation: string(id)}}}
 	room, err := c.Shards.Query(ctx, c.caller, string(id), lookup)
 	if err != nil {

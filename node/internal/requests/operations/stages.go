@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// The stages of a request on their own, without a Dispatcher. Package native exports them.
+// This file runs single stages of a request without a Dispatcher. Package native exports them.
 
 // Normalize runs the row's Prepare function.
 func (op *Operation) Normalize(req *pb.Request) error {
@@ -38,7 +38,7 @@ func Translate(caller protocol.Caller, req *pb.Request, adjust func(kernel.Comma
 // that a replica must have reached.
 func Route(caller protocol.Caller, req *pb.Request) (root string, atLeast wire.Offset, err error) {
 	op := Of(req)
-	if op == nil || op.Query == nil || req.GetGetUnread() != nil { // that one goes to several shards
+	if op == nil || op.Query == nil || req.GetGetUnread() != nil { // get_unread goes to several shards
 		return "", 0, errUnknown
 	}
 	c := op.newCall(caller, req)

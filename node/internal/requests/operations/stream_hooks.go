@@ -15,8 +15,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// describeAppend leaves the interceptors to the handler, which must first read the text so far. A piece alone
-// would let any word through, one letter at a time.
+// describeAppend defers interception to the handler, which first reads the text so far. If interceptors saw only the
+// appended piece, any word could pass them one letter at a time.
 func describeAppend(act *gate.Act, _ *pb.Request) { act.Kind = 0 }
 
 func handleAppendMessage(c *call) {
@@ -47,7 +47,7 @@ func interceptAppend(ctx context.Context, c *call, chain *gate.Line, command *st
 		return err
 	}
 	written, m := resp.GetStream().GetLength(), resp.GetStream().GetMessage()
-	command.At = cmp.Or(command.At, &written) // the result holds only at this position
+	command.At = cmp.Or(command.At, &written) // the interceptors' result is valid only at this position
 	switch at := *command.At; {
 	case at < written || !m.GetStreaming(): // at best a retry, which changes nothing
 		return nil

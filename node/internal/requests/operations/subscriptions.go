@@ -24,7 +24,7 @@ const (
 	subscriptionBlock = 8
 )
 
-// subscribe follows logs. It responds once each has been granted or refused.
+// subscribe subscribes the session to logs. It responds once each subscription has been granted or refused.
 func subscribe(c *call) {
 	s, req, r, op, tails := c.session(), c.req, c.req.GetSubscribe(), c.Op, c.Tails
 	if n := len(r.GetPositions()); n == 0 || n > maxPositions {
@@ -32,9 +32,9 @@ func subscribe(c *call) {
 		return
 	}
 	g := &pendingSubscribe{
-		s: s, id: req.GetId(), permit: c.permit, left: len(r.GetPositions()), asked: r.GetPositions(), logs: make([]*pb.SubscribedLog, len(r.GetPositions())),
+		s: s, id: req.GetId(), permit: c.permit, left: len(r.GetPositions()), positions: r.GetPositions(), logs: make([]*pb.SubscribedLog, len(r.GetPositions())),
 	}
-	g.timer = time.AfterFunc(shardclient.RequestTimeout, func() { g.giveUp(tails) })
+	g.timer = time.AfterFunc(shardclient.RequestTimeout, func() { g.timeOut(tails) })
 	s.Logs.Grow(len(r.GetPositions()))
 	var block []tail.Subscription
 	for i, p := range r.GetPositions() {
@@ -61,7 +61,7 @@ func subscribe(c *call) {
 			g.done(i, ref, tail.Started{}, subscribeError(op, err))
 			continue
 		}
-		g.note(i, sub)
+		g.setSubscription(i, sub)
 	}
 }
 
@@ -109,11 +109,11 @@ func subscribeError(op string, err error) error {
 
 // pendingSubscribe collects the results of one subscribe request.
 type pendingSubscribe struct {
-	s      *session.Session
-	id     uint64
-	permit *admission.Permit
-	timer  *time.Timer
-	asked  []*pb.Position
+	s         *session.Session
+	id        uint64
+	permit    *admission.Permit
+	timer     *time.Timer
+	positions []*pb.Position
 
 	mu   sync.Mutex
 	logs []*pb.SubscribedLog
@@ -122,7 +122,7 @@ type pendingSubscribe struct {
 	sent bool
 }
 
-func (g *pendingSubscribe) note(i int, sub *tail.Subscription) {
+func (g *pendingSubscribe) setSubscription(i int, sub *tail.Subscription) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.subs == nil {
@@ -154,8 +154,8 @@ func (g *pendingSubscribe) sendLocked() {
 	g.s.Answer(&pb.Response{Id: g.id, Result: &pb.Response_Subscribed{Subscribed: &pb.Subscribed{Logs: g.logs}}})
 }
 
-// giveUp responds for the logs whose shards did not answer in time.
-func (g *pendingSubscribe) giveUp(edge *tail.Edge) {
+// timeOut responds with an error for each log whose shard did not respond in time.
+func (g *pendingSubscribe) timeOut(edge *tail.Edge) {
 	g.mu.Lock()
 	if g.sent {
 		g.mu.Unlock()
@@ -168,14 +168,14 @@ func (g *pendingSubscribe) giveUp(edge *tail.Edge) {
 				waiting = append(waiting, g.subs[i])
 			}
 			g.logs[i] = &pb.SubscribedLog{
-				Log:   g.asked[i].GetLog(),
+				Log:   g.positions[i].GetLog(),
 				Error: session.EncodeError(wire.Errorf(wire.CodeUnavailable, "log.subscribe", "the shard does not respond: retry")),
 			}
 		}
 	}
 	g.sendLocked()
 	g.mu.Unlock()
-	// One that is granted at this moment ends too, since the client was told that it failed.
+	// End these subscriptions even if they are granted at this moment, because the response says that they failed.
 	for _, sub := range waiting {
 		edge.Unsubscribe(sub)
 	}

@@ -125,7 +125,7 @@ var table = []*Operation{
 	{Name: "hide_messages", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: hideMessages},
 	{Name: "clear_history", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: clearHistory, Handle: handleClearHistory},
 
-	// Streaming messages. The send has paid for the message, so appends are paced and not refused.
+	// Streaming messages. The send counted against the rate limit, so appends are paced and not refused.
 	{
 		Name: "append_message", Response: "appended", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: hook(gate.Edit, describeAppend), Rate: Housekeeping,
 		Command: appendMessage, Result: appendedMessage, Handle: handleAppendMessage,

@@ -20,7 +20,7 @@ func createTopic(c *call) kernel.Command {
 	create := &state.CreateTopic{
 		Community: c.Conversation(r.GetConversation()), Name: c.Text("name", r.GetName(), protocol.MaxNameBytes), Properties: c.Properties(r.GetProperties()),
 	}
-	// A retry draws another key, but its idempotency key finds the first result.
+	// A retry generates another random key, but its idempotency key returns the first result.
 	key := cmp.Or(c.OptionalID("key", r.GetKey()), strconv.FormatUint(rand.Uint64(), 36))
 	if create.ID = wire.TopicID(c.caller.App, create.Community, key); create.ID == "" {
 		c.Fail(wire.CodeInvalid, "only a group whose id has at most %d bytes can have topics", wire.MaxCommunityIDBytes)
@@ -29,9 +29,9 @@ func createTopic(c *call) kernel.Command {
 }
 
 func createdTopic(req *pb.Request, r kernel.Result) *pb.Response {
-	asked := req.GetCreateTopic()
+	requested := req.GetCreateTopic()
 	return &pb.Response{Result: &pb.Response_Conversation{Conversation: &pb.Conversation{
-		Id: string(r.Conversation), Community: asked.GetConversation(), Name: asked.GetName(), Kind: pb.Kind_KIND_BASIC,
+		Id: string(r.Conversation), Community: requested.GetConversation(), Name: requested.GetName(), Kind: pb.Kind_KIND_BASIC,
 		CreatedMillis: r.Timestamp, UpdatedMillis: r.Timestamp, LastOffset: uint64(r.Offset),
 	}}}
 }
@@ -79,11 +79,11 @@ func listedTopic(t *state.Topic) (_ *pb.Topic, cursor string) {
 	return out, string(t.Conversation.ID)
 }
 
-// replicaOffset returns the offset from which any replica may answer a read. A topic's reads are
-// always linearizable, because its offsets do not show whether a replica knows of a join or a removal.
-func replicaOffset(id wire.ConversationID, asked uint64) wire.Offset {
+// replicaOffset returns the offset from which any replica may answer a read. A topic's reads are always linearizable,
+// because its offsets do not show whether a replica has applied a join or a removal.
+func replicaOffset(id wire.ConversationID, requested uint64) wire.Offset {
 	if id.Community() != "" {
 		return 0
 	}
-	return wire.Offset(asked)
+	return wire.Offset(requested)
 }

@@ -15,7 +15,7 @@ import (
 
 const (
 	maxUnread         = 50 // conversations in one request
-	unreadConcurrency = 8  // of their queries
+	unreadConcurrency = 8  // concurrent queries for one request
 )
 
 // gatherUnread queries each conversation's shard. An error for one conversation is reported in

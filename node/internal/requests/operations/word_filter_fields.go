@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// names returns the column Names of a row.
+// names builds the value of [Operation.Names] for a row of the table.
 func names(fields ...protoreflect.Name) []protoreflect.Name { return fields }
 
 // namesIn returns the values of the row's Names in a request, or nil if all are empty.

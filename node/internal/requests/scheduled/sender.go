@@ -14,7 +14,8 @@ import (
 )
 
 const (
-	// maxQueued bounds the senders that wait. The timers of others fire again.
+	// maxQueued bounds the queue of message senders. A sender that does not fit is retried when their timer fires
+	// again.
 	maxQueued = 1 << 16
 	// maxRunning bounds the commands in flight.
 	maxRunning = 256
@@ -28,7 +29,7 @@ type Shards interface {
 	Go(func(context.Context))
 }
 
-// FaceSource returns a user's name and avatar, or nil if a command need not, or cannot yet, carry them.
+// FaceSource returns a user's name and avatar. It returns nil if commands do not need them, or cannot carry them yet.
 type FaceSource func(context.Context, wire.AppID, wire.UserID) (*state.Face, error)
 
 // Sender sends the due messages of the shards that this node leads.
@@ -49,7 +50,7 @@ func NewSender(shards Shards, faces FaceSource, logger *slog.Logger) *Sender {
 	return &Sender{shards: shards, faces: faces, bans: userban.NewChecker(shards), logger: logger, queued: map[state.Reader]bool{}}
 }
 
-// TimersFired starts the sends that some timers call for. It never waits.
+// TimersFired starts the sends for the timers of scheduled messages. It never blocks.
 func (s *Sender) TimersFired(timers []kernel.Timer) {
 	for _, w := range timers {
 		if from, ok := state.ScheduledSender(w); ok && s.enqueue(from) {
@@ -58,7 +59,7 @@ func (s *Sender) TimersFired(timers []kernel.Timer) {
 	}
 }
 
-// enqueue reports whether another worker is needed.
+// enqueue queues a message sender, and reports whether the caller must start another worker.
 func (s *Sender) enqueue(from state.Reader) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -7,19 +7,19 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// token is the hash of something that a message has: an n-gram, a sender, a type or a reader.
+// token is the hash of one feature of a message: an n-gram, a sender, a type or a reader.
 type token uint64
 
-// firstWide is where the scripts of Chinese, Japanese and Korean begin. One or two of their
-// characters are a word. Most emoji lie beyond it too.
+// firstWide is the code point at which the Chinese, Japanese and Korean scripts begin. In those scripts, one or two
+// characters form a word. Most emoji are also above it.
 const firstWide = 0x2e80
 
-// appendGrams appends the tokens of a folded text: each wide character, each pair that has one, and
-// each run of three others within a word. A token depends only on its own characters, so a text has
-// all the tokens of each of its substrings.
+// appendGrams appends the n-gram tokens of a folded text: each wide character, each pair that includes a wide
+// character, and each run of three other characters within a word. A token depends only on its own characters, so a
+// text has all the tokens of each of its substrings.
 func appendGrams(tokens []token, folded []byte) []token {
 	const runeBits = 21
-	var a, b uint64 // the two characters before; 0: none
+	var a, b uint64 // the two previous characters; 0: none
 	for _, r := range string(folded) {
 		c := uint64(r)
 		if c <= ' ' {
@@ -66,11 +66,11 @@ func mix(x uint64) token {
 // filter is a Bloom filter. A token sets three bits in each of a few words, so most tests read memory once.
 type filter []uint64
 
-// These give about 0.2 % of false positives for one token, which is all that a query of one character has.
+// These give a false positive rate of about 0.2% for a single token, as in a query of one character.
 const bitsPerToken, wordsPerToken = 14, 3
 
 func newFilter(tokens []token) filter {
-	// Counting the distinct tokens by 16 of their bits also bounds a filter, at 112 KiB.
+	// Distinct tokens are counted by 16 of their bits, which also limits a filter to 112 KiB.
 	var seen [1 << 10]uint64
 	distinct := 0
 	for _, t := range tokens {

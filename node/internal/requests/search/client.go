@@ -16,10 +16,10 @@ import (
 const (
 	defaultLimit = 20
 
-	// A request returns what it has after the round of queries in which maxTime passes.
+	// Once maxTime has passed, a request finishes its current round of queries and returns its results so far.
 	maxTime = time.Second
 
-	// maxConversations is how many a user can search at once. With more, they must name one.
+	// maxConversations is the most conversations that a user can search at once. A user with more must name one.
 	maxConversations = 20_000
 
 	conversationsPerQuery = 500
@@ -28,16 +28,18 @@ const (
 
 // Client searches for one caller.
 type Client struct {
-	// Chat names the caller, and reads their lists.
+	// Chat identifies the caller, and reads their lists.
 	Chat    chat.Client
 	Queries query.Client
 }
 
-func pageLimit(asked uint32) int { return int(min(cmp.Or(asked, defaultLimit), protocol.MaxIDs)) }
+func pageLimit(requested uint32) int {
+	return int(min(cmp.Or(requested, defaultLimit), protocol.MaxIDs))
+}
 
 // budget bounds the work of one request.
 type budget struct {
-	steps    int       // that are left
+	steps    int       // remaining rounds of queries
 	deadline time.Time // the first step sets it, so that a request always makes progress
 }
 
@@ -51,7 +53,8 @@ func (b *budget) step() bool {
 	return b.steps >= 0 && now.Before(b.deadline)
 }
 
-// conversations returns the named conversation or, if that is empty, all of the user's by id.
+// conversations returns the named conversation. If named is empty, it returns all of the user's conversations, sorted
+// by id.
 func (c Client) conversations(ctx context.Context, named string) (all []wire.ConversationID, _ error) {
 	if named != "" {
 		return []wire.ConversationID{wire.ConversationID(named)}, nil

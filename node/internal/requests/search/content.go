@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// content is what a search sees of a message's body.
+// content is the searchable part of a message's body.
 type content struct {
 	texts []string // the text or caption, and file names
 	types []pb.MessageType

@@ -26,14 +26,14 @@ func (p position) newerThan(q position) bool {
 	return cmp.Or(cmp.Compare(p.Conversation, q.Conversation), cmp.Compare(p.Seq, q.Seq)) > 0
 }
 
-// cursor says where a search continues. It names no shard, so it outlives splits and failovers.
-// The zero cursor is the empty string: the beginning in a request, and the end in a response.
+// cursor is the position at which a search continues. It names no shard, so it stays valid across splits and failovers.
+// The zero cursor is encoded as the empty string, which means the beginning in a request and the end in a response.
 type cursor struct {
 	position
 	user wire.UserID
 }
 
-// cursorKind is the first byte of a cursor, so that one kind of search refuses those of another.
+// cursorKind is the first byte of a cursor, so that a search can refuse the cursor of another kind of search.
 type cursorKind byte
 
 const (

@@ -19,7 +19,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// sortedNameBytes is how much of a name decides the order. It bounds the cursor.
+// sortedNameBytes is the length of the name prefix that decides the order. It bounds the size of the cursor.
 const sortedNameBytes = 128
 
 // DirectoryQuery returns the first page of one shard's part of the directory.
@@ -27,7 +27,7 @@ const sortedNameBytes = 128
 //nolint:gochecknoglobals // a kind of query
 var DirectoryQuery = query.NewKind("directory", query.Directory, query.Proto[pb.SearchDirectory](), query.Proto[pb.FoundGroups]())
 
-// Directory answers search_directory. The first results of the cluster are among the first of each shard.
+// Directory handles search_directory. It merges the first page of every shard.
 func (c Client) Directory(ctx context.Context, req *pb.Request) (*pb.Response, error) {
 	s, err := newDirectorySearch(req.GetSearchDirectory())
 	if err != nil {
@@ -48,8 +48,8 @@ func (c Client) Directory(ctx context.Context, req *pb.Request) (*pb.Response, e
 	return &pb.Response{Result: &pb.Response_FoundGroups{FoundGroups: s.page()}}, nil
 }
 
-// AnswerDirectory answers a [DirectoryQuery]. Preview converts a conversation for a non-member.
-// Only its deadline bounds the scan: with a limit on rows, users could break it for everybody by listing groups.
+// AnswerDirectory handles a [DirectoryQuery]. The function preview converts a conversation for a non-member. Only the
+// deadline bounds the scan: with a row limit, users could break the search for everybody by listing many groups.
 func AnswerDirectory(ctx context.Context, st *state.State, h query.Header, r *pb.SearchDirectory, preview func(*state.Conversation) *pb.Conversation) (*pb.FoundGroups, error) {
 	s, err := newDirectorySearch(r)
 	if err != nil {
@@ -123,7 +123,7 @@ func (s *directorySearch) matches(c *state.Conversation) bool {
 	return matched == len(s.properties)
 }
 
-// sortKey returns a text that sorts as the results do. It is also the cursor.
+// sortKey returns a string that sorts in result order. It is also the cursor.
 func (s *directorySearch) sortKey(id, name string, members uint32) string {
 	key := []byte{byte(s.kind)}
 	if s.kind == directoryBySizeCursor {
@@ -133,7 +133,7 @@ func (s *directorySearch) sortKey(id, name string, members uint32) string {
 	return string(append(key, folded[:min(len(folded), sortedNameBytes)]...)) + "\x00" + id
 }
 
-// offer keeps a match if it is among the first. After a merge, two shards may have returned the same one.
+// offer keeps a match if it belongs on the page. It ignores duplicates, which can occur after shards have merged.
 func (s *directorySearch) offer(key string, group func() *pb.Conversation) {
 	i, known := slices.BinarySearchFunc(s.found, key, func(g listedGroup, key string) int { return strings.Compare(g.key, key) })
 	if key <= s.after || known {

@@ -36,9 +36,9 @@ var variants = map[string]string{
 	"\u05d5\u05d5": "\u05f0", "\u05d5\u05d9": "\u05f1", "\u05d9\u05d9": "\u05f2",
 }
 
-// appendFolded appends a text in the form in which searches compare. That form is looser than the one of
-// word lists: it has no case, width, accents, optional vowel points or invisible characters, and each run
-// of white space is one space. It is composed (NFC), so that a letter does not match a part of another.
+// appendFolded appends a text in the folded form that searches compare. This form is looser than that of word lists: it
+// drops case, width, accents, optional vowel points and invisible characters, and each run of white space becomes one
+// space. It is composed (NFC), so that a letter does not match a part of another.
 func appendFolded(folded []byte, text string) []byte {
 	start, table := len(folded), foldings()
 	for _, r := range text {
@@ -56,7 +56,8 @@ func appendFolded(folded []byte, text string) []byte {
 	return folded
 }
 
-// appendInContext appends the characters of a text, except those that are redundant after the one before.
+// appendInContext appends the characters of a text. It drops repeated spaces, and accents that do not form a distinct
+// letter with the previous character.
 func appendInContext(folded []byte, text string) []byte {
 	for _, r := range text {
 		if r == ' ' || isAccent(r) {
@@ -69,7 +70,7 @@ func appendInContext(folded []byte, text string) []byte {
 	return folded
 }
 
-// formsLetter reports whether an accent makes another character of its base, as in й, ї and ≠.
+// formsLetter reports whether an accent turns its base into a distinct character, as in й, ї and ≠.
 func formsLetter(base, accent rune) bool {
 	if unicode.In(base, unicode.Latin, unicode.Greek) {
 		return false
@@ -105,7 +106,7 @@ var foldings = sync.OnceValue(func() map[rune]string {
 })
 
 func foldCharacter(r rune, listed map[rune]string) string {
-	if folded, ok := listed[r]; ok { // before ´ decomposes to a space and an accent
+	if folded, ok := listed[r]; ok { // check first: ´ would decompose to a space and an accent
 		return folded
 	}
 	var folded []byte
@@ -149,8 +150,8 @@ func isVowelPoint(r rune) bool {
 	return (0x590 <= r && r <= 0x74f || 0x870 <= r && r <= 0x8ff) && unicode.Is(unicode.Mn, r)
 }
 
-// isCommonCJK reports whether a character is a usual ideograph, a Hangul syllable, or a Hangul vowel that is
-// typed alone. These stay as they are. Normalized, such a vowel would join the consonant before it: ㅋㅠ would be 큐.
+// isCommonCJK reports whether a character is a common ideograph, a Hangul syllable, or a standalone Hangul vowel. These
+// are not folded. Normalization would join such a vowel to the consonant before it: ㅋㅠ would become 큐.
 func isCommonCJK(r rune) bool {
 	return 0x4e00 <= r && r <= 0x9fff || 0xac00 <= r && r <= 0xd7a3 || 0x314f <= r && r <= 0x3163
 }

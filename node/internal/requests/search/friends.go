@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Friends answers search_friends.
+// Friends handles search_friends.
 func (c Client) Friends(ctx context.Context, req *pb.Request) (*pb.Response, error) {
 	var k protocol.Checker
 	s := newNameSearch(&k, req.GetSearchFriends(), friendsCursor, pb.SearchField_SEARCH_FIELD_REMARK)
@@ -20,7 +20,7 @@ func (c Client) Friends(ctx context.Context, req *pb.Request) (*pb.Response, err
 }
 
 func (c Client) findFriends(ctx context.Context, s *nameSearch) (found []*pb.Person, _ error) {
-	for s.room > 0 && s.step() {
+	for s.remaining > 0 && s.step() {
 		resp, err := c.Chat.ListContacts(ctx, &pb.Request{Op: &pb.Request_ListContacts{ListContacts: &pb.ListContacts{After: string(s.at.user)}}})
 		if err != nil {
 			return nil, err

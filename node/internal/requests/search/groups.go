@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Groups answers search_groups.
+// Groups handles search_groups.
 func (c Client) Groups(ctx context.Context, req *pb.Request) (*pb.Response, error) {
 	var k protocol.Checker
 	s := newNameSearch(&k, req.GetSearchGroups(), groupsCursor, pb.SearchField_SEARCH_FIELD_NAME)
@@ -30,7 +30,7 @@ func (c Client) Groups(ctx context.Context, req *pb.Request) (*pb.Response, erro
 
 func (c Client) findGroups(ctx context.Context, s *nameSearch, all []wire.ConversationID) (found []*pb.Conversation, _ error) {
 	for ids := range slices.Chunk(all, conversationsPerQuery) {
-		if s.room == 0 || !s.step() {
+		if s.remaining == 0 || !s.step() {
 			return found, nil
 		}
 		names, err := c.names(ctx, ids)

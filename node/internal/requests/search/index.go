@@ -13,7 +13,7 @@ const (
 	// blockMessages is how many consecutive messages share a filter.
 	blockMessages = state.SearchBlockMessages
 
-	// The memory beside the filters, in bytes.
+	// The memory use of a block and of a conversation, excluding filters, in bytes.
 	blockOverhead, conversationOverhead = 192, 384
 )
 
@@ -27,9 +27,9 @@ type conversationKey struct {
 
 // block summarizes some messages of a conversation. Only standby changes once it is in an index.
 type block struct {
-	state.SeqRange        // less than blockMessages at the end of a conversation
-	oldest         int64  // no earlier message has a later timestamp
-	reloads        uint64 // of the state, before its rows were read; a snapshot voids all blocks
+	state.SeqRange        // shorter than blockMessages at the end of a conversation
+	oldest         int64  // the oldest timestamp in the block; no earlier message has a later one
+	reloads        uint64 // the state's reload count before the rows were read; a snapshot invalidates all blocks
 	targeted       bool   // a message has targets
 	filter         filter
 
@@ -40,7 +40,7 @@ type block struct {
 
 func (b *block) bytes() int64 { return int64(blockOverhead + 8*len(b.filter)) }
 
-// standbyShare is the part of a full cache that standby blocks may take from those in use.
+// Standby blocks may displace blocks in use from up to 1/standbyShare of a full cache.
 const standbyShare = 4
 
 // Cache bounds the memory of all indexes of a node. It evicts the least recently used blocks.
@@ -65,10 +65,10 @@ func (c *Cache) Bytes() int64 {
 	return c.bytes
 }
 
-// Room returns the memory that is not in use.
+// Room returns the free memory in bytes.
 func (c *Cache) Room() int64 { return c.limit - c.Bytes() }
 
-// Limit returns the most memory that it uses.
+// Limit returns the cache's maximum size in bytes.
 func (c *Cache) Limit() int64 { return c.limit }
 
 func (c *Cache) link(b *block) *list.Element {
@@ -116,8 +116,8 @@ type Index struct {
 	cache  *Cache
 	blocks map[conversationKey]map[wire.Seq]*list.Element
 
-	// A search may read a block, and add it only after an edit has invalidated it. To refuse that,
-	// these hold the Raft index of the last invalidation: by a hash of the block, and of all blocks.
+	// A search may read a block, and try to add it after an edit has invalidated it. To detect that, these fields hold
+	// the Raft index of the last invalidation: blockChanged by a hash of the block, and allChanged for all blocks.
 	blockChanged [256]uint64
 	allChanged   uint64
 
@@ -144,7 +144,7 @@ func (x *Index) Invalidate(what state.Invalidation) {
 		x.cache.remove(x.blocks[key][blockStart(what.Seq)])
 		x.backlog.addBlock(key, what.Seq)
 	case what.Conversation != "":
-		x.drop(key) // it is destroyed, so a block that comes late is never used
+		x.drop(key) // the conversation is destroyed, so a block that is added later is never used
 		x.WorkingSet.forget(key.app, key.id)
 	default:
 		x.dropAll(what.Index)
@@ -190,7 +190,7 @@ func (x *Index) get(key conversationKey, seq wire.Seq, reloads uint64) *block {
 	return b
 }
 
-// has is get without counting as a use.
+// has reports whether a block covers a message. Unlike get, it does not count as a use.
 func (x *Index) has(key conversationKey, seq wire.Seq, reloads uint64) bool {
 	x.cache.mu.Lock()
 	defer x.cache.mu.Unlock()

@@ -14,11 +14,12 @@ const (
 	// when it next fills a block or is searched.
 	maxBacklog = 100_000
 
-	// batchWork bounds the work of one [Index.NextFilters], and so what apply takes to check its commands.
+	// batchWork bounds the work of one [Index.NextFilters], and so also the time that apply takes to check its
+	// commands.
 	batchWork = 3 * time.Millisecond
-	// lookBlocks is how many blocks of a conversation one turn looks at.
-	lookBlocks = 64
-	// commandWork is that of opening a conversation and of replicating a command.
+	// blocksPerTurn is how many blocks of a conversation one turn examines.
+	blocksPerTurn = 64
+	// commandWork is the estimated cost of opening a conversation and replicating a command.
 	commandWork = 200 * time.Microsecond
 )
 
@@ -30,10 +31,10 @@ type backlog struct {
 	wanted map[conversationKey]unindexed
 }
 
-// unindexed is the messages of a conversation that are to be looked at.
+// unindexed is a range of a conversation's messages that may lack stored filters.
 type unindexed struct {
 	state.SeqRange
-	resumed bool // it is the rest of an earlier turn
+	resumed bool // the range is the rest of an earlier turn
 }
 
 func (b *backlog) add(key conversationKey, u unindexed) {
@@ -69,14 +70,14 @@ func (x *Index) Backlog() int {
 	return len(x.backlog.order)
 }
 
-// Lead says whether the replica leads. Only a leader notes which filters are missing.
+// Lead sets whether the replica leads, and clears the backlog. Only a leader tracks missing filters.
 func (x *Index) Lead(leads bool) {
 	x.backlog.mu.Lock()
 	defer x.backlog.mu.Unlock()
 	x.backlog.leads, x.backlog.order, x.backlog.wanted = leads, nil, map[conversationKey]unindexed{}
 }
 
-// Applied notes the blocks that an entry has filled.
+// Applied queues the blocks that a Raft entry has filled.
 func (x *Index) Applied(appended []state.Appended) {
 	for i := range appended {
 		if a := &appended[i]; a.Seq > 0 && a.Seq%blockMessages == 0 && a.Entry.Kind == state.EntryMessage {
@@ -126,7 +127,8 @@ func (x *Index) NextFilters(st *state.State, wanted func(wire.AppID) bool) (all 
 	return all, batchWork - s.work, view.Close()
 }
 
-// buildFilters takes one turn of a conversation, and returns what is left for the next.
+// buildFilters builds the missing filters for one turn of a conversation, and returns the range that is left for the
+// next turn.
 func (s *scan) buildFilters(c *state.Searchable, u unindexed) (filters []state.SearchFilter, rest state.SeqRange) {
 	if !u.resumed { // catches up after an upgrade, or after a leader has lost its backlog
 		u.From = min(u.From, c.Filtered()+1)
@@ -137,7 +139,7 @@ func (s *scan) buildFilters(c *state.Searchable, u unindexed) (filters []state.S
 	if rest.From > rest.Upto {
 		return nil, rest
 	}
-	last := min(rest.Upto, rest.From+lookBlocks*blockMessages-1)
+	last := min(rest.Upto, rest.From+blocksPerTurn*blockMessages-1)
 	stored := map[wire.Seq]bool{}
 	c.Filters(state.SeqRange{From: rest.From, Upto: last}, func(first wire.Seq, data []byte) { stored[first] = decodeBlock(first, data) != nil })
 	for ; rest.From < last && (s.work > 0 || len(filters) == 0); rest.From += blockMessages {

@@ -42,7 +42,7 @@ func (w *world) restart() {
 }
 
 func TestFirstSearchReadsNoMessages(t *testing.T) {
-	const blocks = 3 * lookBlocks
+	const blocks = 3 * blocksPerTurn
 	w := newWorld(t, 1<<20)
 	w.create("c")
 	fill := func(blocks int) {

@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Members answers search_members.
+// Members handles search_members.
 func (c Client) Members(ctx context.Context, req *pb.Request) (*pb.Response, error) {
 	var k protocol.Checker
 	s := newNameSearch(&k, req.GetSearchMembers(), membersCursor, pb.SearchField_SEARCH_FIELD_NICKNAME)
@@ -33,7 +33,7 @@ func (c Client) findMembers(ctx context.Context, s *nameSearch, ids []wire.Conve
 		if s.at.Conversation != ids[0] {
 			s.at.Conversation, s.at.user = ids[0], ""
 		}
-		if s.room == 0 || !s.step() {
+		if s.remaining == 0 || !s.step() {
 			return found, nil
 		}
 		members, more, err := c.membersAfter(ctx, s.at)

@@ -16,10 +16,11 @@ type hit struct {
 	Message []byte // an encoded pb.Message
 }
 
-// page keeps the newest hits of several sources: of conversations at a shard, and of shards at the caller's node.
+// page keeps the newest hits from several sources. A shard uses it to merge conversations, and the caller's node to
+// merge shards.
 type page struct {
 	Hits []hit    // newest first, and all newer than Next
-	Next position // the next page begins here, with this position; zero: there is none
+	Next position // the first position of the next page; zero: there is none
 
 	limit, bytes int
 }

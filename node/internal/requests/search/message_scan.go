@@ -15,8 +15,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// The estimated processor time of each step. Work is counted and not timed, so that a query gets
-// equally far on a busy node.
+// The estimated processor time of each step. Work is counted instead of timed, so that a query makes the same progress
+// on a busy node.
 const (
 	filterWork  = 500 * time.Nanosecond
 	seekWork    = 10 * time.Microsecond
@@ -24,20 +24,20 @@ const (
 	byteWork    = 60 * time.Nanosecond
 	opaqueWork  = time.Nanosecond // for a byte of a stored filter, or of a body that is not text
 
-	// conversationWork is granted for each conversation. A cursor lies inside a block of each of
-	// them, and hardly moves before all of those are read.
+	// conversationWork is extra budget for each conversation. The cursor falls inside one block of every conversation,
+	// and hardly advances until all those blocks are read.
 	conversationWork = 200 * time.Microsecond
 )
 
-// messageQuery is what a shard needs of a search for messages.
+// messageQuery is the part of a message search that is sent to a shard.
 type messageQuery struct {
-	Query        string // as it was typed, since the node that builds the filters must also fold it
+	Query        string // not folded yet, because the node that builds the filters must fold it the same way
 	MatchAny     bool
 	Senders      []wire.UserID
 	Types        []pb.MessageType
 	Since, Until int64
 
-	Start position // the newest that may be returned
+	Start position // the newest position that may be returned
 	Limit int
 	Work  time.Duration
 	Count bool `json:",omitempty"` // only a conversation's newest hit needs its message
@@ -48,9 +48,9 @@ type remainder struct {
 	*state.Searchable
 	first  wire.Seq
 	began  wire.Seq // newest.Seq at the start of the scan
-	newest position // none of its messages is newer
+	newest position // no remaining message is newer
 	hit    bool     // the scan has found a message in the conversation
-	cold   bool     // and a block that was not in memory
+	cold   bool     // the scan has needed a block of the conversation that was not in memory
 	stored readAhead
 }
 
@@ -95,11 +95,11 @@ type scan struct {
 	query *messageQuery
 	terms *terms
 	page  page
-	work  time.Duration // that is left
+	work  time.Duration // the remaining budget
 	cold  int           // conversations with a block that was not in memory
 
-	loaded  atomic.Int64 // stored filters that it has read
-	standby bool         // no search waits for them
+	loaded  atomic.Int64 // stored filters that the scan has read
+	standby bool         // the scan only warms the cache, so it loads standby blocks
 
 	termTokens   []termGrams
 	senderTokens []token
@@ -108,14 +108,15 @@ type scan struct {
 	tokens  []token // a buffer
 }
 
-// scanMessages searches the blocks of all conversations in one order, newest first. So wherever it
-// stops, one position says what is left.
+// scanMessages searches the blocks of all conversations in a single order, newest first. So wherever it stops, one
+// position describes all the remaining work.
 func scanMessages(from source, q *messageQuery, conversations []*state.Searchable) (page, error) {
 	var k protocol.Checker
 	if k.Text("query", q.Query, maxQueryBytes); k.Err != nil {
 		return page{}, k.Err
 	}
-	// The caller's node has checked the number of terms. One of another release may count more or fewer than this one.
+	// The caller's node has checked the number of terms. It is not checked again, because a node of another release may
+	// count terms differently.
 	t := splitTerms(q.Query, q.MatchAny)
 	if len(t.folded)+len(q.Senders)+len(q.Types) == 0 {
 		return page{}, nil
@@ -149,13 +150,14 @@ func scanMessages(from source, q *messageQuery, conversations []*state.Searchabl
 		}
 	}
 	if s.loaded.Load() >= slowFilters {
-		s.index.WorkingSet.record(s.passed(all), s.view.Record().Applied)
+		s.index.WorkingSet.record(s.scannedRanges(all), s.view.Record().Applied)
 	}
 	return s.page, nil
 }
 
-// passed returns the messages that the scan has got past, in the conversations that can have stored filters.
-func (s *scan) passed(all remainders) (parts []searched) {
+// scannedRanges returns the message ranges that the scan has covered, in conversations long enough to have stored
+// filters.
+func (s *scan) scannedRanges(all remainders) (parts []searched) {
 	for _, r := range all {
 		if r.newest.Seq < r.began && r.began >= blockMessages {
 			parts = append(parts, searched{conversationKey: conversationKey{s.app, r.ID()}, SeqRange: state.SeqRange{From: r.newest.Seq + 1, Upto: r.began}})
@@ -164,7 +166,7 @@ func (s *scan) passed(all remainders) (parts []searched) {
 	return parts
 }
 
-// searchBlock takes the newest block off a remainder.
+// searchBlock searches the newest block of a remainder, and removes it from the remainder.
 func (s *scan) searchBlock(r *remainder) {
 	s.work -= filterWork
 	key := conversationKey{s.app, r.ID()}
@@ -186,7 +188,8 @@ func (s *scan) searchBlock(r *remainder) {
 	r.newest.Millis, r.newest.Seq = min(r.newest.Millis, b.oldest), b.From-1
 }
 
-// loadBlock returns the stored filter of a remainder's newest block, or nil. One that should exist is requested.
+// loadBlock returns the stored filter of a remainder's newest block, or nil. If a full block has no filter, it queues
+// the block for indexing.
 func (s *scan) loadBlock(r *remainder, key conversationKey) *block {
 	if !r.cold {
 		r.cold = true
@@ -237,7 +240,7 @@ func (s *scan) read(r *remainder, seqs state.SeqRange, tokenize bool) (oldest in
 	return oldest, targeted
 }
 
-// addTokens adds the tokens of the message in s.content. One with targets adds only who may read it.
+// addTokens adds the tokens of the message in s.content. A targeted message adds only the tokens of its readers.
 func (s *scan) addTokens(m *state.Message, folded []byte) {
 	if len(m.Targets) > 0 {
 		s.tokens = append(s.tokens, readerToken(m.From))
@@ -252,7 +255,7 @@ func (s *scan) addTokens(m *state.Message, folded []byte) {
 	}
 }
 
-// mayMatch is false if matches is false for all messages in a filter that have no targets.
+// mayMatch reports whether a filter's block may contain a matching message. It ignores targeted messages.
 func (s *scan) mayMatch(f filter) bool {
 	return satisfied(s.termTokens, s.query.MatchAny, func(grams termGrams) bool { return grams.mayBeIn(f) }) &&
 		satisfied(s.senderTokens, true, f.mayHave) &&

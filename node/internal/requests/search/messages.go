@@ -23,7 +23,7 @@ const roundWork = 100 * time.Millisecond
 // maxRounds bounds the processor time of a request whose shards work in parallel.
 const maxRounds = 12
 
-// Messages answers search_messages.
+// Messages handles search_messages.
 func (c Client) Messages(ctx context.Context, req *pb.Request) (*pb.Response, error) {
 	r := req.GetSearchMessages()
 	q, err := parseMessageQuery(r)
@@ -80,7 +80,7 @@ func parseMessageQuery(r *pb.SearchMessages) (messageQuery, error) {
 	return q, k.Err
 }
 
-// gather queries the shards in rounds. A shard drops out when all that it has left is too old for the page.
+// gather queries the shards in rounds. A shard drops out when its remaining messages are all too old for the page.
 func (c Client) gather(ctx context.Context, conversation string, q messageQuery, b budget) (*page, error) {
 	ids, err := c.conversations(ctx, conversation)
 	if err != nil {
@@ -111,14 +111,14 @@ func (c Client) gather(ctx context.Context, conversation string, q messageQuery,
 	return found, nil
 }
 
-// part is the conversations of one query to a shard.
+// part holds the conversations of one query to a shard.
 type part struct {
 	ids  []wire.ConversationID
 	next position // where the search of their messages continues
 }
 
-// round searches each part once, and adds the hits to found. It returns where the parts continue.
-// After a split there are more of them.
+// round searches each part once, and adds the hits to found. It returns the parts with their next positions. After a
+// shard split it returns more parts than it was given.
 func (c Client) round(ctx context.Context, open []part, q messageQuery, strict bool, found *page) (rest []part, err error) {
 	groups := make([][]wire.ConversationID, len(open))
 	for i, p := range open {

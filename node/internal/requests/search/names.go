@@ -27,16 +27,16 @@ type nameSearch struct {
 	budget
 	terms  *terms
 	fields []pb.SearchField
-	at     cursor // how far the list was searched; the end sets it to zero
+	at     cursor // how far the list was searched; zero once the end is reached
 
-	room, bytes int // the results that the page can still take, and the size of those that it has
+	remaining, bytes int // how many more results the page can take, and the size of its results so far
 }
 
-// newNameSearch checks a request about items that have the fields up to last.
+// newNameSearch validates a request. It accepts the search fields up to and including last.
 func newNameSearch(k *protocol.Checker, r nameRequest, kind cursorKind, last pb.SearchField) *nameSearch {
 	s := &nameSearch{
 		budget: budget{steps: maxListPages}, terms: parseTerms(k, r.GetQuery(), r.GetMatchAny()), fields: r.GetFields(),
-		at: parseCursor(k, kind, r.GetAfter()), room: pageLimit(r.GetLimit()),
+		at: parseCursor(k, kind, r.GetAfter()), remaining: pageLimit(r.GetLimit()),
 	}
 	if len(s.terms.folded) == 0 {
 		k.Fail(wire.CodeInvalid, "nothing to search for: give a query")
@@ -64,16 +64,16 @@ func (s *nameSearch) matchPerson(p *pb.Person, nickname string) bool {
 	return s.match(p.GetUser(), p.GetProfile().GetName(), p.GetContact().GetRemark(), nickname)
 }
 
-// admit counts a result, or reports that it belongs on the next page.
+// admit counts a result towards the page. It returns false if the result belongs on the next page.
 func (s *nameSearch) admit(result proto.Message) bool {
-	if s.room == 0 || s.bytes >= pageBytes {
+	if s.remaining == 0 || s.bytes >= pageBytes {
 		return false
 	}
-	s.room, s.bytes = s.room-1, s.bytes+proto.Size(result)
+	s.remaining, s.bytes = s.remaining-1, s.bytes+proto.Size(result)
 	return true
 }
 
-// unreadable reports whether an error says that a conversation is no longer the user's.
+// unreadable reports whether an error means that the user can no longer read a conversation.
 func unreadable(err error) bool {
 	return err != nil && slices.Contains([]wire.Code{wire.CodeNotFound, wire.CodeGone, wire.CodeNotMember, wire.CodeForbidden}, wire.CodeOf(err))
 }

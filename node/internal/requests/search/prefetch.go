@@ -12,11 +12,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// What is not in memory may cost several reads from the disk, and a search waits for one after another.
-// So once it is clear that a search needs much of it, that is read concurrently. No result depends on this.
+// Data that is not in memory may cost several disk reads, which a search would wait for one by one. So once a search is
+// known to need much of that data, it is prefetched concurrently. No result depends on this.
 const (
 	prefetchers = 8
-	// coldConversations is how many a search must find slow to open, or without filters in memory.
+	// Prefetching starts after coldConversations conversations were slow to open, or had no filters in memory.
 	coldConversations = 8
 	slowOpen          = 100 * time.Microsecond
 
@@ -26,12 +26,12 @@ const (
 	maxPrefetchBytes = 32 << 20
 )
 
-// concurrently calls read with the numbers below n, each with a view for one goroutine.
+// concurrently calls read for each number below n, on several goroutines. Each goroutine has its own view.
 func (s source) concurrently(n int, read func(view *kernel.View, i int)) {
 	tasks.ForEach(min(prefetchers, n), prefetchers, func(worker int) {
 		view, err := s.state.View()
 		if err != nil {
-			return // the search meets the error itself, if it needs those rows
+			return // the search gets the error itself, if it needs those rows
 		}
 		defer func() { _ = view.Close() }()
 		for i := worker; i < n; i += prefetchers {
@@ -40,7 +40,7 @@ func (s source) concurrently(n int, read func(view *kernel.View, i int)) {
 	})
 }
 
-// prefetchAccess brings the rows into the caches that decide whether a user may read conversations.
+// prefetchAccess warms the caches with the rows that decide whether a user may read the conversations.
 func (s source) prefetchAccess(ids []wire.ConversationID, user wire.UserID) {
 	s.concurrently(len(ids), func(view *kernel.View, i int) {
 		state.OpenSearchable(view, state.Reader{App: s.app, Conversation: ids[i], User: user})
@@ -67,8 +67,8 @@ func (s *scan) prefetchDeep(r *remainder) {
 	s.work -= opaqueWork * time.Duration(s.prefetch(positions))
 }
 
-// Warm loads some filters that the working set names. It returns their size and the estimated work,
-// which is 0 when nothing was left.
+// Warm loads some of the filters that the working set lists. It returns their size and the estimated work, which is 0
+// if nothing was left to load.
 func (x *Index) Warm(st *state.State) (bytes int64, work time.Duration) {
 	app, positions := x.WorkingSet.nextPending(prefetchers)
 	s := &scan{source: source{state: st, index: x, reloads: st.Reloads(), app: app}, standby: true}
@@ -99,7 +99,7 @@ func (s *scan) prefetchFrom(view *kernel.View, at position) (bytes int64) {
 	}
 	newest := state.SearchBlockOf(at.Seq)
 	if last, _ := c.Last(); newest.Upto > last {
-		c.Digest(newest) // it has no filter, so its messages are needed in the store's cache
+		c.Digest(newest) // this block has no filter, so read its messages into the store's cache
 	}
 	oldest := newest.From - min(newest.From-1, (prefetchBlocks-1)*blockMessages)
 	c.Filters(state.SeqRange{From: oldest, Upto: newest.From}, func(first wire.Seq, data []byte) {

@@ -13,13 +13,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// shardQuery is about some conversations of one shard.
+// shardQuery is a search in some conversations of one shard.
 type shardQuery struct {
 	Conversations []wire.ConversationID
-	// Strict fails the query for a conversation that the user may not read. Otherwise that one is
-	// left out: the user's list of memberships lags behind the conversations.
+	// Strict fails the query if the user may not read one of the conversations. Otherwise that conversation is left
+	// out, because the user's list of memberships lags behind the conversations.
 	Strict bool
-	// Messages searches their messages. Without it, the query returns their names.
+	// Messages searches the conversations' messages. If it is nil, the query returns their names.
 	Messages *messageQuery
 }
 
@@ -32,7 +32,7 @@ type shardResult struct {
 // ShardQuery searches some conversations of one shard.
 var ShardQuery = query.NewKind("search", query.Search, query.JSON[shardQuery](), query.JSON[shardResult]()) //nolint:gochecknoglobals // a kind of query
 
-// Handler returns the handler of [ShardQuery], given where a replica has its state and its index.
+// Handler returns the handler of [ShardQuery]. The function parts returns a replica's state and index.
 func Handler[R any](parts func(R) (*state.State, *Index)) func(context.Context, R, query.Header, shardQuery) (shardResult, error) {
 	return func(_ context.Context, replica R, h query.Header, q shardQuery) (shardResult, error) {
 		st, index := parts(replica)
@@ -79,7 +79,7 @@ func (q *shardQuery) answer(from source, user wire.UserID) (result shardResult, 
 		}
 	}
 	if q.Messages != nil {
-		for i, named := 0, len(readable); i < named && !q.Strict; i++ { // no list of memberships has topics
+		for i, named := 0, len(readable); i < named && !q.Strict; i++ { // add topics, which membership lists do not include
 			if readable = append(readable, readable[i].Topics()...); len(readable) > maxConversations {
 				return result, wire.Errorf(wire.CodeLimit, "", "the user has more than %d topics: search in one at a time", maxConversations)
 			}

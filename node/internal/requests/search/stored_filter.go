@@ -16,8 +16,8 @@ import (
 //
 //	| format, 8 | oldest timestamp | targeted, 1 | words, 8 each, little-endian |
 //
-// The format stands for all that decides a filter's bits. A filter of another format counts as missing.
-// Raise the number here with any change to folding, tokens or hashing.
+// The format identifies everything that determines a filter's bits. A filter of another format counts as missing. Raise
+// the number here with any change to folding, tokens or hashing.
 const formatName = "1 " + unicode.Version + " " + norm.Version
 
 func (b *block) encode() []byte {
@@ -45,8 +45,8 @@ func decodeBlock(first wire.Seq, data []byte) *block {
 	return b
 }
 
-// A search reads stored filters ahead, towards older messages. Each read takes twice as many blocks
-// as the last, until it has maxAheadBytes.
+// A search reads stored filters ahead, towards older messages. Each read covers twice as many blocks as the previous
+// one, until a read reaches maxAheadBytes.
 const (
 	minAheadBlocks = 16
 	maxAheadBytes  = 128 << 10
@@ -83,7 +83,7 @@ func (a *readAhead) block(c *state.Searchable, first wire.Seq) (b *block, read i
 	return b, read
 }
 
-// isDeep reports whether a block needs another read, after two that have found filters.
+// isDeep reports whether a block needs another read, and at least two earlier reads have found filters.
 func (a *readAhead) isDeep(first wire.Seq) bool {
 	return first < a.from && a.window >= 4*minAheadBlocks*blockMessages
 }

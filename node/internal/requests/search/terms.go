@@ -15,7 +15,7 @@ const (
 	maxQueryBytes = 256
 	maxTerms      = 10
 
-	// doubleQuotes are what keyboards type in place of ".
+	// doubleQuotes are the characters that keyboards produce in place of ".
 	doubleQuotes = "“”„‟«»‹›「」『』｢｣〝〞〟＂"
 )
 
@@ -28,10 +28,10 @@ var (
 	hebrewAcronym = regexp.MustCompile(`([\x{5d0}-\x{5ea}])"([\x{5d0}-\x{5ea}](?:[^\x{5d0}-\x{5ea}]|$))`)
 )
 
-// term holds the folded spellings of a word or a phrase. A text needs one of them.
+// term holds the folded spellings of a word or a phrase. A text matches if it contains any of them.
 type term [][]byte
 
-// terms is a parsed query. It is for one goroutine.
+// terms is a parsed query. It is not safe for concurrent use.
 type terms struct {
 	folded   []term
 	matchAny bool

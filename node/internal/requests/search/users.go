@@ -14,18 +14,18 @@ import (
 
 // UserFilter selects a page of an app's users.
 type UserFilter struct {
-	Text   string // words that are all in the id, or all in the name
+	Text   string // words that must all occur in the id, or all in the name
 	Banned bool   // only banned users
 	After  wire.UserID
 	Limit  int
 }
 
-// UsersQuery returns one shard's first users after the cursor, and one more if there is one.
+// UsersQuery returns one shard's first users after the cursor. It returns one more than the limit if there are more.
 //
 //nolint:gochecknoglobals // a kind of query
 var UsersQuery = query.NewKind("users", query.Users, query.JSON[UserFilter](), query.JSON[[]state.UserSummary]())
 
-// Check returns what is wrong with the filter.
+// Check validates the filter.
 func (f UserFilter) Check() error {
 	_, err := f.matcher()
 	return err
@@ -60,7 +60,7 @@ func Users(ctx context.Context, shards query.Client, app wire.AppID, f UserFilte
 	return users, next, nil
 }
 
-// AnswerUsers answers a [UsersQuery]. Only its deadline bounds the scan.
+// AnswerUsers handles a [UsersQuery]. Only its deadline bounds the scan.
 func AnswerUsers(ctx context.Context, st *state.State, h query.Header, f UserFilter) ([]state.UserSummary, error) {
 	matches, err := f.matcher()
 	if err != nil {

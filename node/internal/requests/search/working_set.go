@@ -18,13 +18,13 @@ const (
 	// maxWorkingSet is how many conversations a working set keeps, the most recently searched.
 	maxWorkingSet = 4096
 
-	// slowFilters is how many stored filters a search must read to enter it.
+	// slowFilters is how many stored filters a search must read to be recorded in the working set.
 	slowFilters = 128
 
 	workingSetVersion = 1
 )
 
-// searched is the messages of a conversation that a slow search has passed.
+// searched is a range of a conversation's messages that a slow search has covered.
 type searched struct {
 	conversationKey
 	state.SeqRange
@@ -60,14 +60,14 @@ func (w *WorkingSet) Len() int {
 	return len(w.entries)
 }
 
-// Clock returns the Raft index of the last search that it has, or a little more.
+// Clock returns the logical clock: the Raft index of the last recorded search, or slightly more.
 func (w *WorkingSet) Clock() uint64 {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.clock
 }
 
-// record adds what a search has loaded here, at a Raft index.
+// record adds the ranges that a search on this replica has loaded at a Raft index.
 func (w *WorkingSet) record(all []searched, index uint64) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -148,7 +148,8 @@ func (w *WorkingSet) TakeUnsaved() (unsaved bool) {
 	return unsaved
 }
 
-// Merge takes a result of Since. The entries that are news and lie in some slots then wait for [Index.Warm].
+// Merge adds a result of Since. Entries that are newer than the known ones and belong to the given slots are queued for
+// [Index.Warm].
 func (w *WorkingSet) Merge(encoded []byte, slots wire.SlotRange) error {
 	if len(encoded) == 0 {
 		return nil
@@ -199,14 +200,14 @@ func (w *WorkingSet) nextPending(n int) (app wire.AppID, positions []position) {
 	return app, positions
 }
 
-// Reload has all entries loaded again.
+// Reload queues all entries to be loaded again.
 func (w *WorkingSet) Reload() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.pending = w.sinceLocked(0)
 }
 
-// Clear removes all entries at a Raft index. Another replica cannot bring them back.
+// Clear removes all entries as of a Raft index. A later Merge cannot bring them back.
 func (w *WorkingSet) Clear(index uint64) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -215,7 +216,7 @@ func (w *WorkingSet) Clear(index uint64) {
 	clear(w.entries)
 }
 
-// DropPending gives up what has not been loaded.
+// DropPending discards the entries that are queued for loading.
 func (w *WorkingSet) DropPending() {
 	w.mu.Lock()
 	defer w.mu.Unlock()

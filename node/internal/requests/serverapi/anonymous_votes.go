@@ -9,14 +9,14 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// errLogAsUser refuses a read-only key a conversation's log as one of its members sees it. Leaving out
-// their anonymous votes would not do: the ends of pages would show which change of the counts was theirs.
+// errLogAsUser is returned when a read-only key reads a conversation's log as one of its members. Omitting that
+// member's anonymous votes would not be enough: page boundaries would reveal which change of the counts was theirs.
 var errLogAsUser = wire.Errorf(wire.CodeForbidden, "read_log",
 	"a read-only operator key cannot read a conversation's log as a user, because it has their anonymous votes: omit X-Quorate-User")
 
 // clearAnonymousVotes removes the reader's own vote from each anonymous poll, wherever a response has one.
 func clearAnonymousVotes(resp *pb.Response) {
-	_ = protorange.Range(resp.ProtoReflect(), func(path protopath.Values) error { // only this function could fail
+	_ = protorange.Range(resp.ProtoReflect(), func(path protopath.Values) error { // only the callback could return an error
 		if value, ok := path.Index(-1).Value.Interface().(protoreflect.Message); ok {
 			if m, ok := value.Interface().(*pb.Message); ok && m.GetPoll().GetAnonymous() && m.GetPollResults() != nil {
 				m.PollResults.Own = nil

@@ -200,8 +200,8 @@ func (s *Server) checkUser(ctx context.Context, caller *protocol.Caller, op *ope
 	}
 }
 
-// userOf returns the user as whom the app acts. Only a request that names none is the app's own:
-// a back end that passes on an empty name must not get the app's rights for it.
+// userOf returns the user on whose behalf the app acts. Only a request that names no user runs as the app itself. An
+// empty name is an error, so that a back end that passes one on does not grant the app's rights by accident.
 func userOf(op api.Operation, h http.Header, inBody wire.UserID) (wire.UserID, error) {
 	named := h.Values("X-Quorate-User")
 	if len(named) == 0 {
