@@ -13,7 +13,7 @@ import (
 type Caller struct {
 	App      wire.AppID
 	User     wire.UserID // empty for the app itself
-	Instance [16]byte    // of the client; with the request's number it is the idempotency key
+	Instance [16]byte    // identifies the client instance; with the request's number it forms the idempotency key
 	Origin   kernel.Origin
 
 	Device string // of the caller's session; empty without a session, or if it names none
@@ -51,8 +51,8 @@ func Idempotent(req *pb.Request) bool {
 	return req.GetSendReceipts() != nil
 }
 
-// FollowUpHeader is [Header] for a command that changes the caller's own rows, although the client has
-// numbered it among those of a conversation.
+// FollowUpHeader is [Header] for a command that changes the caller's own rows, although the client took its number from
+// a conversation's counter.
 func FollowUpHeader(c Caller, req *pb.Request, id wire.ConversationID) kernel.Header {
 	h := Header(&c, req)
 	if h.Token.N != 0 {
@@ -61,8 +61,8 @@ func FollowUpHeader(c Caller, req *pb.Request, id wire.ConversationID) kernel.He
 	return h
 }
 
-// ForeignHeader is [Header] for a command that changes something else than the
-// caller's own rows, although the client has numbered it among those.
+// ForeignHeader is [Header] for a command that changes rows other than the caller's own, although the client took its
+// number from the user's counter.
 func ForeignHeader(c Caller, req *pb.Request) kernel.Header {
 	h := Header(&c, req)
 	if h.Token.N != 0 {

@@ -6,12 +6,12 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// A body has one text, so that hooks, word lists, search and LeanCloud's SDKs see all of it. Several
-// text elements are stored as its lines. The order then has an item for each element: one of these
-// constants, or how many lines a text has.
+// A body has one text field, so that hooks, word lists, search and LeanCloud's SDKs see all of its text. Several text
+// elements are joined with line breaks. The field Order then has one item for each element: one of these constants for
+// an attachment, or the number of lines for a text.
 const (
 	orderFirst = -1 // the attachment at the top level
-	orderMore  = 0  // the next one in More
+	orderMore  = 0  // the next attachment in More
 )
 
 // inOrder returns the elements as they were sent. It returns nil if there is no order, or if it

@@ -57,8 +57,8 @@ type typedCustom struct {
 	Data string `json:"data"`
 }
 
-// EncodeElements returns the body of a message that is given as elements. HasBody says
-// that the request has a body or content type too, which is an error.
+// EncodeElements returns the body of a message that is given as elements. The parameter hasBody says that the request
+// also has a body or content type, which is an error.
 func EncodeElements(op string, elements []*pb.Element, hasBody bool) ([]byte, error) {
 	if hasBody {
 		return nil, wire.Errorf(wire.CodeInvalid, op, "a message has elements or a body, not both")
@@ -125,7 +125,7 @@ func Elements(contentType string, body []byte) (all []*pb.Element) {
 		return nil
 	}
 	var t typed
-	_ = json.Unmarshal(body, &t) // an app may use the fields for what it likes
+	_ = json.Unmarshal(body, &t) // an app may store values of other types in these fields
 	if ordered := t.inOrder(); ordered != nil {
 		return ordered
 	}
@@ -148,7 +148,8 @@ func MediaOf(e *pb.Element) *pb.Media {
 	return cmp.Or(e.GetImage(), e.GetAudio(), e.GetVideo(), e.GetFile())
 }
 
-// FileIDs returns the ids of the uploaded and merged files among a body's elements. That of a merged one may be empty.
+// FileIDs returns the ids of the uploaded and merged files among a body's elements. The id of a merged file may be
+// empty.
 func FileIDs(contentType string, body []byte) (ids []string) {
 	if !state.MayNameFiles(body) {
 		return nil

@@ -31,7 +31,7 @@ func EncodeCursor(c tail.Cursor) ([]byte, error) {
 // EncodeTransient encodes the frame of a transient message.
 func EncodeTransient(t *tail.Transient) ([]byte, error) {
 	convert := Message
-	if t.Log.Conversation == state.BroadcastLog { // the message has no id to tell that by
+	if t.Log.Conversation == state.BroadcastLog { // a transient message has no id that would identify it as a broadcast
 		convert = broadcast
 	}
 	m := convert(t.Message)

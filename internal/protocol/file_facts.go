@@ -16,14 +16,14 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// FileFacts is what the cluster knows about the files that a body names, by their ids.
+// FileFacts is the stored metadata of the files that a body names, by file id.
 type FileFacts struct {
 	Uploads map[string]*pb.Media // as finish_upload returns them
-	Counts  map[string]uint32    // of the copies in merged files
+	Counts  map[string]uint32    // the number of messages in each merged file
 }
 
-// Correct returns a body of elements in which nothing contradicts the facts. What the sender has left
-// out stays out, and what the cluster has not measured stays as it is.
+// Correct replaces the file metadata in a body with the stored values. Fields that the sender omitted stay omitted, and
+// fields that the cluster has not measured keep the sender's values.
 func (f FileFacts) Correct(body []byte) []byte {
 	return rewriteParts(body, func(t *typed) {
 		if t.File != nil && t.File.ID != "" {
@@ -60,12 +60,13 @@ func correct[T comparable](stated *T, known T) {
 	}
 }
 
-// mayRename reports whether a message may show a file under another name than it is downloaded with.
+// mayRename reports whether a message may show a file under a name that differs from its download name.
 func mayRename(stored, shown string) bool {
 	return IsFileName(shown) && (path.Ext(stored) == "" || strings.EqualFold(path.Ext(stored), path.Ext(shown)))
 }
 
-// IsFileName reports whether receivers can save a file under a name. An override of the text direction would disguise its extension.
+// IsFileName reports whether receivers can safely save a file under a name. It refuses text direction overrides, which
+// would disguise the extension.
 func IsFileName(name string) bool {
 	return strings.Trim(name, ". ") != "" && !strings.ContainsAny(name, "/\\\u202d\u202e") && !strings.ContainsFunc(name, unicode.IsControl)
 }
@@ -86,8 +87,8 @@ func WithoutFiles(body []byte, keep []*pb.Element) []byte {
 	})
 }
 
-// rewriteParts changes each part of a body that can be an element. If that changes nothing, the
-// body stays byte for byte. Otherwise it keeps the app's own keys at its top level.
+// rewriteParts calls change for each part of a body that can be an element. If nothing changes, it returns the original
+// bytes. Otherwise it encodes the body again, and keeps the app's own top-level keys.
 func rewriteParts(body []byte, change func(*typed)) []byte {
 	var t typed
 	_ = json.Unmarshal(body, &t)  // as in Elements
@@ -112,7 +113,8 @@ func rewriteParts(body []byte, change func(*typed)) []byte {
 	return slices.Concat(after[:len(after)-1], []byte(","), rest[1:])
 }
 
-// elementsOf returns a message's elements. The text of an open stream has passed no check of files, so it can name none.
+// elementsOf returns a message's elements. The text of an open stream has not passed the file checks, so it gets no
+// elements if it could name a file.
 func elementsOf(m *state.Message) []*pb.Element {
 	if m.Streaming() && state.MayNameFiles(m.Body) {
 		return nil

@@ -74,7 +74,7 @@ func userEntry(out *pb.LogEntry, e *state.Entry) {
 		out.What = &pb.LogEntry_TagTaken{TagTaken: &pb.TagTaken{Tag: e.Tag, Login: e.Login, Device: e.Device}}
 	case state.EntryKicked:
 		kicked := &pb.Kicked{Device: e.Device, Reason: e.Reason, Except: e.KeptDevice()}
-		if reason := e.EndReason(); reason != wire.EndKicked { // a plain kick has the frame of earlier releases
+		if reason := e.EndReason(); reason != wire.EndKicked { // a plain kick keeps the frame format of earlier releases
 			kicked.Ended = pb.EndReason(reason)
 		}
 		out.What = &pb.LogEntry_Kicked{Kicked: kicked}

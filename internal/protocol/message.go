@@ -17,7 +17,7 @@ func StoredType(contentType string) string {
 // Message converts a message for a client.
 func Message(m *state.Message) *pb.Message { return MessageInto(new(pb.Message), m) }
 
-// MessageInto is Message with memory to overwrite.
+// MessageInto is like [Message], but overwrites out instead of allocating.
 func MessageInto(out *pb.Message, m *state.Message) *pb.Message {
 	if m.ContentType == state.BroadcastContent {
 		if _, ok := m.ID.Seq(state.BroadcastLog); ok { // elsewhere, it is a user's own content type

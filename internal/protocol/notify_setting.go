@@ -5,7 +5,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// NotifySetting returns the notification setting of a full preview, and when it ends; 0: never.
+// NotifySetting returns the notification setting of a full chat preview, and its end in Unix milliseconds, or 0 if it
+// never ends.
 func NotifySetting(p *state.ChatPreview) (_ pb.Notify, untilMillis int64) {
 	switch {
 	case p.Ignored:

@@ -77,7 +77,7 @@ func Policy(p *state.Policy) *pb.Policy {
 		*has = new(p.Has(f))
 	}
 	if !out.GetHideMemberChanges() {
-		out.HideMemberChanges = nil // as earlier releases respond
+		out.HideMemberChanges = nil // omit it when false, as earlier releases do
 	}
 	if !out.GetListed() {
 		out.Listed = nil

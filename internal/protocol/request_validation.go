@@ -28,7 +28,8 @@ const (
 	maxContentTypeBytes = 128
 )
 
-// reservedTypes begins the content types by which hooks tell a call's invitation from a message.
+// reservedTypes is the prefix of the reserved content types, by which hooks distinguish a call invitation from a
+// message.
 const reservedTypes = "application/vnd.quorate."
 
 // Checker validates the fields of a request while they are converted, and keeps
@@ -45,7 +46,7 @@ func (k *Checker) Fail(code wire.Code, format string, args ...any) {
 	}
 }
 
-// ID checks an id. What names it in the error.
+// ID checks an id. The parameter what names it in the error.
 func (k *Checker) ID(what, id string) string {
 	if err := wire.ValidID(id); err != nil {
 		k.Fail(wire.CodeInvalid, "%s %v", what, err)
@@ -89,14 +90,14 @@ func (k *Checker) Users(ids []string, limit int) []wire.UserID {
 	return users
 }
 
-// Count checks that there are from least to [MaxIDs] of something.
+// Count checks that n is between least and [MaxIDs].
 func (k *Checker) Count(what string, n, least int) {
 	if n < least || n > MaxIDs {
 		k.Fail(wire.CodeLimit, "%d %s, expected %d to %d", n, what, least, MaxIDs)
 	}
 }
 
-// IDs checks from least to [MaxIDs] ids.
+// IDs checks a list of ids, whose length must be between least and [MaxIDs].
 func IDs[S ~string](k *Checker, what string, texts []string, least int) (all []S) {
 	k.Count(what+"s", len(texts), least)
 	for _, text := range texts {
@@ -105,7 +106,7 @@ func IDs[S ~string](k *Checker, what string, texts []string, least int) (all []S
 	return all
 }
 
-// CheckIDs checks from one to [MaxIDs] ids, for a handler that checks nothing else.
+// CheckIDs checks a list of 1 to [MaxIDs] ids, for a handler that checks nothing else.
 func CheckIDs[S ~string](what string, texts []string) ([]S, error) {
 	var k Checker
 	all := IDs[S](&k, what, texts, 1)

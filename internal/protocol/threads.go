@@ -25,12 +25,12 @@ func threadEntry(out *pb.LogEntry, e *state.Entry) {
 	case e.Kind == state.EntryTopic:
 		event := e.Topic()
 		out.What = &pb.LogEntry_TopicChanged{TopicChanged: &pb.TopicChanged{Topic: string(event.ID), Change: pb.TopicChange(event.Change)}}
-	case root == nil: // it has expired
+	case root == nil: // the root has expired
 	case e.Kind == state.EntryThread:
 		out.What = &pb.LogEntry_ThreadChanged{ThreadChanged: &pb.ThreadChanged{Id: string(root.ID), Seq: uint64(root.Seq), Summary: threadSummary(root)}}
 	default:
 		cursor, id, seq := e.ThreadCursor(), root.ID, root.Seq
-		if root.Is(state.TraitThreadReply) { // it stands for a root that the user cannot read
+		if root.Is(state.TraitThreadReply) { // this reply stands in for a root that the user cannot read
 			id, seq = root.More.Thread, root.More.ThreadSeq
 		}
 		out.What = &pb.LogEntry_ThreadCursor{ThreadCursor: &pb.ThreadCursor{Id: string(id), Seq: uint64(seq), Following: cursor.Following, ReadSeq: uint64(cursor.Read)}}
