@@ -23,7 +23,8 @@ func NewACME(meta *cluster.Meta) *ACME { return &ACME{meta: meta} }
 func (h *ACME) get(rw http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), 2*time.Second)
 	defer cancel()
-	// A stale "no account" could make the caller choose another CA. Anything else is useful without a quorum.
+	// A stale table without an account could lead the caller to choose another CA, so that case needs a successful
+	// refresh. Any other status is useful even without a quorum.
 	if err := h.meta.Refresh(ctx); err != nil && h.meta.Table().ACMEAccount().Directory == "" {
 		unavailable(rw, err)
 		return
@@ -50,7 +51,7 @@ func (h *ACME) update(rw http.ResponseWriter, r *http.Request) {
 func describeACME(body []byte, q *audit.Request) {
 	fields("add", "remove", "renew", "agree_tos")(body, q)
 	var account adminapi.ACMEAccount
-	_ = json.Unmarshal(audit.Member(body, "account"), &account) // the handler reports it
+	_ = json.Unmarshal(audit.Member(body, "account"), &account) // the handler reports a malformed body
 	if u, err := url.Parse(account.Directory); err == nil && u.Host != "" {
 		q.Target = q.Target.With("ca", u.Host)
 	}

@@ -20,7 +20,7 @@ import (
 // cluster's backup schedule.
 const consoleLevel = 14
 
-// needLevel responds with 409 and returns false until all nodes have reached a format level.
+// needLevel reports whether all nodes have reached a format level. If not, it responds with 409.
 func needLevel(rw http.ResponseWriter, table *cluster.Table, level uint32) bool {
 	reached := cluster.Knows(table, level)
 	if !reached {

@@ -81,7 +81,7 @@ func (h *AppKeys) create(rw http.ResponseWriter, r *http.Request) {
 	httpjson.Error(rw, http.StatusConflict, errors.New("another request has already withdrawn the new key"))
 }
 
-// revoke withdraws a key, and lists the others. Sessions that signed in with it are closed.
+// revoke revokes a key, and responds with the remaining keys. Sessions that signed in with the revoked key are closed.
 func (h *AppKeys) revoke(rw http.ResponseWriter, r *http.Request) {
 	app := callerApp(h.meta.Table(), r)
 	id, err := cluster.ParseKeyID(r.PathValue("key"))

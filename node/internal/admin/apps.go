@@ -19,7 +19,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// noOperatorWarning goes to a caller who creates an app while no operator's app is chosen.
+// noOperatorWarning is returned to an ordinary app that creates another app before an operator app has been chosen.
 const noOperatorWarning = `this request used the master key of an app that is not the operator's. That works only until you choose the operator's app with "quorate app operator ID"`
 
 // Apps creates, lists and deletes apps, and chooses the operator's app.
@@ -37,7 +37,7 @@ func NewApps(meta *cluster.Meta, apps frontend.Apps, operator func() wire.AppID,
 }
 
 func (h *Apps) describe(r *http.Request, app cluster.App) adminapi.AppInfo {
-	info := adminapi.AppInfo{ID: app.ID, Name: app.Name, Settings: shownSettings(r, app.Settings), Operator: app.ID == h.operator()}
+	info := adminapi.AppInfo{ID: app.ID, Name: app.Name, Settings: redactedSettings(r, app.Settings), Operator: app.ID == h.operator()}
 	if info.Settings == nil {
 		info.Settings = map[string]string{}
 	}
@@ -64,7 +64,7 @@ func (h *Apps) describeClosed(r *http.Request, closed cluster.ClosedApp) adminap
 	return info
 }
 
-// delete begins to delete an app. The list has the app until that is done.
+// delete starts the deletion of an app. The app stays listed until the deletion completes.
 func (h *Apps) delete(rw http.ResponseWriter, r *http.Request) {
 	id := wire.AppID(r.PathValue("app"))
 	if id == h.operator() {
@@ -160,9 +160,9 @@ func explainSettings(rw http.ResponseWriter, _ *http.Request) {
 	httpjson.Write(rw, http.StatusOK, map[string][]appsettings.Setting{"settings": appsettings.List()})
 }
 
-// shownSettings returns an app's settings without secrets. Of a URL, a read-only key sees only the
-// host, because the rest often holds a token.
-func shownSettings(r *http.Request, settings map[string]string) map[string]string {
+// redactedSettings returns an app's settings without secrets. A read-only key sees only the scheme and host of a URL,
+// because the rest often holds a token.
+func redactedSettings(r *http.Request, settings map[string]string) map[string]string {
 	shown := appsettings.Redact(settings)
 	if !audit.ActorOf(r.Context()).ReadOnly {
 		return shown

@@ -16,7 +16,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// DailyMessagesQuery counts an app's messages in a shard, on the day of a time in milliseconds and the days before.
+// DailyMessagesQuery counts an app's messages in one shard, for each of the last [state.ActiveDays] days. Its argument
+// is a time on the newest day, in Unix milliseconds.
 //
 //nolint:gochecknoglobals // a kind of query
 var DailyMessagesQuery = query.NewKind("daily_messages", query.DailyMessages, query.JSON[int64](), query.JSON[dailyCounts]())
@@ -41,7 +42,8 @@ func NewAppStats(queries query.Client, shards Querier, wall clock.Wall, support 
 	return &AppStats{queries: queries, shards: shards, wall: wall, support: support}
 }
 
-// get counts messages only on request, because that reads rows of every active conversation.
+// get reports the daily statistics. It counts messages only on request, because that reads rows of every active
+// conversation.
 func (h *AppStats) get(rw http.ResponseWriter, r *http.Request) {
 	withMessages, err := parseFlag(r, "messages")
 	if err != nil {

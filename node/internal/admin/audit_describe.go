@@ -22,10 +22,10 @@ import (
 // maxDescribedBytes is the largest body that a [Describer] sees. Its route must not accept a larger one.
 const maxDescribedBytes = 64 << 10
 
-// Describer adds what a request's body says to its entry in the audit log. The body is a valid JSON object.
+// Describer adds details from a request's body to its audit log entry. The body is a valid JSON object.
 type Describer func(body []byte, q *audit.Request)
 
-// describe returns a request's entry, without its target.
+// describe returns the audit record of a request, without its target.
 func (a *Auth) describe(r *http.Request, route Route) *audit.Request {
 	q := &audit.Request{
 		Actor: audit.ActorOf(r.Context()), Source: audit.AppAdmin, App: callerApp(a.Table(), r).ID,
@@ -34,13 +34,14 @@ func (a *Auth) describe(r *http.Request, route Route) *audit.Request {
 	if callerID(r) == a.Operator() {
 		q.Source = audit.ClusterAdmin
 	}
-	if q.Actor.Kind == audit.Operator && route.aboutCluster() {
+	if q.Actor.Kind == audit.Operator && route.isClusterScoped() {
 		q.App = ""
 	}
 	return q
 }
 
-// describeTarget adds the values in a request's path and body. The handler can still read the body.
+// describeTarget adds values from a request's path and body to the audit record's target. The handler can still read
+// the body.
 func (r Route) describeTarget(request *http.Request, q *audit.Request) {
 	for part := range strings.SplitSeq(r.Pattern, "/") {
 		if !strings.HasPrefix(part, "{") {
@@ -48,7 +49,7 @@ func (r Route) describeTarget(request *http.Request, q *audit.Request) {
 		}
 		name := strings.Trim(part, "{.}")
 		value := request.PathValue(name)
-		if _, err := cluster.ParseKeyID(value); name != "key" || err == nil { // the key itself may be given by mistake
+		if _, err := cluster.ParseKeyID(value); name != "key" || err == nil { // record only key ids: the caller may pass the secret by mistake
 			q.Target = q.Target.With(name, value)
 		}
 	}
@@ -65,7 +66,7 @@ func (r Route) describeTarget(request *http.Request, q *audit.Request) {
 	}
 }
 
-// fields records the named members of the body. None may hold a secret or a message.
+// fields returns a Describer that records the named members of the body. They must not hold secrets or message content.
 func fields(names ...string) Describer {
 	return func(body []byte, q *audit.Request) {
 		for _, name := range names {
@@ -77,7 +78,7 @@ func fields(names ...string) Describer {
 // describeAppSettings records the names of settings, and the valid values that are neither secrets nor URLs.
 func describeAppSettings(body []byte, q *audit.Request) {
 	var change adminapi.AppChange
-	_ = json.Unmarshal(body, &change) // the handler reports it
+	_ = json.Unmarshal(body, &change) // the handler reports a malformed body
 	fields("now")(body, q)
 	shown := appsettings.Redact(change.Settings)
 	q.Target = withSettings(q.Target, change.Settings, func(name, value string) bool {
@@ -92,7 +93,7 @@ func describeJoinToken(body []byte, q *audit.Request) {
 
 func describeClusterSettings(body []byte, q *audit.Request) {
 	var settings map[string]string
-	_ = json.Unmarshal(body, &settings) // the handler reports it
+	_ = json.Unmarshal(body, &settings) // the handler reports a malformed body
 	q.Target = withSettings(q.Target, settings, func(name, value string) bool { return cluster.CheckPolicy(name, value) == nil })
 }
 
@@ -111,7 +112,7 @@ func withSettings(t audit.Target, settings map[string]string, public func(name, 
 	return t
 }
 
-// describeDoctor makes an examination without repairs a plain read.
+// describeDoctor classifies a doctor run without repairs as a read.
 func describeDoctor(body []byte, q *audit.Request) {
 	var request adminapi.Examination
 	if json.Unmarshal(body, &request) == nil && !request.Fix {
@@ -123,7 +124,7 @@ func describeDoctor(body []byte, q *audit.Request) {
 func describeOperation(body []byte, q *audit.Request) {
 	fields("do", "node", "to", "fewer", "cancel")(body, q)
 	var op cluster.Wish
-	_ = json.Unmarshal(body, &op) // the handler reports it
+	_ = json.Unmarshal(body, &op) // the handler reports a malformed body
 	for _, life := range op.Shards {
 		q.Target = q.Target.With("shard", fmt.Sprint(life.Shard))
 	}
@@ -131,22 +132,22 @@ func describeOperation(body []byte, q *audit.Request) {
 
 func describeRestore(body []byte, q *audit.Request) {
 	var step backup.Step
-	_ = json.Unmarshal(body, &step) // the handler reports it
+	_ = json.Unmarshal(body, &step) // the handler reports a malformed body
 	q.Target = q.Target.With("do", step.Do).With("app", string(step.App.ID)).With("conversation", string(step.Conversation)).With("from", step.Cluster)
 }
 
 func describeErasure(body []byte, q *audit.Request) {
 	var e state.Erasure
-	_ = json.Unmarshal(body, &e) // the handler reports it
+	_ = json.Unmarshal(body, &e) // the handler reports a malformed body
 	if q.Target = q.Target.With("conversation", string(e.Conversation)); e.User != "" {
 		q.Target = q.Target.With("user", audit.Pseudonym(string(e.User)))
 	}
 }
 
-// describeSchedule leaves out a location that may have credentials in it.
+// describeSchedule records a backup schedule. It hides a location that may contain credentials.
 func describeSchedule(body []byte, q *audit.Request) {
 	var schedule adminapi.BackupSchedule
-	_ = json.Unmarshal(body, &schedule) // the handler reports it
+	_ = json.Unmarshal(body, &schedule) // the handler reports a malformed body
 	if strings.ContainsAny(schedule.To, "@?") {
 		schedule.To = "(hidden)"
 	}

@@ -42,7 +42,7 @@ func (h *AuditLog) list(rw http.ResponseWriter, r *http.Request) {
 	}
 	response := adminapi.AuditPage{Entries: make([]adminapi.AuditEntry, len(page.Entries))}
 	for i := range page.Entries {
-		response.Entries[i] = shownEntry(&page.Entries[i])
+		response.Entries[i] = toAPIEntry(&page.Entries[i])
 	}
 	if page.Next != (state.AuditID{}) {
 		response.Next = formatAuditID(page.Next)
@@ -53,7 +53,7 @@ func (h *AuditLog) list(rw http.ResponseWriter, r *http.Request) {
 	respondIdempotent(rw, response, err)
 }
 
-func shownEntry(e *state.AuditEntry) adminapi.AuditEntry {
+func toAPIEntry(e *state.AuditEntry) adminapi.AuditEntry {
 	shown := adminapi.AuditEntry{
 		ID: formatAuditID(e.ID), Time: time.UnixMilli(e.ID.Time).UTC(), Actor: e.Actor, ActorKind: e.ActorKind, KeyID: e.KeyID, App: e.App,
 		Kind: audit.KindOf(e), Action: e.Action, Target: e.Target, Remote: e.Remote, Node: e.Node,

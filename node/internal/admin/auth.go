@@ -19,13 +19,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// errNotOperator is the response to the master key of any other app. Released
-// command lines match on its text to add a hint.
+// errNotOperator is returned when an operator route is called with the master key of an ordinary app. Released versions
+// of the CLI match on its text to add a hint.
 var errNotOperator = errors.New("this wants the master key of the operator's app")
 
 var errWrongKey = wire.Errorf(wire.CodeUnauthenticated, "", "send X-Quorate-App and Authorization: Bearer with its master key")
 
-// Auth checks who calls a route, and records the call in the audit log.
+// Auth authenticates and authorizes the callers of routes, and records their requests in the audit log.
 type Auth struct {
 	Table     func() *cluster.Table
 	Apps      frontend.Apps
@@ -33,7 +33,7 @@ type Auth struct {
 	Audit     *audit.Recorder
 	// FirstApp is the first app in the node's configuration.
 	FirstApp wire.AppID
-	// Removed reports whether the node was removed from the cluster. It then refuses all routes that need a key.
+	// Removed reports whether the node was removed from the cluster. A removed node refuses all routes that need a key.
 	Removed func() bool
 }
 
@@ -65,7 +65,7 @@ func (a *Auth) Mount(mux *http.ServeMux, routes []Route) {
 	}
 }
 
-// serve runs an authenticated request, if its key allows that.
+// serve authorizes an authenticated request, records it in the audit log and runs it.
 func (a *Auth) serve(rw http.ResponseWriter, r *http.Request, route Route) {
 	moderates := audit.ActorOf(r.Context()).Moderates
 	outOfScope := moderates != "" && (!route.Moderators || callerID(r) != moderates)
@@ -102,13 +102,13 @@ func (a *Auth) authenticate(r *http.Request, route Route) (audit.Actor, error) {
 	}
 	table := a.Table()
 	app := callerApp(table, r)
-	if closed, ok := table.ClosedApp(callerID(r)); ok && route.aboutCluster() {
-		app = closed.App // a restore may be filling the operator's own app
+	if closed, ok := table.ClosedApp(callerID(r)); ok && route.isClusterScoped() {
+		app = closed.App // the operator app itself may be closed for a restore
 	}
 	if !edgescope.Allows(r.Context(), callerID(r)) {
 		app = cluster.App{}
 	}
-	app.ID = callerID(r) // an unknown app takes the same path as a wrong key
+	app.ID = callerID(r) // an unknown app must be indistinguishable from a wrong key
 	_, err := frontend.TryKeys(r.Context(), a.Apps, app, key, func(keys auth.Keys) error {
 		if !ok || !keys.IsMaster(key) {
 			return auth.ErrRefused
@@ -121,7 +121,8 @@ func (a *Auth) authenticate(r *http.Request, route Route) (audit.Actor, error) {
 	return audit.MasterActor(cluster.Secret(key).ID()), err
 }
 
-// authenticateOperator also selects the operator app, or a moderator's own, for a request that names none.
+// authenticateOperator checks an operator key. If the request names no app, it sets X-Quorate-App to the moderated app
+// for a moderator's key, and otherwise to the operator app.
 func (a *Auth) authenticateOperator(r *http.Request, route Route, secret string) (audit.Actor, error) {
 	key, err := a.Operators(r.Context(), secret)
 	if err != nil {
@@ -130,7 +131,7 @@ func (a *Auth) authenticateOperator(r *http.Request, route Route, secret string)
 	if len(r.Header.Values("X-Quorate-App")) == 0 {
 		r.Header.Set("X-Quorate-App", string(cmp.Or(key.Moderates, a.Operator())))
 	}
-	if route.aboutCluster() || key.Moderates != "" && key.Moderates != callerID(r) { // a moderator must not learn which apps exist
+	if route.isClusterScoped() || key.Moderates != "" && key.Moderates != callerID(r) { // a moderator must not learn which apps exist
 		return audit.OperatorActor(key), nil
 	}
 	_, known, err := a.Apps.App(r.Context(), callerID(r))
@@ -145,8 +146,8 @@ func isOperator(r *http.Request, operatorApp wire.AppID) bool {
 	return audit.ActorOf(r.Context()).Kind == audit.Operator || callerID(r) == operatorApp
 }
 
-// aboutCluster reports whether the route leaves the caller's own app alone.
-func (r Route) aboutCluster() bool {
+// isClusterScoped reports whether the route is independent of the app that X-Quorate-App names.
+func (r Route) isClusterScoped() bool {
 	return r.Access == Operator || strings.Contains(r.Pattern, " /v1/cluster/") || r.Pattern == whoamiPattern
 }
 
@@ -168,14 +169,14 @@ func bearerKey(r *http.Request) (key string, ok bool) {
 // callerID returns the id of the calling app.
 func callerID(r *http.Request) wire.AppID { return wire.AppID(r.Header.Get("X-Quorate-App")) }
 
-// callerApp returns the calling app as the table has it.
+// callerApp returns the calling app's record in the cluster table, or the zero value if there is none.
 func callerApp(table *cluster.Table, r *http.Request) cluster.App {
 	app, _ := table.App(callerID(r))
 	return app
 }
 
-// mayCreate reports whether an app's master key may create apps. In a cluster
-// that has not chosen the operator's app, every master key may, with a warning.
+// mayCreate reports whether the caller may create apps. The operator always may. Until an operator app has been chosen,
+// any master key may too, and gets a warning.
 func (h *Apps) mayCreate(r *http.Request) (warning string, ok bool) {
 	if isOperator(r, h.operator()) {
 		return "", true

@@ -43,7 +43,7 @@ func (h *BackupSchedule) list(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// start has one node begin a backup, preferably one whose last attempt succeeded.
+// start triggers a backup on one node, preferably one whose last attempt succeeded.
 func (h *BackupSchedule) start(rw http.ResponseWriter, r *http.Request) {
 	if !needLevel(rw, h.meta.Table(), consoleLevel) {
 		return
@@ -74,7 +74,7 @@ func (h *BackupSchedule) set(rw http.ResponseWriter, r *http.Request) {
 		httpjson.Error(rw, http.StatusBadRequest, err)
 		return
 	}
-	// One node after the other, so that only one creates the key of a shared location.
+	// Check the nodes one at a time, so that only one creates the key of a shared location.
 	for _, id := range backups.Writers(h.meta.Table(), &schedule) {
 		switch response, err := h.call(r.Context(), id, backups.Request{Check: &schedule}); {
 		case err != nil:

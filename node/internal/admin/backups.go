@@ -40,7 +40,7 @@ type FileStore interface {
 	Put(ctx context.Context, at files.Place, r io.Reader) (files.Content, error)
 }
 
-// Backups is the server side of [backup.Remote]: it streams backups out, and takes restores in.
+// Backups is the server side of [backup.Remote]. It streams the data for a backup, and receives the data of a restore.
 type Backups struct {
 	source   backup.Source
 	restorer Restorer
@@ -84,7 +84,7 @@ func (h *Backups) copyFile(rw http.ResponseWriter, r *http.Request) {
 }
 
 // stream copies a reader to the response, however long that takes, and closes it.
-// It reports no error: the client knows where the data should end.
+// It reports no error, because the client can detect a truncated stream.
 func stream(rw http.ResponseWriter, from io.ReadCloser) {
 	defer func() { _ = from.Close() }()
 	for err := error(nil); err == nil; {

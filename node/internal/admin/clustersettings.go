@@ -44,9 +44,9 @@ func (h *ClusterSettings) update(rw http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(settings)) { // edges.domains comes before edges.keys, so no edge lacks a certificate meanwhile
+	for _, name := range slices.Sorted(maps.Keys(settings)) { // sorted, so that edges get edges.domains (their certificates) before edges.keys changes
 		value := settings[name]
-		if name == cluster.SettingReplicas && value == "" { // only a stored number removes replicas
+		if name == cluster.SettingReplicas && value == "" { // store the default: replicas are removed only if the number is set explicitly
 			value = strconv.Itoa(cluster.DefaultReplicas)
 		}
 		if !proposeMeta(rw, r, h.meta, cluster.PutSetting{Key: name, Value: value}) {

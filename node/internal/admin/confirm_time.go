@@ -9,8 +9,9 @@ import (
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 )
 
-// ConfirmTime serves "quorate cluster confirm-time". It refuses if the caller's time is not the cluster's.
-type ConfirmTime func(ctx context.Context, callers time.Time) error
+// ConfirmTime serves "quorate cluster confirm-time". It returns an error if the caller's time disagrees with the
+// cluster's.
+type ConfirmTime func(ctx context.Context, callerTime time.Time) error
 
 func (confirm ConfirmTime) run(rw http.ResponseWriter, r *http.Request) {
 	var request struct {

@@ -75,7 +75,7 @@ func (h *DeadLetters) list(rw http.ResponseWriter, r *http.Request) {
 	httpjson.Write(rw, http.StatusOK, all)
 }
 
-// addSink adds what one shard reports about one sink.
+// addSink merges one shard's report on a sink into all.
 func addSink(all *adminapi.DeadLetters, sink *ask.OutletInfo) {
 	i := slices.IndexFunc(all.Outlets, func(s adminapi.SinkInfo) bool { return s.Name == sink.Name })
 	if i < 0 {
@@ -107,7 +107,7 @@ func (h *DeadLetters) decide(rw http.ResponseWriter, r *http.Request) {
 	}
 	var decided adminapi.DeadLettersDecided
 	err := h.decideHookEvents(r.Context(), callerID(r), &d, &decided)
-	// The cursors visit each dead letter once. One that is requeued may soon be dead again.
+	// The cursors ensure that each dead letter is visited once, even if it fails again soon after being requeued.
 	cursors := map[string]outlet.LetterID{}
 	for more := true; more && err == nil; {
 		more, err = h.decidePage(r.Context(), callerID(r), &d, cursors, &decided)

@@ -17,8 +17,7 @@ const classHooksSink = "class-hooks"
 // SettleFunc proposes the outcome of hook events, and returns how many it changed.
 type SettleFunc func(ctx context.Context, app wire.AppID, c *document.Settle) (int, error)
 
-// queryHookEvents queries all shards for an app's hook events. There are none
-// until all nodes can store them.
+// queryHookEvents queries all shards for an app's hook events. It returns nil until all nodes support hook events.
 func (h *DeadLetters) queryHookEvents(ctx context.Context, app wire.AppID, q *ask.HookEvents) ([]*ask.HookEventList, error) {
 	if !cluster.KnowsObjectEvents(h.table()) {
 		return nil, nil
@@ -89,8 +88,8 @@ func (h *DeadLetters) decideHookEvents(ctx context.Context, app wire.AppID, d *a
 	return nil
 }
 
-// settleCommands returns one command for each object with dead letters. Requeuing
-// also ends the shard's backoffs.
+// settleCommands returns one command for each object with dead letters. When requeuing, it adds a command that ends the
+// shard's retry backoffs.
 func settleCommands(list *ask.HookEventList, outcome document.Outcome) (all []*document.Settle) {
 	for _, l := range list.Letters {
 		if n := len(all); n == 0 || all[n-1].Class != l.Class || all[n-1].ID != l.ID {

@@ -1,10 +1,10 @@
 // Package admin serves the admin API: the HTTP routes with which operators manage
 // a cluster, and app owners manage their app. Package adminapi has the JSON types.
 //
-// [Handlers.Routes] declares every route with who may call it. Each subject has
-// one file and one handler type.
+// [Handlers.Routes] declares every route and the access that it requires. Each subject has one file and one handler
+// type.
 //
-// What always holds:
+// Invariants:
 //
 //   - [Auth.Mount] checks a route's access before its handler runs. A handler can
 //     therefore trust the X-Quorate-App header.

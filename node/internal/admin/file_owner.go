@@ -21,7 +21,8 @@ func NewFileOwner(table func() *cluster.Table, takeOver func(context.Context, wi
 	return &FileOwner{table: table, takeOver: takeOver}
 }
 
-// claim also takes an app that is being deleted, because the deletion waits for it.
+// claim makes this cluster the owner of the app's files. It also accepts an app that is being deleted, because the
+// deletion waits for the claim.
 func (h *FileOwner) claim(rw http.ResponseWriter, r *http.Request) {
 	var body struct {
 		Bucket string `json:"bucket"`

@@ -21,7 +21,7 @@ import (
 const (
 	// importTimeout bounds one batch. The client resends what was not imported by then.
 	importTimeout = 20 * time.Second
-	// batchOverhead is the allowance for what a batch contains besides its items.
+	// batchOverhead is the number of bytes allowed for the fields of a batch other than its items.
 	batchOverhead = 64 << 10
 )
 
@@ -53,7 +53,7 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), importTimeout)
 	defer cancel()
-	if batch.UsesSettings() || batch.Part == intake.Conversations && batch.Compare { // they may have been changed on another node a moment ago
+	if batch.UsesSettings() || batch.Part == intake.Conversations && batch.Compare { // another node may have just changed the app's settings
 		if err := h.meta.Refresh(ctx); err != nil {
 			rw.Header().Set(adminapi.HeaderDone, "no")
 			httpjson.Error(rw, http.StatusServiceUnavailable, fmt.Errorf("read the app's current settings: %w", err))
@@ -72,7 +72,7 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 	}
 	result.Place, result.Revision = destinationID(h.meta.Table(), app.ID), intake.MergeRevision
 	result.Guards = true
-	if len(batch.Items) == 0 { // an import begins with an empty batch, to learn about the node and the app
+	if len(batch.Items) == 0 { // an import starts with an empty batch, to fetch the node's features and the app's settings
 		result.Protects, result.Restrictions = true, screening.Restrictions(app.Settings)
 		result.FileSettings = app.Settings["files.url"] + " " + app.Settings["files.domains"]
 	}

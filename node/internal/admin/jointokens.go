@@ -21,7 +21,8 @@ import (
 // maxJoinTokenTTL bounds how long a join token is valid.
 const maxJoinTokenTTL = 7 * 24 * time.Hour
 
-// maxScopeNames bounds the apps and the domains of an edge, which every node keeps in its table.
+// maxScopeNames limits the number of apps, and of domains, in an edge's scope. Every node stores the scope in its
+// cluster table.
 const maxScopeNames = 32
 
 // JoinTokens creates the tokens with which new nodes join.
@@ -85,7 +86,8 @@ func (h *JoinTokens) register(ctx context.Context, request *adminapi.JoinToken) 
 	return h.joins.CreateToken(ctx, lifetime)
 }
 
-// checkScope also brings the domains into the form that certificates have. They need no certificate yet.
+// checkScope validates a join token's scope, and normalizes its domains to the form used in certificates. The domains
+// need not have certificates yet.
 func (h *JoinTokens) checkScope(ctx context.Context, request *adminapi.JoinToken) (err error) {
 	scope := request.Scope
 	switch {

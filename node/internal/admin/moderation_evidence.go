@@ -15,14 +15,15 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// What exceeds these bounds is left out. The reported message's parts come first.
+// Limits on the evidence for one report. Anything beyond them is omitted. The reported message's files and merged
+// messages are collected first.
 const (
-	neighbours = 5   // messages on each side
-	maxCopies  = 600 // in all merged messages
+	neighbours = 5   // messages on each side of the reported one
+	maxCopies  = 600 // total of the copies inside all merged messages
 	maxMerged  = 20
 	maxFiles   = 300
 
-	linksAtOnce = 100 // the limit of get_file_links
+	maxLinksPerQuery = 100 // the limit of get_file_links
 )
 
 // EvidenceReader runs queries of the native protocol as an app.
@@ -66,7 +67,7 @@ type collector struct {
 	err    error
 }
 
-// read returns nil for what is gone.
+// read runs a query. It returns nil if the data was deleted, or after an error.
 func (c *collector) read(ctx context.Context, req *pb.Request) *pb.Response {
 	if c.err != nil {
 		return nil
@@ -78,7 +79,7 @@ func (c *collector) read(ctx context.Context, req *pb.Request) *pb.Response {
 	return resp
 }
 
-// encode returns a response as an operation of the server API does.
+// encode returns resp as JSON, in the format of the named server API operation.
 func (c *collector) encode(operation string, resp *pb.Response) json.RawMessage {
 	all := api.Operations()
 	encoded, err := all[slices.IndexFunc(all, func(op api.Operation) bool { return op.Name == operation })].Encode(resp)
@@ -86,7 +87,8 @@ func (c *collector) encode(operation string, resp *pb.Response) json.RawMessage 
 	return encoded
 }
 
-// name returns the conversation's name, or the members that stand for it.
+// name returns the conversation's name. If it has at most two members, the result includes them, because a direct chat
+// is shown by its members.
 func (c *collector) name(ctx context.Context) json.RawMessage {
 	get := &pb.GetConversation{Conversation: c.conversation, Members: 2}
 	whole := c.read(ctx, &pb.Request{Op: &pb.Request_GetConversation{GetConversation: get}}).GetConversation()
@@ -100,8 +102,8 @@ func (c *collector) name(ctx context.Context) json.RawMessage {
 	return c.encode("get_conversation", &pb.Response{Result: &pb.Response_Conversation{Conversation: shown}})
 }
 
-// around returns the reported message and its neighbours, in its thread if it is a reply. It leaves
-// out messages that were targeted at others than the reporter.
+// around returns the reported message and its neighbours. For a reply, the neighbours come from its thread. Neighbours
+// that are targeted messages are omitted, unless the reporter sent or received them.
 func (c *collector) around(ctx context.Context, report *moderation.Report) (all []*pb.Message) {
 	id, reporter := string(report.Message.ID), string(report.By)
 	get := &pb.GetMessages{Conversation: c.conversation, Ids: []string{id}}
@@ -121,8 +123,8 @@ func (c *collector) around(ctx context.Context, report *moderation.Report) (all 
 	})
 }
 
-// page encodes messages, notes their files, and reads the copies that they merge. A message from an SDK
-// or an import may name any id.
+// page encodes messages, collects their file ids, and reads the contents of merged messages. It validates the ids,
+// because a message from an SDK or an import may contain any id.
 func (c *collector) page(ctx context.Context, messages []*pb.Message) json.RawMessage {
 	for _, m := range messages {
 		for _, e := range m.GetElements() {
@@ -144,13 +146,13 @@ func (c *collector) expand(ctx context.Context, id string) {
 	get := &pb.GetMerged{Conversation: c.conversation, FileId: id, Limit: uint32(maxCopies - c.copies)}
 	copies := c.read(ctx, &pb.Request{Op: &pb.Request_GetMerged{GetMerged: get}}).GetMessages().GetMessages()
 	c.copies += len(copies)
-	c.merged[id] = nil // it counts while those inside it are read
+	c.merged[id] = nil // reserve the slot first, so that nested merged messages see it
 	c.merged[id] = c.page(ctx, copies)
 }
 
 func (c *collector) links(ctx context.Context) json.RawMessage {
 	all := &pb.FileLinks{}
-	for ids := range slices.Chunk(c.files, linksAtOnce) {
+	for ids := range slices.Chunk(c.files, maxLinksPerQuery) {
 		get := &pb.GetFileLinks{Conversation: c.conversation, FileIds: ids}
 		all.Links = append(all.Links, c.read(ctx, &pb.Request{Op: &pb.Request_GetFileLinks{GetFileLinks: get}}).GetFileLinks().GetLinks()...)
 	}

@@ -63,7 +63,7 @@ func parseCount(text string, fallback, limit int) (int, error) {
 	return n, nil
 }
 
-// get returns a report with its evidence. It is the only way in which a moderator's key reads messages.
+// get returns a report with its evidence. A moderator's key can read messages only through reports.
 func (h *Reports) get(rw http.ResponseWriter, r *http.Request) {
 	withContext, err := parseFlag(r, "context")
 	if err != nil {
@@ -86,7 +86,7 @@ func (h *Reports) decide(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if actor := audit.ActorOf(r.Context()); actor.Moderates != "" {
-		d.By = actor.Name // not a colleague's
+		d.By = actor.Name // a moderator cannot decide under another name
 	}
 	if err := validateDecision(&d); err != nil {
 		httpjson.Error(rw, http.StatusBadRequest, err)
@@ -96,8 +96,8 @@ func (h *Reports) decide(rw http.ResponseWriter, r *http.Request) {
 	respondReport(rw, report, err)
 }
 
-// apply records a verdict, recalls the message if the verdict is to remove it, and then decides the other
-// reports. A verdict with such further steps may be repeated, since they may have failed.
+// apply records a verdict. It then recalls the message if the verdict is to remove it, and decides the related reports
+// if d.All is set. These follow-up steps can fail, so a verdict that has any may be submitted again.
 func (h *Reports) apply(ctx context.Context, app wire.AppID, id string, d adminapi.ReportDecision) (*moderation.Report, error) {
 	report, err := h.reports.Get(ctx, app, id)
 	switch {

@@ -25,15 +25,15 @@ type Planner interface {
 // Operations runs the admin operations that change the cluster, such as draining
 // a node or splitting a shard.
 type Operations struct {
-	meta    *cluster.Meta
-	planner Planner
-	moving  func(context.Context, wire.NodeID) int
+	meta             *cluster.Meta
+	planner          Planner
+	remainingClients func(context.Context, wire.NodeID) int
 }
 
-// NewOperations returns the handler. moving returns how many clients a draining edge has left, or how many
-// tunnels a draining storage node has.
-func NewOperations(meta *cluster.Meta, planner Planner, moving func(context.Context, wire.NodeID) int) *Operations {
-	return &Operations{meta: meta, planner: planner, moving: moving}
+// NewOperations returns the handler. remainingClients returns the number of clients still on a draining edge, or of
+// tunnels still on a draining storage node.
+func NewOperations(meta *cluster.Meta, planner Planner, remainingClients func(context.Context, wire.NodeID) int) *Operations {
+	return &Operations{meta: meta, planner: planner, remainingClients: remainingClients}
 }
 
 // step takes the next step of an operation, and responds with its progress. The
@@ -56,7 +56,7 @@ func (h *Operations) step(rw http.ResponseWriter, r *http.Request) {
 	}
 	err = h.planner.Propose(ctx, progress.Commands)
 	switch refused, _ := errors.AsType[*cluster.RefusedError](err); {
-	case err == nil, refused != nil && refused.Refusal == cluster.RefusedConflict: // the planner got there first
+	case err == nil, refused != nil && refused.Refusal == cluster.RefusedConflict: // on a conflict, the planner has already made the change
 		httpjson.Write(rw, http.StatusOK, progress)
 	case refused != nil:
 		httpjson.Error(rw, http.StatusConflict, errors.New(refused.Text))
@@ -67,16 +67,16 @@ func (h *Operations) step(rw http.ResponseWriter, r *http.Request) {
 
 func (h *Operations) next(ctx context.Context, op cluster.Wish) (cluster.Progress, error) {
 	if table := h.meta.Table(); table.IsEdge(op.Node) || table.IsEdge(op.To) {
-		return op.NextForEdge(table, h.moving(ctx, op.Node))
+		return op.NextForEdge(table, h.remainingClients(ctx, op.Node))
 	}
 	progress, err := op.Next(h.planner.World(ctx))
 	if endsDrain(op, progress) {
-		if left := h.moving(ctx, op.Node); left > 0 {
+		if left := h.remainingClients(ctx, op.Node); left > 0 {
 			return cluster.Progress{Begun: true, Doing: fmt.Sprintf("node %s is moving the clients of keyless edges: %d left", op.Node, left)}, nil
 		}
 	}
 	if progress.Done && op.Do == cluster.Remove && !op.Cancel {
-		progress.Commands = []cluster.Command{membership.RotateGossipKey()} // the removed node knows the old key
+		progress.Commands = []cluster.Command{membership.RotateGossipKey()} // the removed node still has the old key
 	}
 	return progress, err
 }

@@ -36,7 +36,7 @@ func NewOperatorKeys(meta *cluster.Meta, operator func() wire.AppID, wall clock.
 	return &OperatorKeys{meta: meta, operator: operator, wall: wall}
 }
 
-func shownOperatorKey(k cluster.OperatorKey) adminapi.OperatorKey {
+func toAPIOperatorKey(k cluster.OperatorKey) adminapi.OperatorKey {
 	shown := adminapi.OperatorKey{ID: k.ID(), Name: k.Name, ReadOnly: k.ReadOnly, Created: time.UnixMilli(k.Created).UTC(), CreatedBy: k.CreatedBy, Moderates: k.Moderates}
 	if k.Expires != 0 {
 		shown.Expires = time.UnixMilli(k.Expires).UTC()
@@ -56,7 +56,7 @@ func (h *OperatorKeys) list(rw http.ResponseWriter, _ *http.Request) {
 	keys := []adminapi.OperatorKey{}
 	for _, k := range h.meta.Table().OperatorKeys() {
 		if !k.Expired(h.wall.Millis()) && k.Parent == "" {
-			keys = append(keys, shownOperatorKey(k))
+			keys = append(keys, toAPIOperatorKey(k))
 		}
 	}
 	httpjson.Write(rw, http.StatusOK, adminapi.OperatorKeys{Keys: keys})
@@ -88,7 +88,7 @@ func (h *OperatorKeys) create(rw http.ResponseWriter, r *http.Request) {
 	h.add(rw, r, key)
 }
 
-// needApp responds and returns false unless an app exists.
+// needApp reports whether an app exists. If not, it writes the error response.
 func (h *OperatorKeys) needApp(rw http.ResponseWriter, r *http.Request, app wire.AppID) bool {
 	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
 	defer cancel()
@@ -103,8 +103,8 @@ func (h *OperatorKeys) needApp(rw http.ResponseWriter, r *http.Request, app wire
 	return exists
 }
 
-// readStrict refuses unknown fields, because a misspelled "read_only" must not create a full key,
-// nor a misspelled "seconds" a permanent ban. If it fails, it has responded.
+// readStrict decodes a JSON body and rejects unknown fields. Otherwise a misspelled "read_only" would create a full
+// key, and a misspelled "seconds" a permanent ban. On failure, it writes the error response.
 func readStrict(rw http.ResponseWriter, r *http.Request, into any, expected string) bool {
 	var body json.RawMessage
 	if !httpjson.Read(rw, r, &body) {
@@ -119,7 +119,7 @@ func readStrict(rw http.ResponseWriter, r *http.Request, into any, expected stri
 	return err == nil
 }
 
-// add stores a key with a new secret, and responds with both.
+// add generates a secret for the key, stores the key, and responds with the key and its secret.
 func (h *OperatorKeys) add(rw http.ResponseWriter, r *http.Request, key cluster.OperatorKey) {
 	secret := operatorkey.New()
 	key.Hash, key.CreatedBy = operatorkey.Hash(secret), audit.ActorOf(r.Context()).Name
@@ -127,13 +127,13 @@ func (h *OperatorKeys) add(rw http.ResponseWriter, r *http.Request, key cluster.
 		key.Hash = operatorkey.ModeratorHash(secret)
 	}
 	if proposeMeta(rw, r, h.meta, cluster.AddOperatorKey{Key: key}) {
-		shown := shownOperatorKey(key)
+		shown := toAPIOperatorKey(key)
 		shown.Key = secret
 		httpjson.Write(rw, http.StatusOK, shown)
 	}
 }
 
-// revoke removes a key, which ends its sessions, and lists the others.
+// revoke removes a key, which ends its sessions. It responds with the remaining keys.
 func (h *OperatorKeys) revoke(rw http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
 	defer cancel()

@@ -68,9 +68,8 @@ func (h *Push) remove(rw http.ResponseWriter, r *http.Request) {
 	h.publish(rw, r)
 }
 
-// publish records the app's services in its settings, which all nodes watch, and
-// lists them. It repeats until both agree, since another request may change the
-// credentials meanwhile.
+// publish copies the list of the app's push services into its settings, which all nodes watch, and responds with the
+// list. It loops until the settings match the stored credentials, because a concurrent request may change them.
 func (h *Push) publish(rw http.ResponseWriter, r *http.Request) {
 	for {
 		all, version, err := h.credentials(r).List(r.Context())

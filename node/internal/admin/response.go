@@ -10,14 +10,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// unavailable responds that the client may retry, later or at another node.
+// unavailable responds with 503, and signals that the client may retry later or at another node.
 func unavailable(rw http.ResponseWriter, err error) {
 	rw.Header().Set(adminapi.HeaderDone, "no")
 	httpjson.Error(rw, http.StatusServiceUnavailable, err)
 }
 
-// respondIdempotent responds to a request that is safe to repeat: any error but a
-// refusal invites a retry.
+// respondIdempotent responds to a request that is safe to repeat. A refusal gets 409. Any other error gets a retryable
+// 503.
 func respondIdempotent(rw http.ResponseWriter, result any, err error) {
 	switch {
 	case err == nil:

@@ -59,7 +59,8 @@ func (h *Retention) preview(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// plan returns the command for a request, and what it deletes. If the command is nil, it has responded.
+// plan returns the response, which describes the data to be deleted, and the command to propose. On failure, it writes
+// the error response and returns a nil command.
 func (h *Retention) plan(rw http.ResponseWriter, r *http.Request) (request adminapi.Retention, _ *state.Retain) {
 	if !httpjson.Read(rw, r, &request) {
 		return request, nil
@@ -81,16 +82,16 @@ func (h *Retention) plan(rw http.ResponseWriter, r *http.Request) (request admin
 	case err != nil && cluster.KnowsSafeguards(h.table()):
 		respondIdempotent(rw, request, err)
 		return request, nil
-	case err != nil && keep > 0: // a leader of an older release cannot count
+	case err != nil && keep > 0: // a leader of an older release cannot count the affected messages
 		request.Shortened = new(retention.Change{Setting: ownRetention, Keep: keep, Previous: -1}.Describe(h.wall(), &adminapi.Deletes{AtLeast: true}))
 	}
 	return request, c
 }
 
-// ownRetention stands for a conversation's retention where a setting is named.
+// ownRetention is the setting name that responses use for a conversation's own retention.
 const ownRetention = "retention"
 
-// shortening returns nil if the retention does not get shorter.
+// shortening describes what the command would delete. It returns nil if the retention does not get shorter.
 func (h *Retention) shortening(ctx context.Context, app wire.AppID, c *state.Retain) (*adminapi.Shortening, error) {
 	now := h.wall()
 	query := state.ExpiryQuery{Conversation: c.Conversation, Millis: c.Millis, GraceMillis: c.GraceMillis, At: now.UnixMilli()}

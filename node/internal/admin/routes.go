@@ -7,10 +7,10 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/audit"
 )
 
-// Access says who may call a route. With the zero value nobody may.
+// Access is the credential that a route requires. The zero value denies everyone.
 type Access int
 
-// The callers of routes.
+// The access levels.
 const (
 	// Anyone needs no credentials.
 	Anyone Access = iota + 1
@@ -22,8 +22,8 @@ const (
 
 // Route declares one HTTP route.
 type Route struct {
-	// Pattern is the method and the path, as [http.ServeMux] reads them. Without a
-	// method, it matches all.
+	// Pattern is the method and the path, in the syntax of [http.ServeMux]. A pattern without a method matches all
+	// methods.
 	Pattern string
 	Access  Access
 	Handle  http.HandlerFunc
@@ -33,14 +33,15 @@ type Route struct {
 	// can carry it out; see cluster.KnowsLife.
 	AfterUpgrade bool
 
-	// Effect says whether read-only keys may call the route, and whether the audit log records it.
-	// The default is a change.
+	// Effect determines whether read-only keys may call the route, and whether the audit log records it. The default is
+	// [audit.Changes].
 	Effect audit.Effect
-	// Describe, if set, adds to the entry, which has the values in the path anyway.
+	// Describe, if set, adds fields of the body to the audit entry. Path values are always recorded.
 	Describe Describer
-	// Repeated marks a change that one command sends many times. Equal ones share an entry.
+	// Repeated marks a request that one CLI command sends many times. Identical requests share an audit entry.
 	Repeated bool
-	// RecordsItself says that the handler records the requests that reach it.
+	// RecordsItself means that the handler writes its own audit entries. [Auth] still records the requests that it
+	// refuses.
 	RecordsItself bool
 }
 

@@ -14,11 +14,11 @@ import (
 	"github.com/quorate/quorate/node/internal/meta/apps"
 )
 
-// linkTTL is how long a link signs in to the console.
+// linkTTL is how long a console sign-in link is valid.
 const linkTTL = 24 * time.Hour
 
-// createLink creates the key for a sign-in link. A browser's history keeps the link, so it must not
-// have an operator's own key, which signing out cannot revoke.
+// createLink creates a temporary key for a sign-in link. The link stays in the browser's history, so it must not
+// contain the operator's own key, which signing out does not revoke.
 func (h *OperatorKeys) createLink(rw http.ResponseWriter, r *http.Request) {
 	var request adminapi.NewLink
 	if !readStrict(rw, r, &request, `that may have "read_only"`) {
@@ -47,7 +47,7 @@ func (h *OperatorKeys) createLink(rw http.ResponseWriter, r *http.Request) {
 	h.add(rw, r, link)
 }
 
-// signOut revokes the caller's key if it is that of a link.
+// signOut revokes the caller's key if it belongs to a sign-in link.
 func (h *OperatorKeys) signOut(rw http.ResponseWriter, r *http.Request) {
 	key, _ := h.callerKey(r)
 	if !key.Link || proposeMeta(rw, r, h.meta, cluster.RevokeOperatorKey{Hash: key.Hash}) {
@@ -55,7 +55,7 @@ func (h *OperatorKeys) signOut(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// callerKey returns the operator key of an authenticated request, unless it has a master key.
+// callerKey returns the operator key of an authenticated request. It returns false if the request uses a master key.
 func (h *OperatorKeys) callerKey(r *http.Request) (cluster.OperatorKey, bool) {
 	secret, _ := bearerKey(r)
 	return apps.FindOperatorKey(h.meta.Table(), secret)

@@ -9,7 +9,7 @@ import (
 
 // Process measures the node's process.
 type Process interface {
-	// Memory collects garbage first.
+	// Memory runs a garbage collection, and then measures memory use.
 	Memory() adminapi.Memory
 	Usage() adminapi.Usage
 }

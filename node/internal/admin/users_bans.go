@@ -23,8 +23,8 @@ import (
 )
 
 const (
-	// moderationLevel is the format level with moderators' keys, the details of bans, and the queries
-	// for users and daily messages.
+	// moderationLevel is the format level that adds moderators' keys, ban details, and the queries for users and daily
+	// messages.
 	moderationLevel = userban.DetailsLevel
 
 	maxBanSeconds = 3650 * 24 * 60 * 60
@@ -42,7 +42,7 @@ func NewUsers(shards Proposer, queries query.Client, summary func(context.Contex
 	return &Users{shards: shards, queries: queries, summary: summary}
 }
 
-func shownUser(u state.UserSummary) adminapi.User {
+func toAPIUser(u state.UserSummary) adminapi.User {
 	shown := adminapi.User{UserInfo: adminapi.UserInfo{ID: u.ID, Banned: u.Ban != nil}, Name: u.Name, Seen: u.Seen}
 	if u.Ban != nil {
 		shown.Reason, shown.Until, shown.Since, shown.By = u.Ban.Reason, u.Ban.Until, u.Ban.Since, u.Ban.By
@@ -66,7 +66,7 @@ func (h *Users) list(rw http.ResponseWriter, r *http.Request) {
 	users, next, err := search.Users(r.Context(), h.queries, callerID(r), filter)
 	page := adminapi.UserList{Users: make([]adminapi.User, len(users)), Next: next}
 	for i, u := range users {
-		page.Users[i] = shownUser(u)
+		page.Users[i] = toAPIUser(u)
 	}
 	respondIdempotent(rw, page, err)
 }
@@ -81,7 +81,7 @@ func parseFlag(r *http.Request, name string) (bool, error) {
 	return set, nil
 }
 
-// pathUser returns the user in a request's path. If it fails, it has responded.
+// pathUser returns the user id in a request's path. If the id is invalid, it writes the error response.
 func pathUser(rw http.ResponseWriter, r *http.Request) (wire.UserID, bool) {
 	err := wire.ValidID(r.PathValue("user"))
 	if err != nil {
@@ -93,7 +93,7 @@ func pathUser(rw http.ResponseWriter, r *http.Request) (wire.UserID, bool) {
 func (h *Users) get(rw http.ResponseWriter, r *http.Request) {
 	if user, ok := pathUser(rw, r); ok {
 		u, err := h.summary(r.Context(), callerID(r), user)
-		respondIdempotent(rw, shownUser(u), err)
+		respondIdempotent(rw, toAPIUser(u), err)
 	}
 }
 
@@ -131,7 +131,7 @@ func (h *Users) ban(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// hasBody looks at the body itself, because a chunked one has no length.
+// hasBody reports whether a request has a body. It peeks at the body, because a chunked request has no Content-Length.
 func hasBody(r *http.Request) bool {
 	body := bufio.NewReader(r.Body)
 	_, err := body.Peek(1)
@@ -149,7 +149,7 @@ func (h *Users) unban(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// change runs a command, and returns its time. If it fails, it has responded.
+// change runs a command, and returns its timestamp. On failure, it writes the error response.
 func (h *Users) change(rw http.ResponseWriter, r *http.Request, c kernel.Command) (millis int64, ok bool) {
 	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
 	defer cancel()

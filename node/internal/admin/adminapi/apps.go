@@ -21,9 +21,10 @@ type AppInfo struct {
 	Operator bool `json:"operator,omitempty"`
 	// State is "deleting" or "restoring" for an app that is out of service.
 	State string `json:"state,omitempty"`
-	// Warning is set if the request succeeded, but will not be allowed for ever.
+	// Warning is set if the request succeeded, but relies on a permission that is only temporary.
 	Warning string `json:"warning,omitempty"`
-	// Shortened lists the limits that the request shortens, or else those that are in their grace period.
+	// Shortened lists the retention limits that the request shortens. In the response to a GET, it lists the shortened
+	// limits that are still in their grace period.
 	Shortened []Shortening `json:"shortened,omitempty"`
 }
 
@@ -53,9 +54,9 @@ type NewOperator struct {
 type AppKey struct {
 	ID      string `json:"id"`
 	Master  bool   `json:"master"`
-	Begins  string `json:"begins"`               // its first characters, to recognise it by
+	Begins  string `json:"begins"`               // the key's first characters, for identification
 	Created string `json:"created_at,omitempty"` // RFC 3339; empty if it was created with the app
-	Present bool   `json:"present"`              // the newest of its kind; the others are being rotated out
+	Present bool   `json:"present"`              // true for the newest key of its kind; the others are being rotated out
 	Key     string `json:"key,omitempty"`        // the whole key, returned only when it is created
 	Signing bool   `json:"signing,omitempty"`    // it can only sign access tokens
 }

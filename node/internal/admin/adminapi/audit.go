@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// AuditEntry records one request, or several that are alike. docs/operations/audit.md explains the fields.
+// AuditEntry records one request, or several similar ones. docs/operations/audit.md explains the fields.
 type AuditEntry struct {
 	ID        string     `json:"id"`
 	Time      time.Time  `json:"time"`
@@ -27,7 +27,7 @@ type AuditEntry struct {
 	Last      time.Time  `json:"last,omitzero"`
 }
 
-// AuditPage has entries, newest first. It may be short, or empty, and still have a successor.
+// AuditPage is a page of entries, newest first. Even a short or empty page may have a next page.
 type AuditPage struct {
 	Entries []AuditEntry `json:"entries"`
 	Next    string       `json:"next,omitempty"`    // the cursor of the next page

@@ -11,7 +11,7 @@ type BackupSchedule struct {
 	To             string        `json:"to"`    // an absolute directory on the nodes, or s3://bucket/prefix
 	Every          string        `json:"every"` // a duration such as 6h
 	Keep           int           `json:"keep"`
-	PassphraseFile string        `json:"passphrase_file,omitempty"` // on the nodes
+	PassphraseFile string        `json:"passphrase_file,omitempty"` // a path on the nodes
 	Nodes          []wire.NodeID `json:"nodes,omitempty"`           // default: the first three by name
 }
 
@@ -19,10 +19,10 @@ type BackupSchedule struct {
 type Backups struct {
 	Schedule *BackupSchedule `json:"schedule,omitempty"`
 	Jobs     []BackupJob     `json:"jobs"`
-	Missing  []wire.NodeID   `json:"missing,omitempty"` // the nodes that did not answer
+	Missing  []wire.NodeID   `json:"missing,omitempty"` // the nodes that did not respond
 }
 
-// BackupJob is one node's work on one schedule.
+// BackupJob is the state of one backup schedule on one node.
 type BackupJob struct {
 	Node wire.NodeID `json:"node"`
 	// FromConfig is true if the schedule is in the node's configuration, and not the cluster's.
@@ -31,8 +31,8 @@ type BackupJob struct {
 	EverySeconds int64  `json:"every_seconds"`
 	Keep         int    `json:"keep"`
 	Running      bool   `json:"running,omitempty"`
-	Error        string `json:"error,omitempty"` // of the last attempt
-	// Backups are the cluster's newest 100 in the location as of that attempt, newest first.
+	Error        string `json:"error,omitempty"` // the error of the last attempt
+	// Backups lists the cluster's 100 newest backups in the location, newest first, as of the last attempt.
 	Backups []BackupInfo `json:"backups,omitempty"`
 }
 

@@ -21,7 +21,7 @@ type DeadLetter struct {
 	Tries        uint32              `json:"tries"`
 	Reason       string              `json:"reason"`
 
-	// The event for an after-hook has these instead of a conversation and offsets.
+	// An after-hook event has Object and Hook instead of a conversation and offsets.
 	Object string `json:"object,omitempty"` // as CLASS/ID
 	Hook   string `json:"hook,omitempty"`
 }
@@ -29,17 +29,17 @@ type DeadLetter struct {
 // DeadLetters lists an app's undelivered events.
 type DeadLetters struct {
 	Outlets []SinkInfo   `json:"outlets"`
-	Letters []DeadLetter `json:"letters"` // only some, if there are many
+	Letters []DeadLetter `json:"letters"` // truncated if there are many
 }
 
 // DeadLetterDecision is the request to retry or drop dead letters. Exactly one of
 // Again and Drop must be set.
 type DeadLetterDecision struct {
-	Again bool `json:"again,omitempty"` // redeliver them, and retry the retry queue at once
-	Drop  bool `json:"drop,omitempty"`  // discard them
+	Again bool `json:"again,omitempty"` // redeliver the dead letters, and process the retry queue at once
+	Drop  bool `json:"drop,omitempty"`  // discard the dead letters
 
-	Outlet       string              `json:"outlet,omitempty"`       // only those of this sink
-	Conversation wire.ConversationID `json:"conversation,omitempty"` // only those of this conversation
+	Outlet       string              `json:"outlet,omitempty"`       // if set, only this sink
+	Conversation wire.ConversationID `json:"conversation,omitempty"` // if set, only this conversation
 }
 
 // DeadLettersDecided is the response to a [DeadLetterDecision].

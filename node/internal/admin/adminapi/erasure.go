@@ -10,10 +10,10 @@ type Erased struct {
 	state.Erasure
 	Rows    int           `json:"rows"`    // rows that were deleted or changed
 	Checked int           `json:"checked"` // rows of the app that the last pass read without finding a match
-	Purged  []wire.NodeID `json:"purged"`  // nodes that have rewritten their stores since
+	Purged  []wire.NodeID `json:"purged"`  // nodes that rewrote their stores after the last pass
 
-	// NothingFound means that the app had no data to erase, except perhaps a ban,
-	// which stays. Rows then counts what the erasure itself wrote.
+	// NothingFound means that the app had no data to erase, except perhaps a ban, which is kept. Rows then counts only
+	// the rows that the erasure itself created.
 	NothingFound bool `json:"nothing_found,omitempty"`
 
 	// OldNodes means that some node is below format level 11, so copies such as quotes, and

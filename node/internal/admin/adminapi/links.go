@@ -37,7 +37,7 @@ func CutLinks(nodes []ProcessStatus) []string { return describe(nodeCuts(nodes))
 // nodes do not watch these links.
 func (s *Status) CutEdgeLinks() []string { return describe(edgeCuts(s)) }
 
-// nodeCuts returns the faults that both nodes report, which leaves out a node that has just started.
+// nodeCuts returns the faults that both ends of a link report. That excludes a node that has just started.
 func nodeCuts(nodes []ProcessStatus) (cuts []Cut) {
 	faults := map[wire.NodeID][]LinkFault{}
 	for i := range nodes {

@@ -17,7 +17,7 @@ type UserInfo struct {
 
 // NewBan is the optional body of a ban.
 type NewBan struct {
-	Reason  string `json:"reason"`  // the user sees it
+	Reason  string `json:"reason"`  // shown to the user
 	Seconds int64  `json:"seconds"` // 0: until it is lifted
 }
 
@@ -26,7 +26,7 @@ type User struct {
 	UserInfo
 
 	Since int64  `json:"since,omitempty"`
-	By    string `json:"by,omitempty"` // the name of the key that has banned them
+	By    string `json:"by,omitempty"` // the name of the key that issued the ban
 	Name  string `json:"name,omitempty"`
 	Seen  int64  `json:"seen,omitempty"`
 }
@@ -59,12 +59,13 @@ type ReportDecision struct {
 	All bool `json:"all,omitempty"`
 }
 
-// Evidence is a report with what is needed to judge it. The raw fields are responses of the server API.
+// Evidence is a report together with the content that a moderator needs to decide it. The raw fields are responses of
+// the server API.
 type Evidence struct {
 	Report       *moderation.Report         `json:"report"`
-	Conversation json.RawMessage            `json:"conversation,omitempty"` // only what names it; absent: it is gone
+	Conversation json.RawMessage            `json:"conversation,omitempty"` // only its name and identifying fields; absent if it was deleted
 	Reported     json.RawMessage            `json:"reported,omitempty"`     // a page with the report's copy of the message
-	Context      json.RawMessage            `json:"context,omitempty"`      // a page with the message as it is now and its neighbours, oldest first
-	Merged       map[string]json.RawMessage `json:"merged,omitempty"`       // a page of copies, by the id of a merged element
-	Files        json.RawMessage            `json:"files,omitempty"`        // the links to the files of all these
+	Context      json.RawMessage            `json:"context,omitempty"`      // a page with the current message and its neighbours, oldest first
+	Merged       map[string]json.RawMessage `json:"merged,omitempty"`       // the contents of each merged message, by its file id
+	Files        json.RawMessage            `json:"files,omitempty"`        // download links for the files in all these messages
 }

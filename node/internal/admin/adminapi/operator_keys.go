@@ -40,7 +40,7 @@ type NewLink struct {
 
 // SignedOut is the response to a sign-out.
 type SignedOut struct {
-	Revoked bool `json:"revoked"` // false: the key is not that of a link, and stays valid
+	Revoked bool `json:"revoked"` // false if the key does not belong to a sign-in link; it then stays valid
 }
 
 // Caller describes the key of a request.
@@ -49,8 +49,8 @@ type Caller struct {
 	Name     string     `json:"name"`
 	KeyID    string     `json:"key_id"`
 	ReadOnly bool       `json:"read_only"`
-	Operator bool       `json:"operator"` // it may call the routes about the cluster
+	Operator bool       `json:"operator"` // the key may call the cluster's routes
 	App      wire.AppID `json:"app"`
 
-	Moderator bool `json:"moderator,omitempty"` // it may only moderate App
+	Moderator bool `json:"moderator,omitempty"` // the key may only moderate App
 }

@@ -8,7 +8,7 @@ type ReclaimRequest struct {
 	IgnoreBackups bool `json:"ignore_backups,omitempty"`
 }
 
-// Reclaimed is what one node has freed, and what is left.
+// Reclaimed reports the disk space that one node has freed, and the space that deleted data still uses.
 type Reclaimed struct {
 	Node        wire.NodeID `json:"node"`
 	Freed       uint64      `json:"freed_bytes"`

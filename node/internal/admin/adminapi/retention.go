@@ -12,15 +12,15 @@ type Retention struct {
 // Shortening describes a change that deletes data sooner.
 type Shortening struct {
 	Setting   string   `json:"setting"`
-	Previous  string   `json:"previous"`             // the value that undoes it
+	Previous  string   `json:"previous"`             // set this value again to undo the change
 	UndoUntil string   `json:"undo_until,omitempty"` // RFC 3339; empty: it takes effect at once
 	Deletes   *Deletes `json:"deletes,omitempty"`    // only in the response to a change or a preview
-	Summary   string   `json:"summary"`              // all of it, for a person
+	Summary   string   `json:"summary"`              // a human-readable description of the change
 }
 
-// Deletes is how much of the data that is stored now goes when a [Shortening] takes effect.
+// Deletes counts the currently stored data that will be deleted when a [Shortening] takes effect.
 type Deletes struct {
 	Messages      uint64 `json:"messages"`
 	Conversations uint64 `json:"conversations"`
-	AtLeast       bool   `json:"at_least,omitempty"` // not all shards were counted to their end
+	AtLeast       bool   `json:"at_least,omitempty"` // the counts are lower bounds, because some shards were not fully scanned
 }

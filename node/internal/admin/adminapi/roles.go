@@ -19,7 +19,7 @@ func CheckRole(role string) error {
 	return nil
 }
 
-// NoEdgeWarning describes [Status.EdgesRefuseClients].
+// NoEdgeWarning is the warning to show when [Status.EdgesRefuseClients] is true.
 const NoEdgeWarning = "every edge is down or draining, so clients must reach the storage nodes"
 
 // EdgesRefuseClients reports whether there are edges, and none of them takes new clients.

@@ -19,7 +19,7 @@ type Status struct {
 	Healthy bool   `json:"healthy"`
 	// Warnings describe what makes the cluster unhealthy, or soon will.
 	Warnings []string `json:"warnings,omitempty"`
-	// Summary has the warnings and the unhealthy nodes and shards, grouped by cause and zone. It is for people.
+	// Summary is a human-readable list of the warnings and the unhealthy nodes and shards, grouped by cause and zone.
 	Summary []string `json:"summary,omitempty"`
 
 	Nodes  []ProcessStatus `json:"nodes"`
@@ -37,7 +37,7 @@ type Status struct {
 	SeenFrom wire.NodeID `json:"seen_from,omitempty"`
 }
 
-// Large reports whether the cluster has too many nodes or shards to show each of them unasked.
+// Large reports whether the cluster has too many nodes or shards to list them all by default.
 func (s *Status) Large() bool { return len(s.Nodes)+len(s.Edges) > 12 || len(s.Shards) > 64 }
 
 // ProcessStatus is the status that one node reports. If the node does not
@@ -63,8 +63,8 @@ type ProcessStatus struct {
 	LacksFiles bool         `json:"lacks_files,omitempty"`
 	Files      files.Health `json:"files"`
 
-	// DiskReclaimable estimates the space that deleted data still uses. DiskHeld is further Raft log
-	// that is freed after the next backup.
+	// DiskReclaimable estimates the space that deleted data still uses. DiskHeld is the additional space of Raft log
+	// entries that are kept until the next backup.
 	DiskReclaimable uint64 `json:"disk_reclaimable_bytes,omitempty"`
 	DiskHeld        uint64 `json:"disk_held_for_backup_bytes,omitempty"`
 
@@ -79,7 +79,7 @@ type ProcessStatus struct {
 	ClockSkewed bool `json:"clock_skewed,omitempty"`
 
 	LinkFaults []LinkFault `json:"link_faults,omitempty"`
-	// Shedding has the apps whose requests it has refused or delayed in the last minute, those with the most first.
+	// Shedding lists the apps whose requests the node refused or delayed in the last minute, most affected first.
 	Shedding []admission.Shed `json:"shedding,omitempty"`
 
 	// Replicas and Meta are empty within a Status, which groups replicas by shard.
@@ -98,7 +98,7 @@ type MetaStatus struct {
 	Term    uint64        `json:"term"`
 	Applied uint64        `json:"applied"`
 	Digest  string        `json:"digest"`
-	Index   uint64        `json:"index,omitempty"` // of the table that Digest covers
+	Index   uint64        `json:"index,omitempty"` // the index of the table that Digest covers
 	Voters  []wire.NodeID `json:"voters,omitempty"`
 	NoVote  bool          `json:"no_vote,omitempty"`
 }
@@ -118,10 +118,10 @@ type ReplicaStatus struct {
 	Lag         uint64             `json:"lag"` // entries behind the most advanced replica
 	Checkpoints []shard.Checkpoint `json:"checkpoints,omitempty"`
 
-	// Differs is set if the replica has diverged and is not clearly the correct one.
-	// It says from which replicas, and from which entry on.
+	// Differs is set if the replica has diverged and is not clearly the correct one. It names the replicas that
+	// disagree, and the entry at which they diverge.
 	Differs *shard.Difference `json:"differs,omitempty"`
-	// OutOfService means that it is quarantined for that: it does not vote, lead or answer.
+	// OutOfService means that the replica is quarantined because it diverged. It does not vote, lead or serve queries.
 	OutOfService bool `json:"out_of_service,omitempty"`
 	// NoVote means that it is new and still catching up, or about to be removed.
 	NoVote bool `json:"no_vote,omitempty"`
@@ -132,7 +132,7 @@ type ReplicaStatus struct {
 	Generation uint32 `json:"generation,omitempty"` // see raftnet.Server; older versions omit it
 	Follows    uint64 `json:"follows,omitempty"`    // see cluster.ShardView
 	Load       Load   `json:"load,omitzero"`        // only on the leader
-	FileBytes  uint64 `json:"file_bytes,omitempty"` // of uploaded files, as of the last hourly scan
+	FileBytes  uint64 `json:"file_bytes,omitempty"` // size of the uploaded files, as of the last hourly scan
 }
 
 // Life returns the incarnation of the shard that the replica belongs to.
@@ -172,7 +172,7 @@ func (s *ShardStatus) Missing() []wire.NodeID {
 
 // Load is the load that a shard puts on its leader.
 type Load struct {
-	Bytes    uint64  `json:"bytes"`    // on disk, without what is still in memory
+	Bytes    uint64  `json:"bytes"`    // size on disk, excluding data that is still in memory
 	Commands float64 `json:"commands"` // per second, over the last full minute
 	Busy     float64 `json:"busy"`     // the fraction of that minute spent in apply
 }
@@ -180,5 +180,5 @@ type Load struct {
 // BackupStatus is the state of a node's scheduled backups.
 type BackupStatus struct {
 	Last  time.Time `json:"last"`            // when the newest backup began; zero if there is none
-	Error string    `json:"error,omitempty"` // of the last attempt
+	Error string    `json:"error,omitempty"` // the error of the last attempt
 }

@@ -17,7 +17,7 @@ type Memory struct {
 	Goroutines int         `json:"goroutines"`
 	CPUSeconds float64     `json:"cpu_seconds"`       // since the process started
 	Applied    uint64      `json:"applied"`           // the sum of the replicas' applied indexes, which grows while there is work
-	Loading    bool        `json:"loading,omitempty"` // the key filter is being loaded, as after a start
+	Loading    bool        `json:"loading,omitempty"` // the key filter is still loading, for example after a start
 }
 
 // Usage is the resources that a node's process has used since it started. A

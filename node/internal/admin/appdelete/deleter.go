@@ -21,18 +21,18 @@ import (
 )
 
 const (
-	// drainDelay is more than a request or an outbox row takes to reach its shard, and more than an
-	// upload takes from storing its content to saving its object.
+	// drainDelay exceeds the time that a request or an outbox row takes to reach its shard. It also exceeds the time
+	// between an upload storing its content and saving its object.
 	drainDelay = 15 * time.Second
-	// cacheLife is the longest that a node caches something of an app's rows, namely its roles.
-	cacheLife = time.Minute
+	// maxCacheTTL is the longest time for which a node caches data from an app's rows. The cache of roles has this TTL.
+	maxCacheTTL = time.Minute
 	// retryDelay is the time between two attempts at a deletion.
 	retryDelay = 5 * time.Second
 	// catchUpPolls is how many times an attempt waits [propose.RetryDelay] for a node.
 	catchUpPolls = 5
 )
 
-// Poller asks all nodes for their status.
+// Poller queries all nodes for their status.
 type Poller interface {
 	// World returns the table, with the leader of each shard.
 	World(ctx context.Context) cluster.World
@@ -44,11 +44,11 @@ type Poller interface {
 // steps, which a new leader repeats from the start:
 //
 //  1. It waits until all nodes have closed the app, and drainDelay more for requests in flight.
-//  2. It removes the files, while their objects still name them.
+//  2. It removes the files, while their objects still reference them.
 //  3. Each shard deletes the rows, whole slots at a time, so that a timer never finds half a
 //     conversation. Each command empties the shard's caches of decoded rows.
-//  4. It repeats step 3 until that finds nothing, because an outbox row may have been on its way.
-//  5. It releases the id, once cacheLife has passed.
+//  4. It repeats step 3 until no rows are found, because an outbox row may have been in transit.
+//  5. It releases the id, once maxCacheTTL has passed.
 type Deleter struct {
 	meta   *cluster.Meta
 	nodes  Poller
@@ -90,7 +90,7 @@ func (d *Deleter) delete(ctx context.Context, app cluster.ClosedApp) error {
 	if err := d.drain(ctx, app.Index); err != nil {
 		return err
 	}
-	uncached := time.Now().Add(cacheLife - drainDelay)
+	uncached := time.Now().Add(maxCacheTTL - drainDelay)
 	if err := d.deleteFiles(ctx, app); err != nil {
 		return fmt.Errorf("delete its files: %w", err)
 	}
@@ -102,7 +102,7 @@ func (d *Deleter) delete(ctx context.Context, app cluster.ClosedApp) error {
 		if !found.Deleted {
 			break
 		}
-		if err := clock.Sleep(ctx, drainDelay); err != nil { // an outbox row may be on its way
+		if err := clock.Sleep(ctx, drainDelay); err != nil { // an outbox row may be in transit
 			return err
 		}
 	}
@@ -116,8 +116,8 @@ func (d *Deleter) delete(ctx context.Context, app cluster.ClosedApp) error {
 	return nil
 }
 
-// deleteFiles removes the app's files, a page at a time. What it must leave on a disk, such as that
-// of a lost node, is left to the garbage collection.
+// deleteFiles removes the app's files, a page at a time. Files that it cannot remove, such as those on a lost node, are
+// left to garbage collection.
 func (d *Deleter) deleteFiles(ctx context.Context, app cluster.ClosedApp) error {
 	for after := ""; ; {
 		own, err := d.callLeaders(ctx, Request{Step: stepListFiles, App: app.App.ID, Closed: app.Index, After: after})
@@ -143,14 +143,14 @@ func (d *Deleter) deleteFiles(ctx context.Context, app cluster.ClosedApp) error 
 	}
 }
 
-// HasData reports whether an app has more than the traces of sign-ins.
+// HasData reports whether an app has any data. Rows that sign-ins create do not count.
 func (d *Deleter) HasData(ctx context.Context, id wire.AppID) (bool, error) {
 	found, err := d.callLeaders(ctx, Request{Step: stepFindData, App: id})
 	return found.Data, err
 }
 
-// Clear closes an app for a restore, and deletes the traces of sign-ins. If the app has got data by
-// then, Clear reopens it and reports false. After an error it may stay closed until the next call.
+// Clear closes an app for a restore, and deletes the rows that sign-ins created. If the app has data by
+// then, Clear reopens it and returns false. After an error the app may stay closed until the next call.
 func (d *Deleter) Clear(ctx context.Context, id wire.AppID) (bool, error) {
 	if err := d.awaitNodes(ctx, 0); err != nil {
 		return false, err
@@ -176,7 +176,7 @@ func (d *Deleter) Clear(ctx context.Context, id wire.AppID) (bool, error) {
 	return true, nil
 }
 
-// drain returns when no node writes for the app that was closed at an index of the meta group.
+// drain waits until no node can still write for a closed app. index is the meta group entry that closed it.
 func (d *Deleter) drain(ctx context.Context, index uint64) error {
 	if err := d.awaitNodes(ctx, index); err != nil {
 		return err
@@ -184,7 +184,7 @@ func (d *Deleter) drain(ctx context.Context, index uint64) error {
 	return clock.Sleep(ctx, drainDelay)
 }
 
-// awaitNodes fails unless all members are up and soon have the table of an index.
+// awaitNodes waits briefly until all members are up and have applied the meta group's log up to index.
 func (d *Deleter) awaitNodes(ctx context.Context, index uint64) error {
 	for poll := 0; ; poll++ {
 		statuses := d.nodes.Statuses(ctx)

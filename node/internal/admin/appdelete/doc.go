@@ -2,11 +2,11 @@
 //
 // A [Deleter] coordinates the work, and calls the [Server] of each shard's leader.
 //
-// What always holds:
+// Invariants:
 //
-//   - Rows are deleted only while the meta group has their app as a [cluster.ClosedApp].
+//   - Rows are deleted only while the meta group lists their app as a [cluster.ClosedApp].
 //   - That entry is the only state of a deletion, so any node can repeat it from the start.
-//   - A file's content is removed before the row that names it.
+//   - A file's content is removed before the row that references it.
 //   - The id is released only when no row is left, and no request or outbox row can add one.
 //   - Raft logs are not truncated, so the next backup still allows a restore to before the deletion.
 package appdelete

@@ -27,7 +27,7 @@ const (
 	filesPerCall = 10_000
 )
 
-// The steps of a [Request]. Every node takes stepPurgeFiles, and each shard's leader the others.
+// The steps of a [Request]. Every node runs stepPurgeFiles. Each shard's leader runs the others.
 const (
 	stepFindData    = "find_data"
 	stepDeleteRows  = "delete_rows"
@@ -42,15 +42,15 @@ type Request struct {
 	App    wire.AppID    `json:"app"`
 	Closed uint64        `json:"closed,omitempty"` // the index of the [cluster.ClosedApp]
 	Shard  cluster.Life  `json:"shard"`
-	After  string        `json:"after,omitempty"`   // the hash behind which a list begins
+	After  string        `json:"after,omitempty"`   // list only the hashes after this one
 	Files  []string      `json:"files,omitempty"`   // sorted hashes of contents
 	MinAge time.Duration `json:"min_age,omitempty"` // see [files.Steward.Purge]
 }
 
-// Response is what a step has found.
+// Response is the result of a step.
 type Response struct {
-	Deleted bool     `json:"deleted,omitempty"` // there were rows
-	Data    bool     `json:"data,omitempty"`    // see [state.IsData]
+	Deleted bool     `json:"deleted,omitempty"` // the step deleted rows
+	Data    bool     `json:"data,omitempty"`    // the app has data; see [state.IsData]
 	Files   []string `json:"files,omitempty"`
 }
 
@@ -69,7 +69,7 @@ func NewServer(meta *cluster.Meta, set *replicas.Set, store files.Store, steward
 	return &Server{meta: meta, replicas: set, files: store, steward: steward}
 }
 
-// Serve takes one step.
+// Serve runs one step.
 func (s *Server) Serve(ctx context.Context, q Request) (Response, error) {
 	if q.Step == stepPurgeFiles {
 		return Response{}, s.purgeFiles(q)
@@ -88,7 +88,7 @@ func (s *Server) Serve(ctx context.Context, q Request) (Response, error) {
 		return Response{}, fmt.Errorf("unknown step %q of an app's deletion", q.Step)
 	}
 	found, err := step(ctx, r, q)
-	if r.Ended() { // its rows may have been taken away during the scan
+	if r.Ended() { // the replica's rows may have been removed during the scan
 		return Response{}, replicas.ErrReshaped
 	}
 	return found, cmp.Or(err, ctx.Err())
@@ -108,9 +108,9 @@ func findData(ctx context.Context, r *replicas.Replica, q Request) (found Respon
 
 // deleteRows deletes the rows of a closed app.
 //
-// A call that stalls must not hit a later app of the same id. The id is released only after another
-// call has succeeded on this shard. That cannot be on this node, which runs one at a time. If it was
-// on another node, the term has changed, and this call proposes only in its own.
+// A stalled call must not delete the rows of a later app with the same id. The id is released only after another call
+// has succeeded on this shard. That call cannot run on this node, which allows one call at a time. If it ran on another
+// node, the Raft term has changed, and this call proposes only in the term in which it started.
 func (s *Server) deleteRows(ctx context.Context, r *replicas.Replica, q Request) (found Response, _ error) {
 	key := [2]any{q.Shard, q.App}
 	if _, busy := s.deleting.LoadOrStore(key, true); busy {
@@ -202,8 +202,8 @@ func firstPage(sums []string) []string {
 	return sums[:min(len(sums), filesPerCall)]
 }
 
-// sharedFiles returns those of the hashes that another app needs. A restore stores files long
-// before their objects, so during one that may be any of them.
+// sharedFiles returns the requested hashes that another app references. During a restore it returns all of them,
+// because a restore stores files long before their objects.
 func (s *Server) sharedFiles(ctx context.Context, r *replicas.Replica, q Request) (Response, error) {
 	if _, err := s.stillClosed(ctx, q); err != nil {
 		return Response{}, err
@@ -215,7 +215,7 @@ func (s *Server) sharedFiles(ctx context.Context, r *replicas.Replica, q Request
 	shared := map[string]bool{}
 	for _, app := range table.Apps() {
 		if err := eachFile(ctx, r, app.ID, func(_ string, content files.Content) error {
-			if i, asked := slices.BinarySearch(q.Files, content.Sum.String()); asked {
+			if i, requested := slices.BinarySearch(q.Files, content.Sum.String()); requested {
 				shared[q.Files[i]] = true
 			}
 			return nil

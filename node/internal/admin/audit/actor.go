@@ -11,41 +11,41 @@ import (
 const (
 	Operator = "operator" // a named operator key
 	Master   = "master"   // an app's master key
-	Token    = "token"    // the command line with a user's access token
+	Token    = "token"    // the CLI, with a user's access token
 	Unknown  = "unknown"  // a key that was not accepted
 )
 
-// Actor is who makes a request.
+// Actor identifies the caller of a request.
 type Actor struct {
 	Kind     string
 	Name     string
 	KeyID    string
 	ReadOnly bool
-	// Moderates is the app of a moderator's key, and otherwise empty.
+	// Moderates is the app that a moderator's key is limited to. It is empty for other keys.
 	Moderates wire.AppID
 }
 
-// OperatorActor returns the holder of an operator key.
+// OperatorActor returns the actor for an operator key.
 func OperatorActor(k cluster.OperatorKey) Actor {
 	return Actor{Kind: Operator, Name: k.Name, KeyID: k.ID(), ReadOnly: k.ReadOnly, Moderates: k.Moderates}
 }
 
-// MasterActor returns the holder of a master key. No operator key can have its name.
+// MasterActor returns the actor for a master key. Its name, "master key", is not a valid name for an operator key.
 func MasterActor(id cluster.KeyID) Actor {
 	return Actor{Kind: Master, Name: "master key", KeyID: id.String()}
 }
 
-// Authenticator returns the valid operator key with a secret. Its error has the code
-// "unauthenticated", or "unavailable" if the node cannot tell.
+// Authenticator looks up an operator key by its secret. The error has the code "unauthenticated" if the key is not
+// valid, or "unavailable" if the node cannot check it.
 type Authenticator func(ctx context.Context, secret string) (cluster.OperatorKey, error)
 
-// Host is a frontend's host with an audit log and operator keys.
+// Host is implemented by a frontend host that provides an audit log and operator keys.
 type Host interface {
 	Audit() (*Recorder, Authenticator)
 }
 
-// Effect says what a request does. It decides whether a read-only key may make the request, and
-// whether the request is recorded.
+// Effect classifies what a request does. It determines whether a read-only key may make the request, and whether the
+// request is recorded.
 type Effect uint8
 
 // The effects.
@@ -54,8 +54,8 @@ const (
 	ReadsSecrets                // refused to read-only keys; recorded
 	ReadsMessages               // recorded
 	Reads                       // recorded only if the key is refused
-	ChangesOwnKey               // allowed to read-only keys, because it gives no more than the key has; recorded
-	Exports                     // as ReadsSecrets, but a back end's are recorded like requests of the admin API, so each names its user
+	ChangesOwnKey               // allowed to read-only keys, because it grants no new rights; recorded
+	Exports                     // like ReadsSecrets, but a back end's exports use the admin API's policy, so entries name each user
 )
 
 // ErrReadOnly is the response to a request that [Actor.May] refuses.

@@ -7,23 +7,25 @@ import (
 )
 
 const (
-	// maxBacklog bounds the entries that wait for the shard. Only administration may use the second half.
+	// maxBacklog limits the entries that await replication. Its second half is reserved for operator keys and the admin
+	// API.
 	maxBacklog = 10_000
-	// maxOpen bounds the entries of a class that can still take more requests. Beyond it, requests
-	// share one entry for each key and action.
+	// maxOpen limits the entries in one window. Beyond it, requests share one entry for each key and action.
 	maxOpen = 10_000
-	// overflowAction is the action of the entry that counts requests for which the backlog had no room.
+	// overflowAction is the action of the entry that counts the requests that arrived while the backlog was full.
 	overflowAction = "audit.overflow"
 )
 
-// window has the entries of one class that can still take more requests.
+// window holds the entries of one class that are open for coalescing: until it ends, an identical request increments an
+// existing entry.
 type window struct {
 	ends    time.Time
 	entries map[state.AuditRequest]*Entry
-	targets map[state.AuditRequest]int // how many entries each group of requests has
+	targets map[state.AuditRequest]int // number of entries in each group; see groupOf
 }
 
-// find returns the entry that a request shares. If there is none, it returns what a new one should say.
+// find returns the existing entry that should count a request. If there is none, it returns nil and the request to
+// store in a new entry. That request has wildcards if a limit on entries was reached.
 func (w *window) find(q state.AuditRequest, p policy) (*Entry, state.AuditRequest) {
 	if now := time.Now(); !now.Before(w.ends) {
 		*w = window{ends: now.Add(p.window), entries: map[state.AuditRequest]*Entry{}, targets: map[state.AuditRequest]int{}}
@@ -34,7 +36,7 @@ func (w *window) find(q state.AuditRequest, p policy) (*Entry, state.AuditReques
 	group := groupOf(q)
 	switch {
 	case len(w.entries) >= maxOpen:
-		group.Remote = various
+		group.Remote = wildcard
 	case w.targets[group] < p.targets:
 		return nil, q
 	}
@@ -46,16 +48,18 @@ func (w *window) add(e *Entry) {
 	w.targets[groupOf(e.data.AuditRequest)]++
 }
 
-// groupOf returns what a request has in common with those that share its quota of entries.
+// groupOf returns the key of a request's group. A group shares one quota of entries. It consists of the requests that
+// differ only in their target, or of all requests with a wrong key.
 func groupOf(q state.AuditRequest) state.AuditRequest {
 	if q.ActorKind == Unknown {
-		return state.AuditRequest{Actor: q.Actor, ActorKind: Unknown, Action: various, Remote: various, Node: q.Node}
+		return state.AuditRequest{Actor: q.Actor, ActorKind: Unknown, Action: wildcard, Remote: wildcard, Node: q.Node}
 	}
-	q.Target = various
+	q.Target = wildcard
 	return q
 }
 
-// entryForLocked returns the entry that counts a request, or nil if the backlog has no room for a new one.
+// entryForLocked returns the entry that counts a request. It returns nil if a new entry is needed and the backlog is
+// full.
 func (r *Recorder) entryForLocked(q state.AuditRequest, p policy) (e *Entry) {
 	w := &r.windows[p.class]
 	if p.window > 0 {
@@ -72,11 +76,11 @@ func (r *Recorder) entryForLocked(q state.AuditRequest, p policy) (e *Entry) {
 	return e
 }
 
-// overflowLocked returns the entry that counts the requests without one.
+// overflowLocked returns the entry that counts the requests that did not fit in the backlog.
 func (r *Recorder) overflowLocked() *Entry {
 	if r.overflow == nil || r.overflow.replicated {
 		r.overflow = r.newEntryLocked(state.AuditCommandLine, state.AuditRequest{
-			Actor: various, ActorKind: Unknown, Action: overflowAction, Remote: various, Node: string(r.opts.Self),
+			Actor: wildcard, ActorKind: Unknown, Action: overflowAction, Remote: wildcard, Node: string(r.opts.Self),
 		})
 	}
 	return r.overflow

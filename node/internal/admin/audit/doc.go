@@ -1,11 +1,11 @@
 // Package audit records what is done with operator keys and master keys, and reads that log back.
 // The entries are rows of one shard; see state.AppendAudit.
 //
-// What always holds:
+// Invariants:
 //
-//   - A request runs only after an entry that covers it is stored. Its outcome follows later.
-//   - The log never refuses a request. While its shard takes no writes, entries wait in a file of
-//     the node. Where that fails too, and on edge nodes, they wait in memory and go to the node's log.
-//   - Only fields that are listed by name reach an entry, so it has no secrets and no message bodies.
+//   - A request runs only after an entry that covers it is stored. Its outcome is recorded later.
+//   - Auditing never fails a request. While the log's shard accepts no writes, entries are spooled to a local file. If
+//     that fails too, or on an edge node, they stay in memory and are written to the node's logger.
+//   - An entry contains only explicitly listed fields, so it has no secrets and no message bodies.
 //   - The zero [Effect] is refused to read-only keys and is recorded, so a new route is safe by default.
 package audit

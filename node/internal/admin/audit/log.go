@@ -14,16 +14,17 @@ import (
 // pageTimeout bounds the reading of one page.
 const pageTimeout = 5 * time.Second
 
-// Log reads the cluster's audit log, and takes erased users out of it.
+// Log reads the cluster's audit log, and removes the ids of erased users from it.
 type Log struct {
 	Recorder *Recorder
-	// Query has [Answer] called at the leader of the log's shard.
+	// Query runs [Answer] on the leader of the log's shard.
 	Query func(context.Context, *Query) (state.AuditPage, error)
 	// Propose commits a command about an app.
 	Propose func(context.Context, wire.AppID, kernel.Command) error
 }
 
-// Read returns a page. It includes all that this node has recorded, unless the shard takes no writes.
+// Read returns a page of entries. It first flushes this node's backlog, so the page includes this node's entries unless
+// the shard accepts no writes.
 func (l *Log) Read(ctx context.Context, q *Query) (page state.AuditPage, _ error) {
 	if !l.Recorder.opts.Enabled() {
 		return page, cluster.ErrOldNodes
@@ -32,7 +33,7 @@ func (l *Log) Read(ctx context.Context, q *Query) (page state.AuditPage, _ error
 	defer cancel()
 	flushCtx, cancelFlush := context.WithTimeout(ctx, replicationWait)
 	defer cancelFlush()
-	_ = l.Recorder.flush(flushCtx) // full disks can still be read
+	_ = l.Recorder.flush(flushCtx) // best effort: the log must stay readable when the disks are full
 	page, err := l.Query(ctx, q)
 	if err != nil {
 		return page, fmt.Errorf("read the audit log from the shard with slot %d: %w", state.AuditSlot, err)
@@ -40,7 +41,7 @@ func (l *Log) Read(ctx context.Context, q *Query) (page state.AuditPage, _ error
 	return page, nil
 }
 
-// Waiting returns how many entries this node holds because the shard takes no writes.
+// Waiting returns the number of entries that this node has buffered because the shard accepts no writes.
 func (l *Log) Waiting() int {
 	r := l.Recorder
 	if !r.degraded.Load() {
@@ -56,7 +57,7 @@ func (l *Log) Pseudonymize(ctx context.Context, app wire.AppID, user wire.UserID
 	if user == "" || !l.Recorder.opts.Enabled() {
 		return nil
 	}
-	if err := l.Recorder.flush(ctx); err != nil { // or the backlog would bring the id back later
+	if err := l.Recorder.flush(ctx); err != nil { // otherwise the backlog would write the id again later
 		return fmt.Errorf("store this node's audit entries before the erasure: %w", err)
 	}
 	value := escape(string(user))

@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The outcomes of requests, beside [Unknown].
+// The outcomes of requests, in addition to [Unknown].
 const (
 	OK      = "ok"
 	Refused = "refused"
@@ -28,13 +28,13 @@ type Query struct {
 
 	App     wire.AppID
 	Actor   string // a name or a key id
-	Action  string // a part of it
-	Target  string // a part of it, or the id of an erased user
+	Action  string // a substring of the action
+	Target  string // a substring of the target, or the id of an erased user
 	Kind    string
-	Outcome string // of any of the entry's requests
+	Outcome string // matches if any of the entry's requests had this outcome
 }
 
-// Newest is the Before of a first page.
+// Newest returns the value of Before that selects the first page.
 func Newest() state.AuditID { return state.AuditID{Time: math.MaxInt64} }
 
 // KindOf returns the kind of an entry.
@@ -45,7 +45,8 @@ func KindOf(e *state.AuditEntry) string {
 	return KindChange
 }
 
-// Outcomes returns the outcomes that an entry's requests have had, the most effective first. There is at least one.
+// Outcomes returns the outcomes of an entry's requests, in the order OK, Unknown, Failed, Refused. There is at least
+// one.
 func Outcomes(e *state.AuditEntry) (all []string) {
 	names := [...]string{OK, Unknown, Failed, Refused}
 	for i, had := range [...]bool{e.OK > 0, e.OK+e.Failed+e.Refused < max(e.Count, 1), e.Failed > 0, e.Refused > 0} {

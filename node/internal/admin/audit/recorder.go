@@ -18,10 +18,10 @@ import (
 )
 
 // replicationWait is how long a request waits for the shard before its entry goes to the spool.
-// Later requests do not wait for the shard until it has taken a write again.
+// After one timeout, later requests skip the wait until the shard accepts a write again.
 const replicationWait = time.Second
 
-// Options are what a [Recorder] needs.
+// Options configures a [Recorder].
 type Options struct {
 	Self wire.NodeID
 	Edge bool // the node is an edge node
@@ -29,7 +29,7 @@ type Options struct {
 	Enabled func() bool
 	// Append commits entries to the log's shard.
 	Append func(context.Context, []state.AuditEntry) error
-	// Lost, if set, returns why no request should wait for that shard, or nil.
+	// Lost, if set, returns an error while that shard is known to be unavailable. Requests then do not wait for it.
 	Lost   func() error
 	Spool  *Spool // nil on an edge node
 	Wall   clock.Wall
@@ -40,27 +40,27 @@ type Options struct {
 type Recorder struct {
 	opts Options
 
-	changed  chan struct{} // the backlog has grown
-	urgent   chan struct{} // it has more than new counts
-	save     chan struct{} // the spool should be rewritten
+	changed  chan struct{} // signals that the backlog has grown
+	urgent   chan struct{} // signals a new entry or a first outcome, which is flushed without delay
+	save     chan struct{} // signals that the spool should be rewritten
 	stopped  chan struct{}
-	degraded atomic.Bool // the shard takes no writes
+	degraded atomic.Bool // the shard accepts no writes
 
 	mu       sync.Mutex
 	enabled  bool
 	serial   uint64
 	windows  [state.AuditTokens + 1]window
-	backlog  []*Entry // what the shard lacks, or has with older counts
+	backlog  []*Entry // entries that are missing from the shard, or have outdated counts there
 	overflow *Entry
 }
 
-// Entry is the entry of a request that has begun. The recorder's mutex guards its fields.
+// Entry is the audit entry of one or more requests that have begun. The recorder's mutex guards its fields.
 type Entry struct {
 	data       state.AuditEntry
-	stored     chan struct{} // closed when its requests may run
+	stored     chan struct{} // closed when the entry's requests may run
 	released   bool          // stored is closed
-	queued     bool          // it is in the backlog
-	replicated bool          // the shard has it
+	queued     bool          // the entry is in the backlog
+	replicated bool          // the shard has the entry, possibly with outdated counts
 }
 
 func (e *Entry) release() {
@@ -70,7 +70,7 @@ func (e *Entry) release() {
 	}
 }
 
-// NewRecorder returns a recorder whose backlog is what the spool has. Call [Recorder.Run].
+// NewRecorder returns a recorder whose backlog is loaded from the spool. Call [Recorder.Run] to start it.
 func NewRecorder(opts Options) *Recorder {
 	var random [8]byte
 	_, _ = rand.Read(random[:]) // never fails
@@ -88,8 +88,8 @@ func NewRecorder(opts Options) *Recorder {
 	return r
 }
 
-// Begin records a request, and returns when it may run. Pass the result, which may be nil, to
-// [Recorder.End] or [Recorder.EndHTTP].
+// Begin records a request, and blocks until the request may run. Pass the result, which may be nil, to [Recorder.End]
+// or [Recorder.EndHTTP].
 func (r *Recorder) Begin(q *Request) *Entry {
 	if r == nil || q.Effect == Reads {
 		return nil
@@ -101,7 +101,7 @@ func (r *Recorder) Begin(q *Request) *Entry {
 	return e
 }
 
-// Refuse records a request that its key does not allow. It does not wait.
+// Refuse records a request that was denied. It does not wait for the entry to be stored.
 func (r *Recorder) Refuse(q *Request, status string) {
 	if r == nil {
 		return
@@ -116,12 +116,12 @@ func (r *Recorder) Refuse(q *Request, status string) {
 
 func (r *Recorder) count(q *Request) (_ *Entry, stored bool) {
 	request, p, now := q.stored(r.opts.Self), q.policy(), r.opts.Wall.Millis()
-	if r.opts.Edge { // the shard would refuse a lower class, and with it all later entries
+	if r.opts.Edge { // the shard rejects a lower class from an edge, which would block all later entries
 		p.class = max(p.class, state.AuditCommandLine)
 	}
 	enabled := r.opts.Enabled()
 	r.mu.Lock()
-	if enabled != r.enabled { // the shard does not have the entries from before the upgrade
+	if enabled != r.enabled { // start new windows: entries from before the upgrade never reached the shard
 		r.enabled = enabled
 		clear(r.windows[:])
 	}
@@ -214,7 +214,7 @@ func (r *Recorder) queueLocked(e *Entry) {
 	}
 }
 
-// log is the last resort for an entry that is on no disk.
+// log writes an entry to the node's logger, as a last resort when the entry cannot be stored.
 func (r *Recorder) log(q *state.AuditRequest, reason string) {
 	r.opts.Logger.Info("audit entry is not stored", "reason", reason,
 		"actor", q.Actor, "key_id", q.KeyID, "app", q.App, "action", q.Action, "target", q.Target, "remote", q.Remote)

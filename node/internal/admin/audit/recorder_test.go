@@ -83,7 +83,7 @@ func TestFloodsAreCoalesced(t *testing.T) {
 			t.Errorf("the reads have waited for %v", waited)
 		}
 		time.Sleep(2 * flushInterval)
-		for action, want := range map[string][2]int{"history": {21, 10_000}, "guess": {20, 20}, various: {1, 9980}} {
+		for action, want := range map[string][2]int{"history": {21, 10_000}, "guess": {20, 20}, wildcard: {1, 9980}} {
 			if entries, requests := s.total(action); [2]int{entries, int(requests)} != want {
 				t.Errorf("%s has %d entries of %d requests, want %v", action, entries, requests, want)
 			}

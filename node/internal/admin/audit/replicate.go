@@ -12,13 +12,13 @@ import (
 
 const (
 	batchEntries = 100
-	// flushInterval is how long new counts wait, and the delay after a failure.
+	// flushInterval is how long updated counts are batched before a flush. It is also the retry delay.
 	flushInterval = time.Second
 	appendTimeout = 5 * time.Second
 	stopTimeout   = 300 * time.Millisecond
 )
 
-// Run replicates the backlog until ctx is done, and leaves the rest in the spool.
+// Run replicates the backlog until ctx is done. It then saves any unreplicated entries to the spool.
 func (r *Recorder) Run(ctx context.Context) error {
 	defer close(r.stopped)
 	var replicating sync.WaitGroup
@@ -33,7 +33,7 @@ func (r *Recorder) Run(ctx context.Context) error {
 	replicating.Wait()
 	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), stopTimeout)
 	defer cancel()
-	_ = r.flush(last) // the spool keeps what is left
+	_ = r.flush(last) // on failure, saveBacklog spools the remaining entries
 	r.saveBacklog()
 	return nil
 }
@@ -65,7 +65,7 @@ func (r *Recorder) degrade(cause error) {
 	}
 }
 
-// flush replicates what the backlog has now. Concurrent calls are harmless.
+// flush replicates the current backlog. Concurrent calls are harmless.
 func (r *Recorder) flush(ctx context.Context) error {
 	entries, data := r.snapshot()
 	for len(entries) > 0 {
@@ -85,8 +85,8 @@ func (r *Recorder) flush(ctx context.Context) error {
 	return nil
 }
 
-// snapshot copies the backlog. Of a replicated entry it copies only the counts, so that an erased
-// user's id does not return to a disk.
+// snapshot copies the backlog. For an entry that is already replicated, it omits the request's details, so that an
+// erased user's id is not written to disk again.
 func (r *Recorder) snapshot() ([]*Entry, []state.AuditEntry) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -126,7 +126,7 @@ func (r *Recorder) acknowledge(entries []*Entry, sent []state.AuditEntry) {
 	}
 }
 
-// saveBacklog writes the backlog to the spool, and lets its requests run even if that fails.
+// saveBacklog writes the backlog to the spool. It unblocks the waiting requests even if the write fails.
 func (r *Recorder) saveBacklog() {
 	entries, data := r.snapshot()
 	err := r.opts.Spool.save(data)
@@ -143,7 +143,7 @@ func (r *Recorder) saveBacklog() {
 	for _, e := range waiting {
 		e.release()
 	}
-	if len(data) > 0 && len(r.backlog) == 0 { // it was replicated meanwhile
+	if len(data) > 0 && len(r.backlog) == 0 { // the backlog was replicated during the save, so the spool is stale
 		signal(r.save)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Source says how a request without an operator key has arrived.
+// Source is the API through which a request arrived. It selects the policy for requests without an operator key.
 type Source uint8
 
 // The sources.
@@ -29,18 +29,18 @@ type Request struct {
 	Action string // a route's pattern or an operation's name, never text from the caller
 	Target Target
 	Remote string // host:port
-	// Repeated marks a change that one command sends many times. It is coalesced, as reads are.
+	// Repeated marks a request that one CLI command sends many times. Such requests are coalesced, like reads.
 	Repeated bool
 }
 
-// various stands for the values of requests that no longer get separate entries.
-const various = "*"
+// wildcard replaces a field in an entry that covers requests with different values of that field.
+const wildcard = "*"
 
-// policy says how requests are coalesced.
+// policy determines how requests are coalesced.
 type policy struct {
 	class   state.AuditClass
-	window  time.Duration // for which equal requests share an entry; 0: they never do
-	targets int           // how many get their own entry in a window, for each key, address and action
+	window  time.Duration // how long identical requests share an entry; 0 disables coalescing
+	targets int           // number of targets that get their own entry in a window, per key, address and action
 }
 
 const (
@@ -56,9 +56,9 @@ func (q *Request) policy() policy {
 	switch {
 	case q.Actor.Kind == Unknown:
 		return policy{state.AuditWrongKeys, shortWindow, fewTargets}
-	case q.Actor.Kind == Token: // any user can claim to be the command line
+	case q.Actor.Kind == Token: // any user can claim to be the CLI
 		return policy{state.AuditTokens, shortWindow, fewTargets}
-	case q.Actor.Moderates != "": // their many decisions must not push out the changes to the cluster
+	case q.Actor.Moderates != "": // moderators' many decisions must not evict the entries for cluster changes
 		p.class = state.AuditAppAdmin
 	case q.Actor.Kind == Operator, q.Source == ClusterAdmin:
 		if changes {
@@ -77,7 +77,7 @@ func (q *Request) policy() policy {
 	return p
 }
 
-// stored returns the request as an entry has it. The port is left out, since each connection has another.
+// stored converts the request to its stored form. It drops the remote port, which differs for each connection.
 func (q *Request) stored(self wire.NodeID) state.AuditRequest {
 	host, _, err := net.SplitHostPort(q.Remote)
 	if err != nil {

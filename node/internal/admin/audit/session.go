@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Session records the requests of one native session. Ordinary users' sessions have none.
+// Session records the requests of one native protocol session. The sessions of ordinary users are not audited.
 type Session struct {
 	Recorder *Recorder
 	Actor    Actor
@@ -21,7 +21,8 @@ type Session struct {
 	open map[uint64]*Entry // by request id; the session bounds the requests in flight
 }
 
-// Begin completes and records a request. It returns an error if the session's key does not allow it.
+// Begin fills in the request's actor, source and remote address, and records it. It returns an error if the session's
+// key does not allow the request.
 func (s *Session) Begin(id uint64, q *Request) error {
 	q.Actor, q.Source, q.Remote = s.Actor, s.Source, s.Remote
 	switch {
@@ -50,7 +51,8 @@ const (
 	fieldCode     = 1
 )
 
-// Answered records the outcome in an encoded response. It does not decode the result, which may be large.
+// Answered records the outcome of a request, given its encoded response frame. It does not decode the result, which may
+// be large.
 func (s *Session) Answered(frame []byte) {
 	response, _ := protowire.ConsumeBytes(field(frame, fieldResponse))
 	id, _ := protowire.ConsumeVarint(field(response, fieldID))

@@ -21,8 +21,8 @@ const spoolName = "audit-backlog"
 
 var errNoSpool = errors.New("the shard takes no writes, and an edge node stores nothing")
 
-// Spool is the file in which a storage node keeps entries while the log's shard takes no writes.
-// It has a CRC-32 and then the entries, each with its version. It is replaced as a whole.
+// Spool is the file in which a storage node keeps entries while the log's shard accepts no writes. The file holds a
+// CRC-32 followed by the entries, each with its version. Every save replaces the whole file.
 type Spool struct {
 	fs     vfs.FS
 	dir    string
@@ -38,13 +38,13 @@ func NewSpool(disk vfs.FS, dir string) *Spool {
 
 func (s *Spool) inUse() bool { return s != nil && s.exists.Load() }
 
-// load reads the file. It renames one that it cannot read, so that it is not overwritten.
+// load reads the file. If the file is unreadable, load renames it so that it is not overwritten.
 func (s *Spool) load() (entries []state.AuditEntry, _ error) {
 	if s == nil {
 		return nil, nil
 	}
 	if _, err := s.fs.Stat(s.path + ".next"); err == nil {
-		_ = s.fs.Remove(s.path + ".next") // left by a crash; the next save replaces it otherwise
+		_ = s.fs.Remove(s.path + ".next") // left by a crash; if the removal fails, the next save replaces it
 	}
 	data, err := s.read()
 	if errors.Is(err, fs.ErrNotExist) {
@@ -82,7 +82,7 @@ func decodeSpool(data []byte) (entries []state.AuditEntry, _ error) {
 	return entries, in.Close()
 }
 
-// save makes the entries durable, or removes the file if there are none. One goroutine calls it.
+// save makes the entries durable, or removes the file if there are none. It is not safe for concurrent use.
 func (s *Spool) save(entries []state.AuditEntry) (err error) {
 	if s == nil {
 		return errNoSpool

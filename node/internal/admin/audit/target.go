@@ -15,12 +15,12 @@ import (
 const (
 	maxTargetBytes = 1024
 	maxValueBytes  = 128
-	// omitted ends a target that has no room for all its pairs.
+	// omitted is the suffix of a target that was truncated at maxTargetBytes.
 	omitted = " …"
 )
 
-// Target says what a request is about, as NAME=VALUE pairs that are separated by spaces. A user's id
-// must have the name "user" or "as", or an erasure will not find it.
+// Target identifies what a request acts on, as space-separated NAME=VALUE pairs. A user's id must have the name "user"
+// or "as", or an erasure will not find it.
 type Target string
 
 // With returns the target with one more pair, unless the value is empty.
@@ -28,7 +28,7 @@ func (t Target) With(name, value string) Target {
 	if value == "" || t.Full() {
 		return t
 	}
-	if operatorkey.Is(value) { // it was mistaken for its name
+	if operatorkey.Is(value) { // the caller passed a key's secret instead of its name
 		value = "(hidden)"
 	}
 	switch pair := Target(escape(name) + "=" + escape(value)); {
@@ -44,7 +44,7 @@ func (t Target) With(name, value string) Target {
 // Full reports whether the target takes no more pairs.
 func (t Target) Full() bool { return strings.HasSuffix(string(t), omitted) }
 
-// WithJSON is With for a JSON string, number or true, or for each one in an array.
+// WithJSON is like With for a JSON value: a string, a number, true, or an array of those. Other values are ignored.
 func (t Target) WithJSON(name string, value json.RawMessage) Target {
 	var decoded any
 	if json.Unmarshal(value, &decoded) != nil {
@@ -69,8 +69,8 @@ func (t Target) WithJSON(name string, value json.RawMessage) Target {
 	return t
 }
 
-// Member returns the member of a valid JSON object that package json would decode into a field
-// with that name: the last one that is not null, in any case.
+// Member returns the named member of a valid JSON object. Like package json, it matches the name case-insensitively,
+// and takes the last match that is not null.
 func Member(object []byte, name string) (found json.RawMessage) {
 	for key, value := range jsontext.Members(object) {
 		if strings.EqualFold(string(key), name) && string(value) != "null" {
@@ -80,7 +80,7 @@ func Member(object []byte, name string) (found json.RawMessage) {
 	return found
 }
 
-// escape percent-encodes what could be mistaken for the end of a pair or a line.
+// escape truncates text to maxValueBytes, and percent-encodes the characters that could be mistaken for separators.
 func escape(text string) string {
 	if len(text) > maxValueBytes {
 		text = truncate.UTF8(text, maxValueBytes) + "…"

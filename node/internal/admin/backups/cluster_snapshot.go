@@ -28,13 +28,13 @@ const snapshotTimeout = 5 * time.Second
 // from different moments could both lack it. A snapshot therefore takes three rounds, and all
 // leaders finish one before any begins the next.
 const (
-	roundPause   = iota // they have stopped delivering their outboxes
-	roundView           // they open their views
-	roundConfirm        // they confirm that they still lead, and resume delivery
+	roundPause   = iota // the leaders have stopped delivering their outboxes
+	roundView           // the leaders open their views
+	roundConfirm        // the leaders confirm that they still lead, and resume delivery
 	rounds
 )
 
-// Poller asks all nodes for their status.
+// Poller queries all nodes for their status.
 type Poller interface {
 	// World returns the table, with the leader of each shard.
 	World(ctx context.Context) cluster.World
@@ -49,10 +49,10 @@ type LogKeeper interface {
 
 // Source implements [backup.Source] for the running cluster.
 //
-// It streams rows and not store files, so a backup can be restored into any number of shards. Package
-// backup cuts the rows into chunks at boundaries that depend on their keys, so backups share unchanged
-// chunks. A restore is a series of commands. It skips 2³² offsets in each log, so that no client
-// mistakes new entries for those that it had.
+// It streams rows and not store files, so a backup can be restored into any number of shards. Package backup cuts the
+// rows into chunks at boundaries that depend on their keys, so backups share unchanged chunks. A restore is a series of
+// commands. It skips 2³² offsets in each log, so that clients do not mistake new entries for ones that they have
+// already seen.
 type Source struct {
 	Meta  *cluster.Meta
 	Nodes Poller
@@ -140,7 +140,7 @@ func (s *Source) addChanges(catalog *backup.Catalog, after []backup.Shard) error
 	return err
 }
 
-// File implements [backup.Source]. A file counts as absent only while all nodes are up.
+// File implements [backup.Source]. It reports a file as absent only if all nodes are up.
 func (s *Source) File(ctx context.Context, f backup.File) (io.ReadCloser, error) {
 	r, err := s.Files.Open(ctx, files.Place{App: f.App, ID: f.ID}, files.Content{Sum: files.Sum(f.Sum), Size: f.Size})
 	if errors.Is(err, files.ErrAbsent) && slices.ContainsFunc(s.Nodes.Statuses(ctx), func(n adminapi.ProcessStatus) bool { return !n.Up }) {
@@ -149,7 +149,7 @@ func (s *Source) File(ctx context.Context, f backup.File) (io.ReadCloser, error)
 	return r, err
 }
 
-// snapshot reads as the catalog, followed by the frames of one shard after another.
+// snapshot is an [io.ReadCloser] that yields the catalog, and then the frames of each shard in turn.
 type snapshot struct {
 	streams []*mux.Stream // to the leader of each shard
 	current int           // the index of the stream that is being read
@@ -161,7 +161,7 @@ type snapshot struct {
 // before it has one.
 func (s *snapshot) round(shards []backup.Shard) error {
 	for _, stream := range s.streams {
-		_ = stream.Send([]byte{1}) // a failure shows in the response
+		_ = stream.Send([]byte{1}) // the Receive below reports any failure
 	}
 	for i, stream := range s.streams {
 		var err error

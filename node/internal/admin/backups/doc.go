@@ -5,7 +5,7 @@
 // [ServeShard]. A [Scheduler] writes such snapshots to an archive at intervals. A [Restorer] writes
 // the rows of an archive back.
 //
-// What always holds:
+// Invariants:
 //
 //   - A snapshot has every outbox row that was in transit, at its source, at its target or at both.
 //   - A restore overwrites no data, and each of its steps can be repeated.

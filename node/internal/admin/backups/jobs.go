@@ -14,34 +14,37 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// checkTimeout bounds the check of a location. It is shorter than the RPC's, so that the cause arrives.
+// checkTimeout bounds the check of a location. It is shorter than the RPC timeout, so that the caller receives the real
+// error.
 const checkTimeout = 6 * time.Second
 
-// Request asks a node for its jobs, after at most one action.
+// Request is the peer RPC that lists a node's jobs. It can first trigger one action.
 type Request struct {
-	Check *adminapi.BackupSchedule `json:"check,omitempty"` // try this schedule's location
+	Check *adminapi.BackupSchedule `json:"check,omitempty"` // test this schedule's location
 	Start bool                     `json:"start,omitempty"` // begin a backup
 }
 
 // Response is the answer to a [Request].
 type Response struct {
 	Jobs  []adminapi.BackupJob `json:"jobs,omitempty"`
-	Error string               `json:"error,omitempty"` // of the check
+	Error string               `json:"error,omitempty"` // why the check failed
 }
 
-// Jobs holds the schedulers of a node: that of its configuration, and that of the cluster's schedule.
+// Jobs holds a node's two possible schedulers: one for the schedule in its configuration, and one for the cluster's
+// schedule.
 type Jobs struct {
 	Self wire.NodeID
 	Meta *cluster.Meta
-	// Configured is nil if the node's configuration has no schedule. The node runs it.
+	// Configured is the scheduler for the node's configuration, or nil if that has no schedule. The node runs it, not
+	// Jobs.
 	Configured *Scheduler
-	// New returns a scheduler that does not run yet.
+	// New creates a scheduler without starting it.
 	New func(*adminapi.BackupSchedule) *Scheduler
 
-	following atomic.Pointer[Scheduler]
+	clusterScheduler atomic.Pointer[Scheduler]
 }
 
-// Run follows the cluster's schedule until ctx is done. A change cancels a backup in progress.
+// Run executes the cluster's schedule until ctx is done. A change to the schedule cancels a backup in progress.
 func (j *Jobs) Run(ctx context.Context) error {
 	for {
 		table := j.Meta.Table()
@@ -50,15 +53,15 @@ func (j *Jobs) Run(ctx context.Context) error {
 		var running sync.WaitGroup
 		if assigned != "" {
 			s := j.New(StoredSchedule(table))
-			j.following.Store(s)
+			j.clusterScheduler.Store(s)
 			running.Go(func() { _ = s.Run(current) }) // it reports failures in its status
 		}
 		err := j.Meta.WaitFor(ctx, func(t *cluster.Table) bool { return j.assignment(t) != assigned })
 		cancel()
 		running.Wait()
-		j.following.Store(nil)
+		j.clusterScheduler.Store(nil)
 		if ctx.Err() != nil {
-			return nil //nolint:nilerr // the node stops
+			return nil //nolint:nilerr // the node is stopping
 		}
 		if err != nil {
 			return err
@@ -66,7 +69,7 @@ func (j *Jobs) Run(ctx context.Context) error {
 	}
 }
 
-// assignment returns the stored schedule if this node has to follow it, and otherwise "".
+// assignment returns the stored schedule if this node must run it, and otherwise "".
 func (j *Jobs) assignment(table *cluster.Table) string {
 	if s := StoredSchedule(table); s == nil || !slices.Contains(Writers(table, s), j.Self) {
 		return ""
@@ -75,11 +78,11 @@ func (j *Jobs) assignment(table *cluster.Table) string {
 }
 
 func (j *Jobs) schedulers() []*Scheduler {
-	return slices.DeleteFunc([]*Scheduler{j.Configured, j.following.Load()}, func(s *Scheduler) bool { return s == nil })
+	return slices.DeleteFunc([]*Scheduler{j.Configured, j.clusterScheduler.Load()}, func(s *Scheduler) bool { return s == nil })
 }
 
-// Status returns the outcome of the last attempt and its schedule's interval, or nil before the
-// first. Of two schedules, one that fails is reported.
+// Status returns the outcome of the last attempt and its schedule's interval, or nil before the first attempt. If the
+// node has two schedules, a failing one takes precedence.
 func (j *Jobs) Status() (status *adminapi.BackupStatus, interval time.Duration) {
 	for _, s := range j.schedulers() {
 		if last := s.Status(); last != nil && (status == nil || last.Error != "") {
@@ -92,7 +95,7 @@ func (j *Jobs) Status() (status *adminapi.BackupStatus, interval time.Duration) 
 // Scheduled reports whether this node has a schedule.
 func (j *Jobs) Scheduled() bool { return len(j.schedulers()) > 0 }
 
-// Serve answers a request of the admin API's node.
+// Serve handles a [Request] from the node that received the admin API call.
 func (j *Jobs) Serve(ctx context.Context, request Request) (response Response) {
 	if request.Check != nil {
 		if err := j.check(ctx, j.New(request.Check)); err != nil {

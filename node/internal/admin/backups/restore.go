@@ -19,13 +19,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Limits of one restore command. A single row may exceed the second.
+// Limits of one restore command. A single row may exceed maxCommandBytes.
 const maxCommandRows, maxCommandBytes = 1000, 120 << 10
 
 // EmptyApps prepares an existing app for a restore.
 type EmptyApps interface {
 	HasData(ctx context.Context, app wire.AppID) (bool, error)
-	// Clear closes an app and leaves it without rows. It reports false for one that has data.
+	// Clear closes an app and deletes its remaining rows. It returns false if the app has data.
 	Clear(ctx context.Context, app wire.AppID) (bool, error)
 }
 
@@ -38,9 +38,11 @@ type MemberReplayer interface {
 // Restorer restores an app, or one conversation, from a backup. During a restore, a cluster setting
 // names the backup, so any node can take the next step.
 type Restorer struct {
-	// AdaptSettings returns what becomes of an app's settings that were saved at a time, which is zero if unknown.
+	// AdaptSettings converts an app's backed-up settings for this release. saved is the time of the backup, or zero if
+	// unknown.
 	AdaptSettings func(settings map[string]string, saved time.Time) map[string]string
-	// MarkCopy records that an app comes from another cluster, which owns its files in a bucket. It may be repeated.
+	// MarkCopy records that an app is a copy from another cluster, which still owns the app's files in a bucket. It is
+	// idempotent.
 	MarkCopy func(ctx context.Context, app wire.AppID, original string) error
 
 	meta    *cluster.Meta
@@ -55,7 +57,7 @@ func NewRestorer(meta *cluster.Meta, router *route.Router, apps EmptyApps, membe
 	return &Restorer{meta: meta, router: router, apps: apps, members: members, logger: logger}
 }
 
-// Step takes a step before or after the rows of a restore.
+// Step runs one of the steps that precede or follow the rows of a restore.
 func (r *Restorer) Step(ctx context.Context, s *backup.Step) error {
 	if err := r.meta.Refresh(ctx); err != nil {
 		return err
@@ -69,7 +71,8 @@ func (r *Restorer) Step(ctx context.Context, s *backup.Step) error {
 	case s.Do == backup.StepOperatorKeys || s.Do == backup.StepAudit:
 		return r.restoreAdmin(ctx, table, s)
 	default:
-		// The mark counts as data, so in an empty app it would keep out the restore of a better backup.
+		// An empty app is not marked as a copy. The mark counts as data, so it would block a later restore from another
+		// backup.
 		if err := r.appStep(ctx, table, s); err != nil || s.Do != backup.StepBegin || s.Empty || isOwnBackup(table, s) {
 			return err
 		}
@@ -77,8 +80,8 @@ func (r *Restorer) Step(ctx context.Context, s *backup.Step) error {
 	}
 }
 
-// isOwnBackup reports whether this cluster has certainly made the backup. The name is not enough,
-// because a cluster that is set up from the same configuration has it too.
+// isOwnBackup reports whether the backup is known to come from this cluster. The cluster's name is not enough, because
+// a cluster that is set up from the same configuration has the same name.
 func isOwnBackup(table *cluster.Table, s *backup.Step) bool {
 	own := backup.CatalogOf(table)
 	return s.Cluster == own.Cluster && slices.ContainsFunc(s.Disks, func(disk string) bool { return slices.Contains(own.Disks, disk) })
@@ -106,7 +109,7 @@ func (r *Restorer) appStep(ctx context.Context, table *cluster.Table, s *backup.
 	}
 }
 
-// begin checks that a restore overwrites nothing. For [backup.StepBegin], it then marks it as in progress.
+// begin checks that a restore overwrites nothing. For [backup.StepBegin], it then marks the restore as in progress.
 func (r *Restorer) begin(ctx context.Context, table *cluster.Table, s *backup.Step) (err error) {
 	_, open := table.App(s.App.ID)
 	switch _, closed := table.ClosedApp(s.App.ID); {
@@ -121,8 +124,8 @@ func (r *Restorer) begin(ctx context.Context, table *cluster.Table, s *backup.St
 	return propose.Meta(ctx, r.meta, cluster.PutSetting{Key: cluster.RestoreSetting(s.App.ID), Value: s.Name})
 }
 
-// takeEmptyApp refuses an app that has data. For [backup.StepBegin], it closes and clears the app.
-// One that an interrupted restore has left closed passes the check, so that clearing can reopen it.
+// takeEmptyApp refuses an app that has data. For [backup.StepBegin], it closes and clears the app. An app that an
+// interrupted restore left closed skips the first check, so that Clear can reopen it if it has data.
 func (r *Restorer) takeEmptyApp(ctx context.Context, s *backup.Step, open bool) error {
 	if !cluster.KnowsOperations(r.meta.Table()) {
 		return adminapi.Conflict("the cluster has app %s already: %w", s.App.ID, cluster.ErrOldNodes)
@@ -141,9 +144,9 @@ func (r *Restorer) takeEmptyApp(ctx context.Context, s *backup.Step, open bool) 
 	return nil
 }
 
-// refuseKnownConversation refuses a conversation that the app has ever had.
+// refuseKnownConversation returns an error if the conversation exists in the app, or once existed.
 func (r *Restorer) refuseKnownConversation(ctx context.Context, s *backup.Step) error {
-	result, err := propose.As(ctx, r.router, kernel.Header{App: s.App.ID}, "restore", &state.Trim{Conversation: s.Conversation}) // trims no message
+	result, err := propose.As(ctx, r.router, kernel.Header{App: s.App.ID}, "restore", &state.Trim{Conversation: s.Conversation}) // an existence check: this trims nothing
 	switch {
 	case result.Refusal == kernel.NotFound:
 		return nil
@@ -154,7 +157,7 @@ func (r *Restorer) refuseKnownConversation(ctx context.Context, s *backup.Step) 
 	}
 }
 
-// restoreSettings sets those of the cluster's settings that have no value here.
+// restoreSettings restores the cluster settings that are unset in this cluster.
 func (r *Restorer) restoreSettings(ctx context.Context, settings map[string]string) error {
 	for _, name := range slices.Sorted(maps.Keys(settings)) {
 		if err := cluster.CheckPolicy(name, settings[name]); err != nil {
@@ -189,7 +192,8 @@ func (r *Restorer) finish(ctx context.Context, s *backup.Step, appExists bool) (
 	return err
 }
 
-// finishWithOldNodes uses the commands below format level 12, and restores only the newest keys.
+// finishWithOldNodes completes a restore with commands that exist below format level 12. It restores only the newest
+// keys.
 func (r *Restorer) finishWithOldNodes(ctx context.Context, s *backup.Step, appExists bool) error {
 	if !appExists {
 		app := s.App

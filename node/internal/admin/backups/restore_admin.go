@@ -26,7 +26,7 @@ func (r *Restorer) restoreAdmin(ctx context.Context, table *cluster.Table, s *ba
 	for in := bin.NewReader(s.Audit); in.Len() > 0; {
 		c := new(state.AppendAudit)
 		if cluster.KnowsSafeguards(table) {
-			c.Trusted = 1 // a restore expires no entry
+			c.Trusted = 1 // a restore must not expire any entry
 		}
 		for in.Len() > 0 && len(c.Entries) < maxCommandRows {
 			if c.Entries = append(c.Entries, state.ReadAuditEntry(in)); in.Err() != nil {
@@ -40,7 +40,8 @@ func (r *Restorer) restoreAdmin(ctx context.Context, table *cluster.Table, s *ba
 	return nil
 }
 
-// refuseClusterInUse keeps a restore from forging audit entries, or pushing real ones out, in a cluster that serves data.
+// refuseClusterInUse returns an error unless the cluster is new and being restored. Otherwise a restore could forge
+// audit entries, or evict real ones.
 func (r *Restorer) refuseClusterInUse(ctx context.Context, table *cluster.Table) error {
 	refusal := adminapi.Conflict(`operator keys and the audit log are restored only into a new cluster, by "quorate up --restore"`)
 	if !cluster.Restoring(table) || !cluster.KnowsAudit(table) {

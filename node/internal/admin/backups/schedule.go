@@ -28,7 +28,7 @@ type Schedule struct {
 // Cluster is what a scheduler backs up.
 type Cluster interface {
 	backup.Source
-	// Catalog identifies the cluster among those in a location.
+	// Catalog identifies this cluster's backups in a location that several clusters share.
 	Catalog() backup.Catalog
 }
 
@@ -42,12 +42,12 @@ type Scheduler struct {
 
 	started time.Time
 	cache   backup.Cache
-	orphans map[string]time.Time // since when each chunk has had no manifest
+	orphans map[string]time.Time // when each chunk was first found without a manifest
 
 	status    atomic.Pointer[adminapi.BackupStatus]
 	listed    atomic.Pointer[[]adminapi.BackupInfo]
 	running   atomic.Bool
-	requested chan struct{} // holds a request for a backup that is not due
+	requested chan struct{} // signals a request for an immediate backup
 }
 
 // NewScheduler returns a scheduler that backs up source.
@@ -55,7 +55,7 @@ func NewScheduler(schedule Schedule, source Cluster, trusted clock.Trusted, logg
 	return &Scheduler{schedule: schedule, source: source, clock: trusted, logger: logger, started: time.Now(), requested: make(chan struct{}, 1)}
 }
 
-// wall returns the cluster's time. Backups continue while it is in doubt.
+// wall returns the cluster's time, even if it is unconfirmed. Backups must not wait for a confirmation.
 func (s *Scheduler) wall() time.Time {
 	now, _ := s.clock()
 	return now
@@ -140,16 +140,16 @@ func (s *Scheduler) startNow() {
 	}
 }
 
-// maxListed is how many backups a scheduler describes.
+// maxListed is the maximum number of backups in a job's status.
 const maxListed = 100
 
-// list records the cluster's newest backups, followed by those whose place in the order is in doubt.
+// list caches the cluster's newest backups for the job's status. Unreadable and future-dated backups come last.
 func (s *Scheduler) list(ctx context.Context, archive *backup.Archive) {
 	inventory, err := archive.Inventory(ctx)
 	if err != nil {
-		return // the last list stays
+		return // keep the previous list
 	}
-	var all, doubtful []adminapi.BackupInfo
+	var all, suspect []adminapi.BackupInfo
 	for _, m := range slices.Backward(inventory.Of(new(s.source.Catalog())).Backups) {
 		info := adminapi.BackupInfo{ID: m.ID, Time: backup.TimeOf(m.ID), Bytes: m.Bytes, Added: m.Added}
 		if len(m.Missing) > 0 {
@@ -157,15 +157,15 @@ func (s *Scheduler) list(ctx context.Context, archive *backup.Archive) {
 		}
 		if backup.InFuture(m.ID, s.wall()) {
 			info.Error = "it is dated in the future"
-			doubtful = append(doubtful, info)
+			suspect = append(suspect, info)
 		} else {
 			all = append(all, info)
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(inventory.Unreadable)) {
-		doubtful = append(doubtful, adminapi.BackupInfo{ID: id, Time: backup.TimeOf(id), Error: inventory.Unreadable[id].Error()})
+		suspect = append(suspect, adminapi.BackupInfo{ID: id, Time: backup.TimeOf(id), Error: inventory.Unreadable[id].Error()})
 	}
-	all = append(all, doubtful...)
+	all = append(all, suspect...)
 	s.listed.Store(new(all[:min(len(all), maxListed)]))
 }
 

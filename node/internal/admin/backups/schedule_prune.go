@@ -10,17 +10,18 @@ import (
 	"github.com/quorate/quorate/node/backup"
 )
 
-// Both delays are measured on the monotonic clock, and start again with the scheduler.
+// Both delays are measured on the monotonic clock, and restart when the scheduler restarts.
 const (
-	// shortenDelay is how long a schedule spares the backups of an earlier one that kept them longer,
-	// and those made by hand or by a release that did not record its schedule.
-	// A mistyped interval or count can be corrected meanwhile.
+	// shortenDelay is the grace period in which a new scheduler does not prune backups that were meant to be kept
+	// longer. It also covers manual backups, and backups by releases that did not record their schedule. This leaves
+	// time to correct a mistyped interval or count.
 	shortenDelay = 24 * time.Hour
-	// orphanDelay is how long a chunk without a manifest stays. It may be part of a copy in progress.
+	// orphanDelay is how long a chunk without a manifest is kept. It may belong to a copy in progress.
 	orphanDelay = 12 * time.Hour
 )
 
-// minSparedAge is the age from which [shortenDelay] applies. A younger backup adds little history to the one that replaces it.
+// minSparedAge is the minimum age of a backup that [shortenDelay] protects. A younger backup is nearly the same as its
+// successor.
 const minSparedAge = time.Hour
 
 // span returns how long the schedule keeps a backup.
@@ -28,7 +29,7 @@ func (s Schedule) span() time.Duration {
 	return s.Interval * min(time.Duration(s.Keep), math.MaxInt64/s.Interval)
 }
 
-// prune deletes this cluster's old backups, after it has made the one with an id.
+// prune deletes this cluster's old backups. id is the backup that was just created.
 func (s *Scheduler) prune(ctx context.Context, archive *backup.Archive, id string) error {
 	now, ok := s.clock()
 	if !ok && !mutant.On(mutant.PruneByDoubtfulClock) {
@@ -55,7 +56,7 @@ func (s *Scheduler) spares(m *backup.Manifest) bool {
 	return shortened && s.wall().Sub(backup.TimeOf(m.ID)) >= minSparedAge && !mutant.On(mutant.ShortScheduleAtOnce)
 }
 
-// oldOrphans returns those of the chunks that every prune for [orphanDelay] has found without a manifest.
+// oldOrphans returns the named chunks that have had no manifest in every prune for at least [orphanDelay].
 func (s *Scheduler) oldOrphans(names []string) (old []string) {
 	before := s.orphans
 	s.orphans = make(map[string]time.Time, len(names))

@@ -17,14 +17,14 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// frameBytes is the size past which a frame takes no more rows. Each frame is one burst of work on its
-// whole way, and a link reuses its buffer only for small ones.
+// frameBytes is the size at which a frame is sent. Small frames avoid bursts of work on each node that handles them,
+// and let a link reuse its buffer.
 const frameBytes = 64 << 10
 
 // ServeShard is a shard leader's side of [Source.Copy].
 func ServeShard(ctx context.Context, set *replicas.Set, body []byte, stream *mux.Stream) {
 	var request backup.Shard
-	_ = json.Unmarshal(body, &request) // an invalid request names no shard
+	_ = json.Unmarshal(body, &request) // an invalid request matches no shard, and is refused below
 	r := set.Get(request.Shard)
 	if r == nil || r.Life != request.Life {
 		_ = peer.Send(stream, 0, replicas.ErrReshaped)
@@ -44,7 +44,7 @@ func ServeShard(ctx context.Context, set *replicas.Set, body []byte, stream *mux
 	}
 }
 
-// openView takes part in the three rounds. It may return a view together with an error.
+// openView runs the leader's side of the three snapshot rounds. It may return a view together with an error.
 func openView(ctx context.Context, r *replicas.Replica, stream *mux.Stream) (view *kernel.View, err error) {
 	ctx, cancel := context.WithTimeout(ctx, snapshotTimeout)
 	defer cancel()

@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 )
 
-// checkACME reports public certificates that are missing or not renewed, and nodes without one.
+// checkACME reports public certificates that are missing or were not renewed, and nodes whose address has no public
+// certificate.
 func (e *examination) checkACME(domains []adminapi.DomainStatus) {
 	if len(domains) == 0 {
 		return

@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Address is one that a node advertises, and that may not lead to its listener.
+// Address is an address that a node advertises. It may not actually reach the node's listener.
 type Address struct {
 	Setting    string `json:"setting"`    // its key in bootstrap.nodes
 	Advertised string `json:"advertised"` // host:port
@@ -22,10 +22,10 @@ type Address struct {
 
 type dialFunc func(ctx context.Context, network, address string) (net.Conn, error)
 
-// unreachable returns the addresses that accept no TCP connection. The configuration alone
-// cannot tell, since a proxy or a container's port may forward to the node.
+// unreachable returns the addresses that accept no TCP connection. It must dial them, because the configuration does
+// not show whether a proxy or a container's port forwards to the node.
 func unreachable(ctx context.Context, dial dialFunc, addresses []Address) []Address {
-	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout/2) // the doctor still waits for the vitals
+	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout/2) // finish before the doctor's request for the vitals times out
 	defer cancel()
 	tried := slices.Clone(addresses)
 	_ = tasks.All(addresses, func(i int, a Address) error {

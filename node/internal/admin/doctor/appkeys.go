@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 )
 
-// keyFindings warns of apps in which the keys inside LeanCloud's SDKs are enough to sign in as any user.
+// keyFindings warns about apps in which the credentials embedded in LeanCloud's SDKs are enough to sign in as any user.
 func keyFindings(apps []cluster.App) (found []adminapi.Finding) {
 	for i := range apps {
 		app := &apps[i]

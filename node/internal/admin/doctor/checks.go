@@ -27,7 +27,7 @@ type examination struct {
 	now    time.Time
 	found  []adminapi.Finding
 
-	replicas int  // the cluster's setting
+	replicas int  // the configured number of replicas
 	brief    bool // zones, links and shards get one finding for each cause
 }
 
@@ -51,7 +51,7 @@ func (e *examination) report() adminapi.Examination {
 func (e *examination) run() (all []adminapi.Finding) {
 	e.checkNodes()
 	e.checkLinks()
-	e.checkConfirmed()
+	e.checkTimeConfirmed()
 	e.checkShards()
 	e.checkVersions()
 	e.checkUpgradeHold()

@@ -27,8 +27,8 @@ func (e *examination) checkClock(node wire.NodeID, v *Vitals) {
 	}
 }
 
-// checkConfirmed reports, once for the cluster, that retention waits for a confirmation of the time.
-func (e *examination) checkConfirmed() {
+// checkTimeConfirmed adds one warning for the cluster if retention is paused until the time is confirmed.
+func (e *examination) checkTimeConfirmed() {
 	for _, v := range e.vitals[:len(e.status.Nodes)] {
 		if v == nil || !v.Clock.Known || v.Clock.Confirmed() {
 			continue

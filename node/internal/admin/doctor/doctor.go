@@ -1,5 +1,5 @@
-// Package doctor runs the checks of "quorate doctor": it looks for what is wrong
-// with a cluster, or soon will be, and says what to do about it.
+// Package doctor runs the checks of "quorate doctor". It finds current and imminent problems in a cluster, and suggests
+// fixes.
 //
 // Every check appears in the result, as "ok" if it found nothing. The doctor
 // changes nothing unless it is asked to fix, and then only the permissions of data
@@ -61,7 +61,7 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) adminapi.Examination {
 	// A node that does not respond is down or runs an older version. The checks report both.
 	_ = tasks.All(e.nodes(), func(i int, node adminapi.ProcessStatus) error {
 		if !node.Up {
-			return nil // it would only hold the others up again
+			return nil // calling it would only cause another timeout
 		}
 		before := d.wall()
 		v, err := peer.CallStream[Vitals](ctx, d.peers, node.ID, route.MethodVitals, fix)

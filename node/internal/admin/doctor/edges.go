@@ -39,8 +39,8 @@ func (e *examination) checkDownEdge(edge *adminapi.ProcessStatus) {
 	e.warn("nodes", edge.ID, "this edge is not serving: "+edge.Error, advice)
 }
 
-// checkEdgeExpiry checks the certificate that a down edge presented last. The edge may have renewed it
-// while that connection was open.
+// checkEdgeExpiry checks the certificate that an offline edge last presented. The result may be stale, because the edge
+// may have renewed the certificate while that connection was open.
 func (e *examination) checkEdgeExpiry(edge *adminapi.ProcessStatus) (expired bool) {
 	for _, c := range edge.Certificates {
 		switch text := c.Warning(edge.ID, e.now); {
@@ -62,7 +62,7 @@ func (e *examination) checkEdgeKeys(table *cluster.Table) {
 	}
 	if cluster.KnowsKeyless(table) {
 		settings := cluster.SettingEdgesKeys + "=off"
-		if names := unheldDomains(table); len(names) > 0 {
+		if names := unassignedDomains(table); len(names) > 0 {
 			shared := strings.Trim(table.Setting(cluster.SettingEdgesDomains)+","+strings.Join(names, ","), ",")
 			settings = cluster.SettingEdgesDomains + "=" + shared + " " + settings
 		}
@@ -77,19 +77,20 @@ func (e *examination) checkEdgeKeys(table *cluster.Table) {
 	}
 }
 
-// checkEdgeDomains looks for names that may lead to an edge which does not get their certificate.
+// checkEdgeDomains warns about domains that may point to a keyless edge that does not get their certificate.
 func (e *examination) checkEdgeDomains(table *cluster.Table) {
 	if table.Setting(cluster.SettingEdgesKeys) != "off" {
 		return
 	}
-	for _, name := range unheldDomains(table) {
+	for _, name := range unassignedDomains(table) {
 		e.warn("certificates", "", fmt.Sprintf("no edge gets the certificate of %s, and no storage node has that address", name),
 			fmt.Sprintf(`if the name leads to edges, add it to the cluster setting %s, or to --domains of their join tokens`, cluster.SettingEdgesDomains))
 	}
 }
 
-// unheldDomains returns the ACME names that belong to no storage node, and that no keyless edge would get.
-func unheldDomains(table *cluster.Table) (names []string) {
+// unassignedDomains returns the ACME domains that belong to no storage node, and whose certificate no keyless edge
+// would get.
+func unassignedDomains(table *cluster.Table) (names []string) {
 	for _, d := range table.Domains() {
 		ofStorage := slices.ContainsFunc(table.Nodes(), func(n cluster.Node) bool {
 			own := table.Domain(n.Addresses.HTTP)

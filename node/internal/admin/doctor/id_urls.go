@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// findIDURLs notes the apps in which an id downloads a file that this node holds. It leaves time
-// for the other vitals.
+// findIDURLs records the apps that have files on this node which can be downloaded by their id alone. Its short timeout
+// leaves time for the other vitals.
 func (p *Probe) findIDURLs(ctx context.Context, v *Vitals) {
 	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout/4)
 	defer cancel()
@@ -29,7 +29,7 @@ func (p *Probe) findIDURLs(ctx context.Context, v *Vitals) {
 	}
 }
 
-// checkIDURLs warns once for each app in which a file's id downloads it.
+// checkIDURLs warns once for each app in which a file can be downloaded by its id alone.
 func (e *examination) checkIDURLs(apps []cluster.App) {
 	const advice = `run "quorate app set files.id-urls=off" for that app; clients then get new URLs for these files, and copies of the old URLs, as in messages, stop working`
 	var found, unchecked []wire.AppID
@@ -41,7 +41,7 @@ func (e *examination) checkIDURLs(apps []cluster.App) {
 	for i := range apps {
 		text := fmt.Sprintf("in app %s, anyone who knows the id of a file that release 0.3.0 or earlier stored can download it, whatever its ACL says", apps[i].ID)
 		switch {
-		case !appsettings.Parse(apps[i].Settings).Files.IDURLs: // another node may not know that yet
+		case !appsettings.Parse(apps[i].Settings).Files.IDURLs: // already turned off; the reporting node may have had stale settings
 		case slices.Contains(found, apps[i].ID):
 			e.warn("apps", "", text, advice)
 		case slices.Contains(unchecked, apps[i].ID):

@@ -57,7 +57,8 @@ func (e *examination) checkImportedJoins(apps []cluster.App) {
 	}
 }
 
-// ImportedJoinSupport asks all nodes and edges whether they close imported conversations. No format level tells that.
+// ImportedJoinSupport queries all nodes and edges for whether they apply conversation.join to imported conversations.
+// The format level does not indicate this.
 func ImportedJoinSupport(ctx context.Context, peers *mux.Mux, table *cluster.Table) importedchats.Support {
 	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 	defer cancel()

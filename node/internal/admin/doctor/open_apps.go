@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 )
 
-// openFindings lists what is still open to abuse in each app. None of it is a problem, since
-// these are the defaults. What many apps want is only noted.
+// openFindings lists the settings that leave each app open to abuse. They are defaults, so none is reported as a
+// problem. A setting that many apps need is reported as "ok", not as a warning.
 func openFindings(apps []cluster.App) (found []adminapi.Finding) {
 	for i := range apps {
 		app := &apps[i]

@@ -66,8 +66,8 @@ func (e *examination) checkZones() {
 	}
 }
 
-// quorumNeeds reports whether a group has no quorum without some nodes. It ignores groups that
-// tolerate no failure wherever they are.
+// quorumNeeds reports whether a group would lose its quorum if the given nodes failed. It returns false for a group
+// that is too small to tolerate any failure.
 func quorumNeeds(voters, nodes []wire.NodeID) bool {
 	rest := slices.DeleteFunc(slices.Clone(voters), func(id wire.NodeID) bool { return slices.Contains(nodes, id) })
 	return len(voters) >= cluster.DefaultReplicas && len(rest) <= len(voters)/2

@@ -11,11 +11,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// addressCheck judges the results of a [Survey].
+// addressCheck evaluates the results of a [Survey].
 //
-// A peer address must lead to its owner. A client address may be a load balancer's, where any node of
-// the cluster is right, and so is no UDP. Silence on TCP proves nothing, because firewalls may close the
-// client ports and the edges to storage nodes. Cut links and [Vitals.Unreachable] cover that.
+// A peer address must reach the node that advertises it. A client address may belong to a load balancer, so any node of
+// the cluster may respond there, and UDP may be unavailable. A TCP address that does not respond is not reported here,
+// because firewalls may block storage nodes from client ports and edges. The link checks and [Vitals.Unreachable] cover
+// that case.
 type addressCheck struct {
 	cluster  string
 	nodes    []cluster.Node
@@ -23,7 +24,7 @@ type addressCheck struct {
 	found    map[wire.NodeID]*Responders
 }
 
-// checkResponders reports the addresses at which the wrong process answers.
+// checkResponders reports the addresses at which the wrong process responds.
 func (e *examination) checkResponders(nodes []cluster.Node, found map[wire.NodeID]*Responders) {
 	for _, v := range e.vitals[:len(e.status.Nodes)] {
 		if v != nil && v.Witnessed[e.self] != nil && v.Witnessed[e.self].HTTP.Node != "" {
@@ -38,15 +39,15 @@ func (e *examination) checkResponders(nodes []cluster.Node, found map[wire.NodeI
 			continue
 		}
 		level := adminapi.FindingProblem
-		if at >= len(e.status.Nodes) { // an edge connects by itself
+		if at >= len(e.status.Nodes) { // less severe for an edge, which opens its peer connections itself
 			level = adminapi.FindingWarning
 		}
-		e.wrongAddress(level, n.ID, "peer", n.Addresses.Peer, c.stranger(n.ID, &found[n.ID].Peer, true))
-		e.wrongAddress(adminapi.FindingWarning, n.ID, "http", n.Addresses.HTTP, c.strangerOnHTTP(n))
+		e.wrongAddress(level, n.ID, "peer", n.Addresses.Peer, c.wrongResponder(n.ID, &found[n.ID].Peer, true))
+		e.wrongAddress(adminapi.FindingWarning, n.ID, "http", n.Addresses.HTTP, c.wrongHTTPResponder(n))
 		if !c.statuses[at].Up {
 			continue
 		}
-		e.wrongAddress(adminapi.FindingWarning, n.ID, "quic", n.Addresses.QUIC, c.strangerOnQUIC(n))
+		e.wrongAddress(adminapi.FindingWarning, n.ID, "quic", n.Addresses.QUIC, c.wrongQUICResponder(n))
 		if c.udpBlocked(n) {
 			e.warn("udp", n.ID, fmt.Sprintf("it answers over TCP, but not over UDP at %s, so QUIC and WebTransport fail there", n.Addresses.QUIC),
 				`open or forward that port for UDP too; if clients are to use only WebSocket, remove "quic" from its own entry of bootstrap.nodes`)
@@ -54,17 +55,17 @@ func (e *examination) checkResponders(nodes []cluster.Node, found map[wire.NodeI
 	}
 }
 
-// wrongAddress adds a finding unless who is empty.
-func (e *examination) wrongAddress(level string, node wire.NodeID, setting, address, who string) {
-	if who != "" {
-		e.add(level, "nodes", node, fmt.Sprintf("its %s address %s leads to %s", setting, address, who),
+// wrongAddress adds a finding unless responder is empty.
+func (e *examination) wrongAddress(level string, node wire.NodeID, setting, address, responder string) {
+	if responder != "" {
+		e.add(level, "nodes", node, fmt.Sprintf("its %s address %s leads to %s", setting, address, responder),
 			fmt.Sprintf("make that address lead to %s again, or correct %q in its own entry of bootstrap.nodes and restart it", node, setting))
 	}
 }
 
-// stranger describes a responder that should not be there, and is otherwise empty. Unless the address
-// is exclusive, only another cluster is wrong.
-func (c *addressCheck) stranger(owner wire.NodeID, r *Responder, exclusive bool) string {
+// wrongResponder describes the responder if it is not the expected one, and otherwise returns "". An exclusive address
+// must reach its owner. For any other address, only another cluster counts as wrong.
+func (c *addressCheck) wrongResponder(owner wire.NodeID, r *Responder, exclusive bool) string {
 	switch {
 	case r.Cluster != "" && r.Cluster != c.cluster:
 		return fmt.Sprintf("another cluster, %.64q", r.Cluster)
@@ -81,7 +82,7 @@ func (c *addressCheck) stranger(owner wire.NodeID, r *Responder, exclusive bool)
 	}
 }
 
-// swapped reports whether two nodes answer at each other's address.
+// swapped reports whether two nodes respond at each other's address.
 func (c *addressCheck) swapped(a, b wire.NodeID) bool {
 	x, y := c.found[a], c.found[b]
 	if y == nil {
@@ -108,13 +109,14 @@ func (c *addressCheck) direct(n *cluster.Node, address string) bool {
 	return !c.proxied(n) && hostOf(address) == hostOf(n.Addresses.Peer)
 }
 
-func (c *addressCheck) strangerOnHTTP(n *cluster.Node) string {
+func (c *addressCheck) wrongHTTPResponder(n *cluster.Node) string {
 	r := &c.found[n.ID].HTTP
-	return c.stranger(n.ID, r, c.direct(n, n.Addresses.HTTP) || !r.Balanced && !c.shared(n) && c.swapped(n.ID, r.Node))
+	return c.wrongResponder(n.ID, r, c.direct(n, n.Addresses.HTTP) || !r.Balanced && !c.shared(n) && c.swapped(n.ID, r.Node))
 }
 
-// strangerOnQUIC recognises nodes by their certificates. It stays empty for one that several nodes present.
-func (c *addressCheck) strangerOnQUIC(n *cluster.Node) string {
+// wrongQUICResponder identifies the responder by its certificate. It cannot identify a node whose certificate other
+// nodes also present.
+func (c *addressCheck) wrongQUICResponder(n *cluster.Node) string {
 	r := c.found[n.ID].QUIC
 	var holders []wire.NodeID
 	for i := range c.statuses {
@@ -131,7 +133,7 @@ func (c *addressCheck) strangerOnQUIC(n *cluster.Node) string {
 	if len(holders) == 1 {
 		r.Node = holders[0]
 	}
-	return c.stranger(n.ID, &r, c.direct(n, n.Addresses.QUIC))
+	return c.wrongResponder(n.ID, &r, c.direct(n, n.Addresses.QUIC))
 }
 
 // udpBlocked reports whether TCP reaches the node at a host, and UDP does not.

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// checkShardTimes reports shards that are dated in the future. canRewind says whether the format
-// level lets their leaders correct that.
+// checkShardTimes reports shards whose time is ahead of the cluster's. canRewind is true if the format level lets their
+// leaders correct that.
 func (e *examination) checkShardTimes(canRewind bool) {
 	shards := map[wire.ShardID]time.Duration{}
 	for _, v := range e.vitals {

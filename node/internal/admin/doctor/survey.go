@@ -25,17 +25,17 @@ import (
 )
 
 const (
-	// surveyTimeout lets a witness send its vitals in time.
+	// surveyTimeout is short enough for a witness to return its vitals before the doctor's request times out.
 	surveyTimeout = peer.StatusTimeout * 2 / 3
-	// httpSamples is how often another node must answer in a row before a load balancer is ruled out.
+	// httpSamples is how many consecutive responses must come from the same wrong node to rule out a load balancer.
 	httpSamples = 6
-	// maxResponse bounds what is read of an HTTP response, with its header.
+	// maxResponse limits the bytes read from an HTTP response, including its header.
 	maxResponse = 16 << 10
-	// witnesses is how many nodes try the examining node's addresses. One of them may be down.
+	// witnesses is how many other nodes probe the examining node's addresses. There are two, because one may be down.
 	witnesses = 2
 )
 
-// Responder is who answers at an address. The zero value means that nothing is known.
+// Responder identifies the process that responds at an address. The zero value means unknown.
 type Responder struct {
 	Cluster string      `json:"cluster,omitempty"`
 	Node    wire.NodeID `json:"node,omitempty"`
@@ -43,32 +43,32 @@ type Responder struct {
 
 	// Only for HTTP.
 	Remote   string `json:"remote,omitempty"`   // the IP address and port
-	Balanced bool   `json:"balanced,omitempty"` // several nodes answered, or the samples are incomplete
+	Balanced bool   `json:"balanced,omitempty"` // several nodes responded, or the samples are incomplete
 
-	// Only for QUIC, which names no node before a sign-in.
+	// Only for QUIC, which does not identify the node before a sign-in.
 	Silent      bool              `json:"silent,omitempty"`
 	Certificate certs.Certificate `json:"certificate,omitzero"`
 }
 
-// Responders are who answers at the addresses of one node.
+// Responders identifies the processes that respond at the addresses of one node.
 type Responders struct {
 	Peer Responder `json:"peer,omitzero"`
 	HTTP Responder `json:"http,omitzero"`
 	QUIC Responder `json:"quic,omitzero"`
 }
 
-// Survey finds out who answers at advertised addresses. It needs nothing from the nodes that own them,
-// which may be cut off or run an earlier version.
+// Survey probes advertised addresses to find out which process responds there. It needs no cooperation from the nodes
+// that own them, which may be partitioned or run an earlier version.
 //
-// It verifies no certificate, because it must also name strangers. So it sends no credentials and
-// follows no redirect, and its results are only shown to the operator.
+// It verifies no certificate, because it must also identify unknown servers. For that reason it sends no credentials
+// and follows no redirect, and its results are only shown to the operator.
 type Survey struct {
 	// BaseURL adds the scheme to an HTTP address.
 	BaseURL func(address string) string
 }
 
-// Witnessed returns the examining node if self is to try its addresses. A node's packets to itself
-// pass no firewall.
+// Witnessed returns the examining node if self is one of the witnesses that probe its addresses. A node cannot test its
+// own addresses, because its packets to itself bypass the firewall.
 func Witnessed(table *cluster.Table, self, examiner wire.NodeID) []cluster.Node {
 	others := slices.DeleteFunc(peer.Members(table), func(n cluster.Node) bool { return n.ID == examiner })
 	i := slices.IndexFunc(others, func(n cluster.Node) bool { return n.ID == self })
@@ -78,8 +78,8 @@ func Witnessed(table *cluster.Table, self, examiner wire.NodeID) []cluster.Node 
 	return nil
 }
 
-// start tries each address of the nodes once, and returns a function that waits for the results.
-// A nil Survey has none.
+// start probes each address of the nodes once, and returns a function that waits for the results. A nil Survey returns
+// no results.
 func (s *Survey) start(ctx context.Context, nodes []cluster.Node) (wait func() map[wire.NodeID]*Responders) {
 	if s == nil {
 		nodes = nil
@@ -115,8 +115,8 @@ func (s *Survey) start(ctx context.Context, nodes []cluster.Node) (wait func() m
 	}
 }
 
-// testable reports whether a client address means the same to other nodes as to clients. A container's
-// port that is published on its host's loopback does not.
+// testable reports whether other nodes can reach a client address in the same way as clients. That is not true of a
+// container's port that is published on its host's loopback interface.
 func testable(client, peerAddress string) bool {
 	loopback := func(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
 	return client != "" && (!loopback(hostOf(client)) || loopback(hostOf(peerAddress)))
@@ -127,7 +127,8 @@ func hostOf(address string) string {
 	return (&url.URL{Host: address[strings.LastIndex(address, "/")+1:]}).Hostname()
 }
 
-// readCertificate returns a configuration that ends one handshake once the server has shown its certificate.
+// readCertificate returns a TLS configuration for one handshake. It sends the server's certificate to the channel, and
+// then aborts the handshake.
 func readCertificate() (*tls.Config, <-chan *x509.Certificate) {
 	shown := make(chan *x509.Certificate, 1)
 	return &tls.Config{
@@ -143,7 +144,7 @@ func probePeer(ctx context.Context, address string) Responder {
 	conf, shown := readCertificate()
 	conf.NextProtos = []string{alpn.Probe, alpn.Node}
 	_, err := (&tls.Dialer{Config: conf}).DialContext(ctx, "tcp", address)
-	if len(shown) == 0 { // every node shows its certificate before it refuses anything
+	if len(shown) == 0 { // not a node: a node always presents its certificate before it rejects a handshake
 		return Responder{Other: errors.As(err, new(tls.RecordHeaderError)) || transport.Distrust(err)}
 	}
 	subject := (<-shown).Subject
@@ -172,7 +173,8 @@ func probeQUIC(ctx context.Context, address string) Responder {
 	return r
 }
 
-// sampleHTTP asks again, on new connections, if a node other than the owner answers.
+// sampleHTTP probes an address. If a node other than the owner responds, it repeats the probe on new connections to
+// detect a load balancer.
 func sampleHTTP(ctx context.Context, base string, owner wire.NodeID) Responder {
 	r := probeHTTP(ctx, base)
 	for i := 1; i < httpSamples && r.Node != "" && r.Node != owner && !r.Balanced; i++ {
@@ -204,10 +206,10 @@ func probeHTTP(ctx context.Context, base string) Responder {
 		return Responder{}
 	}
 	defer func() { _ = resp.Body.Close() }()
-	var said struct{ Service, Cluster, Node string }
-	if json.NewDecoder(resp.Body).Decode(&said) != nil || said.Service != "quorate" {
-		// Other statuses also come from a node that starts, is overloaded, or expects TLS.
+	var identity struct{ Service, Cluster, Node string }
+	if json.NewDecoder(resp.Body).Decode(&identity) != nil || identity.Service != "quorate" {
+		// Other statuses prove nothing: a node also returns them while it starts, is overloaded, or expects TLS.
 		return Responder{Other: ctx.Err() == nil && (resp.StatusCode < http.StatusBadRequest || resp.StatusCode == http.StatusNotFound)}
 	}
-	return Responder{Cluster: said.Cluster, Node: wire.NodeID(said.Node), Remote: raw.RemoteAddr().String()}
+	return Responder{Cluster: identity.Cluster, Node: wire.NodeID(identity.Node), Remote: raw.RemoteAddr().String()}
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/internal/release"
 )
 
-// checkUpgradeHold warns of a hold, so that it is not forgotten.
+// checkUpgradeHold warns while upgrade.hold is set, so that it is not forgotten.
 func (e *examination) checkUpgradeHold() {
 	if e.status.UpgradeHeld {
 		e.warn("versions", "", fmt.Sprintf("upgrade.hold keeps the format level at %d: features of later levels wait", e.status.FormatLevel),

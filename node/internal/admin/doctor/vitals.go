@@ -23,7 +23,7 @@ import (
 // minSyncs is how many syncs it takes to report a 99th percentile.
 const minSyncs = 100
 
-// Vitals are what a node reports to the doctor besides its status.
+// Vitals are the diagnostics that a node reports to the doctor, in addition to its status.
 type Vitals struct {
 	Now       time.Time              `json:"now"`
 	Version   string                 `json:"version"`
@@ -41,12 +41,12 @@ type Vitals struct {
 
 	Unreachable []Address `json:"unreachable,omitempty"` // its advertised addresses that it cannot connect to
 
-	Witnessed map[wire.NodeID]*Responders `json:"witnessed,omitempty"` // who answers at the examining node's addresses
+	Witnessed map[wire.NodeID]*Responders `json:"witnessed,omitempty"` // the responders at the examining node's addresses
 
-	ShardsAhead map[wire.ShardID]time.Duration `json:"shards_ahead,omitempty"` // its replicas that are dated in the future
+	ShardsAhead map[wire.ShardID]time.Duration `json:"shards_ahead,omitempty"` // how far each replica's time is ahead of the cluster's
 
-	IDURLs          []wire.AppID `json:"id_urls,omitempty"`           // apps in which an id downloads one of its files
-	IDURLsUnchecked []wire.AppID `json:"id_urls_unchecked,omitempty"` // apps whose files it could not all read in time
+	IDURLs          []wire.AppID `json:"id_urls,omitempty"`           // apps with files on this node that can be downloaded by id alone
+	IDURLsUnchecked []wire.AppID `json:"id_urls_unchecked,omitempty"` // apps whose files could not all be checked in time
 
 	ClosesImported bool `json:"closes_imported,omitempty"` // it applies conversation.join to imported conversations; from release 0.6.0
 
@@ -71,9 +71,9 @@ type Probe struct {
 	ShardsAhead map[wire.ShardID]time.Duration
 	// Alone is reported as [Vitals.Alone].
 	Alone bool
-	// Addresses are tried for [Vitals.Unreachable].
+	// Addresses are dialed for [Vitals.Unreachable].
 	Addresses []Address
-	// Survey tries the addresses of Witnessed, for [Vitals.Witnessed].
+	// Survey probes the addresses of the Witnessed nodes, for [Vitals.Witnessed].
 	Survey    *Survey
 	Witnessed []cluster.Node
 	// Apps are searched with HasLegacyFiles, for [Vitals.IDURLs]. An edge has none.
@@ -81,7 +81,7 @@ type Probe struct {
 	HasLegacyFiles func(context.Context, wire.AppID) (bool, error)
 }
 
-// Measure returns the vitals. With fix, it first closes the data directory to other users.
+// Measure returns the vitals. With fix, it also removes other users' access to the data directory.
 func (p *Probe) Measure(ctx context.Context, fix bool) (Vitals, error) {
 	v := Vitals{Now: p.Wall(), Clock: p.Clock, Version: p.Version, Backup: p.Backup, Scheduled: p.Scheduled, ClosesImported: true}
 	if syncs := p.Syncs.Counts(); syncs.Total() >= minSyncs {

@@ -4,5 +4,5 @@
 // its rows and erases those that match, repeatedly, until a sweep of all shards finds none. Then
 // each node purges its logs and stores, so that no deleted byte stays in its files.
 //
-// An erasure stores no progress, except tombstones of files. One that has failed can be run again.
+// An erasure stores no progress, except tombstones of files. A failed erasure can be run again.
 package erasure

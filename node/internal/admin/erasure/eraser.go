@@ -29,11 +29,10 @@ const (
 
 // Eraser coordinates erasures.
 //
-// It ends a user's sessions before the sweeps, and fails if new rows still appear after 30 of them.
-// shard/state/row_table.go says what a sweep does to each kind of row, and which copies, such as
-// quotes, it scrubs once their source is gone. TestErasureLeavesNoMarker checks the whole: it writes a
-// marker into every text field of every operation, erases the user, and searches all rows, files and
-// responses.
+// It ends a user's sessions before the sweeps, and fails if new rows still appear after 30 sweeps.
+// shard/state/row_table.go defines what a sweep does to each kind of row. It also defines which copies, such as quotes,
+// are scrubbed once their source is gone. TestErasureLeavesNoMarker is the end-to-end check: it writes a marker into
+// every text field of every operation, erases the user, and searches all rows, files and responses.
 type Eraser struct {
 	table   func() *cluster.Table
 	world   func(context.Context) cluster.World
@@ -75,15 +74,15 @@ func (e *Eraser) Erase(ctx context.Context, target state.Erasure) (adminapi.Eras
 	return proof, nil
 }
 
-// sweepUntilClean repeats the sweep until it finds nothing, and returns the last one.
+// sweepUntilClean repeats the sweep until it finds no matching rows, and returns the last sweep's results.
 //
-// Other users can cause new copies without a source at any time, so a sweep need not be free of
-// those. The first sweep that finds nothing scrubs all that this erasure has caused. If there were
-// any, one more sweep gives the purge an index behind them.
+// It does not wait for a sweep that scrubs nothing, because other users can orphan copies, such as quotes, at any time.
+// The first sweep without matches scrubs all copies that this erasure orphaned. If it scrubbed any, one more sweep
+// runs, so that the log index given to the purge covers those writes.
 func (e *Eraser) sweepUntilClean(ctx context.Context, request Sweep, proof *adminapi.Erased) ([]Sweep, error) {
 	wasClean := false
 	for range maxSweeps {
-		if err := clock.Sleep(ctx, propose.RetryDelay/2); err != nil { // for sessions to end and outboxes to be delivered
+		if err := clock.Sleep(ctx, propose.RetryDelay/2); err != nil { // let sessions end and outboxes drain
 			return nil, err
 		}
 		sweeps, err := e.sweepAll(ctx, request)
@@ -107,7 +106,7 @@ func (e *Eraser) sweepUntilClean(ctx context.Context, request Sweep, proof *admi
 func (e *Eraser) purge(ctx context.Context, request Sweep, sweeps []Sweep, proof *adminapi.Erased) (more bool, err error) {
 	swept := time.Now()
 	if request.Files, more = tombstonesIn(sweeps); len(request.Files) > 0 {
-		if err := clock.Sleep(ctx, namingDelay); err != nil { // each copy from before swept now has its object
+		if err := clock.Sleep(ctx, uploadGracePeriod); err != nil { // afterwards, all content stored before swept has an object that references it
 			return false, err
 		}
 		if sweeps, err = e.sweepUntilClean(ctx, request, proof); err != nil {
@@ -135,8 +134,8 @@ func (e *Eraser) sweepAll(ctx context.Context, request Sweep) ([]Sweep, error) {
 	})
 }
 
-// purgeAll purges the nodes one at a time, because a purge takes much of a disk's bandwidth. It
-// returns those that succeeded. Files that were stored after swept stay.
+// purgeAll purges the nodes one at a time, because a purge uses much of a disk's bandwidth. It returns the nodes that
+// succeeded. Files that were stored after swept are kept.
 func (e *Eraser) purgeAll(ctx context.Context, sweeps []Sweep, swept time.Time) (purged []wire.NodeID, _ error) {
 	for i := range sweeps {
 		sweeps[i].Shared, sweeps[i].Tombstones = nil, nil

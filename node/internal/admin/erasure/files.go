@@ -13,25 +13,26 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// On the nodes' disks a file's content is named by its hash, and objects of any user or app may
-// share it. So the sweep that deletes a file's object first leaves a tombstone with the hash. A
-// later sweep looks for other objects that name the content, the purge removes it if there are
-// none, and then the tombstone is deleted. If an erasure fails, the next one finds its tombstones.
+// On the nodes' disks, file content is addressed by its hash, and objects of any user or app may share it. So the sweep
+// that deletes a file's object first leaves a tombstone with the hash. A later sweep looks for other objects that
+// reference the content. If there are none, the purge removes the content. Finally the tombstone is deleted. If an
+// erasure fails, the next one finds its tombstones.
 
 const (
-	// tombstoneClass has an empty object for each content that awaits a purge. Its id is the hash.
+	// tombstoneClass holds one empty object for each content hash that awaits a purge. The object's id is the hash.
 	tombstoneClass = "_ErasedFile"
-	// filesPerPurge bounds the hashes in one peer RPC. An erasure with more purges several times.
+	// filesPerPurge limits the hashes in one peer RPC. An erasure with more files runs several purges.
 	filesPerPurge = 10_000
-	// namingDelay is more than an upload takes from storing its content to saving its object.
-	namingDelay = 15 * time.Second
+	// uploadGracePeriod exceeds the time between an upload storing its content and saving its object.
+	uploadGracePeriod = 15 * time.Second
 )
 
 func tombstone(app wire.AppID, sum string) data.Place {
 	return data.Place{App: app, Class: tombstoneClass, ID: sum}
 }
 
-// eraseFile deletes a file's object. Content in a bucket is deleted before it.
+// eraseFile deletes a file's object. It first deletes content in a bucket, or leaves a tombstone for content on the
+// nodes' disks.
 func eraseFile(ctx context.Context, uploads files.Uploads, at data.Place) error {
 	file, err := uploads.Objects.Get(ctx, at, data.Asker{Node: true})
 	if err != nil {
@@ -58,8 +59,8 @@ func (w *Sweeper) eraseBlob(ctx context.Context, at files.Place, content files.C
 	return saveTombstone(ctx, w.objects, at.App, content.Sum)
 }
 
-// noteFile records a row that is a tombstone of the app, or a file of any app with one of the
-// contents in s.Files.
+// noteFile adds a row to s.Tombstones if it is one of the app's tombstones. If the row, in any app, references content
+// in s.Files, it adds the hash to s.Shared.
 func (s *Sweep) noteFile(key, value []byte) {
 	at, ok := document.KeyOfRow(key)
 	switch {
@@ -67,14 +68,14 @@ func (s *Sweep) noteFile(key, value []byte) {
 		s.Tombstones = append(s.Tombstones, at.ID)
 	case len(s.Files) > 0:
 		for _, content := range files.InRow(key, value) {
-			if _, asked := slices.BinarySearch(s.Files, content.Sum.String()); asked && !slices.Contains(s.Shared, content.Sum.String()) {
+			if _, requested := slices.BinarySearch(s.Files, content.Sum.String()); requested && !slices.Contains(s.Shared, content.Sum.String()) {
 				s.Shared = append(s.Shared, content.Sum.String())
 			}
 		}
 	}
 }
 
-// tombstonesIn returns the first hashes that sweeps have found, sorted, and whether there may be more.
+// tombstonesIn returns up to filesPerPurge of the hashes that the sweeps found, sorted, and whether there may be more.
 func tombstonesIn(sweeps []Sweep) (sums []string, more bool) {
 	for _, s := range sweeps {
 		sums = append(sums, s.Tombstones...)
@@ -83,7 +84,7 @@ func tombstonesIn(sweeps []Sweep) (sums []string, more bool) {
 	return sums[:min(len(sums), filesPerPurge)], len(sums) >= filesPerPurge
 }
 
-// unshared returns those of the hashes for which no sweep has found an object.
+// unshared returns the hashes that no sweep found referenced by an object.
 func unshared(sums []string, sweeps []Sweep) []string {
 	shared := map[string]bool{}
 	for _, s := range sweeps {

@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// matchUndoRecord returns the undo record of an import that a row holds, if an erasure concerns it.
-// An app erases its own objects, but cannot reach their records. So those that point to the user match too.
+// matchUndoRecord returns the import undo record in a row, if the erasure applies to it. Records of the app's own
+// objects match if they point to the user: the app erases those objects itself, but cannot access their undo records.
 func matchUndoRecord(e *state.Erasure, key, value []byte) *undo.Record {
 	r, d := undo.InRow(e.App, key, value)
 	if r == nil || !matchDocument(e, r.Class, d) && (r.Class == people.Class || !r.PointsTo(e.User)) {
@@ -23,12 +23,14 @@ func matchUndoRecord(e *state.Erasure, key, value []byte) *undo.Record {
 	return r
 }
 
-// eraseUndoRecord drops the record last, so that an erasure that has failed finds it again.
+// eraseUndoRecord erases an undo record and its file content. It drops the record last, so that a retry after a failure
+// finds it again.
 func (w *Sweeper) eraseUndoRecord(ctx context.Context, app wire.AppID, r *undo.Record) error {
 	journal := undo.Journal{Store: w.objects, App: app}
 	if tombstones, ok := w.objects.(data.Tombstones); ok && r.Kind == undo.Object {
-		// A missing object now counts as deleted here. That stops an undo that has read this record, and
-		// the object's other records, which do not name the user if the source has anonymised it.
+		// The tombstone marks a missing object as deleted in this cluster. That stops a concurrent undo that has
+		// already read this record from restoring it. It also disables the object's other undo records, which do not
+		// name the user if the import's source anonymized the object.
 		err := tombstones.SetTombstone(ctx, data.Place{App: app, Class: r.Class, ID: r.ID}, 0, &document.Tombstone{})
 		if content, retained := r.Content(); retained && err == nil {
 			err = w.eraseBlob(ctx, files.Place{App: app, ID: r.ID}, content)

@@ -18,13 +18,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Classes returns the classes whose objects an erasure concerns. They are those that the cluster itself
-// maintains: a user's account, devices, files and pushes, and reports.
+// Classes returns the classes whose objects an erasure covers. These are the built-in classes: a user's account,
+// devices, files and pushes, and reports.
 func Classes() []string {
 	return []string{people.Class, classes.InstallationClass, classes.ChannelClass, moderation.ReportClass, files.Class, announcement.Class}
 }
 
-// matchObject reports whether a row holds an object that an erasure concerns.
+// matchObject reports whether a row holds an object that the erasure covers.
 func matchObject(e *state.Erasure, key, value []byte) (_ data.Place, matches bool) {
 	at, d := document.InRow(key, value, Classes()...)
 	if d == nil || at.App != e.App {
@@ -36,7 +36,7 @@ func matchObject(e *state.Erasure, key, value []byte) (_ data.Place, matches boo
 func matchDocument(e *state.Erasure, class string, d *document.Document) (matches bool) {
 	column := func(name string, into any) {
 		if i := slices.IndexFunc(d.Columns, func(c document.Column) bool { return c.Name == name }); i >= 0 {
-			_ = json.Unmarshal(d.Columns[i].Value, into) // an invalid value names nobody
+			_ = json.Unmarshal(d.Columns[i].Value, into) // an invalid value matches no user
 		}
 	}
 	var users []wire.UserID
@@ -75,7 +75,8 @@ func (w *Sweeper) eraseObject(ctx context.Context, at data.Place, user wire.User
 	return err
 }
 
-// eraseAccount first deletes the codes sent to an account, which hold its address and phone number.
+// eraseAccount deletes an account. It first deletes the account's verification codes, which hold its email address and
+// phone number.
 func eraseAccount(ctx context.Context, objects data.Store, at data.Place) error {
 	by := data.Asker{Node: true}
 	account, err := objects.Get(ctx, at, by)
@@ -90,7 +91,7 @@ func eraseAccount(ctx context.Context, objects data.Store, at data.Place) error 
 	return objects.Delete(ctx, at, by, nil)
 }
 
-// eraseDevice deletes a device. One that also has other channels only loses the user's.
+// eraseDevice deletes a device. If the device has other channels too, it only removes the user's channel.
 func eraseDevice(ctx context.Context, objects data.Store, at data.Place, user wire.UserID) error {
 	by := data.Asker{Node: true}
 	device, err := objects.Get(ctx, at, by)
@@ -106,9 +107,9 @@ func eraseDevice(ctx context.Context, objects data.Store, at data.Place, user wi
 	return err
 }
 
-// matchHookEvent returns the command that erases a user from a queued after-hook event, or nil if
-// the row is no event that names them. Events about their account, and about files that they
-// changed or own, are dropped. Other events that they caused lose their id and address.
+// matchHookEvent returns the command that erases a user from a queued after-hook event, or nil if the row is not an
+// event that involves the user. Events about their account, and about files that they changed or own, are dropped. In
+// other events that they caused, their id and IP address are removed.
 func matchHookEvent(e *state.Erasure, key, value []byte) *document.Settle {
 	at, event := document.EventInRow(key, value)
 	if event == nil || at.App != e.App || e.User == "" {

@@ -31,8 +31,7 @@ type Purger struct {
 	quarantined func() []string
 }
 
-// NewPurger returns a purger. quarantined lists the paths of old data that was set aside, which a
-// purge cannot clean.
+// NewPurger returns a purger. quarantined lists the quarantined data directories, which a purge cannot clean.
 func NewPurger(set *replicas.Set, stores Stores, steward *files.Steward, quarantined func() []string) *Purger {
 	return &Purger{replicas: set, stores: stores, files: steward, quarantined: quarantined}
 }
@@ -48,7 +47,7 @@ func (p *Purger) Purge(ctx context.Context, sweeps []Sweep) (bool, error) {
 		if i < 0 {
 			return replicas.ErrReshaped
 		}
-		// The first wait also lets the shard's other replicas catch up. They cannot do so from this log afterwards.
+		// Sleep at least once, so that the shard's other replicas can catch up before this log is truncated.
 		for range catchUpPolls {
 			if clock.Sleep(ctx, propose.RetryDelay) == nil && r.Raft.Applied() >= sweeps[i].Index {
 				return errors.Join(r.ClearWorkingSet(), r.Raft.Forget(ctx, sweeps[i].Index))

@@ -26,16 +26,16 @@ const rowsPerCommand = 250
 type Sweep struct {
 	state.Erasure
 	cluster.Life
-	Read  int    `json:"read"`  // rows of the app
-	Found int    `json:"found"` // rows that matched
-	Index uint64 `json:"index"` // of a log entry after all that changed rows before the pass
+	Read  int    `json:"read"`  // number of the app's rows that were scanned
+	Found int    `json:"found"` // number of rows that matched
+	Index uint64 `json:"index"` // a log index after all entries that changed rows before the pass
 
-	// The other fields are used from format level 11, which Thorough announces.
+	// Thorough is set from format level 11. The fields below are used only if it is set.
 	Thorough bool `json:"thorough,omitempty"`
-	Scrubbed int  `json:"scrubbed,omitempty"` // rows that lost a copy: see [state.Erasure.Scrubs]
+	Scrubbed int  `json:"scrubbed,omitempty"` // number of rows from which a copy was removed; see [state.Erasure.Scrubs]
 
-	// Files are sorted hashes of contents. A sweep lists in Shared those that an object still names.
-	// A purge removes them, unless they were stored within FilesMinAge.
+	// Files are sorted content hashes. A sweep returns in Shared the ones that an object still references. A purge
+	// removes the content in Files, unless it was stored within FilesMinAge.
 	Files       []string      `json:"files,omitempty"`
 	FilesMinAge time.Duration `json:"files_min_age,omitempty"`
 	Shared      []string      `json:"shared,omitempty"`
@@ -71,7 +71,7 @@ func (w *Sweeper) Sweep(ctx context.Context, s Sweep) (_ Sweep, err error) {
 	if err != nil {
 		return s, err
 	}
-	related, err := r.State.View() // a read from view would move its scan
+	related, err := r.State.View() // a second view, because a read from the first would move its iterator
 	if err != nil {
 		return s, errors.Join(err, view.Close())
 	}
@@ -102,8 +102,8 @@ func (w *Sweeper) Sweep(ctx context.Context, s Sweep) (_ Sweep, err error) {
 	return s, cmp.Or(view.Close(), related.Close(), ctx.Err())
 }
 
-// sweepRow counts a row that matches. It erases an object, a file or a hook event, and reports whether
-// any other row needs [state.Erase].
+// sweepRow counts a row if it matches. It erases objects, undo records, files and hook events directly. For any other
+// row, it reports whether the row needs a [state.Erase] command.
 func (w *Sweeper) sweepRow(ctx context.Context, s *Sweep, related kernel.Reader, key, value []byte) (needsCommand bool, _ error) {
 	if s.Thorough {
 		s.noteFile(key, value)

@@ -24,9 +24,9 @@ func (p *page) addContent(ctx context.Context, item *Item) (done bool, _ error) 
 	}
 	piece, last, err := p.read(ctx, blobs[0], offset)
 	switch absent := errors.Is(err, files.ErrAbsent) && !errors.Is(err, files.ErrBusy) && ctx.Err() == nil; {
-	case absent && blobs[0].Content.Until != 0: // its client has not sent it to the bucket
+	case absent && blobs[0].Content.Until != 0: // the client never uploaded it to the bucket
 		return true, nil
-	case absent: // one lost file must not withhold all else
+	case absent: // one lost file must not block the rest of the export
 		p.noteMissing("no store that answers has its content")
 		return true, nil
 	case err != nil:
@@ -37,17 +37,18 @@ func (p *page) addContent(ctx context.Context, item *Item) (done bool, _ error) 
 	return last && len(blobs) == 1, nil
 }
 
-// read returns a piece of a blob, and whether it is the last. Only the store knows the size of one in a bucket.
+// read returns a piece of a blob, and whether it is the last. It gets the size from the store, because a blob in a
+// bucket may differ from its recorded size.
 func (p *page) read(ctx context.Context, b Blob, offset int64) (piece []byte, last bool, _ error) {
 	r, err := p.Files.Open(ctx, b.Place, b.Content)
 	if err != nil {
 		return nil, false, err
 	}
-	defer func() { _ = r.Close() }() // it was only read
+	defer func() { _ = r.Close() }() // read-only, so a close error is harmless
 	size, err := r.Seek(0, io.SeekEnd)
 	if err != nil || offset >= size {
 		if err == nil && offset < b.Content.Size && b.Content.Until == 0 {
-			err = files.ErrAbsent // the bucket has less than was stored
+			err = files.ErrAbsent // the object in the bucket is shorter than its recorded size
 		}
 		return nil, true, err
 	}
@@ -58,17 +59,17 @@ func (p *page) read(ctx context.Context, b Blob, offset int64) (piece []byte, la
 	return piece, offset+int64(len(piece)) == size, err
 }
 
-// noteMissing tells both the caller and the reader of the archive that the current file is not complete.
+// noteMissing records that the current file is incomplete, both in the response and as a note in the archive.
 func (p *page) noteMissing(why string) {
 	path := fmt.Sprintf("files/%d.missing.txt", p.at.Count)
 	p.write(path, fmt.Appendf(nil, "The file that %d.json describes is missing or incomplete: %s.\n", p.at.Count, why))
 	p.out.Missing = append(p.out.Missing, path)
 }
 
-// maxNameRunes keeps a name within the 255 bytes of file systems.
+// maxNameRunes keeps a file name within the 255-byte limit of file systems.
 const maxNameRunes = 60
 
-// safeName returns a name that an uploader has chosen as one that is harmless on any system. It keeps the extension.
+// safeName turns an uploader's file name into one that is safe on any system. It keeps the extension.
 func safeName(name string) string {
 	runes := []rune(strings.Map(func(r rune) rune {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) || r == '.' || r == '-' {

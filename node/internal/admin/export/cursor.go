@@ -8,20 +8,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// cursor is all the state of an export between two pages. It only says where to read, so a forged one reveals nothing.
+// cursor is the whole state of an export between two pages. It holds only a read position, so a forged cursor gives no
+// extra access.
 type cursor struct {
 	User    wire.UserID `json:"u"`
 	Section int         `json:"s"`
 	From    []byte      `json:"k"`           // the key of the next row
-	Count   int         `json:"n,omitempty"` // of the section's records that were begun
+	Count   int         `json:"n,omitempty"` // number of the section's records that were started
 
-	// Of the row From, if a page has ended within it.
-	Offset    int64  `json:"o,omitempty"` // in its record or, with InContent, its content
-	Digest    uint32 `json:"d,omitempty"` // of the record
+	// These fields are set if a page ended in the middle of the row at From.
+	Offset    int64  `json:"o,omitempty"` // byte offset in the row's record or, with InContent, in its file content
+	Digest    uint32 `json:"d,omitempty"` // checksum of the record, to detect a change between pages
 	InContent bool   `json:"c,omitempty"`
 }
 
-// firstKey is before all rows.
+// firstKey returns a key that sorts before all rows.
 func firstKey() []byte { return []byte{0, 0} }
 
 func (c *cursor) midway() bool { return c.Offset > 0 || c.InContent }

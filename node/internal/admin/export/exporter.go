@@ -17,13 +17,14 @@ import (
 )
 
 const (
-	// A page ends once it has pageBytes, and grows by at most pieceBytes at a time. So it fits into a frame.
+	// A page ends once it reaches pageBytes, and grows by at most pieceBytes at a time, so it always fits in a frame.
 	pageBytes  = 256 << 10
 	pieceBytes = 512 << 10
-	// pageTime ends a page that finds little, well before the request's timeout.
+	// pageTime limits the time spent on one page, so that a sparse scan returns well before the request's timeout.
 	pageTime = 2 * time.Second
 
-	// A query returns about as many items as a page takes, because the next page reads the rest again.
+	// A query returns about as many items as fit in a page. Any surplus is wasted, because the next page reads it
+	// again.
 	recordsPerQuery = 1000
 	filesPerQuery   = 8
 
@@ -35,12 +36,11 @@ var readme []byte
 
 // Exporter serves the pages of exports.
 //
-// An export is a sequence of pieces, each to be appended to a path. Each section of [state.ExportSections] is one
-// scan of its tables through all shards, in the order of the keys, and becomes one list in JSON. So the pieces of
-// a path are adjacent, and a caller can stream them into an archive. One scan for all sections would have to
-// spool them.
+// An export is a sequence of pieces, each to be appended to a path. Each section of [state.ExportSections] is one scan
+// of its tables across all shards, in key order, and becomes one JSON list. The pieces of a path are therefore
+// adjacent, and a caller can stream them into an archive. A single scan for all sections would have to buffer them.
 //
-// It is no snapshot: each row is read once, at some time during the export.
+// An export is not a snapshot: each row is read once, at some time during the export.
 type Exporter struct {
 	Queries query.Client
 	Files   files.Store
@@ -68,7 +68,7 @@ func (x *Exporter) Page(ctx context.Context, app wire.AppID, user wire.UserID, a
 	return p.out, nil
 }
 
-// page is one response while it is built.
+// page is a response under construction.
 type page struct {
 	*Exporter
 
@@ -89,7 +89,7 @@ func (p *page) write(path string, data []byte) {
 	p.size += len(data)
 }
 
-// fill adds what one query finds, as far as it fits.
+// fill runs one query, and adds as many of its items as fit in the page.
 func (p *page) fill(ctx context.Context, section string) error {
 	q := Request{User: p.at.User, Section: section, From: p.at.From, Limit: recordsPerQuery}
 	if p.at.midway() {
@@ -125,7 +125,7 @@ func (p *page) fill(ctx context.Context, section string) error {
 
 var errChanged = wire.Errorf(wire.CodeConflict, "", "a large object has changed while it was exported: start the export again")
 
-// add writes an item from the cursor on, and reports whether it has reached its end.
+// add writes an item, starting at the cursor's offset, and reports whether the item is complete.
 func (p *page) add(ctx context.Context, section string, item *Item) (done bool, err error) {
 	if p.full() {
 		return false, nil
@@ -157,7 +157,7 @@ func (p *page) addRecord(section string, text []byte) (done bool, _ error) {
 		p.out.Records++
 	}
 	path := section + ".json"
-	if section == filesSection { // their contents come between the records
+	if section == filesSection { // one path for each record, because file contents come between the records
 		path, separator = fmt.Sprintf("files/%d.json", p.at.Count), ""
 	}
 	rest := text[p.at.Offset:]

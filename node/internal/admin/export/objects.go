@@ -21,7 +21,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// classRecords describes an object of each of [erasure.Classes].
+// classRecords maps each of [erasure.Classes] to the function that converts its objects to records.
 //
 //nolint:gochecknoglobals // a lookup table
 var classRecords = map[string]func(d *document.Document, user wire.UserID) record.Record{
@@ -33,8 +33,8 @@ var classRecords = map[string]func(d *document.Document, user wire.UserID) recor
 	announcement.Class:        pushRecord,
 }
 
-// describeObject is describeRow for objects, their undo records and their hook events. The section of files
-// has the files, and the other one the rest.
+// describeObject is describeRow for objects, their undo records and their hook events. With wantFiles it returns only
+// file objects, and otherwise only the other objects.
 func describeObject(user *state.Erasure, wantFiles bool, row state.Row) (item Item, r record.Record, _ error) {
 	at, isObject := document.KeyOfRow(row.Key)
 	if about, event := document.EventInRow(row.Key, row.Value); event != nil && erasure.Concerns(user, row.Key, row.Value) {
@@ -55,7 +55,7 @@ func describeObject(user *state.Erasure, wantFiles bool, row state.Row) (item It
 		return item, nil, nil
 	case describe != nil:
 		r = describe(d, user.User)
-	case former != nil: // of the app's own classes, whose columns may be anybody's
+	case former != nil: // an app-defined class, whose columns may hold other users' data
 		r = record.Of("object_that_points_to_you", "class", class, "id", d.ID)
 	default:
 		return item, nil, fmt.Errorf("bug: objects of %s are erased, but not exported", class)
@@ -87,7 +87,7 @@ func columnsExcept(d *document.Document, omit func(name string) bool) (r record.
 	return r
 }
 
-// accountRecord has the user's ids at other platforms, but no token or password hash.
+// accountRecord includes the user's ids on other platforms, but no token or password hash.
 func accountRecord(d *document.Document, _ wire.UserID) record.Record {
 	var logins record.Record
 	for _, secret := range d.Secrets {
@@ -105,7 +105,7 @@ func accountRecord(d *document.Document, _ wire.UserID) record.Record {
 	return record.Of("account", "id", d.ID, "columns", columnsExcept(d, hidden), "other_logins", logins)
 }
 
-// deviceRecord leaves out what would let somebody push to the device, and the channels of its other users.
+// deviceRecord omits the push credentials of the device, and its channels, which may name other users.
 func deviceRecord(d *document.Document, _ wire.UserID) record.Record {
 	return record.Of("push_device", "columns", columnsExcept(d, func(name string) bool {
 		return strings.Contains(strings.ToLower(name), "token") ||
@@ -113,7 +113,7 @@ func deviceRecord(d *document.Document, _ wire.UserID) record.Record {
 	}))
 }
 
-// fileRecord leaves out the file's address, which needs no key.
+// fileRecord omits the file's URL and storage key, because they give access without authentication.
 func fileRecord(d *document.Document, _ wire.UserID) record.Record {
 	stored := d.Column(files.ColumnContent) != nil
 	return record.Of("file", "id", d.ID, "columns", columnsExcept(d, func(name string) bool {
@@ -121,7 +121,7 @@ func fileRecord(d *document.Document, _ wire.UserID) record.Record {
 	}))
 }
 
-// reportRecord shows a reporter their own words, and a reported user theirs.
+// reportRecord describes a report. The reporter sees only their reason, and the reported user only their own content.
 func reportRecord(d *document.Document, user wire.UserID) record.Record {
 	var report moderation.Report
 	_ = json.Unmarshal(d.Column(moderation.ColumnReport), &report) // erasure has matched it by this column

@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Query reads the next records of a section from the shard that has the key From.
+// Query reads the next records of a section from the shard that owns the key [Request.From].
 var Query = query.NewKind("export", query.Export, query.Binary[Request](), query.Binary[Response]()) //nolint:gochecknoglobals // a kind of query
 
 // Request is the request of [Query].
@@ -20,13 +20,13 @@ type Request struct {
 	User    wire.UserID
 	Section string
 	From    []byte
-	Limit   int // of items
+	Limit   int // maximum number of items
 }
 
 // Response is the response to [Query]. It may have no items although more follow.
 type Response struct {
 	Items []Item
-	Next  []byte // where to go on; nil: the section is complete
+	Next  []byte // the key to continue from; nil if the section is complete
 }
 
 // Item is the record of one row.
@@ -34,7 +34,7 @@ type Item struct {
 	Key  []byte
 	JSON []byte
 
-	// Of a file that has content.
+	// Name and Blobs are set only for a file that has content.
 	Name  string
 	Blobs []Blob
 }
@@ -51,7 +51,7 @@ func Answer(st *state.State, h query.Header, q Request) (out Response, _ error) 
 	if err != nil {
 		return out, err
 	}
-	related, err := st.View() // a read from scanned would move its scan
+	related, err := st.View() // a second view, because a read from the first would move its iterator
 	if err != nil {
 		return out, cmp.Or(err, scanned.Close())
 	}
@@ -73,7 +73,7 @@ func Answer(st *state.State, h query.Header, q Request) (out Response, _ error) 
 	return out, cmp.Or(scanned.Close(), related.Close())
 }
 
-// describeRow returns the record of a row in a section, or nil, and where a file's content is.
+// describeRow returns the record of a row in a section, or nil. For a file, item has the location of its content.
 func describeRow(user *state.Erasure, related kernel.Reader, section string, row state.Row) (item Item, _ record.Record, _ error) {
 	r := user.Export(related, row.Key, row.Value)
 	if r == nil {

@@ -40,7 +40,7 @@ func (c *Collector) Node(ctx context.Context, id wire.NodeID) adminapi.ProcessSt
 // briefStatus is the request for a status without certificates. Earlier versions ignore it.
 const briefStatus = "brief"
 
-// node sends a request that is nil or briefStatus.
+// node returns the status of one node. request is nil or briefStatus.
 func (c *Collector) node(ctx context.Context, id wire.NodeID, request any) adminapi.ProcessStatus {
 	if id == c.local.ID {
 		return c.local.Status()
@@ -58,7 +58,7 @@ func (c *Collector) node(ctx context.Context, id wire.NodeID, request any) admin
 	return s
 }
 
-// DownReason explains a failed status request, in the node's own words if it gave any.
+// DownReason explains a failed status request. It prefers the error text that the node itself returned.
 func DownReason(err error) string {
 	if refusal, ok := errors.AsType[*wire.Error](err); ok && refusal.Text != "" {
 		return refusal.Text
@@ -68,17 +68,17 @@ func DownReason(err error) string {
 
 // Nodes queries all storage nodes concurrently.
 func (c *Collector) Nodes(ctx context.Context) []adminapi.ProcessStatus {
-	return c.ask(ctx, peer.Members(c.local.Table()), nil)
+	return c.queryAll(ctx, peer.Members(c.local.Table()), nil)
 }
 
 // Neighbours queries this node and those that share a Raft group with it. Jobs that run on every node
 // use it, because their traffic must not grow with the cluster.
 func (c *Collector) Neighbours(ctx context.Context) []adminapi.ProcessStatus {
-	return c.query(ctx, neighbours(c.local.Table(), c.local.ID))
+	return c.queryBrief(ctx, neighbours(c.local.Table(), c.local.ID))
 }
 
-// neighbours returns a node and those with which it has, or is about to have, a shard or a vote in the
-// meta group. The relation is symmetric.
+// neighbours returns self, and the nodes that share a shard with it or are about to. If self is a voter of the meta
+// group, it includes the other voters. The relation is symmetric.
 func neighbours(table *cluster.Table, self wire.NodeID) []cluster.Node {
 	near := map[wire.NodeID]bool{self: true}
 	add := func(group []wire.NodeID) {
@@ -95,12 +95,12 @@ func neighbours(table *cluster.Table, self wire.NodeID) []cluster.Node {
 	return slices.DeleteFunc(peer.Members(table), func(n cluster.Node) bool { return !near[n.ID] })
 }
 
-// query returns the statuses of some nodes for a periodic job. They may lack the certificates.
-func (c *Collector) query(ctx context.Context, members []cluster.Node) []adminapi.ProcessStatus {
-	return c.ask(ctx, members, briefStatus)
+// queryBrief returns the statuses of some nodes for a periodic job. They may lack the certificates.
+func (c *Collector) queryBrief(ctx context.Context, members []cluster.Node) []adminapi.ProcessStatus {
+	return c.queryAll(ctx, members, briefStatus)
 }
 
-func (c *Collector) ask(ctx context.Context, members []cluster.Node, request any) []adminapi.ProcessStatus {
+func (c *Collector) queryAll(ctx context.Context, members []cluster.Node, request any) []adminapi.ProcessStatus {
 	nodes := make([]adminapi.ProcessStatus, len(members))
 	var all sync.WaitGroup
 	for i := range members {
@@ -110,17 +110,17 @@ func (c *Collector) ask(ctx context.Context, members []cluster.Node, request any
 	return nodes
 }
 
-// A shard is briefly without a leader whenever its leadership is transferred. That is no outage, so
-// the status looks again every transferPoll, for up to transferWait.
+// A shard is briefly leaderless during a leadership transfer. That is not an outage, so the collector polls again every
+// transferPoll, for up to transferWait.
 const transferPoll, transferWait = 100 * time.Millisecond, time.Second
 
-// settledNodes is Nodes, after the leader transfers that are under way.
+// settledNodes is like Nodes, but waits for leadership transfers in progress to finish.
 func (c *Collector) settledNodes(ctx context.Context) []adminapi.ProcessStatus {
 	nodes := c.Nodes(ctx)
 	ctx, cancel := context.WithTimeout(ctx, transferWait)
 	defer cancel()
 	for mayBeTransferring(c.local.Table(), nodes) && clock.Sleep(ctx, transferPoll) == nil {
-		if again := c.Nodes(ctx); ctx.Err() == nil { // otherwise it shows slow nodes as down
+		if again := c.Nodes(ctx); ctx.Err() == nil { // discard a poll that timed out: it would show slow nodes as down
 			nodes = again
 		}
 	}
@@ -135,12 +135,13 @@ func mayBeTransferring(table *cluster.Table, nodes []adminapi.ProcessStatus) boo
 // Cluster queries all nodes, and combines their responses.
 func (c *Collector) Cluster(ctx context.Context) adminapi.Status { return c.ClusterFor(ctx, "") }
 
-// ClusterFor is Cluster for a tenant, which must not learn of other apps and their users. Empty means the operator.
+// ClusterFor is like Cluster, but hides other apps and their users from the given tenant. An empty tenant means the
+// operator, who sees everything.
 func (c *Collector) ClusterFor(ctx context.Context, tenant wire.AppID) adminapi.Status {
 	edges := make(chan []adminapi.ProcessStatus, 1)
 	go func() { edges <- c.edges(ctx) }()
 	s := adminapi.Status{Cluster: c.cluster, SeenFrom: c.local.ID, Healthy: true, Nodes: c.settledNodes(ctx)}
-	table := c.local.Table() // before waiting for edges, so that it matches the nodes' answers
+	table := c.local.Table() // read before waiting for the edges, so that it matches the nodes' responses
 	s.Edges = <-edges
 	if tenant != "" {
 		hideOtherApps(s.Nodes, tenant)
@@ -182,7 +183,7 @@ func hideOtherApps(nodes []adminapi.ProcessStatus, tenant wire.AppID) {
 	}
 }
 
-// describe adds what the table knows about a node.
+// describe fills in a node's URL, zone and state from the cluster table.
 func (c *Collector) describe(node *adminapi.ProcessStatus, table *cluster.Table) {
 	if node.HTTP != "" {
 		node.URL = c.baseURL(node.HTTP)

@@ -5,12 +5,12 @@ import (
 	"github.com/quorate/quorate/shard"
 )
 
-// Divergence compares a replica with the other replicas of its shard. It returns
-// nil unless at least as many disagree with it as agree, counting itself. In a
-// tie nobody can tell which side is correct, so both sides diverge.
+// Divergence compares a replica with the other replicas of its shard. It returns a difference if at least as many
+// replicas disagree with it as agree, counting itself, and otherwise nil. In a tie the correct side is unknown, so both
+// sides count as diverged.
 //
-// A quarantined replica counts only if it was quarantined in a tie, and not
-// against a replica that an operator has declared correct.
+// A quarantined replica is ignored unless it was quarantined in a tie. Even then, it does not count against a replica
+// that an operator has declared correct.
 func Divergence(own *adminapi.ReplicaStatus, nodes []adminapi.ProcessStatus) *shard.Difference {
 	agreeing := 1
 	var d shard.Difference

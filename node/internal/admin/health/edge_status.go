@@ -11,7 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// edges queries all edge nodes concurrently. It takes from a response only what an edge knows best.
+// edges queries all edge nodes concurrently. It uses only the edge's own runtime state from a response, and takes the
+// rest from the cluster table.
 func (c *Collector) edges(ctx context.Context) []adminapi.ProcessStatus {
 	table := c.local.Table()
 	if len(table.Edges()) == 0 {
@@ -21,13 +22,13 @@ func (c *Collector) edges(ctx context.Context) []adminapi.ProcessStatus {
 	_ = tasks.All(table.Edges(), func(i int, e cluster.Edge) error {
 		ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 		defer cancel()
-		said := adminapi.ProcessStatus{Error: "it has no connection to node " + string(c.local.ID), Certificates: c.local.Certs.LastSeen(e.ID)}
-		if c.linked(e.ID) { // an edge connects by itself, and a firewall may drop a dial to it
-			said = c.Node(ctx, e.ID)
+		reported := adminapi.ProcessStatus{Error: "it has no connection to node " + string(c.local.ID), Certificates: c.local.Certs.LastSeen(e.ID)}
+		if c.linked(e.ID) { // never dial an edge: it opens the connection, and a firewall may drop our dial
+			reported = c.Node(ctx, e.ID)
 		}
 		all[i] = adminapi.ProcessStatus{
-			ID: e.ID, HTTP: e.Addresses.HTTP, QUIC: e.Addresses.QUIC, Up: said.Up, Error: said.Error,
-			Sessions: said.Sessions, UptimeMS: said.UptimeMS, Certificates: said.Certificates, LinkFaults: said.LinkFaults, Shedding: said.Shedding,
+			ID: e.ID, HTTP: e.Addresses.HTTP, QUIC: e.Addresses.QUIC, Up: reported.Up, Error: reported.Error,
+			Sessions: reported.Sessions, UptimeMS: reported.UptimeMS, Certificates: reported.Certificates, LinkFaults: reported.LinkFaults, Shedding: reported.Shedding,
 		}
 		c.describe(&all[i], table)
 		return nil

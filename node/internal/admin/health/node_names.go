@@ -28,14 +28,14 @@ func abbreviate[T any](items []T) string {
 	return strings.Join(words[:len(words)-1], ", ") + " and " + words[len(words)-1]
 }
 
-// roster describes sets of a cluster's nodes in a few words.
+// roster indexes a cluster's nodes by zone and role, to describe sets of them briefly.
 type roster struct {
 	location map[wire.NodeID]location
 	inZone   map[location]int
 	inRole   map[string]int
 }
 
-// location is a node's zone, and "node" or "edge".
+// location is a node's zone and its role, which is "node" or "edge".
 type location struct{ zone, role string }
 
 func newRoster(s *adminapi.Status) *roster {
@@ -50,7 +50,7 @@ func newRoster(s *adminapi.Status) *roster {
 	return r
 }
 
-// describe names one or more nodes of one role, such as `all 33 nodes of zone "b"`. They may repeat.
+// describe names one or more nodes of one role, such as `all 33 nodes of zone "b"`. ids may contain duplicates.
 func (r *roster) describe(ids []wire.NodeID) string {
 	ids = slices.Compact(slices.SortedFunc(slices.Values(ids), func(a, b wire.NodeID) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) }))
 	first := r.location[ids[0]]

@@ -44,7 +44,7 @@ type Local struct {
 	Links     *connectivity.Monitor
 	Admission *admission.Controller
 	Sessions  func() int
-	Tunnels   func() int // that its drain waits for; may be nil
+	Tunnels   func() int // number of tunnels that block this node's drain; may be nil
 
 	// These are nil on an edge.
 	Meta    Meta
@@ -111,7 +111,7 @@ func replicaStatus(r *replicas.Replica) adminapi.ReplicaStatus {
 type Leaderships struct {
 	Shards []wire.ShardID `json:"shards,omitempty"`
 	Meta   bool           `json:"meta,omitempty"` // it leads the meta group
-	Full   bool           `json:"full,omitempty"` // it refuses commands, for its own full disk or those of a quorum
+	Full   bool           `json:"full,omitempty"` // it refuses commands, because its own disk or those of a quorum are full
 }
 
 // Leaderships returns what this node leads, without sealed shards. It does not block.

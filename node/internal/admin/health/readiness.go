@@ -13,15 +13,15 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// firstReadyTimeout is how long a node that has started waits for all leaders. Without a bound, restarts
-// during a partial outage would take one node after another out of service.
+// firstReadyTimeout is how long a newly started node waits to reach all leaders before it reports ready anyway. Without
+// a bound, restarts during a partial outage would take one node after another out of service.
 const firstReadyTimeout = 30 * time.Second
 
 // Readiness answers /readyz: whether a load balancer should send clients to this node.
 //
-// A node first becomes ready when it reaches all leaders, so that a rolling restart waits for it. After
-// that it fails only when clients would be better off at another node. A shard without a quorum or a
-// full disk affects the clients of all nodes alike.
+// A node first becomes ready when it can reach all leaders, so that a rolling restart waits for it. After that, the
+// probe fails only when another node would serve clients better. It does not fail for a shard without a quorum or for a
+// full disk, because those affect the clients of all nodes alike.
 type Readiness struct {
 	local    *Local
 	writes   *WriteCheck
@@ -33,7 +33,7 @@ func NewReadiness(local *Local, writes *WriteCheck) *Readiness {
 	return &Readiness{local: local, writes: writes}
 }
 
-// Run notices when the node first becomes ready, even if nobody probes it then.
+// Run detects when the node first becomes ready, even if nothing probes it at that time.
 func (r *Readiness) Run(ctx context.Context) error {
 	deadline := time.Now().Add(firstReadyTimeout)
 	for !r.wasReady.Load() && clock.Sleep(ctx, checkTTL) == nil {
@@ -49,7 +49,7 @@ func (r *Readiness) Run(ctx context.Context) error {
 func (r *Readiness) ServeHTTP(rw http.ResponseWriter, request *http.Request) {
 	if !r.wasReady.Load() || mutant.On(mutant.ReadyNeedsLeaders) {
 		if problem := r.writes.result(request.Context()).leaderless; problem != "" && !mutant.On(mutant.ReadyAtOnce) {
-			respond(rw, r.local, cmp.Or(r.problem(), problem)) // isolation explains the missing leaders
+			respond(rw, r.local, cmp.Or(r.problem(), problem)) // report isolation first, because it explains the missing leaders
 			return
 		}
 		r.wasReady.Store(true)

@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Summarize says what is wrong with a cluster, with one sentence for each cause and the worst first.
-// It covers all warnings, and all that makes the cluster unhealthy.
+// Summarize describes a cluster's problems, with one sentence for each cause and the worst first. It covers all
+// warnings, and everything that makes the cluster unhealthy.
 func Summarize(s *adminapi.Status) (texts []string) {
 	zones := DownZones(s)
 	for _, zone := range slices.Sorted(maps.Keys(zones)) {
@@ -74,7 +74,7 @@ func DownZones(s *adminapi.Status) map[string]string {
 	return texts
 }
 
-// ShardSummary has a sentence for each way in which shards are unhealthy, or "" if none is.
+// ShardSummary has one sentence for each kind of shard fault. A field is empty if no shard has that fault.
 type ShardSummary struct{ Leaderless, Forked, Short string }
 
 // SummarizeShards counts each unhealthy shard once, under its worst fault.
@@ -98,7 +98,7 @@ func SummarizeShards(s *adminapi.Status) ShardSummary {
 	}
 }
 
-// shardGroup is shards with one fault, and the nodes whose replicas they lack.
+// shardGroup holds the shards with the same fault, and the nodes whose replicas they lack.
 type shardGroup struct {
 	ids     []wire.ShardID
 	missing []wire.NodeID
@@ -178,8 +178,8 @@ var (
 	longList = regexp.MustCompile(`\[[^ \[\]]+( [^ \[\]]+){8,}\]`) // as %v prints a slice
 )
 
-// Group merges the findings about nodes that differ only in names and numbers into the first of them,
-// whose text then says which nodes they concern. It also shortens long lists.
+// Group merges findings that differ only in node names and numbers. It keeps the first finding of each group, and adds
+// the affected nodes to its text. It also shortens long lists.
 func Group(s *adminapi.Status, findings []adminapi.Finding) (merged []adminapi.Finding) {
 	r := newRoster(s)
 	for _, group := range groupBy(findings, func(f adminapi.Finding) [4]string {

@@ -42,7 +42,7 @@ func warnOfFiles(s *adminapi.Status, node *adminapi.ProcessStatus) {
 	}
 }
 
-// warnOfUnfitLeader says why a node avoids leading. It still votes, so the cluster stays healthy.
+// warnOfUnfitLeader warns if a node avoids leadership. It still votes, so the cluster stays healthy.
 func warnOfUnfitLeader(s *adminapi.Status, node *adminapi.ProcessStatus) {
 	if node.SlowDisk {
 		warn(s, "node %s has a slow disk, and hands over its leaderships until that has stayed fast: a sync now takes %v", node.ID, node.SyncLatency.Round(time.Millisecond))
@@ -52,7 +52,8 @@ func warnOfUnfitLeader(s *adminapi.Status, node *adminapi.ProcessStatus) {
 	}
 }
 
-// warnOfShedding says whose load a node is shedding. That keeps it working, so the cluster stays healthy.
+// warnOfShedding names the apps whose load a node is shedding. Shedding keeps the node working, so the cluster stays
+// healthy.
 func warnOfShedding(s *adminapi.Status, node *adminapi.ProcessStatus) {
 	const maxApps = 3
 	for _, shed := range node.Shedding[:min(len(node.Shedding), maxApps)] {

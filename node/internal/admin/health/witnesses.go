@@ -9,11 +9,12 @@ import (
 	"github.com/quorate/quorate/node/internal/router/peer"
 )
 
-// minWitnesses is with how many other nodes even one without replicas compares its copy of the meta group.
+// minWitnesses is the minimum number of other nodes with which a node compares its copy of the meta group, even if it
+// has no replicas.
 const minWitnesses = 4
 
-// Witnesses queries the nodes with which this one compares its data: its neighbours and, if those are
-// few, the nodes that follow it in the table.
+// Witnesses queries the nodes with which this node compares its data. These are its neighbours and, if there are fewer
+// than minWitnesses, the next nodes in the table.
 func (c *Collector) Witnesses(ctx context.Context) []adminapi.ProcessStatus {
 	table := c.local.Table()
 	all, chosen := peer.Members(table), neighbours(table, c.local.ID)
@@ -24,5 +25,5 @@ func (c *Collector) Witnesses(ctx context.Context) []adminapi.ProcessStatus {
 			chosen = append(chosen, next)
 		}
 	}
-	return c.query(ctx, chosen)
+	return c.queryBrief(ctx, chosen)
 }

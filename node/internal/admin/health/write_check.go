@@ -30,7 +30,7 @@ const (
 	notServing = "the node is starting or stopping"
 )
 
-// obstacles say why a command could not be committed. Both are empty if it could.
+// obstacles holds the reasons why a command could not be committed now. Both are empty if it could.
 type obstacles struct{ leaderless, full string }
 
 // WriteCheck answers /healthz: whether a command could be committed through this
@@ -109,8 +109,8 @@ func (r *WriteCheck) refresh() obstacles {
 	return found
 }
 
-// check asks every node what it leads, until each shard and the meta group have a
-// leader that responds.
+// check queries every node for the groups that it leads. It returns early once it has found a leader for each shard and
+// for the meta group.
 func (r *WriteCheck) check() obstacles {
 	self, table := r.local.ID, r.local.Table()
 	type response struct {
@@ -186,7 +186,7 @@ func (s *leaderSearch) record(node wire.NodeID, led Leaderships) {
 
 func (s *leaderSearch) done() bool { return len(s.shards) == 0 && !s.meta }
 
-// problem describes what is missing. silent are the nodes that have not responded.
+// problem describes the groups whose leader was not found. silent holds the nodes that have not responded.
 func (s *leaderSearch) problem(silent map[string]bool) string {
 	var groups []string
 	if len(s.shards) > 0 {

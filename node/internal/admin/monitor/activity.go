@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	// samplesPerWindow bounds each window.
+	// samplesPerWindow is the maximum number of samples that a window keeps.
 	samplesPerWindow = 120
 	shortestStep     = 5 * time.Second
 )
@@ -35,9 +35,8 @@ type ActivityReading struct {
 
 // Activity holds the samples of one node. The zero value is empty.
 //
-// It keeps one day in memory, for the console's plots. It reads counters that the node keeps anyway, so
-// requests cost no more. Steps end at multiples of their length in wall time, so the samples of different
-// nodes line up.
+// It keeps one day in memory, for the console's plots. It reads existing counters, so it adds no cost to requests.
+// Steps end at multiples of their length in wall time, so the samples of different nodes line up.
 type Activity struct {
 	mu      sync.Mutex
 	windows map[string]*window

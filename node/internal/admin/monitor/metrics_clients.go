@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// CollectConnections writes the connections of clients.
+// CollectConnections writes the metrics of client connections.
 func CollectConnections(v *metrics.Values, m transport.EdgeMetrics) {
 	v.Gauge("connections", "Open client connections.", float64(m.Open))
 	v.Gauge("connections_pending", "Connections and handshakes that have not signed in.", float64(m.Pending))
@@ -17,7 +17,7 @@ func CollectConnections(v *metrics.Values, m transport.EdgeMetrics) {
 	v.Count("connections_refused_total", "Client connections refused because of a limit.", uint64(max(m.Refused, 0)))
 }
 
-// CollectAdmission writes one queue of admission control.
+// CollectAdmission writes the metrics of one admission control queue.
 func CollectAdmission(v *metrics.Values, queue string, m admission.Metrics) {
 	label := metrics.Label{Name: "queue", Value: queue}
 	v.Gauge("admission_waiting", "TLS handshakes, sign-ins or requests that are waiting for their turn.", float64(m.Waiting), label)
@@ -25,7 +25,7 @@ func CollectAdmission(v *metrics.Values, queue string, m admission.Metrics) {
 	v.Durations("admission_wait_seconds", "How long admitted TLS handshakes, sign-ins or requests waited for their turn.", m.Waits, label)
 }
 
-// CollectShedding writes whose load the node has shed.
+// CollectShedding writes the load shedding counters, by app.
 func CollectShedding(v *metrics.Values, c *admission.Controller, apps []cluster.App) {
 	v.Count("overload_refusals_total", "Sends that this node refused or delayed because their shard had a standing queue.", c.ShedAtShards())
 	for i := range apps {

@@ -21,7 +21,7 @@ func CollectProcess(v *metrics.Values, version string, started time.Time, certif
 	}
 }
 
-// CollectCluster writes what this node knows from the meta group.
+// CollectCluster writes the state of the meta group and the cluster table, as this node sees them.
 func CollectCluster(v *metrics.Values, meta *cluster.Meta) {
 	if s, err := meta.Status(); err == nil {
 		v.Flag("meta_has_leader", "Whether the node knows a leader of the meta group.", s.Leader != "")
@@ -47,7 +47,7 @@ func CollectPeers(v *metrics.Values, m mux.Metrics) {
 	v.Count("peer_connections_lost_total", "Lost connections to other nodes.", m.Losses)
 }
 
-// CollectLinks writes which nodes this one reaches, and what that means for its clients.
+// CollectLinks writes which peers this node can reach, and whether it is isolated or ready.
 func CollectLinks(v *metrics.Values, links []mux.Peer, isolated, ready bool) {
 	for _, link := range links {
 		to := metrics.Label{Name: "peer", Value: string(link.Node)}
@@ -68,7 +68,7 @@ func CollectBackups(v *metrics.Values, status *adminapi.BackupStatus, interval t
 	v.Flag("backup_failed", "Whether the last backup attempt failed.", status.Error != "")
 }
 
-// CollectEdges writes which edge nodes this storage node hears from.
+// CollectEdges writes which edge nodes currently report to this storage node.
 func CollectEdges(v *metrics.Values, table *cluster.Table, directory *edges.Directory) {
 	for _, e := range table.Edges() {
 		_, running := directory.Running(e.ID)
