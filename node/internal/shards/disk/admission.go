@@ -9,21 +9,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// inFlightBytes is how much an exhausted disk still takes for shards that have stopped accepting
-// commands. Their entries in flight must commit, or no election or move could follow them.
+// inFlightBytes is how many bytes an exhausted disk still accepts for shards that have stopped accepting commands.
+// Their in-flight entries must commit, or they would block later elections and moves.
 const inFlightBytes = 4 << 20
 
-// Level says which commands a disk has room for. A higher level allows fewer.
+// Level is how full a disk is. A higher level allows fewer commands.
 type Level int32
 
 // The levels.
 const (
-	Normal    Level = iota // all
-	Full                   // those of [state.MayUseReserve]
-	Exhausted              // none
+	Normal    Level = iota // all commands are allowed
+	Full                   // only the commands that [state.MayUseReserve] accepts
+	Exhausted              // no commands
 )
 
-// LevelOf returns the level of a disk. full is not derived from space, since it has hysteresis.
+// LevelOf returns the level of a disk. full is a separate argument because it has hysteresis, and so cannot be derived
+// from space.
 func LevelOf(full bool, space cluster.DiskSpace) Level {
 	switch {
 	case !full:
@@ -43,14 +44,15 @@ type Quorum struct {
 	HasRoom bool
 }
 
-// Admission decides what the replicas of a node may write, from its own disk and those of their quorums.
+// Admission decides what the replicas of a node may write, based on the node's own disk and the disks of each shard's
+// quorum.
 //
-// A failed write ends the process, so each writer stops before the disk does:
+// A failed write ends the process, so each writer stops before the disk runs out of space:
 //
-//   - A leader refuses commands unless its own disk and those of a quorum have room. Those of
-//     [state.MayUseReserve] may use half of the reserve.
-//   - A follower on a full disk drops appends with commands while the shard can commit without it.
-//     Otherwise it takes them, down to half of the reserve and then inFlightBytes more.
+//   - A leader refuses commands unless its own disk and those of a quorum have free space. Commands that
+//     [state.MayUseReserve] accepts may use half of the reserve.
+//   - A follower on a full disk drops appends with commands while the shard can commit without it. Otherwise it accepts
+//     them, until it has used half of the reserve plus inFlightBytes.
 //   - An incoming snapshot does not begin on a full disk, and is abandoned when the disk becomes full.
 //   - A compaction is discarded when three eighths of the reserve are left, and tried again later.
 //
@@ -63,14 +65,14 @@ type Admission struct {
 	overdraw atomic.Int64 // the part of inFlightBytes that is used
 }
 
-// NewAdmission returns an Admission that knows only the level of the node's own disk.
+// NewAdmission returns an Admission with no information about other nodes. level returns the level of this node's disk.
 func NewAdmission(level func() Level) *Admission {
 	a := &Admission{level: level}
 	a.SetQuorums(nil)
 	return a
 }
 
-// SetQuorums replaces what is known of the shards. The map must not change afterwards.
+// SetQuorums replaces the disk state of all shards' quorums. The caller must not modify the map afterwards.
 func (a *Admission) SetQuorums(quorums map[wire.ShardID]Quorum) {
 	a.quorums.Store(&quorums)
 	if a.level() != Exhausted {
@@ -99,8 +101,8 @@ func (s ShardAdmission) AdmitCommand(command []byte) bool {
 	return (s.level() != Exhausted || mutant.On(mutant.ReserveUsedUp)) && state.MayUseReserve(command)
 }
 
-// AdmitEntries reports whether the replica, as follower, may append commands. On a full disk it
-// falls behind, and saves the reserve for the time when its shard cannot commit without it.
+// AdmitEntries reports whether the replica, as follower, may append commands. A follower on a full disk falls behind on
+// purpose, to save its reserve until the shard cannot commit without it.
 func (s ShardAdmission) AdmitEntries(bytes int) bool {
 	switch s.node.level() {
 	case Normal:

@@ -17,7 +17,8 @@ import (
 const (
 	// measureInterval is how often the free space is measured.
 	measureInterval = 500 * time.Millisecond
-	// Below tightBytes of free space, which a busy node writes in a few seconds, it is tightInterval.
+	// With less than tightBytes free, the interval drops to tightInterval, because a busy node can write that much in a
+	// few seconds.
 	tightBytes    = 1 << 30
 	tightInterval = 50 * time.Millisecond
 )
@@ -63,8 +64,8 @@ func (g *Guard) Space() cluster.DiskSpace {
 	return cluster.DiskSpace{Free: g.Free(), Size: g.Size(), Reserve: g.reserve(g.Size())}
 }
 
-// CompactionRoom measures how many more bytes compactions may write. They free space, so they may use
-// more of the reserve than commands do. What they leave of the default reserve holds a memtable.
+// CompactionRoom returns how many more bytes compactions may write. Compactions free space, so they may use more of the
+// reserve than commands do. With the default reserve, the remainder is enough to flush a memtable.
 func (g *Guard) CompactionRoom() uint64 {
 	free, total, err := g.opts.Measure(g.opts.Dir)
 	if err != nil { // Run reports it
@@ -73,8 +74,8 @@ func (g *Guard) CompactionRoom() uint64 {
 	return free - min(free, g.reserve(total)/8*3)
 }
 
-// NearlyFull reports whether files must be refused. Files leave twice the reserve free, so that
-// users who fill the disk with pictures can still send messages.
+// NearlyFull reports whether file uploads must be refused. They stop at twice the reserve, so that users can still send
+// messages after uploads have filled the disk.
 func (g *Guard) NearlyFull() bool {
 	return g.Full() || g.Free() < 2*g.reserve(g.Size())
 }
@@ -126,7 +127,7 @@ func (g *Guard) reserve(total uint64) uint64 {
 func (g *Guard) Run(ctx context.Context) error {
 	for clock.Sleep(ctx, g.interval()) == nil {
 		switch err := g.Measure(); {
-		case errors.Is(err, fs.ErrNotExist): // the open files would accept writes that a restart cannot find
+		case errors.Is(err, fs.ErrNotExist): // writes to the open files would succeed, but be lost at the next restart
 			g.opts.Fatal(fmt.Errorf(`its directory %s is gone: put it back, or see "quorate serve --disk-lost"`, g.opts.Dir))
 		case err != nil:
 			g.opts.Logger.Warn("measure the disk", "error", err)

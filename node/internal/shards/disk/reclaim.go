@@ -9,22 +9,23 @@ import (
 const (
 	// reclaimInterval is how often a node with a full disk tries to free space.
 	reclaimInterval = 5 * time.Second
-	// slowReclaimInterval is the same for a disk that is only filling, and for truncating Raft logs.
+	// slowReclaimInterval replaces reclaimInterval for a disk that is filling but not yet full. It also spaces Raft log
+	// truncations.
 	slowReclaimInterval = 20 * time.Second
 )
 
 // Reclaimer frees the space of deleted data.
 type Reclaimer interface {
-	// Reclaim does so for Raft log entries, and may use room bytes meanwhile.
-	Reclaim(ctx context.Context, room uint64) error
-	// ReclaimState does so for rows, if that frees at least worth bytes.
-	ReclaimState(ctx context.Context, worth uint64) error
-	// CanFlush reports whether the stores can afford a flush that is not necessary.
+	// Reclaim frees the space of deleted Raft log entries. It may temporarily use up to headroom bytes.
+	Reclaim(ctx context.Context, headroom uint64) error
+	// ReclaimState frees the space of deleted rows, if that is at least minBytes.
+	ReclaimState(ctx context.Context, minBytes uint64) error
+	// CanFlush reports whether the stores can afford an optional flush.
 	CanFlush() bool
 }
 
-// RunReclaim frees space whenever the disk is filling or full, until ctx is done. The stores free it
-// by themselves only in the course of further writes. truncate deletes the Raft log entries that no replica needs.
+// RunReclaim frees space whenever the disk is filling or full, until ctx is done. Without it, the stores would free
+// space only as a side effect of further writes. truncate deletes the Raft log entries that no replica needs.
 func (g *Guard) RunReclaim(ctx context.Context, stores Reclaimer, truncate func(context.Context) error) error {
 	ticks := time.NewTicker(reclaimInterval)
 	defer ticks.Stop()
@@ -36,16 +37,16 @@ func (g *Guard) RunReclaim(ctx context.Context, stores Reclaimer, truncate func(
 			return nil
 		}
 		var err error
-		worth := g.Space().Margin()
+		minBytes := g.Space().Margin()
 		if g.Full() {
-			worth /= 16
+			minBytes /= 16
 			if time.Since(truncated) >= slowReclaimInterval && stores.CanFlush() {
 				err, truncated = truncate(ctx), time.Now()
 			}
 		} else if !g.Space().Filling() || time.Since(reclaimed) < slowReclaimInterval {
 			continue
 		}
-		err = errors.Join(err, stores.Reclaim(ctx, g.Free()/2), stores.ReclaimState(ctx, worth))
+		err = errors.Join(err, stores.Reclaim(ctx, g.Free()/2), stores.ReclaimState(ctx, minBytes))
 		if reclaimed = time.Now(); err != nil && ctx.Err() == nil {
 			g.opts.Logger.Warn("the space of deleted data was not reclaimed", "error", err)
 		}

@@ -12,17 +12,17 @@ import (
 )
 
 const (
-	// latencySamples is the number of seconds of which the sync latency is the median.
+	// latencySamples is the number of one-second samples whose median is the sync latency.
 	latencySamples = 11
 
-	// A disk becomes slow when its latency stays above slowLatency, and above slowRatio times that
-	// of its peers, for slowAfter. It recovers below half of either limit.
+	// A disk counts as slow when, for slowAfter, its latency exceeds both slowLatency and slowRatio times its peers'
+	// median. It recovers when its latency is below half of the higher limit.
 	slowLatency = 100 * time.Millisecond
 	slowRatio   = 4
 	slowAfter   = 4 * time.Second
 
-	// A disk must be fast for minRecovery to recover. It may be slow only under a leader's load, so
-	// that time doubles with each relapse within maxRecovery.
+	// A slow disk must stay fast for minRecovery before it counts as recovered. It may be slow only under a leader's
+	// load, so that time doubles with each relapse within maxRecovery.
 	minRecovery, maxRecovery = time.Minute, 32 * time.Minute
 )
 
@@ -30,7 +30,7 @@ const (
 type Log interface {
 	// SyncTime returns the number of synced writes so far, and their total duration.
 	SyncTime() (uint64, time.Duration)
-	// Sync makes one such write.
+	// Sync makes one synced write.
 	Sync() error
 }
 
@@ -43,10 +43,10 @@ type LatencyMonitor struct {
 	slow    atomic.Bool
 	suspect atomic.Bool // some node's disk may be slow
 
-	// These belong to Compare.
-	disputed  time.Time // since when the latency has contradicted slow; zero if it does not
-	recovered time.Time
-	recovery  time.Duration
+	// Only Compare uses these fields.
+	contradictedSince time.Time // when the latency began to contradict the slow flag; zero if they agree
+	recovered         time.Time
+	recovery          time.Duration
 }
 
 // NewLatencyMonitor returns a monitor of a disk that is not slow.
@@ -60,22 +60,22 @@ func (m *LatencyMonitor) Latency() time.Duration { return time.Duration(m.latenc
 // Slow reports whether the disk is too slow to lead.
 func (m *LatencyMonitor) Slow() bool { return m.slow.Load() }
 
-// Run samples the latency each second until ctx is done. An idle node syncs only while some disk
-// may be slow: without samples, that disk could neither be compared nor recover.
+// Run samples the latency each second until ctx is done. While any node's disk may be slow, an idle node makes extra
+// syncs. Without those samples, a slow disk could not be compared with its peers, and could not recover.
 func (m *LatencyMonitor) Run(ctx context.Context) error {
 	samples := make([]time.Duration, latencySamples) // oldest first; 0 for an idle second
 	count, total := m.log.SyncTime()
 	for began := time.Now(); clock.Sleep(ctx, time.Second) == nil; began = time.Now() {
 		wanted := m.suspect.Load() || samples[latencySamples-1] >= slowLatency
 		if n, _ := m.log.SyncTime(); n == count && wanted {
-			_ = m.log.Sync() // the store itself ends the node if this fails
+			_ = m.log.Sync() // on failure, the store itself stops the node
 		}
 		var mean time.Duration
 		if n, sum := m.log.SyncTime(); n > count {
 			mean = max((sum-total)/time.Duration(n-count), 1)
 			count, total = n, sum
 		}
-		// A long sync stands for several seconds, but one alone never decides the median.
+		// A long sync counts as several samples, but never enough to decide the median alone.
 		for range min(time.Since(began)/time.Second, latencySamples/2) {
 			samples = append(samples[1:], mean)
 		}
@@ -92,30 +92,30 @@ func median(values []time.Duration) time.Duration {
 	return slices.Sorted(slices.Values(values))[len(values)/2]
 }
 
-// Compare updates the verdict, given the latencies of the other running nodes. Calls must not overlap.
+// Compare updates the slow flag, given the latencies of the other running nodes. Calls must not overlap.
 func (m *LatencyMonitor) Compare(peers []time.Duration) {
 	own := m.Latency()
 	switch {
 	case !m.contradicts(own, peers):
-		m.disputed = time.Time{}
-	case m.disputed.IsZero():
-		m.disputed = time.Now()
-	case !m.Slow() && time.Since(m.disputed) >= slowAfter:
-		m.disputed, m.recovery = time.Time{}, min(2*m.recovery, maxRecovery)
+		m.contradictedSince = time.Time{}
+	case m.contradictedSince.IsZero():
+		m.contradictedSince = time.Now()
+	case !m.Slow() && time.Since(m.contradictedSince) >= slowAfter:
+		m.contradictedSince, m.recovery = time.Time{}, min(2*m.recovery, maxRecovery)
 		if time.Since(m.recovered) > maxRecovery || mutant.On(mutant.SlowDiskFlaps) {
 			m.recovery = minRecovery
 		}
 		m.slow.Store(true)
 		m.logger.Warn("this node's disk is slow, so it hands over its leaderships", "sync_latency", own, "of_peers", median(peers))
-	case m.Slow() && time.Since(m.disputed) >= m.recovery:
-		m.disputed, m.recovered = time.Time{}, time.Now()
+	case m.Slow() && time.Since(m.contradictedSince) >= m.recovery:
+		m.contradictedSince, m.recovered = time.Time{}, time.Now()
 		m.slow.Store(false)
 		m.logger.Info("this node's disk has recovered, so it may lead again", "sync_latency", own)
 	}
 	m.suspect.Store(m.Slow() || slices.Max(append(slices.Clip(peers), own)) >= slowLatency/2)
 }
 
-// contradicts reports whether the latencies speak against the current verdict.
+// contradicts reports whether the latencies disagree with the current slow flag.
 func (m *LatencyMonitor) contradicts(own time.Duration, peers []time.Duration) bool {
 	limit := max(slowLatency, slowRatio*median(peers))
 	if mutant.On(mutant.SlowDiskIgnoresPeers) {
@@ -124,7 +124,7 @@ func (m *LatencyMonitor) contradicts(own time.Duration, peers []time.Duration) b
 	if m.Slow() {
 		return own > 0 && own < limit/2
 	}
-	// A peer without a latency may be just as slow. Or it runs an older version, and would hand
-	// the leaderships back.
+	// Require a latency from every peer. A peer without one may be just as slow, or may run an older version that would
+	// hand the leaderships back.
 	return own > limit && len(peers) > 0 && !slices.Contains(peers, 0)
 }

@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// CollectionTime returns the time by which files without a row are collected. Collection also waits
-// while a restore is unfinished, because that stores files long before the rows that name them.
+// CollectionTime returns the clock for the garbage collection of unreferenced files. It reports the time as untrusted
+// during a restore, which pauses collection: a restore stores files long before the rows that reference them.
 func CollectionTime(trusted clock.Trusted, restoring func() bool) clock.Trusted {
 	return func() (time.Time, bool) {
 		now, ok := trusted()

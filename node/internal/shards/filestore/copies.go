@@ -18,23 +18,23 @@ import (
 
 const (
 	copyClass, copyObject, copyColumn = "_RestoredCopy", "v1", "copy"
-	// earlierCopy is the id of a copy that release 0.4.0 or an earlier one has restored.
-	earlierCopy = "restored"
+	// legacyCopyID is the copy id of an app that was restored by release 0.4.0 or earlier.
+	legacyCopyID = "restored"
 )
 
-// Copies knows which apps were restored from another cluster's backup.
+// Copies records which apps were restored from another cluster's backup.
 //
-// Each has a hidden object with a random id. Unlike a setting, an object needs no format level, edges
-// can read it, and it lasts through the app's deletion until the files are dealt with. A restore
-// creates it before any row and overwrites none, so a copy of a copy has an id of its own, while an
-// app that is rolled back in its own cluster keeps what it had.
+// Each such app has a hidden object with a random copy id. It is an object and not a setting, because an object needs
+// no format level, edges can read it, and it survives the app's deletion until the files are handled. A restore creates
+// the object before any row, and never overwrites a row. A copy of a copy therefore gets its own id, while an app that
+// is rolled back in its own cluster keeps its previous state.
 type Copies struct {
 	Objects func() data.Store
 	Table   func() *cluster.Table
-	// Audit finds the restores of earlier releases. It is nil on an edge, which may not read the log.
+	// Audit is used to find restores by earlier releases. It is nil on an edge, which may not read the audit log.
 	Audit *audit.Log
 
-	earlier atomic.Pointer[[]audit.Target]
+	legacyApps atomic.Pointer[[]audit.Target]
 }
 
 func copyPlace(app wire.AppID) data.Place {
@@ -48,7 +48,7 @@ func (c *Copies) ID(ctx context.Context, app wire.AppID) (id string, _ error) {
 	case err == nil:
 		err = json.Unmarshal(o.Columns[copyColumn], &id)
 	case errors.Is(err, data.ErrNotFound):
-		id, err = c.earlierID(ctx, app)
+		id, err = c.legacyID(ctx, app)
 	}
 	if err != nil {
 		return "", fmt.Errorf("check whether app %s was restored: %w", app, err)
@@ -56,32 +56,33 @@ func (c *Copies) ID(ctx context.Context, app wire.AppID) (id string, _ error) {
 	return id, nil
 }
 
-// earlierID asks the audit log, and stores what it finds, because the log's entries expire.
-func (c *Copies) earlierID(ctx context.Context, app wire.AppID) (string, error) {
+// legacyID searches the audit log for a restore of the app by an earlier release. It stores a match in the app's hidden
+// object, because audit entries expire.
+func (c *Copies) legacyID(ctx context.Context, app wire.AppID) (string, error) {
 	if c.Audit == nil || !cluster.KnowsAudit(c.Table()) {
 		return "", nil
 	}
-	if c.earlier.Load() == nil {
-		apps, err := earlierCopies(ctx, c.Audit)
+	if c.legacyApps.Load() == nil {
+		apps, err := legacyCopies(ctx, c.Audit)
 		if err != nil {
 			return "", err
 		}
-		c.earlier.Store(&apps)
+		c.legacyApps.Store(&apps)
 	}
-	if !slices.Contains(*c.earlier.Load(), audit.Target("").With("app", string(app))) {
+	if !slices.Contains(*c.legacyApps.Load(), audit.Target("").With("app", string(app))) {
 		return "", nil
 	}
-	if _, open := c.Table().App(app); !open { // its deletion must leave no row
-		return earlierCopy, nil
+	if _, open := c.Table().App(app); !open { // a closed app may be in deletion, which must leave no row
+		return legacyCopyID, nil
 	}
-	return earlierCopy, c.create(ctx, app, earlierCopy)
+	return legacyCopyID, c.create(ctx, app, legacyCopyID)
 }
 
 func (c *Copies) mark(ctx context.Context, app wire.AppID) error {
 	return c.create(ctx, app, rand.Text()[:12])
 }
 
-// create gives an app an id, unless it has one.
+// create stores an app's copy id, unless it already has one.
 func (c *Copies) create(ctx context.Context, app wire.AppID, id string) error {
 	_, err := c.Objects().Save(ctx, &data.Save{
 		Place: copyPlace(app), By: data.Asker{Node: true}, Mode: data.Create,

@@ -10,11 +10,11 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// The actions as releases 0.3.0 and 0.4.0 recorded them.
+// The audit actions that releases 0.3.0 and 0.4.0 recorded for a restore and for an app's deletion.
 const actionRestore, actionDelete = "POST /v1/cluster/restore", "DELETE /v1/apps/{app}"
 
-// earlierCopies returns the apps that those releases restored from another cluster, each as app=ID.
-func earlierCopies(ctx context.Context, log *audit.Log) ([]audit.Target, error) {
+// legacyCopies returns the apps that releases 0.3.0 and 0.4.0 restored from another cluster, each as app=ID.
+func legacyCopies(ctx context.Context, log *audit.Log) ([]audit.Target, error) {
 	var entries []state.AuditEntry
 	for _, action := range []string{actionRestore, actionDelete} {
 		q := &audit.Query{AuditRange: state.AuditRange{Before: audit.Newest(), Limit: kernel.MaxListed}, Action: action, Target: "app=", Outcome: audit.OK}
@@ -33,8 +33,9 @@ func earlierCopies(ctx context.Context, log *audit.Log) ([]audit.Target, error) 
 	return copiesIn(entries), nil
 }
 
-// copiesIn reads entries from the oldest on. Those of the earlier releases do not name the backup's
-// cluster, but an app is rolled back in its own cluster only after its deletion.
+// copiesIn finds the copied apps in audit entries, which must be sorted oldest first. Entries from the earlier releases
+// do not name the backup's cluster. So a restore counts as a copy unless the app was deleted before it, which indicates
+// a rollback within the same cluster.
 func copiesIn(entries []state.AuditEntry) (apps []audit.Target) {
 	deleted := map[string]bool{}
 	for i := range entries {

@@ -109,10 +109,10 @@ func (o *Objects) EachBegun(visit func(at files.Place, until int64) bool) error 
 	return nil
 }
 
-// HasLegacyFiles reports whether the node's replicas hold a file of an app that has no URL token.
+// HasLegacyFiles reports whether the node's replicas hold any file of the app that lacks a URL token.
 func (o *Objects) HasLegacyFiles(ctx context.Context, app wire.AppID) (found bool, err error) {
 	for _, r := range o.replicas.All() {
-		if checkInService(r) != nil { // the shard's other replicas answer for it
+		if checkInService(r) != nil { // the shard's other replicas check the same files
 			continue
 		}
 		var stopped error

@@ -24,8 +24,8 @@ const (
 	dropTimeout    = time.Minute
 )
 
-// Orphans deletes the files that have lost their message or were never sent, in the shards that
-// the node leads. Nobody can read them by then, and no report holds them. Set all fields before use.
+// Orphans deletes the files whose message was deleted or never sent, in the shards that the node leads. It deletes only
+// files that nobody can read any more and that no report retains. Set all fields before use.
 type Orphans struct {
 	Replicas *replicas.Set
 	Router   *route.Router
@@ -54,7 +54,8 @@ func (o *Orphans) Run(ctx context.Context) error {
 	return nil
 }
 
-// releaseHolds frees the files of reports that were erased, or whose decision could not release them.
+// releaseHolds releases the files that are still retained for a report that was erased, or that was decided without
+// releasing them.
 func (o *Orphans) releaseHolds(ctx context.Context, r *replicas.Replica) error {
 	if !r.Leads() {
 		return nil
@@ -73,7 +74,7 @@ func (o *Orphans) releaseHolds(ctx context.Context, r *replicas.Replica) error {
 }
 
 func (o *Orphans) collect(ctx context.Context, r *replicas.Replica) (more bool, failed error) {
-	var onDisks, inBucket []state.FileRow // a bucket that fails must not hold up the others
+	var onDisks, inBucket []state.FileRow // disks first, so that a failing bucket does not block them
 	if err := r.State.Files.EachOrphan(o.Trusted.OrEpoch().UnixMilli(), func(file state.FileRow) bool {
 		list := &onDisks
 		if slices.ContainsFunc(file.Blobs(), func(b state.Blob) bool { return b.Bucket != "" }) {
@@ -90,7 +91,7 @@ func (o *Orphans) collect(ctx context.Context, r *replicas.Replica) (more bool, 
 		err := attachments.Drop(one, o.Router, file, state.DropIfOrphaned, o.Store.Remove)
 		cancel()
 		if err != nil && (!errors.Is(err, files.ErrBucket) || errors.Is(err, files.ErrSilent)) {
-			return false, err // the next would fail too
+			return false, err // the remaining files would fail too
 		}
 		failed = cmp.Or(failed, err)
 	}

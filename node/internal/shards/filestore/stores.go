@@ -11,12 +11,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// disclaimTimeout keeps a bucket that does not answer from holding up a restore.
+// disclaimTimeout keeps an unresponsive bucket from blocking a restore.
 const disclaimTimeout = 5 * time.Second
 
 // Stores are the file stores of a node. The caller runs their background jobs.
 type Stores struct {
-	// Store takes new files. It is Bucket if there is one, else Disks.
+	// Store receives new files. It is Bucket if one is configured, and otherwise Disks.
 	files.Store
 
 	// Disks stores files on the nodes' own disks.
@@ -41,7 +41,7 @@ type Options struct {
 	// Cluster is the name under which files in the bucket are claimed.
 	Cluster string
 	Copies  *Copies
-	// Generation is that of the node's store.
+	// Generation is the generation of the node's store.
 	Generation uint32
 	Wall       clock.Wall
 	Logger     *slog.Logger

@@ -28,8 +28,8 @@ type Replayer struct {
 }
 
 // New returns a replayer.
-func New(table func() *cluster.Table, askSlot QueryFunc, router *route.Router, logger *slog.Logger) *Replayer {
-	return &Replayer{table: table, query: askSlot, router: router, logger: logger}
+func New(table func() *cluster.Table, querySlot QueryFunc, router *route.Router, logger *slog.Logger) *Replayer {
+	return &Replayer{table: table, query: querySlot, router: router, logger: logger}
 }
 
 // Run replays all memberships of all apps once, and then waits until ctx is done.
@@ -41,7 +41,7 @@ func (r *Replayer) Run(ctx context.Context) error {
 		}
 	}
 	if ctx.Err() == nil {
-		// The manual has operators wait for the first words of this line.
+		// Keep the start of this message: the manual tells operators to wait for it.
 		r.logger.Info("users were told again which conversations they are in, after the loss", "memberships", count)
 		<-ctx.Done()
 	}
@@ -70,7 +70,7 @@ func (r *Replayer) replayShard(ctx context.Context, app wire.AppID, sh cluster.S
 
 // ReplayApp replays the memberships of all conversations of an app. It retries until ctx is done.
 func (r *Replayer) ReplayApp(ctx context.Context, app wire.AppID) error {
-	for epoch := uint64(0); epoch != r.table().Epoch() && ctx.Err() == nil; { // again after a split or merge
+	for epoch := uint64(0); epoch != r.table().Epoch() && ctx.Err() == nil; { // repeat after a split or merge
 		table := r.table()
 		epoch = table.Epoch()
 		for _, sh := range table.Shards() {
@@ -80,8 +80,8 @@ func (r *Replayer) ReplayApp(ctx context.Context, app wire.AppID) error {
 	return ctx.Err()
 }
 
-// ReplayConversation replays the memberships of one conversation. Its last page may include some
-// of the following conversations.
+// ReplayConversation replays the memberships of one conversation. Its last page may also replay memberships of other
+// conversations, which is harmless.
 func (r *Replayer) ReplayConversation(ctx context.Context, app wire.AppID, id wire.ConversationID) error {
 	for last := (state.Joined{Conversation: id}); last.Conversation == id; {
 		page, err := r.replayPage(ctx, app, wire.SlotOf(app, string(id)), last)

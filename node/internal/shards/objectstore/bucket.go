@@ -23,14 +23,15 @@ import (
 // Options name a bucket and the keys for it.
 type Options struct {
 	URL, Bucket string // the endpoint, such as https://s3.example.org
-	// Region is the region in signatures. Empty: the store's answer, else the one in the endpoint, else us-east-1.
+	// Region is the region used in signatures. If empty, it is the region that the store reports, else the one in the
+	// endpoint, else us-east-1.
 	Region string
 	// Addressing is one of [Auto], [Path], [Virtual] and [Domain]. Empty means Auto.
 	Addressing                         string
 	AccessKey, SecretKey, SessionToken string
 
-	Attempts  int               // of each request; 0: ten
-	Transport http.RoundTripper // nil: the network
+	Attempts  int               // maximum attempts for each request; default: 10
+	Transport http.RoundTripper // nil selects the default transport
 }
 
 // Bucket is a bucket of a store. It is safe for concurrent use.
@@ -40,7 +41,7 @@ type Bucket struct {
 	name string
 }
 
-// session is what all buckets of one store share.
+// session holds the state that all buckets of one store share.
 type session struct {
 	options  Options
 	endpoint endpoint
@@ -48,7 +49,7 @@ type session struct {
 	mu        sync.Mutex
 	client    *minio.Client
 	region    string
-	probed    bool // the store was asked for the region, perhaps in vain
+	probed    bool // a region probe has finished, possibly without success
 	confirmed bool // the region needs no further probe
 }
 
@@ -87,8 +88,8 @@ func (b *Bucket) Sibling(name string) (*Bucket, error) {
 	return &Bucket{b.session, name}, nil
 }
 
-// connect returns a client for the bucket's region, and discovers that region if necessary. Signing
-// a URL needs no connection, so it waits for the first probe only and goes on while the store is down.
+// connect returns a client for the bucket's region, and discovers that region if necessary. Signing a URL needs no
+// connection, so with signing it waits only for the first probe. URLs can then be signed while the store is down.
 func (s *session) connect(ctx context.Context, signing bool) *minio.Client {
 	s.mu.Lock()
 	client, known := s.client, s.confirmed || signing && s.probed
@@ -96,9 +97,9 @@ func (s *session) connect(ctx context.Context, signing bool) *minio.Client {
 	if known {
 		return client
 	}
-	soon, cancel := context.WithTimeout(ctx, probeTimeout)
+	probeCtx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
-	exists, err := client.BucketExists(soon, cmp.Or(s.endpoint.label, s.options.Bucket))
+	exists, err := client.BucketExists(probeCtx, cmp.Or(s.endpoint.label, s.options.Bucket))
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -112,18 +113,18 @@ func (s *session) connect(ctx context.Context, signing bool) *minio.Client {
 	return s.client
 }
 
-// otherRegion returns the region to which a store redirects a request, or for which it wants it signed.
+// otherRegion returns the region that a redirect or a signature error names, or "".
 func otherRegion(err error) string {
-	answer, _ := errors.AsType[minio.ErrorResponse](err)
-	switch answer.StatusCode {
+	response, _ := errors.AsType[minio.ErrorResponse](err)
+	switch response.StatusCode {
 	case http.StatusMovedPermanently, http.StatusTemporaryRedirect, http.StatusBadRequest:
-		return answer.Region
+		return response.Region
 	}
 	return ""
 }
 
-// Check lists one object. Unlike [Bucket.Exists] it gets an error with the store's reason, because
-// the answer to a HEAD request has no body.
+// Check tests access by listing one object. Unlike [Bucket.Exists], it returns the store's reason for an error: Exists
+// uses HEAD, whose response has no body.
 func (b *Bucket) Check(ctx context.Context) error {
 	options := minio.ListObjectsOptions{MaxKeys: 1, Recursive: true, UseV1: b.endpoint.listsV1}
 	for o := range b.connect(ctx, false).ListObjectsIter(ctx, b.name, options) {
@@ -132,7 +133,7 @@ func (b *Bucket) Check(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// Exists tells whether the store has the bucket. The key needs the right to list it.
+// Exists reports whether the bucket exists. The key needs permission to list it.
 func (b *Bucket) Exists(ctx context.Context) (bool, error) {
 	exists, err := b.connect(ctx, false).BucketExists(ctx, b.name)
 	return exists, b.explain(err)
@@ -200,15 +201,15 @@ func (b *Bucket) Delete(ctx context.Context, key string) error {
 }
 
 // SignUpload returns a URL to which anyone can PUT the object, with any headers, until it expires.
-func (b *Bucket) SignUpload(ctx context.Context, key string, life time.Duration) (string, error) {
-	return signed(b.connect(ctx, true).PresignedPutObject(ctx, b.name, key, life))
+func (b *Bucket) SignUpload(ctx context.Context, key string, ttl time.Duration) (string, error) {
+	return signed(b.connect(ctx, true).PresignedPutObject(ctx, b.name, key, ttl))
 }
 
-// OverridesType tells whether a signed download may set the Content-Type. If not, the store
-// sends the type that the uploader chose.
+// OverridesType reports whether a signed download may set the Content-Type. If not, the store sends the type that the
+// uploader chose.
 func (b *Bucket) OverridesType() bool { return !b.endpoint.fixedType }
 
-// Download is a GET or HEAD request, with the headers that the store is to answer with.
+// Download describes a GET or HEAD request, and the headers that the store should return for it.
 type Download struct {
 	Method      string
 	Type        string // must be empty unless [Bucket.OverridesType]
@@ -216,12 +217,12 @@ type Download struct {
 }
 
 // SignDownload returns a URL from which anyone can read the object until it expires.
-func (b *Bucket) SignDownload(ctx context.Context, key string, life time.Duration, d Download) (string, error) {
+func (b *Bucket) SignDownload(ctx context.Context, key string, ttl time.Duration, d Download) (string, error) {
 	query := url.Values{"response-content-disposition": {d.Disposition}}
 	if d.Type != "" {
 		query.Set("response-content-type", d.Type)
 	}
-	return signed(b.connect(ctx, true).Presign(ctx, d.Method, b.name, key, life, query))
+	return signed(b.connect(ctx, true).Presign(ctx, d.Method, b.name, key, ttl, query))
 }
 
 func signed(u *url.URL, err error) (string, error) {

@@ -19,30 +19,32 @@ const (
 	Domain  = "domain"  // https://endpoint/key: the endpoint is a domain bound to the bucket
 )
 
-// dialect is how a store differs from Amazon S3.
-type dialect struct {
+// quirks lists how a store differs from Amazon S3.
+type quirks struct {
 	fixedType    bool // it refuses response-content-type
 	plainUploads bool // it may refuse aws-chunked bodies, so Content-MD5 protects an upload instead
 	listsV1      bool // it does not document ListObjectsV2
 }
 
-// endpoint is what follows from a store's URL and the addressing style.
+// endpoint holds the connection settings derived from a store's URL and the addressing style.
 type endpoint struct {
-	dialect
+	quirks
 
 	host   string
 	secure bool
 	lookup minio.BucketLookupType
-	// label stands for the bucket under Domain: the client library joins it with host to the whole domain.
+	// label replaces the bucket name with Domain addressing. It is the domain without its last component, which is in
+	// host. The client library joins the two again.
 	label string
-	// hasBucket marks a common mistake: the vendor's console shows the endpoint with the bucket in front.
+	// hasBucket is set if the host starts with a bucket name. That is a common mistake, because vendors' consoles show
+	// the endpoint that way.
 	hasBucket bool
 
 	region      string // empty: the URL names none
 	fixedRegion bool   // the store does not redirect to other regions
 }
 
-// The first group is the region.
+// In these patterns, the first capture group is the region.
 var (
 	ossHost = regexp.MustCompile(`^(?:s3\.)?oss-([a-z0-9-]+?)(?:-internal)?\.aliyuncs\.com$`)
 	cosHost = regexp.MustCompile(`^cos(?:-internal)?\.([a-z0-9-]+)\.(?:myqcloud\.com|tencentcos\.cn)$`)
@@ -83,7 +85,7 @@ func (e endpoint) withAddressing(style string) (endpoint, error) {
 			return endpoint{}, fmt.Errorf("addressing %q needs a domain such as files.example.org, with 3 to 63 characters before its last dot, not %q", style, e.host)
 		}
 		e.label, e.host, e.lookup = e.host[:dot], e.host[dot+1:], minio.BucketLookupDNS
-		e.dialect = dialect{fixedType: true, plainUploads: true, listsV1: true} // a domain hides the vendor
+		e.quirks = quirks{fixedType: true, plainUploads: true, listsV1: true} // a domain hides the vendor
 	default:
 		return endpoint{}, fmt.Errorf("addressing is %q, want %q, %q, %q or %q", style, Auto, Path, Virtual, Domain)
 	}
@@ -93,14 +95,14 @@ func (e endpoint) withAddressing(style string) (endpoint, error) {
 func vendorOf(u *url.URL) endpoint {
 	host := u.Hostname()
 	if strings.HasSuffix(host, ".aliyuncs.com") {
-		e := endpoint{dialect: dialect{fixedType: true, plainUploads: true}, lookup: minio.BucketLookupDNS, fixedRegion: true}
+		e := endpoint{quirks: quirks{fixedType: true, plainUploads: true}, lookup: minio.BucketLookupDNS, fixedRegion: true}
 		if m := ossHost.FindStringSubmatch(host); m != nil {
 			e.region = regionIn(m[1])
 		}
 		return e
 	}
 	if m := cosHost.FindStringSubmatch(host); m != nil {
-		return endpoint{dialect: dialect{plainUploads: true, listsV1: true}, lookup: minio.BucketLookupDNS, region: regionIn(m[1]), fixedRegion: true}
+		return endpoint{quirks: quirks{plainUploads: true, listsV1: true}, lookup: minio.BucketLookupDNS, region: regionIn(m[1]), fixedRegion: true}
 	}
 	return endpoint{region: s3utils.GetRegionFromURL(*u)}
 }

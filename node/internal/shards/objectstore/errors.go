@@ -7,21 +7,21 @@ import (
 	"github.com/minio/minio-go/v7"
 )
 
-// Status returns the HTTP status with which a store refused a request, or 0 if it did not answer.
+// Status returns the HTTP status with which a store refused a request, or 0 if it did not respond.
 func Status(err error) int {
-	answer, _ := errors.AsType[minio.ErrorResponse](err)
-	return answer.StatusCode
+	response, _ := errors.AsType[minio.ErrorResponse](err)
+	return response.StatusCode
 }
 
-// IsNoSuchKey tells whether a store said that an object does not exist.
+// IsNoSuchKey reports whether err means that an object does not exist.
 func IsNoSuchKey(err error) bool {
-	answer, _ := errors.AsType[minio.ErrorResponse](err)
-	return answer.Code == minio.NoSuchKey
+	response, _ := errors.AsType[minio.ErrorResponse](err)
+	return response.Code == minio.NoSuchKey
 }
 
-// Advice returns the change of configuration that an error of this bucket calls for, if one is known.
+// Advice returns the configuration change that would fix an error of this bucket, or "" if none is known.
 func (b *Bucket) Advice(err error) string {
-	answer, _ := errors.AsType[minio.ErrorResponse](err)
+	response, _ := errors.AsType[minio.ErrorResponse](err)
 	b.mu.Lock()
 	used := b.region
 	b.mu.Unlock()
@@ -30,9 +30,9 @@ func (b *Bucket) Advice(err error) string {
 		return "the endpoint begins with the name of a bucket: remove that part"
 	case region != "" && region != used:
 		return fmt.Sprintf("the bucket is in the region %s, not %s: set that region, or none", region, used)
-	case answer.Code == "PathStyleDomainForbidden", answer.Code == "SecondLevelDomainForbidden":
+	case response.Code == "PathStyleDomainForbidden", response.Code == "SecondLevelDomainForbidden":
 		return fmt.Sprintf("the store wants the bucket in the host name: set the addressing to %q", Virtual)
-	case answer.Code == "PublicEndpointForbidden":
+	case response.Code == "PublicEndpointForbidden":
 		return fmt.Sprintf("this account cannot use the public endpoint: bind a domain to the bucket, and use it with the addressing %q", Domain)
 	}
 	return ""

@@ -16,12 +16,13 @@ const (
 	IdleInterval = 5 * time.Second
 	// pollTimeout is how long planning waits for a node's status.
 	pollTimeout = time.Second
-	// maxLag is how many entries a replica may be behind and still count as caught up. It gets
-	// them during a leadership transfer.
+	// maxLag is how many entries a replica may be behind and still count as caught up. It receives the missing entries
+	// during a leadership transfer.
 	maxLag = 1000
 )
 
-// StatusFunc returns the status of every node, or of this node's neighbours. A node that has not answered when ctx is done is down.
+// StatusFunc returns the status of every node, or of this node's neighbours. A node that has not responded when ctx is
+// done counts as down.
 type StatusFunc func(ctx context.Context) []adminapi.ProcessStatus
 
 // poll calls f with a short timeout.

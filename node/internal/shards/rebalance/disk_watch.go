@@ -21,15 +21,15 @@ const diskPollInterval = time.Second
 // DiskWatchOptions configure a [DiskWatch].
 type DiskWatchOptions struct {
 	Table     func() *cluster.Table
-	Statuses  StatusFunc // of the neighbours
+	Statuses  StatusFunc // must cover this node's neighbours
 	Disk      Disk
 	Admission *disk.Admission
-	// Notify has a node call [DiskWatch.Wake]. It must not block, and may fail silently.
+	// Notify makes another node call [DiskWatch.Wake]. It must not block, and may fail silently.
 	Notify func(wire.NodeID)
 }
 
-// DiskWatch tells this node's [disk.Admission] about the disks of the other nodes. A node with a
-// full disk wakes the others, so nothing is sent while all have room.
+// DiskWatch updates this node's [disk.Admission] with the state of the other nodes' disks. A node with a full disk
+// wakes the others, so there is no polling while all disks have free space.
 type DiskWatch struct {
 	opts DiskWatchOptions
 	wake chan struct{} // capacity 1
@@ -40,7 +40,7 @@ func NewDiskWatch(opts DiskWatchOptions) *DiskWatch {
 	return &DiskWatch{opts: opts, wake: make(chan struct{}, 1)}
 }
 
-// Wake has the nodes polled now. It does not block.
+// Wake triggers an immediate poll of the nodes. It does not block.
 func (w *DiskWatch) Wake() { tasks.Signal(w.wake) }
 
 // Run watches until ctx is done.
@@ -59,7 +59,8 @@ func (w *DiskWatch) Run(ctx context.Context) error {
 			}
 		}
 		var again <-chan time.Time
-		// A move can make the full node a neighbour before it repeats its notification.
+		// Keep polling for a while after a notification: a shard move can make the full node a neighbour before it
+		// notifies again.
 		if poll && (w.refresh(ctx) || time.Since(woken) < IdleInterval) {
 			again = time.After(diskPollInterval)
 		}
@@ -91,12 +92,12 @@ func (w *DiskWatch) refresh(ctx context.Context) bool {
 
 func levelOf(n cluster.NodeView) disk.Level { return disk.LevelOf(n.Full, n.Disk) }
 
-// quorumOf judges the disks of a shard's voters. One that is down or far behind cannot help to
-// commit, like one whose disk is exhausted.
+// quorumOf evaluates the disks of a shard's voters. A voter that is down or far behind cannot help to commit, so it
+// counts as exhausted.
 func quorumOf(w cluster.World, sh *cluster.Shard) disk.Quorum {
 	view, voters := w.Shards[sh.ID], sh.Placement.Voters
 	if !slices.ContainsFunc(voters, func(id wire.NodeID) bool { return w.Nodes[id].Full }) {
-		return disk.Quorum{HasRoom: view.Follows == sh.Placement.Version} // until then, a demoted replica may still vote
+		return disk.Quorum{HasRoom: view.Follows == sh.Placement.Version} // until the placement is applied, a demoted replica may still vote
 	}
 	levels := make([]disk.Level, len(voters))
 	for i, id := range voters {

@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// settledAfter is how long a node must have been connected to count as caught up. Raft would pick
-// the voter that it has sent most to, and commands would wait while a node that has just
-// reconnected catches up.
+// settledAfter is how long a node must have been connected to count as caught up. By default, Raft transfers leadership
+// to the voter that it has sent the most entries to. If that voter has just reconnected, commands would wait while it
+// catches up.
 const settledAfter = 3 * time.Second
 
 // HandOver transfers the leadership of all shards to other nodes, concurrently. A node calls it
@@ -46,9 +46,9 @@ func tryInOrder(ctx context.Context, order []wire.NodeID, try func(context.Conte
 
 // successors returns the nodes to try, in order. "" lets Raft pick the voter that lags least.
 //
-// If a voter has just reconnected or is unfit to lead, the fit voter that has been connected longest
-// comes first. If a voter is down, that one is the fallback: in an idle shard a dead voter does not
-// lag, so Raft may pick it.
+// If any voter has just reconnected or is unfit to lead, the longest-connected fit voter comes first. Otherwise, if a
+// voter is down, the longest-connected fit voter is the fallback: in an idle shard a dead voter does not lag, so Raft
+// may pick it.
 func successors(voters []wire.NodeID, peers []mux.Peer, unfit ...wire.NodeID) []wire.NodeID {
 	var longest mux.Peer
 	var unsettled, down bool

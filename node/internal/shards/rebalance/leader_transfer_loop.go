@@ -21,7 +21,7 @@ type Disk interface {
 	Changed() <-chan struct{}
 }
 
-// Fitness has what decides whether this node should lead.
+// Fitness holds the inputs that determine whether this node is fit to lead.
 type Fitness struct {
 	Disk    Disk
 	Latency *disk.LatencyMonitor
@@ -83,14 +83,14 @@ func (l *Leaders) leadsUnpreferred() bool {
 	})
 }
 
-// balance makes those transfers of [cluster.Plan] that concern this node, unless it should not lead
-// at all. It reports whether the node should give up leaderships, but has no successor.
+// balance makes the leadership transfers from this node that [cluster.Plan] proposes. If the node is unfit to lead, it
+// yields its leaderships instead. It returns true if the node should yield, but has no successor.
 func (l *Leaders) balance(ctx context.Context) (stuck bool) {
 	round, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 	defer cancel()
 	statuses := l.statuses
 	if l.leadsImpaired() {
-		statuses = statuses.poll // a silent node must not hold it up
+		statuses = statuses.poll // use a short timeout, so that an unresponsive node does not delay the handover
 	}
 	nodes := statuses(round)
 	l.observe(nodes)

@@ -18,8 +18,8 @@ import (
 // a node still stands for election, because it may be the only one that can win.
 const yieldInterval = 500 * time.Millisecond
 
-// penalty ranks nodes as leaders, and is 0 for a healthy one. A full disk is worst because it refuses
-// writes, and a slow one only delays them.
+// penalty ranks nodes as leaders, and is 0 for a healthy one. A full disk ranks worst because it refuses writes, while
+// a slow disk only delays them.
 func penalty(n cluster.NodeView) int {
 	p := 4 * int(levelOf(n))
 	if n.ClockSkewed {
@@ -31,8 +31,8 @@ func penalty(n cluster.NodeView) int {
 	return p
 }
 
-// fitterThan returns the candidates with the least penalty, if that is less than the leader's. So
-// leaderships never move in a circle.
+// fitterThan returns the candidates with the lowest penalty, if that is lower than the leader's. Requiring a strictly
+// lower penalty prevents leadership from moving in a cycle.
 func fitterThan(w cluster.World, leader wire.NodeID, candidates []wire.NodeID) []wire.NodeID {
 	least := penalty(w.Nodes[leader]) - 1
 	for _, id := range candidates {
@@ -83,7 +83,7 @@ func (l *Leaders) yield(ctx context.Context, world cluster.World, nodes []admina
 	}
 	voters := slices.DeleteFunc(slices.Clone(world.MetaVoters), func(id wire.NodeID) bool { return !world.Nodes[id].Up })
 	to := fitterThan(world, self, voters)
-	if !impaired || !l.meta.IsLeader() || len(to) == 0 { // the meta group works on a full disk
+	if !impaired || !l.meta.IsLeader() || len(to) == 0 { // a full disk alone is no reason to hand over the meta group
 		return found
 	}
 	if err := handOverMeta(l.meta, nodes, func(id wire.NodeID) bool { return slices.Contains(to, id) }); err != nil {

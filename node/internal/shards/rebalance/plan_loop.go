@@ -17,19 +17,18 @@ import (
 // planInterval is how often the planner runs while something moves or has just changed.
 const planInterval = 200 * time.Millisecond
 
-// idleNodes is how many nodes the planner polls in one interval, on average, while all is well.
+// idleNodes is how many nodes the planner polls in one interval, on average, while the cluster is stable.
 const idleNodes = 10
 
 // freeingTime is how long a node may take to reclaim the space of a replica that it has deleted.
 const freeingTime = 30 * time.Second
 
-// Planner proposes the steps of [cluster.Arrange] while this node leads the meta group. Its only
-// state is since when each node has been down and when it gave up a replica. The next leader starts counting again.
+// Planner proposes the steps of [cluster.Arrange] while this node leads the meta group. Its only state is when each
+// node went down and when it last gave up a replica. A new leader starts those timers again.
 //
-// Only the planner polls all nodes. The jobs that run on every node poll just those with which it
-// shares a Raft group. While all is well, polling alone would take 50 s to notice that one of 100 nodes
-// is down. An unreachable node, a full disk or a change of the table wakes the planner sooner, and
-// elections never wait for it.
+// Only the planner polls all nodes. The jobs that run on every node poll only that node's neighbours. In a stable
+// cluster of 100 nodes, polling alone would take 50 s to detect a failed node. An unreachable node, a full disk or a
+// change of the table wakes the planner sooner. Raft elections never wait for the planner.
 type Planner struct {
 	meta     *cluster.Meta
 	sealer   *Sealer
@@ -44,11 +43,11 @@ func NewPlanner(meta *cluster.Meta, sealer *Sealer, statuses StatusFunc, serving
 	return &Planner{meta: meta, sealer: sealer, statuses: statuses, serving: serving, logger: logger, wake: make(chan struct{}, 1)}
 }
 
-// Wake has the planner run now. It does not block.
+// Wake makes the planner run now. It does not block.
 func (p *Planner) Wake() { tasks.Signal(p.wake) }
 
-// Run plans until ctx is done. It runs less often the longer the table stays unchanged, and while
-// all is well, the more nodes there are to poll.
+// Run plans until ctx is done. The interval grows with the time since the table last changed. In a stable cluster, it
+// also grows with the number of nodes.
 func (p *Planner) Run(ctx context.Context) error {
 	downSince := map[wire.NodeID]time.Time{}
 	shedAt := map[wire.NodeID]time.Time{}
@@ -64,7 +63,7 @@ func (p *Planner) Run(ctx context.Context) error {
 			}
 		}
 		longest := IdleInterval
-		if cluster.Reshaping(p.meta.Table()) != nil { // commands are waiting
+		if cluster.Reshaping(p.meta.Table()) != nil { // the shards' commands are blocked until the reshape finishes
 			longest = planInterval
 		}
 		select {
@@ -85,7 +84,7 @@ func (p *Planner) finishReshape(ctx context.Context, table *cluster.Table) bool 
 	return ok && p.Propose(ctx, []cluster.Command{cluster.Succeed{Epoch: table.Epoch(), Sealed: sealed}}) == nil
 }
 
-// step proposes the commands that are due now. It reports whether there were none, and all is well.
+// step proposes the commands that are due now. It returns true if there were none and the cluster is stable.
 func (p *Planner) step(ctx context.Context, downSince, shedAt map[wire.NodeID]time.Time) (idle bool) {
 	world := p.World(ctx)
 	markFreeing(world, shedAt)
@@ -104,12 +103,12 @@ func (p *Planner) step(ctx context.Context, downSince, shedAt map[wire.NodeID]ti
 	if err := p.Propose(ctx, commands); err != nil {
 		p.logger.Debug("planner step failed", "error", err)
 	}
-	return len(commands) == 0 && allWell(world)
+	return len(commands) == 0 && isStable(world)
 }
 
-// allWell reports whether the planner waits for nothing: no node is down or short of space or files,
-// and every shard is in place with all its voters.
-func allWell(w cluster.World) bool {
+// isStable reports whether the planner has nothing to wait for: no node is down, short of space or missing files, and
+// every shard has reached its placement with all its voters.
+func isStable(w cluster.World) bool {
 	for _, n := range w.Nodes {
 		if !n.Up || n.Full || n.LacksFiles || n.Disk.Filling() {
 			return false
@@ -121,7 +120,8 @@ func allWell(w cluster.World) bool {
 	})
 }
 
-// markFreeing notes in shedAt which nodes are giving up a replica, and marks those that did so lately.
+// markFreeing records in shedAt which nodes are giving up a replica. It sets Freeing for the nodes that did so within
+// freeingTime.
 func markFreeing(world cluster.World, shedAt map[wire.NodeID]time.Time) {
 	for _, sh := range world.Table.Shards() {
 		for _, id := range sh.Placement.Nonvoters {

@@ -24,8 +24,8 @@ const (
 	reconfigureTimeout = 5 * time.Second
 )
 
-// Reconfigurer gives each Raft group that this node leads, including the meta group, the members
-// that the table names. That is needed after a lost disk, and at each step of a move.
+// Reconfigurer changes the membership of each Raft group that this node leads, including the meta group, to match the
+// table. That is needed after a lost disk, and at each step of a move.
 type Reconfigurer struct {
 	self     wire.NodeID
 	meta     *cluster.Meta
@@ -43,7 +43,7 @@ func NewReconfigurer(meta *cluster.Meta, set *replicas.Set, all, neighbours Stat
 // ledGroup is a Raft group that this node leads.
 type ledGroup struct {
 	cluster.Life
-	applied uint64            // by this node, so all of it is committed
+	applied uint64            // this node's applied index, which is known to be committed
 	replica *replicas.Replica // nil for the meta group
 	raft    interface {
 		Members() ([]raftnet.Member, error)
@@ -54,8 +54,8 @@ type ledGroup struct {
 // Run checks the groups after each change of the table or of a leader, and often while one of
 // them needs a change, until ctx is done.
 func (r *Reconfigurer) Run(ctx context.Context) error {
-	// The commit index of each group at the previous check. A member must have applied that
-	// before it becomes a voter: it then has everything that was acknowledged until that check.
+	// committed holds each group's commit index at the previous check. A member must have applied that index before it
+	// becomes a voter, so that it has every write acknowledged before that check.
 	var committed map[cluster.Life]uint64
 	for {
 		changed := r.meta.Changed()
@@ -146,8 +146,8 @@ func sameMembers(a, b []raftnet.Member) bool {
 
 var errSelfDemotion = errors.New("the next leader must demote this node")
 
-// apply makes one change. A leader never demotes itself, and transfers the leadership instead. If
-// it alone had the entry and then lost the lead, it could neither stand for election nor vote for
+// apply makes one membership change. A leader never demotes itself, and transfers the leadership instead. Suppose that
+// it lost the leadership while only its own log had the demotion: it could then neither stand for election nor vote for
 // the others, whose logs are shorter.
 func (r *Reconfigurer) apply(ctx context.Context, g ledGroup, c raftnet.Change) error {
 	if c.Server.Node == r.self && g.replica != nil {
@@ -163,8 +163,8 @@ func (r *Reconfigurer) apply(ctx context.Context, g ledGroup, c raftnet.Change) 
 	return err
 }
 
-// handOverMeta transfers the leadership of the meta group. Of the eligible voters that respond and
-// will remain voters, it picks the one that has applied most.
+// handOverMeta transfers the leadership of the meta group. Among the eligible voters that respond and will remain
+// voters, it picks the one with the highest applied index.
 func handOverMeta(meta *cluster.Meta, nodes []adminapi.ProcessStatus, eligible func(wire.NodeID) bool) error {
 	table := meta.Table()
 	if cluster.Reshaping(table) != nil {

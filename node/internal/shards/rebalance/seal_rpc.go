@@ -53,9 +53,9 @@ func NewSealer(meta *cluster.Meta, set *replicas.Set, send peer.Transport, logge
 
 // sealRequest asks a node to seal its replicas of the parents. The response is the generation of its store.
 type sealRequest struct {
-	Index uint64 `json:"index"` // of a table with the Reshape
+	Index uint64 `json:"index"` // the index of a table that contains the Reshape
 	Epoch uint64 `json:"epoch"`
-	// Prepare asks only for a flush, so that the later flush, which commands wait for, is short.
+	// Prepare requests only a flush. It shortens the flush after the seal, during which commands are blocked.
 	Prepare bool `json:"prepare,omitempty"`
 }
 

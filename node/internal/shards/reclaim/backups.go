@@ -14,24 +14,24 @@ import (
 	"github.com/quorate/quorate/node/route"
 )
 
-// stage is how far a backup has come. It only rises, so nodes can merge what they know in any order.
+// stage is the progress of a backup. It only increases, so nodes can merge their records in any order.
 type stage int
 
 const (
-	begun      stage = iota // it may be complete: an older command line never says so
-	stored                  // it is the newest in its location
-	superseded              // a later backup has the log entries after it, or it has failed
+	begun      stage = iota // started, and possibly complete: an older CLI never reports completion
+	stored                  // complete, and the newest in its location
+	superseded              // failed, or a later backup contains the log entries after it
 )
 
 const (
-	// backupsPerStage is how many backups of each stage are remembered. The oldest are forgotten.
+	// backupsPerStage is how many backups of each stage are recorded. The oldest are dropped.
 	backupsPerStage = 32
-	// A backup that has only begun counts as failed once one from abandonAfter later is stored.
+	// A backup in the stage begun counts as failed once a backup that is more than abandonAfter newer is stored.
 	abandonAfter = 24 * time.Hour
 )
 
-// Backup says where in the logs a backup was taken. The next backup in its location needs the
-// entries from there on, or no time between the two can be restored.
+// Backup records the log positions at which a backup was taken. The next backup in the same location needs the entries
+// from there on. Without them, no point in time between the two backups can be restored.
 type Backup struct {
 	Stage  stage      `json:"stage"`
 	Shards []Position `json:"shards,omitempty"`
@@ -40,8 +40,8 @@ type Backup struct {
 // Backups are recent backups by their time, in Unix nanoseconds.
 type Backups map[int64]Backup
 
-func (n *note) merge(news Backups) {
-	for id, b := range news {
+func (n *progress) merge(updates Backups) {
+	for id, b := range updates {
 		known := n.Backups[id]
 		if known.Shards == nil {
 			known.Shards = b.Shards
@@ -49,11 +49,11 @@ func (n *note) merge(news Backups) {
 		known.Stage = max(known.Stage, b.Stage)
 		n.Backups[id] = known
 	}
-	var newest int64 // of the stored ones with positions
+	var newest int64 // the time of the newest stored backup that has positions
 	count := map[stage]int{}
 	for _, id := range slices.Backward(slices.Sorted(maps.Keys(n.Backups))) {
 		if b := n.Backups[id]; b.Stage == stored {
-			// Without positions, an older node served the snapshot, or the caller named a wrong time.
+			// Positions are missing if an older node served the snapshot, or if the caller gave a wrong time.
 			if b.Shards != nil {
 				newest, n.Inherited = max(newest, id), nil
 			}
@@ -67,9 +67,9 @@ func (n *note) merge(news Backups) {
 	}
 }
 
-// neededFrom returns the index from which backups need a log that now begins at first.
-// A backup that the log no longer reaches needs nothing.
-func (n *note) neededFrom(life cluster.Life, first uint64) uint64 {
+// neededFrom returns the lowest log index that backups still need. first is the log's first index. A backup whose
+// position was already truncated is ignored.
+func (n *progress) neededFrom(life cluster.Life, first uint64) uint64 {
 	reaches := func(index uint64) bool { return index > 0 && index+1 >= first }
 	if reaches(indexIn(n.Inherited, life)) {
 		return 0
@@ -94,18 +94,19 @@ func (r *Reclaimer) BackupBegun(ctx context.Context, catalog *backup.Catalog) {
 
 // BackupStored releases the entries that were kept for the previous backup in its location.
 func (r *Reclaimer) BackupStored(ctx context.Context, at, previous time.Time) {
-	news := Backups{}
+	updates := Backups{}
 	if !previous.IsZero() {
-		news[previous.UnixNano()] = Backup{Stage: superseded}
+		updates[previous.UnixNano()] = Backup{Stage: superseded}
 	}
-	news[at.UnixNano()] = Backup{Stage: stored}
-	r.announce(ctx, news)
+	updates[at.UnixNano()] = Backup{Stage: stored}
+	r.announce(ctx, updates)
 }
 
-// announce does not wait. A node that misses the news asks for it before it truncates a log.
-func (r *Reclaimer) announce(ctx context.Context, news Backups) {
-	r.Exchange(ctx, news)
-	body, _ := json.Marshal(news) // it holds only numbers
+// announce sends backup updates to all nodes, without waiting. A node that misses them queries its peers before it
+// truncates a log.
+func (r *Reclaimer) announce(ctx context.Context, updates Backups) {
+	r.Exchange(ctx, updates)
+	body, _ := json.Marshal(updates) // cannot fail: it holds only numbers
 	for _, n := range peer.Members(r.opts.Table()) {
 		if n.ID != r.opts.Self {
 			r.opts.Mux.CallAsync(n.ID, route.MethodKnownBackups, body, func([]byte, error) {})
@@ -113,10 +114,10 @@ func (r *Reclaimer) announce(ctx context.Context, news Backups) {
 	}
 }
 
-// Exchange records what another node knows of backups, and returns what this one knows.
-func (r *Reclaimer) Exchange(ctx context.Context, news Backups) Backups {
-	if err := r.note.update(func(n *note) { n.merge(news) }); err != nil {
+// Exchange merges another node's backup records, and returns this node's.
+func (r *Reclaimer) Exchange(ctx context.Context, updates Backups) Backups {
+	if err := r.progress.update(func(n *progress) { n.merge(updates) }); err != nil {
 		r.opts.Logger.WarnContext(ctx, "a backup was not recorded", "error", err)
 	}
-	return r.note.get().Backups
+	return r.progress.get().Backups
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// applied returns how far the node's replicas are, ordered by shard.
+// applied returns the applied index of each of the node's replicas, ordered by shard.
 func (r *Reclaimer) applied() (all []Position) {
 	for _, replica := range r.opts.Replicas.All() {
 		all = append(all, Position{replica.Life, replica.Raft.Applied()})
@@ -23,9 +23,9 @@ func (r *Reclaimer) applied() (all []Position) {
 	return all
 }
 
-// pendingCuts returns, by shard, the noted cuts that would shorten a log.
+// pendingCuts returns, by shard, the recorded truncation points that would shorten a log.
 func (r *Reclaimer) pendingCuts(ignoreBackups bool) map[uint32]uint64 {
-	n, cuts := r.note.get(), map[uint32]uint64{}
+	n, cuts := r.progress.get(), map[uint32]uint64{}
 	for _, replica := range r.opts.Replicas.All() {
 		first, cut := replica.FirstIndex(), indexIn(n.Cuts, replica.Life)
 		if !ignoreBackups {
@@ -38,8 +38,9 @@ func (r *Reclaimer) pendingCuts(ignoreBackups bool) map[uint32]uint64 {
 	return cuts
 }
 
-// learnBackups asks the nodes of the shards with pending cuts for their backups, and returns those that have responded.
-func (r *Reclaimer) learnBackups(ctx context.Context, table *cluster.Table) map[wire.NodeID]bool {
+// fetchBackups merges the backup records of all nodes that host a shard with a pending cut. It returns the nodes that
+// responded.
+func (r *Reclaimer) fetchBackups(ctx context.Context, table *cluster.Table) map[wire.NodeID]bool {
 	responded := map[wire.NodeID]bool{}
 	for id := range r.pendingCuts(true) {
 		for _, m := range table.Members(wire.ShardID(id)) {
@@ -48,8 +49,8 @@ func (r *Reclaimer) learnBackups(ctx context.Context, table *cluster.Table) map[
 	}
 	nodes := slices.DeleteFunc(peer.Members(table), func(n cluster.Node) bool { return !responded[n.ID] || n.ID == r.opts.Self })
 	responses, missing := peer.Gather[Backups](ctx, r.opts.Mux.Call, nodes, route.MethodKnownBackups, Backups{})
-	for _, news := range responses {
-		r.Exchange(ctx, news)
+	for _, updates := range responses {
+		r.Exchange(ctx, updates)
 	}
 	for _, id := range missing {
 		delete(responded, id)
@@ -61,11 +62,11 @@ func (r *Reclaimer) linked(id wire.NodeID) bool {
 	return id == r.opts.Self || r.opts.Mux.Connect(id).Connected
 }
 
-// allowedCuts returns the pending cuts as far as no other replica needs the entries. A shard has
-// none unless all its nodes respond, because each may know of a backup.
+// allowedCuts returns the pending cuts, lowered so that no other replica loses entries that it needs. A shard is
+// omitted unless all its nodes respond, because any of them may have recorded a backup.
 func (r *Reclaimer) allowedCuts(ctx context.Context, ignoreBackups bool) map[cluster.Life]uint64 {
 	table := r.opts.Table()
-	responded := r.learnBackups(ctx, table)
+	responded := r.fetchBackups(ctx, table)
 	pending := r.pendingCuts(ignoreBackups)
 	for id := range pending {
 		for _, m := range table.Members(wire.ShardID(id)) {
@@ -88,13 +89,13 @@ func (r *Reclaimer) allowedCuts(ctx context.Context, ignoreBackups bool) map[clu
 	return cuts
 }
 
-// truncateLogs makes the allowed cuts, and forgets those that are complete.
+// truncateLogs applies the allowed cuts, and removes the completed ones from the stored progress.
 func (r *Reclaimer) truncateLogs(ctx context.Context, ignoreBackups bool) error {
 	cuts := r.allowedCuts(ctx, ignoreBackups)
 	if len(cuts) == 0 || !r.opts.Stores.CanFlush() {
 		return nil
 	}
-	if err := errors.Join(r.note.update(func(n *note) { n.CompactLog = true }), r.opts.Stores.Flush()); err != nil {
+	if err := errors.Join(r.progress.update(func(n *progress) { n.CompactLog = true }), r.opts.Stores.Flush()); err != nil {
 		return err
 	}
 	for _, replica := range r.opts.Replicas.All() {
@@ -102,14 +103,15 @@ func (r *Reclaimer) truncateLogs(ctx context.Context, ignoreBackups bool) error 
 			return fmt.Errorf("truncate the raft log of shard %d: %w", replica.ID, err)
 		}
 	}
-	return r.note.update(func(n *note) {
+	return r.progress.update(func(n *progress) {
 		n.Cuts = slices.DeleteFunc(slices.Clone(n.Cuts), func(p Position) bool { return cuts[p.Life] >= p.Index })
 	})
 }
 
-// reclaimLogs frees what it may of the logs. Without a noted cut it does nothing.
+// reclaimLogs truncates the logs as far as allowed, and then compacts the log store. Without a recorded cut it does
+// nothing.
 func (r *Reclaimer) reclaimLogs(ctx context.Context, ignoreBackups bool) error {
-	if err := r.truncateLogs(ctx, ignoreBackups); err != nil || !r.note.get().CompactLog {
+	if err := r.truncateLogs(ctx, ignoreBackups); err != nil || !r.progress.get().CompactLog {
 		return err
 	}
 	live, deleted, err := r.opts.Stores.LogUsage(nil)
@@ -119,5 +121,5 @@ func (r *Reclaimer) reclaimLogs(ctx context.Context, ignoreBackups bool) error {
 	if err != nil {
 		return err
 	}
-	return r.note.update(func(n *note) { n.CompactLog = false })
+	return r.progress.update(func(n *progress) { n.CompactLog = false })
 }

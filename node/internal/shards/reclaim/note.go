@@ -25,52 +25,53 @@ func indexIn(positions []Position, life cluster.Life) uint64 {
 	return 0
 }
 
-const noteVersion = 1
+const progressVersion = 1
 
-// note is what a node remembers across restarts. Its slices are replaced, never changed.
-type note struct {
+// progress is the reclaimer's durable state. Its slices are replaced, never modified in place.
+type progress struct {
 	Version int `json:"v"`
-	// Peak is about the most live bytes that the state has had since the last large deletion.
+	// Peak is the approximate maximum of the state's live bytes since the last large deletion.
 	Peak uint64 `json:"peak,omitempty"`
-	// Rounds is how many rounds still follow up on that deletion.
+	// Rounds is the number of follow-up rounds that remain after that deletion.
 	Rounds int `json:"rounds,omitempty"`
-	// Cuts are where the logs should begin, once nothing needs the entries before.
+	// Cuts are the planned truncation points of the logs. Each is applied once nothing needs the entries before it.
 	Cuts []Position `json:"cuts,omitempty"`
-	// CompactLog is set from before a truncation until its space is free.
+	// CompactLog is set before a truncation, and cleared when its space has been freed.
 	CompactLog bool `json:"compact_log,omitempty"`
 
 	Backups Backups `json:"backups,omitempty"`
-	// Inherited is how far an older version wrote the logs. It recorded no backups, so one may lie anywhere before.
+	// Inherited holds the last log indexes that an older version wrote. That version recorded no backups, so a backup
+	// may have been taken at any earlier index.
 	Inherited []Position `json:"inherited,omitempty"`
 }
 
-// noteStore keeps the note in the log store, so that it is lost and copied with the logs.
-type noteStore struct {
+// progressStore keeps the progress in the log store, so that both are always lost or copied together.
+type progressStore struct {
 	save    func([]byte) error
-	current atomic.Pointer[note]
-	saved   chan []byte // cap 1: whoever has taken the text may change the note
+	current atomic.Pointer[progress]
+	saved   chan []byte // capacity 1; holds the stored encoding, and receiving it acquires the write lock
 }
 
-// newNoteStore decodes a stored note. Without a readable one, it begins with the given one.
-func newNoteStore(text []byte, otherwise *note, save func([]byte) error) *noteStore {
-	s := &noteStore{save: save, saved: make(chan []byte, 1)}
-	n := new(note)
-	if json.Unmarshal(text, n) != nil || n.Version != noteVersion {
-		n = otherwise
+// newProgressStore decodes the stored progress. If that is missing or unreadable, it starts with fallback.
+func newProgressStore(text []byte, fallback *progress, save func([]byte) error) *progressStore {
+	s := &progressStore{save: save, saved: make(chan []byte, 1)}
+	n := new(progress)
+	if json.Unmarshal(text, n) != nil || n.Version != progressVersion {
+		n = fallback
 	}
 	s.current.Store(n)
 	s.saved <- text
 	return s
 }
 
-func (s *noteStore) get() *note { return s.current.Load() }
+func (s *progressStore) get() *progress { return s.current.Load() }
 
-// update writes only if the note has changed.
-func (s *noteStore) update(change func(*note)) error {
+// update applies a change to a copy of the progress, and saves it if it differs.
+func (s *progressStore) update(change func(*progress)) error {
 	saved := <-s.saved
 	defer func() { s.saved <- saved }()
 	n := *s.get()
-	n.Version, n.Backups = noteVersion, Backups{}
+	n.Version, n.Backups = progressVersion, Backups{}
 	maps.Copy(n.Backups, s.get().Backups)
 	change(&n)
 	text, err := json.Marshal(&n)

@@ -24,8 +24,8 @@ func TestPlan(t *testing.T) {
 		var text []byte
 		var compact, cuts bool
 		for _, mib := range c.rounds { // with a restart before each
-			s := newNoteStore(text, new(note), func(b []byte) error { text = b; return nil })
-			_ = s.update(func(n *note) {
+			s := newProgressStore(text, new(progress), func(b []byte) error { text = b; return nil })
+			_ = s.update(func(n *progress) {
 				compact = n.plan(raftlog.StateUsage{Disk: mib[0] << 20, Deleted: mib[1] << 20, Live: mib[2] << 20}, at(1))
 				cuts = n.Cuts != nil
 			})
@@ -37,7 +37,7 @@ func TestPlan(t *testing.T) {
 }
 
 func TestBackupsHoldTheLog(t *testing.T) {
-	n := note{Backups: Backups{}, Inherited: at(15)}
+	n := progress{Backups: Backups{}, Inherited: at(15)}
 	for _, step := range []struct {
 		what        string
 		news        Backups
@@ -65,8 +65,8 @@ func TestBackupsHoldTheLog(t *testing.T) {
 func TestStoredNoteStaysReadable(t *testing.T) {
 	const text = `{"v":1,"peak":2,"rounds":3,"cuts":[{"shard":1,"since":4,"index":5}],"compact_log":true,` +
 		`"backups":{"6":{"stage":1,"shards":[{"shard":1,"index":7}]}},"inherited":[{"shard":1,"index":8}]}`
-	_ = newNoteStore([]byte(text), new(note), func(b []byte) error {
+	_ = newProgressStore([]byte(text), new(progress), func(b []byte) error {
 		t.Errorf("an unchanged note is written, as %s", b)
 		return nil
-	}).update(func(*note) {})
+	}).update(func(*progress) {})
 }

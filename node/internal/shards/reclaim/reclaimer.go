@@ -1,8 +1,7 @@
-// Package reclaim gives the disk space of deleted data back, after a large deletion or on request.
+// Package reclaim frees the disk space of deleted data, after a large deletion or on request.
 //
-// It keeps every log entry that another replica needs. Unless an operator says otherwise, it also
-// keeps those that a point-in-time restore needs. A disk that is nearly full has other priorities:
-// see package disk.
+// It keeps every log entry that another replica needs. Unless an operator overrides it, it also keeps the entries that
+// a point-in-time restore needs. Package disk handles a nearly full disk, with different priorities.
 package reclaim
 
 import (
@@ -28,12 +27,12 @@ import (
 
 const (
 	roundInterval = time.Minute
-	// A deletion is large from largeBytes, and from one part in largeShare of the state.
+	// A deletion is large if it is at least largeBytes, and at least 1/largeShare of the state.
 	largeBytes, largeShare = 16 << 20, 10
-	// So is a fall of the live rows by one part in fallShare, which is well above the sampling error.
+	// A drop in live bytes by 1/fallShare also counts as a large deletion. That is well above the sampling error.
 	fallShare = 5
-	// A deletion may still be running when it is noticed. So for followUpRounds, one part in
-	// followUpShare of a large one is reclaimed too. What remains then is less than a fifth of the whole.
+	// A deletion may still be running when it is detected. So for the next followUpRounds, the threshold drops to
+	// 1/followUpShare of a large deletion. The deleted data that remains is then less than a fifth of the total.
 	followUpRounds, followUpShare = 10, 4
 )
 
@@ -65,20 +64,20 @@ type Options struct {
 
 // Reclaimer frees the space of deleted data on one node.
 //
-// Deleted data stays in two places: in the tables of the state until later writes cause a compaction,
-// and in the Raft logs until later entries push it out. On a quiet node neither ever happens.
+// Deleted data stays in two places: in the state's tables until later writes cause a compaction, and in the Raft logs
+// until later entries push it out. On an idle node, neither ever happens.
 //
-// In each round in which a replica has applied something, the node samples its state. That finds
-// every kind of deletion, also from before a restart, and costs apply nothing. A large deletion shows
-// as deleted rows, or as a fall of the live rows if Pebble has compacted them already. The node then
-// notes where its logs end, compacts the state, and truncates the logs up to there as soon as
-// replicas and backups allow. The note is durable, so a restart only delays the work.
+// The node samples its state in each round in which a replica has applied entries. Sampling detects every kind of
+// deletion, even from before a restart, and adds no cost to apply. A large deletion appears as deleted rows, or as a
+// drop in live rows if Pebble has already compacted them. The node then records the current end of each log, and
+// compacts the state. It truncates the logs up to those points as soon as replicas and backups allow. The progress is
+// durable, so a restart only delays the work.
 type Reclaimer struct {
 	opts              Options
-	note              *noteStore
+	progress          *progressStore
 	reclaimable, held atomic.Uint64
 
-	turn      chan struct{} // cap 1: held by the round or request that owns the fields below
+	lock      chan struct{} // capacity 1; a lock that guards the fields below, held for a whole round or request
 	usage     raftlog.StateUsage
 	sampledAt []Position
 }
@@ -89,14 +88,14 @@ func New(opts Options) (*Reclaimer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the progress of reclaiming: %w", err)
 	}
-	r, first := &Reclaimer{opts: opts, turn: make(chan struct{}, 1)}, new(note)
+	r, first := &Reclaimer{opts: opts, lock: make(chan struct{}, 1)}, new(progress)
 	if !opts.Stores.IsNew() {
 		for _, replica := range opts.Replicas.All() {
 			first.Inherited = append(first.Inherited, Position{replica.Life, replica.Raft.Status().LastIndex})
 		}
 	}
-	r.note = newNoteStore(text, first, opts.Stores.SetReclaimNote)
-	return r, r.note.update(func(*note) {})
+	r.progress = newProgressStore(text, first, opts.Stores.SetReclaimNote)
+	return r, r.progress.update(func(*progress) {})
 }
 
 // Space returns the last estimate of the bytes that can be reclaimed, and of those that wait for a backup.
@@ -105,17 +104,17 @@ func (r *Reclaimer) Space() (reclaimable, held uint64) { return r.reclaimable.Lo
 // Run reclaims after large deletions, until ctx is done.
 func (r *Reclaimer) Run(ctx context.Context) error {
 	for clock.Sleep(ctx, roundInterval) == nil {
-		if err := r.inTurn(ctx, func() error { return r.round(ctx) }); err != nil && ctx.Err() == nil {
+		if err := r.withLock(ctx, func() error { return r.round(ctx) }); err != nil && ctx.Err() == nil {
 			r.opts.Logger.Warn("the space of deleted data was not reclaimed", "error", err)
 		}
 	}
 	return nil
 }
 
-func (r *Reclaimer) inTurn(ctx context.Context, work func() error) error {
+func (r *Reclaimer) withLock(ctx context.Context, work func() error) error {
 	select {
-	case r.turn <- struct{}{}:
-		defer func() { <-r.turn }()
+	case r.lock <- struct{}{}:
+		defer func() { <-r.lock }()
 		return errors.Join(work(), r.publish())
 	case <-ctx.Done():
 		return ctx.Err()
@@ -123,7 +122,7 @@ func (r *Reclaimer) inTurn(ctx context.Context, work func() error) error {
 }
 
 func (r *Reclaimer) round(ctx context.Context) error {
-	// The stores may have compacted what an old sample shows as deleted.
+	// Also resample before acting on a large deletion: the stores may have compacted it since the last sample.
 	if !slices.Equal(r.applied(), r.sampledAt) || r.usage.Deleted >= largeDeletion(r.usage) {
 		if err := r.sample(ctx); err != nil {
 			return err
@@ -133,7 +132,7 @@ func (r *Reclaimer) round(ctx context.Context) error {
 		return nil
 	}
 	compact := false
-	err := r.note.update(func(n *note) { compact = n.plan(r.usage, r.sampledAt) })
+	err := r.progress.update(func(n *progress) { compact = n.plan(r.usage, r.sampledAt) })
 	if err == nil && compact {
 		err = r.reclaimState(ctx)
 	}
@@ -142,13 +141,13 @@ func (r *Reclaimer) round(ctx context.Context) error {
 
 func largeDeletion(u raftlog.StateUsage) uint64 { return max(largeBytes, u.Disk/largeShare) }
 
-// plan advances the note by one round, and reports whether to compact the state.
-func (n *note) plan(u raftlog.StateUsage, applied []Position) bool {
+// plan advances the progress by one round, and reports whether to compact the state.
+func (n *progress) plan(u raftlog.StateUsage, applied []Position) bool {
 	n.Rounds = max(n.Rounds-1, 0)
 	switch {
 	case u.Deleted >= largeDeletion(u), n.Peak >= u.Live+max(largeBytes, n.Peak/fallShare):
 		n.Peak, n.Rounds, n.Cuts, n.CompactLog = u.Live, followUpRounds, applied, true
-	case u.Live >= max(largeBytes, n.Peak+n.Peak/16): // in steps, because each is a write
+	case u.Live >= max(largeBytes, n.Peak+n.Peak/16): // raise the peak in steps, because each change is a disk write
 		n.Peak = u.Live
 	}
 	return n.Rounds > 0 && u.Deleted >= largeDeletion(u)/followUpShare
@@ -156,7 +155,7 @@ func (n *note) plan(u raftlog.StateUsage, applied []Position) bool {
 
 func (r *Reclaimer) sample(ctx context.Context) error {
 	applied := r.applied()
-	// A follower gathers its writes, and keeps old tables open meanwhile.
+	// Write out buffered rows first: a follower batches its writes, and keeps old tables open meanwhile.
 	for _, replica := range r.opts.Replicas.All() {
 		if err := replica.State.Settle(); err != nil {
 			return fmt.Errorf("write the rows of shard %d: %w", replica.ID, err)
@@ -175,7 +174,7 @@ func (r *Reclaimer) reclaimState(ctx context.Context) error {
 	return errors.Join(r.publish(), r.opts.Stores.CompactState(ctx), r.sample(ctx))
 }
 
-// publish updates what Space returns.
+// publish updates the estimates that Space returns.
 func (r *Reclaimer) publish() error {
 	_, free, err := r.opts.Stores.LogUsage(r.pendingCuts(false))
 	all := free
@@ -187,14 +186,14 @@ func (r *Reclaimer) publish() error {
 	return err
 }
 
-// Reclaim frees what it can on this node, however little that is.
+// Reclaim frees all the space that it can on this node, regardless of the thresholds.
 func (r *Reclaimer) Reclaim(ctx context.Context, request adminapi.ReclaimRequest) (result adminapi.Reclaimed, _ error) {
 	size := func() uint64 {
 		live, deleted, _ := r.opts.Stores.LogUsage(nil) // publish reports the error
 		return r.usage.Disk + live + deleted
 	}
-	err := r.inTurn(ctx, func() error {
-		if err := errors.Join(r.sample(ctx), r.note.update(func(n *note) { n.Cuts, n.CompactLog = r.sampledAt, true })); err != nil {
+	err := r.withLock(ctx, func() error {
+		if err := errors.Join(r.sample(ctx), r.progress.update(func(n *progress) { n.Cuts, n.CompactLog = r.sampledAt, true })); err != nil {
 			return err
 		}
 		before := size()
@@ -210,7 +209,7 @@ func (r *Reclaimer) Reclaim(ctx context.Context, request adminapi.ReclaimRequest
 func (r *Reclaimer) ReclaimAll(ctx context.Context, request adminapi.ReclaimRequest) []adminapi.Reclaimed {
 	nodes := peer.Members(r.opts.Table())
 	results := make([]adminapi.Reclaimed, len(nodes))
-	_ = tasks.All(nodes, func(i int, n cluster.Node) error { // each result has its error
+	_ = tasks.All(nodes, func(i int, n cluster.Node) error { // errors are stored in the results
 		var err error
 		if results[i], err = r.reclaimOn(ctx, n, request); err != nil {
 			results[i].Error = err.Error()
@@ -225,7 +224,7 @@ func (r *Reclaimer) reclaimOn(ctx context.Context, n cluster.Node, request admin
 	if !r.linked(n.ID) {
 		return adminapi.Reclaimed{}, fmt.Errorf("node %s cannot reach it", r.opts.Self)
 	}
-	// The stream has no time limit, so a short call goes first.
+	// The stream has no timeout, so first check with a short call that the node responds.
 	if _, missing := peer.Gather[Backups](ctx, r.opts.Mux.Call, []cluster.Node{n}, route.MethodKnownBackups, Backups{}); len(missing) > 0 {
 		return adminapi.Reclaimed{}, errors.New("it does not respond, or runs an older version")
 	}

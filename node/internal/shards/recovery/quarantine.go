@@ -22,14 +22,14 @@ type Outcome uint8
 const (
 	// Untouched means that no damage was recorded, or that the wait was cancelled.
 	Untouched Outcome = iota
-	// Withdrawn means that the operator deleted the record, to try the data again.
+	// Withdrawn means that the operator deleted the damage record, so the node tries its data again.
 	Withdrawn
-	// Quarantined means that the node must go on as if it had lost its disk.
+	// Quarantined means that the data were moved aside. The node must continue as if it had lost its disk.
 	Quarantined
 )
 
-// Quarantine moves the node's data aside if damage was recorded. It first waits
-// until the cluster can do without them.
+// Quarantine moves the node's data aside if damage was recorded. It first waits until every Raft group has a quorum
+// without this node.
 func (r *Recovery) Quarantine(ctx context.Context, visit peer.Transport) (Outcome, error) {
 	fs, dir := r.opts.FS, r.opts.Dir
 	damage := identity.Damage(fs, dir)
@@ -55,8 +55,8 @@ func (r *Recovery) Quarantine(ctx context.Context, visit peer.Transport) (Outcom
 	return Quarantined, err
 }
 
-// Finish moves the record of the damage to the quarantined data. Call it once the
-// cluster knows the node's new store.
+// Finish moves the damage record into the quarantined directory. Call it once the cluster has recorded the node's new
+// store.
 func (r *Recovery) Finish(context.Context) error {
 	if identity.Damage(r.opts.FS, r.opts.Dir) == "" {
 		return nil
@@ -64,8 +64,7 @@ func (r *Recovery) Finish(context.Context) error {
 	return identity.FileDamage(r.opts.FS, r.opts.Dir)
 }
 
-// confirmQuorum asks one peer after another, until one confirms that the cluster
-// can do without this node.
+// confirmQuorum queries the peers in turn, until one confirms that every Raft group has a quorum without this node.
 func (r *Recovery) confirmQuorum(ctx context.Context, visit peer.Transport) error {
 	err := errors.New("there is no other node")
 	for _, id := range r.opts.Peers() {
@@ -78,9 +77,8 @@ func (r *Recovery) confirmQuorum(ctx context.Context, visit peer.Transport) erro
 	return err
 }
 
-// CheckQuorumWithout is the peer's side of that query. It reports why the cluster
-// cannot do without a node that is not serving. observe collects the current state
-// of all shards.
+// CheckQuorumWithout is the peer's side of confirmQuorum. It returns an error if the meta group or a shard has no
+// quorum without the given node, which is not serving. observe collects the current state of all shards.
 func CheckQuorumWithout(ctx context.Context, id wire.NodeID, meta *cluster.Meta, observe func(context.Context) cluster.World) error {
 	if err := meta.Refresh(ctx); err != nil {
 		return wire.Errorf(wire.CodeUnavailable, "", "the meta group has no leader")

@@ -48,8 +48,8 @@ type Recovery struct {
 // New returns a Recovery. It does not touch the disk.
 func New(opts Options) *Recovery { return &Recovery{opts: opts} }
 
-// Record records an error for the next start if it reports corruption, and returns
-// it with what happens next. Other errors, and nil, are returned unchanged.
+// Record saves a damage record for the next start if err reports corruption. It returns err with a description of what
+// happens next. Other errors, and nil, are returned unchanged.
 func (r *Recovery) Record(err error) error {
 	if !raftlog.IsDamage(err) && !errors.Is(err, cluster.ErrDamaged) || errors.Is(err, ErrDamaged) {
 		return err

@@ -8,14 +8,15 @@ import (
 	"github.com/quorate/quorate/clock"
 )
 
-// cachesEvery is how often the caches are looked after when no key filter is loading.
+// cachesEvery is the interval of cache maintenance while no key filter is loading.
 const cachesEvery = time.Second
 
-// loadStepWork is about the most processor time of a step of loading. A longer one has waited for the disk.
+// loadStepWork is the approximate maximum CPU time of one loading step. Any time beyond it was spent waiting for the
+// disk.
 const loadStepWork = time.Millisecond
 
-// RunCaches sizes the block cache, expires unused rows, and loads what the replicas have left for later when
-// they opened, until ctx is done. Loading takes at most half of a processor, and is paced as bulk work.
+// RunCaches sizes the block cache, expires unused rows, and loads the replicas' key filters in the background, until
+// ctx is done. Loading takes at most half of a processor, and is paced as bulk work.
 func (s *Set) RunCaches(ctx context.Context) error {
 	for clock.Sleep(ctx, cachesEvery) == nil {
 		storesOf(s.storage).FitCache()
@@ -41,8 +42,8 @@ func (s *Set) loadKeys(ctx context.Context, r *Replica) error {
 		}
 		s.loadingKeys.Store(true)
 		took := time.Since(began)
-		rest := storesOf(s.storage).Pacer().Reserve(min(took, loadStepWork))
-		_ = clock.Sleep(ctx, max(took, rest, time.Millisecond)) // the loop ends with ctx
+		delay := storesOf(s.storage).Pacer().Reserve(min(took, loadStepWork))
+		_ = clock.Sleep(ctx, max(took, delay, time.Millisecond)) // the loop ends with ctx
 	}
 	return nil
 }

@@ -7,15 +7,16 @@ import (
 )
 
 const (
-	// cleanupBudget is the work of a sweep for retention and old idempotency keys. Commands wait for that long at most.
+	// cleanupBudget is the CPU time that one sweep may spend on retention and old idempotency keys. It bounds how long
+	// a sweep delays other commands.
 	cleanupBudget = 500 * time.Microsecond
-	// pacedSweepWork is what a sweep of a backlog counts for as bulk work. Its last cleanup goes past the budget,
-	// old rows come from the disk, and it takes a Raft round.
+	// pacedSweepWork is the cost that one sweep of a backlog is charged to the bulk work pacer. It exceeds the budget,
+	// because the last cleanup overruns it, old rows are read from disk, and the sweep takes a Raft round.
 	pacedSweepWork = 7 * cleanupBudget
-	// commandBudget is added for each other command since the last sweep, and is not paced. So cleanups
-	// keep up with any load, although the node's pacer would not let them.
+	// commandBudget is the extra budget for each other command since the last sweep. It is not paced, so cleanups keep
+	// up with any load.
 	commandBudget = 2 * kernel.CleanupWork
-	// maxCleanupBudget is also that of a shard with a full disk.
+	// maxCleanupBudget caps the budget of a sweep. A shard with a full disk always uses it.
 	maxCleanupBudget = 20 * time.Millisecond
 
 	minCleanups = 4
@@ -23,10 +24,10 @@ const (
 
 // cleanupPacer decides how much of a backlog of cleanup timers each sweep takes, and when.
 type cleanupPacer struct {
-	next     time.Time // of the next sweep with cleanups
-	backlog  bool      // the last one has left some
-	commands uint64    // the shard's count after it
-	swept    int       // its timers
+	next     time.Time // earliest time of the next sweep with cleanups
+	backlog  bool      // the last sweep left due cleanups
+	commands uint64    // the shard's command count after the last sweep
+	swept    int       // number of timers in the last sweep
 }
 
 // plan returns the budget of the next sweep, and how many timers are worth reading for it.

@@ -24,7 +24,8 @@ func (r *Replica) startJobs(ctx context.Context, router *route.Router, opts *Opt
 	return ctx
 }
 
-// Pace counts the estimated processor time of bulk work, and waits if a busy node has done too much of it.
+// Pace charges the estimated CPU time of bulk work to the node's pacer. On a busy node, it blocks while bulk work
+// exceeds its share.
 func (r *Replica) Pace(ctx context.Context, work time.Duration) error {
 	return storesOf(r.storage).Pacer().Wait(ctx, work)
 }
@@ -46,7 +47,7 @@ func (r *Replica) stopJobs() {
 // after each interval, and again at once if work reports that there may be more. After an error
 // it retries in [propose.RetryDelay].
 //
-// A node has many followers, so they run no timer: wake must be signalled when the replica
+// A node has many followers, so the job runs no timer on a follower. The caller must signal wake when the replica
 // becomes the leader.
 func (r *Replica) RunLeaderJob(ctx context.Context, wake <-chan struct{}, interval time.Duration, work func(context.Context) (more bool, err error)) {
 	timer := time.NewTimer(0)

@@ -9,7 +9,7 @@ import (
 
 // Load is the size and the activity of a shard, as its leader measures them.
 type Load struct {
-	Bytes    uint64  // on disk, without what is still in memory
+	Bytes    uint64  // size on disk, excluding data that is still in memory
 	Commands float64 // per second, in the last full minute
 	Busy     float64 // the fraction of that time spent in apply
 }

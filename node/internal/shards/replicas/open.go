@@ -23,7 +23,8 @@ import (
 // PrepareFunc may rewrite a replica's Raft stores before Raft starts on them.
 type PrepareFunc func(holding.Replica, raftnet.Stores) error
 
-// open opens a replica that the ledger names. prepare may be nil. Its parent may be among the ended replicas.
+// open opens a replica that the ledger lists. prepare may be nil. After a split or merge, ended includes the replica's
+// parents.
 func (s *Set) open(held holding.Replica, prepare PrepareFunc, ended []*Replica) (err error) {
 	stores, logger := storesOf(s.storage), s.opts.Logger
 	r := &Replica{
@@ -95,7 +96,7 @@ func (s *Set) open(held holding.Replica, prepare PrepareFunc, ended []*Replica) 
 	return nil
 }
 
-// parentAmong returns the state of the replica that had the first of some slots, or nil.
+// parentAmong returns the state of the ended replica that owned slots.First, or nil.
 func parentAmong(ended []*Replica, slots wire.SlotRange) *kernel.Core {
 	for _, r := range ended {
 		if r.Slots.Contains(slots.First) {
@@ -119,7 +120,7 @@ func startRaft(s *Set, r *Replica, net raftnet.Network, group *raftlog.Group, sn
 		Gate:       gate, Disk: eager, Space: s.opts.Admission.Of(r.ID), Busy: s.groupCommit.Busy,
 		Applied: func() uint64 { return r.State.Record().Applied }, Installs: s.installs, Logger: s.opts.Logger,
 		LastIndex: func() uint64 {
-			last, _ := group.LastIndex() // it is in memory
+			last, _ := group.LastIndex() // cannot fail: it is in memory
 			return last
 		},
 		Members: func() (members []raftnet.Member) {
@@ -141,8 +142,8 @@ func startRaft(s *Set, r *Replica, net raftnet.Network, group *raftlog.Group, sn
 	return nil
 }
 
-// raftIdentity identifies a replica in its group. Only a replica that the cluster began with
-// gets initial voters, and so bootstraps the group.
+// raftIdentity identifies a replica in its group. Only the cluster's original replicas get initial voters, so only they
+// bootstrap their group.
 func (s *Set) raftIdentity(r *Replica) shard.Place {
 	p := shard.Place{Shard: r.ID, Node: s.opts.Self.Node, Generation: r.Generation}
 	if sh, _ := s.opts.Meta.Table().Shard(r.ID); r.Generation == 1 && sh.Life() == r.Life {
@@ -181,25 +182,25 @@ func metaReader(slots wire.SlotRange) raftlog.MetaReader {
 	}
 }
 
-// minIndexBytes is the least memory that the indexes get.
+// minIndexBytes is the minimum memory for the indexes.
 const minIndexBytes = 128 << 20
 
 // indexBytes returns the memory for all indexes of conversations and objects: an eighth of the node's.
 func indexBytes(memory uint64) uint64 { return max(memory/8, minIndexBytes) }
 
-// minSearchBytes is the least memory that the search filters get. It holds those of a million short messages.
+// minSearchBytes is the minimum memory for the search filters. It is enough for a million short messages.
 const minSearchBytes = 64 << 20
 
-// searchBytes returns the most memory for the search filters: 1/32 of the node's.
+// searchBytes returns the memory limit of the search filters: 1/32 of the node's memory.
 func searchBytes(memory uint64) int64 { return max(packedBytes(memory), minSearchBytes) }
 
-// minPackedBytes is the least memory that the packed row cache gets.
+// minPackedBytes is the minimum memory for the packed row cache.
 const minPackedBytes = 16 << 20
 
-// packedBytes returns the most memory for the packed row cache: 1/32 of the node's.
-func packedBytes(memory uint64) int64 { return int64(max(memory/32, minPackedBytes)) } // it is below 2^59
+// packedBytes returns the memory limit of the packed row cache: 1/32 of the node's memory.
+func packedBytes(memory uint64) int64 { return int64(max(memory/32, minPackedBytes)) } // cannot overflow: it is below 2^59
 
-// keyFilterBytes returns the most memory for the key filter: 1/256 of the node's.
+// keyFilterBytes returns the memory limit of the key filter: 1/256 of the node's memory.
 func keyFilterBytes(memory uint64) int64 { return packedBytes(memory) / 8 }
 
 // batchBytes returns how many bytes of rows each replica buffers before it writes to the store.

@@ -30,7 +30,7 @@ const (
 // errBackingOff makes the job retry soon: all remaining rows are for shards that have just failed.
 var errBackingOff = errors.New("backing off from the target shards")
 
-// LockOutbox waits until no outbox rows are in delivery, and delivers none until UnlockOutbox.
+// LockOutbox waits for the current delivery round to finish, and blocks further rounds until UnlockOutbox.
 func (r *Replica) LockOutbox(ctx context.Context) error {
 	select {
 	case r.outboxLock <- struct{}{}:
@@ -96,9 +96,8 @@ func (o *outbox) undelivered(delivered map[kernel.OutboxRef]bool, retryAt map[wi
 	return byShard, err
 }
 
-// deliverAll sends all commands of a round at once, and returns the rows that arrived and the shards
-// that did not accept some. Sent one after another, they would fall behind on a busy node, where each
-// Raft round is long.
+// deliverAll sends all commands of a round concurrently. It returns the delivered rows, and the shards for which a
+// command failed. Sequential sends would fall behind on a busy node, where each Raft round is long.
 func (o *outbox) deliverAll(ctx context.Context, byShard map[wire.ShardID][]kernel.OutboxRow) (delivered []kernel.OutboxRow, failed []wire.ShardID) {
 	var mu sync.Mutex
 	var all sync.WaitGroup

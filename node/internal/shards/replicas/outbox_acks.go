@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// maxPendingAcks is how many delivered rows may wait for their deletion. Each round of delivery reads
-// them again. More rows are worth a Raft round, and are deleted at once.
+// maxPendingAcks is how many delivered rows may wait for background deletion. Each delivery round must read past them.
+// Beyond this limit, rows are deleted at once, which costs a Raft round.
 const maxPendingAcks = deliverRows
 
 // proposeFunc proposes a command and waits for it.
@@ -37,7 +37,7 @@ func (a *outboxAcks) pending() map[kernel.OutboxRef]bool {
 	return maps.Clone(a.rows)
 }
 
-// add deletes rows, in the background if they are few. If that fails, they are delivered again.
+// add deletes delivered rows, in the background if there are few. If the deletion fails, they are delivered again.
 func (a *outboxAcks) add(ctx context.Context, rows []kernel.OutboxRow) error {
 	if len(rows) == 0 {
 		return nil
@@ -80,7 +80,7 @@ func (a *outboxAcks) release(refs []kernel.OutboxRef) {
 		delete(a.rows, ref)
 	}
 	if len(a.rows) == 0 {
-		a.rows = nil // a clone costs as much as the map's largest size
+		a.rows = nil // drop the map: cloning it costs as much as at its peak size
 	}
 }
 

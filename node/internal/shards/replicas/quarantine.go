@@ -40,7 +40,7 @@ func (s *Set) Quarantined() []wire.ShardID {
 	return ids
 }
 
-// takeOutOfService stops a replica from voting, leading and answering. Its data stays as it is.
+// takeOutOfService stops a replica from voting, leading and serving queries. Its data is not changed.
 func (s *Set) takeOutOfService(r *Replica, d *shard.Difference) error {
 	r.difference.Store(d)
 	if err := r.stopRaft(); err != nil {

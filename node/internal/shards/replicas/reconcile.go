@@ -72,17 +72,17 @@ func (s *Set) reconcile(table *cluster.Table, prepare PrepareFunc) (err error) {
 	if err := s.openMissing(prepare, ended); err != nil {
 		return err
 	}
-	for _, heir := range next.Heirs {
-		s.opts.Logger.Info("shard created from the rows of its parents", "shard", heir.Shard, "slots", heir.Slots())
-		if sh, _ := table.Shard(heir.Shard); sh.Placement.Preferred == s.opts.Self.Node {
-			s.Get(heir.Shard).Transport.Campaign()
+	for _, child := range next.Heirs {
+		s.opts.Logger.Info("shard created from the rows of its parents", "shard", child.Shard, "slots", child.Slots())
+		if sh, _ := table.Shard(child.Shard); sh.Placement.Preferred == s.opts.Self.Node {
+			s.Get(child.Shard).Transport.Campaign()
 		}
 	}
 	return nil
 }
 
-// closeEnded closes and returns the replicas that end with the next ledger. The rows of sealed ones are on
-// disk when it returns.
+// closeEnded closes and returns the replicas that the next ledger removes. When it returns, the rows of the sealed ones
+// are on disk.
 func (s *Set) closeEnded(next *holding.Ledger) (ended []*Replica, _ error) {
 	s.mu.Lock()
 	s.mu.complete = false

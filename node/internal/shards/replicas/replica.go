@@ -25,7 +25,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ErrReshaped is the answer of a replica that is sealed or has ended.
+// ErrReshaped is returned by a replica that is sealed or has ended.
 var ErrReshaped = wire.Errorf(wire.CodeUnavailable, "", "the shard is being split, merged or moved")
 
 // NotLeader returns the error for a request that needs the shard's leader. It names the leader
@@ -43,7 +43,7 @@ type Replica struct {
 	ID wire.ShardID
 	// Life distinguishes the shard from those with the same id before and after a split or merge.
 	Life cluster.Life
-	// Generation is that of the replica's Raft server; see [raftnet.Server].
+	// Generation is the generation of the replica's Raft server; see [raftnet.Server].
 	Generation uint32
 	Slots      wire.SlotRange
 	// Trusted is set if an operator has declared the replica correct after a divergence.
@@ -85,7 +85,7 @@ type Replica struct {
 	wakeFilters  chan struct{}
 	wakeBackfill chan struct{}
 	wakeWarmup   chan struct{}
-	outboxLock   chan struct{} // held while the outbox is being delivered, or must not be
+	outboxLock   chan struct{} // a lock, held during a delivery round or to block delivery
 	outboxPaused atomic.Bool
 }
 
@@ -127,8 +127,8 @@ func (r *Replica) StrongRead(ctx context.Context) (index uint64, err error) {
 // Leader implements route.Replica.
 func (r *Replica) Leader() (wire.NodeID, uint64) { return r.Raft.Leader() }
 
-// applied passes the changes of one entry to everything that follows the state. It runs for
-// every message and must not allocate.
+// applied passes the changes of one entry to the indexes, live delivery and background jobs. It runs for every message
+// and must not allocate.
 func (r *Replica) applied(a state.Applied) {
 	r.Columns.Applied(a)
 	r.Objects.Applied(a)
@@ -152,7 +152,7 @@ func (r *Replica) applied(a state.Applied) {
 	}
 }
 
-// setLeader passes a change of leadership to everything that follows the state.
+// setLeader passes a change of leadership to the indexes, live delivery and background jobs.
 func (r *Replica) setLeader(leads bool) {
 	leads = leads && r.Difference() == nil
 	if r.leads.Swap(leads) == leads {
@@ -183,7 +183,7 @@ func (r *Replica) access(log state.LogKey, user wire.UserID) (tail.Grant, error)
 	return grant, err
 }
 
-// feedGrants is access for change feeds whose grants bring their data.
+// feedGrants is like access, for change feeds. Their grants include the feeds' data.
 func (r *Replica) feedGrants(logs []state.LogKey) ([]tail.Grant, error) {
 	grants, err := r.FanOut.FeedGrants(logs)
 	if r.Sealed() || r.Ended() {
@@ -192,8 +192,8 @@ func (r *Replica) feedGrants(logs []state.LogKey) ([]tail.Grant, error) {
 	return grants, err
 }
 
-// stopRaft ends the replica's part in its Raft group. It may be called twice. The transport
-// closes first, which ends every wait for another node's answer.
+// stopRaft stops the replica's Raft member. It may be called twice. It closes the transport first, which cancels every
+// wait for another node's response.
 func (r *Replica) stopRaft() error {
 	r.setLeader(false)
 	if err := errors.Join(r.Transport.Close(), r.Raft.Close()); !errors.Is(err, shard.ErrClosed) {

@@ -33,8 +33,8 @@ func (s *Set) DatedInFuture() map[wire.ShardID]time.Duration {
 	return found
 }
 
-// runRewinds sets back the time of a shard that is dated in the future, and repairs its rows,
-// while the replica leads.
+// runRewinds sets the shard's time back if it is ahead of the cluster's, and repairs the rows with future timestamps.
+// It runs while the replica leads.
 func (r *Replica) runRewinds(ctx context.Context, router *route.Router, opts *Options) {
 	var delay rewindDelay
 	r.RunLeaderJob(ctx, r.wakeRewinds, rewindInterval, func(ctx context.Context) (bool, error) {
@@ -56,9 +56,9 @@ func (r *Replica) runRewinds(ctx context.Context, router *route.Router, opts *Op
 	})
 }
 
-// rewindDelay holds a rewind back until the node has compared its clock again. After a pause of its
-// virtual machine, the node is behind and the shard is right.
-type rewindDelay struct{ first, last time.Time } // of the checks in a row that found the shard ahead
+// rewindDelay postpones a rewind until the node has compared its clock with its peers again. After a pause of its
+// virtual machine, the node's clock is behind and the shard's time is correct.
+type rewindDelay struct{ first, last time.Time } // first and last of the consecutive checks that found the shard ahead
 
 func (d *rewindDelay) over(ahead bool) bool {
 	if !ahead || time.Since(d.last) > 3*rewindInterval {
@@ -68,8 +68,8 @@ func (d *rewindDelay) over(ahead bool) bool {
 	return !ahead || time.Since(d.first) > clustertime.MaxDelay
 }
 
-// needsRewind returns the trusted time in milliseconds, and whether to propose a rewind with it.
-// While the time is in doubt, the shard may be right and the clock behind.
+// needsRewind returns the trusted time in milliseconds, and whether to propose a rewind to it. It returns false while
+// the time is unconfirmed, because the shard may be correct and the clock behind.
 func needsRewind(shard *kernel.Record, trusted clock.Trusted, levelAllows bool) (int64, bool) {
 	now, ok := trusted()
 	ok = ok || mutant.On(mutant.RewindInDoubt) // a planted bug, see package mutant

@@ -29,8 +29,8 @@ func (s *Set) Seal(ctx context.Context, replicas []*Replica) error {
 	return nil
 }
 
-// seal returns when the replica is sealed and the store has its rows. The leader proposes the
-// seal twice, because followers learn of a commit with the next entry.
+// seal waits until the replica is sealed and its rows are written to the store. The leader proposes the seal twice,
+// because followers learn of a commit only from the next entry.
 func (r *Replica) seal(ctx context.Context) error {
 	command := kernel.EncodeCommand(nil, kernel.Header{}, &kernel.Seal{Slots: r.Slots})
 	for began := time.Now(); !r.Sealed(); {

@@ -20,18 +20,19 @@ import (
 const (
 	// workingSetKey names the search working set in a replica's stable store.
 	workingSetKey = "search working set"
-	// workingSetEvery is the least time between two saves of it, and how often a replica that has one
-	// looks for new followers and installed snapshots.
+	// workingSetEvery is the minimum time between two saves of the working set. It is also how often a replica with a
+	// working set checks for new followers and installed snapshots.
 	workingSetEvery = 5 * time.Second
 	// startingFor is how long a replica loads without pacing after it has opened, since it may lead at any moment.
 	startingFor = 10 * time.Second
-	// minCacheRoom is below how many free bytes the search cache counts as full.
-	minCacheRoom = 4 << 20
-	// minStepBytes is the least that a step of loading counts for, so that a load that finds nothing ends too.
+	// minCacheFree is the number of free bytes below which the search cache counts as full.
+	minCacheFree = 4 << 20
+	// minStepBytes is the minimum that a loading step counts against the budget, so that loading ends even if it finds
+	// nothing.
 	minStepBytes = 16 << 10
 )
 
-// restoreWorkingSet takes the working set that the replica has saved, and those of the shards that it comes from.
+// restoreWorkingSet loads the replica's saved working set, and merges those of its parent shards.
 func (r *Replica) restoreWorkingSet(ended []*Replica) error {
 	saved, err := r.stable.Get([]byte(workingSetKey))
 	if err != nil {
@@ -64,17 +65,18 @@ func (r *Replica) saveWorkingSet() error {
 	return nil
 }
 
-// ClearWorkingSet empties the search working set, also on the disk. It may name an app that was deleted
-// while the replica was away.
+// ClearWorkingSet empties the search working set, in memory and on disk. The set may still name an app that was deleted
+// while the replica was offline.
 func (r *Replica) ClearWorkingSet() error {
 	r.Search.WorkingSet.Clear(r.State.Record().Applied)
 	return r.saveWorkingSet()
 }
 
-// ServeWorkingSet answers [route.MethodWorkingSet], whose request is | shard | entries |. One without entries asks for all.
+// ServeWorkingSet handles [route.MethodWorkingSet]. The request is a shard id as a uvarint, followed by entries to
+// merge. A request without entries fetches the whole working set.
 func (s *Set) ServeWorkingSet(body []byte) ([]byte, error) {
 	in := bin.NewReader(body)
-	id, entries := wire.ShardID(in.Uvarint()), in.Rest() // another number names no replica, or one without those slots
+	id, entries := wire.ShardID(in.Uvarint()), in.Rest() // a wrong id is harmless: it matches no replica, or one with other slots
 	r := s.Get(id)
 	if in.Err() != nil || r == nil {
 		return nil, wire.Errorf(wire.CodeStaleRoute, "", "no replica of shard %d here", id)
@@ -86,7 +88,7 @@ func (s *Set) ServeWorkingSet(body []byte) ([]byte, error) {
 	return all, nil
 }
 
-// searchWarmup keeps the search cache of a replica ready for when it leads.
+// searchWarmup preloads a replica's search cache, so that searches are fast when it becomes the leader.
 type searchWarmup struct {
 	set     *Set
 	replica *Replica
@@ -94,9 +96,9 @@ type searchWarmup struct {
 
 	// The state at the last load.
 	reloads, applied uint64
-	behind           bool // the searches of the working set
+	behind           bool // the replica had not yet applied up to the working set's clock
 
-	sent     map[raftnet.Server]uint64 // the working set's clock, as far as each follower has it
+	sent     map[raftnet.Server]uint64 // the working set's clock value that each follower has received
 	fetched  bool
 	nextSave time.Time
 	unsaved  bool
@@ -128,16 +130,18 @@ func (s *Set) RunSearchWarmup(ctx context.Context, r *Replica, send peer.Transpo
 	}
 }
 
-// load loads the pending filters, up to half of the cache. A replica that is starting only fills free room.
+// load loads the pending filters, up to half of the cache. A replica that is starting uses only free cache space, and
+// evicts nothing.
 func (w *searchWarmup) load(ctx context.Context, starting bool) {
 	r, cache := w.replica, w.set.filters
-	// A snapshot voids what was loaded, and a replica that was catching up may have lacked the filters.
+	// Reload after a snapshot, which invalidates the loaded filters. Also reload while catching up, because the filters
+	// may not have existed at the last load.
 	reloads, applied := r.State.Reloads(), r.State.Record().Applied
 	if reloads != w.reloads || w.behind && applied > w.applied {
 		r.Search.WorkingSet.Reload()
 	}
 	w.reloads, w.applied, w.behind = reloads, applied, applied < r.Search.WorkingSet.Clock()
-	for left := cache.Limit() / 2; left > 0 && (!starting || cache.Room() >= minCacheRoom) && ctx.Err() == nil; {
+	for left := cache.Limit() / 2; left > 0 && (!starting || cache.Room() >= minCacheFree) && ctx.Err() == nil; {
 		select {
 		case w.set.warming <- struct{}{}:
 		case <-ctx.Done():
@@ -177,7 +181,7 @@ func (w *searchWarmup) call(ctx context.Context, to wire.NodeID, entries []byte)
 	return w.send(ctx, to, route.MethodWorkingSet, append(bin.AppendUvarint(nil, uint64(w.replica.ID)), entries...))
 }
 
-// replicate sends a leader's news to its followers. One that fails gets them with the next call.
+// replicate sends new working set entries from the leader to its followers. A failed send is retried at the next call.
 func (w *searchWarmup) replicate(ctx context.Context) {
 	r := w.replica
 	if !r.Leads() || r.Search.WorkingSet.Len() == 0 || !cluster.KnowsLargeShards(w.set.opts.Meta.Table()) {
@@ -194,19 +198,19 @@ func (w *searchWarmup) replicate(ctx context.Context) {
 	}
 }
 
-// sendSince sends a follower the entries after a value of the clock, and returns how far it has them now.
-func (w *searchWarmup) sendSince(ctx context.Context, to wire.NodeID, has uint64) uint64 {
-	entries, clock := w.replica.Search.WorkingSet.Since(has)
+// sendSince sends a follower the entries after a clock value, and returns the clock value that the follower has now.
+func (w *searchWarmup) sendSince(ctx context.Context, to wire.NodeID, since uint64) uint64 {
+	entries, clock := w.replica.Search.WorkingSet.Since(since)
 	if entries == nil {
 		return clock
 	}
 	if _, err := w.call(ctx, to, entries); err != nil {
-		return has
+		return since
 	}
 	return clock
 }
 
-// save writes a changed working set if it is time to, and the disk has room.
+// save writes the working set if it has changed, the save interval has passed, and the disk is not full.
 func (w *searchWarmup) save() {
 	r := w.replica
 	if w.unsaved = r.Search.WorkingSet.TakeUnsaved() || w.unsaved; !w.unsaved || time.Now().Before(w.nextSave) || w.set.Full(r.ID) {

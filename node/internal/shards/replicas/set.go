@@ -27,9 +27,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// unbatchedPerProcessor is the rate, in commands per second and processor, above which all commands
-// wait for the group commit; see [shard.Beat]. A round costs a leader and two followers about 0.5 ms of
-// CPU time together, so rounds of single commands take at most about a third of it.
+// unbatchedPerProcessor is the rate, in commands per second and processor, above which all commands wait for the group
+// commit; see [shard.Beat]. A Raft round costs a leader and two followers about 0.5 ms of CPU time in total. Below this
+// rate, unbatched rounds therefore use at most about a third of the CPU.
 const unbatchedPerProcessor = 200
 
 // Meta is the node's copy of the meta group.
@@ -59,9 +59,9 @@ type Options struct {
 	Observer    Observer
 	// Tracer records the spans of messages. Nil: tracing is off.
 	Tracer *tracing.Tracer
-	// Trusted is the time by which timers delete old data.
+	// Trusted is the clock that timers use to delete old data.
 	Trusted clock.Trusted
-	// TimersFired gets the timers that a leader has swept. It must not wait.
+	// TimersFired is called with the timers that a leader has swept. It must not block.
 	TimersFired func([]kernel.Timer)
 	// Admission decides what the replicas may write when disks are full.
 	Admission *disk.Admission
@@ -73,7 +73,8 @@ type Options struct {
 	Processors int
 	// Memory is the number of bytes that the node may use. The indexes and the row cache get a share of it.
 	Memory uint64
-	// DecodedRows is how many conversations, members and token rings each replica keeps decoded. Default: those of [state.Options].
+	// DecodedRows is how many conversations, members and idempotency key rings each replica caches in decoded form. The
+	// defaults are those of [state.Options].
 	DecodedRows int
 	Wall        clock.Wall
 	Fatal       func(error)
@@ -195,7 +196,7 @@ func (s *Set) RowCacheBytes() int64 { return s.packed.Bytes() + s.keys.Bytes() }
 // IndexBytes returns the memory that the indexes of all replicas use.
 func (s *Set) IndexBytes() int64 { return s.indexes.Bytes() + s.SearchBytes() }
 
-// SearchBytes returns the part of that which is search filters.
+// SearchBytes returns the memory that the search filters use. IndexBytes includes it.
 func (s *Set) SearchBytes() int64 { return s.filters.Bytes() }
 
 // PauseOutbox stops or resumes the delivery of all outboxes. Tests use it to inject a fault.

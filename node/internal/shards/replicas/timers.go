@@ -18,12 +18,13 @@ import (
 const (
 	// timersInterval is how often a leader looks for due timers.
 	timersInterval = time.Second
-	// TimersPerSweep bounds the deadlines of one Sweep command, and its cleanups.
+	// TimersPerSweep is the maximum number of deadline timers in one Sweep command. The same limit applies to its
+	// cleanup timers.
 	TimersPerSweep = 200
 	// sweepTickMillis is the time between the sweeps of a busy shard.
 	sweepTickMillis = 100
-	// A shard is busy beyond a burst of calmTimers, with more than one timer for each tick.
-	calmTimers = 50
+	// A shard counts as busy when it sweeps more than one timer per tick, after an initial burst of timerBurst.
+	timerBurst = 50
 )
 
 // sweeper is the job that sweeps a shard's due timers.
@@ -33,7 +34,7 @@ type sweeper struct {
 	opts    *Options
 
 	deadlines sweepPacer
-	next      time.Time // of the next sweep
+	next      time.Time // earliest time of the next sweep
 	cleanups  cleanupPacer
 }
 
@@ -48,26 +49,26 @@ func (s *sweeper) sweep(ctx context.Context) (more bool, _ error) {
 		return true, clock.Sleep(ctx, delay)
 	}
 	r, table := s.replica, s.opts.Meta.Table()
-	full, resting := s.opts.Admission.Of(r.ID).Full(), time.Until(s.cleanups.next)
+	full, cleanupDelay := s.opts.Admission.Of(r.ID).Full(), time.Until(s.cleanups.next)
 	budget, limit := s.cleanups.plan(r.Raft.Metrics().Commands, full)
-	if resting > 0 {
+	if cleanupDelay > 0 {
 		limit = 0
 	}
 	sweep, err := nextSweep(r.State.Core, s.opts.Trusted, cluster.KnowsSafeguards(table), limit)
 	switch {
 	case err != nil:
 		return false, err
-	case len(sweep.Timers) == 0 && resting > 0:
-		return true, clock.Sleep(ctx, min(resting, sweepTickMillis*time.Millisecond))
+	case len(sweep.Timers) == 0 && cleanupDelay > 0:
+		return true, clock.Sleep(ctx, min(cleanupDelay, sweepTickMillis*time.Millisecond))
 	case cluster.KnowsLargeShards(table):
 		sweep.Budget = budget
 	}
 	result, err := s.propose(ctx, sweep)
-	if resting <= 0 {
+	if cleanupDelay <= 0 {
 		s.paceCleanups(sweep, result, full)
 	}
 	// If none of the timers was swept, they wait for the next interval.
-	return result.Count > 0 || resting > 0 || sweep.more && len(sweep.Timers) == 0, err
+	return result.Count > 0 || cleanupDelay > 0 || sweep.more && len(sweep.Timers) == 0, err
 }
 
 // paceCleanups records a sweep's work, and sets the delay until the next cleanups.
@@ -78,7 +79,7 @@ func (s *sweeper) paceCleanups(sweep dueSweep, result kernel.Result, full bool) 
 		delay = storesOf(s.replica.storage).Pacer().Reserve(throttle.Replicated(pacedSweepWork))
 	}
 	if result.More && !sweep.more {
-		delay = max(delay, 2*time.Millisecond) // the timer for the rest of a trim is due in the next millisecond
+		delay = max(delay, 2*time.Millisecond) // an unfinished trim sets a timer for the next millisecond
 	}
 	s.cleanups.done(s.replica.Raft.Metrics().Commands, int(result.Count), backlog, delay) // at most TimersPerSweep
 }
@@ -103,25 +104,25 @@ func (s *sweeper) propose(ctx context.Context, sweep dueSweep) (kernel.Result, e
 	return result, err
 }
 
-// onlyCleansUp reports whether a sweep can be a background command: no user waits for it, and no
-// further sweep does.
+// onlyCleansUp reports whether a sweep can be a background command. That requires that neither a user nor a follow-up
+// sweep waits for it.
 func onlyCleansUp(timers []kernel.Timer) bool {
 	return len(timers) < TimersPerSweep && !slices.ContainsFunc(timers, func(w kernel.Timer) bool {
 		return !state.DeletesByAge(w) || state.DeletesInSteps(w)
 	})
 }
 
-// dueSweep is a sweep, and whether more cleanup timers may be due than it has.
+// dueSweep is a Sweep command. more is set if further cleanup timers may be due.
 type dueSweep struct {
 	*kernel.Sweep
 	more bool
 }
 
-// nextSweep chooses due deadlines, and up to so many cleanup timers. Those that delete by age, as all
-// cleanups do, wait while the time is in doubt.
+// nextSweep selects the due deadline timers, and at most cleanups cleanup timers. While the time is unconfirmed, it
+// skips the timers that delete by age, which include all cleanups.
 //
-// Unless the format level lets the sweep carry the trusted time, it deletes by the shard's stamp.
-// Those timers then also wait while that stamp is in the future.
+// carriesTime is true if the format level lets the sweep carry the trusted time. Otherwise the sweep deletes by the
+// shard's timestamp, so those timers are also skipped while that timestamp is in the future.
 func nextSweep(shard *kernel.Core, trusted clock.Trusted, carriesTime bool, cleanups int) (_ dueSweep, err error) {
 	sweep, stamp := dueSweep{Sweep: new(kernel.Sweep)}, shard.Record().Stamp
 	now, ok := trusted()
@@ -131,7 +132,7 @@ func nextSweep(shard *kernel.Core, trusted clock.Trusted, carriesTime bool, clea
 	case ok:
 		sweep.Trusted = now.UnixMilli()
 	default:
-		sweep.Trusted = 1 // nothing is older
+		sweep.Trusted = 1 // the earliest time, so that nothing is deleted by age
 	}
 	if !ok {
 		sweep.Timers, err = shard.DueDeadlines(now.UnixMilli(), TimersPerSweep, state.DeletesByAge)
@@ -146,11 +147,11 @@ func nextSweep(shard *kernel.Core, trusted clock.Trusted, carriesTime bool, clea
 
 // sweepPacer batches the sweeps of a busy shard.
 //
-// A message to an idle chat may set two timers, and each of those takes several Raft rounds to reach the
-// members' lists. So sweeps wait for a tick of the wall clock: all shards then sweep at the same moment,
-// and share those rounds and their syncs. A backlog does not wait, and neither does a deletion in steps.
+// A message to an idle chat may set two timers, and each takes several Raft rounds to reach the members' chat lists.
+// Sweeps therefore wait for a tick of the wall clock: all shards then sweep at the same moment, and share those rounds
+// and their syncs. A backlog does not wait, and neither does an incremental deletion.
 type sweepPacer struct {
-	tick   int64 // of the last sweep
+	tick   int64 // the tick of the last sweep
 	excess int64 // timers beyond one for each tick: a leaky bucket
 }
 
@@ -158,8 +159,8 @@ type sweepPacer struct {
 func (p *sweepPacer) delay(swept []kernel.Timer, nowMillis int64) time.Duration {
 	tick := nowMillis / sweepTickMillis
 	left := max(p.excess-max(tick-p.tick, 0), 0)
-	p.tick, p.excess = tick, min(left+int64(len(swept)), 2*calmTimers)
-	if p.excess <= calmTimers || len(swept) >= TimersPerSweep || slices.ContainsFunc(swept, state.DeletesInSteps) {
+	p.tick, p.excess = tick, min(left+int64(len(swept)), 2*timerBurst)
+	if p.excess <= timerBurst || len(swept) >= TimersPerSweep || slices.ContainsFunc(swept, state.DeletesInSteps) {
 		return 0
 	}
 	return time.Duration(sweepTickMillis-nowMillis%sweepTickMillis) * time.Millisecond

@@ -22,7 +22,7 @@ func TestSweepDelay(t *testing.T) {
 		now   int64
 		want  time.Duration
 	}{
-		{"a burst", slices.Repeat([]kernel.Timer{listing}, calmTimers), 5000, 0},
+		{"a burst", slices.Repeat([]kernel.Timer{listing}, timerBurst), 5000, 0},
 		{"between ticks", []kernel.Timer{listing}, 5030, 70 * time.Millisecond},
 		{"on a tick", []kernel.Timer{listing}, 5100, 100 * time.Millisecond},
 		{"a backlog", slices.Repeat([]kernel.Timer{listing}, TimersPerSweep), 5030, 0},

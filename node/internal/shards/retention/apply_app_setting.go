@@ -21,7 +21,7 @@ const (
 	// A scan visits up to scanPage conversations in a view, and changes up to paceBatch of them at once.
 	scanPage  = 200
 	paceBatch = 4
-	// scanTurn is how long a scan goes on before the others get their turn, and the settings are read again.
+	// scanTurn is the time slice of a scan. After it, other scans run and the settings are read again.
 	scanTurn = time.Second
 
 	// The estimated processor time of a seek, and of a command that sets a retention.
@@ -39,13 +39,12 @@ type scanKey struct {
 // scan is the progress of such a pass.
 type scan struct {
 	after    wire.ConversationID
-	hurry    bool      // most of the last page keeps messages for too short a time, so each delay loses some; or the disk is full
-	finished time.Time // of the last whole pass
+	hurry    bool      // skip pacing: the disk is full, or most of the last page had too short a retention, so delay loses messages
+	finished time.Time // when the last complete pass ended
 }
 
-// RunMessageRetention gives conversations the retention of their app, until ctx is done. A changed
-// setting is applied from the next poll on. A new conversation gets it well before any of its messages
-// expires.
+// RunMessageRetention copies each app's retention setting to its conversations, until ctx is done. A changed setting is
+// applied from the next poll on. A new conversation gets the setting well before any of its messages expires.
 func (j *Jobs) RunMessageRetention(ctx context.Context) error {
 	scans := map[scanKey]scan{}
 	for delay := pollInterval; clock.Sleep(ctx, delay) == nil; {
@@ -71,7 +70,8 @@ func (j *Jobs) RunMessageRetention(ctx context.Context) error {
 	return nil
 }
 
-// takeTurn continues a scan, and reports whether it should go on at once. After an error, the next poll retries.
+// takeTurn continues a scan for one time slice, and reports whether it has more to do. After an error, the next poll
+// retries.
 func (j *Jobs) takeTurn(ctx context.Context, r *replicas.Replica, key scanKey, s *scan) (more bool) {
 	for began := time.Now(); time.Since(began) < scanTurn; {
 		if j.setRetention(ctx, r, key, s) != nil {
@@ -98,14 +98,16 @@ func (t target) isDue(lastScan time.Time) bool {
 func targetOf(settings map[string]string, trusted clock.Trusted) target {
 	now, ok := trusted()
 	keep := inForce(settings, appsettings.SettingRetention, now)
-	// Without a previous setting, the new one is longer for some conversations, and those must not wait.
+	// During a grace period without a previous setting, or while the time is unconfirmed, apply the new value only
+	// where it lengthens the retention. Those conversations must not wait.
 	if keep < 0 || !ok && settings[appsettings.SettingRetention+appsettings.PendingSuffix] != "" {
 		return target{keep: limitOf(settings, appsettings.SettingRetention), onlyLengthen: true}
 	}
 	return target{keep: keep}
 }
 
-// setRetention sets an app's retention on those of the next page of its conversations that should have it and do not.
+// setRetention scans the next page of an app's conversations, and updates those whose retention differs from the
+// target.
 func (j *Jobs) setRetention(ctx context.Context, r *replicas.Replica, key scanKey, s *scan) error {
 	pace := func(work time.Duration) error {
 		if s.hurry {

@@ -9,16 +9,16 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// Change is a shortening of an app's limit. A limit of 0 is for ever, and a negative one leaves each
-// conversation the retention that it has.
+// Change is a shortening of an app's limit. A limit of 0 means forever. A negative limit leaves each conversation's
+// retention unchanged.
 type Change struct {
 	Setting        string
 	Keep, Previous time.Duration
-	Effective      time.Time // Previous is in force before
+	Effective      time.Time // Previous applies until this time
 }
 
-// pendingFormat is that of the hidden setting that stores a Change, in the same command as the new
-// limit: version, Keep and Previous in nanoseconds, and Effective in milliseconds since 1970.
+// pendingFormat is the format of the hidden setting that stores a Change: a version, Keep and Previous in nanoseconds,
+// and Effective in Unix milliseconds. It is written in the same command as the new limit.
 const pendingFormat = "1 %d %d %d"
 
 func limitSettings() []string { return []string{appsettings.SettingRetention, appsettings.SettingIdle} }
@@ -31,8 +31,8 @@ func limitOf(settings map[string]string, name string) time.Duration {
 	return times.Retention
 }
 
-// pending returns the change of a setting that is in its grace period. It ignores the record of another
-// value, which a release without grace periods leaves behind when it changes the setting.
+// pending returns the change of a setting that is in its grace period. It ignores a record whose Keep differs from the
+// current value. A release without grace periods leaves such a stale record when it changes the setting.
 func pending(settings map[string]string, name string, now time.Time) (Change, bool) {
 	c, millis := Change{Setting: name}, int64(0)
 	_, err := fmt.Sscanf(settings[name+appsettings.PendingSuffix], pendingFormat, &c.Keep, &c.Previous, &millis)
@@ -50,8 +50,8 @@ func Pending(settings map[string]string, now time.Time) (all []Change) {
 	return all
 }
 
-// Restart returns an app's settings with a new grace period for each change that was pending when they
-// were saved. The change may have been undone after that backup.
+// Restart returns an app's restored settings, with a new grace period for each change that was pending when they were
+// saved. That is needed because the change may have been undone after the backup.
 func Restart(settings map[string]string, saved, now time.Time) map[string]string {
 	next, effective := maps.Clone(settings), now.Add(appsettings.Parse(settings).RetentionGrace)
 	for _, c := range Pending(settings, saved) {

@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxIdlePerScan is how many conversations of an app one scan of a shard ends. The rest wait for the next.
+// maxIdlePerScan limits how many of an app's conversations one scan of a shard ends. The next scan handles the rest.
 const maxIdlePerScan = 1000
 
 // RunIdleExpiry ends the conversations that have been idle for longer than their app allows, until
@@ -38,8 +38,8 @@ func (j *Jobs) RunIdleExpiry(ctx context.Context) error {
 	return nil
 }
 
-// idleCutoff returns the limit in force, and the time before which a conversation's last activity
-// ends it. The limit is 0 if none may be ended.
+// idleCutoff returns the idle limit in force, and the cutoff time. A conversation that was last active before the
+// cutoff is ended. The limit is 0 if no conversation may be ended.
 func idleCutoff(settings map[string]string, trusted clock.Trusted) (limit time.Duration, before time.Time) {
 	now, ok := trusted()
 	if !ok && !mutant.On(mutant.IdleInDoubt) {

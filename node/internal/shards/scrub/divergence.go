@@ -15,9 +15,9 @@ const DivergenceInterval = 10 * time.Second
 
 // DivergenceDetector compares this node's replicas with those of the other nodes.
 //
-// Replicas keep a hash chain over what they apply, and publish checkpoints of it in their node's status.
-// Every node judges only its own replicas, by the rule of [health.Divergence]. The [Scrubber] finds the
-// differences that a chain cannot show, such as rows that changed on disk.
+// Replicas keep a hash chain over what they apply, and publish checkpoints of it in their node's status. Every node
+// checks only its own replicas, using [health.Divergence]. The [Scrubber] finds the differences that a chain cannot
+// show, such as rows that changed on disk.
 type DivergenceDetector struct {
 	replicas  *replicas.Set
 	statuses  func(context.Context) []adminapi.ProcessStatus

@@ -5,9 +5,9 @@
 // replica hashes its rows, each range of slots at one index of the Raft log, and the node that
 // started the scrub compares the hashes.
 //
-// What always holds:
+// Invariants:
 //
-//   - A replica is quarantined only if all other voters, at least two, agree against it.
+//   - A scrub quarantines a replica only if all other voters, at least two, agree on a different hash.
 //   - One scrub quarantines at most one replica of a shard.
-//   - A node with damaged files stops to rebuild only if the cluster can spare it.
+//   - A node with damaged files stops to rebuild only if every Raft group has a quorum without it.
 package scrub

@@ -11,8 +11,8 @@ type Report struct {
 	Nodes   int     `json:"nodes"`
 	Agree   int     `json:"agree"`   // the number of ranges in which all replicas have the same rows
 	Differ  []Range `json:"differ"`  // the ranges in which they do not
-	Missing []Range `json:"missing"` // the ranges for which a replica has not answered
-	// Damaged names the files whose content is not what was written. Their nodes rebuild their data.
+	Missing []Range `json:"missing"` // the ranges for which a replica has not responded
+	// Damaged describes the files that failed their checksums. Their nodes rebuild their data.
 	Damaged []string `json:"damaged,omitempty"`
 }
 
@@ -23,7 +23,7 @@ type Range struct {
 	Last   wire.Slot              `json:"last_slot"`
 	Hashes map[wire.NodeID]string `json:"hashes"`
 
-	// Wrong is the node that all others agree against. Its replica is replaced.
+	// Wrong is the node whose hash differs from the one that all others share. Its replica is replaced.
 	Wrong wire.NodeID `json:"wrong,omitempty"`
 
 	life   cluster.Life

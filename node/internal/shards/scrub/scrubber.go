@@ -76,7 +76,7 @@ func (s *Scrubber) Scrub(ctx context.Context) (Report, error) {
 		slices.Sort(hashes)
 		switch {
 		case len(slices.Compact(hashes)) > 1:
-			// Quarantine one replica of a shard at a time: the others are its quorum.
+			// Quarantine at most one replica of a shard, because the others are needed for its quorum.
 			if !slices.ContainsFunc(report.Differ, func(d Range) bool { return d.Shard == r.Shard && d.Wrong != "" }) {
 				s.quarantineOutlier(ctx, r)
 			}

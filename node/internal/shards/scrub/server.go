@@ -20,9 +20,9 @@ const (
 	hashFormat = "%016x at %d"
 )
 
-// Recovery is what a node does about damaged files.
+// Recovery holds the callbacks with which a node handles damaged files.
 type Recovery struct {
-	// CanSpare reports whether the cluster can do without this node while it rebuilds.
+	// CanSpare reports whether every Raft group keeps its quorum while this node rebuilds.
 	CanSpare func(context.Context) bool
 	// Stop stops the node, so that it rebuilds its data at the next start. It must return at
 	// once, and leave time for the response to be sent.
@@ -49,13 +49,13 @@ func NewServer(set *replicas.Set, stores Stores, recovery Recovery) *Server {
 	return &Server{replicas: set, stores: stores, recovery: recovery}
 }
 
-// Progress is what a node's replicas have found so far.
+// Progress holds the scrub results of a node's replicas so far.
 type Progress struct {
 	Results []Result `json:"results"`
-	Read    uint64   `json:"read"` // bytes, by all of them
+	Read    uint64   `json:"read"` // total bytes that the replicas have read
 }
 
-// Result is what one replica found for one range.
+// Result is one replica's result for one range.
 type Result struct {
 	ID    uint64 `json:"id"`
 	Found string `json:"found"` // the hash in hashFormat, or an error
@@ -100,8 +100,7 @@ func (s *Server) Check(ctx context.Context, request CheckRequest) (string, error
 	if !raftlog.IsDamage(err) {
 		return "", err
 	}
-	// A cluster that already lacks a node is better off with this one running, for as long as
-	// nothing reads the damaged part.
+	// If the cluster needs this node for a quorum, keep it running. It works as long as nothing reads the damaged part.
 	if s.recovery.CanSpare(ctx) {
 		s.recovery.Stop(err)
 	}

@@ -16,24 +16,24 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// AcceptLoss carries out --accept-loss. It makes this node the only voter of each Raft
-// group whose other members the operator has declared lost for good.
+// AcceptLoss implements --accept-loss. It makes this node the only voter of each Raft group whose other members the
+// operator has declared permanently lost.
 type AcceptLoss struct {
-	store   *Checker
-	givenUp []wire.NodeID
-	logger  *slog.Logger
-	applied atomic.Bool // some group continues without lost nodes
+	store     *Checker
+	lostNodes []wire.NodeID
+	logger    *slog.Logger
+	applied   atomic.Bool // some group continues without lost nodes
 }
 
 // NewAcceptLoss returns the AcceptLoss for a checker's store. It does nothing if
 // [Options.AcceptLoss] is empty.
 func NewAcceptLoss(store *Checker) *AcceptLoss {
-	return &AcceptLoss{store: store, givenUp: store.givenUp, logger: store.opts.Logger}
+	return &AcceptLoss{store: store, lostNodes: store.lostNodes, logger: store.opts.Logger}
 }
 
-// validateGivenUp refuses names in --accept-loss that are not peers.
-func (c *Checker) validateGivenUp() error {
-	for _, id := range c.givenUp {
+// validateLostNodes returns an error if --accept-loss names a node that is not a peer.
+func (c *Checker) validateLostNodes() error {
+	for _, id := range c.lostNodes {
 		if !slices.Contains(c.opts.Peers.Others(), id) {
 			return fmt.Errorf("--accept-loss names %q: the other nodes are %v", id, c.opts.Peers.Others())
 		}
@@ -41,31 +41,30 @@ func (c *Checker) validateGivenUp() error {
 	return nil
 }
 
-// Apply makes this node the only voter of a replica's group, if all the others were
-// given up. Call it before Raft runs on the stores.
+// Apply makes this node the only voter of a replica's group, if all the others were declared lost. Call it before Raft
+// runs on the stores.
 func (l *AcceptLoss) Apply(ctx context.Context, r holding.Replica, stores raftnet.Stores) error {
 	id := r.Shard
-	if len(l.givenUp) == 0 {
+	if len(l.lostNodes) == 0 {
 		return nil
 	}
 	self := raftnet.Server{Node: l.store.opts.Self, Generation: r.Generation}
-	gone, err := raftnet.LeftBehind(stores, self, l.givenUp)
+	gone, err := raftnet.LeftBehind(stores, self, l.lostNodes)
 	switch {
 	case err != nil:
 		return err
-	case slices.Equal(l.givenUp, l.store.Identity().GaveUp): // the same flag as at the last start
+	case slices.Equal(l.lostNodes, l.store.Identity().GaveUp): // the same flag as at the last start
 		if len(gone) > 0 && id == wire.MetaShard {
 			l.logger.Warn("--accept-loss does nothing: what these nodes had was given up before, and they have come back since. "+
-				"If they have lost their disks again, start this node once without the flag, and then with it", "nodes", l.givenUp)
+				"If they have lost their disks again, start this node once without the flag, and then with it", "nodes", l.lostNodes)
 		}
 		return nil
 	case len(gone) == 0:
 		return nil
 	}
-	// The meta group records the loss first, so that the lost nodes can come back without
-	// their data but not with them. For the meta group itself, both steps are one write.
-	// In a shard, one write both changes the voters and makes sure that nobody mistakes
-	// new entries for lost ones.
+	// The meta group records the loss first, so that the lost nodes can rejoin only with empty stores. For the meta
+	// group itself, recording the loss and changing the voters are one write. In a shard, one write both changes the
+	// voters and ensures that new entries cannot be mistaken for lost ones.
 	for _, s := range gone {
 		if err := l.recordLoss(ctx, id, s); err != nil {
 			return err
@@ -80,12 +79,12 @@ func (l *AcceptLoss) Apply(ctx context.Context, r holding.Replica, stores raftne
 		return fmt.Errorf("continue alone in shard %d: %w", id, err)
 	}
 	l.applied.Store(true)
-	l.logger.Warn("this node continues alone: what only the others had is lost", "shard", id, "lost", l.givenUp)
+	l.logger.Warn("this node continues alone: what only the others had is lost", "shard", id, "lost", l.lostNodes)
 	return nil
 }
 
-// recordLoss tells the meta group that a store is lost, unless it knows that or is not
-// open yet. It fails if the store answers, because then it is not lost.
+// recordLoss records in the meta group that a store is lost, unless that is already recorded or the meta group is not
+// open yet. It fails if the store responds, because then it is not lost.
 func (l *AcceptLoss) recordLoss(ctx context.Context, id wire.ShardID, s raftnet.Server) error {
 	s.Generation = cluster.StoreOf(s)
 	if known, _ := l.store.table().Store(s.Node); known.Generation > s.Generation {
@@ -115,16 +114,15 @@ func (l *AcceptLoss) recordLoss(ctx context.Context, id wire.ShardID, s raftnet.
 	}
 }
 
-// Finish records that the loss was accepted in all groups. Call it before any lost node
-// can have come back.
+// Finish records that the loss was accepted in all groups. Call it before any lost node can rejoin.
 func (l *AcceptLoss) Finish() error {
 	own := l.store.Identity()
-	if len(l.givenUp) == 0 {
+	if len(l.lostNodes) == 0 {
 		return nil
 	}
-	if !l.applied.Load() && !slices.Equal(l.givenUp, own.GaveUp) {
-		l.logger.Warn("--accept-loss does nothing: this node is alone already, or nodes other than these can still vote. Name all that are lost", "nodes", l.givenUp)
+	if !l.applied.Load() && !slices.Equal(l.lostNodes, own.GaveUp) {
+		l.logger.Warn("--accept-loss does nothing: this node is alone already, or nodes other than these can still vote. Name all that are lost", "nodes", l.lostNodes)
 	}
-	own.GaveUp = l.givenUp
+	own.GaveUp = l.lostNodes
 	return l.store.save(own)
 }

@@ -21,7 +21,7 @@ import (
 
 // Peers lists the other nodes, even before the meta group is open.
 type Peers interface {
-	// Others returns those that were not removed, in a new slice.
+	// Others returns the other nodes that were not removed, in a new slice.
 	Others() []wire.NodeID
 	IsRemoved(wire.NodeID) bool
 }
@@ -53,42 +53,42 @@ type Options struct {
 	StoredTable func() (*cluster.Table, error)
 	// MakeDir creates Dir durably.
 	MakeDir func() error
-	// Fail stops the node in order.
+	// Fail shuts the node down cleanly, with an error.
 	Fail   func(error)
 	Wait   *startup.Wait
 	Logger *slog.Logger
 }
 
-// Checker owns the identity of the node's store. It verifies it with the peers, and
-// answers their queries about theirs.
+// Checker owns the identity of the node's store. It verifies that identity with the peers, and responds to their
+// queries about their own stores.
 type Checker struct {
-	opts    Options
-	net     Network
-	givenUp []wire.NodeID // Options.AcceptLoss, sorted and without duplicates
-	process string        // a random id of this process
-	marks   *marks
+	opts      Options
+	net       Network
+	lostNodes []wire.NodeID // Options.AcceptLoss, sorted and without duplicates
+	process   string        // a random id of this process
+	marks     *marks
 
 	identity atomic.Pointer[identity.Identity] // nil while the store has none
-	hasData  atomic.Bool                       // the node has data, and continues with them
+	hasData  atomic.Bool                       // the node has data, and will run with it
 
 	// These change only on the goroutine that opens the node, until Admit returns.
 	diskLost    bool
-	absentSince time.Time // since when the cluster has seen no other process as this node
-	oldCopy     bool      // the data are an old copy
+	absentSince time.Time // start of the period in which no other process was seen running as this node
+	oldCopy     bool      // the data directory is an outdated copy, such as a restored snapshot
 }
 
 // NewChecker returns a Checker. It does not touch the disk.
 func NewChecker(opts Options) *Checker {
 	return &Checker{
 		opts: opts, process: rand.Text(), marks: newMarks(opts.FS, opts.Dir), diskLost: opts.DiskLost,
-		givenUp: slices.Compact(slices.Sorted(slices.Values(opts.AcceptLoss))),
+		lostNodes: slices.Compact(slices.Sorted(slices.Values(opts.AcceptLoss))),
 	}
 }
 
-// UseNetwork sets the network. Call it once, before that delivers any request.
+// UseNetwork sets the network. Call it once, before the network delivers any request.
 func (c *Checker) UseNetwork(net Network) { c.net = net }
 
-// Identity returns the store's identity. It has one once [Checker.Admit] has succeeded.
+// Identity returns the store's identity. Call it only after [Checker.Admit] has succeeded.
 func (c *Checker) Identity() identity.Identity { return *c.identity.Load() }
 
 // Generation returns the store's generation, which is part of the node's server id
@@ -104,10 +104,10 @@ func (c *Checker) Generation() uint32 {
 func (c *Checker) MarkInUse() error {
 	c.hasData.Store(true)
 	own := c.Identity()
-	if !own.InUse || len(c.givenUp) == 0 {
+	if !own.InUse || len(c.lostNodes) == 0 {
 		own.InUse, own.GaveUp = true, nil
 	}
-	return c.save(own) // even if nothing changed: one of the two copies may be missing
+	return c.save(own) // save even if unchanged: one of the identity file's two copies may be missing
 }
 
 // Bootstrap returns the initial state of the cluster. It is empty for a store that
@@ -126,7 +126,7 @@ func (c *Checker) Bootstrap() cluster.Bootstrap {
 	return b
 }
 
-// save writes the store's identity, and then reports it to peers that ask.
+// save writes the store's identity to disk. Only then does it become visible to peers' queries.
 func (c *Checker) save(own identity.Identity) error {
 	if err := c.opts.MakeDir(); err != nil {
 		return fmt.Errorf("make the directory %s: %w", c.opts.Dir, err)
@@ -143,7 +143,7 @@ func (c *Checker) newIdentity(generation uint32) identity.Identity {
 	return identity.New(c.opts.Bootstrap.ClusterID, c.opts.Self, generation)
 }
 
-// newView returns a view of a directory, without answers and without the operator's flags.
+// newView returns a view of a directory, without peer responses and without the operator's flags.
 func (c *Checker) newView(directory identity.Directory) *identity.View {
 	return &identity.View{Dir: c.opts.Dir, Cluster: c.opts.Bootstrap.ClusterID, Self: c.opts.Self, Directory: directory}
 }

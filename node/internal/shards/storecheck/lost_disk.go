@@ -14,16 +14,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// LostDiskGrace is how long no other process may act as a node before its disk is
-// declared lost. A supervisor restarts a node in less time.
+// LostDiskGrace is how long --disk-lost waits for another process to appear as this node, before it declares the disk
+// lost. A supervisor restarts a node in less time.
 const LostDiskGrace = 10 * time.Second
 
 // quorumAdvice tells an operator what to do if the cluster cannot record a new store.
 const quorumAdvice = "a majority must have their data. First look for the missing disks. If all but one are lost for good, stop the node that has it and start it with --accept-loss, which gives up what it lacks"
 
-// DeclareDiskLost acts like --disk-lost without the grace period. It is for a node
-// that has quarantined its data: this machine has the disk, so no other is about to
-// start with it. Call it before [Checker.Admit].
+// DeclareDiskLost acts like --disk-lost without the grace period. It is for a node that has quarantined its data: the
+// disk is on this machine, so no other machine can start with it. Call it before [Checker.Admit].
 func (c *Checker) DeclareDiskLost() {
 	c.diskLost = true
 	c.absentSince = time.Now().Add(-LostDiskGrace)
@@ -41,8 +40,8 @@ func (c *Checker) graceLeft(v identity.Verdict) time.Duration {
 	return LostDiskGrace - time.Since(c.absentSince)
 }
 
-// claimNewStore creates a store in place of a lost one, and registers it with the
-// cluster. It returns the reason to check again.
+// claimNewStore creates a store in place of a lost one, and registers it with the cluster. It returns a wait reason,
+// after which the caller must check again.
 func (c *Checker) claimNewStore(ctx context.Context, view *identity.View, v identity.Verdict) (reason string, err error) {
 	own := view.Directory.Identity
 	if own.InUse || own.Generation != v.Generation || len(view.Directory.Data) > 0 {
@@ -70,7 +69,7 @@ func (c *Checker) claimNewStore(ctx context.Context, view *identity.View, v iden
 		err = errors.Join(err, result.Err())
 		switch {
 		case err == nil:
-		case startup.IsWaiting(err): // perhaps for this node, which their reason would then say
+		case startup.IsWaiting(err): // omit their reason: they may be waiting for this node, which would be circular
 			return "the nodes that answer are waiting too: " + quorumAdvice, nil
 		case !view.HasLeader():
 			return "no node that answers reaches a majority: " + quorumAdvice, nil

@@ -12,23 +12,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// marks holds the disk marks that the node has sent and received, as they are on
-// disk or soon will be, and the peers with which the handshake is done.
+// marks holds the disk marks that the node has sent and received, including changes that are not saved yet. It also
+// tracks the peers that have completed the handshake.
 type marks struct {
 	fs  vfs.FS
 	dir string
 
 	verified   atomic.Pointer[map[wire.NodeID]bool] // the peers that Raft may talk to; replaced, never modified
-	handshakes chan wire.NodeID                     // peers that were heard from before their handshake
-	writing    chan struct{}                        // full during a write, so that no lock is held over it
+	handshakes chan wire.NodeID                     // peers that sent a message before completing the handshake
+	writing    chan struct{}                        // a semaphore that serializes writes, so that mu is not held during I/O
 	disconnect context.CancelFunc                   // closes all connections to peers
 
 	mu struct {
 		sync.Mutex
 		state    identity.Marks
 		writable bool // the directory is ready for the file
-		dropped  bool // the file is damaged, and no peer depends on it
-		refused  bool // this is not the disk that peers count on, so Raft talks to nobody
+		dropped  bool // the file was damaged and its marks were discarded; no peer depends on them
+		refused  bool // peers expect another disk, so all Raft traffic is blocked
 	}
 }
 
@@ -47,7 +47,7 @@ func (m *marks) write(change func(*identity.Marks)) error {
 	return now.Save(m.fs, m.dir)
 }
 
-// advance saves a new mark for each of some peers. That must precede sending it.
+// advance increments and saves the mark for each given peer. A mark must be saved before it is sent.
 func (m *marks) advance(ids ...wire.NodeID) error {
 	return m.write(func(state *identity.Marks) {
 		for _, id := range ids {
@@ -73,15 +73,14 @@ func (m *marks) sent(to wire.NodeID) uint64 {
 	return m.mu.state.Told[to]
 }
 
-// allSent is sent for all peers.
+// allSent returns the result of sent for every peer.
 func (m *marks) allSent() map[wire.NodeID]uint64 {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return maps.Clone(m.mu.state.Told)
 }
 
-// requestHandshake asks for a handshake with a peer. It drops the request if the
-// queue is full.
+// requestHandshake queues a handshake with a peer. It drops the request if the queue is full.
 func (m *marks) requestHandshake(id wire.NodeID) {
 	select {
 	case m.handshakes <- id:
@@ -109,7 +108,7 @@ func (m *marks) setVerified(id wire.NodeID) {
 	m.verified.Store(&verified)
 }
 
-// refuse cuts the node off from all peers for good.
+// refuse permanently disconnects the node from all peers.
 func (m *marks) refuse() {
 	m.mu.Lock()
 	m.mu.refused = true

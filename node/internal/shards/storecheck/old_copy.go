@@ -22,8 +22,8 @@ import (
 // disk that is older than the last mark is detected when it is restored.
 const MarkInterval = time.Minute
 
-// handshakeBackoff spaces the handshakes with a peer that does not answer. Hearing
-// from the peer cuts the delay short.
+// handshakeBackoff spaces the handshake attempts with an unresponsive peer. A message from the peer triggers an
+// immediate retry.
 //
 //nolint:gochecknoglobals // a constant
 var handshakeBackoff = backoff.Policy{First: queryRetryDelay, Max: time.Second}
@@ -31,10 +31,9 @@ var handshakeBackoff = backoff.Policy{First: queryRetryDelay, Max: time.Second}
 // MarkExchange detects that the node runs on an old copy of its disk; see
 // [identity.Marks].
 //
-// Each process does one handshake with each peer. It asks for the last mark that the
-// peer received from this disk, and sends a new one, which the peer saves. Raft does
-// not talk to the peer before that. So a node that has ever seen a later state of the
-// disk never counts a vote from the old copy.
+// Each process does one handshake with each peer. It fetches the last mark that the peer received from this disk, and
+// sends a new one, which the peer saves. Raft exchanges no frames with the peer before that. A node that has ever seen
+// a later state of the disk therefore never counts a vote from the old copy.
 type MarkExchange struct {
 	store  *Checker
 	marks  *marks
@@ -47,18 +46,18 @@ func NewMarkExchange(store *Checker) *MarkExchange {
 	return &MarkExchange{store: store, marks: store.marks, peers: store.opts.Peers, logger: store.opts.Logger}
 }
 
-// Load reads the marks from disk. Call it before any peer can ask for them.
+// Load reads the marks from disk. Call it before any peer can query them.
 //
-// Damaged marks are dropped only if no peer is left that may have received them.
-// Such a peer would take this disk for an old copy.
+// Damaged marks are dropped only if no remaining peer may have received them. Such a peer would mistake this disk for
+// an old copy.
 func (x *MarkExchange) Load() error {
 	m := x.marks
 	state, err := identity.ReadMarks(m.fs, m.dir)
-	left := slices.DeleteFunc(x.peers.Others(), func(id wire.NodeID) bool { return slices.Contains(x.store.givenUp, id) })
+	left := slices.DeleteFunc(x.peers.Others(), func(id wire.NodeID) bool { return slices.Contains(x.store.lostNodes, id) })
 	dropped := raftlog.IsDamage(err) && len(left) == 0
 	m.mu.Lock()
-	if state.Heard != nil { // otherwise the node stops
-		for id, mark := range m.mu.state.Heard { // received while the node waited
+	if state.Heard != nil { // nil after a read error, which stops the node
+		for id, mark := range m.mu.state.Heard { // keep the marks that arrived before Load
 			state.Hear(id, mark)
 		}
 		m.mu.state, m.mu.dropped = state, dropped
@@ -71,9 +70,8 @@ func (x *MarkExchange) Load() error {
 	return err
 }
 
-// OverwriteDropped replaces the damaged file whose marks Load dropped. Call it after
-// the peers were given up. If that is refused, the next start must find the damage,
-// and not what looks like an old copy.
+// OverwriteDropped replaces the damaged file whose marks Load dropped. Call it only after --accept-loss has succeeded.
+// If that fails, the next start must find the damaged file again: empty marks would look like an old copy.
 func (x *MarkExchange) OverwriteDropped() error {
 	m := x.marks
 	m.mu.Lock()
@@ -98,16 +96,16 @@ func (x *MarkExchange) UntilRefused(connect func(context.Context) error) func(co
 		defer context.AfterFunc(refused, end)()
 		err := connect(connected)
 		if refused.Err() != nil {
-			<-ctx.Done() // the node closes its parts in order
+			<-ctx.Done() // wait for the node's orderly shutdown
 		}
 		return err
 	}
 }
 
-// Disconnect cuts the node off from all peers for good.
+// Disconnect permanently disconnects the node from all peers.
 func (x *MarkExchange) Disconnect() { x.marks.refuse() }
 
-// RequestHandshake asks for a handshake with a peer, unless that is done. It does not block.
+// RequestHandshake requests a handshake with a peer, unless one has completed. It does not block.
 func (x *MarkExchange) RequestHandshake(id wire.NodeID) { x.marks.requestHandshake(id) }
 
 // Run does the handshakes, and sends a new mark every [MarkInterval].
@@ -139,7 +137,7 @@ func (x *MarkExchange) Run(ctx context.Context) error {
 	for {
 		select {
 		case id := <-m.handshakes:
-			start(id) // even with an unknown node: it may have joined, and be the leader by now
+			start(id) // even for an unknown node: it may have joined, and be the leader by now
 		case <-ctx.Done():
 			return nil
 		}
@@ -168,7 +166,7 @@ func (x *MarkExchange) handshake(ctx context.Context, id wire.NodeID) bool {
 	answer, err := x.send(ctx, id, 0, false)
 	if err != nil {
 		if x.store.net.Metrics().Sought > 0 { // peers reach this node, though it may not reach them
-			x.enter()
+			x.takeOverLinks()
 		}
 		return false
 	}
@@ -181,13 +179,13 @@ func (x *MarkExchange) handshake(ctx context.Context, id wire.NodeID) bool {
 		return false
 	}
 	m.setVerified(id)
-	x.enter()
+	x.takeOverLinks()
 	return true
 }
 
-// enter takes over this node's links to its peers. Another process with the right
-// disk may hold them, so this comes after the first handshake.
-func (x *MarkExchange) enter() { x.store.net.Enter(x.peers.Others()...) }
+// takeOverLinks makes this process the owner of the node's links to its peers. Another process with the correct disk
+// may own them, so call it only after a handshake, or after peers have tried to reach this process.
+func (x *MarkExchange) takeOverLinks() { x.store.net.Enter(x.peers.Others()...) }
 
 // broadcast sends a new mark to all verified peers. A node never runs twice at once,
 // so a peer that already has that mark got it from a process with a copy of the disk.
@@ -217,13 +215,13 @@ func (x *MarkExchange) warnUnwritten(err error) {
 	x.logger.Warn("a new disk mark was not written: an old copy of this node's disk may go unnoticed", "error", err)
 }
 
-// send sends a peer a mark, or none if it is 0, and returns what the peer had received
-// before. With persist, the peer saves the mark before it answers.
+// send sends a mark to a peer, and returns the mark that the peer had received before. A mark of 0 only queries. With
+// persist, the peer saves the mark before it responds.
 func (x *MarkExchange) send(ctx context.Context, id wire.NodeID, mark uint64, persist bool) (identity.Answer, error) {
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
 	own := x.store.report(x.store.opts.Self, false)
-	own.First = nil // it lists all founders, and the peer does not read it
+	own.First = nil // omit the list of bootstrap stores, which the peer does not read
 	own.Mark, own.Keep = &identity.Mark{Store: own.Store, Generation: own.Generation, Number: mark}, persist
 	request, err := own.Encode()
 	if err != nil {
@@ -237,9 +235,11 @@ func (x *MarkExchange) StopRemoved(reporter wire.NodeID) {
 	x.stopIfRefused(reporter, identity.Answer{Removed: true}, 0)
 }
 
-// stopIfRefused stops the node, and reports that it did, if a peer has received a later
-// mark than sent, says that the node was removed, or is unknown here and knows another
-// disk of this node.
+// stopIfRefused stops the node and returns true in any of these cases:
+//
+//   - The peer has received a later mark than sent.
+//   - The peer reports that this node was removed.
+//   - The peer is unknown to this node, and has a mark from a different disk of this node.
 func (x *MarkExchange) stopIfRefused(id wire.NodeID, answer identity.Answer, sent uint64) bool {
 	own := x.store.Identity()
 	view := x.store.newView(identity.Directory{Identity: own})

@@ -11,25 +11,25 @@ import (
 )
 
 const (
-	// queryTimeout bounds one round of queries. After it, a node that has its data
-	// starts without answers.
+	// queryTimeout bounds one round of queries. After it, a node that has its data starts without responses.
 	queryTimeout = time.Second
-	// queryRetryDelay is the delay before a peer that did not answer is queried again.
+	// queryRetryDelay is the delay before an unresponsive peer is queried again.
 	queryRetryDelay = 50 * time.Millisecond
-	// objectionTime is how long the other peers have to report a duplicate after one peer is sure.
-	objectionTime = 250 * time.Millisecond
+	// duplicateWait is how long the other peers have to report a duplicate process, after one peer has given an
+	// authoritative response.
+	duplicateWait = 250 * time.Millisecond
 )
 
-// queryAll asks all peers concurrently what they know about this node's store. While
-// the node starts, it also asks whether another process is running as this node.
+// queryAll queries all peers concurrently for their record of this node's store. During startup, the peers also check
+// whether another process is running as this node.
 //
-// It returns early when one peer is sure, unless this node lacks its data: then any
-// peer may be the one that finds that other process.
+// It returns early after one authoritative response, unless this node lacks its data. In that case it waits for all
+// peers, because any of them may be the one that finds the other process.
 func (c *Checker) queryAll(ctx context.Context) map[wire.NodeID]identity.Answer {
 	var request []byte
 	waitForAll := !c.hasData.Load() || c.diskLost && c.opts.Meta() == nil
 	if waitForAll || c.opts.Meta() == nil {
-		request, _ = c.report(c.opts.Self, false).Encode() // without it, peers only skip the search for another process
+		request, _ = c.report(c.opts.Self, false).Encode() // on failure, peers only skip the search for another process
 	}
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
@@ -39,7 +39,7 @@ func (c *Checker) queryAll(ctx context.Context) map[wire.NodeID]identity.Answer 
 	for _, id := range c.opts.Peers.Others() {
 		all.Go(func() {
 			a, err := c.query(ctx, id, request)
-			for err != nil { // it may be starting too
+			for err != nil { // the peer may be starting too
 				select {
 				case <-time.After(queryRetryDelay):
 				case <-ctx.Done():
@@ -54,7 +54,7 @@ func (c *Checker) queryAll(ctx context.Context) map[wire.NodeID]identity.Answer 
 			case a.Other != "", enough && request == nil:
 				cancel()
 			case enough:
-				time.AfterFunc(objectionTime, cancel)
+				time.AfterFunc(duplicateWait, cancel)
 			}
 		})
 	}
@@ -62,7 +62,7 @@ func (c *Checker) queryAll(ctx context.Context) map[wire.NodeID]identity.Answer 
 	return answers
 }
 
-// Query asks one peer about its own store and about this node's.
+// Query returns one peer's report on its own store and on this node's.
 func (c *Checker) Query(ctx context.Context, to wire.NodeID) (identity.Answer, error) {
 	return c.query(ctx, to, nil)
 }
@@ -78,9 +78,8 @@ func (c *Checker) query(ctx context.Context, to wire.NodeID, request []byte) (id
 	return identity.DecodeAnswer(body)
 }
 
-// Serve answers a peer's [route.MethodStore] request. The answer is sure only if the
-// leader confirms that the table is current: a node that has just found a leader may
-// still lack earlier decisions.
+// Serve handles a peer's [route.MethodStore] request. The response is authoritative (Sure) only if the meta leader
+// confirms that the table is current. A node that has just found a leader may still lack earlier entries.
 func (c *Checker) Serve(ctx context.Context, from wire.NodeID, request []byte) ([]byte, error) {
 	if caller, err := identity.DecodeAnswer(request); err == nil && caller.Mark != nil {
 		return c.receiveMark(from, caller)
@@ -100,20 +99,20 @@ func (c *Checker) Serve(ctx context.Context, from wire.NodeID, request []byte) (
 	return a.Encode()
 }
 
-// findDuplicate returns the caller's known address if a different process answers
-// there as the same node. The caller may run with a copy of that one's configuration.
+// findDuplicate returns the caller's registered address if a different process responds there as the same node. That
+// happens when the caller runs with a copy of another node's configuration.
 func (c *Checker) findDuplicate(ctx context.Context, node wire.NodeID, request []byte) string {
 	caller, err := identity.DecodeAnswer(request)
 	if err != nil {
 		return ""
 	}
-	there, err := c.query(ctx, node, nil)
-	same := there.Store == caller.Store && there.Data == caller.Data
-	if there.Life != "" && caller.Life != "" {
-		same = there.Life == caller.Life
+	registered, err := c.query(ctx, node, nil)
+	same := registered.Store == caller.Store && registered.Data == caller.Data
+	if registered.Life != "" && caller.Life != "" {
+		same = registered.Life == caller.Life
 	}
 	if err != nil || same {
-		return "" // nobody, or the caller itself
+		return "" // no process responds there, or the caller itself does
 	}
 	return c.addressOf(node)
 }
@@ -131,8 +130,7 @@ func (c *Checker) addressOf(node wire.NodeID) string {
 	return "an unknown address"
 }
 
-// report returns what this node knows about its own store and about that of node to,
-// which may be itself.
+// report returns this node's information about its own store and about the store of node to, which may be this node.
 func (c *Checker) report(to wire.NodeID, sure bool) identity.Answer {
 	own := c.identity.Load()
 	if own == nil {
@@ -143,11 +141,11 @@ func (c *Checker) report(to wire.NodeID, sure bool) identity.Answer {
 	return a
 }
 
-// receiveMark stores a peer's mark, and returns the one received before. Unless it is
-// written at once, it is written with this node's next own mark.
+// receiveMark records a peer's mark, and returns the previous one. The mark is saved at once if the request sets Keep,
+// and otherwise together with this node's next own mark.
 //
-// A process without the node's data cannot know what the node has received. It must
-// not answer: an old copy would take that for "nothing later", and count past it.
+// A process without the node's data has no record of received marks, so it must return an error. An old copy would read
+// an empty response as "no later mark", and then advance its counter past the real one.
 func (c *Checker) receiveMark(from wire.NodeID, request identity.Answer) ([]byte, error) {
 	if !c.hasData.Load() {
 		return nil, wire.Errorf(wire.CodeUnavailable, "", "node %s does not have its data yet", c.opts.Self)

@@ -17,10 +17,10 @@ const (
 	maxRetryDelay = time.Second
 )
 
-// Admit returns when the node may open what is in its directory. Until then it
-// writes nothing there that would look like data. An error from failed ends the wait.
+// Admit blocks until the node may open the data in its directory. Until then, it writes nothing there that would look
+// like data. An error received on failed ends the wait.
 func (c *Checker) Admit(ctx context.Context, failed <-chan error) error {
-	if err := c.validateGivenUp(); err != nil {
+	if err := c.validateLostNodes(); err != nil {
 		return err
 	}
 	defer c.opts.Wait.Clear()
@@ -75,8 +75,8 @@ func (c *Checker) act(ctx context.Context, view *identity.View) (reason string, 
 	}
 }
 
-// refusal returns the error that ends the process. A supervisor must not restart a copy of a running
-// node, which would take over when the original restarts.
+// refusal returns the error that ends the process. For a duplicate of a running node it returns a setup error, so that
+// a supervisor does not restart it. The duplicate would otherwise take over when the original restarts.
 func refusal(view *identity.View, verdict identity.Verdict) error {
 	for _, answer := range view.Answers {
 		if answer.Other != "" {
@@ -86,7 +86,7 @@ func refusal(view *identity.View, verdict identity.Verdict) error {
 	return errors.New(verdict.Why)
 }
 
-// localView returns what this node knows without its peers.
+// localView builds a view from local state only, without querying the peers.
 func (c *Checker) localView() (*identity.View, error) {
 	directory, err := identity.Look(c.opts.FS, c.opts.Dir)
 	if err != nil {
@@ -102,16 +102,16 @@ func (c *Checker) localView() (*identity.View, error) {
 	}
 	c.hasData.Store(directory.Whole() && !c.oldCopy)
 	v := c.newView(directory)
-	v.Told, v.DiskLost, v.Found, v.GivenUp = c.marks.allSent(), c.diskLost, c.opts.Found, len(c.givenUp)
+	v.Told, v.DiskLost, v.Found, v.GivenUp = c.marks.allSent(), c.diskLost, c.opts.Found, len(c.lostNodes)
 	for _, first := range c.opts.Bootstrap.Nodes {
 		v.First = append(v.First, first.ID)
 	}
 	return v, nil
 }
 
-// restoreIdentity takes the identity of data that lack one from their own copy of
-// the meta group. A copy made before meta had a second store.json may have lost the
-// first. Data from before stores had identities yield none.
+// restoreIdentity recovers a missing identity from the local copy of the meta group. That is needed if store.json was
+// lost from a directory that predates its second copy in meta. For data that predates store identities, it returns the
+// zero identity.
 func (c *Checker) restoreIdentity() (own identity.Identity, err error) {
 	table, err := c.opts.StoredTable()
 	if err != nil {
@@ -125,13 +125,13 @@ func (c *Checker) restoreIdentity() (own identity.Identity, err error) {
 	return own, err
 }
 
-// recordVerdict saves what the node is about to do: its identity if it has none, and
-// the founders' stores until it is in use.
+// recordVerdict saves the identity that the verdict requires. It creates an identity if the store has none. Until the
+// store is in use, it also records the stores of the bootstrap nodes.
 func (c *Checker) recordVerdict(own identity.Identity, v identity.Verdict) error {
 	named := own.Store != ""
 	if !named {
 		own = c.newIdentity(1)
-		own.InUse = v.Do == identity.Run // its data are from before stores had identities
+		own.InUse = v.Do == identity.Run // the data predates store identities
 	}
 	if len(v.First) > 0 && !own.InUse {
 		own.First = v.First
@@ -141,7 +141,7 @@ func (c *Checker) recordVerdict(own identity.Identity, v identity.Verdict) error
 	return c.save(own)
 }
 
-// Diagnose explains why this node, whose Raft is running, does not hear from the cluster.
+// Diagnose explains why this node, whose Raft is running, has no contact with the cluster.
 func (c *Checker) Diagnose(ctx context.Context) string {
 	return identity.Lacking(c.opts.Peers.Others(), c.queryAll(ctx))
 }

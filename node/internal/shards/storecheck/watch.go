@@ -13,10 +13,9 @@ import (
 // watchInterval is how often Watch checks while the table does not change.
 const watchInterval = 5 * time.Second
 
-// Watch stops the node if the cluster turns out to count on another store for it.
-// It also registers the store if the cluster does not know it, because it is from
-// before stores had identities or the founders had not seen it yet. The meta group
-// must be open.
+// Watch stops the node if the cluster expects another store for it. It also registers the store if the cluster has no
+// record of it. That happens if the store predates store identities, or was not yet known when the cluster was
+// bootstrapped. The meta group must be open.
 func (c *Checker) Watch(ctx context.Context) error {
 	own := c.Identity()
 	sure := false
@@ -25,7 +24,8 @@ func (c *Checker) Watch(ctx context.Context) error {
 		changed := meta.Changed()
 		view := c.newView(identity.Directory{Identity: own})
 		view.Answers = map[wire.NodeID]identity.Answer{}
-		// Without a leader the local table may be stale: nobody talks to a replaced store.
+		// Without a leader, the local table may be stale, because peers do not contact a replaced store. Query them
+		// instead.
 		hasLeader := meta.Leader() != ""
 		if !sure || !hasLeader {
 			view.Answers = c.queryAll(ctx)
@@ -48,8 +48,7 @@ func (c *Checker) Watch(ctx context.Context) error {
 	}
 }
 
-// claimIfUnknown registers a store that the cluster does not know, once all nodes
-// understand that command.
+// claimIfUnknown registers a store that the cluster has no record of, once all nodes support that command.
 func (c *Checker) claimIfUnknown(ctx context.Context, own identity.Identity) {
 	table := c.table()
 	now, known := table.Store(own.Node)
@@ -58,5 +57,5 @@ func (c *Checker) claimIfUnknown(ctx context.Context, own identity.Identity) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()
-	_, _ = c.opts.Meta().Propose(ctx, claimOf(own)) // the table gets this store or another one, or Watch retries
+	_, _ = c.opts.Meta().Propose(ctx, claimOf(own)) // on failure, Watch retries
 }
