@@ -4,7 +4,7 @@ package alpn
 const (
 	// Node is the protocol of connections between nodes.
 	Node = "quorate-node/1"
-	// Probe says that the caller only reads the node's certificate. The handshake never succeeds, and the
-	// node does not log that. Earlier versions do not know it, so callers offer Node too.
+	// Probe means that the caller only reads the node's certificate. The handshake always fails, and the node does not
+	// log the failure. Earlier versions do not support it, so callers offer Node too.
 	Probe = "quorate-probe/1"
 )

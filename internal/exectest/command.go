@@ -1,5 +1,5 @@
-// Package exectest starts processes that end with the test binary, even if that is killed, panics or
-// times out, and so runs no cleanup.
+// Package exectest starts child processes that end with the test binary. That holds even if the binary is killed,
+// panics or times out without running its cleanups.
 package exectest
 
 import (

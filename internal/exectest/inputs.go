@@ -10,7 +10,7 @@ import (
 )
 
 // TrackInputs makes a test's cached result depend on the files and environment variables that child reads.
-// The child is a test binary, not yet started, that ends before the test does.
+// child must be a test binary that has not been started yet, and it must exit before the test ends.
 //
 // "go test" records only what the parent reads, so it would report a cached pass after a change to a golden
 // file of the child. The child therefore writes the same kind of record, and the parent repeats its reads.
@@ -27,7 +27,7 @@ func TrackInputs(t testing.TB, child *exec.Cmd) {
 	})
 }
 
-// repeatReads ignores errors: that a file is missing is an input too.
+// repeatReads repeats the reads in a child's test log. It ignores errors, because a missing file is an input too.
 func repeatReads(record, dir string) {
 	for line := range strings.SplitSeq(record, "\n") {
 		op, name, _ := strings.Cut(line, " ")

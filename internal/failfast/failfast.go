@@ -1,11 +1,11 @@
 // Package failfast keeps a request on an isolated node from waiting for a leader that cannot be reached.
 //
-// The request's context carries the check to the places that wait for leaders. So no route declares
-// what it needs, and whatever works without the lost quorums keeps working. Refusing at the port would
-// also stop the reads that a local replica answers, and the shards that the node still reaches.
+// The request's context carries the check to the code that waits for leaders. No route has to declare which groups it
+// needs, and requests that do not need a lost quorum keep working. Refusing requests at the listener would also block
+// local reads, and requests to the shards that the node can still reach.
 //
-// HTTP requests carry the check, because their callers can use another node. Background jobs cannot,
-// and wait through a short partition.
+// HTTP requests carry the check, because their callers can retry at another node. Background jobs do not carry it, so
+// they wait out a short partition.
 package failfast
 
 import (
@@ -18,12 +18,12 @@ import (
 // ErrIsolated is the cause of every error from [Quorums].
 var ErrIsolated = errors.New("the node is isolated")
 
-// Quorums says which Raft groups an isolated node has lost. Its errors are of type [*wire.Error].
-// A group whose quorum is reachable is not lost, even while it has no leader.
+// Quorums reports which Raft groups are lost, which means that an isolated node cannot reach their quorum. A group
+// whose quorum is reachable is not lost, even while it has no leader. The errors are of type [*wire.Error].
 type Quorums interface {
 	// Isolated returns why the node is isolated, or nil.
 	Isolated() error
-	// ShardLost returns the same if the shard of the slot is lost, and otherwise nil.
+	// ShardLost returns the error of Isolated if the slot's shard is lost, and otherwise nil.
 	ShardLost(wire.Slot) error
 	// MetaLost is ShardLost for the meta group.
 	MetaLost() error

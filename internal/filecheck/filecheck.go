@@ -1,5 +1,5 @@
-// Package filecheck compares the content of a LeanCloud file with what its row in _File says.
-// The fetch, the import and the nodes share these rules.
+// Package filecheck compares the content of a LeanCloud file with its row in _File. The fetch, the import and the nodes
+// share these rules.
 //
 // Clients write that row, and it can be wrong. So a mismatch is a reason to ask the operator, and
 // never a reason to discard content.
@@ -23,10 +23,10 @@ type Digest struct {
 	Size   int64  `json:"size,omitempty"`
 	SHA256 string `json:"sha256,omitempty"`
 	MD5    string `json:"md5,omitempty"`
-	HTML   bool   `json:"html,omitempty"` // it begins like a web page
+	HTML   bool   `json:"html,omitempty"` // the content starts like a web page
 }
 
-// Read returns the digest of all that r has.
+// Read reads r to its end, and returns the digest.
 func Read(r io.Reader) (Digest, error) {
 	const sniffBytes = 512
 	head, err := io.ReadAll(io.LimitReader(r, sniffBytes))
@@ -41,8 +41,8 @@ func Read(r io.Reader) (Digest, error) {
 	}, err
 }
 
-// Metadata is what a file's metaData says about its content. SDKs write a size of 0 and an empty
-// checksum when they know none, and apps may use these keys for something else. Such values state nothing.
+// Metadata holds the size and checksum from a file's metaData column. SDKs write a size of 0 and an empty checksum if
+// they are unknown, and apps may use these keys for something else. Such values are ignored.
 type Metadata struct {
 	Size     json.RawMessage `json:"size"`
 	Checksum json.RawMessage `json:"_checksum"`

@@ -1,41 +1,41 @@
 package filecheck
 
-// Record is a line of files.jsonl: what a fetch has made of one file. Release 0.3.0 and earlier
-// ones checked nothing, and their records have no MD5.
+// Record is a line of files.jsonl: the result of fetching one file. Release 0.3.0 and earlier did no checks, and their
+// records have no MD5.
 type Record struct {
 	ID   string `json:"objectId"`
-	File string `json:"file,omitempty"` // in the directory
+	File string `json:"file,omitempty"` // the file's name in the fetch directory
 	Digest
 
-	URL      string `json:"url,omitempty"`      // of a file that was never at LeanCloud, and stays where it is
+	URL      string `json:"url,omitempty"`      // set for an external file, which was never stored at LeanCloud and is not copied
 	Error    string `json:"error,omitempty"`    // why the file is missing, or must not be imported
-	Accepted bool   `json:"accepted,omitempty"` // by the operator, although it contradicts its row
-	Damaged  bool   `json:"damaged,omitempty"`  // the file has changed on disk, and Digest is what it should be
+	Accepted bool   `json:"accepted,omitempty"` // the operator accepted the file, although it contradicts its row
+	Damaged  bool   `json:"damaged,omitempty"`  // the file has changed on disk; Digest is the expected value
 }
 
-// Offer is an item of an import batch: content that the source has for a file. Without a SHA256
-// only its size is compared.
+// Offer is an item of an import batch. It describes the content that the source has for a file. Without a SHA256, only
+// its size is compared.
 type Offer struct {
 	ID string `json:"objectId"`
 	Digest
 
 	Trust Trust `json:"trust,omitempty"`
-	// Approve is set unless the import only compares. The node then lets the upload that follows
-	// replace the file's content, if the offer is good enough for that.
+	// Approve is set unless the import only compares. The node then allows the next upload to replace the file's
+	// content, if the offer's trust level permits that.
 	Approve bool `json:"approve,omitempty"`
 }
 
-// Trust says what is known about offered content. With the zero value nothing is, and the node
-// checks it against the file's row.
+// Trust is how far offered content has been verified. The zero value means unverified: the node then checks the content
+// against the file's row.
 type Trust string
 
 // The other levels of trust.
 const (
-	Rejected Trust = "rejected" // a fetch found that it contradicts its row
+	Rejected Trust = "rejected" // a fetch found that the content contradicts its row
 	Checked  Trust = "checked"  // a fetch found nothing wrong
-	Accepted Trust = "accepted" // see [Record.Accepted]; it replaces no other content
-	Forced   Trust = "forced"   // the operator has named this very file
+	Accepted Trust = "accepted" // see [Record.Accepted]; it never replaces existing content
+	Forced   Trust = "forced"   // the operator explicitly named this file
 )
 
-// Replaceable is a node's remark about a file whose content the offer should replace.
+// Replaceable is the message that a node returns for a file whose content the offer should replace.
 const Replaceable = "its content here is another one, or has no checksum: an import replaces it"

@@ -1,7 +1,7 @@
-// Package fileowner keeps the files that root writes usable by the user who runs the node. It does
-// nothing in a process of another user.
+// Package fileowner changes the owner of files that root creates, so that the user who runs the node can use them. It
+// does nothing unless the process runs as root.
 //
-// That user can create symbolic links in their directories, so no link there is followed.
+// The node's user can create symbolic links in their directories, so links there are never followed.
 package fileowner
 
 import (
@@ -22,10 +22,11 @@ func ownerOf(info fs.FileInfo) Owner {
 	return Owner{}
 }
 
-// isPublic reports whether anyone can write to a directory. Owners there say nothing about the node's user.
+// isPublic reports whether a directory is world-writable. Ownership in such a directory does not identify the node's
+// user.
 func isPublic(dir fs.FileInfo) bool { return dir.Mode()&0o002 != 0 }
 
-// Of returns the owner of a directory, and whether this process is root and should give files to them.
+// Of returns the owner of a directory, and whether this process is root and should chown new files to that owner.
 func Of(dir string) (Owner, bool) {
 	info, err := os.Stat(dir)
 	if err != nil || os.Geteuid() != 0 || isPublic(info) {
@@ -34,8 +35,8 @@ func Of(dir string) (Owner, bool) {
 	return ownerOf(info), ownerOf(info).UID != 0
 }
 
-// Inherit gives a new file to the owner of its directory. If that is root, it gives it to the owner of
-// target, the file in the same directory that it is about to replace.
+// Inherit chowns a new file to the owner of its directory. If root owns the directory, it uses the owner of target,
+// which is the file in the same directory that the new one will replace.
 func Inherit(path, target string) error {
 	if os.Geteuid() != 0 {
 		return nil
@@ -63,7 +64,7 @@ func Inherit(path, target string) error {
 	return err
 }
 
-// MkdirAll creates a private directory and its parents, each for the owner of the one above.
+// MkdirAll creates a private directory and its parents. Each new directory inherits the owner of its parent.
 func MkdirAll(dir string) error {
 	dir = filepath.Clean(dir)
 	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) || dir == filepath.Dir(dir) {
@@ -78,7 +79,7 @@ func MkdirAll(dir string) error {
 	return Inherit(dir, dir)
 }
 
-// Give changes the owner of a tree. A running node may delete files in it meanwhile.
+// Give chowns a directory tree to o. It tolerates files that a running node deletes meanwhile.
 func (o Owner) Give(dir string) error {
 	root, err := os.OpenRoot(dir)
 	if err != nil {

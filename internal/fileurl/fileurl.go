@@ -68,7 +68,7 @@ func (u URL) With(token string) string {
 	return u.before + "." + token + u.after
 }
 
-// Strip removes the first token from a URL or a path whose file is not known.
+// Strip removes the first token from a URL or a path. Unlike Parse, it does not need the file's id.
 func Strip(text string) string {
 	if at := tokenPattern.FindStringSubmatchIndex(text); at != nil {
 		return text[:at[0]] + text[at[3]:]

@@ -8,7 +8,8 @@ import (
 // providerDomains belong to LeanCloud, or to the object stores that it has used for files.
 const providerDomains = "lcfile.com lncld.net clouddn.com qiniudn.com qbox.me"
 
-// IsProviderHost reports whether a host, in lower case, has served files for LeanCloud. An app cannot point it at the nodes.
+// IsProviderHost reports whether a lowercase host name has served files for LeanCloud. An app cannot point such a name
+// at its own nodes.
 func IsProviderHost(host string) bool {
 	if host == "s3.amazonaws.com" { // LeanCloud names its buckets in the path; a subdomain is somebody else's bucket
 		return true

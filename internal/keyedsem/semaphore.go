@@ -21,7 +21,7 @@ type entry struct {
 	users int // holders and waiters
 }
 
-// New returns a semaphore with so many permits for each key.
+// New returns a semaphore with the given number of permits for each key.
 func New[K comparable](permits int) *Semaphore[K] {
 	return &Semaphore[K]{permits: permits, keys: map[K]*entry{}}
 }

@@ -22,15 +22,15 @@ const (
 	MicrosoftScope = "https://outlook.office365.com/.default"
 
 	maxTokenResponse = 64 << 10
-	// maxTokens bounds the cached access tokens of all apps. Beyond it, all are fetched again.
+	// maxTokens bounds the cached access tokens of all apps. When the cache is full, it is cleared.
 	maxTokens = 1000
-	// A token is used until renewBefore its expiry, and for at most maxTokenLife.
+	// A token is renewed renewBefore ahead of its expiry. Its lifetime is capped at maxTokenLife.
 	renewBefore, maxTokenLife = 5 * time.Minute, time.Hour
 )
 
 // OAuth are client credentials (RFC 6749, section 4.4), for logging in with AUTH XOAUTH2.
 type OAuth struct {
-	URL    string // of the token endpoint; empty: the app does not use OAuth
+	URL    string // the token endpoint; empty if the app does not use OAuth
 	Client string
 	Secret string
 	Scope  string // empty: [MicrosoftScope]
@@ -65,7 +65,7 @@ func fetchToken(ctx context.Context, client *http.Client, o OAuth) (string, time
 		return "", 0, err
 	}
 	request.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	response, err := client.Do(request) // the dialer decides who may be called
+	response, err := client.Do(request) // the dialer restricts which hosts can be reached
 	if err != nil {
 		return "", 0, err
 	}
@@ -80,7 +80,7 @@ func fetchToken(ctx context.Context, client *http.Client, o OAuth) (string, time
 	if err != nil || response.StatusCode != http.StatusOK || answer.Token == "" {
 		return "", 0, fmt.Errorf("status %d: %s", response.StatusCode, cmp.Or(answer.Description, answer.Error, "the answer has no access token"))
 	}
-	seconds, _ := answer.Seconds.Int64() // without it, the token is used once
-	life := time.Duration(min(max(seconds, 0), int64(maxTokenLife/time.Second))) * time.Second
-	return answer.Token, life - renewBefore, nil
+	seconds, _ := answer.Seconds.Int64() // without an expiry, the token is used only once
+	ttl := time.Duration(min(max(seconds, 0), int64(maxTokenLife/time.Second))) * time.Second
+	return answer.Token, ttl - renewBefore, nil
 }

@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	timeout     = 8 * time.Second // of one mail, waiting included; a request has 10
+	timeout     = 8 * time.Second // for one mail, including the wait for a slot; a request has 10 s
 	maxInFlight = 64              // connections to one server; further mails wait
 	maxReceived = 1 << 20         // bytes from the server in one connection
 )
@@ -45,8 +45,8 @@ func NewSender(dial Dial, roots *x509.CertPool) *Sender {
 	return &Sender{dial: dial, roots: roots, tokens: newTokenCache(dial, roots), inFlight: keyedsem.New[endpoint](maxInFlight)}
 }
 
-// Send returns once the server has accepted the mail. An error names the step that failed and has
-// the server's answer, so it is for the operator and not for users.
+// Send returns once the server has accepted the mail. An error names the step that failed and includes the server's
+// response, so show it only to the operator, not to users.
 func (s *Sender) Send(ctx context.Context, settings *Settings, m *Message) error {
 	if err := cmp.Or(settings.Complete(), CheckRecipient(m.To)); err != nil {
 		return err
@@ -86,7 +86,7 @@ type delivery struct {
 	from, to       string
 	content        []byte
 
-	step string // what is being done, for errors
+	step string // the current step, for error messages
 }
 
 func newDelivery(settings *Settings, m *Message) (*delivery, error) {
@@ -108,7 +108,8 @@ func newDelivery(settings *Settings, m *Message) (*delivery, error) {
 	}, nil
 }
 
-// helloName is the public name of the nodes. Some relays refuse "localhost", and a container's name means nothing.
+// helloName returns the name for the EHLO command: the host of the nodes' public URL. Some relays refuse "localhost",
+// and a container's host name is meaningless to them.
 func helloName(base string) string {
 	u, err := url.Parse(base)
 	if err != nil {
@@ -161,7 +162,7 @@ func (s *Sender) deliver(ctx context.Context, d *delivery) (err error) {
 		return err
 	}
 	if err := d.authenticate(client); err != nil {
-		s.tokens.Refused(d.oauth, d.token) // a new one has the permissions that were granted since
+		s.tokens.Refused(d.oauth, d.token) // a new token will include any permissions granted since
 		return err
 	}
 	return d.transfer(client)
@@ -189,7 +190,7 @@ func (d *delivery) transfer(client *smtp.Client) error {
 	if err := w.Close(); err != nil {
 		return err
 	}
-	_ = client.Quit() // the mail is accepted, and some servers hang up without an answer
+	_ = client.Quit() // the mail is already accepted, and some servers close without a reply
 	return nil
 }
 

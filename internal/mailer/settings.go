@@ -22,7 +22,7 @@ type Settings struct {
 	User     string // empty: the address of From
 	Password string // empty: no authentication
 	From     string // an address, with or without a name
-	URL      string // at which users reach the nodes; links begin with it
+	URL      string // the public URL of the nodes; links begin with it
 	OAuth    OAuth  // takes the place of Password
 
 	Verify, Reset Template
@@ -31,7 +31,7 @@ type Settings struct {
 // ErrIncomplete is returned if a setting that every mail needs is missing.
 var ErrIncomplete = errors.New("the app's mail settings are incomplete")
 
-// Complete names the settings that are missing.
+// Complete returns an error that names the missing settings, or nil if there are none.
 func (s *Settings) Complete() error {
 	var missing []string
 	for _, one := range [][2]string{{"server", s.Server}, {"from", s.From}, {"url", s.URL}} {
@@ -54,7 +54,7 @@ func (s *Settings) Complete() error {
 	return nil
 }
 
-// AppName is what mails and pages call the app: the name of the sender, or else the given one.
+// AppName returns the app's name for mails and pages: the display name of the sender, or else fallback.
 func (s *Settings) AppName(fallback string) string {
 	from, err := mail.ParseAddress(s.From)
 	if err != nil {
@@ -106,8 +106,8 @@ func CheckSender(text string) error {
 // ErrRecipient is returned for a recipient that is not one bare address.
 var ErrRecipient = errors.New("the recipient is no e-mail address such as ann@example.com")
 
-// CheckRecipient refuses all that a parser could read as another address. Otherwise
-// "boss@example.com <eve@example.org>" would be verified by Eve.
+// CheckRecipient accepts only a bare address. Otherwise the mail that verifies "boss@example.com <eve@example.org>"
+// would go to Eve.
 func CheckRecipient(text string) error {
 	if to, err := mail.ParseAddress(text); err != nil || to.Name != "" || to.Address != text {
 		return ErrRecipient

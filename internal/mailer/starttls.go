@@ -16,7 +16,7 @@ import (
 
 // open greets the server and sets up TLS.
 func (d *delivery) open(ctx context.Context, conn net.Conn, roots *x509.CertPool) (*smtp.Client, error) {
-	peer, _ := netip.ParseAddrPort(conn.RemoteAddr().String()) // else it is neither loopback nor private
+	peer, _ := netip.ParseAddrPort(conn.RemoteAddr().String()) // on failure, the peer counts as neither loopback nor private
 	local, private := peer.Addr().IsLoopback(), peer.Addr().IsPrivate()
 	config := &tls.Config{ServerName: d.server.host, RootCAs: roots, MinVersion: tls.VersionTLS12, CipherSuites: cipherSuites()}
 	if d.server.implicitTLS {
@@ -38,7 +38,7 @@ func (d *delivery) open(ctx context.Context, conn net.Conn, roots *x509.CertPool
 	d.step = "STARTTLS"
 	switch offered, _ := client.Extension("STARTTLS"); {
 	case offered:
-		config.InsecureSkipVerify = local // a local relay has a self-signed certificate, and could do without TLS
+		config.InsecureSkipVerify = local // a local relay has a self-signed certificate, and is allowed without TLS anyway
 		return client, client.StartTLS(config)
 	case local, private && d.password+d.token == "":
 		return client, nil
@@ -59,7 +59,7 @@ func cipherSuites() []uint16 {
 	return suites
 }
 
-// authenticate relies on open for TLS.
+// authenticate logs in, if there are credentials. It does not check for TLS, because open has done that.
 func (d *delivery) authenticate(client *smtp.Client) error {
 	if d.token != "" {
 		return d.authenticateWithToken(client)
@@ -89,14 +89,15 @@ func (d *delivery) authenticateWithToken(client *smtp.Client) error {
 	return client.Auth(&xoauth2{response: []byte("user=" + d.user + "\x01auth=Bearer " + d.token + "\x01\x01")})
 }
 
-// xoauth2 sends its response after the server's prompt. The library puts it into the AUTH command,
-// whose line may have only 512 bytes (RFC 4954, section 4), and tokens are longer.
+// xoauth2 implements AUTH XOAUTH2, and sends the token after the server's prompt. The library's version puts the token
+// in the AUTH command. That line is limited to 512 bytes (RFC 4954, section 4), and tokens are longer.
 type xoauth2 struct{ response []byte }
 
 // Start implements [smtp.Auth].
 func (*xoauth2) Start(*smtp.ServerInfo) (string, []byte, error) { return "XOAUTH2", nil, nil }
 
-// Next implements [smtp.Auth]. A second prompt describes an error, which follows after an empty line.
+// Next implements [smtp.Auth]. A second prompt means failure: the client must reply with an empty line, and the server
+// then sends the error.
 func (x *xoauth2) Next(_ []byte, more bool) (response []byte, _ error) {
 	if more {
 		response, x.response = x.response, []byte{}

@@ -10,8 +10,8 @@ import (
 	"unicode"
 )
 
-// Template is a mail with variables such as {{link}}. An empty part has its default. A body with
-// a tag is HTML, and any other one is plain text.
+// Template is a mail with variables such as {{link}}. An empty subject or body selects the default. A body that
+// contains an HTML tag is treated as HTML, and any other body as plain text.
 type Template struct{ Subject, Body string }
 
 // Values are the variables of a template.
@@ -39,7 +39,7 @@ func expand(template string, value func(name string) string) string {
 	})
 }
 
-// CheckSubject refuses a template with more than known variables.
+// CheckSubject returns an error if a template has an unknown or unclosed variable.
 func CheckSubject(template string) error {
 	known := new(Values).byName()
 	rest := expand(template, func(name string) string {
@@ -54,7 +54,7 @@ func CheckSubject(template string) error {
 	return nil
 }
 
-// CheckBody is [CheckSubject] for a body, which is of no use without the link or the code.
+// CheckBody is [CheckSubject] for a body, which must also contain {{link}} or {{code}}.
 func CheckBody(template string) error {
 	usable := false
 	expand(template, func(name string) string {
@@ -72,7 +72,7 @@ func (t Template) Or(defaults Template) Template {
 	return Template{cmp.Or(t.Subject, defaults.Subject), cmp.Or(t.Body, defaults.Body)}
 }
 
-// Render returns the mail to v.Email. Values are escaped in HTML, also between three braces.
+// Render returns the mail to v.Email. In HTML, values are always escaped, even with the {{{name}}} syntax.
 func (t Template) Render(v *Values) *Message {
 	values := v.byName()
 	plain := func(name string) string { return oneLine(values[name]) }
@@ -101,8 +101,8 @@ func oneLine(text string) string {
 	}, text)
 }
 
-// The default templates leave out the username. Anyone can sign up with a stranger's address, and
-// would have the app mail them a text of their choice.
+// The default templates omit the username. Otherwise anyone could sign up with a stranger's address, and use the
+// username to send them arbitrary text.
 
 // DefaultVerify returns the mail that asks to verify an address.
 func DefaultVerify(chinese bool) Template {

@@ -1,11 +1,10 @@
-// Package netprefix groups client addresses into the networks that limits count.
+// Package netprefix groups client addresses into the networks to which limits apply.
 package netprefix
 
 import "net/netip"
 
-// Of returns the network that an address is counted with: itself for
-// IPv4, its /64 for IPv6, and nothing, which is one network too, for what is no
-// IP address.
+// Of returns the network of a host:port address: a /32 for IPv4, and a /64 for IPv6. For anything else it returns the
+// zero prefix, so all such addresses count as one network.
 func Of(remote string) netip.Prefix {
 	ap, err := netip.ParseAddrPort(remote)
 	if err != nil {

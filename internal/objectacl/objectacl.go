@@ -12,16 +12,16 @@ const everybody = "*"
 // ACL holds rights by "*", user id or "role:NAME".
 type ACL map[string]map[string]bool
 
-// Granted returns the rights that an ACL gives, without those that are false or that everybody has.
-// What cannot be read grants nothing.
+// Granted parses an ACL. It omits rights that are false, and a holder's rights that "*" already has. Malformed input
+// grants nothing.
 func Granted(value json.RawMessage) ACL {
 	var stated map[string]map[string]any
 	_ = json.Unmarshal(value, &stated)
 	all := ACL{}
-	for who, rights := range stated {
+	for holder, rights := range stated {
 		for right, value := range rights {
-			if value == true && (who == everybody || stated[everybody][right] != true) {
-				all.Grant(who, right)
+			if value == true && (holder == everybody || stated[everybody][right] != true) {
+				all.Grant(holder, right)
 			}
 		}
 	}
@@ -29,23 +29,23 @@ func Granted(value json.RawMessage) ACL {
 }
 
 // Grant adds a right.
-func (a ACL) Grant(who, right string) {
-	if a[who] == nil {
-		a[who] = map[string]bool{}
+func (a ACL) Grant(holder, right string) {
+	if a[holder] == nil {
+		a[holder] = map[string]bool{}
 	}
-	a[who][right] = true
+	a[holder][right] = true
 }
 
-func (a ACL) gives(who, right string) bool { return a[who][right] || a[everybody][right] }
+func (a ACL) gives(holder, right string) bool { return a[holder][right] || a[everybody][right] }
 
 // Intersect returns the rights that both ACLs grant.
 func (a ACL) Intersect(b ACL) ACL {
 	both := ACL{}
 	for _, one := range []ACL{a, b} {
-		for who, rights := range one {
+		for holder, rights := range one {
 			for right := range rights {
-				if a.gives(who, right) && b.gives(who, right) {
-					both.Grant(who, right)
+				if a.gives(holder, right) && b.gives(holder, right) {
+					both.Grant(holder, right)
 				}
 			}
 		}
@@ -59,9 +59,9 @@ func (a ACL) Equal(b ACL) bool { return maps.EqualFunc(a, b, maps.Equal) }
 // Widens reports whether after grants a right that before does not.
 func Widens(before, after json.RawMessage) bool {
 	had := Granted(before)
-	for who, rights := range Granted(after) {
+	for holder, rights := range Granted(after) {
 		for right := range rights {
-			if !had.gives(who, right) {
+			if !had.gives(holder, right) {
 				return true
 			}
 		}

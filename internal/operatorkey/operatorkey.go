@@ -26,18 +26,18 @@ func Is(secret string) bool {
 	return strings.HasPrefix(secret, Prefix) && len(secret) == len(Prefix)+base64.RawURLEncoding.EncodedLen(randomBytes)
 }
 
-// Hash returns what a cluster stores of a key. Keys are random, so a fast hash is enough.
+// Hash returns the hash of a key, which is all that a cluster stores. Keys are random, so a fast hash is enough.
 func Hash(key string) string {
 	sum := sha256.Sum256([]byte(key))
 	return hex.EncodeToString(sum[:])
 }
 
-// ModeratorHash is [Hash] for a moderator's key. A release that knows no moderators never computes it,
-// so it cannot take such a key for a full one.
+// ModeratorHash is [Hash] for a moderator's key. A release without moderator support never computes this hash, so it
+// cannot mistake such a key for a full one.
 func ModeratorHash(key string) string { return Hash("moderator " + key) }
 
-// Token returns what signs a session in as a user, or as the app if user is empty. It contains the
-// key, because a node that has only the hash could not verify a signature.
+// Token returns the token with which an operator key signs a session in as a user, or as the app if user is empty. It
+// contains the key itself, because a node has only the key's hash and could not verify a signature.
 func Token(key, user string) string { return key + " " + user }
 
 // ParseToken reverses [Token]. It returns false for any other kind of token.

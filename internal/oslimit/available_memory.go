@@ -18,7 +18,7 @@ const (
 
 // BlockCacheBytes returns the size of the stores' block cache: 1/64 of the memory, within bounds.
 // If the cache cannot hold the tables' filters, every lookup of a missing key reads a file.
-// A node that shares its machine starts with the least, and takes the rest as its state grows.
+// On a shared machine, the cache starts at the minimum size, and may add up to growth bytes as the state grows.
 func BlockCacheBytes(memory uint64, sharedMachine bool) (initial, growth int64) {
 	size := int64(min(max(memory/64, minCacheBytes), maxCacheBytes))
 	if sharedMachine {

@@ -1,16 +1,16 @@
 // Package peopleevent defines the events about people that an app can turn on for its webhook.
 //
-// Presence, friendships and read cursors have no log that event delivery could read later. So the
-// command that changes one also appends an [Event] to a log of its slot, and package telling delivers
-// these logs like those of conversations. A log for each user would put user ids into the retry queue
-// and the dead letters, where an erasure must not leave them.
+// Presence, friendships and read cursors have no log that event delivery could read later. So the command that changes
+// one also appends an [Event] to a per-slot log, and package telling delivers these logs like conversation logs. The
+// logs are not per user, because that would put user ids into the retry queue and the dead letters, and an erasure
+// would have to remove them there.
 //
-// What always holds:
+// Invariants:
 //
-//   - A shard records only the types in the cursor row of the sink [SinkName], so replicas agree on
-//     them, and an app without that sink writes nothing.
-//   - An event is stored with its change or not at all, and is deleted only after it was delivered or
-//     dropped, or when a user whom it names is erased.
+//   - A shard records only the types listed in the cursor row of the sink [SinkName]. Replicas therefore agree on them,
+//     and an app without that sink writes nothing.
+//   - An event is stored atomically with its change. It is deleted only after it was delivered or dropped, or when a
+//     user that it names is erased.
 package peopleevent
 
 import (
@@ -23,13 +23,13 @@ import (
 )
 
 const (
-	// SinkName names the sink that gets these events, and no entries of conversations.
+	// SinkName is the name of the sink that receives these events. It receives no conversation entries.
 	SinkName = "people"
 	// Level is the format level from which shards record them.
 	Level = 22
-	// ReportClass is the class of the objects that are reports.
+	// ReportClass is the object class that stores moderation reports.
 	ReportClass = "_Report"
-	// DecisionColumn has a report's decision.
+	// DecisionColumn is the column that holds a report's decision.
 	DecisionColumn = "decision"
 
 	logPrefix = SinkName + ":"
@@ -37,11 +37,11 @@ const (
 
 // Sink is implemented by the sink [SinkName].
 type Sink interface {
-	// Types returns what shards are to record. It is not empty, and does not change.
+	// Types returns the event types that shards must record. The set is not empty, and does not change.
 	Types() Set
 }
 
-// LogID returns what stands for a slot's log where event delivery names a conversation.
+// LogID returns the pseudo conversation id under which event delivery tracks a slot's log.
 func LogID(slot wire.Slot) wire.ConversationID {
 	return wire.ConversationID(logPrefix + strconv.Itoa(int(slot)))
 }
@@ -51,7 +51,7 @@ func SlotOf(app wire.AppID, sink string, id wire.ConversationID) wire.Slot {
 	if sink != SinkName {
 		return wire.SlotOf(app, string(id))
 	}
-	slot, _ := strconv.ParseUint(strings.TrimPrefix(string(id), logPrefix), 10, 16) // LogID has written it
+	slot, _ := strconv.ParseUint(strings.TrimPrefix(string(id), logPrefix), 10, 16) // cannot fail: the id comes from LogID
 	return wire.Slot(slot)
 }
 
@@ -59,17 +59,17 @@ func SlotOf(app wire.AppID, sink string, id wire.ConversationID) wire.Slot {
 type Event struct {
 	Type         Type
 	User         wire.UserID
-	Other        wire.UserID // of a friendship or a block
-	By           wire.UserID // empty: the app or the cluster
+	Other        wire.UserID // the other user of a friendship or a block
+	By           wire.UserID // the user who acted; empty for the app or the cluster
 	Conversation wire.ConversationID
-	Seq          wire.Seq // up to which the user has read
-	Device       string   // that was signed out; empty: all
-	KeptDevice   string   // the exception from all
+	Seq          wire.Seq // the last message that the user has read
+	Device       string   // the device that was signed out; empty for all devices
+	KeptDevice   string   // the device that stays signed in when all others are signed out
 	Ended        wire.EndReason
-	Report       string // its id
-	Text         string // of a friend request. A status, and a join request's text or reason, are read at delivery
+	Report       string // the report's id
+	Text         string // a friend request's text; a status, or a join request's text or reason, is read at delivery
 
-	// The profile is read at delivery.
+	// The profile fields are filled in at delivery.
 	Name, Avatar string
 	Properties   []byte // a JSON object
 }

@@ -60,7 +60,7 @@ func (r Record) write(out *bytes.Buffer, indent string) error {
 		}
 		out.WriteString(separator + indent + "  ")
 		separator = ",\n"
-		_ = writeValue(out, r[i], "") // a string
+		_ = writeValue(out, r[i], "") // cannot fail: the name is a string
 		out.WriteString(": ")
 		if err := writeValue(out, r[i+1], indent+"  "); err != nil {
 			return fmt.Errorf("encode the field %s: %w", r[i], err)

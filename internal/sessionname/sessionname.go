@@ -1,5 +1,5 @@
-// Package sessionname tells from the names of two sessions whether one client has opened both.
-// Apply depends on the answer, so the form of a name changes only with a format level.
+// Package sessionname determines from the names of two sessions whether the same client opened both. Raft apply depends
+// on the result, so the format of a name may change only with a format level.
 package sessionname
 
 import (
@@ -11,7 +11,8 @@ import (
 // clientDigits is how many hex digits at the start of a native session's name identify its client.
 const clientDigits = 12
 
-// OfClient makes a random name that of a session of one run of a client, on one device.
+// OfClient returns a session name. It replaces the start of a random name with a hash that identifies one run of a
+// client on one device.
 func OfClient(random string, instance []byte, device string) string {
 	sum := sha256.Sum256(slices.Concat(instance, []byte(device)))
 	return hex.EncodeToString(sum[:])[:clientDigits] + random[clientDigits:]

@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// Read returns up to limit+1 bytes of a file, so that the caller can tell one that is too long.
+// Read returns up to limit+1 bytes of a file, so that the caller can detect a file that is too long.
 func Read(fs vfs.FS, path string, limit int) (data []byte, err error) {
 	f, err := fs.Open(path)
 	if err != nil {
@@ -22,11 +22,11 @@ func Read(fs vfs.FS, path string, limit int) (data []byte, err error) {
 	return io.ReadAll(io.LimitReader(f, int64(limit)+1))
 }
 
-// Replace writes a file whole or not at all, and returns when it would survive a power cut.
+// Replace writes a file atomically, and returns once it is durable.
 func Replace(fs vfs.FS, dir, name string, data []byte) error {
 	path := fs.PathJoin(dir, name)
-	if there, err := Read(fs, path, len(data)); err == nil && bytes.Equal(there, data) {
-		return raftlog.SyncDir(fs, dir) // its writer may have been killed before the sync
+	if existing, err := Read(fs, path, len(data)); err == nil && bytes.Equal(existing, data) {
+		return raftlog.SyncDir(fs, dir) // the previous writer may have been killed before it synced the directory
 	}
 	if err := Write(fs, path+".new", data); err != nil {
 		return fmt.Errorf("write %s: %w", path, err)

@@ -7,16 +7,15 @@ import (
 	"time"
 )
 
-// Group is a set of goroutines that must end before what they use is closed.
-// Unlike with a WaitGroup, starting one during Close is harmless: it does not
-// run. The zero value is ready to use.
+// Group is a set of goroutines that must end before the resources they use are closed. Unlike with a WaitGroup, it is
+// safe to call Go during Close: the work then does not run. The zero value is ready to use.
 type Group struct {
 	mu      sync.Mutex
 	closed  bool
 	running sync.WaitGroup
 
-	idle   []chan func() // of pooled goroutines that wait for work, the latest last
-	expiry *time.Timer   // ends them; nil: none has waited since it last did
+	idle   []chan func() // the work channels of idle pooled goroutines, most recent last
+	expiry *time.Timer   // ends the idle goroutines; nil while no expiry is scheduled
 }
 
 // Go starts work, and returns false if the group is closed.

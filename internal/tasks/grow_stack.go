@@ -1,8 +1,8 @@
 package tasks
 
-// GrowStack gives the calling goroutine a stack of 16 KiB, which a query to a shard needs. The runtime
-// would double it several times, each time with more frames to adjust. That was an eighth of the
-// CPU time of opening a chat list.
+// GrowStack grows the calling goroutine's stack to 16 KiB in one step, which a query to a shard needs. Otherwise the
+// runtime doubles the stack several times, and adjusts more frames each time. That costs an eighth of the CPU time of
+// opening a chat list.
 //
 //go:noinline
 func GrowStack() {
@@ -10,7 +10,7 @@ func GrowStack() {
 	keepFrame(frame[:])
 }
 
-// keepFrame stops the compiler from leaving the frame out.
+// keepFrame stops the compiler from optimizing the frame away.
 //
 //go:noinline
 func keepFrame([]byte) {}

@@ -14,8 +14,8 @@ type Order[K comparable] struct {
 	last map[K]chan struct{} // closed when the last task with that key has left
 }
 
-// Enter queues a task. Before is closed when the previous task with its key has left, and is nil
-// if there is none. A task must wait for that before it leaves.
+// Enter queues a task. before is closed when the previous task with the same key has left, and is nil if there is none.
+// The task must wait for before, and then call leave.
 func (o *Order[K]) Enter(key K) (before <-chan struct{}, leave func()) {
 	o.mu.Lock()
 	defer o.mu.Unlock()

@@ -3,14 +3,14 @@ package tasks
 import "time"
 
 const (
-	// maxIdle is how many goroutines of a group wait for more work. Further ones end.
+	// maxIdle is the maximum number of idle goroutines in a group. Additional ones exit.
 	maxIdle = 64
-	// idleFor is how long they wait at most, so that a quiet node has none.
+	// idleFor is the longest that a goroutine stays idle, so that a quiet node has none.
 	idleFor = time.Second
 )
 
-// GoPooled is Go for work that is short and frequent. It prefers a goroutine that has finished other work, because
-// a new one has to grow its stack first. It never waits for one. The group must be closed.
+// GoPooled is like Go, for short and frequent work. It reuses an idle goroutine if there is one, because a new
+// goroutine has to grow its stack first. It never blocks. Call Close when the group is no longer needed.
 func (g *Group) GoPooled(work func()) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -18,11 +18,11 @@ func (g *Group) GoPooled(work func()) bool {
 		return false
 	}
 	if last := len(g.idle) - 1; last >= 0 {
-		g.idle[last] <- work // it has room for one
+		g.idle[last] <- work // never blocks: the channel has capacity 1
 		g.idle = g.idle[:last]
 		return true
 	}
-	g.running.Add(1) // a closure would keep the first work alive
+	g.running.Add(1) // not running.Go, whose closure would keep the first work function alive
 	go g.runPooled(work)
 	return true
 }

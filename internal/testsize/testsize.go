@@ -1,4 +1,5 @@
-// Package testsize lets a slow test say which runs leave it out. A plain "go test" runs all but the long simulations.
+// Package testsize lets a slow test declare which kinds of test runs skip it. A plain "go test" runs everything except
+// the long simulations.
 package testsize
 
 import (
@@ -6,8 +7,8 @@ import (
 	"testing"
 )
 
-// SkipRace skips a test under the race detector, which makes it many times as slow. It is for tests that
-// go through many inputs one at a time, while other tests race the same code.
+// SkipRace skips a test under the race detector, which makes it many times slower. Use it for tests that process many
+// inputs sequentially, when other tests cover the same code under the race detector.
 func SkipRace(tb testing.TB) {
 	tb.Helper()
 	if raceEnabled {

@@ -12,14 +12,14 @@ import (
 )
 
 const (
-	// processorShare is how many processors a node needs for bulk work to get a whole one.
+	// processorShare limits bulk work to 1/processorShare of the node's processor time.
 	processorShare = 8
-	// burst is how much unused time is saved up, so that a small job never waits.
+	// burst is how much unused budget can accumulate, so that a small job never waits.
 	burst = 20 * time.Millisecond
-	// minDelay lets small steps gather, because each sleep has a cost too.
+	// minDelay is the shortest sleep. Shorter delays accumulate, because each sleep has a cost too.
 	minDelay = 3 * time.Millisecond
 
-	// A node is busy if it had busyRate events a second, over at least sampleTime.
+	// A node is busy if it had at least busyRate events per second, measured over at least sampleTime.
 	busyRate   = 10
 	sampleTime = 250 * time.Millisecond
 )
@@ -29,28 +29,28 @@ func Streaming(rows, bytes int) time.Duration {
 	return time.Duration(rows)*2*time.Microsecond + time.Duration(bytes)*5*time.Nanosecond
 }
 
-// Replicated returns the work of a command whose apply takes so long. A node applies the commands of
-// about three times as many shards as it leads, and only leaders can pace them.
+// Replicated returns the work to charge for a command, given the time that it takes to apply. A node applies the
+// commands of about three times as many shards as it leads, and only leaders can pace them.
 func Replicated(apply time.Duration) time.Duration { return 3 * apply }
 
 // Limiter is a token bucket that all bulk work of a node shares. It delays nothing while the node is idle.
 //
-// Each job pays for one short step at a time, so a request never waits behind much of it:
+// Each job is charged for one short step at a time, so a request never waits long behind bulk work:
 //
-//   - A compaction of the state pays for slices of 0.5 ms, which it times.
-//   - A snapshot pays for 64 KiB. That allows about 25 MB/s for each processor with large rows, and 5
-//     MB/s with rows of 100 bytes. A backup gets half of that.
-//   - Retention pays for each sweep of a backlog, and for visiting conversations. It does not wait on a
-//     full disk, nor while most conversations need a longer retention.
-//   - Search pays for building filters and for loading its working set. The load does not wait in a
-//     replica's first 10 s.
-//   - A shard pays for loading its timers and the key filter in the background.
+//   - A compaction of the state is charged in timed slices of 0.5 ms.
+//   - A snapshot is charged for every 64 KiB. That allows about 25 MB/s for each processor with large rows, and 5 MB/s
+//     with rows of 100 bytes. A backup gets half of that.
+//   - Retention is charged for each sweep of a backlog, and for visiting conversations. It is not delayed on a full
+//     disk, or while most conversations need a longer retention.
+//   - Search is charged for building filters and for loading its working set. The load is not delayed in a replica's
+//     first 10 s.
+//   - A shard is charged for loading its timers and the key filter in the background.
 type Limiter struct {
 	processors int
 	events     func() uint64
 
 	mu        sync.Mutex
-	paidAt    time.Time // when the work so far is within the limit
+	paidAt    time.Time // the time at which all work charged so far is within the limit
 	sampledAt time.Time
 	sampled   uint64
 	busy      bool
@@ -84,7 +84,7 @@ func (l *Limiter) Reserve(work time.Duration) time.Duration {
 	return 0
 }
 
-// Wait counts work, and waits as [Limiter.Reserve] says. It fails if ctx is done.
+// Wait charges work, and sleeps for the delay that [Limiter.Reserve] returns. It fails if ctx is done.
 func (l *Limiter) Wait(ctx context.Context, work time.Duration) error {
 	if delay := l.Reserve(work); delay > 0 {
 		timer := time.NewTimer(delay)

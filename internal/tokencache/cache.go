@@ -9,10 +9,10 @@ import (
 
 // Options tune a [Cache].
 type Options struct {
-	// MaxTokens bounds the cache. Beyond it, all tokens are fetched again. Default 1.
+	// MaxTokens bounds the cache. When it is full, it is cleared. Default 1.
 	MaxTokens int
-	// MinAge is how old a token must be before a refusal drops it. A service that also refuses new
-	// tokens has another reason.
+	// MinAge is how old a token must be before a refusal drops it. If the service refuses a fresh token, fetching
+	// another would not help.
 	MinAge time.Duration
 	// SingleFlight allows one fetch at a time, so that concurrent callers share its token. It suits
 	// a cache with one key, because a slow fetch delays the other keys too.
@@ -21,7 +21,7 @@ type Options struct {
 	Now func() time.Time
 }
 
-// Fetch gets a new token, and says how long to keep it. An error is cached for that long too.
+// Fetch gets a new token, and returns how long to cache it. An error is cached for that long too.
 type Fetch[K comparable] func(ctx context.Context, key K) (token string, keep time.Duration, err error)
 
 // Cache holds one token for each key, which is a set of credentials. Its methods may be called from
@@ -30,7 +30,7 @@ type Cache[K comparable] struct {
 	Options
 
 	fetch    Fetch[K]
-	fetching chan struct{} // a lock that a caller can stop waiting for; only for SingleFlight
+	fetching chan struct{} // a cancelable lock; used only with SingleFlight
 
 	mu      sync.Mutex
 	entries map[K]*entry

@@ -17,7 +17,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxQueuedSpans bounds the spans that wait for the exporter. Further ones are dropped and counted.
+// maxQueuedSpans bounds the exporter's queue. When it is full, spans are dropped and counted.
 const maxQueuedSpans = 8192
 
 // The names of spans.
@@ -32,19 +32,19 @@ const (
 type Span struct {
 	Name  string
 	Trace [16]byte
-	// Root is true for the span that all others of the trace are children of.
+	// Root is true for the parent of all other spans in the trace.
 	Root         bool
 	Start, End   time.Time
 	App          wire.AppID
 	Conversation wire.ConversationID
 	Message      wire.MessageID // empty if the send failed
-	// Error is the class of a failure. Error texts may quote users, so they are left out.
+	// Error is the class of a failure. Error texts are omitted, because they may contain user content.
 	Error string
 
-	Shard    wire.ShardID // of Commit
-	Retries  int          // of Send
-	Sessions int          // of Deliver
-	Sink     string       // of Notify
+	Shard    wire.ShardID // only for Commit
+	Retries  int          // only for Send
+	Sessions int          // only for Deliver
+	Sink     string       // only for Notify
 }
 
 // Tracer samples messages and queues their spans. Its methods never block.
@@ -54,7 +54,7 @@ type Tracer struct {
 	dropped atomic.Uint64
 }
 
-// New returns a tracer that follows a share of all messages, from 0 to 1.
+// New returns a tracer that samples the given fraction of all messages, from 0 to 1.
 func New(ratio float64) *Tracer {
 	return &Tracer{ratio: ratio, spans: make(chan Span, maxQueuedSpans)}
 }
@@ -62,7 +62,7 @@ func New(ratio float64) *Tracer {
 // Spans returns the queue of finished spans.
 func (t *Tracer) Spans() <-chan Span { return t.spans }
 
-// TakeDropped returns how many spans found the queue full since the last call.
+// TakeDropped returns how many spans were dropped since the last call, because the queue was full.
 func (t *Tracer) TakeDropped() uint64 { return t.dropped.Swap(0) }
 
 // Sent records the outcome of an encoded command, if it sends a message.
@@ -76,7 +76,7 @@ func (t *Tracer) Sent(command []byte, start time.Time, retries int, result *kern
 		return
 	}
 	s := Span{Name: Send, Start: start, App: header.App, Conversation: send.Conversation, Message: result.MessageID, Retries: retries}
-	s.Root = s.Message == "" || !result.Again || retries > 0 // a client's repeat joins the first attempt's trace
+	s.Root = s.Message == "" || !result.Again || retries > 0 // a client's retry joins the first attempt's trace
 	if failure != nil {
 		s.Error = failure.Code.String()
 	} else if result.Refusal != kernel.None {

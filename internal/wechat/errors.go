@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/internal/truncate"
 )
 
-// The kinds of errors, by who can do something about them.
+// The kinds of errors, grouped by who can fix them.
 var (
 	ErrRejected      = errors.New("WeChat does not confirm the login")
 	ErrRateLimited   = errors.New("WeChat limits the rate of logins")
@@ -22,7 +22,7 @@ var errNoSecret = fmt.Errorf("%w: no AppSecret is set for this platform (users.w
 
 const (
 	codeUnauthorizedAPI = 48001
-	maxMessage          = 200 // bytes of an error that are kept
+	maxMessage          = 200 // maximum length of an error text, in bytes
 )
 
 // apiError is an errcode of the API.
@@ -42,14 +42,14 @@ func codeOf(err error) int {
 	return 0
 }
 
-// isStaleToken tells whether WeChat no longer accepts an access token.
+// isStaleToken reports whether err means that WeChat no longer accepts an access token.
 func isStaleToken(err error) bool {
 	code := codeOf(err)
 	return code == 40001 || code == 40014 || code == 42001
 }
 
-// failure returns the error in an answer. A successful one has no errcode, or 0.
-func (a answer) failure() error {
+// failure returns the error in a response. A successful response has no errcode, or errcode 0.
+func (a response) failure() error {
 	text := strings.Trim(string(a["errcode"]), `"`)
 	if text == "" || text == "0" {
 		return nil
@@ -90,7 +90,7 @@ func redact(err error, secrets ...string) error {
 		}
 	}
 	for _, secret := range secrets {
-		if len(secret) >= 8 { // a shorter one is none of WeChat's, and would match ordinary words
+		if len(secret) >= 8 { // WeChat's secrets are longer, and a short one would match ordinary words
 			e.text = strings.NewReplacer(secret, "…", url.QueryEscape(secret), "…").Replace(e.text)
 		}
 	}

@@ -20,7 +20,7 @@ func (c *Client) fetchToken(ctx context.Context, app App) (string, time.Duration
 		return "", 0, errNoSecret
 	}
 	body, _ := json.Marshal(map[string]string{"grant_type": "client_credential", "appid": app.ID, "secret": app.Secret}) // strings never fail
-	a, err := readAnswer(c.http.Post(ctx, app.API+"/cgi-bin/stable_token", http.Header{}, body))
+	a, err := readResponse(c.http.Post(ctx, app.API+"/cgi-bin/stable_token", http.Header{}, body))
 	if err != nil {
 		return "", 0, redact(err, app.Secret)
 	}

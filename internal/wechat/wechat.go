@@ -1,4 +1,4 @@
-// Package wechat asks WeChat's API who a user is.
+// Package wechat verifies a user's identity with WeChat's login API.
 //
 // WeChat takes secrets and tokens in the URL. No error of this package contains one.
 package wechat
@@ -23,10 +23,10 @@ import (
 const DefaultAPI = "https://api.weixin.qq.com"
 
 const (
-	timeout     = 5 * time.Second // of one login, waiting included
-	maxAnswer   = 64 << 10
-	maxIdle     = 16
-	maxInFlight = 256 // logins of all apps; further ones wait
+	timeout          = 5 * time.Second // for one login, including the wait for a slot
+	maxResponseBytes = 64 << 10
+	maxIdle          = 16
+	maxInFlight      = 256 // concurrent logins of all apps; further ones wait
 )
 
 // App is a mini program, a mobile app or a website, as it is registered with WeChat.
@@ -36,7 +36,7 @@ type App struct {
 	MiniProgram bool
 }
 
-// Proof is what a client offers: a code, or an openid with an access token or a session key.
+// Proof holds the credentials that a client presents: a code, or an openid with an access token or a session key.
 type Proof struct {
 	Code, OpenID, AccessToken, SessionKey string
 }
@@ -44,9 +44,9 @@ type Proof struct {
 // Identity is what WeChat has confirmed.
 type Identity struct {
 	OpenID  string
-	UnionID string // empty if WeChat does not tell it
+	UnionID string // empty if WeChat does not return one
 
-	// Credentials are what a code was exchanged for, under WeChat's names, such as session_key.
+	// Credentials holds the values that a code was exchanged for, keyed by WeChat's names, such as session_key.
 	Credentials map[string]json.RawMessage
 }
 
@@ -54,17 +54,17 @@ type Identity struct {
 type Client struct {
 	http     *outbound.Asker
 	inFlight chan struct{}
-	tokens   *tokencache.Cache[App] // of mini programs; WeChat issues them under a daily quota
+	tokens   *tokencache.Cache[App] // access tokens of mini programs; WeChat issues them under a daily quota
 }
 
 // New returns a client that connects through the dialer. Millis is the time in milliseconds.
 func New(dialer *outbound.Dialer, millis func() int64) *Client {
-	c := &Client{http: outbound.NewAsker(dialer, maxAnswer, maxIdle), inFlight: make(chan struct{}, maxInFlight)}
+	c := &Client{http: outbound.NewAsker(dialer, maxResponseBytes, maxIdle), inFlight: make(chan struct{}, maxInFlight)}
 	c.tokens = tokencache.New(c.fetchToken, tokencache.Options{MaxTokens: maxTokens, Now: func() time.Time { return time.UnixMilli(millis()) }})
 	return c
 }
 
-// Identify returns the user whom a proof is of. Each error matches [ErrRejected], [ErrRateLimited],
+// Identify verifies a proof, and returns the user's identity. Each error matches [ErrRejected], [ErrRateLimited],
 // [ErrMisconfigured] or [ErrUnavailable]. It never retries a code, which WeChat accepts only once.
 func (c *Client) Identify(ctx context.Context, app App, proof Proof) (*Identity, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
@@ -82,7 +82,7 @@ func (c *Client) Identify(ctx context.Context, app App, proof Proof) (*Identity,
 		return c.checkSessionKey(ctx, app, proof)
 	case app.MiniProgram:
 		return nil, fmt.Errorf("%w: send the code of wx.login, or openid and session_key", ErrRejected)
-	case proof.OpenID != "" && proof.AccessToken != "": // a code beside them has been used already
+	case proof.OpenID != "" && proof.AccessToken != "": // if there is also a code, it was already exchanged for these
 		return c.checkAccessToken(ctx, app, proof)
 	case proof.Code != "":
 		return c.exchange(ctx, app, "/sns/oauth2/access_token", url.Values{"code": {proof.Code}})
@@ -102,20 +102,21 @@ func (c *Client) exchange(ctx context.Context, app App, path string, query url.V
 	if err != nil {
 		return nil, err
 	}
-	who := &Identity{OpenID: a.text("openid"), UnionID: a.text("unionid"), Credentials: map[string]json.RawMessage{}}
-	if who.OpenID == "" {
+	identity := &Identity{OpenID: a.text("openid"), UnionID: a.text("unionid"), Credentials: map[string]json.RawMessage{}}
+	if identity.OpenID == "" {
 		return nil, fmt.Errorf("%w: its answer has no openid", ErrUnavailable)
 	}
 	for _, name := range []string{"session_key", "access_token", "refresh_token", "expires_in", "scope"} {
 		if a[name] != nil {
-			who.Credentials[name] = a[name]
+			identity.Credentials[name] = a[name]
 		}
 	}
-	return who, nil
+	return identity, nil
 }
 
-// checkAccessToken asks for the profile first, because only that has the unionid. The profile is
-// that of the token's user, whichever openid the request names.
+// checkAccessToken verifies a user's access token. It requests the profile first, because only the profile has the
+// unionid. WeChat returns the profile of the token's user regardless of the requested openid, so the two must be
+// compared.
 func (c *Client) checkAccessToken(ctx context.Context, app App, proof Proof) (*Identity, error) {
 	query := url.Values{"access_token": {proof.AccessToken}, "openid": {proof.OpenID}}
 	a, err := c.get(ctx, app, "/sns/userinfo", query)
@@ -137,7 +138,7 @@ func (c *Client) checkAccessToken(ctx context.Context, app App, proof Proof) (*I
 func (c *Client) checkSessionKey(ctx context.Context, app App, proof Proof) (*Identity, error) {
 	signature := hex.EncodeToString(hmac.New(sha256.New, []byte(proof.SessionKey)).Sum(nil))
 	query := url.Values{"openid": {proof.OpenID}, "signature": {signature}, "sig_method": {"hmac_sha256"}}
-	for range 2 { // the app's own server can revoke the cached token
+	for range 2 { // retry once, because the app's own server can revoke the cached token
 		access, err := c.tokens.Get(ctx, app)
 		if err != nil {
 			return nil, err
@@ -155,32 +156,33 @@ func (c *Client) checkSessionKey(ctx context.Context, app App, proof Proof) (*Id
 	return nil, fmt.Errorf("%w: it refuses the access token that it has just issued", ErrUnavailable)
 }
 
-// answer is a JSON object of the API.
-type answer map[string]json.RawMessage
+// response is a JSON object that the API returned.
+type response map[string]json.RawMessage
 
-func (a answer) text(name string) string {
+func (a response) text(name string) string {
 	var text string
 	_ = json.Unmarshal(a[name], &text) // anything else counts as missing
 	return text
 }
 
-// confirms reads the answer to a check. Only an explicit errcode of 0 passes it.
-func (a answer) confirms(openID string) (*Identity, error) {
+// confirms returns the identity if a verification call succeeded. Only an explicit errcode of 0 counts as success.
+func (a response) confirms(openID string) (*Identity, error) {
 	if code := string(a["errcode"]); code != "0" && code != `"0"` {
 		return nil, fmt.Errorf("%w: its answer has no errcode", ErrUnavailable)
 	}
 	return &Identity{OpenID: openID}, nil
 }
 
-func (c *Client) get(ctx context.Context, app App, path string, query url.Values) (answer, error) {
+func (c *Client) get(ctx context.Context, app App, path string, query url.Values) (response, error) {
 	status, body, err := c.http.Get(ctx, app.API+path+"?"+query.Encode(), http.Header{})
-	a, err := readAnswer(status, body, err)
+	a, err := readResponse(status, body, err)
 	return a, redact(err, app.Secret, query.Get("access_token"), query.Get("js_code"), query.Get("code"))
 }
 
-// readAnswer ignores the content type, which is often text/plain. Errors come with status 200.
-func readAnswer(status int, body []byte, err error) (answer, error) {
-	var a answer
+// readResponse parses an API response. It ignores the content type, which is often text/plain. The API reports errors
+// with status 200.
+func readResponse(status int, body []byte, err error) (response, error) {
+	var a response
 	switch {
 	case errors.Is(err, outbound.ErrPrivate):
 		return nil, fmt.Errorf("%w: users.wechat.api: %w", ErrMisconfigured, err)

@@ -40,7 +40,7 @@ func TestFailures(t *testing.T) {
 		"null":              {says(200, `null`), ErrUnavailable},
 		"page of a proxy":   {says(200, `<html>URL`), ErrUnavailable},
 		"status":            {says(502, `{"openid":"o"}`), ErrUnavailable},
-		"too long":          {says(200, `{"openid":"o"}`+strings.Repeat(" ", maxAnswer)), ErrUnavailable},
+		"too long":          {says(200, `{"openid":"o"}`+strings.Repeat(" ", maxResponseBytes)), ErrUnavailable},
 		"hangs up":          {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, ErrUnavailable},
 		"bad redirect": {func(rw http.ResponseWriter, r *http.Request) {
 			rw.Header().Set("Location", "/%zz"+r.URL.String())
@@ -85,7 +85,7 @@ func TestAppTokenIsCachedAndRenewed(t *testing.T) {
 func FuzzAnswer(f *testing.F) {
 	f.Add(`{"errcode":"40029","errmsg":"` + wechattest.Secret + `"}`)
 	f.Fuzz(func(t *testing.T, body string) {
-		_, err := readAnswer(http.StatusOK, []byte(body), nil)
+		_, err := readResponse(http.StatusOK, []byte(body), nil)
 		if err = redact(err, wechattest.Secret); err != nil && (errors.Unwrap(err) == nil || len(err.Error()) > maxMessage || strings.Contains(err.Error(), wechattest.Secret)) {
 			t.Errorf("the error has no kind, is too long or has the secret: %v", err)
 		}

@@ -12,7 +12,7 @@ import (
 	"github.com/emersion/go-smtp"
 )
 
-// The only application of the token endpoint.
+// The only client credentials that the token endpoint accepts.
 const (
 	Client       = "00001111-aaaa-2222-bbbb-3333cccc4444"
 	ClientSecret = "qWg~dYAm+ab0&YSku=L1"
@@ -38,7 +38,7 @@ func (s *Server) issueToken(rw http.ResponseWriter, r *http.Request) {
 	answer := func(status int, body map[string]any) {
 		rw.Header().Set("Content-Type", "application/json")
 		rw.WriteHeader(status)
-		_ = json.NewEncoder(rw).Encode(body) // the client would report it
+		_ = json.NewEncoder(rw).Encode(body) // a write error shows up at the client
 	}
 	switch {
 	case r.PostFormValue("grant_type") != "client_credentials":
@@ -63,7 +63,7 @@ func (s *Server) Tokens() int {
 	return len(s.tokens)
 }
 
-// RevokeTokens makes the SMTP server refuse all that were issued so far.
+// RevokeTokens makes the SMTP server refuse all tokens issued so far.
 func (s *Server) RevokeTokens() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

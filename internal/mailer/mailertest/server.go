@@ -35,12 +35,12 @@ const Unknown = "unknown@example.org"
 type Options struct {
 	ImplicitTLS, StartTLS bool
 	OnlyRSA               bool     // TLS 1.2 with RSA key exchange
-	Mechanisms            []string // of AUTH; none: it relays for anyone
+	Mechanisms            []string // the AUTH mechanisms; with none, the server is an open relay
 }
 
 // Mail is what the server has received.
 type Mail struct {
-	To         []string // of the envelope
+	To         []string // the envelope recipients
 	TLS        bool
 	Header     mail.Header
 	Subject    string // decoded
@@ -57,7 +57,7 @@ type Server struct {
 	logins int
 
 	tokens  []string // access tokens that were issued
-	revoked int      // so many of the first are refused
+	revoked int      // number of tokens, from the start of tokens, that are refused
 }
 
 // Start runs a server until the test ends.
@@ -209,7 +209,7 @@ func (m *Mail) read(contentType string, body io.Reader) error {
 	}
 }
 
-// loginServer is AUTH LOGIN, of which go-sasl has only the client.
+// loginServer implements the server side of AUTH LOGIN, which go-sasl lacks.
 type loginServer struct {
 	check func(user, password string) error
 	user  []byte

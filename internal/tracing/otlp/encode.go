@@ -19,7 +19,8 @@ func encodeBatch(o Options, spans []*tracepb.Span) []*tracepb.ResourceSpans {
 	}}
 }
 
-// encodeSpan uses the second half of the trace id as the root's span id, so that every node knows it.
+// encodeSpan converts a span to OTLP. The root's span id is the second half of the trace id, so every node can derive
+// it.
 func encodeSpan(s tracing.Span) *tracepb.Span {
 	kind, detail := describe(&s)
 	out := &tracepb.Span{

@@ -1,6 +1,6 @@
-// Package wechattest is WeChat's login API on loopback, as WeChat documents it and as public
-// logs show it: errors come with status 200, the content type is text/plain, a code works once,
-// a successful exchange has no errcode, and a user has 100 exchanges.
+// Package wechattest is a fake of WeChat's login API on loopback. It follows WeChat's documentation and public logs:
+// errors have status 200, the content type is text/plain, a code works once, a successful exchange has no errcode, and
+// each user is limited to 100 exchanges.
 package wechattest
 
 import (
@@ -19,13 +19,13 @@ import (
 // Secret is the AppSecret of every AppID.
 const Secret = "0123456789abcdef0123456789abcdef"
 
-// Grant is what a user has allowed an app.
+// Grant is a user's authorization of an app.
 type Grant struct {
 	AppID, OpenID, UnionID string
 	Basic                  bool // the scope is snsapi_base
 }
 
-// Server is the API.
+// Server is the fake API server.
 type Server struct {
 	URL string
 
@@ -35,7 +35,7 @@ type Server struct {
 	tokens    map[string]Grant
 	sessions  map[Grant]string // by AppID and OpenID
 	appTokens map[string]string
-	calls     map[string]int // by path, and exchanges by openid
+	calls     map[string]int // request counts by path, and exchange counts by openid
 }
 
 type object = map[string]any
@@ -55,7 +55,7 @@ func Start(t testing.TB) *Server {
 // Code returns what wx.login or the OAuth redirect gives a client.
 func (s *Server) Code(g Grant) string { return s.issue(s.codes, g) }
 
-// AccessToken returns a user's access token, as a client has it that exchanged the code itself.
+// AccessToken issues a user's access token, as if the client had exchanged the code itself.
 func (s *Server) AccessToken(g Grant) string { return s.issue(s.tokens, g) }
 
 func (s *Server) issue(into map[string]Grant, g Grant) string {
@@ -66,7 +66,7 @@ func (s *Server) issue(into map[string]Grant, g Grant) string {
 	return text
 }
 
-// SessionKey returns a new session key, as a client has it that exchanged the code itself.
+// SessionKey issues a new session key, as if the client had exchanged the code itself.
 func (s *Server) SessionKey(g Grant) string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -116,7 +116,7 @@ func (s *Server) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 		answer = failure(40066, "invalid url")
 	}
 	rw.Header().Set("Content-Type", "text/plain")
-	_ = json.NewEncoder(rw).Encode(answer) // the client reports it
+	_ = json.NewEncoder(rw).Encode(answer) // a write error shows up at the client
 }
 
 func failure(code int, text string) object {
@@ -165,7 +165,7 @@ func (s *Server) profile(q url.Values) object {
 	case g.Basic:
 		return failure(48001, "api unauthorized")
 	default:
-		answer := identity(g) // whichever openid was sent
+		answer := identity(g) // ignores the requested openid, as WeChat does
 		answer["nickname"], answer["sex"], answer["privilege"] = "微信用户", 0, []string{}
 		return answer
 	}
