@@ -1,0 +1,87 @@
+package reclaim
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"sync/atomic"
+
+	"github.com/quorate/quorate/cluster"
+)
+
+// Position is an index in a shard's Raft log.
+type Position struct {
+	cluster.Life
+	Index uint64 `json:"index"`
+}
+
+// indexIn returns a shard's index among positions, or 0.
+func indexIn(positions []Position, life cluster.Life) uint64 {
+	if i := slices.IndexFunc(positions, func(p Position) bool { return p.Life == life }); i >= 0 {
+		return positions[i].Index
+	}
+	return 0
+}
+
+const progressVersion = 1
+
+// progress is the reclaimer's durable state. Its slices are replaced, never modified in place.
+type progress struct {
+	Version int `json:"v"`
+	// Peak is the approximate maximum of the state's live bytes since the last large deletion.
+	Peak uint64 `json:"peak,omitempty"`
+	// Rounds is the number of follow-up rounds that remain after that deletion.
+	Rounds int `json:"rounds,omitempty"`
+	// Cuts are the planned truncation points of the logs. Each is applied once nothing needs the entries before it.
+	Cuts []Position `json:"cuts,omitempty"`
+	// CompactLog is set before a truncation, and cleared when its space has been freed.
+	CompactLog bool `json:"compact_log,omitempty"`
+
+	Backups Backups `json:"backups,omitempty"`
+	// Inherited holds the last log indexes that an older version wrote. That version recorded no backups, so a backup
+	// may have been taken at any earlier index.
+	Inherited []Position `json:"inherited,omitempty"`
+}
+
+// progressStore keeps the progress in the log store, so that both are always lost or copied together.
+type progressStore struct {
+	save    func([]byte) error
+	current atomic.Pointer[progress]
+	saved   chan []byte // capacity 1; holds the stored encoding, and receiving it acquires the write lock
+}
+
+// newProgressStore decodes the stored progress. If that is missing or unreadable, it starts with fallback.
+func newProgressStore(text []byte, fallback *progress, save func([]byte) error) *progressStore {
+	s := &progressStore{save: save, saved: make(chan []byte, 1)}
+	n := new(progress)
+	if json.Unmarshal(text, n) != nil || n.Version != progressVersion {
+		n = fallback
+	}
+	s.current.Store(n)
+	s.saved <- text
+	return s
+}
+
+func (s *progressStore) get() *progress { return s.current.Load() }
+
+// update applies a change to a copy of the progress, and saves it if it differs.
+func (s *progressStore) update(change func(*progress)) error {
+	saved := <-s.saved
+	defer func() { s.saved <- saved }()
+	n := *s.get()
+	n.Version, n.Backups = progressVersion, Backups{}
+	maps.Copy(n.Backups, s.get().Backups)
+	change(&n)
+	text, err := json.Marshal(&n)
+	if err == nil && !bytes.Equal(text, saved) {
+		err = s.save(text)
+	}
+	if err != nil {
+		return fmt.Errorf("store the progress of reclaiming: %w", err)
+	}
+	saved = text
+	s.current.Store(&n)
+	return nil
+}
