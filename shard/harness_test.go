@@ -269,7 +269,7 @@ func (p guardedPipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *ra
 	return p.AppendPipeline.AppendEntries(args, resp)
 }
 
-// cutCommit is the guard of package raftnet, which raft's own transport lacks:
+// cutCommit does what raftnet's clampCommit does, which raft's own transport lacks:
 // without it raft commits whatever a deposed leader still has at the index that
 // its successor has committed, compared or not.
 func cutCommit(args *raft.AppendEntriesRequest) {

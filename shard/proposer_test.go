@@ -119,7 +119,7 @@ func withProposer(t *testing.T, opts Options, run func(t *testing.T, b *bench)) 
 	})
 }
 
-// lead sets what refuse says: nil at the leader.
+// lead sets the result of checkLeader, which is nil at the leader.
 func (b *bench) lead(refusal error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -88,7 +88,7 @@ func (k *links) born(l *life) {
 	k.mu.lives[l.addr] = l
 }
 
-// refusals take a while: nobody answers, or not at once.
+// noAnswer is how long a dial takes to fail when nobody listens.
 const noAnswer = 300 * time.Millisecond
 
 // dial connects an address to what listens on a machine now.

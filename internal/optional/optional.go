@@ -2,7 +2,7 @@
 //
 // A failed type assertion is silent, so each implementation asserts its interface at compile time. Declaring the
 // interface here allows that without a new public name. The lowest layers use this package, so it imports nothing and
-// takes their types as type parameters. Package node/internal/capability does the same for a node's features.
+// takes their types as type parameters. node/internal/requests/frontend/capability.go does the same for a node's features.
 package optional
 
 // Sized is a command that may be large. Size estimates its encoding in bytes.

@@ -1,7 +1,7 @@
 // Package peopleevent defines the events about people that an app can turn on for its webhook.
 //
 // Presence, friendships and read cursors have no log that event delivery could read later. So the command that changes
-// one also appends an [Event] to a per-slot log, and package telling delivers these logs like conversation logs. The
+// one also appends an [Event] to a per-slot log, and package delivery delivers these logs like conversation logs. The
 // logs are not per user, because that would put user ids into the retry queue and the dead letters, and an erasure
 // would have to remove them there.
 //

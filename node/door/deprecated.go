@@ -128,8 +128,8 @@ func ParseSettings(texts map[string]string) Settings {
 const PendingSuffix = appsettings.PendingSuffix
 
 // Platform is [appsettings.Platform].
-func Platform(said string) string {
-	return appsettings.Platform(said)
+func Platform(reported string) string {
+	return appsettings.Platform(reported)
 }
 
 // PushServices is [appsettings.PushServices].
@@ -239,8 +239,8 @@ func AppMessages(ctx context.Context, log Log, app wire.AppID, q ask.AppMessages
 type Apps = frontend.Apps
 
 // AskEach is [frontend.AskEach].
-func AskEach(ctx context.Context, log Log, by Asker, roots []string, question func(roots []string) *ask.Request) ([]*ask.Answer, error) {
-	return frontend.AskEach(ctx, log, by, roots, question)
+func AskEach(ctx context.Context, log Log, by Asker, roots []string, newQuery func(roots []string) *ask.Request) ([]*ask.Answer, error) {
+	return frontend.AskEach(ctx, log, by, roots, newQuery)
 }
 
 // Asker is [frontend.Caller].
@@ -378,8 +378,8 @@ func TryKeys(ctx context.Context, apps Apps, app cluster.App, shown string, try 
 }
 
 // Unread is [frontend.Unread].
-func Unread(ctx context.Context, log Log, by Asker, conversations []string, most uint64) (uint64, error) {
-	return frontend.Unread(ctx, log, by, conversations, most)
+func Unread(ctx context.Context, log Log, by Asker, conversations []string, perConversation uint64) (uint64, error) {
+	return frontend.Unread(ctx, log, by, conversations, perConversation)
 }
 
 // Use is [frontend.Use].

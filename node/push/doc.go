@@ -1,6 +1,6 @@
 // Package push sends push notifications to the phones and browsers of members who are away when a message arrives.
 //
-// Package telling delivers messages to it on the leader of each conversation. There is one event sink for each service
+// Package delivery delivers messages to it on the leader of each conversation. There is one event sink for each service
 // that an app has credentials for, so a service that is down delays no other. All sinks share one plan for each
 // message. The plan holds the content (payload.go, template.go) and the members' devices (device.go) that are signed in
 // (signed_in_devices.go) and not in use (foreground.go). Package service makes the requests, with the credentials from

@@ -17,7 +17,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// form is one durable form: an example, how it is written, how it is read.
+// sample is one durable form: an example, how it is written, how it is read.
 type sample struct {
 	name   string
 	value  any

@@ -55,7 +55,7 @@ func (b bytesOf) Open(_ context.Context, _ files.Place, c files.Content) (io.Rea
 	return nil, files.ErrAbsent
 }
 
-// begun is what an SDK is told before it sends a file.
+// begunFile is what an SDK is told before it sends a file.
 type begunFile struct {
 	ID       string `json:"objectId"`
 	URL      string `json:"url"`
