@@ -8,7 +8,7 @@ import (
 )
 
 type (
-	// ACMEAccount says which CA issues the cluster's public certificates.
+	// ACMEAccount identifies the CA that issues the cluster's public certificates.
 	ACMEAccount = adminapi.ACMEAccount
 	// ACMEChange is the body of PATCH /v1/cluster/acme.
 	ACMEChange = adminapi.ACMEChange
@@ -25,7 +25,7 @@ const (
 	DomainFailing = adminapi.DomainFailing
 )
 
-// DomainNames validates DNS names, and returns them as certificates have them.
+// DomainNames validates DNS names, and returns them in the form that certificates use.
 func DomainNames(given []string) ([]string, error) { return acme.Names(given) }
 
 // ACMETerms checks that a CA can be used, and returns the URL of its terms of service, if it has any.

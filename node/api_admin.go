@@ -75,7 +75,7 @@ type Examination = adminapi.Examination
 // OutletInfo is the backlog of one of an app's event sinks.
 type OutletInfo = adminapi.SinkInfo
 
-// Letter is a range of a conversation's log that could not be delivered to a sink.
+// Letter is a dead letter: a range of a conversation's log that could not be delivered to a sink.
 type Letter = adminapi.DeadLetter
 
 // Letters lists an app's undelivered events.

@@ -25,5 +25,5 @@ func AdmitStorageNode(ctx context.Context, n *Node, joiner BootstrapNode, fs vfs
 		return Config{}, err
 	}
 	cfg.Dir = dir
-	return cfg, nameStore(fs, cfg, request.Store)
+	return cfg, saveStoreIdentity(fs, cfg, request.Store)
 }

@@ -23,7 +23,7 @@ type Token = membership.JoinToken
 func ParseToken(text string) (t Token, _ error) { return membership.ParseJoinToken(text) }
 
 // NameStore writes the store's identity into the directory of a node that has joined.
-func NameStore(cfg Config, store string) error { return nameStore(vfs.Default, cfg, store) }
+func NameStore(cfg Config, store string) error { return saveStoreIdentity(vfs.Default, cfg, store) }
 
 // NewGossip returns gossip settings with a new random key.
 func NewGossip() Gossip { return Gossip{Key: membership.NewGossipKey()} }

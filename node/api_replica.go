@@ -11,9 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Replica is one replica of a running node, for programs that embed the node.
-// A simulator uses it to check what each node holds, and not only what the
-// cluster answers. It is valid until Run returns.
+// Replica is one replica of a running node, for programs that embed the node. A simulator uses it to inspect each
+// node's data directly. It is valid until Run returns.
 type Replica struct{ h *replicas.Replica }
 
 // Replicas returns the node's replicas, ordered by shard.
@@ -35,7 +34,7 @@ func (r Replica) Since() uint64 { return r.h.Life.Since }
 // Slots returns the slots that the shard owns.
 func (r Replica) Slots() wire.SlotRange { return r.h.Slots }
 
-// State returns the replica's own state, as far as it has applied.
+// State returns the replica's local state, which reflects the entries that it has applied so far.
 func (r Replica) State() *state.State { return r.h.State }
 
 // Status describes the replica.

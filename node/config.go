@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Config is the configuration file of one node. Paths are as given; the command
-// line makes them absolute.
+// Config is the configuration file of one node. This package uses its paths unchanged; the command line makes them
+// absolute.
 //
 // The tags "help" and "default" document each key, here and in the types of the
 // sections. docs/reference/configuration.md is generated from them. They have no
@@ -41,27 +41,27 @@ type Config struct {
 	Backup    Backup    `toml:"backup,omitempty"`
 	Bootstrap Bootstrap `toml:"bootstrap"`
 
-	// Start comes from the flags of this one start, not from the file.
+	// Start comes from the command-line flags, not from the file.
 	Start Start `toml:"-"`
 }
 
-// Start holds the facts that only an operator can know when a node starts.
+// Start holds the operator's options for one start of a node.
 type Start struct {
-	// DiskLost declares this node's data lost, so that it rejoins without it.
-	// It has no effect if the data is there.
+	// DiskLost declares this node's data lost, so that the node rejoins the cluster with an empty store. It has no
+	// effect if the data still exists.
 	DiskLost bool
 	// Found lets a majority of the initial nodes bootstrap the cluster.
 	Found bool
-	// AcceptLoss names nodes that are permanently lost, with their data. In each
-	// Raft group where this node holds the last replica, it continues alone.
+	// AcceptLoss names nodes that are permanently lost, with their data. In each Raft group where this node holds the
+	// last replica, that replica continues alone.
 	AcceptLoss []wire.NodeID
 	// UpgradeHold turns on the cluster setting upgrade.hold, unless the cluster has reached this
 	// build's format level. It is not a key of the file, because earlier releases refuse unknown keys.
 	UpgradeHold bool
 }
 
-// Listen holds the addresses a node listens on, as host:port. Others reach it
-// at the addresses in the bootstrap's list of nodes.
+// Listen holds the addresses that a node listens on, as host:port. Other nodes and clients connect to the addresses in
+// Bootstrap.Nodes instead.
 type Listen struct {
 	Client     string `toml:"client" default:"required" help:"The host:port to listen on for clients: TCP for HTTP and WebSocket, UDP for QUIC."`
 	Peer       string `toml:"peer" default:"required" help:"The host:port to listen on for other nodes (TCP)."`
@@ -103,7 +103,7 @@ type Bootstrap struct {
 	Apps   []BootstrapApp  `toml:"apps" default:"none" help:"The initial apps."`
 }
 
-// BootstrapNode is one of the initial nodes, with the addresses that others use.
+// BootstrapNode is one of the initial nodes, with its advertised addresses.
 type BootstrapNode struct {
 	ID     wire.NodeID `toml:"id" default:"required" help:"The node's id."`
 	Peer   string      `toml:"peer" default:"required" help:"The host:port at which other nodes reach it."`
@@ -126,29 +126,28 @@ type BootstrapApp struct {
 	Settings  map[string]string `toml:"settings,omitempty" default:"none" help:"The app's initial settings. \"quorate app set\" changes them later."`
 }
 
-// Limits of what a configuration may say.
+// Limits on configuration values.
 const (
 	minAppIDChars = 9 // official LeanMessage SDKs refuse ids of 8 or fewer
 	maxShards     = 1024
 	minSecret     = 16
 )
 
-// DefaultStorage is what a configuration without a storage section means.
+// DefaultStorage returns the settings that apply if the configuration has no storage section.
 func DefaultStorage() Storage { return Storage{ReservePercent: 5, ReserveBytes: 64 << 20} }
 
 func (c Config) withDefaults() Config {
-	usual := DefaultStorage()
+	defaults := DefaultStorage()
 	if c.Storage.ReservePercent == 0 {
-		c.Storage.ReservePercent = usual.ReservePercent
+		c.Storage.ReservePercent = defaults.ReservePercent
 	}
 	if c.Storage.ReserveBytes == 0 {
-		c.Storage.ReserveBytes = usual.ReserveBytes
+		c.Storage.ReserveBytes = defaults.ReserveBytes
 	}
 	return c
 }
 
-// Validate reports everything that is wrong with the configuration, not only
-// the first thing.
+// Validate reports all errors in the configuration, not only the first.
 func (c Config) Validate() error {
 	var errs []error
 	check := func(ok bool, format string, args ...any) {
@@ -198,10 +197,10 @@ func (b Bootstrap) validate(self wire.NodeID) error {
 	if b.Shards < 0 || b.Shards > maxShards {
 		errs = append(errs, fmt.Errorf("bootstrap.shards is %d, expected 1 to %d", b.Shards, maxShards))
 	}
-	here := false
+	listsSelf := false
 	seen := map[wire.NodeID]bool{}
 	for _, n := range b.Nodes {
-		here = here || n.ID == self
+		listsSelf = listsSelf || n.ID == self
 		if err := wire.ValidID(string(n.ID)); err != nil {
 			errs = append(errs, fmt.Errorf("bootstrap node id %q %w", n.ID, err))
 		}
@@ -213,7 +212,7 @@ func (b Bootstrap) validate(self wire.NodeID) error {
 			errs = append(errs, fmt.Errorf("bootstrap node %s: http is %q, expected host:port, or a URL without a path such as https://chat.example.org", n.ID, n.HTTP))
 		}
 	}
-	if !here {
+	if !listsSelf {
 		errs = append(errs, fmt.Errorf("bootstrap.nodes does not list this node, %q", self))
 	}
 	for _, a := range b.Apps {
@@ -236,12 +235,12 @@ func (a BootstrapApp) validate() error {
 	return errors.Join(errs...)
 }
 
-// bootstrap translates what the cluster begins with.
+// bootstrap converts the configuration to the initial state of a new cluster.
 func (c Config) bootstrap() cluster.Bootstrap {
 	b := cluster.Bootstrap{ClusterID: c.Cluster, Shards: c.Bootstrap.Shards}
 	if first := c.firstApp(); first != "" {
 		b.Settings = map[string]string{adminapi.SettingOperator: string(first)}
-		if c.Join.EdgeSecret != "" { // with the operator's key, an edge could make a storage node's token
+		if c.Join.EdgeSecret != "" { // with the operator's key, an edge could create a join token for a storage node
 			b.Settings[cluster.SettingEdgesOperator] = "off"
 		}
 	}
@@ -254,7 +253,7 @@ func (c Config) bootstrap() cluster.Bootstrap {
 	return b
 }
 
-// firstApp is the operator's app of a new cluster.
+// firstApp returns the first initial app, which is the operator's app of a new cluster.
 func (c Config) firstApp() wire.AppID {
 	if len(c.Bootstrap.Apps) == 0 {
 		return ""

@@ -8,9 +8,9 @@ import (
 	"strings"
 )
 
-// BaseURL is where a node serves HTTP. Its address is host:port, and then the
-// scheme is the one given, which is that of the nodes themselves; or a URL, of a
-// proxy that speaks TLS for them.
+// BaseURL returns the URL at which a node serves HTTP. If address is host:port, it adds scheme, which is the scheme
+// that the nodes themselves serve. If address is already a URL, such as that of a proxy that terminates TLS, it is
+// returned unchanged.
 func BaseURL(scheme, address string) string {
 	if trimScheme(address) != address {
 		return address
@@ -27,8 +27,8 @@ func trimScheme(address string) string {
 	return address
 }
 
-// validHTTP says whether clients can be told that a node is there. Empty: it is
-// nowhere.
+// validHTTP reports whether an address can be advertised to clients. It must be host:port, a URL without a path, or
+// empty for a node that is not advertised.
 func validHTTP(address string) bool {
 	if rest := trimScheme(address); rest != address {
 		u, err := url.Parse(address)
@@ -38,7 +38,7 @@ func validHTTP(address string) bool {
 	return address == "" || err == nil && host != "" && port != "" && !strings.ContainsAny(address, " /")
 }
 
-// checkAddress says what is wrong with the host:port of a setting.
+// checkAddress validates the host:port of a setting.
 func checkAddress(setting, address string) error {
 	_, port, err := net.SplitHostPort(address)
 	if err != nil {
@@ -50,9 +50,9 @@ func checkAddress(setting, address string) error {
 	return nil
 }
 
-// knownPort tells whether something can listen on a port: a number, or a service
-// that this machine has a number for, such as "https".
+// knownPort reports whether port is a valid port number, or a service name that this machine can resolve, such as
+// "https".
 func knownPort(port string) bool {
-	_, err := net.DefaultResolver.LookupPort(context.Background(), "tcp", port) // of a file on this machine
+	_, err := net.DefaultResolver.LookupPort(context.Background(), "tcp", port) // reads a local file, so it needs no timeout
 	return err == nil
 }

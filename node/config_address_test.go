@@ -74,7 +74,7 @@ func TestConfigNamesAllWrongPorts(t *testing.T) {
 func TestWrongPortsOfOthersAreDoubted(t *testing.T) {
 	var log strings.Builder
 	cfg := Config{Bootstrap: Bootstrap{Nodes: []BootstrapNode{{ID: "n1", Peer: "n1:74O1", Gossip: "n1:7402", QUIC: "n1", HTTP: "https://n1:84430"}}}}
-	cfg.doubtPorts(slog.New(slog.NewTextHandler(&log, nil)))
+	cfg.warnInvalidPorts(slog.New(slog.NewTextHandler(&log, nil)))
 	if text := log.String(); strings.Count(text, "\n") != 2 || !strings.Contains(text, "setting=peer") || !strings.Contains(text, "setting=http") {
 		t.Error(text)
 	}

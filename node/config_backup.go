@@ -44,11 +44,11 @@ func (b Backup) Open(ctx context.Context, opts backup.Options) (*backup.Archive,
 			return nil, fmt.Errorf("%s has no passphrase", b.PassphraseFile)
 		}
 	}
-	place, err := backup.At(b.To, os.Getenv)
+	location, err := backup.At(b.To, os.Getenv)
 	if err != nil {
 		return nil, err
 	}
-	archive, err := backup.Open(ctx, place, opts)
+	archive, err := backup.Open(ctx, location, opts)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", b.To, err)
 	}

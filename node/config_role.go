@@ -15,7 +15,8 @@ const (
 
 func (c Config) isEdge() bool { return c.Role == RoleEdge }
 
-// validateRole refuses the secrets that an edge must not have, and what it would ignore.
+// validateRole checks the role. On an edge, it rejects the secrets that an edge must not have, and the settings that an
+// edge would ignore.
 func (c Config) validateRole() error {
 	if !c.isEdge() {
 		return adminapi.CheckRole(c.Role)

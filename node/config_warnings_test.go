@@ -58,7 +58,7 @@ func TestDoubtfulAddresses(t *testing.T) {
 	} {
 		c := Config{Listen: Listen{Client: "10.0.0.1:1", Peer: ":2", Gossip: ":3"}, Bootstrap: Bootstrap{Nodes: []BootstrapNode{own}}}
 		var got []string
-		for _, a := range c.doubtfulAddresses() {
+		for _, a := range c.suspectAddresses() {
 			got = append(got, a.Setting+"="+a.Advertised)
 		}
 		if strings.Join(got, " ") != want {

@@ -1,22 +1,19 @@
-// Package node is one process of a cluster. It only wires: it creates the parts
-// in node/internal, connects them, runs them and closes them. The files named
-// open_*.go each wire one area, and those named api_*.go export what programs
-// that embed a node use.
+// Package node runs one process of a cluster. It contains only wiring: it creates the parts in node/internal, connects
+// them, runs them and closes them. Each open_*.go file wires one area. The api_*.go files export the API for programs
+// that embed a node.
 //
 // A client's request takes this path:
 //
 //	transport.Edge → session → operations → route ─┬─ shard.Replica on this node
 //	                                               └─ mux → the leader's node
 //
-// What it appended reaches readers this way:
+// The entries that a request appends reach subscribers by this path:
 //
 //	state.Apply → tail.Hub → stream → tail.Edge → session, on every node
 //
-// What always holds:
+// Invariants:
 //
-//   - What is opened first is closed last.
-//   - An error of a store ends the process, through Env.Fatal: a node that
-//     cannot trust its disk must not answer.
-//   - The clock, the disk and both networks come from an [Env], so that a
-//     simulator can run whole nodes in one process.
+//   - Parts are closed in the reverse of the order in which they were opened.
+//   - A store error ends the process through Env.Fatal, because a node with an unreliable disk must not serve requests.
+//   - The clock, the disk and both networks come from an [Env], so that a simulator can run whole nodes in one process.
 package node

@@ -26,79 +26,75 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Env is what a node stands on: clock, disk and networks. On a machine it is
-// [System]; a simulator hands in its own.
+// Env is a node's environment: its clock, disk and networks. [System] returns the real one, and a simulator supplies
+// its own.
 type Env struct {
 	Wall clock.Wall
 	FS   vfs.FS
-	// Disk says how much of the disk under a directory is free.
+	// Disk returns the free and total bytes of the disk that holds dir.
 	Disk func(dir string) (free, total uint64, err error)
 	// Nodes is the network between nodes.
 	Nodes PeerNetwork
-	// Certificates are what the node shows to others, and whom it believes. Nil:
-	// nothing has any.
+	// Certificates are the node's own certificates and the CAs that it trusts. It is nil if the networks use no
+	// certificates, as in a simulator.
 	Certificates *Certificates
-	// Ports takes the addresses of the listeners for clients before the node joins, and
-	// has requests answered by starting until Clients is called. Nil: there are none
-	// to take.
+	// Ports binds the client ports before the node joins its cluster. Until Clients is called, the handler named
+	// starting serves their requests. Ports is nil if there are no ports to bind.
 	Ports func(ctx context.Context, starting http.Handler) (io.Closer, error)
-	// Clients opens the listeners for clients, which hand each connection to serve.
+	// Clients opens the client listeners, which pass each connection to serve.
 	Clients func(ctx context.Context, serve func(transport.ClientConn), web WebHandlers) (ClientDoors, error)
-	// Web is what browsers get of Config.Web. Nil: nothing.
+	// Web holds the static files of Config.Web. If it is nil, none are served.
 	Web fs.FS
-	// ChatPage has the files for Config.ChatPage. Nil: there are none.
+	// ChatPage holds the files for Config.ChatPage. If it is nil, the page is not served.
 	ChatPage fs.FS
-	// Gossip joins the nodes' gossip. Nil: there is none.
+	// Gossip joins the nodes' gossip. If it is nil, gossip is off.
 	Gossip func(self cluster.Presence, seeds func() []string) (cluster.Gossip, error)
 	// Meta opens the stores of the meta group in a directory.
 	Meta func(dir string, fatal func(error)) (cluster.Stores, io.Closer, error)
-	// DiskOp is called before and after each synced write, outside all locks: a
-	// simulator makes it take time. Nil: nothing.
+	// DiskOp is called before and after each synced write, with no lock held. A simulator uses it to add disk latency.
+	// It may be nil.
 	DiskOp func()
-	// Stores, Replicas and Sessions tune the node's stores, its replicas and the
-	// sessions of clients, where they are not zero. What the node itself sets in
-	// them is overwritten.
+	// Stores, Replicas and Sessions tune the node's stores, replicas and client sessions. Zero fields get their
+	// defaults. The node overwrites the fields that it manages itself.
 	Stores   raftlog.Options
 	Replicas shard.Options
 	Sessions session.Options
-	// Raft puts something between the replicas of all shards and the network
-	// that carries their frames, of which some may be lost. Nil: nothing.
+	// Raft wraps the network that carries the Raft frames of all shards. The wrapper may drop frames. Raft may be nil.
 	Raft func(raftnet.Network) raftnet.Network
 	Listeners
 	Machine
-	// Tracer records the spans of messages. Nil: tracing is off.
+	// Tracer records the spans of messages. If it is nil, tracing is off.
 	Tracer *tracing.Tracer
-	// Collect collects garbage, for [sessions]. Nil: the runtime alone decides
-	// when.
+	// Collect forces a garbage collection, for package [sessions]. If it is nil, only the runtime starts collections.
 	Collect func()
-	// Fatal ends the process, with a reason for people. It is called when a
-	// store failed or hangs, or when a replica would fork.
+	// Fatal ends the process with a human-readable reason. It is called when a store fails or hangs, or when a replica
+	// would diverge.
 	Fatal  func(error)
 	Logger *slog.Logger
 
-	public *acme.Server // of the client ports; nil unless the node runs on a machine
-	warmUp func()       // builds the process's lookup tables; nil: their first use does
+	public *acme.Server // serves ACME challenges and certificates on the client ports; nil in a simulator
+	warmUp func()       // builds the process's lookup tables; if nil, they are built on first use
 
-	bucketTransport http.RoundTripper // to the store of Config.Files; nil: the network
+	bucketTransport http.RoundTripper // connects to the S3 store of Config.Files; nil means the real network
 }
 
-// Listeners observe what happens in the node.
+// Listeners holds callbacks through which an embedding program observes and extends the node.
 type Listeners struct {
 	// Waiting is called every few seconds while the node cannot start without its peers. It may be nil.
 	Waiting func(reason string)
-	// LeaderChanged is told what this node's replicas know of their leaders, as
-	// [shard.Options] says. Nil: nobody is told.
+	// LeaderChanged is called when a replica on this node sees a leadership change, as [shard.Options] describes. It
+	// may be nil.
 	LeaderChanged func(cluster.Life, shard.Leadership)
-	// Outlets returns who is told what happens in an app's conversations, beside those
-	// whom the app has named: always the same ones. Nil: nobody.
+	// Outlets returns event sinks for an app, in addition to those in the app's settings. It must return the same sinks
+	// on every call. It may be nil.
 	Outlets func(wire.AppID) []eventsink.Sink
-	// ObjectEvents gets the events for the after-hooks of all apps, in place of their engines. An error
-	// has the event delivered again. Nil: the engines get them.
+	// ObjectEvents receives the after-hook events of all apps, instead of their hook engines. If it returns an error,
+	// the event is delivered again. If it is nil, the engines receive the events.
 	ObjectEvents func(context.Context, wire.AppID, *document.Event) error
-	// Gates returns who looks at an app's messages before they are stored, beside those
-	// that the app has chosen. Nil: nobody.
+	// Gates returns interceptors that inspect an app's messages before they are stored, in addition to those in the
+	// app's settings. It may be nil.
 	Gates func(wire.AppID) []gate.Gate
-	// Push says where push services are. Nil: where they really are.
+	// Push overrides the endpoints of the push services. If it is nil, they come from the configuration.
 	Push *push.Options
 }
 
@@ -109,23 +105,24 @@ type PeerNetwork interface {
 	Listen(ctx context.Context) (transport.NodeListener, error)
 }
 
-// ClientDoors are the open listeners for clients.
+// ClientDoors are the open client listeners.
 type ClientDoors interface {
-	// Addresses says where they are: of HTTP and of QUIC, as host:port.
+	// Addresses returns the HTTP and QUIC listen addresses, as host:port.
 	Addresses() (web, quic string)
 	Metrics() transport.EdgeMetrics
 	Close() error
 }
 
-// Machine is what a process may use of its machine.
+// Machine describes the resources that the process may use.
 type Machine struct {
-	// Processors is how many processors, which is not how many of Go's threads it has.
-	// Default: as many as those.
+	// Processors is the number of processors that the node may use. It can differ from the number of Go threads.
+	// Default: GOMAXPROCS.
 	Processors int
-	// Memory is how many bytes. Indexes and the row cache get a part of it. Default: as little as they need.
+	// Memory is the number of bytes that the node may use. The indexes and the row cache get a share of it. If it is
+	// zero, they get their minimum.
 	Memory uint64
-	// DecodedRows is how many rows of each kind a shard keeps decoded. Default: thousands.
+	// DecodedRows is how many decoded rows of each kind a shard caches. The default is several thousand.
 	DecodedRows int
-	// Version names the program, for people.
+	// Version is the program's version, for display.
 	Version string
 }

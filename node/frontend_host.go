@@ -46,7 +46,7 @@ type frontendHost struct {
 
 type presenceClient = presence.Client
 
-// restHost is the host of LeanCloud's REST API, which needs URLs only to build those of files.
+// restHost is the host of LeanCloud's REST API. That API needs client URLs only to build file URLs.
 type restHost struct {
 	frontendHost
 
@@ -66,8 +66,8 @@ func (h restHost) Audit() (*audit.Recorder, audit.Authenticator) { return h.reco
 // ClientURLs implements [frontend.Host].
 func (h restHost) ClientURLs() []string { return h.OwnURLs() }
 
-// Except for the first of each group, these are found by type assertion. A method that two embedded parts
-// both have is not promoted, so the assertions name the whole host.
+// The frontends find these interfaces by type assertion, except for the two named Host in leanmessage and leanrest. Go
+// does not promote a method that two embedded parts both have, so each assertion checks the whole host.
 var (
 	_ leanmessage.Host                    = frontendHost{}
 	_ frontend.LimitHost                  = frontendHost{}
@@ -88,7 +88,7 @@ var (
 	_ frontend.Thumbnailer[thumbnail.Service] = restHost{}
 )
 
-// host is valid after openEdge.
+// host returns the frontends' view of the node. It is valid only after openEdge.
 func (n *Node) host() frontendHost {
 	return frontendHost{n.apps, n.shardClient, n.sessions, n.presence, n.limiter, n.cfg.Node, n.table, n.interceptors, &n.files, n.thumbnails}
 }

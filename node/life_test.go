@@ -86,7 +86,7 @@ func (c *testCluster) newcomer(token Token) *testNode {
 	r := joinRequest(token, fmt.Sprint("n", len(c.nodes)+1))
 	told, err := c.nodes[0].node.redeemToken(c.t.Context(), r)
 	n := &testNode{id: told.Node, fs: vfs.NewCrashableMem(), wall: clock.System, edit: func(cfg *Config) { cfg.Bootstrap = told.Bootstrap }}
-	if err = errors.Join(err, n.fs.MkdirAll("data", 0o700), nameStore(n.fs, c.config(n.id), r.Store)); err != nil {
+	if err = errors.Join(err, n.fs.MkdirAll("data", 0o700), saveStoreIdentity(n.fs, c.config(n.id), r.Store)); err != nil {
 		c.t.Fatal(err)
 	}
 	c.nodes = append(c.nodes, n)

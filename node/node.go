@@ -63,16 +63,16 @@ type Node struct {
 	started     time.Time    // only its monotonic reading is used
 	serving     atomic.Bool
 	parts       *stack
-	abortOpen   context.CancelCauseFunc // ends the startup, whichever step waits
+	abortOpen   context.CancelCauseFunc // cancels the startup, at any step
 
 	clock        *clustertime.Clock
 	clockMonitor *clustertime.Monitor
 	clockPeers   *clustertime.Peers
 
 	stores *raftlog.Stores
-	syncs  histogram.Histogram // of the stores' logs
+	syncs  histogram.Histogram // fsync latency of the stores' logs
 	mux    *mux.Mux
-	meta   *cluster.Meta // nil on an edge node, as is all that stores or administers
+	meta   *cluster.Meta // nil on an edge node, as are all storage and admin parts
 	tables tableSource
 	shards *replicas.Set
 	router *route.Router
@@ -83,7 +83,7 @@ type Node struct {
 	admission *disk.Admission
 	diskWatch *rebalance.DiskWatch
 
-	requests    *tasks.Scope // the goroutines of requests, which end with the node
+	requests    *tasks.Scope // the request goroutines, which end when the node stops
 	apps        *apps.Directory
 	audit       *audit.Recorder
 	shardClient *shardclient.Client
@@ -99,11 +99,11 @@ type Node struct {
 	limiter     *limits.Limiter
 	files       filestore.Stores
 	thumbnails  *thumbnail.Service
-	gossip      atomic.Pointer[cluster.Gossip] // nil while there is none
+	gossip      atomic.Pointer[cluster.Gossip] // nil while gossip is off or not yet open
 	lean        *leanmessage.Door
 	listeners   ClientDoors
 
-	metaIfOpen atomic.Pointer[cluster.Meta] // meta, for goroutines that run while the node opens
+	metaIfOpen atomic.Pointer[cluster.Meta] // the same as meta, for goroutines that run during startup
 	wait       startup.Wait
 	peers      *membership.PeerList
 	store      *storecheck.Checker
@@ -119,7 +119,7 @@ type Node struct {
 	follower *edges.Follower // nil on a storage node
 	tunnels  *tunnel.Client  // nil on a storage node
 	tunneled *tunnel.Server  // nil on an edge
-	hasFiles atomic.Bool     // an edge has opened files, which it does when it first has keys
+	hasFiles atomic.Bool     // set once an edge has opened its file stores, which it does when it first gets keys
 
 	local      *health.Local
 	status     *health.Collector
@@ -152,8 +152,7 @@ type Node struct {
 	peerTasks tasks.Group // the goroutines of peer RPCs
 }
 
-// handOverTimeout bounds how long a stopping node tries to hand its leaderships
-// over.
+// handOverTimeout bounds how long a node tries to transfer its leaderships.
 const handOverTimeout = 2 * time.Second
 
 // Run opens a node, serves until ctx is done or a part fails, and closes it.
@@ -172,8 +171,8 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 	}
 	n.newStoreGuards()
 	n.env.Fatal = func(err error) { env.Fatal(n.recovery.Record(err)) }
-	cfg.doubtAddresses(n.env.Logger)
-	cfg.doubtPorts(n.env.Logger)
+	cfg.warnAddressMismatch(n.env.Logger)
+	cfg.warnInvalidPorts(n.env.Logger)
 	opening, abort := context.WithCancelCause(ctx)
 	defer abort(nil)
 	n.abortOpen = abort
@@ -194,18 +193,17 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 			n.env.Logger.Error("node stops, a part of it failed", "error", err)
 		}
 	} else if ctx.Err() != nil {
-		err = nil // it was stopped while it opened
+		err = nil // the node was stopped during startup
 	}
 	n.serving.Store(false)
-	defer n.peerTasks.Close() // peers are answered before the part that closes it is open
+	defer n.peerTasks.Close() // peer RPCs can start before their cleanup is on the stack
 	return errors.Join(n.recovery.Record(err), n.parts.close())
 }
 
-// open opens every part, in order. What it has opened when it fails is closed
-// by the caller.
+// open opens every part, in order. If it fails, the caller closes the parts that are already open.
 func (n *Node) open(ctx context.Context) error {
 	steps := []func(context.Context) error{
-		n.checkFormatLevel, n.takePorts, n.loadPeerList, n.loadMarks, n.openMux, n.quarantineDamage, n.verifyChecksums,
+		n.checkFormatLevel, n.bindPorts, n.loadPeerList, n.loadMarks, n.openMux, n.quarantineDamage, n.verifyChecksums,
 		n.admitStore, n.recovery.Finish, n.openStores, n.openMeta, n.awaitCluster,
 		n.compareClocks, n.openShards, n.clockMonitor.Await, n.openEdge, n.openFiles, n.openReclaimer, n.openHealth, n.startJobs,
 		n.awaitLeaders, n.serveClients, n.openMetrics, n.openGossip, n.acceptJoins,

@@ -18,7 +18,7 @@ import (
 // auditQueue names the proposal queue of the audit log.
 const auditQueue = "audit"
 
-// openAudit starts the recorder of the audit log. It needs the router and the links.
+// openAudit starts the recorder of the audit log. n.router and n.links must already exist.
 func (n *Node) openAudit() {
 	opts := audit.Options{
 		Self: n.cfg.Node, Edge: n.cfg.isEdge(), Wall: n.env.Wall, Logger: n.env.Logger,
@@ -50,7 +50,8 @@ func (n *Node) auditLog() *audit.Log {
 	}}
 }
 
-// erase changes the audit log first, so that the eraser purges its old rows from the disks too.
+// erase pseudonymizes the audit log before it erases the target, so that the eraser also purges the log's old rows from
+// the disks.
 func (n *Node) erase(ctx context.Context, target state.Erasure) (adminapi.Erased, error) {
 	if err := n.auditLog().Pseudonymize(ctx, target.App, target.User); err != nil {
 		return adminapi.Erased{}, err

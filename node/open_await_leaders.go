@@ -6,13 +6,13 @@ import (
 	"time"
 )
 
-// leadersTimeout bounds how long a node waits for leaders before it serves
-// clients. A cluster without a quorum must still be able to say so.
+// leadersTimeout bounds how long a node waits for leaders before it serves clients. A cluster without a quorum must
+// still be able to report that state.
 const leadersTimeout = 5 * time.Second
 
-// awaitLeaders waits until this node's table is current, and each shard has a leader as far as it knows.
-// Raft does not store the commit index, so after a restart the table can lack changes that this node
-// had applied, such as a revoked key.
+// awaitLeaders waits until this node's table is current, and its replicas all know a leader. Raft does not store the
+// commit index, so after a restart the table can lack changes that this node had already applied, such as the
+// revocation of a key.
 func (n *Node) awaitLeaders(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, leadersTimeout)
 	defer cancel()
@@ -28,11 +28,11 @@ func (n *Node) awaitLeaders(ctx context.Context) error {
 			n.env.Logger.Warn("node starts without the meta group's leader, so its apps and settings may be outdated", "error", err)
 		}
 	}
-	looks := time.NewTicker(20 * time.Millisecond)
-	defer looks.Stop()
+	ticker := time.NewTicker(20 * time.Millisecond)
+	defer ticker.Stop()
 	for !n.shards.HaveLeaders() {
 		select {
-		case <-looks.C:
+		case <-ticker.C:
 		case err := <-n.parts.failed:
 			return err
 		case <-ctx.Done():

@@ -12,7 +12,7 @@ import (
 
 // The types of the admin API for scheduled backups.
 type (
-	// BackupSchedule says where and how often the cluster makes backups.
+	// BackupSchedule specifies where and how often the cluster makes backups.
 	BackupSchedule = adminapi.BackupSchedule
 	// Backups is the state of a cluster's scheduled backups.
 	Backups = adminapi.Backups
@@ -20,7 +20,7 @@ type (
 	BackupJob = adminapi.BackupJob
 )
 
-// runBackups starts the schedule in the node's configuration, and follows the cluster's.
+// runBackups starts two backup schedules: the one in the node's configuration, and the cluster-wide one.
 func (n *Node) runBackups() {
 	n.backupJobs = &backups.Jobs{Self: n.cfg.Node, Meta: n.meta, New: n.clusterScheduler}
 	if b := n.cfg.Backup; b.To != "" {

@@ -38,7 +38,7 @@ func (c Config) hosts() []string {
 	return hosts
 }
 
-// watchPeerCertificates warns of expiring certificates in the status of other nodes.
+// watchPeerCertificates polls the status of the other nodes, and warns about certificates that expire soon.
 func (n *Node) watchPeerCertificates(ctx context.Context) error {
 	return n.env.Certificates.WatchPeers(ctx, func(ctx context.Context) map[wire.NodeID][]Certificate {
 		ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)

@@ -14,10 +14,11 @@ import (
 )
 
 const (
-	// drainSpread is the time over which a draining node asks its clients to move.
+	// drainSpread is the period over which a draining node asks its clients to reconnect elsewhere.
 	drainSpread = 2 * time.Second
-	// stopSpread is the same for a stopping node, and lastMove is what is left of it for the last client.
-	stopSpread, lastMove = 300 * time.Millisecond, 100 * time.Millisecond
+	// stopSpread is the same period for a stopping node. Its final part, reconnectGrace, gives the last client time to
+	// reconnect.
+	stopSpread, reconnectGrace = 300 * time.Millisecond, 100 * time.Millisecond
 )
 
 // nativeBackend implements [session.Backend].
@@ -66,13 +67,13 @@ func (n *Node) serveClients(ctx context.Context) error {
 		n.refuseClients()
 		if n.tunnels != nil && n.tunnels.Len() > 0 {
 			n.tunnels.Stopping()
-			n.tunnels.Goaway(context.Background(), stopSpread-lastMove)
-			time.Sleep(lastMove) // as below
+			n.tunnels.Goaway(context.Background(), stopSpread-reconnectGrace)
+			time.Sleep(reconnectGrace) // gives the clients time to reconnect
 		}
 		if n.sessions.Len()+n.lean.Len() > 0 {
 			n.sessions.Goaway(stopSpread)
-			n.lean.Goaway(stopSpread - lastMove)
-			time.Sleep(lastMove) // the clients' time to move, not a wait for an event
+			n.lean.Goaway(stopSpread - reconnectGrace)
+			time.Sleep(reconnectGrace) // a fixed grace period for reconnecting, not a wait for an event
 		}
 		return nil
 	})

@@ -40,7 +40,7 @@ func (n *Node) compareClocks(context.Context) error {
 // startTime returns when the node started, by the cluster's time.
 func (n *Node) startTime() time.Time { return n.clock.Now().Add(-time.Since(n.started)) }
 
-// isOnlyVoter reports whether this node leads the meta group, and no other node votes in it.
+// isOnlyVoter reports whether this node is the leader and the only voter of the meta group.
 func (n *Node) isOnlyVoter() bool {
 	if n.meta == nil {
 		return false
@@ -49,9 +49,10 @@ func (n *Node) isOnlyVoter() bool {
 	return rebalance.CountVoters(members) == 1 && n.meta.IsLeader()
 }
 
-// confirmTime ends the wait after a jump of the clock, on all nodes.
-func (n *Node) confirmTime(ctx context.Context, callers time.Time) error {
-	if err := n.clockMonitor.Confirm(callers); err != nil {
+// confirmTime applies an operator's confirmation that the time is correct after a clock jump. All nodes then stop
+// waiting for the clock.
+func (n *Node) confirmTime(ctx context.Context, callerTime time.Time) error {
+	if err := n.clockMonitor.Confirm(callerTime); err != nil {
 		return err
 	}
 	n.clockPeers.Confirm(ctx)

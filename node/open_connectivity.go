@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// An isolated node asks its clients to move within isolatedSpread, and closes the native sessions that
-// are left after isolatedGrace.
+// An isolated node asks its clients to reconnect elsewhere within isolatedSpread. After isolatedGrace, it closes the
+// remaining native sessions.
 const isolatedSpread, isolatedGrace = 500 * time.Millisecond, time.Second
 
 func (n *Node) newConnectivity() *connectivity.Monitor {

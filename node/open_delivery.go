@@ -26,8 +26,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// newDelivery creates the apps' interceptors, push notifications and event delivery. The replicas need
-// them when they open, so they reach everything that opens later through functions.
+// newDelivery creates the apps' interceptors, push notifications and event delivery. The replicas need these parts when
+// they open. The parts therefore use callbacks to reach dependencies that open later.
 func (n *Node) newDelivery() {
 	host, dialer, logger := lateHost(n.host), outbound.New(n.cfg.Webhooks...), n.env.Logger
 	n.interceptors = n.newInterceptors(dialer)
@@ -88,7 +88,7 @@ func (n *Node) newInterceptors(dialer *outbound.Dialer) *interceptors.Registry {
 	})
 }
 
-// pushServices says where the push services are.
+// pushServices returns the endpoints of the push services, and the dialer for them.
 func (n *Node) pushServices() *push.Options {
 	if n.env.Push != nil {
 		return n.env.Push

@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// runDiskJobs starts following the disks of the other nodes, and reclaiming space on this one.
+// runDiskJobs starts the jobs that monitor the other nodes' disks and reclaim disk space on this node.
 func (n *Node) runDiskJobs() {
 	statuses := rebalance.StatusFunc(n.status.Neighbours)
 	n.diskWatch = rebalance.NewDiskWatch(rebalance.DiskWatchOptions{
@@ -46,15 +46,15 @@ func (n *Node) serveReclaim(ctx context.Context, body []byte, stream *mux.Stream
 	peer.ServeStream(ctx, body, stream, n.reclaimer.Reclaim)
 }
 
-func (n *Node) serveKnownBackups(ctx context.Context, news reclaim.Backups) reclaim.Backups {
-	return n.reclaimer.Exchange(ctx, news)
+func (n *Node) serveKnownBackups(ctx context.Context, known reclaim.Backups) reclaim.Backups {
+	return n.reclaimer.Exchange(ctx, known)
 }
 
-// stalled transfers this node's leaderships when a store has stalled writes for too long.
-func (n *Node) stalled() {
+// onWriteStall transfers this node's leaderships when a store has stalled writes for too long.
+func (n *Node) onWriteStall() {
 	n.env.Logger.Warn("a store holds back writes: leaderships are handed away")
 	if !n.serving.Load() {
-		return // it is starting, or transfers them already
+		return // the node is starting, or is stopping and already transfers them
 	}
 	n.requests.Go(func(ctx context.Context) {
 		ctx, cancel := context.WithTimeout(ctx, handOverTimeout)

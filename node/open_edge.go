@@ -28,7 +28,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// openEdge opens what serves clients: routing, the followers of logs, sessions, and the dispatcher of requests.
+// openEdge opens the parts that serve clients: routing, log tailing, sessions and the request dispatcher.
 func (n *Node) openEdge(context.Context) error {
 	routes := func(slot wire.Slot) (cluster.Route, bool) { return n.table().Route(slot) }
 	n.router = route.New(n.cfg.Node, routes, n.shards.ForRouter, n.mux, n.shardQueries(), route.Options{Tracer: n.env.Tracer})
@@ -49,7 +49,7 @@ func (n *Node) openEdge(context.Context) error {
 		Table: n.tables.Table, Router: n.router, Tails: n.edge, SendTransient: n.transient.Send, Tasks: n.requests, Wall: n.env.Wall, Memory: n.env.Memory,
 	})
 	n.cursors = cursors.New(n.router, n.shardClient)
-	n.scheduled = scheduled.NewSender(n.shardClient, n.scheduledSenderFace, n.env.Logger)
+	n.scheduled = scheduled.NewSender(n.shardClient, n.scheduledSenderProfile, n.env.Logger)
 	n.presence = &presence.Client{Router: n.router, Peers: n.mux, Table: n.tables.Table}
 	n.tracker = &presence.Tracker{Replicas: n.shards, Router: n.router, Shards: n.shardClient, Table: n.tables.Table, Logger: n.env.Logger}
 	n.limiter = n.newLimiter()
@@ -70,10 +70,11 @@ func (n *Node) openEdge(context.Context) error {
 	return nil
 }
 
-// scheduledSenderFace is the [scheduled.FaceSource].
-func (n *Node) scheduledSenderFace(ctx context.Context, app wire.AppID, user wire.UserID) (*state.Face, error) {
+// scheduledSenderProfile returns the name and avatar of a scheduled message's sender. It implements
+// [scheduled.FaceSource].
+func (n *Node) scheduledSenderProfile(ctx context.Context, app wire.AppID, user wire.UserID) (*state.Face, error) {
 	if !cluster.KnowsNotifications(n.table()) {
-		return nil, nil // the message keeps the name that it has
+		return nil, nil // the message keeps its stored sender name
 	}
 	return n.sessions.Face(ctx, app, user)
 }
@@ -127,7 +128,7 @@ func (n *Node) currentGossip() cluster.Gossip {
 func (n *Node) followKeys(ctx context.Context) error {
 	revoke := n.sessions.FollowKeys(func(t *cluster.Table) { n.lean.Renewed(t.App) })
 	return eachTable(n.tables, func(t *cluster.Table) {
-		if t.Keyless(n.cfg.Node) { // its apps are not gone; see edges.KeySwitch
+		if t.Keyless(n.cfg.Node) { // the table omits the apps, but they are not deleted; see edges.KeySwitch
 			return
 		}
 		revoke(t)
@@ -135,7 +136,8 @@ func (n *Node) followKeys(ctx context.Context) error {
 	})(ctx)
 }
 
-// maySpeakLocally serves a planted bug; see [operations.Dispatcher].
+// maySpeakLocally checks a user's permission to send against this node's replica, which may be stale. Only a planted
+// bug uses it; see [operations.Dispatcher].
 func (n *Node) maySpeakLocally(app wire.AppID, id wire.ConversationID, user wire.UserID) bool {
 	owner, _ := n.table().Route(wire.SlotOf(app, string(id)))
 	r := n.shards.Get(owner.Shard)

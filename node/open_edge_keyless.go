@@ -13,8 +13,8 @@ func (n *Node) keyless() bool { return n.table().Keyless(n.cfg.Node) }
 // tunneling reports whether new clients are passed on to a storage node.
 func (n *Node) tunneling() bool { return n.tunnels != nil && (n.keyless() || !n.hasFiles.Load()) }
 
-// refreshApps fails on a keyless edge. Otherwise a sign-in that the switch has overtaken would find no
-// app, and its client would give up rather than connect again.
+// refreshApps refreshes the table, and returns edges.ErrKeyless on a keyless edge. Without that error, a sign-in that
+// is in progress when the edge loses its keys would find no app, and the client would give up instead of reconnecting.
 func (n *Node) refreshApps(ctx context.Context) error {
 	if err := n.tables.Refresh(ctx); err != nil || !n.keyless() {
 		return err

@@ -19,12 +19,13 @@ import (
 // edgeRoleSteps is the startup order of an edge node. It opens no store and runs no Raft.
 func (n *Node) edgeRoleSteps() []func(context.Context) error {
 	return []func(context.Context) error{
-		n.takePorts, n.loadPeerList, n.openMux, n.followCluster, n.compareClocks, n.clockMonitor.Await,
+		n.bindPorts, n.loadPeerList, n.openMux, n.followCluster, n.compareClocks, n.clockMonitor.Await,
 		n.openEdge, n.openHealth, n.startEdgeJobs, n.serveClients, n.openMetrics,
 	}
 }
 
-// followCluster gets from the storage nodes what they have on their disks: the table and the file stores.
+// followCluster starts an edge's mirror of the cluster table, and opens its file stores. An edge stores neither on
+// disk, so both depend on the storage nodes.
 func (n *Node) followCluster(ctx context.Context) error {
 	if err := n.makeDir(); err != nil {
 		return fmt.Errorf("make the directory %s: %w", n.cfg.Dir, err)
@@ -70,18 +71,19 @@ func (n *Node) followCluster(ctx context.Context) error {
 	return n.openEdgeFiles(secrets)
 }
 
-// openEdgeFiles opens file stores that pass all bytes on. Their local part is empty and refuses files.
+// openEdgeFiles opens file stores that forward all content to the storage nodes or the bucket. Their local store is
+// empty and refuses files.
 func (n *Node) openEdgeFiles(secrets edges.Secrets) error {
 	if secrets.Withheld {
 		return nil
 	}
-	shelf, err := files.OpenShelf(vfs.NewMem(), "/files", func() bool { return true })
+	local, err := files.OpenShelf(vfs.NewMem(), "/files", func() bool { return true })
 	if err != nil {
 		return err
 	}
 	secrets.Bucket.Transport = n.env.bucketTransport
 	n.files, err = filestore.New(filestore.Options{
-		Shelf: shelf, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks),
+		Shelf: local, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks),
 		S3: secrets.Bucket, Cluster: n.cfg.Cluster, Copies: n.restoredCopies(nil), Wall: n.env.Wall, Logger: n.env.Logger,
 	})
 	n.hasFiles.Store(err == nil)
@@ -112,8 +114,8 @@ func (n *Node) startEdgeJobs(context.Context) error {
 	return nil
 }
 
-// refuseClients tells all nodes at once not to send clients to this edge. Otherwise those that it sends
-// away could be sent back.
+// refuseClients immediately notifies all nodes that this edge accepts no clients. Otherwise the clients that it
+// redirects could be sent back to it.
 func (n *Node) refuseClients() {
 	if n.balancer != nil {
 		n.balancer.Report(edges.Report{})

@@ -16,7 +16,7 @@ import (
 
 // openFiles opens the file stores and starts their background jobs.
 func (n *Node) openFiles(context.Context) error {
-	shelf, err := files.OpenShelf(n.env.FS, n.env.FS.PathJoin(n.cfg.Dir, "files"), n.disk.NearlyFull)
+	local, err := files.OpenShelf(n.env.FS, n.env.FS.PathJoin(n.cfg.Dir, "files"), n.disk.NearlyFull)
 	if err != nil {
 		return fmt.Errorf("open the files in %s: %w", n.cfg.Dir, err)
 	}
@@ -24,10 +24,10 @@ func (n *Node) openFiles(context.Context) error {
 	bucket := n.cfg.Files.s3()
 	bucket.Transport = n.env.bucketTransport
 	stores, err := filestore.New(filestore.Options{
-		Shelf: shelf, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks), Objects: objects,
+		Shelf: local, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks), Objects: objects,
 		S3: bucket, Cluster: n.cfg.Cluster, Copies: n.restoredCopies(n.auditLog()),
 		Generation: n.store.Generation(), Logger: n.env.Logger,
-		Wall: func() time.Time { return n.clock.Read().System }, // a purge compares it with the times of files
+		Wall: func() time.Time { return n.clock.Read().System }, // a purge compares this time with file timestamps
 	})
 	if err != nil {
 		return err
@@ -61,5 +61,5 @@ func (n *Node) appIDs() (ids []wire.AppID) {
 	return ids
 }
 
-// FilesOf returns the steward of the files on a node's disk, for a program that embeds the node.
+// FilesOf returns the manager of the files on a node's disk, for a program that embeds the node.
 func FilesOf(n *Node) *files.Steward { return n.files.Steward }

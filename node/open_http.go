@@ -18,21 +18,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// WebHandlers is what a node serves over HTTP beside the WebSocket.
+// WebHandlers holds a node's HTTP handlers, except the one for native WebSocket connections.
 type WebHandlers struct {
-	// Plain answers every request that is not a WebSocket.
+	// Plain serves every request that is not a WebSocket upgrade.
 	Plain http.Handler
-	// Lean serves a WebSocket of the LeanMessage dialect.
+	// Lean serves a WebSocket that uses the LeanMessage protocol.
 	Lean func(*transport.LeanSocket)
-	// Isolated returns why new LeanMessage sockets are refused, or nil. It may be nil itself.
+	// Isolated returns the reason to refuse new LeanMessage sockets, or nil to accept them. The field may be nil.
 	Isolated func() error
 
-	tunneled http.Handler // answers the requests that keyless edges pass on; nil on an edge
+	tunneled http.Handler // serves the requests that keyless edges forward; nil on an edge
 }
 
-// takePorts binds the client ports before the node joins its cluster. A port that is
-// in use is then reported at once, and clients are told that the node is starting.
-func (n *Node) takePorts(ctx context.Context) error {
+// bindPorts binds the client ports before the node joins its cluster. A port that is in use is then reported at once,
+// and clients get a response that the node is starting.
+func (n *Node) bindPorts(ctx context.Context) error {
 	if n.env.Certificates != nil {
 		n.parts.run("certificates", n.env.Certificates.Run)
 	}
@@ -54,7 +54,7 @@ func (n *Node) startupHandler() http.Handler {
 	return health.StartupHandler(n.cfg.Node, &n.wait, n.metaIfOpen.Load)
 }
 
-// web returns the handlers of a node that serves.
+// web returns the HTTP handlers for a node that has finished starting.
 func (n *Node) web() WebHandlers {
 	host, servers := n.host(), outbound.New(n.cfg.Webhooks...)
 	access := &admin.Auth{
@@ -84,8 +84,8 @@ func (n *Node) web() WebHandlers {
 	return web
 }
 
-// appRoutes returns the routes outside LeanCloud's REST API that work with an app's data. They are all that
-// the clients of a keyless edge reach, so each must respect the edge's scope; see package edgescope.
+// appRoutes returns the routes outside LeanCloud's REST API that access an app's data. The clients of a keyless edge
+// can reach only these routes, so each must respect the edge's scope; see package edgescope.
 func (n *Node) appRoutes() []admin.Route { return append(n.serverAPIRoutes(), n.attachmentRoute()) }
 
 // routes returns all HTTP routes outside LeanCloud's REST API.

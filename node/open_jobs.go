@@ -28,11 +28,11 @@ func (n *Node) startJobs(context.Context) error {
 	n.runDiskJobs()
 	n.newDataJobs()
 	n.runMembershipJobs()
-	if n.env.Certificates != nil { // on a machine
+	if n.env.Certificates != nil { // not in a simulator
 		n.parts.run("others' certificates", n.watchPeerCertificates)
 		n.parts.run("public certificates", n.newRenewer().Run)
 		n.parts.run("gossip monitor", n.newGossipMonitor().Run)
-		warnOfKeys(n.meta.Table().Apps(), n.env.Logger)
+		warnShortKeys(n.meta.Table().Apps(), n.env.Logger)
 	}
 	n.parts.run("leases of nodes", n.tracker.ExpireLeases)
 	n.runRetention()
@@ -48,7 +48,7 @@ func (n *Node) startJobs(context.Context) error {
 		ctx, cancel := context.WithTimeout(context.Background(), handOverTimeout)
 		defer cancel()
 		n.leaders.HandOver(ctx, n.mux.Peers())
-		_ = n.meta.Resign() // the others elect one if this fails
+		_ = n.meta.Resign() // if this fails, the other nodes elect a new leader
 		return nil
 	})
 	return nil

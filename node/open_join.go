@@ -24,14 +24,14 @@ import (
 
 // JoinRequest is what a machine sends to join the cluster.
 type JoinRequest struct {
-	Secret []byte        `json:"secret"` // of its join token
-	Node   BootstrapNode `json:"node"`   // without an id, the cluster assigns one
+	Secret []byte        `json:"secret"` // the secret of the join token
+	Node   BootstrapNode `json:"node"`   // if its id is empty, the cluster assigns one
 	Store  string        `json:"store"`
-	Level  uint32        `json:"level"`          // cluster.FormatLevel of its program
+	Level  uint32        `json:"level"`          // cluster.FormatLevel of the joining program
 	Lost   bool          `json:"lost,omitempty"` // see [cluster.Join]
 	Role   string        `json:"role,omitempty"` // the role that the token must be for; empty: any
 
-	provenRole string // the role whose join secret the machine knows; it then needs no token
+	provenRole string // the role whose join secret the machine has proved; it then needs no token
 }
 
 // Welcome is the response to a [JoinRequest].
@@ -67,7 +67,8 @@ func (n *Node) acceptJoins(context.Context) error {
 	return nil
 }
 
-// joinHandler serves the machines that know the join secret of a role or, without a role, those with a token.
+// joinHandler returns the handler for machines that have proved the join secret of provenRole. If provenRole is empty,
+// it serves machines that present a join token.
 func (n *Node) joinHandler(provenRole string) transport.JoinHandler {
 	logged := rate.Sometimes{First: 10, Interval: time.Second}
 	return func(ctx context.Context, remote string, request []byte) []byte {
@@ -113,7 +114,7 @@ func (n *Node) redeemToken(ctx context.Context, r *JoinRequest) (Config, error) 
 	cfg.Join.Secret, cfg.Join.EdgeSecret = "", "" // a token must not give lasting access
 	cfg.Node, cfg.Dir, cfg.Web, cfg.Start, cfg.Bootstrap = id, "", "", Start{}, Bootstrap{}
 	cfg.Backup, cfg.Listen, cfg.TLS = Backup{}, Listen{PerAddress: n.cfg.Listen.PerAddress}, TLS{PlainClients: n.cfg.TLS.PlainClients}
-	if n.table().Setting(adminapi.SettingOperator) == "" { // then the configuration names the operator app
+	if n.table().Setting(adminapi.SettingOperator) == "" { // without that setting, the configuration determines the operator's app
 		cfg.Bootstrap.Apps = n.cfg.Bootstrap.Apps
 	}
 	for _, o := range peer.Members(n.table()) {
@@ -137,8 +138,8 @@ func (n *Node) admit(ctx context.Context, r *JoinRequest) (wire.NodeID, error) {
 	return n.joins.Admit(ctx, request, r.provenRole == RoleEdge)
 }
 
-// edgeConfig returns the part of a storage node's configuration that an edge gets. It names each
-// field, so that a secret that is added later stays out.
+// edgeConfig returns the part of a storage node's configuration that an edge gets. It copies an explicit list of
+// fields, so that a secret added to Config later does not leak to edges.
 func edgeConfig(c *Config, self BootstrapNode) Config {
 	self.ID, self.Gossip = c.Node, ""
 	return Config{
@@ -147,7 +148,7 @@ func edgeConfig(c *Config, self BootstrapNode) Config {
 	}
 }
 
-func nameStore(fs vfs.FS, cfg Config, store string) error {
+func saveStoreIdentity(fs vfs.FS, cfg Config, store string) error {
 	own := identity.New(cfg.Cluster, cfg.Node, cluster.JoinedGeneration)
 	own.Store = store
 	return own.Save(fs, cfg.Dir)

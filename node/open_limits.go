@@ -5,7 +5,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// newLimiter returns what enforces rate limits and quotas. It starts nothing.
+// newLimiter creates the limiter that enforces rate limits and quotas. It starts no goroutine.
 func (n *Node) newLimiter() *limits.Limiter {
 	return limits.New(limits.Options{
 		Self: n.cfg.Node, Table: n.tables.Table, Peers: n.mux, Link: n.mux.Status,
@@ -21,7 +21,7 @@ func (n *Node) newLimiter() *limits.Limiter {
 	})
 }
 
-// runLimiter starts the exchange of counts with other nodes, and the measuring of storage.
+// runLimiter starts the jobs that exchange usage counts with other nodes and measure storage use.
 func (n *Node) runLimiter() {
 	n.parts.run("limit reports", n.limiter.RunReports)
 	n.parts.run("storage quotas", n.limiter.RunStorageScans)

@@ -20,7 +20,7 @@ func (n *Node) runRebalancing() {
 	n.parts.run("leader balancing", n.leaders.Run)
 	n.parts.run("raft reconfiguration", rebalance.NewReconfigurer(n.meta, n.shards, n.status.Nodes, n.status.Neighbours, logger).Run)
 	n.parts.run("planner", n.planner.Run)
-	n.links.OnUnreachable(n.planner.Wake) // in a large cluster it polls seldom while all is well
+	n.links.OnUnreachable(n.planner.Wake) // the planner polls rarely in a large, healthy cluster
 }
 
 // runScrubs starts the scrub schedule.
@@ -29,7 +29,7 @@ func (n *Node) runScrubs() {
 		CanSpare: func(ctx context.Context) bool { return n.status.Cluster(ctx).Healthy && len(n.peers.Others()) >= 2 },
 		Stop: func(damage error) {
 			n.requests.Go(func(context.Context) {
-				_ = clock.Sleep(n.requests.Context(), propose.RetryDelay) // time for the response
+				_ = clock.Sleep(n.requests.Context(), propose.RetryDelay) // allows time to send the response
 				n.parts.fail(damage)
 			})
 		},

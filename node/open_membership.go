@@ -33,11 +33,11 @@ func (n *Node) rollbackGuard() membership.RollbackGuard {
 
 func (n *Node) checkFormatLevel(context.Context) error { return n.rollbackGuard().Check() }
 
-// updatePeerList follows a table. It disconnects removed nodes and contacts new ones.
+// updatePeerList applies a new table. It disconnects removed nodes and contacts new ones.
 func (n *Node) updatePeerList(t *cluster.Table) {
 	edges.DisconnectRemoved(t, n.mux)
 	if len(t.Edges()) > 0 && len(n.peers.Others()) == 0 {
-		n.mux.Enter() // otherwise the first handshake with another storage node allows links
+		n.mux.Enter() // links normally wait for a handshake with another storage node, and there is none
 	}
 	n.peers.Update(t, func() {
 		n.peers.DisconnectRemoved(n.mux.Shun)
@@ -68,8 +68,9 @@ func (n *Node) openMux(ctx context.Context) error {
 	return nil
 }
 
-// stopAsCopy ends this process, because another one is its node. The links end at once, so that it
-// cannot vote while it closes. A supervisor must not restart it: it would take over when the original restarts.
+// stopAsCopy stops this process because another process is running as the same node. It closes the links at once, so
+// that this process cannot vote during its shutdown. A supervisor must not restart it, because it would take over when
+// the original restarts.
 func (n *Node) stopAsCopy(cause error) {
 	err := startup.SetupErrorf("%w: %s", cause, startup.CopyAdvice(n.cfg.Dir, n.cfg.isEdge()))
 	n.parts.fail(err)
@@ -86,8 +87,7 @@ func (n *Node) raftNetwork() raftnet.Network {
 	return n.marks.Gate(net)
 }
 
-// configuredSelf returns this node's entry in bootstrap.nodes, which a valid
-// configuration has.
+// configuredSelf returns this node's entry in bootstrap.nodes. Validate guarantees that the entry exists.
 func (c Config) configuredSelf() cluster.Node {
 	return c.Bootstrap.Nodes[slices.IndexFunc(c.Bootstrap.Nodes, func(b BootstrapNode) bool { return b.ID == c.Node })].node()
 }
@@ -107,8 +107,8 @@ func (n *Node) runMembershipJobs() {
 	}
 }
 
-// openGossip runs after all that serves clients, and so closes before it. A node that
-// is in the gossip therefore serves clients.
+// openGossip joins the gossip. It runs after the client listeners open, so the gossip closes before they do. A node
+// that appears in the gossip is therefore serving clients.
 func (n *Node) openGossip(context.Context) error {
 	if n.env.Gossip == nil {
 		return nil

@@ -78,7 +78,7 @@ func (n *Node) openMeta(ctx context.Context) (err error) {
 		Generation: n.store.Generation(),
 		Applied: func() uint64 {
 			meta := n.metaIfOpen.Load()
-			if meta == nil { // it is being opened, so nothing has arrived yet
+			if meta == nil { // the meta group is still opening, so it has received nothing
 				return 0
 			}
 			index, _ := meta.LastSnapshot()
@@ -165,7 +165,7 @@ func (n *Node) awaitCluster(ctx context.Context) error {
 		cancel()
 		if err == nil {
 			if t := n.table(); t.Epoch() == 1 {
-				n.cfg.doubtShards(len(t.Shards()), n.env.Logger)
+				n.cfg.warnShardCount(len(t.Shards()), n.env.Logger)
 			}
 			return nil
 		}

@@ -38,7 +38,7 @@ func (n *Node) openHealth(context.Context) error {
 	return nil
 }
 
-// survey returns nil unless the node runs on a machine.
+// survey returns the doctor's check of advertised addresses, or nil in a simulator.
 func (n *Node) survey() *doctor.Survey {
 	if _, onMachine := n.env.Nodes.(*tlsNetwork); !onMachine {
 		return nil
@@ -46,7 +46,7 @@ func (n *Node) survey() *doctor.Survey {
 	return &doctor.Survey{BaseURL: n.baseURL}
 }
 
-// vitalsProbe returns what answers one request of a doctor.
+// vitalsProbe returns the probe that measures this node for one request of the doctor on the node examiner.
 func (n *Node) vitalsProbe(examiner wire.NodeID) *doctor.Probe {
 	p := &doctor.Probe{
 		Version: n.env.Version, Wall: n.env.Wall, Clock: n.clock.Read(), FS: n.env.FS, Dir: n.cfg.Dir, Syncs: &n.syncs,
@@ -60,7 +60,7 @@ func (n *Node) vitalsProbe(examiner wire.NodeID) *doctor.Probe {
 		p.Survey, p.Witnessed = n.survey(), doctor.Witnessed(n.table(), n.cfg.Node, examiner)
 	}
 	if s, onMachine := n.listeners.(*listeners.Sockets); onMachine {
-		p.UDP, p.Addresses = s.PacketConn(), n.cfg.doubtfulAddresses()
+		p.UDP, p.Addresses = s.PacketConn(), n.cfg.suspectAddresses()
 		if interfaces, err := net.InterfaceAddrs(); err == nil {
 			p.Addresses = append(p.Addresses, n.cfg.foreignAddresses(interfaces)...)
 		}

@@ -23,22 +23,22 @@ func (n *Node) openShards(ctx context.Context) error {
 		Wall: n.env.Wall, Fatal: n.env.Fatal, Logger: n.env.Logger,
 	})
 	n.parts.push("shards", n.shards.Close)
-	// The operator's consent to a loss holds only for the replicas of this start.
-	survive := func(r holding.Replica, stores raftnet.Stores) error { return n.acceptLoss.Apply(ctx, r, stores) }
-	if err := n.shards.Open(survive); err != nil {
+	// --accept-loss applies only to the replicas that are opened during this startup.
+	acceptLoss := func(r holding.Replica, stores raftnet.Stores) error { return n.acceptLoss.Apply(ctx, r, stores) }
+	if err := n.shards.Open(acceptLoss); err != nil {
 		return err
 	}
 	return n.acceptLoss.Finish()
 }
 
-// runReplicas follows the table, and starts the jobs that other parts have for each replica.
+// runReplicas opens and closes replicas as the table changes, and starts the background jobs of each replica.
 func (n *Node) runReplicas(ctx context.Context) error {
 	return n.shards.Run(ctx, n.router, func(ctx context.Context, r *replicas.Replica) {
 		r.Go(func() { n.tracker.Record(ctx, r) })
 		r.Go(func() { n.fanOut.Run(ctx, r.FanOut) })
 		r.Go(func() { n.shards.RunSearchWarmup(ctx, r, n.mux.Call) })
 		n.delivery.Start(r.ID, r.Delivery)
-		if r.Generation > n.shards.Self().Generation { // the cluster did not begin with it here
+		if r.Generation > n.shards.Self().Generation { // the replica was placed on this node later, so its files may be missing here
 			n.files.Steward.Moved()
 		}
 	})

@@ -27,11 +27,11 @@ func (n *Node) newStoreGuards() {
 	})
 }
 
-// loadMarks reads the disk marks before peers can ask for them.
+// loadMarks reads the disk marks before peers can request them.
 func (n *Node) loadMarks(context.Context) error {
 	err := n.marks.Load()
 	if errors.Is(n.recovery.Record(err), ErrDamaged) {
-		return nil // quarantineDamage deals with it
+		return nil // quarantineDamage handles it
 	}
 	return err
 }
@@ -40,7 +40,7 @@ func (n *Node) quarantineDamage(ctx context.Context) error {
 	outcome, err := n.recovery.Quarantine(ctx, n.mux.Visit)
 	switch outcome {
 	case recovery.Withdrawn:
-		return n.marks.Load() // the marks may be what was damaged
+		return n.marks.Load() // the damaged file may have been the one with the marks
 	case recovery.Quarantined:
 		n.store.DeclareDiskLost()
 	case recovery.Untouched:
@@ -48,8 +48,8 @@ func (n *Node) quarantineDamage(ctx context.Context) error {
 	return err
 }
 
-// verifyChecksums also has new checksums written on close. Its place in the order makes
-// that happen after the stores close, and before the node's port is released.
+// verifyChecksums verifies the files' checksums, and arranges to write new ones at shutdown. Because of its position in
+// the startup order, they are written after the stores close and before the node's port is released.
 func (n *Node) verifyChecksums(context.Context) error {
 	if err := n.recovery.VerifyChecksums(); err != nil {
 		return err

@@ -24,14 +24,14 @@ func (n *Node) openStores(context.Context) error {
 	n.admission = disk.NewAdmission(n.disk.Level)
 
 	opts := n.env.Stores
-	opts.Fatal, opts.Stalled, opts.Logger = n.env.Fatal, n.stalled, n.env.Logger
+	opts.Fatal, opts.Stalled, opts.Logger = n.env.Fatal, n.onWriteStall, n.env.Logger
 	opts.Room, opts.Processors, opts.StateProperties = n.disk.CompactionRoom, n.env.Processors, kernel.BlockProperties()
 	if n.env.DiskOp != nil {
 		opts.Disk = func(raftlog.DiskOp) { n.env.DiskOp() }
 	}
 	stores, err := raftlog.Open(n.cfg.Dir, disk.MeterSyncs(n.env.FS, &n.syncs), opts)
-	if used := disk.ExplainLocked(err, n.cfg.Dir, n.cfg.Node); used != nil {
-		return used
+	if locked := disk.ExplainLocked(err, n.cfg.Dir, n.cfg.Node); locked != nil {
+		return locked
 	}
 	if err != nil {
 		return fmt.Errorf("open the stores in %s: %w", n.cfg.Dir, err)
@@ -42,7 +42,7 @@ func (n *Node) openStores(context.Context) error {
 	return nil
 }
 
-// makeDir makes the node's directory, so that a power cut does not take it away.
+// makeDir creates the node's directory and syncs its parent, so that the directory survives a power failure.
 func (n *Node) makeDir() error {
 	if err := n.env.FS.MkdirAll(n.cfg.Dir, 0o700); err != nil {
 		return err

@@ -16,10 +16,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// tunnelDrainInterval is how often a draining node looks for tunnels that it has not moved.
+// tunnelDrainInterval is how often a draining node checks for tunnels that it still has to move.
 const tunnelDrainInterval = time.Second
 
-// openTunnels has a storage node serve the clients of keyless edges.
+// openTunnels starts the server on which a storage node serves the clients of keyless edges.
 func (n *Node) openTunnels(newSession func(transport.ClientConn) *session.Session, web http.Handler) {
 	n.tunneled = tunnel.NewServer(tunnel.ServerOptions{
 		Table: n.table, BaseURL: n.baseURL, Isolated: n.links.Isolated, Grace: presence.Lease, Logger: n.env.Logger,
@@ -46,7 +46,8 @@ func (n *Node) draining() bool {
 	return own.State == cluster.NodeDraining
 }
 
-// drainsTunnels is false for a draining node that is the edges' last resort.
+// drainsTunnels reports whether this node is draining and another storage node can take its tunnels. Without such a
+// node, it keeps serving the edges.
 func (n *Node) drainsTunnels() bool {
 	return n.draining() && slices.ContainsFunc(n.table().Nodes(), func(other cluster.Node) bool {
 		return other.State == cluster.NodeJoined && n.mux.Connect(other.ID).Connected
@@ -62,7 +63,7 @@ func (n *Node) drainTunnels(ctx context.Context) error {
 	})(ctx)
 }
 
-// tunnelsLeft counts the tunnels of a draining storage node. It is 0 for any other.
+// tunnelsLeft counts the tunnels of a draining storage node. It returns 0 on any other node.
 func (n *Node) tunnelsLeft() int {
 	if !n.serving.Load() || !n.draining() {
 		return 0
@@ -70,7 +71,7 @@ func (n *Node) tunnelsLeft() int {
 	return n.tunneled.Len()
 }
 
-// clientsLeft returns how many clients the drain of an edge or a storage node waits for.
+// clientsLeft returns how many clients must still leave a draining edge or storage node.
 func (n *Node) clientsLeft(ctx context.Context, id wire.NodeID) int {
 	if n.table().IsEdge(id) {
 		return n.edges.Moving(id)
@@ -86,7 +87,8 @@ func (n *Node) clientsLeft(ctx context.Context, id wire.NodeID) int {
 	return 0
 }
 
-// connectedSessions counts the native sessions whose clients are connected to this node, wherever they run.
+// connectedSessions counts the native sessions whose clients are connected to this node. A tunneled session counts on
+// its edge, not on the storage node that runs it.
 func (n *Node) connectedSessions() int {
 	switch {
 	case n.tunnels != nil:

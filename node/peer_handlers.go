@@ -45,15 +45,15 @@ func (n *Node) serveScrubs(context.Context, wire.NodeID, []byte) ([]byte, error)
 	return json.Marshal(n.scrubServer.Progress())
 }
 
-func (n *Node) serveSignal(_ context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
+func (n *Node) serveTransient(_ context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
 	return nil, n.transient.Serve(body)
 }
 
-func (n *Node) serveLost(ctx context.Context, from wire.NodeID, body []byte) ([]byte, error) {
+func (n *Node) serveSessionLost(ctx context.Context, from wire.NodeID, body []byte) ([]byte, error) {
 	return nil, n.tracker.ServeLoss(ctx, from, body)
 }
 
-func (n *Node) serveSpare(ctx context.Context, from wire.NodeID, _ []byte) ([]byte, error) {
+func (n *Node) serveQuorumCheck(ctx context.Context, from wire.NodeID, _ []byte) ([]byte, error) {
 	return nil, recovery.CheckQuorumWithout(ctx, from, n.meta, n.planner.World)
 }
 
@@ -87,7 +87,7 @@ func (n *Node) serveWorkingSet(_ context.Context, _ wire.NodeID, body []byte) ([
 	return n.shards.ServeWorkingSet(body)
 }
 
-func (n *Node) serveIsThere(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
+func (n *Node) serveSessionProbe(ctx context.Context, _ wire.NodeID, body []byte) ([]byte, error) {
 	return n.sessions.ServeProbe(ctx, body)
 }
 
@@ -160,7 +160,8 @@ func (n *Node) fromEdgeService(handle func(*edges.Service, context.Context, wire
 	}
 }
 
-// longCall adapts the handler of an RPC on a stream. The node cancels it, and waits for it, before it closes its replicas.
+// longCall adapts the handler of a streaming RPC. The node cancels the handler and waits for it before closing the
+// replicas.
 func (n *Node) longCall(serve func(context.Context, []byte, *mux.Stream)) peer.StreamHandler {
 	return func(ctx context.Context, _ wire.NodeID, body []byte, stream *mux.Stream) {
 		defer context.AfterFunc(n.requests.Context(), func() { _ = stream.Close() })()

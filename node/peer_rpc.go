@@ -11,7 +11,7 @@ import (
 // peerTable returns every RPC between nodes, with its rules and its handler.
 func (n *Node) peerTable() peer.Table {
 	return peer.Table{
-		// Keyless edges may make these. Read the comment of peer.AllNodes before you add one.
+		// Keyless edges may call these methods. Read the comment of peer.AllNodes before you add one.
 		route.MethodTunnel:    {Callers: peer.AllNodes, Stream: n.serveTunnel},
 		route.MethodReady:     {Callers: peer.AllNodes, Inline: n.serveReady},
 		route.MethodClock:     {Callers: peer.AllNodes, OnEdges: true, WhileStarting: true, Inline: n.serveClock},
@@ -24,14 +24,14 @@ func (n *Node) peerTable() peer.Table {
 		route.MethodPropose:     {Callers: peer.EdgesWithKeys, Inline: n.servePropose},
 		route.MethodQuery:       {Callers: peer.EdgesWithKeys, Handle: n.serveQuery},
 		route.MethodTail:        {Callers: peer.EdgesWithKeys, Stream: n.serveTail},
-		route.MethodSignal:      {Callers: peer.EdgesWithKeys, Handle: n.serveSignal},
+		route.MethodSignal:      {Callers: peer.EdgesWithKeys, Handle: n.serveTransient},
 		route.MethodFile:        {Callers: peer.EdgesWithKeys, Stream: n.serveFile},
-		route.MethodLost:        {Callers: peer.EdgesWithKeys, Handle: n.serveLost},
-		route.MethodIsThere:     {Callers: peer.EdgesWithKeys, OnEdges: true, Handle: n.serveIsThere},
+		route.MethodLost:        {Callers: peer.EdgesWithKeys, Handle: n.serveSessionLost},
+		route.MethodIsThere:     {Callers: peer.EdgesWithKeys, OnEdges: true, Handle: n.serveSessionProbe},
 		route.MethodConnections: {Callers: peer.EdgesWithKeys, OnEdges: true, Handle: n.serveConnections},
 		route.MethodLimits:      {Callers: peer.EdgesWithKeys, OnEdges: true, Handle: n.serveLimits},
 
-		// Only storage nodes may make the rest.
+		// Only storage nodes may call the remaining methods.
 		route.MethodMeta:         {WhileStarting: true, Handle: n.serveMeta},
 		route.MethodStore:        {WhileStarting: true, Handle: n.store.Serve},
 		route.MethodStatus:       {OnEdges: true, Handle: n.serveStatus},
@@ -41,7 +41,7 @@ func (n *Node) peerTable() peer.Table {
 		route.MethodAppSessions:  {OnEdges: true, Handle: peer.Answer(n.serveAppSessions)},
 		route.MethodBackups:      {Handle: peer.Answer(n.serveBackups)},
 		route.MethodScrubs:       {Handle: n.serveScrubs},
-		route.MethodSpare:        {Handle: n.serveSpare},
+		route.MethodSpare:        {Handle: n.serveQuorumCheck},
 		route.MethodSeal:         {Handle: n.serveSeal},
 		route.MethodDiskChanged:  {Inline: n.serveDiskChanged},
 		route.MethodChatUpdates:  {Handle: n.serveChatUpdates},
@@ -57,7 +57,7 @@ func (n *Node) peerTable() peer.Table {
 	}
 }
 
-// peerGuard returns what enforces the table's Callers.
+// peerGuard returns the guard that enforces the Callers field of each method in peerTable.
 func (n *Node) peerGuard() edges.Guard {
 	return edges.Guard{
 		Methods: n.peerTable(), Table: n.table, Changed: func() <-chan struct{} { return n.tables.Changed() },
@@ -65,7 +65,7 @@ func (n *Node) peerGuard() edges.Guard {
 	}
 }
 
-// peerServer returns what answers other nodes.
+// peerServer returns the server for RPCs from other nodes.
 func (n *Node) peerServer() *peer.Server {
 	guard, methods := n.peerGuard(), peer.Table{}
 	for number, m := range guard.Methods {

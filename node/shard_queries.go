@@ -32,7 +32,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// So many chat list queries run at once. It is more than the processors, because some wait for the disk.
+// Limits on concurrent chat list queries. They exceed the number of processors, because some queries wait for the disk.
 const (
 	minChatQueries          = 8
 	chatQueriesPerProcessor = 4
@@ -41,10 +41,10 @@ const (
 // queryTable returns every kind of query to a shard, with its rules and its handler.
 func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 	chats := query.Rules{Edges: true, Running: semaphore.NewWeighted(int64(max(minChatQueries, chatQueriesPerProcessor*n.env.Processors)))}
-	searches := query.Rules{Edges: true, Running: semaphore.NewWeighted(int64(max(1, n.env.Processors/2)))} // half is left to everything else
+	searches := query.Rules{Edges: true, Running: semaphore.NewWeighted(int64(max(1, n.env.Processors/2)))} // leaves half of the processors for other work
 	clients := query.Rules{Edges: true}
 	operators := query.Rules{Running: semaphore.NewWeighted(1)}
-	appScans := query.Rules{Running: semaphore.NewWeighted(int64(max(1, n.env.Processors/4)))} // users' searches must not wait for them
+	appScans := query.Rules{Running: semaphore.NewWeighted(int64(max(1, n.env.Processors/4)))} // a separate limit, so that scans do not delay users' searches
 	loginAttempts := people.NewCounter(func() int64 { return n.env.Wall.Millis() })
 	return query.NewTable(
 		query.Handle(shardclient.NativeQuery, clients, fromState(n.answerNative)),
@@ -91,14 +91,14 @@ func fromState[Request, Response any](answer func(*state.State, query.Header, Re
 	}
 }
 
-// scanning is fromState for a handler that runs until its context ends.
+// scanning is like fromState, for a long-running handler that needs a context for cancellation.
 func scanning[Request, Response any](answer func(context.Context, *state.State, query.Header, Request) (Response, error)) func(context.Context, *replicas.Replica, query.Header, Request) (Response, error) {
 	return func(ctx context.Context, r *replicas.Replica, h query.Header, request Request) (Response, error) {
 		return answer(ctx, r.State, h, request)
 	}
 }
 
-// fromMemory adapts a handler that must run on a shard's leader, and reads nothing of the replica.
+// fromMemory adapts a handler that must run on a shard's leader, but does not read the replica.
 func fromMemory[Request, Response any](answer func(Request) (Response, error)) func(context.Context, *replicas.Replica, query.Header, Request) (Response, error) {
 	return func(_ context.Context, _ *replicas.Replica, _ query.Header, request Request) (Response, error) {
 		return answer(request)
@@ -129,7 +129,7 @@ func (n *Node) shardQueries() route.Execute {
 		if r == nil || !r.Slots.Contains(q.Slot) {
 			return nil, false, wire.Errorf(wire.CodeStaleRoute, "", "no replica of shard %d here", id)
 		}
-		if q.AtLeast > 0 && n.disk.Full() && !r.Raft.IsLeader() { // it may have missed deletions and removals for a long time
+		if q.AtLeast > 0 && n.disk.Full() && !r.Raft.IsLeader() { // a follower with a full disk may have missed deletions and removals for a long time
 			return nil, false, replicas.NotLeader(r)
 		}
 		response, enough, err := table.Serve(ctx, r, q)

@@ -24,13 +24,12 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// System is what a node stands on when it runs on a machine: its clock, its
-// disk, TLS over TCP between nodes, QUIC, HTTP and WebSocket for clients, bolt
-// for the meta group, and memberlist.
+// System returns the environment of a node on a real machine. It uses the system clock and disk, TLS over TCP between
+// nodes, and QUIC, HTTP and WebSocket for clients. The meta group is stored in bolt, and gossip uses memberlist.
 func System(cfg Config, logger *slog.Logger, fatal func(error)) (Env, error) {
 	certificates, err := certs.Open(cfg.certOptions(logger))
-	web, noWeb := openWeb(cfg.Web)
-	if err = errors.Join(err, noWeb); err != nil {
+	web, webErr := openWeb(cfg.Web)
+	if err = errors.Join(err, webErr); err != nil {
 		return Env{}, err
 	}
 	memory := oslimit.AvailableMemory()
@@ -80,12 +79,12 @@ func openSockets(s *listeners.Sockets) func(context.Context, func(transport.Clie
 	}
 }
 
-// CheckFiles reports everything that is wrong with the files that a configuration
-// names, also when the configuration itself is not valid.
+// CheckFiles reports all problems with the files that a configuration names. It also works if the configuration itself
+// is invalid.
 func CheckFiles(cfg Config) error {
 	err := certs.Check(cfg.certOptions(slog.New(slog.DiscardHandler)))
-	_, noWeb := openWeb(cfg.Web)
-	return errors.Join(err, noWeb)
+	_, webErr := openWeb(cfg.Web)
+	return errors.Join(err, webErr)
 }
 
 // tlsNetwork connects nodes over TLS 1.3 on TCP.
@@ -112,8 +111,7 @@ func gossip(cfg Config, logger *slog.Logger) (func(cluster.Presence, func() []st
 	}, nil
 }
 
-// openWeb opens the directory of files for browsers; nothing outside of it is
-// served, whatever links it has.
+// openWeb opens the directory of static files. Symbolic links cannot expose files outside it.
 func openWeb(dir string) (fs.FS, error) {
 	if dir == "" {
 		return nil, nil
