@@ -5,9 +5,8 @@ import (
 	"sync/atomic"
 )
 
-// bodies are what messages say: random bytes, since nodes compress what they
-// store, and what is all the same would cost them less than real messages. It is
-// safe for many goroutines, and nobody may change a body.
+// bodies is a pool of message bodies. They are random bytes, because nodes compress their data and uniform bodies would
+// cost less than real messages. It is safe for concurrent use. Callers must not modify a body.
 type bodies struct {
 	pool  []byte
 	size  int
@@ -15,12 +14,11 @@ type bodies struct {
 	next  atomic.Uint64
 }
 
-// bodyPool is about how many bytes there are, and bodyStride how many bodies lie
-// between two that follow each other: a body comes again only after all others,
-// which is further than what is compressed together.
+// bodyPool is the approximate size of the pool in bytes, and bodyStride is the distance between the indexes of
+// consecutive bodies. A body repeats only after all others were used, so repeats are too far apart to be compressed.
 const (
 	bodyPool   = 8 << 20
-	bodyStride = 7919 // a prime that no size makes divide the number of bodies
+	bodyStride = 7919 // a prime that does not divide the number of bodies, for any body size
 )
 
 func newBodies(size int) *bodies {

@@ -22,29 +22,29 @@ import (
 // fails if the p99 of deliveries or acknowledgements exceeds the limit, or that of the chat lists exceeds
 // ten times the limit. docs/operations/bench.md says how the model differs from a real app.
 type Chat struct {
-	Load // needs a rate, unless there is a Search
+	Load // needs a rate, unless Search is set
 	ChatData
 
-	Set      string        // names the data, so that a later run finds it; empty: new data
+	Set      string        // names the data set, so that a later run can reuse it; empty creates new data
 	Zipf     float64       // the exponent of the conversations' popularity; 0: all are equally popular
 	Reads    float64       // history reads for each message
 	Logins   float64       // logins for each message
-	Seed     uint64        // decides what is due when
-	Interval time.Duration // the report has a row for each; 0: none
+	Seed     uint64        // determines the schedule of all requests
+	Interval time.Duration // the report has a row for each interval; 0 means no rows
 	Search   *Search
 }
 
 // ChatData describes the users and conversations of a [Chat].
 type ChatData struct {
-	Users         int     `json:"users"`      // who are connected
-	Population    int     `json:"population"` // all users, including those
+	Users         int     `json:"users"`      // the connected users
+	Population    int     `json:"population"` // all users, connected or not
 	Conversations int     `json:"conversations"`
 	Online        float64 `json:"online"`          // the chance that a member of a direct chat or small group, other than the first, is connected
 	Messages      int     `json:"stored_messages"` // in each conversation when it is created
 	BodyBytes     int     `json:"body_bytes"`
 }
 
-// Limits of what may be asked for.
+// Upper limits on the options.
 const (
 	maxChatConversations = 100_000_000
 	maxPopulation        = 1_000_000_000
@@ -101,7 +101,7 @@ func (b Chat) Run(ctx context.Context, t Target) (Report, error) {
 	if b.Search != nil {
 		return rep, r.search(ctx, rep)
 	}
-	t.say("warming up for %v, measuring for %v", b.Warmup, b.Duration)
+	t.progressf("warming up for %v, measuring for %v", b.Warmup, b.Duration)
 	rep.ChatFigures = r.measure(ctx, b.Load)
 	return rep, ctx.Err()
 }
@@ -114,7 +114,7 @@ type chatRun struct {
 	set         chatSet
 	bodies      *bodies
 	users       []*chatUser // nil: not signed in
-	loads       uint64      // offered so far
+	loads       uint64      // the number of loads run so far
 	disconnects atomic.Uint64
 }
 
@@ -123,8 +123,8 @@ func (r *chatRun) setup(ctx context.Context) (found bool, err error) {
 	if found, err = r.set.ensure(ctx, r.target); err != nil {
 		return false, err
 	}
-	r.rest(ctx)
-	r.target.say("signing in %d users", r.Users)
+	r.waitQuiet(ctx)
+	r.target.progressf("signing in %d users", r.Users)
 	r.users = make([]*chatUser, r.Users)
 	return found, each(ctx, r.Users, 64, func(ctx context.Context, i int) (err error) {
 		r.users[i], err = r.target.signIn(ctx, i, r.set.user(i), func(error) { r.disconnects.Add(1) })
@@ -132,13 +132,13 @@ func (r *chatRun) setup(ctx context.Context) (found bool, err error) {
 	})
 }
 
-// rest lets the nodes finish the chat list updates that earlier work has queued.
-func (r *chatRun) rest(ctx context.Context) {
+// waitQuiet lets the nodes finish the chat list updates that earlier work has queued.
+func (r *chatRun) waitQuiet(ctx context.Context) {
 	if r.target.Memory == nil {
 		return
 	}
 	if _, err := r.target.quiet(ctx, time.Second); err != nil && ctx.Err() == nil {
-		r.target.say("continuing, although the nodes may be busy: %v", err)
+		r.target.progressf("continuing, although the nodes may be busy: %v", err)
 	}
 }
 
@@ -151,8 +151,8 @@ func (r *chatRun) close() {
 	})
 }
 
-// measure offers one load. Each draws other conversations, so that it does not find those
-// of the one before in the caches.
+// measure runs one load. Each load picks different conversations, so that it does not benefit from caches that the
+// previous load warmed.
 func (r *chatRun) measure(ctx context.Context, load Load) ChatFigures {
 	r.loads++
 	l := &chatLoad{chat: r.Chat, set: r.set, target: r.target, users: r.users, bodies: r.bodies, rng: rand.New(rand.NewPCG(r.Seed, r.loads))}
@@ -167,7 +167,7 @@ func (r *chatRun) search(ctx context.Context, rep *ChatReport) (err error) {
 	overloaded := false
 	rep.Steps, err = r.Search.find(ctx, r.target, func(ctx context.Context, load Load) Step {
 		if overloaded {
-			r.rest(ctx)
+			r.waitQuiet(ctx)
 		}
 		f := r.measure(ctx, load)
 		why := f.judge(r.Search)

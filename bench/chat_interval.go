@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/clock"
 )
 
-// ChatInterval is one interval of a [Chat]. Latencies and failures belong to the interval in
-// which the work was due. The nodes' figures are sums, and absent if a node did not answer.
+// ChatInterval is one interval of a [Chat]. Latencies and failures belong to the interval in which the request was due.
+// The nodes' figures are sums over all nodes, and are absent if a node did not respond.
 type ChatInterval struct {
 	End       float64     `json:"end_s"` // since the warm-up ended
 	Completed float64     `json:"completed_per_s"`
@@ -23,7 +23,7 @@ type ChatInterval struct {
 	*IntervalCost
 }
 
-// IntervalCost is what the nodes used in an interval, and their state at its end.
+// IntervalCost holds the resources that the nodes used in an interval, and their state at its end.
 type IntervalCost struct {
 	ServerCPU      float64 `json:"server_cpu_us_per_message"`
 	DiskPerMessage float64 `json:"disk_bytes_per_message"`
@@ -32,24 +32,24 @@ type IntervalCost struct {
 	CompactionDebt uint64  `json:"compaction_debt_bytes"`
 }
 
-// sampleIntervals asks the nodes at the end of each interval, and reports progress. A cost is nil
-// if they did not answer.
+// sampleIntervals reads the nodes' resource usage at the end of each interval, and reports progress. A cost is nil if a
+// node did not respond.
 func sampleIntervals(ctx context.Context, t Target, tally *chatTally) (costs []*IntervalCost) {
 	if clock.Sleep(ctx, time.Until(tally.from)) != nil {
 		return nil
 	}
 	for i := range tally.periods {
 		m := meter{target: t}
-		m.look(ctx, true)
+		m.sample(ctx, true)
 		if clock.Sleep(ctx, time.Until(tally.from.Add(tally.end(i)))) != nil {
 			break
 		}
 		p := &tally.periods[i]
-		m.look(ctx, false)
+		m.sample(ctx, false)
 		costs = append(costs, intervalCost(&m, p.completed.Load()))
-		t.say("%6v: %6.0f/s completed, delivery p99 %.1f ms so far", tally.end(i), tally.row(i).Completed, percentiles(p.delivery.Counts()).P99)
+		t.progressf("%6v: %6.0f/s completed, delivery p99 %.1f ms so far", tally.end(i), tally.row(i).Completed, percentiles(p.delivery.Counts()).P99)
 		if m.err != nil {
-			t.say("%v", m.err)
+			t.progressf("%v", m.err)
 		}
 	}
 	return costs

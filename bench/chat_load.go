@@ -20,8 +20,8 @@ import (
 // openAhead is how long before a message is due its conversation is opened.
 const openAhead = 500 * time.Millisecond
 
-// chatLoad is the chat at one rate. One goroutine plans and starts all work, so the
-// seed alone decides what is due when.
+// chatLoad runs the chat workload at one rate. One goroutine plans and starts all requests, so the schedule depends
+// only on the seed.
 type chatLoad struct {
 	chat   Chat
 	set    chatSet
@@ -29,23 +29,23 @@ type chatLoad struct {
 	users  []*chatUser
 	bodies *bodies
 	tally  *chatTally
-	limit  int64 // of waiting
+	limit  int64 // the maximum of inFlight
 
-	// The planning goroutine's own.
+	// Only the planning goroutine uses these fields.
 	rng     *rand.Rand
 	planned []plannedSend
-	open    map[int]*list.Element // of recent, by the number of the conversation
+	open    map[int]*list.Element // the elements of recent, by conversation number
 	recent  list.List             // the open conversations, least recently used first
 
-	waiting  atomic.Int64 // unfinished sends, reads and logins
+	inFlight atomic.Int64 // unfinished sends, reads and logins
 	requests sync.WaitGroup
 	readers  sync.WaitGroup
 }
 
 // plannedSend is a message that will be due soon.
 type plannedSend struct {
-	chat       *openChat // nil: it is over the limit
-	sender     int       // among the views
+	chat       *openChat // nil if the in-flight limit was reached
+	sender     int       // an index into chat.views
 	recipients int
 }
 
@@ -53,17 +53,17 @@ type plannedSend struct {
 type openChat struct {
 	number  int
 	views   []*chatView
-	subs    []*client.Subscription // of the views; nil where subscribing failed
-	errs    []error                // why it failed
+	subs    []*client.Subscription // one for each view; nil if subscribing failed
+	errs    []error                // the subscription error of each view
 	ready   chan struct{}          // closed when subs and errs are final
-	sending atomic.Int64           // planned or unanswered messages
-	since   atomic.Int64           // when its first message was due, as a stamp; 0: none was
+	sending atomic.Int64           // messages that are planned or not yet acknowledged
+	since   atomic.Int64           // the stamp of its first message, or 0 before that
 }
 
 // plan draws the next message, and opens its conversation.
 func (l *chatLoad) plan(ctx context.Context) {
 	number, sender := l.set.pick(l.rng, l.chat.Zipf), l.rng.Int()
-	if l.waiting.Load() >= l.limit { // opening more conversations would add to the overload
+	if l.inFlight.Load() >= l.limit { // opening more conversations would add to the overload
 		recipients := len(l.connected(l.set.members(number))) - 1
 		l.planned = append(l.planned, plannedSend{recipients: recipients})
 		return
@@ -80,12 +80,12 @@ func (l *chatLoad) plan(ctx context.Context) {
 	l.planned = append(l.planned, plannedSend{c, sender % len(c.views), len(c.views) - 1})
 }
 
-// admit counts one more piece of work as waiting, unless that exceeds the limit.
+// admit counts one more request as in flight. It returns false if the limit is reached.
 func (l *chatLoad) admit() bool {
-	if l.waiting.Load() >= l.limit {
+	if l.inFlight.Load() >= l.limit {
 		return false
 	}
-	l.waiting.Add(1)
+	l.inFlight.Add(1)
 	return true
 }
 
@@ -143,13 +143,13 @@ func (l *chatLoad) read(c *openChat, k int) {
 	}
 }
 
-// stamp returns what a message carries to tell when it was due. It follows the monotonic clock.
+// stamp returns the timestamp that a message carries to record when it was due. It is based on the monotonic clock.
 func (l *chatLoad) stamp(due time.Time) int64 {
 	return l.tally.from.UnixNano() + int64(due.Sub(l.tally.from))
 }
 
-// evict closes the least recently used conversations, so that about one for each user stays open.
-// One that still awaits something stays open.
+// evict closes the least recently used conversations, so that about one for each user stays open. It skips
+// conversations that are not idle.
 func (l *chatLoad) evict() {
 	for try := 0; try < 2 && l.recent.Len() >= l.set.Users; try++ {
 		e := l.recent.Front()
@@ -164,12 +164,12 @@ func (l *chatLoad) evict() {
 	}
 }
 
-// idle reports whether the conversation is open and awaits nothing.
+// idle reports whether the conversation is open, and has no pending sends, deliveries or read cursors.
 func (c *openChat) idle() bool {
 	if !c.opened() || c.sending.Load() > 0 {
 		return false
 	}
-	messages, cursors := c.awaited()
+	messages, cursors := c.pending()
 	return messages+cursors == 0
 }
 
@@ -182,9 +182,9 @@ func (c *openChat) opened() bool {
 	}
 }
 
-func (c *openChat) awaited() (messages, cursors int) {
+func (c *openChat) pending() (messages, cursors int) {
 	for _, v := range c.views {
-		m, n := v.awaited()
+		m, n := v.pending()
 		messages, cursors = messages+m, cursors+n
 	}
 	return messages, cursors
@@ -199,7 +199,7 @@ func (c *openChat) close() {
 	}
 }
 
-// expect changes the number of messages that have to reach all but the sender.
+// expect adds n to the number of messages that each recipient must receive.
 func (s plannedSend) expect(n int) {
 	for k, v := range s.chat.views {
 		if k != s.sender {
@@ -212,7 +212,7 @@ func (s plannedSend) expect(n int) {
 func (l *chatLoad) start(ctx context.Context, due time.Time, done func(error)) {
 	s, p := l.planned[0], l.tally.at(due)
 	l.planned = l.planned[1:]
-	p.owed.Add(uint64(s.recipients))
+	p.expected.Add(uint64(s.recipients))
 	if s.chat == nil || !l.admit() {
 		if s.chat != nil {
 			s.chat.sending.Add(-1)
@@ -238,7 +238,7 @@ func (l *chatLoad) browse(ctx context.Context, due time.Time) {
 	}
 	if l.rng.Float64() < l.chat.Logins {
 		user := l.set.Users + l.rng.IntN(l.set.Population-l.set.Users)
-		l.request(due, &p.login, func() error { return l.visit(ctx, user) })
+		l.request(due, &p.login, func() error { return l.loginOnce(ctx, user) })
 	}
 }
 
@@ -258,7 +258,7 @@ func (l *chatLoad) send(ctx context.Context, s plannedSend, due time.Time, done 
 			s.expect(-1)
 		}
 		s.chat.sending.Add(-1)
-		l.waiting.Add(-1)
+		l.inFlight.Add(-1)
 		done(err)
 	}
 	if err := errors.Join(s.chat.errs...); err != nil {
@@ -277,7 +277,7 @@ func (l *chatLoad) request(due time.Time, latency *histogram.Histogram, do func(
 		return
 	}
 	l.requests.Go(func() {
-		defer l.waiting.Add(-1)
+		defer l.inFlight.Add(-1)
 		if err := do(); err != nil {
 			l.tally.fail(due, err)
 		} else {
@@ -301,8 +301,8 @@ func (l *chatLoad) readHistory(ctx context.Context, number int) error {
 	return nil
 }
 
-// visit has an offline user sign in, load their chat list, and leave.
-func (l *chatLoad) visit(ctx context.Context, user int) error {
+// loginOnce signs an offline user in, loads their chat list, and disconnects.
+func (l *chatLoad) loginOnce(ctx context.Context, user int) error {
 	u, err := l.target.signIn(ctx, user, l.set.user(user), nil)
 	if err == nil {
 		u.close()
@@ -310,21 +310,21 @@ func (l *chatLoad) visit(ctx context.Context, user int) error {
 	return err
 }
 
-// settle waits until nothing is awaited, or nothing has arrived for deliveryPatience. It
-// returns how many read cursors the chat lists still do not show.
+// settle waits until nothing is pending, or nothing has arrived for deliveryTimeout. It returns how many read cursors
+// the chat lists still do not show.
 func (l *chatLoad) settle(ctx context.Context) (cursors int) {
-	const look = 50 * time.Millisecond
-	for before, waited := -1, time.Duration(0); ; waited += look {
+	const pollInterval = 50 * time.Millisecond
+	for before, waited := -1, time.Duration(0); ; waited += pollInterval {
 		var all int
 		cursors = 0
 		for e := l.recent.Front(); e != nil; e = e.Next() {
-			m, n := e.Value.(*openChat).awaited()
+			m, n := e.Value.(*openChat).pending()
 			all, cursors = all+m+n, cursors+n
 		}
 		if all != before {
 			before, waited = all, 0
 		}
-		if all == 0 || waited >= deliveryPatience || clock.Sleep(ctx, look) != nil {
+		if all == 0 || waited >= deliveryTimeout || clock.Sleep(ctx, pollInterval) != nil {
 			return cursors
 		}
 	}
@@ -334,7 +334,7 @@ func (l *chatLoad) settle(ctx context.Context) (cursors int) {
 func (l *chatLoad) run(ctx context.Context, load Load) ChatFigures {
 	ahead := min(int(load.Rate*openAhead.Seconds())+1, maxInFlight)
 	l.limit, l.open = int64(load.Limit), map[int]*list.Element{}
-	load.Limit = 2 * maxInFlight // admit has the limit, so that the tally learns what is over it
+	load.Limit = 2 * maxInFlight // admit enforces the real limit, so that the tally counts the skipped requests
 	load.start = time.Now().Add(openAhead)
 	l.tally = newChatTally(load.start.Add(load.Warmup), load.Duration, l.chat.Interval)
 	for range ahead {
@@ -345,8 +345,8 @@ func (l *chatLoad) run(ctx context.Context, load Load) ChatFigures {
 	if l.chat.Interval > 0 {
 		sampling.Go(func() { costs = sampleIntervals(ctx, l.target, l.tally) })
 	}
-	sends := l.target.measure(ctx, load, l.set.BodyBytes, 1, func(answers context.Context, _ int, due time.Time, done func(error)) {
-		l.start(answers, due, done)
+	sends := l.target.measure(ctx, load, l.set.BodyBytes, 1, func(responses context.Context, _ int, due time.Time, done func(error)) {
+		l.start(responses, due, done)
 		l.browse(ctx, due)
 		l.plan(ctx)
 	})

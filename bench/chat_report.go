@@ -6,8 +6,8 @@ import (
 	"io"
 )
 
-// ChatFigures are what came of a [Chat] at one rate. The embedded figures are those of the
-// sends, but their errors include those of reads and logins, and their cost is that of all work.
+// ChatFigures are the results of a [Chat] at one rate. The embedded Figures describe the sends, with two exceptions:
+// the errors include those of reads and logins, and the cost covers all work.
 type ChatFigures struct {
 	Figures
 
@@ -15,21 +15,21 @@ type ChatFigures struct {
 	Delivery       Percentiles `json:"delivery_ms"`       // from when a message was due until a recipient had it; a missing one counts as 18 minutes
 	Missing        uint64      `json:"missing"`           // deliveries that never arrived, including those of failed sends
 	List           Percentiles `json:"chat_list_ms"`      // from when a message was due until a recipient's chat list showed it
-	ListMissing    uint64      `json:"chat_list_missing"` // deliveries that it never showed
-	CursorsMissing int         `json:"cursors_missing"`   // read cursors that it never showed
+	ListMissing    uint64      `json:"chat_list_missing"` // deliveries that the chat list never showed
+	CursorsMissing int         `json:"cursors_missing"`   // read cursors that the chat list never showed
 	Reads          uint64      `json:"history_reads"`
 	Read           Percentiles `json:"history_ms"`
 	Logins         uint64      `json:"logins"`
 	Login          Percentiles `json:"login_ms"`
-	Disconnects    uint64      `json:"disconnects"` // of connected users, whose clients then reconnect
+	Disconnects    uint64      `json:"disconnects"` // connections that signed-in users lost; their clients reconnect
 	DiskPerMessage float64     `json:"disk_bytes_per_message"`
 
 	Intervals []ChatInterval `json:"intervals,omitempty"`
 }
 
-// listPatience is how many times the limit of a search the chat lists may take. A node sends
-// a list at most five times a second, so they cannot meet the limit itself.
-const listPatience = 10
+// listLatencyFactor is the multiple of a search's latency limit that chat lists may take. A node sends a list at most
+// five times a second, so lists cannot meet the limit itself.
+const listLatencyFactor = 10
 
 // Failure returns an error if anything failed or is missing.
 func (f *ChatFigures) Failure() error {
@@ -48,20 +48,20 @@ func (f *ChatFigures) Failure() error {
 	return nil
 }
 
-// judge says why a step of a search is not sustained, or nothing.
+// judge returns why a step of a search failed, or "" if its rate was sustained.
 func (f *ChatFigures) judge(s *Search) string {
 	switch err := f.Failure(); {
 	case err != nil:
 		return err.Error()
 	case f.Delivery.P99 > millis(s.P99):
 		return fmt.Sprintf("delivery p99 above %v", s.P99)
-	case f.List.P99 > millis(listPatience*s.P99):
-		return fmt.Sprintf("chat list p99 above %v", listPatience*s.P99)
+	case f.List.P99 > millis(listLatencyFactor*s.P99):
+		return fmt.Sprintf("chat list p99 above %v", listLatencyFactor*s.P99)
 	}
 	return s.judge(&f.Figures)
 }
 
-// ChatReport is what a [Chat] measured.
+// ChatReport is the result of a [Chat].
 type ChatReport struct {
 	Setting
 	ChatFigures
@@ -70,8 +70,8 @@ type ChatReport struct {
 	Zipf       float64  `json:"zipf"`
 	Seed       uint64   `json:"seed"`
 	Found      bool     `json:"found"`                      // the set existed already
-	Saturation float64  `json:"saturation_per_s,omitempty"` // of a search: the highest sustained rate, which the figures are for
-	Steps      []Step   `json:"steps,omitempty"`            // of a search
+	Saturation float64  `json:"saturation_per_s,omitempty"` // in a search, the highest sustained rate; the figures are for this rate
+	Steps      []Step   `json:"steps,omitempty"`            // set only in a search
 }
 
 // Print implements Report.

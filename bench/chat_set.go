@@ -31,11 +31,11 @@ const (
 type chatSet struct {
 	ChatData
 
-	name string // starts the ids of its users
+	name string // the prefix of its user ids
 }
 
-// newChatSet returns the set with a name, or a new one for an empty name. Sets with the
-// same name and different parameters share nothing.
+// newChatSet returns the named set, or a new set if name is empty. Sets with the same name and different parameters
+// share no data.
 func newChatSet(name string, d ChatData) chatSet {
 	if name == "" {
 		return chatSet{d, newName()}
@@ -71,7 +71,7 @@ func (s chatSet) members(i int) []int {
 	return members
 }
 
-// id returns the id of conversation i, which has those members.
+// id returns the id of conversation i, given its members.
 func (s chatSet) id(i int, members []int) wire.ConversationID {
 	if len(members) == 2 {
 		return state.PairOf(s.user(members[0]), s.user(members[1]))
@@ -93,17 +93,16 @@ func (s chatSet) pick(rng *rand.Rand, exponent float64) int {
 // setChunk is how many conversations are created between two checkpoints.
 const setChunk = 10_000
 
-// ensure creates what is missing of the set, and reports whether it was complete. A
-// checkpoint conversation gets one message for each finished chunk, so an interrupted
-// run resumes.
+// ensure creates the missing part of the set, and reports whether the set was already complete. A checkpoint
+// conversation gets one message for each finished chunk, so an interrupted run can resume.
 func (s chatSet) ensure(ctx context.Context, t Target) (found bool, _ error) {
-	keeper, err := t.dial(ctx, 0, wire.UserID(s.name+"-setup"))
+	owner, err := t.dial(ctx, 0, wire.UserID(s.name+"-setup"))
 	if err != nil {
 		return false, err
 	}
-	defer keeper.Close()
-	checkpoint := keeper.Conversation(conversationOf(s.name, -1))
-	if _, err := keeper.Create(ctx, client.NewConversation{ID: checkpoint.ID()}); err != nil && wire.CodeOf(err) != wire.CodeExists {
+	defer owner.Close()
+	checkpoint := owner.Conversation(conversationOf(s.name, -1))
+	if _, err := owner.Create(ctx, client.NewConversation{ID: checkpoint.ID()}); err != nil && wire.CodeOf(err) != wire.CodeExists {
 		return false, fmt.Errorf("create the checkpoint of the set: %w", err)
 	}
 	page, err := checkpoint.History(ctx, client.Range{Limit: 1, Strong: true})
@@ -114,17 +113,17 @@ func (s chatSet) ensure(ctx context.Context, t Target) (found bool, _ error) {
 	if done >= s.Conversations {
 		return true, nil
 	}
-	t.say("creating %d conversations; %d exist", s.Conversations-done, done)
-	makers, err := t.openAll(ctx, s.name, s.Users)
-	defer closeAll(makers)
+	t.progressf("creating %d conversations; %d exist", s.Conversations-done, done)
+	creators, err := t.openAll(ctx, s.name, s.Users)
+	defer closeAll(creators)
 	if err != nil {
 		return false, err
 	}
-	said := newBodies(s.BodyBytes)
+	pool := newBodies(s.BodyBytes)
 	for ; done < s.Conversations; done += setChunk {
 		began, n := time.Now(), min(setChunk, s.Conversations-done)
 		chunk, cancel := context.WithTimeout(ctx, setupTimeout)
-		err := each(chunk, n, 512, func(ctx context.Context, k int) error { return s.create(ctx, makers, done+k, said) })
+		err := each(chunk, n, 512, func(ctx context.Context, k int) error { return s.create(ctx, creators, done+k, pool) })
 		if err == nil {
 			_, err = checkpoint.Send(chunk, client.Text("done"))
 		}
@@ -132,15 +131,15 @@ func (s chatSet) ensure(ctx context.Context, t Target) (found bool, _ error) {
 		if err != nil {
 			return false, err
 		}
-		t.say("%d of %d conversations, %.0f a second", done+n, s.Conversations, float64(n)/time.Since(began).Seconds())
+		t.progressf("%d of %d conversations, %.0f a second", done+n, s.Conversations, float64(n)/time.Since(began).Seconds())
 	}
 	return false, nil
 }
 
-// create has the first member create conversation i and write its first messages.
-func (s chatSet) create(ctx context.Context, makers []*client.Client, i int, said *bodies) error {
+// create creates conversation i and sends its initial messages, as its first member.
+func (s chatSet) create(ctx context.Context, creators []*client.Client, i int, pool *bodies) error {
 	members := s.members(i)
-	c, id := makers[members[0]], s.id(i, members)
+	c, id := creators[members[0]], s.id(i, members)
 	others := make([]wire.UserID, len(members)-1)
 	for k, u := range members[1:] {
 		others[k] = s.user(u)
@@ -152,10 +151,10 @@ func (s chatSet) create(ctx context.Context, makers []*client.Client, i int, sai
 			err = errors.New("the cluster gives direct chats other ids: use the benchmark of the cluster's version")
 		}
 	} else {
-		_, err = group(ctx, c, client.NewConversation{ID: id, Members: others})
+		_, err = createGroup(ctx, c, client.NewConversation{ID: id, Members: others})
 	}
 	if err == nil || wire.CodeOf(err) == wire.CodeExists {
-		err = fill(ctx, c.Conversation(id), s.Messages, said)
+		err = fill(ctx, c.Conversation(id), s.Messages, pool)
 	}
 	if err != nil {
 		return fmt.Errorf("conversation %d: %w", i, err)

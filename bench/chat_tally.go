@@ -8,28 +8,27 @@ import (
 	"github.com/quorate/quorate/histogram"
 )
 
-// chatTally counts what happens under one load, for each interval of the measured time.
-// Any goroutine may use it.
+// chatTally counts the results of one load, for each interval of the measurement window. It is safe for concurrent use.
 type chatTally struct {
-	from, until time.Time // the measured time
+	from, until time.Time // the measurement window
 	interval    time.Duration
 	periods     []chatPeriod
 	unmeasured  chatPeriod
 	firstError  atomic.Pointer[error]
 }
 
-// chatPeriod counts the work that was due in an interval, whenever it ended.
+// chatPeriod counts the requests that were due in an interval, regardless of when they ended.
 type chatPeriod struct {
 	completed atomic.Uint64 // sends acknowledged in the interval, whenever they were due
-	owed      atomic.Uint64 // deliveries: one for each message and connected recipient
+	expected  atomic.Uint64 // expected deliveries: one for each message and connected recipient
 	errors    atomic.Uint64
 	overLimit atomic.Uint64
 
 	delivery, list, history, login histogram.Histogram
 }
 
-// newChatTally divides the measured time into intervals, of which the last may be shorter.
-// An interval of 0 is all of it.
+// newChatTally divides the measurement window into intervals. The last one may be shorter. An interval of 0 means the
+// whole window.
 func newChatTally(from time.Time, duration, interval time.Duration) *chatTally {
 	if interval == 0 {
 		interval = duration
@@ -45,12 +44,12 @@ func (t *chatTally) at(when time.Time) *chatPeriod {
 	return &t.periods[when.Sub(t.from)/t.interval]
 }
 
-// end returns when period i ends, counted from the start of the measured time.
+// end returns when period i ends, relative to the start of the measurement window.
 func (t *chatTally) end(i int) time.Duration {
 	return min(time.Duration(i+1)*t.interval, t.until.Sub(t.from))
 }
 
-// fail counts the failure of work that was due at a time.
+// fail counts a failed request in the period in which it was due.
 func (t *chatTally) fail(due time.Time, err error) {
 	p := t.at(due)
 	p.errors.Add(1)
@@ -59,11 +58,11 @@ func (t *chatTally) fail(due time.Time, err error) {
 	}
 }
 
-// withMissing returns the durations in h, plus the longest possible one for each of the owed
-// that h lacks. So a loss raises the percentiles.
-func withMissing(h *histogram.Histogram, owed uint64) (all histogram.Counts, missing uint64) {
+// withMissing returns the durations in h. If h has fewer samples than expected, it adds the maximum duration for each
+// missing one, so that losses raise the percentiles.
+func withMissing(h *histogram.Histogram, expected uint64) (all histogram.Counts, missing uint64) {
 	all = h.Counts()
-	if missing = owed - min(owed, all.Total()); missing == 0 {
+	if missing = expected - min(expected, all.Total()); missing == 0 {
 		return all, 0
 	}
 	var never histogram.Histogram
@@ -74,15 +73,15 @@ func withMissing(h *histogram.Histogram, owed uint64) (all histogram.Counts, mis
 	return all, missing
 }
 
-// sum adds up the periods. The figures of the sends are those of the load.
+// sum adds up the periods, and combines them with the figures of the sends.
 func (t *chatTally) sum(sends Figures) ChatFigures {
 	f := ChatFigures{Figures: sends}
 	f.Errors, f.OverLimit = 0, 0 // the periods also count those of reads and logins
 	var delivery, list, history, login histogram.Counts
 	for i := range t.periods {
 		p := &t.periods[i]
-		delivered, missing := withMissing(&p.delivery, p.owed.Load())
-		listed, unlisted := withMissing(&p.list, p.owed.Load())
+		delivered, missing := withMissing(&p.delivery, p.expected.Load())
+		listed, unlisted := withMissing(&p.list, p.expected.Load())
 		delivery, list = delivery.Add(delivered), list.Add(listed)
 		history, login = history.Add(p.history.Counts()), login.Add(p.login.Counts())
 		f.Missing += missing
@@ -98,11 +97,11 @@ func (t *chatTally) sum(sends Figures) ChatFigures {
 	return f
 }
 
-// row describes period i, without what the nodes used.
+// row returns the figures of period i, without the nodes' resource usage.
 func (t *chatTally) row(i int) ChatInterval {
 	p, end := &t.periods[i], t.end(i)
-	delivered, missing := withMissing(&p.delivery, p.owed.Load())
-	listed, _ := withMissing(&p.list, p.owed.Load())
+	delivered, missing := withMissing(&p.delivery, p.expected.Load())
+	listed, _ := withMissing(&p.list, p.expected.Load())
 	return ChatInterval{
 		End: end.Seconds(), Completed: float64(p.completed.Load()) / (end - time.Duration(i)*t.interval).Seconds(),
 		Delivery: percentiles(delivered), List: percentiles(listed), Missing: missing, Errors: p.errors.Load(), OverLimit: p.overLimit.Load(),

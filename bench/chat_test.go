@@ -109,13 +109,13 @@ func TestChatVerdict(t *testing.T) {
 		tally := newChatTally(start, 2500*time.Millisecond, time.Second)
 		u := &chatUser{listed: make(chan struct{}), views: map[wire.ConversationID]*chatView{}}
 		v := u.open(new(client.Client).Conversation("c"), tally)
-		tally.at(due).owed.Add(1)
+		tally.at(due).expected.Add(1)
 		v.expect(1)
 		for _, event := range c.events {
 			event(v)
 		}
 		f := tally.sum(Figures{Messages: 1})
-		_, f.CursorsMissing = v.awaited()
+		_, f.CursorsMissing = v.pending()
 		if got := f.judge(&Search{P99: 100 * time.Millisecond}); !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("%s: the verdict is %q, want %q", c.name, got, c.want)
 		}

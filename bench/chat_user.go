@@ -91,7 +91,7 @@ func (u *chatUser) listChanged(c client.ChatsChanged, now time.Time) {
 	if !c.Reset || c.Next == "" || len(c.Chats) == 0 {
 		return
 	}
-	// A reset brings only the first page. The list is right to omit older chats.
+	// A reset contains only the first page, so older chats are not counted as missing.
 	oldest := c.Chats[len(c.Chats)-1].Active
 	for id, v := range u.views {
 		if !v.receivedTime.After(oldest) && !slices.ContainsFunc(c.Chats, func(chat client.Chat) bool { return chat.ID == id }) {
@@ -108,12 +108,12 @@ type chatView struct {
 	user  *chatUser
 	tally *chatTally
 
-	// Guarded by the user's lock.
-	owed         int       // messages of others that have not arrived; negative if one whose send failed did
-	received     wire.Seq  // the last that has, and was marked as read
-	receivedTime time.Time // its time in the cluster
+	// user.mu guards these fields.
+	expected     int       // messages from others that have not arrived; negative if one arrived although its send failed
+	received     wire.Seq  // the last message that has arrived; it was also marked as read
+	receivedTime time.Time // the server timestamp of that message
 	unlisted     []arrival // messages that the list does not show yet
-	listed, read wire.Seq  // the last message and the cursor in the list
+	listed, read wire.Seq  // the last message and the read cursor that the list shows
 	listedAt     time.Time
 }
 
@@ -138,11 +138,11 @@ func (v *chatView) close() {
 	delete(v.user.views, v.ID())
 }
 
-// expect changes the number of messages that have to arrive.
+// expect adds n to the number of messages that must arrive.
 func (v *chatView) expect(n int) {
 	v.user.mu.Lock()
 	defer v.user.mu.Unlock()
-	v.owed += n
+	v.expected += n
 }
 
 // receive records the delivery of a message.
@@ -151,7 +151,7 @@ func (v *chatView) receive(m *client.Message, due, now time.Time) {
 	p.delivery.Record(now.Sub(due))
 	v.user.mu.Lock()
 	defer v.user.mu.Unlock()
-	v.owed--
+	v.expected--
 	v.received, v.receivedTime = m.Seq, m.Time
 	if m.Seq <= v.listed {
 		p.list.Record(v.listedAt.Sub(due))
@@ -160,7 +160,7 @@ func (v *chatView) receive(m *client.Message, due, now time.Time) {
 	}
 }
 
-// listLocked records that the list shows the conversation up to a message, and with a read cursor.
+// listLocked records the last message and the read cursor that the chat list shows.
 func (v *chatView) listLocked(last, read wire.Seq, now time.Time) {
 	if last > v.listed {
 		v.listed, v.listedAt = last, now
@@ -174,13 +174,13 @@ func (v *chatView) listLocked(last, read wire.Seq, now time.Time) {
 	})
 }
 
-// awaited returns how many messages have yet to arrive or be listed, and 1 if the list
-// does not show the read cursor yet.
-func (v *chatView) awaited() (messages, cursors int) {
+// pending returns how many messages have yet to arrive or appear in the list. cursors is 1 if the list does not show
+// the read cursor yet, and otherwise 0.
+func (v *chatView) pending() (messages, cursors int) {
 	v.user.mu.Lock()
 	defer v.user.mu.Unlock()
 	if v.read < v.received {
 		cursors = 1
 	}
-	return max(v.owed, 0) + len(v.unlisted), cursors
+	return max(v.expected, 0) + len(v.unlisted), cursors
 }

@@ -16,17 +16,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Connections opens sessions that follow logs and do nothing else, and measures
-// what they cost the nodes. With a rate it then has each of them send now and then,
-// and measures once more.
+// Connections measures what idle sessions cost the nodes. The sessions subscribe to logs and do nothing else. If Rate
+// is set, a second measurement follows in which each session sends occasionally.
 type Connections struct {
-	Sessions      int           // each a user of its own, spread over the servers
-	Conversations int           // that each follows, beside its user log; 0: none
-	Members       int           // of each conversation
-	Opening       int           // sessions that are being opened at once
-	Settle        time.Duration // in which the nodes must have applied nothing before they are measured
-	Idle          time.Duration // for which their processor time is measured
-	Rate          float64       // messages a second that each session sends while they are lightly used; 0: that is left out
+	Sessions      int           // one for each user, spread over the servers
+	Conversations int           // conversations that each session subscribes to, besides its user log; may be 0
+	Members       int           // members of each conversation
+	Opening       int           // how many sessions open concurrently
+	Settle        time.Duration // how long the nodes must have applied nothing before they are measured
+	Idle          time.Duration // how long their CPU time is measured
+	Rate          float64       // messages a second from each session in the second measurement; 0 skips it
 	BodyBytes     int
 }
 
@@ -44,7 +43,7 @@ func (b Connections) Validate() error {
 	return c.err()
 }
 
-// ConnectionsReport is what idle sessions cost all nodes together.
+// ConnectionsReport is the cost of idle sessions, summed over all nodes.
 type ConnectionsReport struct {
 	Setting
 
@@ -53,14 +52,14 @@ type ConnectionsReport struct {
 	FirstError  string        `json:"first_error,omitempty"`
 	OpenSeconds float64       `json:"open_s"`
 	PerSession  SessionCost   `json:"per_session"`
-	BeforeCores float64       `json:"before_cores"` // of all nodes, before the sessions
-	IdleCores   float64       `json:"idle_cores"`   // with them
+	BeforeCores float64       `json:"before_cores"` // CPU cores that all nodes used before the sessions opened
+	IdleCores   float64       `json:"idle_cores"`   // CPU cores that they used with the idle sessions
 	Before      []node.Memory `json:"before"`
 	After       []node.Memory `json:"after"`
-	Light       *Figures      `json:"light,omitempty"` // while each session sends now and then; absent: that was left out
+	Light       *Figures      `json:"light,omitempty"` // the figures while each session sends occasionally; absent if Rate is 0
 }
 
-// SessionCost is what one session more takes.
+// SessionCost is the cost of one additional session.
 type SessionCost struct {
 	RSS        float64 `json:"rss_bytes"`
 	Anonymous  float64 `json:"anon_bytes"`
@@ -70,8 +69,7 @@ type SessionCost struct {
 	Cores      float64 `json:"cores"`
 }
 
-// Run implements Scenario: it makes the conversations, looks at the nodes, opens
-// the sessions and looks again.
+// Run implements Scenario. It creates the conversations, measures the nodes, opens the sessions and measures again.
 func (b Connections) Run(ctx context.Context, t Target) (Report, error) {
 	if t.Memory == nil {
 		return nil, errors.New("measuring sessions needs the nodes' usage figures: set QUORATE_MASTER_KEY")
@@ -82,41 +80,41 @@ func (b Connections) Run(ctx context.Context, t Target) (Report, error) {
 	}
 	r := &connectionsRun{Connections: b, target: t, name: newName()}
 	defer func() { closeAll(r.sessions) }()
-	r.draw()
-	t.say("making %d conversations", len(r.members))
+	r.assignMembers()
+	t.progressf("making %d conversations", len(r.members))
 	if err := r.setup(ctx); err != nil {
 		return nil, fmt.Errorf("set up: %w", err)
 	}
-	t.say("waiting until the nodes are quiet, and measuring without sessions for %v", b.Idle)
-	before, beforeCores, err := r.look(ctx)
+	t.progressf("waiting until the nodes are quiet, and measuring without sessions for %v", b.Idle)
+	before, beforeCores, err := r.measureNodes(ctx)
 	if err != nil {
 		return nil, err
 	}
-	t.say("opening %d sessions, each following %d logs", b.Sessions, b.Conversations+1)
+	t.progressf("opening %d sessions, each following %d logs", b.Sessions, b.Conversations+1)
 	start := time.Now()
 	r.openAll(ctx)
 	opened := time.Since(start)
-	t.say("opened in %.1f s with %d errors, measuring for %v", opened.Seconds(), r.failures.Load(), b.Idle)
-	after, afterCores, err := r.look(ctx)
+	t.progressf("opened in %.1f s with %d errors, measuring for %v", opened.Seconds(), r.failures.Load(), b.Idle)
+	after, afterCores, err := r.measureNodes(ctx)
 	if err != nil {
 		return nil, err
 	}
 	rep := &ConnectionsReport{Setting: set, OpenSeconds: opened.Seconds(), BeforeCores: beforeCores, IdleCores: afterCores, Before: before, After: after}
-	r.count(rep)
+	r.fillReport(rep)
 	if b.Rate > 0 && rep.Errors == 0 {
-		t.say("sending %.0f messages a second over all sessions for %v", b.Rate*float64(b.Sessions), b.Idle)
-		light := r.light(ctx)
+		t.progressf("sending %.0f messages a second over all sessions for %v", b.Rate*float64(b.Sessions), b.Idle)
+		light := r.runLightLoad(ctx)
 		rep.Light = &light
 	}
 	return rep, ctx.Err()
 }
 
-// lightWarmup is not measured.
+// lightWarmup is the warm-up before the light load is measured.
 const lightWarmup = 2 * time.Second
 
-// light has each session send now and then, into the first of its conversations.
-func (r *connectionsRun) light(ctx context.Context) Figures {
-	said := newBodies(r.BodyBytes)
+// runLightLoad sends at Rate from each session, to the session's first conversation.
+func (r *connectionsRun) runLightLoad(ctx context.Context) Figures {
+	pool := newBodies(r.BodyBytes)
 	lanes := min(len(r.sessions), 64)
 	next := make([]int, lanes)
 	load := Load{Rate: r.Rate * float64(r.Sessions), Limit: maxInFlight, Warmup: lightWarmup, Duration: r.Idle}
@@ -124,7 +122,7 @@ func (r *connectionsRun) light(ctx context.Context) Figures {
 		i := (lane + next[lane]*lanes) % len(r.sessions)
 		next[lane]++
 		conv := r.sessions[i].Conversation(r.ids[r.follows[i][0]])
-		conv.SendAsync(ctx, client.Draft{Body: said.take()}, func(_ client.Sent, err error) { done(err) })
+		conv.SendAsync(ctx, client.Draft{Body: pool.take()}, func(_ client.Sent, err error) { done(err) })
 	})
 }
 
@@ -133,20 +131,19 @@ type connectionsRun struct {
 	Connections
 
 	target Target
-	name   string // makes the run's users new ones
+	name   string // the prefix of user ids, unique to this run
 
-	members  [][]int                  // of each conversation, as sessions
-	follows  [][]int                  // of each session, as conversations
-	ids      []wire.ConversationID    // of the conversations
-	sessions []*client.Client         // nil: not opened
-	subs     [][]*client.Subscription // of each session: its own log's, and then its conversations'
+	members  [][]int                  // the session indexes of each conversation
+	follows  [][]int                  // the conversation indexes of each session
+	ids      []wire.ConversationID    // the id of each conversation
+	sessions []*client.Client         // nil until opened
+	subs     [][]*client.Subscription // for each session: its user log, then its conversations
 	failed   atomic.Pointer[error]    // the first error
 	failures atomic.Int64
 }
 
-// draw decides who is in which conversation: in each round all sessions are
-// shuffled and cut into conversations.
-func (r *connectionsRun) draw() {
+// assignMembers assigns sessions to conversations. Each round shuffles all sessions and splits them into conversations.
+func (r *connectionsRun) assignMembers() {
 	r.follows = make([][]int, r.Sessions)
 	for round := range r.Conversations {
 		order := rand.New(rand.NewPCG(1, uint64(round))).Perm(r.Sessions)
@@ -162,23 +159,22 @@ func (r *connectionsRun) draw() {
 	r.sessions, r.subs = make([]*client.Client, r.Sessions), make([][]*client.Subscription, r.Sessions)
 }
 
-// setup makes the conversations, over a few sessions at each server. These
-// follow a log too, so that what a node loads for its first session is there
-// before it is looked at.
+// setup creates the conversations, using a few sessions on each server. These sessions also subscribe to a log, so that
+// the one-time cost of a node's first session is included in the baseline.
 func (r *connectionsRun) setup(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, setupTimeout)
 	defer cancel()
-	makers, err := r.target.openAll(ctx, r.name+"-setup", max(8, 2*len(r.target.Servers)))
-	defer closeAll(makers)
+	creators, err := r.target.openAll(ctx, r.name+"-setup", max(8, 2*len(r.target.Servers)))
+	defer closeAll(creators)
 	if err != nil {
 		return err
 	}
-	for _, c := range makers {
+	for _, c := range creators {
 		if _, err := c.Subscribe(ctx, client.FromEnd); err != nil {
 			return fmt.Errorf("follow a user log: %w", err)
 		}
 	}
-	convs, err := r.target.makeGroups(ctx, makers, len(r.members), func(n int) client.NewConversation {
+	convs, err := r.target.makeGroups(ctx, creators, len(r.members), func(n int) client.NewConversation {
 		users := make([]wire.UserID, len(r.members[n]))
 		for k, i := range r.members[n] {
 			users[k] = userOf(r.name, i)
@@ -194,8 +190,8 @@ func (r *connectionsRun) setup(ctx context.Context) error {
 	return nil
 }
 
-// look waits until the nodes are quiet, and measures them.
-func (r *connectionsRun) look(ctx context.Context) (memory []node.Memory, cores float64, err error) {
+// measureNodes waits until the nodes are quiet, and measures their memory and CPU use.
+func (r *connectionsRun) measureNodes(ctx context.Context) (memory []node.Memory, cores float64, err error) {
 	first, err := r.target.quiet(ctx, r.Settle)
 	if err != nil {
 		return nil, 0, err
@@ -212,8 +208,7 @@ func (r *connectionsRun) look(ctx context.Context) (memory []node.Memory, cores 
 	return last, (sum(last, cpuSeconds) - sum(first, cpuSeconds)) / elapsed, nil
 }
 
-// openAll opens the sessions, a bounded number at once. That one fails does not
-// keep the others from it.
+// openAll opens the sessions with bounded concurrency. A failure is counted, and does not stop the others.
 func (r *connectionsRun) openAll(ctx context.Context) {
 	_ = each(ctx, r.Sessions, r.Opening, func(ctx context.Context, i int) error {
 		if err := r.open(ctx, i); err != nil {
@@ -224,7 +219,7 @@ func (r *connectionsRun) openAll(ctx context.Context) {
 	})
 }
 
-// open opens one session and has it follow its logs.
+// open opens one session and subscribes it to its logs.
 func (r *connectionsRun) open(ctx context.Context, i int) error {
 	c, err := r.target.dial(ctx, i, userOf(r.name, i))
 	if err != nil {
@@ -241,8 +236,8 @@ func (r *connectionsRun) open(ctx context.Context, i int) error {
 	return nil
 }
 
-// count fills in what the sessions cost.
-func (r *connectionsRun) count(rep *ConnectionsReport) {
+// fillReport adds the session count, the errors and the cost per session to the report.
+func (r *connectionsRun) fillReport(rep *ConnectionsReport) {
 	for _, c := range r.sessions {
 		if c != nil && c.Err() == nil {
 			rep.Sessions++

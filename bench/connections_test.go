@@ -20,7 +20,7 @@ func TestDraw(t *testing.T) {
 		{Sessions: 5, Conversations: 0, Members: 10},
 	} {
 		r := &connectionsRun{Connections: b}
-		r.draw()
+		r.assignMembers()
 		if want := b.Conversations * ((b.Sessions + b.Members - 1) / b.Members); len(r.members) != want || len(r.ids) != want {
 			t.Errorf("%d conversations, want %d", len(r.members), want)
 		}
@@ -52,7 +52,7 @@ func TestQuiet(t *testing.T) {
 			looks++
 			return []node.Memory{{Applied: uint64(min(looks, 4)), CPUSeconds: float64(looks)}, {CPUSeconds: float64(looks)}}, nil
 		}
-		_, cores, err := r.look(t.Context())
+		_, cores, err := r.measureNodes(t.Context())
 		if err != nil || looks != 6 || cores != 0.2 {
 			t.Errorf("after %d looks: %v cores, %v; want 6 looks and 2 s in 10", looks, cores, err)
 		}
@@ -60,7 +60,7 @@ func TestQuiet(t *testing.T) {
 			looks++
 			return []node.Memory{{Applied: uint64(looks)}}, nil
 		}
-		if _, _, err := r.look(t.Context()); !errors.Is(err, context.DeadlineExceeded) {
+		if _, _, err := r.measureNodes(t.Context()); !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("nodes that never rest: %v", err)
 		}
 	})
@@ -73,7 +73,7 @@ func TestCount(t *testing.T) {
 		Before: []node.Memory{{RSS: 100, Goroutines: 3}, {RSS: 50}}, After: []node.Memory{{RSS: 140, Goroutines: 5}, {RSS: 70}},
 		BeforeCores: 1, IdleCores: 3,
 	}
-	r.count(&rep)
+	r.fillReport(&rep)
 	if c := rep.PerSession; c.RSS != 60 || c.Goroutines != 2 || c.Cores != 2 {
 		t.Errorf("without a session everything is one's: %+v", c)
 	}

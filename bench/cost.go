@@ -11,21 +11,21 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// Cost is what a load took of all nodes together, within the measured time. It is
-// empty where the nodes could not be asked.
+// Cost holds the resources that all nodes together used in the measurement window. It is empty if the nodes' usage
+// could not be read.
 type Cost struct {
 	Known       bool        `json:"cost_measured"`
-	ServerCPU   float64     `json:"server_cpu_us_per_message"` // including what idle nodes use
+	ServerCPU   float64     `json:"server_cpu_us_per_message"` // includes the nodes' idle use
 	ServerCores float64     `json:"server_cores"`
-	BenchCores  float64     `json:"bench_cores"`                 // of this process, which makes the load
+	BenchCores  float64     `json:"bench_cores"`                 // CPU cores that the load generator used
 	DiskBytes   float64     `json:"disk_bytes_per_payload_byte"` // including all replicas, whole blocks for each sync, and compactions
 	Syncs       uint64      `json:"syncs"`
-	SyncEntries float64     `json:"entries_per_append"` // Raft entries, each of up to 256 messages
-	Sync        Percentiles `json:"sync_ms"`            // what the nodes' disks took for a sync
+	SyncEntries float64     `json:"entries_per_append"` // Raft entries per append; an entry holds up to 256 messages
+	Sync        Percentiles `json:"sync_ms"`            // fsync latency on the nodes
 	RSS         uint64      `json:"server_rss_bytes"`
 }
 
-// rows are the cost as a table has it.
+// rows formats the cost as table rows.
 func (c *Cost) rows() [][2]string {
 	if !c.Known {
 		return [][2]string{{"cost", "not measured: the nodes could not be asked"}}
@@ -42,24 +42,24 @@ func (c *Cost) rows() [][2]string {
 		[2]string{"a sync ms", c.Sync.String()})
 }
 
-// askTimeout bounds a question to all nodes, but for those that collect garbage.
-const askTimeout = 5 * time.Second
+// usageTimeout bounds one call of Target.Usage. Target.Memory collects garbage, and has the longer memoryTimeout.
+const usageTimeout = 5 * time.Second
 
-// meter asks the nodes what they have used, before and after.
+// meter reads the nodes' resource usage before and after a measurement.
 type meter struct {
 	target        Target
 	before, after []node.Usage
-	own           [2]time.Duration // processor time of this process
+	own           [2]time.Duration // CPU time of this process, before and after
 	at            [2]time.Time
 	err           error
 }
 
-// look is for Load.run.
-func (m *meter) look(ctx context.Context, begins bool) {
+// sample reads the usage at the start of the measurement if begins is true, and otherwise at its end.
+func (m *meter) sample(ctx context.Context, begins bool) {
 	if m.target.Usage == nil || m.err != nil {
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	ctx, cancel := context.WithTimeout(ctx, usageTimeout)
 	defer cancel()
 	usage, err := m.target.Usage(ctx)
 	if err != nil {
@@ -76,8 +76,7 @@ func (m *meter) look(ctx context.Context, begins bool) {
 	m.own[i], m.at[i] = ownCPU(), time.Now()
 }
 
-// cost shares what was used among messages that had so many bytes of payload in
-// all.
+// cost divides the usage between the two samples by the number of messages. payload is their total size in bytes.
 func (m *meter) cost(messages uint64, payload float64) Cost {
 	if m.err != nil || len(m.before) == 0 || len(m.after) != len(m.before) {
 		return Cost{}
@@ -105,18 +104,18 @@ func (m *meter) cost(messages uint64, payload float64) Cost {
 	return c
 }
 
-// idle measures how many processors all nodes use without a load.
+// idle measures how many CPU cores all nodes use without load.
 func (t Target) idle(ctx context.Context, d time.Duration) (cores float64, err error) {
 	m := meter{target: t}
-	m.look(ctx, true)
+	m.sample(ctx, true)
 	if err := clock.Sleep(ctx, d); err != nil {
 		return 0, err
 	}
-	m.look(ctx, false)
+	m.sample(ctx, false)
 	return m.cost(0, 0).ServerCores, m.err
 }
 
-// ownCPU is how much processor time this process has used.
+// ownCPU returns the CPU time that this process has used.
 func ownCPU() time.Duration {
 	var u syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {

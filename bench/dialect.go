@@ -11,11 +11,10 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// Dialect is the protocol that a measurement's clients speak while it is
-// measured. What it needs, they make in the native one.
+// Dialect is the protocol that clients use during the measurement. The setup always uses the native protocol.
 type Dialect string
 
-// The dialects. The zero value is the native one.
+// The protocols. The zero value means Native.
 const (
 	Native      Dialect = "native"
 	LeanMessage Dialect = "leanmessage"
@@ -25,15 +24,15 @@ func (d Dialect) check(c *checks) {
 	c.that(d == "" || d == Native || d == LeanMessage, "the dialect %q, expected %q or %q", string(d), string(Native), string(LeanMessage))
 }
 
-// dialLean signs a user in; connection i begins at another server than i+1.
-func (t Target) dialLean(ctx context.Context, i int, user wire.UserID, heard func(*leanpb.DirectCommand)) (*lean.Conn, error) {
+// dialLean signs a user in with the LeanMessage protocol. The index i selects the server, round-robin.
+func (t Target) dialLean(ctx context.Context, i int, user wire.UserID, onMessage func(*leanpb.DirectCommand)) (*lean.Conn, error) {
 	return lean.Dial(ctx, lean.Options{
-		Server: t.Servers[i%len(t.Servers)], App: string(t.App), User: string(user), TLS: t.TLS, Heard: heard,
+		Server: t.Servers[i%len(t.Servers)], App: string(t.App), User: string(user), TLS: t.TLS, Heard: onMessage,
 	})
 }
 
-// openLeans opens a connection of the dialect for the user of each client, and
-// has it send what the client's lane sends.
+// openLeans opens a LeanMessage connection for each client's user, and routes the sends of that client's lane through
+// it.
 func (t Target) openLeans(ctx context.Context, clients []*client.Client, lanes []sendLane) ([]*lean.Conn, error) {
 	conns := make([]*lean.Conn, len(clients))
 	err := each(ctx, len(clients), 64, func(ctx context.Context, i int) (err error) {
@@ -52,7 +51,7 @@ func (t Target) openLeans(ctx context.Context, clients []*client.Client, lanes [
 	return conns, err
 }
 
-// closeLeans closes connections, some at once; a nil one is skipped.
+// closeLeans closes connections concurrently, and skips nil ones.
 func closeLeans(conns []*lean.Conn) {
 	_ = each(context.Background(), len(conns), 64, func(_ context.Context, i int) error {
 		if conns[i] != nil {

@@ -1,25 +1,24 @@
-// Package bench puts load on a cluster through its client and says what came
-// of it.
+// Package bench puts load on a cluster through the Go client, and reports the results.
 //
-// Each [Scenario] opens its sessions and makes its conversations first, and then
-// offers its load in one of two ways. With a rate the load is open: work is due
-// at its time, whatever the answers before it do, and its latency counts from
-// then, so that a cluster that stands still is not asked less and is not made to
-// look better than it is. Without a rate, a fixed number of pieces is kept in
-// flight, which finds how much the cluster takes.
+// Each [Scenario] first opens its sessions and creates its conversations. It then offers load in one of two ways:
 //
-// While it measures, it asks the nodes what they have used, and so tells what a
-// message cost: processor time of all nodes, bytes on their disks, and what their
-// disks took for a sync.
+//   - With a rate, the load is open-loop. Each request is due at a fixed time, regardless of earlier responses, and its
+//     latency counts from that time. A stalled cluster therefore gets no less load and cannot hide the stall
+//     (coordinated omission).
+//   - Without a rate, the load is closed-loop. A fixed number of requests is kept in flight, which finds the cluster's
+//     maximum throughput.
 //
-// What always holds:
+// The benchmark also reads the nodes' resource usage, and reports the cost of a message: CPU time on all nodes, bytes
+// written to disk, and fsync latency.
 //
-//   - The warm-up is not measured.
-//   - Errors are counted and never retried by the bench itself; what the client
-//     library repeats by itself counts as one piece, from when it was due.
-//   - A percentile comes from everything that was measured, not from a sample.
-//   - Open load is bounded only by Load.Limit: what is due beyond it is not sent,
-//     and is counted as over the limit.
-//   - Completed is what was answered within the measured time, whenever it was
-//     due: a queue that grows is no throughput.
+// Invariants:
+//
+//   - The warm-up is not measured. The period after it is called the measurement window.
+//   - The benchmark counts errors and never retries. If the client library retries, all attempts count as one request,
+//     timed from when it was due.
+//   - Percentiles cover all measured requests, not a sample.
+//   - Only Load.Limit bounds an open-loop load. A request that is due while the limit is reached is not sent, and is
+//     counted as over the limit.
+//   - Completed counts the responses that arrive in the measurement window, regardless of when their requests were due.
+//     A growing queue therefore does not count as throughput.
 package bench

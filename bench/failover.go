@@ -16,18 +16,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Failover kills a node under load, and measures how long conversations take no
-// sends. At the end it reads everything back.
+// Failover kills a node under load, and measures how long conversations are unavailable for sends. At the end it reads
+// all messages back.
 type Failover struct {
-	Rate          float64       // messages a second, going round in the conversations
-	Connections   int           // that send
-	Conversations int           // all of which are sent to right after the kill
-	Before        time.Duration // of load, before the kill
-	After         time.Duration // of load, after it
-	Within        time.Duration // after the kill each conversation is sent to once more, evenly spread over this time
+	Rate          float64       // messages a second, round-robin over the conversations
+	Connections   int           // sending connections
+	Conversations int           // each gets a probe message right after the kill
+	Before        time.Duration // how long the load runs before the kill
+	After         time.Duration // how long the load runs after the kill
+	Within        time.Duration // the period after the kill over which the probe messages are spread evenly
 	BodyBytes     int
 
-	// Kill ends a node at once, and returns which.
+	// Kill kills a node abruptly, and returns its name.
 	Kill func(ctx context.Context) (string, error)
 }
 
@@ -50,21 +50,20 @@ func (b Failover) load(d time.Duration) Load {
 	return Load{Rate: b.Rate, Limit: maxInFlight, Duration: d}
 }
 
-// FailoverReport is what a failover measured. The figures are those of the load,
-// before and after the kill.
+// FailoverReport is the result of a [Failover]. The figures cover the whole load, before and after the kill.
 type FailoverReport struct {
 	Setting
 	Figures
 
 	Killed        string      `json:"killed"`
 	Conversations int         `json:"conversations"`
-	Longest       float64     `json:"longest_without_success_ms"` // that any message of any conversation waited
-	Again         Percentiles `json:"again_ms"`                   // of all conversations, from the kill until one sent after it was acknowledged
-	Silent        int         `json:"silent"`                     // conversations that took no send after the kill
+	Longest       float64     `json:"longest_without_success_ms"` // the highest latency of any message
+	Again         Percentiles `json:"again_ms"`                   // for each conversation, the time from the kill until its probe was acknowledged
+	Silent        int         `json:"silent"`                     // conversations whose probe was never acknowledged
 	Acknowledged  int         `json:"acknowledged"`
-	Lost          int         `json:"lost"`      // acknowledged, and not there with its sequence and its body
-	Twice         int         `json:"twice"`     // there more than once
-	Unordered     int         `json:"unordered"` // there before one of the same conversation that was sent before it: nobody promises otherwise while a leader changes
+	Lost          int         `json:"lost"`      // acknowledged, but not stored with that sequence number and body
+	Twice         int         `json:"twice"`     // stored more than once
+	Unordered     int         `json:"unordered"` // stored out of send order, which is allowed during a leader change
 }
 
 // Print implements Report.
@@ -93,18 +92,18 @@ func (b Failover) Run(ctx context.Context, t Target) (Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	t.Usage = nil // a node that is gone tells nothing
+	t.Usage = nil // a killed node cannot report its usage
 	r := &failoverRun{Failover: b, target: t}
 	defer func() { closeAll(r.clients) }()
-	t.say("making %d conversations over %d connections", b.Conversations, b.Connections)
+	t.progressf("making %d conversations over %d connections", b.Conversations, b.Connections)
 	if err := r.setup(ctx); err != nil {
 		return nil, fmt.Errorf("set up: %w", err)
 	}
 	rep := &FailoverReport{Setting: set, Conversations: b.Conversations}
-	if err := r.under(ctx, rep); err != nil {
+	if err := r.killUnderLoad(ctx, rep); err != nil {
 		return nil, err
 	}
-	t.say("reading everything back")
+	t.progressf("reading everything back")
 	return rep, r.check(ctx, rep)
 }
 
@@ -119,13 +118,13 @@ type failoverRun struct {
 	killed  time.Time
 }
 
-// ledger is a conversation and what was acknowledged in it.
+// ledger is a conversation with a record of its acknowledged messages.
 type ledger struct {
 	*client.Conversation
 
-	mu    sync.Mutex
-	acked map[uint64]wire.Seq // by what the message carries
-	again time.Time           // when a message that was due after the kill was first acknowledged
+	mu         sync.Mutex
+	acked      map[uint64]wire.Seq // by the token in the message's body
+	probeAcked time.Time           // when the probe was acknowledged
 }
 
 func (r *failoverRun) setup(ctx context.Context) (err error) {
@@ -141,10 +140,10 @@ func (r *failoverRun) setup(ctx context.Context) (err error) {
 	return err
 }
 
-// under offers the load and kills a node under it.
-func (r *failoverRun) under(ctx context.Context, rep *FailoverReport) (err error) {
-	r.target.say("%.0f messages a second for %v; then a node is killed, and it goes on for %v", r.Rate, r.Before, r.After)
-	lanes := make([]int, r.Connections) // how many each has sent
+// killUnderLoad runs the load and kills a node during it.
+func (r *failoverRun) killUnderLoad(ctx context.Context, rep *FailoverReport) (err error) {
+	r.target.progressf("%.0f messages a second for %v; then a node is killed, and it goes on for %v", r.Rate, r.Before, r.After)
+	lanes := make([]int, r.Connections) // the number of messages that each lane has sent
 	var load, probes *outcome
 	var all sync.WaitGroup
 	all.Go(func() {
@@ -169,11 +168,11 @@ func (r *failoverRun) under(ctx context.Context, rep *FailoverReport) (err error
 	rep.Longest = millis(max(load.latency.Counts().At(1), probes.latency.Counts().At(1)))
 	var again histogram.Histogram
 	for _, l := range r.convs {
-		if l.again.IsZero() {
+		if l.probeAcked.IsZero() {
 			rep.Silent++
 			continue
 		}
-		again.Record(l.again.Sub(r.killed))
+		again.Record(l.probeAcked.Sub(r.killed))
 	}
 	rep.Again = percentiles(again.Counts())
 	return ctx.Err()
@@ -181,7 +180,7 @@ func (r *failoverRun) under(ctx context.Context, rep *FailoverReport) (err error
 
 // probe sends to each conversation once.
 func (r *failoverRun) probe(ctx context.Context) *outcome {
-	l := Load{Rate: float64(len(r.convs)) / r.Within.Seconds(), Limit: maxInFlight, Duration: 2 * r.Within, pieces: len(r.convs)}
+	l := Load{Rate: float64(len(r.convs)) / r.Within.Seconds(), Limit: maxInFlight, Duration: 2 * r.Within, maxRequests: len(r.convs)}
 	next := 0
 	return l.run(ctx, 1, func(ctx context.Context, _ int, _ time.Time, done func(error)) {
 		conv := r.convs[next]
@@ -190,11 +189,11 @@ func (r *failoverRun) probe(ctx context.Context) *outcome {
 	}, nil)
 }
 
-// probeBit marks the one message of a conversation that another goroutine sends,
-// so that it has no order among the others.
+// probeBit marks the token of a probe message. A separate goroutine sends the probes, so they are excluded from the
+// order check.
 const probeBit = 1
 
-// send sends a message that is known again, and notes it when it is acknowledged.
+// send sends a message with a unique token in its body, and records the acknowledgement.
 func (r *failoverRun) send(ctx context.Context, l *ledger, probe bool, done func(error)) {
 	token := r.tokens.Add(1) << 1
 	if probe {
@@ -206,8 +205,8 @@ func (r *failoverRun) send(ctx context.Context, l *ledger, probe bool, done func
 		if err == nil {
 			l.mu.Lock()
 			l.acked[token] = s.Seq
-			if probe && l.again.IsZero() {
-				l.again = time.Now()
+			if probe && l.probeAcked.IsZero() {
+				l.probeAcked = time.Now()
 			}
 			l.mu.Unlock()
 		}
@@ -215,7 +214,7 @@ func (r *failoverRun) send(ctx context.Context, l *ledger, probe bool, done func
 	})
 }
 
-// check reads everything back.
+// check reads all messages back, and compares them with the acknowledgements.
 func (r *failoverRun) check(ctx context.Context, rep *FailoverReport) error {
 	ctx, cancel := context.WithTimeout(ctx, setupTimeout)
 	defer cancel()
@@ -236,8 +235,8 @@ func (r *failoverRun) check(ctx context.Context, rep *FailoverReport) error {
 	return err
 }
 
-// compare counts what of a conversation was acknowledged and is not there, what is
-// there twice, and what stands before an earlier one.
+// compare counts the messages of one conversation that were acknowledged but lost, stored twice, or stored out of send
+// order.
 func compare(acked map[uint64]wire.Seq, found []foundMessage) (lost, twice, unordered int64) {
 	seen := map[uint64]wire.Seq{}
 	before := uint64(0)
@@ -267,7 +266,7 @@ type foundMessage struct {
 	seq   wire.Seq
 }
 
-// read reads all messages of the conversation, as they are on a majority.
+// read returns all messages of the conversation, using strong reads.
 func (l *ledger) read(ctx context.Context) (found []foundMessage, err error) {
 	q := client.Range{OldestFirst: true, Limit: wire.MaxPageEntries, Strong: true}
 	for {

@@ -20,23 +20,22 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// Fanout sends messages into groups of which some members are online, and measures
-// how long each takes to each of them. This process sends and receives, so there
-// is one clock.
+// Fanout sends messages to groups in which some members are online, and measures the delivery latency to each online
+// member. One process both sends and receives, so all times come from one clock.
 type Fanout struct {
 	Load
 
-	Dialect     Dialect // of all who send and receive
-	Groups      int     // that the messages go round in, each with members of its own
-	Members     int     // of each group, with the one that sends
-	Online      float64 // the share of the others that have a session; at least one
-	Connections int     // that send
+	Dialect     Dialect // the protocol of all senders and receivers
+	Groups      int     // messages go round-robin to the groups, which share no recipients
+	Members     int     // members of each group, including the sender
+	Online      float64 // the fraction of the other members who have a session; at least one does
+	Connections int     // sending connections
 	BodyBytes   int
 	Room        bool // live rooms instead of groups: the members are viewers
 	Light       bool // the receivers are light sessions instead of complete clients
 }
 
-// stampBytes is what a message carries: when it was due.
+// stampBytes is the size of the timestamp at the start of a body, which records when the message was due.
 const stampBytes = 8
 
 // maxSessions bounds how many sessions a run may have.
@@ -58,22 +57,22 @@ func (b Fanout) Validate() error {
 	return c.err()
 }
 
-// sessions is how many members of a group are online.
+// sessions returns how many members of a group are online.
 func (b Fanout) sessions() int {
 	return max(1, int(math.Round(b.Online*float64(b.Members-1))))
 }
 
-// FanoutReport is what a fan-out measured: the figures are those of the sends.
+// FanoutReport is the result of a [Fanout]. The embedded Figures describe the sends.
 type FanoutReport struct {
 	Setting
 	Figures
 
 	Members     int         `json:"members"`
 	Groups      int         `json:"groups"`
-	Sessions    int         `json:"sessions"` // of all groups
+	Sessions    int         `json:"sessions"` // the total over all groups
 	Deliveries  float64     `json:"deliveries_per_s"`
 	Delivery    Percentiles `json:"delivery_ms"` // from when a message was due until a session had it
-	Missing     uint64      `json:"missing"`     // acknowledged, and not delivered to a session
+	Missing     uint64      `json:"missing"`     // deliveries of acknowledged messages that never arrived
 	DeliveryCPU float64     `json:"server_cpu_us_per_delivery"`
 }
 
@@ -105,13 +104,13 @@ func (b Fanout) Run(ctx context.Context, t Target) (Report, error) {
 	}
 	r := &fanoutRun{Fanout: b, target: t, name: newName(), base: time.Now()}
 	defer r.close()
-	t.say("making %d groups of %d members", b.Groups, b.Members)
+	t.progressf("making %d groups of %d members", b.Groups, b.Members)
 	if err := r.setup(ctx); err != nil {
 		return nil, fmt.Errorf("set up: %w", err)
 	}
-	t.say("warming up for %v, measuring for %v", b.Warmup, b.Duration)
+	t.progressf("warming up for %v, measuring for %v", b.Warmup, b.Duration)
 	f := r.measure(ctx)
-	missing := r.awaitRest(ctx)
+	missing := r.awaitDeliveries(ctx)
 	rep := &FanoutReport{
 		Setting: set, Figures: f, Members: b.Members, Groups: b.Groups, Sessions: b.Groups * b.sessions(),
 		Deliveries: float64(r.received.Load()) / f.Seconds, Delivery: percentiles(r.delivery.Counts()), Missing: missing,
@@ -126,18 +125,18 @@ type fanoutRun struct {
 
 	target   Target
 	name     string
-	base     time.Time // what is sent is stamped with the time since then
+	base     time.Time // timestamps in bodies are relative to this time
 	senders  []*client.Client
 	lanes    []sendLane
 	sessions []*client.Client
 	lights   []transport.Conn
-	leans    []*lean.Conn // with that dialect, the senders and then the sessions
+	leans    []*lean.Conn // only with LeanMessage: the senders, then the receivers
 	readers  sync.WaitGroup
 
-	from, until time.Duration // the measured time, since base
-	acked       atomic.Uint64 // deliveries that are owed
-	all         atomic.Uint64 // deliveries, whenever
-	received    atomic.Uint64 // in the measured time
+	from, until time.Duration // the measurement window, relative to base
+	expected    atomic.Uint64 // deliveries that acknowledged messages must cause
+	all         atomic.Uint64 // all deliveries, including those outside the window
+	received    atomic.Uint64 // deliveries in the measurement window
 	delivery    histogram.Histogram
 	failed      atomic.Pointer[error] // the first error of a session
 }
@@ -150,7 +149,7 @@ func (r *fanoutRun) close() {
 	r.readers.Wait()
 }
 
-// setup makes the groups, and has a share of their members follow them.
+// setup creates the groups, and subscribes their online members.
 func (r *fanoutRun) setup(ctx context.Context) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, setupTimeout)
 	defer cancel()
@@ -170,9 +169,9 @@ func (r *fanoutRun) setup(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	r.lanes = deal(groups, r.Connections)
+	r.lanes = splitIntoLanes(groups, r.Connections)
 	online := r.Fanout.sessions()
-	r.target.say("opening %d sessions", len(groups)*online)
+	r.target.progressf("opening %d sessions", len(groups)*online)
 	if r.Dialect == LeanMessage {
 		return r.followLean(ctx, groups)
 	}
@@ -188,7 +187,7 @@ func (r *fanoutRun) setup(ctx context.Context) (err error) {
 
 func (r *fanoutRun) group(g int) string { return fmt.Sprintf("%s-%d", r.name, g) }
 
-// follow opens a session that follows a group and counts what it is given.
+// follow opens a session that subscribes to a group and counts its deliveries.
 func (r *fanoutRun) follow(ctx context.Context, i int, user wire.UserID, group wire.ConversationID) error {
 	c, err := r.target.dial(ctx, i, user)
 	if err != nil {
@@ -215,8 +214,8 @@ func (r *fanoutRun) follow(ctx context.Context, i int, user wire.UserID, group w
 	return nil
 }
 
-// followLean opens the sessions of the dialect, which follow all of their groups,
-// and has the senders speak it too.
+// followLean opens the receivers' LeanMessage sessions, which subscribe to their groups automatically. It also switches
+// the senders to that protocol.
 func (r *fanoutRun) followLean(ctx context.Context, groups []*client.Conversation) (err error) {
 	if r.leans, err = r.target.openLeans(ctx, r.senders, r.lanes); err != nil {
 		return err
@@ -224,11 +223,11 @@ func (r *fanoutRun) followLean(ctx context.Context, groups []*client.Conversatio
 	online, senders := r.Fanout.sessions(), len(r.leans)
 	sessions := len(groups) * online
 	r.leans = append(r.leans, make([]*lean.Conn, sessions)...)
-	heard := make([]atomic.Bool, sessions)
+	received := make([]atomic.Bool, sessions)
 	err = each(ctx, sessions, 64, func(ctx context.Context, i int) (err error) {
 		r.leans[senders+i], err = r.target.dialLean(ctx, i, userOf(r.group(i/online)+"-m", i%online), func(m *leanpb.DirectCommand) {
-			heard[i].Store(true)
-			r.deliver(append([]byte(m.GetMsg()), m.GetBinaryMsg()...)) // a body that is not UTF-8 comes as bytes
+			received[i].Store(true)
+			r.deliver(append([]byte(m.GetMsg()), m.GetBinaryMsg()...)) // a body that is not UTF-8 arrives in the binary field
 		})
 		if err == nil && r.Room {
 			err = r.leans[senders+i].EnterRoom(ctx, string(groups[i/online].ID()))
@@ -241,21 +240,21 @@ func (r *fanoutRun) followLean(ctx context.Context, groups []*client.Conversatio
 	if err != nil {
 		return err
 	}
-	return r.awaitHearing(ctx, heard)
+	return r.awaitSubscribed(ctx, received)
 }
 
-// awaitHearing says something in the groups, too short to count, until each
-// session has heard something: a session of the dialect is open before it
-// follows, and what is said in between it learns only as a count.
-func (r *fanoutRun) awaitHearing(ctx context.Context, heard []atomic.Bool) error {
+// awaitSubscribed sends messages to the groups until every session has received one. They are too short to count as
+// deliveries. A LeanMessage session opens before its subscriptions are active, and messages sent in between reach it
+// only as an unread count.
+func (r *fanoutRun) awaitSubscribed(ctx context.Context, received []atomic.Bool) error {
 	for {
-		deaf := 0
-		for i := range heard {
-			if !heard[i].Load() {
-				deaf++
+		remaining := 0
+		for i := range received {
+			if !received[i].Load() {
+				remaining++
 			}
 		}
-		if deaf == 0 {
+		if remaining == 0 {
 			return nil
 		}
 		for i := range r.lanes {
@@ -264,7 +263,7 @@ func (r *fanoutRun) awaitHearing(ctx context.Context, heard []atomic.Bool) error
 			}
 		}
 		if err := clock.Sleep(ctx, 200*time.Millisecond); err != nil {
-			return fmt.Errorf("%d sessions hear nothing: %w", deaf, err)
+			return fmt.Errorf("%d sessions hear nothing: %w", remaining, err)
 		}
 	}
 }
@@ -284,45 +283,44 @@ func (r *fanoutRun) deliver(body []byte) {
 	}
 }
 
-// measure offers the load. A message is stamped with when it was due.
+// measure runs the load. Each message is stamped with the time at which it was due.
 func (r *fanoutRun) measure(ctx context.Context) Figures {
 	r.from = time.Since(r.base) + r.Warmup
 	r.until = r.from + r.Duration
-	owed := uint64(r.Fanout.sessions())
+	recipients := uint64(r.Fanout.sessions())
 	return r.target.measure(ctx, r.Load, r.BodyBytes, r.Connections, func(ctx context.Context, lane int, due time.Time, done func(error)) {
 		body := make([]byte, r.BodyBytes)
 		binary.BigEndian.PutUint64(body, uint64(due.Sub(r.base)))
 		r.lanes[lane].take().send(ctx, body, func(_ client.Sent, err error) {
 			if err == nil {
-				r.acked.Add(owed)
+				r.expected.Add(recipients)
 			}
 			done(err)
 		})
 	})
 }
 
-// deliveryPatience is how long nothing may be delivered before what is still owed
-// counts as missing.
-const deliveryPatience = 5 * time.Second
+// deliveryTimeout is how long to wait without any delivery before the outstanding ones count as missing.
+const deliveryTimeout = 5 * time.Second
 
-// awaitRest waits for what is owed, and returns how much of it does not come.
-func (r *fanoutRun) awaitRest(ctx context.Context) uint64 {
-	for before, waited := uint64(0), time.Duration(0); waited < deliveryPatience; {
-		got, owed := r.all.Load(), r.acked.Load()
-		if got >= owed {
+// awaitDeliveries waits for the outstanding deliveries, and returns how many never arrive.
+func (r *fanoutRun) awaitDeliveries(ctx context.Context) uint64 {
+	for before, waited := uint64(0), time.Duration(0); waited < deliveryTimeout; {
+		got, expected := r.all.Load(), r.expected.Load()
+		if got >= expected {
 			return 0
 		}
 		if got > before {
 			before, waited = got, 0
 		}
-		const look = 20 * time.Millisecond
-		if clock.Sleep(ctx, look) != nil {
+		const pollInterval = 20 * time.Millisecond
+		if clock.Sleep(ctx, pollInterval) != nil {
 			break
 		}
-		waited += look
+		waited += pollInterval
 	}
 	if err := r.failed.Load(); err != nil {
-		r.target.say("a session failed: %v", *err)
+		r.target.progressf("a session failed: %v", *err)
 	}
-	return r.acked.Load() - min(r.all.Load(), r.acked.Load())
+	return r.expected.Load() - min(r.all.Load(), r.expected.Load())
 }

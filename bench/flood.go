@@ -24,11 +24,11 @@ import (
 type Flood struct {
 	Load
 
-	Users       int // share the load, so that each stays below the app's rate limit
-	Connections int // of the flooder, spread over the servers
+	Users       int // ordinary users, who share the load so that each stays below the app's rate limit
+	Connections int // the flooder's connections, spread over the servers
 }
 
-// floodWindow is how many requests a flooding connection keeps in flight: all that a node allows.
+// floodWindow is how many requests a flooding connection keeps in flight. It is the maximum that a node allows.
 const floodWindow = 64
 
 // Validate implements Scenario.
@@ -41,13 +41,13 @@ func (b Flood) Validate() error {
 	return c.err()
 }
 
-// FloodReport is what a flood did to other users.
+// FloodReport shows the effect of a flood on other users.
 type FloodReport struct {
 	Setting
 
 	Quiet    Figures `json:"quiet"`
 	Flooded  Figures `json:"flooded"`
-	Ratio    float64 `json:"p99_ratio"`      // flooded by quiet
+	Ratio    float64 `json:"p99_ratio"`      // the flooded p99 divided by the quiet p99
 	Accepted uint64  `json:"flood_accepted"` // messages of the flooder, including the warm-up
 	Refused  uint64  `json:"flood_refused"`
 }
@@ -108,7 +108,7 @@ func (b Flood) Run(ctx context.Context, t Target) (Report, error) {
 	return r, ctx.Err()
 }
 
-// flooder writes frames itself, because the client would obey the refusals.
+// flooder writes raw frames, because the client library would back off after a refusal.
 type flooder struct {
 	target       Target
 	user         wire.UserID
@@ -117,7 +117,7 @@ type flooder struct {
 	accepted, refused atomic.Uint64
 }
 
-// flood answers every response with a new message, until ctx is done.
+// flood sends a new message for every response, until ctx is done.
 func (f *flooder) flood(ctx context.Context, connection int) (err error) {
 	defer func() {
 		if ctx.Err() != nil {
@@ -139,18 +139,18 @@ func (f *flooder) flood(ctx context.Context, connection int) (err error) {
 	hello := &pb.Hello{Version: 1, App: string(f.target.App), Token: token, Instance: []byte(rand.Text()[:16])}
 	err = writeFrame(conn, &pb.ClientFrame{Body: &pb.ClientFrame_Hello{Hello: hello}})
 	send := &pb.Request_SendMessage{SendMessage: &pb.SendMessage{Conversation: string(f.conversation), Body: []byte("flood")}}
-	for n, room := uint64(1), 0; err == nil; {
-		if room == 0 {
-			room, err = f.read(conn)
+	for n, credit := uint64(1), 0; err == nil; {
+		if credit == 0 {
+			credit, err = f.read(conn)
 			continue
 		}
 		err = writeFrame(conn, &pb.ClientFrame{Body: &pb.ClientFrame_Request{Request: &pb.Request{Id: n, N: n, Op: send}}})
-		n, room = n+1, room-1
+		n, credit = n+1, credit-1
 	}
 	return err
 }
 
-// read reads a frame, and returns for how many requests it makes room.
+// read reads a frame, and returns how many more requests may now be sent.
 func (f *flooder) read(conn transport.Conn) (int, error) {
 	b, err := conn.ReadFrame()
 	frame := &pb.ServerFrame{}
@@ -182,7 +182,8 @@ func writeFrame(conn transport.Conn, frame *pb.ClientFrame) error {
 	return conn.WriteFrames([][]byte{b})
 }
 
-// dial connects to a server. A client parses its address, and stops at its first attempt.
+// dial opens a raw connection to a server. To parse the server's address, it starts a client and cancels that client's
+// first dial.
 func (f *flooder) dial(ctx context.Context, connection int) (conn transport.Conn, closeDialer func(), err error) {
 	var server client.Server
 	parsing, stop := context.WithCancel(ctx)

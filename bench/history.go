@@ -15,29 +15,29 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// History reads pages of messages: by sequence and by time, cold and warm.
+// History reads pages of messages, by sequence number and by time, with cold and warm caches.
 //
-// Cold means that the bench has not read the page before in this run: each page of
-// all conversations once, in a random order. How much of that comes from the disk
-// depends on what the nodes have in memory: give the set a name, restart the nodes,
-// and run it again, and their caches are empty (those of the system are not).
-// Warm means the same few pages again and again.
+// A cold read fetches a page that this run has not read before. The run reads each page of all conversations at most
+// once, in random order. How many of these reads reach the disk depends on the nodes' caches. To empty those, name the
+// set, restart the nodes and run the benchmark again. The operating system's page cache stays warm.
+//
+// Warm reads fetch the same few pages repeatedly.
 type History struct {
 	Load
 
-	Set           string // names the conversations, so that a later run finds them; empty: new ones
+	Set           string // names the conversations, so that a later run can reuse them; empty creates new ones
 	Connections   int
 	Conversations int
 	Messages      int // in each conversation
 	PageMessages  int
 	BodyBytes     int
-	Strong        bool // each page is true when it is read: the leader is asked
+	Strong        bool // use strong (linearizable) reads, which go to the leader
 }
 
-// Limits of what may be asked for.
+// Limits of a history benchmark.
 const (
 	maxMessages = 10_000_000
-	// warmPages is how many pages are read again and again.
+	// warmPages is how many distinct pages the warm reads fetch.
 	warmPages = 64
 )
 
@@ -55,23 +55,23 @@ func (b History) Validate() error {
 	return c.err()
 }
 
-// HistoryReport is what reading measured.
+// HistoryReport is the result of a [History].
 type HistoryReport struct {
 	Setting
 
-	Found     bool          `json:"found"`      // the set was there already
-	DataBytes int64         `json:"data_bytes"` // bodies of all messages
+	Found     bool          `json:"found"`      // the set already existed
+	DataBytes int64         `json:"data_bytes"` // the total size of all message bodies
 	Strong    bool          `json:"strong"`
 	Reads     []HistoryRead `json:"reads"`
 }
 
-// HistoryRead is one way of reading.
+// HistoryRead is the result for one combination of lookup key and cache state.
 type HistoryRead struct {
 	By    string `json:"by"`    // "seq" or "time"
 	Cache string `json:"cache"` // "cold" or "warm"
 	Figures
 
-	Read float64 `json:"messages_per_s"` // messages that came in the pages
+	Read float64 `json:"messages_per_s"` // messages a second in the returned pages
 }
 
 // Print implements Report.
@@ -119,7 +119,7 @@ func (b History) Run(ctx context.Context, t Target) (Report, error) {
 	}
 	rep := &HistoryReport{Setting: set, Found: r.found.Load() > 0, Strong: b.Strong, DataBytes: int64(b.Conversations) * int64(b.Messages) * int64(b.BodyBytes)}
 	pages := r.pages()
-	cold := [2][]pageOf{pages[:len(pages)/2], pages[len(pages)/2:]}
+	cold := [2][]pageRef{pages[:len(pages)/2], pages[len(pages)/2:]}
 	for i, by := range []string{"seq", "time"} {
 		rep.Reads = append(rep.Reads, r.read(ctx, by, "cold", cold[i]), r.read(ctx, by, "warm", cold[i][:min(warmPages, len(cold[i]))]))
 	}
@@ -135,14 +135,14 @@ type historyRun struct {
 	rng     *rand.Rand
 	clients []*client.Client
 	convs   []*client.Conversation
-	times   [][]time.Time // of each conversation: of its first message and of its last
+	times   [][]time.Time // for each conversation, the times of its first and last message
 	bodies  *bodies
-	found   atomic.Int64 // conversations that were there
+	found   atomic.Int64 // conversations that already existed
 }
 
 func newRNG(seed uint64) *rand.Rand { return rand.New(rand.NewPCG(1, seed)) }
 
-// setup finds or makes the conversations, and fills them.
+// setup finds or creates the conversations, and fills them with messages.
 func (r *historyRun) setup(ctx context.Context) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, setupTimeout)
 	defer cancel()
@@ -150,11 +150,11 @@ func (r *historyRun) setup(ctx context.Context) (err error) {
 		return err
 	}
 	r.convs, r.times = make([]*client.Conversation, r.Conversations), make([][]time.Time, r.Conversations)
-	r.target.say("finding or writing %d messages in each of %d conversations", r.Messages, r.Conversations)
+	r.target.progressf("finding or writing %d messages in each of %d conversations", r.Messages, r.Conversations)
 	return each(ctx, r.Conversations, 4*r.Connections, r.prepare)
 }
 
-// prepare finds or makes a conversation, and fills it.
+// prepare finds or creates conversation i, and fills it with messages.
 func (r *historyRun) prepare(ctx context.Context, i int) error {
 	c := r.clients[i%len(r.clients)]
 	r.convs[i] = c.Conversation(conversationOf(r.name, i))
@@ -186,22 +186,22 @@ func (r *historyRun) prepare(ctx context.Context, i int) error {
 	return nil
 }
 
-// conversationOf is the id of a conversation that a later run can find: 24 hex
-// digits, as every other.
+// conversationOf derives a conversation id from a name and an index, so that a later run can find it. Like any other
+// id, it has 24 hex digits.
 func conversationOf(name string, i int) wire.ConversationID {
 	h := fnv.New128a()
 	fmt.Fprintf(h, "%s %d", name, i)
 	return wire.ConversationID(hex.EncodeToString(h.Sum(nil)[:12]))
 }
 
-// fill sends n messages, many at once.
-func fill(ctx context.Context, conv *client.Conversation, n int, said *bodies) error {
+// fill sends n messages concurrently.
+func fill(ctx context.Context, conv *client.Conversation, n int, pool *bodies) error {
 	if n <= 0 {
 		return nil
 	}
 	errs := make(chan error, n)
 	for range n {
-		conv.SendAsync(ctx, client.Draft{Body: said.take()}, func(_ client.Sent, err error) { errs <- err })
+		conv.SendAsync(ctx, client.Draft{Body: pool.take()}, func(_ client.Sent, err error) { errs <- err })
 	}
 	for range n {
 		if err := <-errs; err != nil {
@@ -211,27 +211,27 @@ func fill(ctx context.Context, conv *client.Conversation, n int, said *bodies) e
 	return nil
 }
 
-// pageOf is a page to be read.
-type pageOf struct {
+// pageRef identifies a page to read.
+type pageRef struct {
 	conv  int
-	first int // message
+	first int // the sequence number of its first message
 }
 
-// pages are all pages of all conversations, in a random order.
-func (r *historyRun) pages() []pageOf {
-	var all []pageOf
+// pages returns all pages of all conversations, in random order.
+func (r *historyRun) pages() []pageRef {
+	var all []pageRef
 	for i := range r.convs {
 		for first := 1; first <= r.Messages; first += r.PageMessages {
-			all = append(all, pageOf{i, first})
+			all = append(all, pageRef{i, first})
 		}
 	}
 	r.rng.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
 	return all
 }
 
-// rangeOf is how a page is asked for. By time it begins where the message would
-// be if all had come evenly.
-func (r *historyRun) rangeOf(by string, p pageOf) client.Range {
+// rangeOf returns the query for a page. A query by time estimates the page's start by assuming that the messages are
+// evenly spaced.
+func (r *historyRun) rangeOf(by string, p pageRef) client.Range {
 	q := client.Range{OldestFirst: true, Limit: r.PageMessages, Strong: r.Strong}
 	if by == "seq" {
 		q.FromSeq = wire.Seq(p.first)
@@ -242,19 +242,18 @@ func (r *historyRun) rangeOf(by string, p pageOf) client.Range {
 	return q
 }
 
-// read reads pages, each in its turn. Of cold ones none is read twice: when there
-// are no more the load ends.
-func (r *historyRun) read(ctx context.Context, by, cache string, pages []pageOf) HistoryRead {
+// read reads the pages in order. A cold load ends once it has read each page, and a warm load cycles through them.
+func (r *historyRun) read(ctx context.Context, by, cache string, pages []pageRef) HistoryRead {
 	load := r.Load
 	if cache == "cold" {
-		load.Warmup, load.pieces = 0, len(pages)
+		load.Warmup, load.maxRequests = 0, len(pages)
 	}
-	r.target.say("reading %s pages by %s for up to %v", cache, by, load.Duration)
+	r.target.progressf("reading %s pages by %s for up to %v", cache, by, load.Duration)
 	var next, answered, messages atomic.Int64
 	read := HistoryRead{By: by, Cache: cache}
 	read.Figures = r.target.measure(ctx, load, 0, r.Connections, func(ctx context.Context, _ int, _ time.Time, done func(error)) {
 		p := pages[(next.Add(1)-1)%int64(len(pages))]
-		go func() { // ends with the answer; Load waits for done
+		go func() { // ends with the response; Load waits for done
 			page, err := r.convs[p.conv].History(ctx, r.rangeOf(by, p))
 			if err == nil {
 				answered.Add(1)

@@ -15,21 +15,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Ingest sends messages that are acknowledged once they are on the disks of a
-// majority. With a Search it looks for the highest rate that the cluster sustains.
+// Ingest measures durable sends, which are acknowledged once a quorum has them on disk. If Search is set, it finds the
+// highest rate that the cluster sustains.
 type Ingest struct {
 	Load
 
-	Dialect       Dialect // of those who send
+	Dialect       Dialect // the senders' protocol
 	Connections   int
-	Conversations int  // that the messages go round in
-	Members       int  // of each
-	Phones        bool // the members who are away have one each, of the push service "webhook"
+	Conversations int  // messages go round-robin to the conversations
+	Members       int  // members of each conversation
+	Phones        bool // register a device with the push service "webhook" for each offline member
 	BodyBytes     int
 	Search        *Search
 }
 
-// Limits of what may be asked for.
+// Upper limits on the options.
 const (
 	maxConnections   = 10_000
 	maxConversations = 1_000_000
@@ -62,16 +62,16 @@ func checkBody(c *checks, bytesEach int) {
 	c.that(bytesEach >= 1 && bytesEach <= wire.MaxBodyBytes, "bodies of %d bytes, expected 1 to %d", bytesEach, wire.MaxBodyBytes)
 }
 
-// IngestReport is what an ingest measured.
+// IngestReport is the result of an [Ingest].
 type IngestReport struct {
 	Setting
 	Figures
 
-	Refusals   uint64      `json:"refusals"`                   // "not now", from the cluster to the client, which asks again; in the warm-up too
-	Refusal    Percentiles `json:"refusal_ms"`                 // how long the cluster took to say so
-	Accepted   Percentiles `json:"accepted_ms"`                // from writing the attempt that the cluster accepted to its answer, in the measured time
-	Saturation float64     `json:"saturation_per_s,omitempty"` // of a search: the highest rate that was sustained; the figures are those of it
-	Steps      []Step      `json:"steps,omitempty"`            // of a search
+	Refusals   uint64      `json:"refusals"`                   // temporary refusals, which the client retries; includes the warm-up
+	Refusal    Percentiles `json:"refusal_ms"`                 // the latency of those refusals
+	Accepted   Percentiles `json:"accepted_ms"`                // the latency of the accepted attempt alone, in the measurement window
+	Saturation float64     `json:"saturation_per_s,omitempty"` // in a search, the highest sustained rate; the figures are for this rate
+	Steps      []Step      `json:"steps,omitempty"`            // set only in a search
 }
 
 // Print implements Report.
@@ -89,7 +89,7 @@ func (r *IngestReport) Print(w io.Writer) error {
 	return printRows(w, "durable sends", append(rows, r.Setting.rows()...))
 }
 
-// Failure implements Report. That a search went too far is what it is for.
+// Failure implements Report. Failed steps are a normal part of a search, as long as one step succeeds.
 func (r *IngestReport) Failure() error {
 	if r.Steps != nil && r.Saturation == 0 {
 		return fmt.Errorf("not even %.0f messages a second were sustained", r.Steps[0].Offered)
@@ -105,7 +105,7 @@ func (b Ingest) Run(ctx context.Context, t Target) (Report, error) {
 	}
 	r := &ingestRun{Ingest: b, target: t}
 	defer r.close()
-	t.say("opening %d connections and %d conversations with %d members", b.Connections, b.Conversations, b.Members)
+	t.progressf("opening %d connections and %d conversations with %d members", b.Connections, b.Conversations, b.Members)
 	if err := r.setup(ctx); err != nil {
 		return nil, fmt.Errorf("set up: %w", err)
 	}
@@ -117,7 +117,7 @@ func (b Ingest) Run(ctx context.Context, t Target) (Report, error) {
 		}
 		return rep, err
 	}
-	t.say("warming up for %v, measuring for %v", b.Warmup, b.Duration)
+	t.progressf("warming up for %v, measuring for %v", b.Warmup, b.Duration)
 	before := r.refusals.Counts()
 	r.measuredFrom.Store(new(time.Now().Add(b.Warmup)))
 	rep.Figures = r.measure(ctx, b.Load)
@@ -133,48 +133,48 @@ type ingestRun struct {
 
 	target   Target
 	clients  []*client.Client
-	leans    []*lean.Conn // with that dialect, who sends; for the same users as clients
+	leans    []*lean.Conn // only with LeanMessage: the sending connections, for the same users as clients
 	lanes    []sendLane   // one for each connection
 	bodies   *bodies
 	refusals histogram.Histogram
 
 	accepted     histogram.Histogram
-	measuredFrom atomic.Pointer[time.Time] // nil: nothing is measured yet
+	measuredFrom atomic.Pointer[time.Time] // the start of the measurement window; nil until it is known
 }
 
-// sendLane is a connection's conversations, which its messages go round in.
+// sendLane holds the conversations of one connection, which sends to them round-robin.
 type sendLane struct {
 	convs []*outbox
 	next  int
 }
 
-// outbox is a conversation and how many of its messages have no answer. The
-// client makes who sends more than windowOf wait, which an open load must not.
+// outbox is a conversation with a count of its unacknowledged messages. The client blocks a sender that exceeds
+// sendWindow. An open-loop load must not block, so outbox fails such a send instead.
 type outbox struct {
 	*client.Conversation
 
-	via     *lean.Conn // not nil: sends, instead of the conversation's own client
-	waiting atomic.Int64
+	via      *lean.Conn // if set, it sends instead of the conversation's native client
+	inFlight atomic.Int64
 }
 
-const windowOf = wire.TokenWindow - 2
+const sendWindow = wire.TokenWindow - 2
 
-// send sends a message, or says that too many have no answer.
+// send sends a message, or calls done with errOverLimit if too many are unacknowledged.
 func (o *outbox) send(ctx context.Context, body []byte, done func(client.Sent, error)) {
-	if o.waiting.Add(1) > windowOf {
-		o.waiting.Add(-1)
+	if o.inFlight.Add(1) > sendWindow {
+		o.inFlight.Add(-1)
 		done(client.Sent{}, errOverLimit)
 		return
 	}
 	if o.via != nil {
 		o.via.Send(string(o.ID()), string(body), rand.Text(), func(err error) {
-			o.waiting.Add(-1)
+			o.inFlight.Add(-1)
 			done(client.Sent{}, err)
 		})
 		return
 	}
 	o.SendAsync(ctx, client.Draft{Body: body}, func(s client.Sent, err error) {
-		o.waiting.Add(-1)
+		o.inFlight.Add(-1)
 		done(s, err)
 	})
 }
@@ -196,7 +196,7 @@ func (r *ingestRun) setup(ctx context.Context) (err error) {
 	defer cancel()
 	r.bodies = newBodies(r.BodyBytes)
 	run := newName()
-	if r.clients, err = r.target.openSenders(ctx, run, r.Connections, r.Members, r.hearRefusals); err != nil {
+	if r.clients, err = r.target.openSenders(ctx, run, r.Connections, r.Members, r.recordAttempts); err != nil {
 		return err
 	}
 	all, err := r.target.makeGroups(ctx, r.clients, r.Conversations, func(int) client.NewConversation { return newGroup(run, r.Members) })
@@ -204,19 +204,19 @@ func (r *ingestRun) setup(ctx context.Context) (err error) {
 		return err
 	}
 	if r.Phones {
-		if err := r.target.givePhones(ctx, newGroup(run, r.Members).Members); err != nil {
+		if err := r.target.registerDevices(ctx, newGroup(run, r.Members).Members); err != nil {
 			return err
 		}
 	}
-	r.lanes = deal(all, r.Connections)
+	r.lanes = splitIntoLanes(all, r.Connections)
 	if r.Dialect == LeanMessage {
 		r.leans, err = r.target.openLeans(ctx, r.clients, r.lanes)
 	}
 	return err
 }
 
-// givePhones has each user sign in once, to register a device.
-func (t Target) givePhones(ctx context.Context, users []wire.UserID) error {
+// registerDevices signs each user in once, to register a push device.
+func (t Target) registerDevices(ctx context.Context, users []wire.UserID) error {
 	const atOnce = 16
 	return each(ctx, len(users), atOnce, func(ctx context.Context, i int) error {
 		c, err := t.dial(ctx, i, users[i])
@@ -227,11 +227,11 @@ func (t Target) givePhones(ctx context.Context, users []wire.UserID) error {
 	})
 }
 
-// manyPending lets a client have as many calls without an answer as a load may.
+// manyPending raises a client's limit of pending calls to the most that a load may have in flight.
 func manyPending(o *client.Options) { o.MaxPending = maxInFlight }
 
-// hearRefusals counts what the cluster refuses for now, and times what it accepts.
-func (r *ingestRun) hearRefusals(o *client.Options) {
+// recordAttempts installs handlers that record the latency of refused and of accepted attempts.
+func (r *ingestRun) recordAttempts(o *client.Options) {
 	o.Handlers.Refused = func(_ *wire.Error, after time.Duration) { r.refusals.Record(after) }
 	o.Handlers.Accepted = func(after time.Duration) {
 		if from := r.measuredFrom.Load(); from != nil {
@@ -242,29 +242,30 @@ func (r *ingestRun) hearRefusals(o *client.Options) {
 	}
 }
 
-// deal gives each lane its conversations.
-func deal(all []*client.Conversation, lanes int) []sendLane {
-	dealt := make([]sendLane, lanes)
+// splitIntoLanes distributes the conversations round-robin over the lanes.
+func splitIntoLanes(all []*client.Conversation, lanes int) []sendLane {
+	split := make([]sendLane, lanes)
 	for i, conv := range all {
-		l := &dealt[i%lanes]
+		l := &split[i%lanes]
 		l.convs = append(l.convs, &outbox{Conversation: conv})
 	}
-	return dealt
+	return split
 }
 
-// measure offers a load and says what came of it.
+// measure runs a load and returns its figures.
 func (r *ingestRun) measure(ctx context.Context, l Load) Figures {
 	return r.target.measure(ctx, l, r.BodyBytes, r.Connections, func(ctx context.Context, lane int, _ time.Time, done func(error)) {
 		r.lanes[lane].take().send(ctx, r.bodies.take(), func(_ client.Sent, err error) { done(err) })
 	})
 }
 
-// measure offers a load, each piece of which has so much payload.
+// measure runs a load, and returns its figures with the nodes' resource usage. payload is the size of each request in
+// bytes.
 func (t Target) measure(ctx context.Context, l Load, payload, lanes int, do work) Figures {
 	m := meter{target: t}
-	o := l.run(ctx, lanes, do, func(begins bool) { m.look(ctx, begins) })
+	o := l.run(ctx, lanes, do, func(begins bool) { m.sample(ctx, begins) })
 	if m.err != nil {
-		t.say("%v", m.err)
+		t.progressf("%v", m.err)
 	}
 	completed := o.completed.Load()
 	return o.figures(m.cost(completed, float64(payload)*float64(completed)))

@@ -16,11 +16,11 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// A light session is a WebSocket that signs in, subscribes, and picks the bodies out of what is
-// pushed, without allocating. Thousands of complete clients cost more than the nodes that serve
-// them. It neither reconnects nor reads the log, so what is not pushed counts as missing.
+// A light session is a minimal WebSocket client. It signs in, subscribes, and extracts the bodies from pushed frames
+// without allocating. It exists because thousands of full clients would cost more than the nodes that serve them. It
+// neither reconnects nor reads the log, so a message that is not pushed counts as missing.
 
-// lightPingInterval is half of the nodes' heartbeat, as in the client.
+// lightPingInterval is half of the nodes' heartbeat interval, as in the full client.
 const lightPingInterval = 15 * time.Second
 
 // followLight is [fanoutRun.follow] with a light session.

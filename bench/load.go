@@ -12,23 +12,23 @@ import (
 	"github.com/quorate/quorate/histogram"
 )
 
-// Load is how work is offered.
+// Load describes how requests are offered.
 type Load struct {
-	Rate     float64       // pieces of work a second, whatever the answers do; 0: InFlight are kept in flight
-	InFlight int           // without a rate: pieces of work without an answer, over all lanes
-	Limit    int           // with a rate: as many may have no answer; what is due beyond it is counted and not sent
+	Rate     float64       // requests a second (open-loop); 0 keeps InFlight requests in flight instead (closed-loop)
+	InFlight int           // without a rate: the number of concurrent requests, over all lanes
+	Limit    int           // with a rate: the maximum in flight; further requests are counted and not sent
 	Warmup   time.Duration // not measured
 	Duration time.Duration // measured
 
-	start  time.Time // of the warm-up, with a rate; zero: now
-	pieces int       // as many there are: the load ends with them; 0: no end but the time's
+	start       time.Time // with a rate: when the warm-up starts; zero means now
+	maxRequests int       // the load ends after this many requests; 0 means no limit
 }
 
-// drainTimeout bounds how long answers are waited for after the measured time.
-// What has none by then is an error.
+// drainTimeout bounds the wait for responses after the measurement window. A request that is still pending then counts
+// as an error.
 const drainTimeout = 30 * time.Second
 
-// maxInFlight bounds what may be asked for.
+// maxInFlight is the upper limit for Load.InFlight and Load.Limit.
 const maxInFlight = 1_000_000
 
 func (l Load) check(c *checks) {
@@ -39,57 +39,55 @@ func (l Load) check(c *checks) {
 	c.that(l.Duration > 0 && l.Duration <= 24*time.Hour, "a duration of %v, expected more than 0 and at most 24h", l.Duration)
 }
 
-// errOverLimit is the outcome of work that is not begun because too much has no
-// answer yet.
+// errOverLimit is the result of a request that is not sent because too many are in flight.
 var errOverLimit = errors.New("too much without an answer: not sent")
 
-// work begins a piece of work in a lane and calls done once, from any goroutine.
-// It should not wait. Each lane has one goroutine.
+// work starts one request in a lane, and calls done exactly once, from any goroutine. A lane is one goroutine that
+// starts requests, so work should not block.
 type work func(ctx context.Context, lane int, due time.Time, done func(error))
 
-// outcome is what came of a load.
+// outcome collects the raw results of a load.
 type outcome struct {
-	from, until time.Time // the measured time
-	end         time.Time // of the load, when its pieces ended before
+	from, until time.Time // the measurement window
+	end         time.Time // equals until, or is earlier if the load reached maxRequests
 
-	latency   histogram.Histogram // of what was due in it and was answered, from when it was due
-	late      histogram.Histogram // of what was due in it, how late the bench itself began it
-	offered   atomic.Uint64       // was due in it
-	completed atomic.Uint64       // was answered in it, whenever it was due
-	overLimit atomic.Uint64       // was due in it and not sent
-	errors    atomic.Uint64       // was due in it and failed
-	first     atomic.Pointer[error]
-	waiting   atomic.Int64 // has no answer, whenever it was due
-	begun     atomic.Int64 // pieces, whenever they were due
+	latency    histogram.Histogram // successful requests that were due in the window, timed from when they were due
+	late       histogram.Histogram // how late the benchmark started the requests that were due in the window
+	offered    atomic.Uint64       // requests due in the window
+	completed  atomic.Uint64       // requests that succeeded in the window, whenever they were due
+	overLimit  atomic.Uint64       // requests due in the window and not sent
+	errors     atomic.Uint64       // requests due in the window that failed
+	firstError atomic.Pointer[error]
+	inFlight   atomic.Int64 // pending requests, whenever they were due
+	begun      atomic.Int64 // started requests, whenever they were due
 }
 
-// run offers the load over so many lanes and waits for the answers. The measured
-// time begins and ends with measure, which is told whether it begins, on a
-// goroutine of its own; nil: nobody is.
+// run offers the load on the given number of lanes, and waits for the responses. If measure is not nil, a separate
+// goroutine calls measure(true) at the start of the measurement window, and measure(false) at its end.
 func (l Load) run(ctx context.Context, lanes int, do work, measure func(begins bool)) *outcome {
 	start := cmp.Or(l.start, time.Now())
 	o := &outcome{from: start.Add(l.Warmup)}
 	o.until = o.from.Add(l.Duration)
-	// Offering has no deadline: a process that is held up past the end still begins all that was due.
+	// The offering context has no deadline, so a process that is delayed past the end still starts every due request.
 	offering, cancel := context.WithCancel(ctx)
 	defer cancel()
 	running, end := context.WithDeadline(offering, o.until)
 	defer end()
-	answers, stop := context.WithDeadline(ctx, o.until.Add(drainTimeout))
+	responses, stop := context.WithDeadline(ctx, o.until.Add(drainTimeout))
 	defer stop()
 
-	var all, pieces sync.WaitGroup
+	var all, requests sync.WaitGroup
 	begin := func(lane int, due time.Time, answered func()) {
-		if n := o.begun.Add(1); l.pieces > 0 && n > int64(l.pieces) {
+		if n := o.begun.Add(1); l.maxRequests > 0 && n > int64(l.maxRequests) {
 			cancel()
 			return
 		}
 		o.began(due)
-		pieces.Add(1)
-		do(answers, lane, due, func(err error) {
+		requests.Add(1)
+		do(responses, lane, due, func(err error) {
 			o.ended(due, err)
 			answered()
-			pieces.Done()
+			requests.Done()
 		})
 	}
 	if measure != nil {
@@ -111,14 +109,14 @@ func (l Load) run(ctx context.Context, lanes int, do work, measure func(begins b
 		})
 	}
 	all.Wait()
-	pieces.Wait() // no longer than answers lives
+	requests.Wait() // bounded by the deadline of the responses context
 	if o.end = o.until; time.Now().Before(o.until) {
 		o.end = time.Now()
 	}
 	return o
 }
 
-// share is how much of a whole one of several lanes has.
+// share returns one lane's part of a total that is split evenly over all lanes.
 func share(whole, lane, lanes int) int {
 	n := whole / lanes
 	if lane < whole%lanes {
@@ -127,28 +125,27 @@ func share(whole, lane, lanes int) int {
 	return n
 }
 
-// saturate keeps n pieces in flight.
+// saturate keeps n requests in flight.
 func saturate(running context.Context, n int, begin func(answered func())) {
-	places := make(chan struct{}, n)
+	slots := make(chan struct{}, n)
 	for {
 		select {
-		case places <- struct{}{}:
+		case slots <- struct{}{}:
 		case <-running.Done():
 			return
 		}
 		if running.Err() != nil {
 			return
 		}
-		begin(func() { <-places })
+		begin(func() { <-slots })
 	}
 }
 
-// pace says when the work of one lane is due: piece k of lane i of n at
-// start + (k·n + i) / rate.
+// pace is the schedule of one lane. With n lanes, request k of lane i is due at start + (k·n + i) / rate.
 type pace struct {
 	start time.Time
-	gap   float64 // nanoseconds between two pieces of all lanes
-	next  int     // number of the lane's next piece, among all
+	gap   float64 // nanoseconds between consecutive requests, over all lanes
+	next  int     // the index of the lane's next request, counted over all lanes
 	step  int
 }
 
@@ -162,7 +159,7 @@ func (p *pace) due() time.Time {
 	return at
 }
 
-// offer begins each piece when it is due, or at once when that has passed.
+// offer starts each request when it is due, or immediately if it is overdue.
 func (l Load) offer(running context.Context, o *outcome, p *pace, begin func(due time.Time)) {
 	timer := time.NewTimer(0)
 	defer timer.Stop()
@@ -175,8 +172,8 @@ func (l Load) offer(running context.Context, o *outcome, p *pace, begin func(due
 				return
 			}
 		}
-		if o.waiting.Load() >= int64(l.Limit) {
-			o.refused(due)
+		if o.inFlight.Load() >= int64(l.Limit) {
+			o.skipped(due)
 			continue
 		}
 		begin(due)
@@ -186,15 +183,15 @@ func (l Load) offer(running context.Context, o *outcome, p *pace, begin func(due
 func (o *outcome) measured(t time.Time) bool { return !t.Before(o.from) && t.Before(o.until) }
 
 func (o *outcome) began(due time.Time) {
-	o.waiting.Add(1)
+	o.inFlight.Add(1)
 	if o.measured(due) {
 		o.offered.Add(1)
 		o.late.Record(time.Since(due))
 	}
 }
 
-// refused counts what was due and is not sent.
-func (o *outcome) refused(due time.Time) {
+// skipped counts a request that was due but is not sent.
+func (o *outcome) skipped(due time.Time) {
 	if o.measured(due) {
 		o.offered.Add(1)
 		o.overLimit.Add(1)
@@ -203,7 +200,7 @@ func (o *outcome) refused(due time.Time) {
 
 func (o *outcome) ended(due time.Time, err error) {
 	now := time.Now()
-	o.waiting.Add(-1)
+	o.inFlight.Add(-1)
 	if err == nil && o.measured(now) {
 		o.completed.Add(1)
 	}
@@ -213,7 +210,7 @@ func (o *outcome) ended(due time.Time, err error) {
 		o.overLimit.Add(1)
 	case err != nil:
 		o.errors.Add(1)
-		o.first.CompareAndSwap(nil, &err)
+		o.firstError.CompareAndSwap(nil, &err)
 	default:
 		o.latency.Record(now.Sub(due))
 	}

@@ -181,7 +181,7 @@ func TestErrors(t *testing.T) {
 func TestPieces(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		looks := 0
-		l := Load{InFlight: 2, Duration: time.Hour, pieces: 10}
+		l := Load{InFlight: 2, Duration: time.Hour, maxRequests: 10}
 		o := l.run(t.Context(), 2, answerAfter(100*time.Millisecond), func(begins bool) {
 			if looks++; begins != (looks == 1) {
 				t.Errorf("look %d: begins %v", looks, begins)
@@ -198,7 +198,7 @@ func TestShortLoadIsMeasured(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		for range 100 {
 			looks := 0
-			l := Load{InFlight: 2, Duration: time.Hour, pieces: 1}
+			l := Load{InFlight: 2, Duration: time.Hour, maxRequests: 1}
 			if l.run(t.Context(), 1, answerAfter(0), func(bool) { looks++ }); looks != 2 {
 				t.Fatalf("%d looks, want 2", looks)
 			}

@@ -15,26 +15,25 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Login opens sessions of users with few and with many conversations, one after
-// the other, and then all sessions of a crowd at once, while some conversations
-// have changed since they were closed.
+// Login measures how long it takes to open a session. First, users with few and with many conversations sign in one at
+// a time. Then a crowd of sessions reconnects at once, after some of its conversations got new messages.
 type Login struct {
-	Counts []int // conversations of the users that open alone; ascending
-	Rounds int   // how often each opens
+	Counts []int // conversation counts of the users who sign in alone, in ascending order
+	Rounds int   // how often each of those users signs in
 
-	Sessions      int     // of the crowd; 0: there is none
-	Conversations int     // that each of the crowd follows
-	Members       int     // of each of those
-	Changed       float64 // share of them that have a new message
-	Opening       int     // sessions that are being opened at once; 0: all
+	Sessions      int     // sessions in the crowd; 0 skips that phase
+	Conversations int     // conversations that each session of the crowd subscribes to
+	Members       int     // members of each of those conversations
+	Changed       float64 // the fraction of those conversations that get a new message
+	Opening       int     // how many sessions open concurrently; 0 means all
 }
 
-// followed is how many conversations a session follows at most: a node lets it
-// follow 2,000 logs, the user's own among them.
-const followed = 1999
+// maxFollowed is the most conversations that a session subscribes to. A node allows 2,000 logs, including the user's
+// own.
+const maxFollowed = 1999
 
-// askedUnread is how many conversations one question about what is unread may name.
-const askedUnread = 50
+// maxUnreadQuery is how many conversations one query for unread counts may name.
+const maxUnreadQuery = 50
 
 // Validate implements Scenario.
 func (b Login) Validate() error {
@@ -53,7 +52,7 @@ func (b Login) Validate() error {
 	return c.err()
 }
 
-// LoginReport is what opening sessions measured.
+// LoginReport is the result of a [Login].
 type LoginReport struct {
 	Setting
 
@@ -61,26 +60,25 @@ type LoginReport struct {
 	Crowd *LoginCrowd  `json:"crowd,omitempty"`
 }
 
-// LoginAlone is a user who opens a session while nobody else does.
+// LoginAlone is the result for one user who signs in with no other load.
 type LoginAlone struct {
 	Conversations int         `json:"conversations"`
-	Followed      int         `json:"followed"` // of them, the newest
+	Followed      int         `json:"followed"` // how many of the newest conversations the session subscribes to
 	SignIn        Percentiles `json:"sign_in_ms"`
-	Latency       Percentiles `json:"latency_ms"` // until it has its list, follows, and knows what is unread
+	Latency       Percentiles `json:"latency_ms"` // until it has listed its conversations, subscribed, and read the unread counts
 	ServerCPU     float64     `json:"server_cpu_us_per_login"`
 }
 
-// LoginCrowd is all sessions at once. The figures are those of the sessions; a
-// session is there when it has signed in, follows, and has every message that it
-// had missed.
+// LoginCrowd is the result of opening all sessions at once. In the figures, each session counts as one request. It
+// completes when it has signed in, subscribed, and received every message that it missed.
 type LoginCrowd struct {
 	Figures
 
 	Sessions      int     `json:"sessions"`
-	Conversations int     `json:"conversations"` // of each
-	Changed       int     `json:"changed"`       // of all conversations
-	Missed        int     `json:"missed"`        // messages, over all sessions
-	Took          float64 `json:"took_s"`        // until the last one was there
+	Conversations int     `json:"conversations"` // for each session
+	Changed       int     `json:"changed"`       // conversations that got a new message
+	Missed        int     `json:"missed"`        // missed messages, summed over all sessions
+	Took          float64 `json:"took_s"`        // seconds until the last session had caught up
 }
 
 // Print implements Report.
@@ -127,30 +125,30 @@ func (b Login) Run(ctx context.Context, t Target) (Report, error) {
 	}
 	rep := &LoginReport{Setting: set}
 	if len(b.Counts) > 0 {
-		if rep.Alone, err = b.alone(ctx, t); err != nil {
+		if rep.Alone, err = b.measureAlone(ctx, t); err != nil {
 			return nil, err
 		}
 	}
 	if b.Sessions > 0 {
-		if rep.Crowd, err = b.crowd(ctx, t); err != nil {
+		if rep.Crowd, err = b.measureCrowd(ctx, t); err != nil {
 			return nil, err
 		}
 	}
 	return rep, nil
 }
 
-// alone opens sessions one after the other.
-func (b Login) alone(ctx context.Context, t Target) ([]LoginAlone, error) {
+// measureAlone opens sessions one at a time.
+func (b Login) measureAlone(ctx context.Context, t Target) ([]LoginAlone, error) {
 	run := newName()
 	most := b.Counts[len(b.Counts)-1]
-	t.say("making %d conversations", most)
-	makers, err := t.openAll(ctx, run+"-maker", 8, manyPending)
-	defer closeAll(makers)
+	t.progressf("making %d conversations", most)
+	creators, err := t.openAll(ctx, run+"-maker", 8, manyPending)
+	defer closeAll(creators)
 	if err != nil {
 		return nil, err
 	}
 	ids := make([]wire.ConversationID, most)
-	convs, err := t.makeGroups(ctx, makers, most, func(i int) client.NewConversation {
+	convs, err := t.makeGroups(ctx, creators, most, func(i int) client.NewConversation {
 		var users []wire.UserID
 		for k, n := range b.Counts {
 			if i < n {
@@ -165,22 +163,22 @@ func (b Login) alone(ctx context.Context, t Target) ([]LoginAlone, error) {
 	for i, conv := range convs {
 		ids[i] = conv.ID()
 	}
-	if err := b.await(ctx, t, run); err != nil {
+	if err := b.awaitLists(ctx, t, run); err != nil {
 		return nil, err
 	}
 	all := make([]LoginAlone, len(b.Counts))
 	for k, n := range b.Counts {
-		t.say("opening a session with %d conversations, %d times", n, b.Rounds)
-		if all[k], err = b.open(ctx, t, userOf(run, k), n); err != nil {
+		t.progressf("opening a session with %d conversations, %d times", n, b.Rounds)
+		if all[k], err = b.measureUser(ctx, t, userOf(run, k), n); err != nil {
 			return nil, fmt.Errorf("open a session with %d conversations: %w", n, err)
 		}
 	}
 	return all, nil
 }
 
-// await waits until the users know all their conversations: they are told of them
-// a little after they are made.
-func (b Login) await(ctx context.Context, t Target, run string) error {
+// awaitLists waits until the users' lists contain all their conversations. The lists are updated shortly after a
+// conversation is created.
+func (b Login) awaitLists(ctx context.Context, t Target, run string) error {
 	ctx, cancel := context.WithTimeout(ctx, quietTimeout)
 	defer cancel()
 	for k, n := range b.Counts {
@@ -222,11 +220,11 @@ func listAll(ctx context.Context, c *client.Client) (all []wire.ConversationID, 
 	}
 }
 
-// open opens a user's session again and again.
-func (b Login) open(ctx context.Context, t Target, user wire.UserID, conversations int) (LoginAlone, error) {
+// measureUser opens a user's session Rounds times.
+func (b Login) measureUser(ctx context.Context, t Target, user wire.UserID, conversations int) (LoginAlone, error) {
 	var signIn, ready histogram.Histogram
 	m := meter{target: t}
-	m.look(ctx, true)
+	m.sample(ctx, true)
 	for round := range b.Rounds {
 		began := time.Now()
 		c, err := t.dial(ctx, round, user)
@@ -234,24 +232,23 @@ func (b Login) open(ctx context.Context, t Target, user wire.UserID, conversatio
 			return LoginAlone{}, err
 		}
 		signIn.Record(time.Since(began))
-		err = openingOf(ctx, c, conversations)
+		err = loadFirstScreen(ctx, c, conversations)
 		ready.Record(time.Since(began))
 		_ = c.Close()
 		if err != nil {
 			return LoginAlone{}, err
 		}
 	}
-	m.look(ctx, false)
+	m.sample(ctx, false)
 	return LoginAlone{
-		Conversations: conversations, Followed: min(conversations, followed), SignIn: percentiles(signIn.Counts()),
+		Conversations: conversations, Followed: min(conversations, maxFollowed), SignIn: percentiles(signIn.Counts()),
 		Latency: percentiles(ready.Counts()), ServerCPU: m.cost(uint64(b.Rounds), 0).ServerCPU,
 	}, nil
 }
 
-// openingOf does what a program does that begins: it lists the user's
-// conversations, follows the user's log and the newest of them, and asks what is
-// unread in those that a screen shows.
-func openingOf(ctx context.Context, c *client.Client, want int) error {
+// loadFirstScreen does what an app does at startup. It lists the user's conversations, subscribes to the user's log and
+// the newest conversations, and reads the unread counts for one screen.
+func loadFirstScreen(ctx context.Context, c *client.Client, want int) error {
 	ids, err := listAll(ctx, c)
 	if err != nil {
 		return fmt.Errorf("list conversations: %w", err)
@@ -260,43 +257,43 @@ func openingOf(ctx context.Context, c *client.Client, want int) error {
 		return fmt.Errorf("%d conversations are listed, expected %d", len(ids), want)
 	}
 	positions := []client.Position{{After: client.FromEnd}}
-	for _, id := range ids[:min(len(ids), followed)] {
+	for _, id := range ids[:min(len(ids), maxFollowed)] {
 		positions = append(positions, client.Position{Conversation: id, After: client.FromEnd})
 	}
 	if _, err := c.SubscribeAll(ctx, positions...); err != nil {
 		return fmt.Errorf("follow conversations: %w", err)
 	}
-	if _, err := c.Unread(ctx, ids[:min(len(ids), askedUnread)]...); err != nil {
+	if _, err := c.Unread(ctx, ids[:min(len(ids), maxUnreadQuery)]...); err != nil {
 		return fmt.Errorf("read the unread counts: %w", err)
 	}
 	return nil
 }
 
-// crowd opens all sessions at once.
-func (b Login) crowd(ctx context.Context, t Target) (*LoginCrowd, error) {
+// measureCrowd opens all sessions at once.
+func (b Login) measureCrowd(ctx context.Context, t Target) (*LoginCrowd, error) {
 	r := &crowdRun{connectionsRun: connectionsRun{
 		Connections: Connections{Sessions: b.Sessions, Conversations: b.Conversations, Members: b.Members, Opening: 64}, target: t, name: newName(),
 	}}
 	defer func() { closeAll(r.sessions) }()
-	r.draw()
-	t.say("making %d conversations for %d sessions", len(r.members), b.Sessions)
+	r.assignMembers()
+	t.progressf("making %d conversations for %d sessions", len(r.members), b.Sessions)
 	if err := r.setup(ctx); err != nil {
 		return nil, fmt.Errorf("set up: %w", err)
 	}
-	if err := r.leave(ctx, b.Changed); err != nil {
+	if err := r.prepare(ctx, b.Changed); err != nil {
 		return nil, fmt.Errorf("set up: %w", err)
 	}
 	opening := b.Opening
 	if opening == 0 {
 		opening = b.Sessions
 	}
-	t.say("opening %d sessions, %d at once, after %d of %d conversations have changed", b.Sessions, opening, len(r.changed), len(r.members))
-	load := Load{InFlight: opening, Duration: crowdTimeout, pieces: b.Sessions}
+	t.progressf("opening %d sessions, %d at once, after %d of %d conversations have changed", b.Sessions, opening, len(r.changed), len(r.members))
+	load := Load{InFlight: opening, Duration: crowdTimeout, maxRequests: b.Sessions}
 	began := time.Now()
 	f := t.measure(ctx, load, 0, 1, func(ctx context.Context, _ int, _ time.Time, done func(error)) {
 		i := r.next
 		r.next++
-		go func() { done(r.back(ctx, i)) }() // ends with the session's opening; Load waits for done
+		go func() { done(r.reconnect(ctx, i)) }() // ends when the session has caught up; Load waits for done
 	})
 	crowd := &LoginCrowd{
 		Figures: f, Sessions: b.Sessions, Conversations: b.Conversations, Changed: len(r.changed), Took: time.Since(began).Seconds(),
@@ -310,18 +307,18 @@ func (b Login) crowd(ctx context.Context, t Target) (*LoginCrowd, error) {
 // crowdTimeout bounds how long a crowd may take.
 const crowdTimeout = 2 * time.Minute
 
-// crowdRun is the sessions of a crowd: they have been there before.
+// crowdRun holds the sessions of a crowd, which disconnect and then reconnect.
 type crowdRun struct {
 	connectionsRun
 
-	positions [][]client.Position // of each session, when it left: its own log, and then its conversations
-	changed   map[int]wire.Offset // of conversations, where the new message is
-	next      int                 // session to open
+	positions [][]client.Position // for each session, its positions at the disconnect: its user log, then its conversations
+	changed   map[int]wire.Offset // the offset of the new message, by conversation index
+	next      int                 // the index of the next session to open
 }
 
-// leave opens all sessions, remembers how far each has read, has some
-// conversations change, and closes the sessions.
-func (r *crowdRun) leave(ctx context.Context, share float64) error {
+// prepare opens all sessions and records their positions. It then sends a message to the given share of the
+// conversations, and closes the sessions.
+func (r *crowdRun) prepare(ctx context.Context, share float64) error {
 	r.positions = make([][]client.Position, r.Sessions)
 	if r.openAll(ctx); r.failures.Load() > 0 {
 		return *r.failed.Load()
@@ -352,7 +349,7 @@ func (r *crowdRun) leave(ctx context.Context, share float64) error {
 	return err
 }
 
-// missed is how many messages a session has missed.
+// missed returns how many messages session i has missed.
 func (r *crowdRun) missed(i int) (n int) {
 	for _, conv := range r.follows[i] {
 		if r.changed[conv] > 0 {
@@ -362,8 +359,8 @@ func (r *crowdRun) missed(i int) (n int) {
 	return n
 }
 
-// back opens a session again, and waits until it has what it had missed.
-func (r *crowdRun) back(ctx context.Context, i int) error {
+// reconnect reopens session i, and waits until it has received the messages that it missed.
+func (r *crowdRun) reconnect(ctx context.Context, i int) error {
 	c, err := r.target.dial(ctx, i, userOf(r.name, i))
 	if err != nil {
 		return fmt.Errorf("sign in: %w", err)

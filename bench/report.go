@@ -10,11 +10,11 @@ import (
 	"github.com/quorate/quorate/histogram"
 )
 
-// Report is what a scenario measured. It is also what --json prints.
+// Report is the result of a scenario. The flag --json prints its JSON encoding.
 type Report interface {
-	// Print writes a table for people.
+	// Print writes a human-readable table.
 	Print(w io.Writer) error
-	// Failure returns why the measurement is not good, or nil.
+	// Failure returns why the run failed, or nil.
 	Failure() error
 }
 
@@ -30,29 +30,29 @@ func percentiles(c histogram.Counts) Percentiles {
 	return Percentiles{P50: millis(c.At(0.5)), P99: millis(c.At(0.99)), P999: millis(c.At(0.999)), Max: millis(c.At(1))}
 }
 
-// millis are milliseconds to the microsecond.
+// millis converts d to milliseconds, rounded to the microsecond.
 func millis(d time.Duration) float64 { return float64((d + 500*time.Nanosecond).Microseconds()) / 1000 }
 
-// String returns them as a table has them.
+// String formats the percentiles for a table.
 func (p Percentiles) String() string {
 	return fmt.Sprintf("p50 %.2f  p99 %.2f  p99.9 %.2f  max %.2f", p.P50, p.P99, p.P999, p.Max)
 }
 
-// Figures are what came of one load.
+// Figures are the results of one load.
 type Figures struct {
-	Offered    float64     `json:"offered_per_s"`   // that were due; without a rate, that were begun
-	Completed  float64     `json:"completed_per_s"` // that were answered within the measured time
-	Messages   uint64      `json:"messages"`        // that were due in it, and answered then or later
+	Offered    float64     `json:"offered_per_s"`   // requests a second that were due; without a rate, that were started
+	Completed  float64     `json:"completed_per_s"` // requests a second that succeeded in the measurement window
+	Messages   uint64      `json:"messages"`        // requests that were due in the window, and succeeded then or later
 	Errors     uint64      `json:"errors"`
 	FirstError string      `json:"first_error,omitempty"`
-	OverLimit  uint64      `json:"over_limit"`   // not sent, since too many had no answer
-	Latency    Percentiles `json:"latency_ms"`   // from when it was due to its answer
-	SentLate   Percentiles `json:"sent_late_ms"` // of it, how late the bench itself began
-	Seconds    float64     `json:"seconds"`      // measured
+	OverLimit  uint64      `json:"over_limit"`   // requests not sent, because too many were in flight
+	Latency    Percentiles `json:"latency_ms"`   // from when a request was due until its response
+	SentLate   Percentiles `json:"sent_late_ms"` // the part of the latency by which the benchmark itself sent late
+	Seconds    float64     `json:"seconds"`      // the length of the measurement window
 	Cost
 }
 
-// figures sums up an outcome and what it cost.
+// figures summarizes an outcome and its cost.
 func (o *outcome) figures(cost Cost) Figures {
 	seconds := max(o.end.Sub(o.from).Seconds(), 1e-3)
 	latency := o.latency.Counts()
@@ -61,7 +61,7 @@ func (o *outcome) figures(cost Cost) Figures {
 		Messages: latency.Total(), Errors: o.errors.Load(), OverLimit: o.overLimit.Load(),
 		Latency: percentiles(latency), SentLate: percentiles(o.late.Counts()), Seconds: seconds, Cost: cost,
 	}
-	if err := o.first.Load(); err != nil {
+	if err := o.firstError.Load(); err != nil {
 		f.FirstError = (*err).Error()
 	}
 	return f
@@ -80,7 +80,7 @@ func (f *Figures) Failure() error {
 	return nil
 }
 
-// rows are the figures as a table has them; noun is what is counted.
+// rows formats the figures as table rows. noun names the kind of request.
 func (f *Figures) rows(noun string) [][2]string {
 	rows := [][2]string{
 		{noun, fmt.Sprintf("%.0f/s completed, %.0f/s offered, for %.0f s", f.Completed, f.Offered, f.Seconds)},
@@ -103,7 +103,7 @@ func printRows(w io.Writer, title string, rows [][2]string) error {
 	return t.Flush()
 }
 
-// checks gathers everything that is wrong with what was asked for.
+// checks collects validation errors.
 type checks struct{ errs []error }
 
 func (c *checks) that(ok bool, format string, args ...any) {

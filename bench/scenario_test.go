@@ -49,15 +49,15 @@ func TestPages(t *testing.T) {
 	begin := time.Unix(1000, 0)
 	r.times = [][]time.Time{{begin, begin.Add(25 * time.Second)}, {begin, begin}, {begin, begin}}
 	pages := r.pages()
-	slices.SortFunc(pages, func(a, b pageOf) int { return a.conv*100 + a.first - b.conv*100 - b.first })
-	want := []pageOf{{0, 1}, {0, 11}, {0, 21}, {1, 1}, {1, 11}, {1, 21}, {2, 1}, {2, 11}, {2, 21}}
+	slices.SortFunc(pages, func(a, b pageRef) int { return a.conv*100 + a.first - b.conv*100 - b.first })
+	want := []pageRef{{0, 1}, {0, 11}, {0, 21}, {1, 1}, {1, 11}, {1, 21}, {2, 1}, {2, 11}, {2, 21}}
 	if !slices.Equal(pages, want) {
 		t.Errorf("pages %v", pages)
 	}
-	if q := r.rangeOf("seq", pageOf{0, 11}); q.FromSeq != 11 || !q.From.IsZero() || q.Limit != 10 || !q.OldestFirst {
+	if q := r.rangeOf("seq", pageRef{0, 11}); q.FromSeq != 11 || !q.From.IsZero() || q.Limit != 10 || !q.OldestFirst {
 		t.Errorf("by sequence: %+v", q)
 	}
-	if q := r.rangeOf("time", pageOf{0, 11}); q.FromSeq != 0 || q.From != begin.Add(10*time.Second) {
+	if q := r.rangeOf("time", pageRef{0, 11}); q.FromSeq != 0 || q.From != begin.Add(10*time.Second) {
 		t.Errorf("by time: %+v", q)
 	}
 	if a, b := conversationOf("x", 1), conversationOf("x", 2); a == b || len(a) != 24 || a != conversationOf("x", 1) {
@@ -69,7 +69,7 @@ func TestPages(t *testing.T) {
 // to 1,024.
 func TestBesides(t *testing.T) {
 	twin := wire.ConversationID("656b5c1b0000a1b2c3d4e5f6")
-	id := besides("an-application", twin)
+	id := idOnSameShard("an-application", twin)
 	if a, b := wire.SlotOf("an-application", string(id)), wire.SlotOf("an-application", string(twin)); id == twin || a/64 != b/64 {
 		t.Errorf("%s in slot %d, the twin in %d", id, a, b)
 	}
@@ -101,11 +101,11 @@ func TestEach(t *testing.T) {
 // client lets it have does not hold the load up.
 func TestOutbox(t *testing.T) {
 	o := &outbox{}
-	o.waiting.Store(windowOf)
+	o.inFlight.Store(sendWindow)
 	var got error
 	o.send(t.Context(), nil, func(_ client.Sent, err error) { got = err })
-	if !errors.Is(got, errOverLimit) || o.waiting.Load() != windowOf {
-		t.Errorf("%v, %d waiting", got, o.waiting.Load())
+	if !errors.Is(got, errOverLimit) || o.inFlight.Load() != sendWindow {
+		t.Errorf("%v, %d waiting", got, o.inFlight.Load())
 	}
 }
 

@@ -9,24 +9,23 @@ import (
 	"time"
 )
 
-// Search looks for the highest rate that is sustained: it raises the rate by half
-// until a step fails, and then halves what is between, until the two are within
-// a twentieth. A step fails when its p99 is above the limit, when less than 98 %
-// of what was offered was completed in time, or when anything failed.
+// Search finds the highest sustained rate. It raises the rate by 50 % until a step fails. It then bisects until the
+// sustained and the failed rate are within 5 % of each other. A step fails if its p99 exceeds the limit, if less than
+// 98 % of the offered requests complete in time, or if any request fails.
 type Search struct {
-	From     float64       // the first rate, a second
-	P99      time.Duration // the limit
-	Limit    int           // as many may have no answer
-	Warmup   time.Duration // of each step
-	Duration time.Duration // of each step
+	From     float64       // the first rate, in requests a second
+	P99      time.Duration // the latency limit
+	Limit    int           // the maximum number of requests in flight
+	Warmup   time.Duration // for each step
+	Duration time.Duration // for each step
 }
 
-// What a step must do, and how the search goes.
+// The parameters of a search; see [Search].
 const (
-	searchCompleted = 0.98
-	searchRaise     = 1.5
-	searchNear      = 1.05
-	searchSteps     = 30
+	searchMinCompleted = 0.98
+	searchGrowth       = 1.5
+	searchPrecision    = 1.05
+	searchMaxSteps     = 30
 )
 
 func (s *Search) check(c *checks) {
@@ -44,11 +43,11 @@ type Step struct {
 	Offered   float64      `json:"offered_per_s"`
 	Completed float64      `json:"completed_per_s"`
 	Latency   Percentiles  `json:"latency_ms"`
-	Delivery  *Percentiles `json:"delivery_ms,omitempty"` // of a chat
-	Why       string       `json:"failed,omitempty"`      // empty: it was sustained
+	Delivery  *Percentiles `json:"delivery_ms,omitempty"` // set only by [Chat]
+	Why       string       `json:"failed,omitempty"`      // why the step failed; empty if its rate was sustained
 }
 
-// shown returns the latencies that the search is about.
+// shown returns the latencies to print: those of deliveries if the step has them, and otherwise those of requests.
 func (s *Step) shown() Percentiles {
 	if s.Delivery != nil {
 		return *s.Delivery
@@ -69,16 +68,16 @@ func (s *Search) run(ctx context.Context, t Target, measure func(context.Context
 	return best, steps, err
 }
 
-// find takes the steps of a search. The last one that was sustained has the highest rate.
+// find runs the steps of a search. The last sustained step has the highest sustained rate.
 func (s *Search) find(ctx context.Context, t Target, take func(context.Context, Load) Step) (steps []Step, _ error) {
 	good, bad := 0.0, math.Inf(1)
-	for rate := s.From; len(steps) < searchSteps && rate >= 1; {
+	for rate := s.From; len(steps) < searchMaxSteps && rate >= 1; {
 		step := take(ctx, s.load(rate))
 		if ctx.Err() != nil {
 			return steps, ctx.Err()
 		}
 		steps = append(steps, step)
-		t.say("%6.0f/s offered, %6.0f/s completed, p99 %.1f ms  %s", rate, step.Completed, step.shown().P99, step.Why)
+		t.progressf("%6.0f/s offered, %6.0f/s completed, p99 %.1f ms  %s", rate, step.Completed, step.shown().P99, step.Why)
 		if step.Why == "" {
 			good = rate
 		} else {
@@ -86,10 +85,10 @@ func (s *Search) find(ctx context.Context, t Target, take func(context.Context, 
 		}
 		switch {
 		case math.IsInf(bad, 1):
-			rate *= searchRaise
+			rate *= searchGrowth
 		case good == 0:
-			rate /= searchRaise * searchRaise
-		case bad/good <= searchNear:
+			rate /= searchGrowth * searchGrowth
+		case bad/good <= searchPrecision:
 			return steps, nil
 		default:
 			rate = (good + bad) / 2
@@ -98,14 +97,14 @@ func (s *Search) find(ctx context.Context, t Target, take func(context.Context, 
 	return steps, nil
 }
 
-// judge says why a step is not sustained, or nothing.
+// judge returns why a step failed, or "" if its rate was sustained.
 func (s *Search) judge(f *Figures) string {
 	switch {
 	case f.Errors > 0:
 		return fmt.Sprintf("%d errors: %s", f.Errors, f.FirstError)
 	case f.OverLimit > 0:
 		return fmt.Sprintf("%d over the limit", f.OverLimit)
-	case f.Completed < searchCompleted*f.Offered:
+	case f.Completed < searchMinCompleted*f.Offered:
 		return fmt.Sprintf("completed %.1f %%", 100*f.Completed/max(f.Offered, 1))
 	case f.Latency.P99 > millis(s.P99):
 		return fmt.Sprintf("p99 above %v", s.P99)

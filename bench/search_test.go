@@ -26,7 +26,7 @@ func TestSearch(t *testing.T) {
 				}
 				return f
 			})
-			if err != nil || best.Offered > capacity || best.Offered < capacity/searchNear || len(steps) > searchSteps {
+			if err != nil || best.Offered > capacity || best.Offered < capacity/searchPrecision || len(steps) > searchMaxSteps {
 				t.Errorf("%s, from %v: %v after %d steps, %v", name, from, best.Offered, len(steps), err)
 			}
 		}

@@ -15,30 +15,34 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// SendCost compares what a send costs the nodes in a small world and in a large
-// one: in groups of few members and of many; where few conversations are stored
-// and many, as many of which are sent to; and where of many that are stored few are
-// sent to and all. Rounds in the one and in the other take turns, so that what
-// happens to the machine meanwhile happens to both. A pair of rounds is repeated if either did not
-// finish in time. The CPU use of idle nodes is subtracted, because it would hide a difference.
+// SendCost checks that the nodes' cost of a send does not grow with scale. It compares a small and a large setup in
+// three ways:
+//
+//   - Groups with few members, and groups with many.
+//   - A cluster with few stored conversations, and one with many. The same number of conversations gets messages in
+//     both.
+//   - One cluster with many stored conversations, where either a few or all of them get messages.
+//
+// Rounds alternate between the two setups, so that noise on the machine affects both. A pair of rounds is repeated if
+// either did not finish in time. The CPU use of idle nodes is subtracted, because it would hide a difference.
 type SendCost struct {
-	Load // of each round
+	Load // the load of each round
 
-	Rounds      int // in each world, of those that count
+	Rounds      int // valid rounds for each setup
 	Connections int
 	BodyBytes   int
-	Groups      int    // of each size
-	Members     [2]int // of a group, few and many; 0 and 0: that is not compared
-	Stored      [2]int // conversations, few and many; 0 and 0: that is not compared
+	Groups      int    // the number of groups of each size
+	Members     [2]int // the small and the large group size; zeros skip this comparison
+	Stored      [2]int // the small and the large number of conversations; zeros skip those comparisons
 
-	// Large is a cluster for the many conversations; the few are in the target.
+	// Large is a second cluster, for the large number of conversations. The target of Run gets the small number.
 	Large Target
 }
 
-// costTolerance is how far from 1 the quotient of both costs may be.
+// costTolerance is how far the ratio of the two costs may be from 1.
 const costTolerance = 0.2
 
-// costSettle is how long the nodes must have had nothing to do before a comparison.
+// costSettle is how long the nodes must be idle before a comparison.
 const costSettle = 3 * time.Second
 
 // Validate implements Scenario.
@@ -63,29 +67,29 @@ func (b SendCost) Validate() error {
 func (b SendCost) comparesMembers() bool { return b.Members != [2]int{} }
 func (b SendCost) comparesStored() bool  { return b.Stored != [2]int{} }
 
-// SendCostReport is what the comparisons measured.
+// SendCostReport is the result of a [SendCost].
 type SendCostReport struct {
 	Setting
 
 	Comparisons []Comparison `json:"comparisons"`
 }
 
-// Comparison is a small world and a large one.
+// Comparison compares a small setup with a large one.
 type Comparison struct {
 	Of    string  `json:"of"` // "members", "stored conversations" or "conversations sent to"
 	Small World   `json:"small"`
 	Large World   `json:"large"`
-	Out   int     `json:"rounds_left_out"` // pairs, since in one of them not everything was done in time
-	Told  bool    `json:"only_told"`       // a difference is no failure: what nobody has sent to for long is in no cache
-	Ratio float64 `json:"ratio"`           // of what a send costs in the large one to what it costs in the small one
+	Out   int     `json:"rounds_left_out"` // pairs of rounds that were discarded because one did not finish in time
+	Told  bool    `json:"only_told"`       // informational: a difference is expected, because rarely used conversations are not cached
+	Ratio float64 `json:"ratio"`           // the cost of a send in the large setup, divided by that in the small one
 }
 
-// World is what rounds in one world measured: medians of the rounds that count.
+// World is the result for one setup of a comparison. Its figures are medians over the valid rounds.
 type World struct {
 	Size      int       `json:"size"`
-	Idle      float64   `json:"idle_cores"` // of all nodes, before the rounds
+	Idle      float64   `json:"idle_cores"` // CPU cores that all nodes used before the rounds
 	ServerCPU float64   `json:"server_cpu_us_per_message"`
-	AboveIdle float64   `json:"server_cpu_us_per_message_above_idle"` // what the send adds to that: this is compared
+	AboveIdle float64   `json:"server_cpu_us_per_message_above_idle"` // ServerCPU minus the idle use; this is the figure that is compared
 	Rounds    []float64 `json:"rounds_server_cpu_us_per_message_above_idle"`
 	Completed float64   `json:"completed_per_s"`
 	P50       float64   `json:"p50_ms"`
@@ -155,7 +159,7 @@ func (b SendCost) runMembers(ctx context.Context, t Target, rep *SendCostReport)
 	if err != nil {
 		return err
 	}
-	return b.compare(ctx, rep, Comparison{Of: "members"}, [2]*world{small, large})
+	return b.compare(ctx, rep, Comparison{Of: "members"}, [2]*costSetup{small, large})
 }
 
 func (b SendCost) runStored(ctx context.Context, t Target, rep *SendCostReport) error {
@@ -165,17 +169,17 @@ func (b SendCost) runStored(ctx context.Context, t Target, rep *SendCostReport) 
 	if err != nil {
 		return err
 	}
-	some := all.part(small.size)
-	if err := b.compare(ctx, rep, Comparison{Of: "stored conversations"}, [2]*world{small, some}); err != nil {
+	some := all.subset(small.size)
+	if err := b.compare(ctx, rep, Comparison{Of: "stored conversations"}, [2]*costSetup{small, some}); err != nil {
 		return err
 	}
-	some = all.part(small.size)
+	some = all.subset(small.size)
 	some.size = small.size
-	return b.compare(ctx, rep, Comparison{Of: "conversations sent to", Told: true}, [2]*world{some, all})
+	return b.compare(ctx, rep, Comparison{Of: "conversations sent to", Told: true}, [2]*costSetup{some, all})
 }
 
-// part is the world with sends to some of its conversations only.
-func (w *world) part(n int) *world {
+// subset returns a copy of the setup that sends to only n of its conversations.
+func (w *costSetup) subset(n int) *costSetup {
 	p := *w
 	p.lanes, p.rounds = make([]sendLane, len(w.lanes)), nil
 	for i, l := range w.lanes {
@@ -184,27 +188,27 @@ func (w *world) part(n int) *world {
 	return &p
 }
 
-// world is where rounds are sent.
-type world struct {
+// costSetup is one side of a comparison: its cluster, its conversations and its results.
+type costSetup struct {
 	target  Target
 	size    int
 	clients []*client.Client
 	lanes   []sendLane
-	idle    float64 // cores of all nodes, without sends
+	idle    float64 // CPU cores that all nodes use without sends
 	rounds  []Figures
 }
 
-func (w *world) close() { closeAll(w.clients) }
+func (w *costSetup) close() { closeAll(w.clients) }
 
-// openMembers makes groups of both sizes, in pairs that the same connection sends
-// to and the same shard holds.
-func (b SendCost) openMembers(ctx context.Context, t Target) (small, large *world, err error) {
+// openMembers creates groups of both sizes, in pairs. The groups of a pair have the same sender and are on the same
+// shard.
+func (b SendCost) openMembers(ctx context.Context, t Target) (small, large *costSetup, err error) {
 	run := newName()
-	small, large = &world{target: t, size: b.Members[0]}, &world{target: t, size: b.Members[1]}
+	small, large = &costSetup{target: t, size: b.Members[0]}, &costSetup{target: t, size: b.Members[1]}
 	largest := max(b.Members[0], b.Members[1])
-	t.say("making %d groups of %d members and as many of %d", b.Groups, small.size, large.size)
+	t.progressf("making %d groups of %d members and as many of %d", b.Groups, small.size, large.size)
 	var twins []wire.ConversationID
-	for _, w := range []*world{small, large} {
+	for _, w := range []*costSetup{small, large} {
 		if w.clients, err = t.openSenders(ctx, run+"-sender", b.Connections, largest); err != nil {
 			return small, large, err
 		}
@@ -212,7 +216,7 @@ func (b SendCost) openMembers(ctx context.Context, t Target) (small, large *worl
 			n := newGroup(fmt.Sprintf("%s-%d-%d", run, w.size, g), w.size)
 			n.Kind = kindOf(largest)
 			if twins != nil {
-				n.ID = besides(t.App, twins[g])
+				n.ID = idOnSameShard(t.App, twins[g])
 			}
 			return n
 		})
@@ -222,28 +226,27 @@ func (b SendCost) openMembers(ctx context.Context, t Target) (small, large *worl
 		for _, g := range groups {
 			twins = append(twins, g.ID())
 		}
-		w.lanes = deal(groups, b.Connections)
+		w.lanes = splitIntoLanes(groups, b.Connections)
 	}
 	return small, large, nil
 }
 
-// besides returns a new id whose slot is near that of another, so that one shard
-// has both.
-func besides(app wire.AppID, twin wire.ConversationID) wire.ConversationID {
-	const near = 1024 // places that shards may begin at
-	place := func(id wire.ConversationID) int { return int(wire.SlotOf(app, string(id))) / (wire.Slots / near) }
+// idOnSameShard returns a new id whose slot is close enough to that of twin for one shard to own both.
+func idOnSameShard(app wire.AppID, twin wire.ConversationID) wire.ConversationID {
+	const boundaries = 1024 // the number of slots at which a shard can begin
+	bucket := func(id wire.ConversationID) int { return int(wire.SlotOf(app, string(id))) / (wire.Slots / boundaries) }
 	for {
-		if id := wire.NewConversationID(time.Now().Unix(), rand.Uint64()); place(id) == place(twin) {
+		if id := wire.NewConversationID(time.Now().Unix(), rand.Uint64()); bucket(id) == bucket(twin) {
 			return id
 		}
 	}
 }
 
-// openStored makes few conversations in the one cluster and many in the other.
-func (b SendCost) openStored(ctx context.Context, t Target) (small, large *world, err error) {
-	small, large = &world{target: t, size: b.Stored[0]}, &world{target: b.Large, size: b.Stored[1]}
-	for _, w := range []*world{small, large} {
-		t.say("making %d conversations", w.size)
+// openStored creates few conversations in the target cluster, and many in b.Large.
+func (b SendCost) openStored(ctx context.Context, t Target) (small, large *costSetup, err error) {
+	small, large = &costSetup{target: t, size: b.Stored[0]}, &costSetup{target: b.Large, size: b.Stored[1]}
+	for _, w := range []*costSetup{small, large} {
+		t.progressf("making %d conversations", w.size)
 		if w.clients, err = w.target.openAll(ctx, newName(), b.Connections, manyPending); err != nil {
 			return small, large, err
 		}
@@ -251,32 +254,32 @@ func (b SendCost) openStored(ctx context.Context, t Target) (small, large *world
 		if err != nil {
 			return small, large, err
 		}
-		w.lanes = deal(convs, b.Connections)
+		w.lanes = splitIntoLanes(convs, b.Connections)
 	}
 	return small, large, nil
 }
 
-// costTries is how many rounds may be left out for each that counts.
+// costTries is how many pairs of rounds may be discarded for each valid pair.
 const costTries = 3
 
-// compare has rounds in both worlds take turns. When not everything was done in
-// time in one of them, the pair is left out: something else happened.
-func (b SendCost) compare(ctx context.Context, rep *SendCostReport, c Comparison, worlds [2]*world) error {
-	if err := b.measureIdle(ctx, worlds); err != nil {
+// compare alternates rounds between the two setups. It discards a pair if either round did not finish in time, because
+// that indicates outside interference.
+func (b SendCost) compare(ctx context.Context, rep *SendCostReport, c Comparison, setups [2]*costSetup) error {
+	if err := b.measureIdle(ctx, setups); err != nil {
 		return err
 	}
-	said := newBodies(b.BodyBytes)
-	for pair := 0; len(worlds[0].rounds) < b.Rounds; pair++ {
+	pool := newBodies(b.BodyBytes)
+	for pair := 0; len(setups[0].rounds) < b.Rounds; pair++ {
 		if c.Out > costTries*b.Rounds {
 			return fmt.Errorf("in %d of %d pairs of rounds not everything was done in time: the machine is too busy, or the load too high", c.Out, pair)
 		}
-		turns := slices.Clone(worlds[:])
-		if pair%2 == 1 { // neither is always the first
+		turns := slices.Clone(setups[:])
+		if pair%2 == 1 { // alternate which setup goes first
 			slices.Reverse(turns)
 		}
 		var both []Figures
 		for _, w := range turns {
-			f, err := b.round(ctx, w, said)
+			f, err := b.round(ctx, w, pool)
 			if err != nil {
 				return err
 			}
@@ -290,40 +293,39 @@ func (b SendCost) compare(ctx context.Context, rep *SendCostReport, c Comparison
 			w.rounds = append(w.rounds, both[i])
 		}
 	}
-	c.Small, c.Large = worlds[0].sum(), worlds[1].sum()
+	c.Small, c.Large = setups[0].sum(), setups[1].sum()
 	c.Ratio = c.Large.AboveIdle / c.Small.AboveIdle
 	rep.Comparisons = append(rep.Comparisons, c)
 	return nil
 }
 
-// measureIdle waits until both worlds are quiet, and then measures the CPU use of each one's idle nodes.
-// The worlds share both waits. Neither is measured before the other is quiet: they may be on one
-// cluster, where each poll for quiet collects garbage.
-func (b SendCost) measureIdle(ctx context.Context, worlds [2]*world) error {
-	err := each(ctx, len(worlds), len(worlds), func(ctx context.Context, i int) error {
-		_, err := worlds[i].target.quiet(ctx, costSettle)
+// measureIdle waits until both setups are quiet, and then measures their idle CPU use. Each step runs concurrently for
+// both. Neither is measured before the other is quiet, because they may share a cluster, where each poll triggers a
+// garbage collection.
+func (b SendCost) measureIdle(ctx context.Context, setups [2]*costSetup) error {
+	err := each(ctx, len(setups), len(setups), func(ctx context.Context, i int) error {
+		_, err := setups[i].target.quiet(ctx, costSettle)
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	return each(ctx, len(worlds), len(worlds), func(ctx context.Context, i int) (err error) {
-		worlds[i].idle, err = worlds[i].target.idle(ctx, b.Duration)
+	return each(ctx, len(setups), len(setups), func(ctx context.Context, i int) (err error) {
+		setups[i].idle, err = setups[i].target.idle(ctx, b.Duration)
 		return err
 	})
 }
 
-// undisturbed tells whether everything that was due in a round was done in it, and
-// nothing else.
+// undisturbed reports whether a round had no failures, and completed within 5 % of the offered rate.
 func undisturbed(f *Figures) bool {
-	const near = 0.05
-	return f.Failure() == nil && math.Abs(f.Completed-f.Offered) <= near*f.Offered
+	const tolerance = 0.05
+	return f.Failure() == nil && math.Abs(f.Completed-f.Offered) <= tolerance*f.Offered
 }
 
-// round is one round in one world.
-func (b SendCost) round(ctx context.Context, w *world, said *bodies) (Figures, error) {
+// round runs one round in one setup.
+func (b SendCost) round(ctx context.Context, w *costSetup, pool *bodies) (Figures, error) {
 	f := w.target.measure(ctx, b.Load, b.BodyBytes, b.Connections, func(ctx context.Context, lane int, _ time.Time, done func(error)) {
-		w.lanes[lane].take().send(ctx, said.take(), func(_ client.Sent, err error) { done(err) })
+		w.lanes[lane].take().send(ctx, pool.take(), func(_ client.Sent, err error) { done(err) })
 	})
 	switch {
 	case ctx.Err() != nil:
@@ -331,15 +333,15 @@ func (b SendCost) round(ctx context.Context, w *world, said *bodies) (Figures, e
 	case !f.Known:
 		return f, errors.New("the nodes did not report their resource usage")
 	}
-	w.target.say("%6d: %.1f µs of server CPU for each of %.0f messages a second", w.size, f.ServerCPU, f.Completed)
+	w.target.progressf("%6d: %.1f µs of server CPU for each of %.0f messages a second", w.size, f.ServerCPU, f.Completed)
 	return f, nil
 }
 
-// aboveIdle is what a send of a round added to what idle nodes take.
-func (w *world) aboveIdle(f *Figures) float64 { return f.ServerCPU - 1e6*w.idle/f.Completed }
+// aboveIdle returns a round's CPU microseconds per send, minus the nodes' idle use.
+func (w *costSetup) aboveIdle(f *Figures) float64 { return f.ServerCPU - 1e6*w.idle/f.Completed }
 
-// sum takes the medians.
-func (w *world) sum() World {
+// sum returns the medians over the rounds.
+func (w *costSetup) sum() World {
 	of := func(f func(*Figures) float64) float64 {
 		values := make([]float64, len(w.rounds))
 		for i := range w.rounds {
@@ -362,7 +364,7 @@ func (w *world) sum() World {
 	return sum
 }
 
-// median of values; of an even number, the mean of the two in the middle.
+// median returns the median of values. For an even count, it is the mean of the middle two.
 func median(values []float64) float64 {
 	sorted := slices.Sorted(slices.Values(values))
 	n := len(sorted)

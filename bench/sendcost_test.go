@@ -36,10 +36,10 @@ func TestCompareGivesUp(t *testing.T) {
 		}
 		b := SendCost{Load: Load{Rate: 10, Limit: 100, Duration: time.Second}, Rounds: 2, Connections: 1}
 		full := &outbox{}
-		full.waiting.Store(windowOf)
-		w := func() *world { return &world{target: target, lanes: []sendLane{{convs: []*outbox{full}}}} }
+		full.inFlight.Store(sendWindow)
+		w := func() *costSetup { return &costSetup{target: target, lanes: []sendLane{{convs: []*outbox{full}}}} }
 		rep := &SendCostReport{}
-		if err := b.compare(t.Context(), rep, Comparison{}, [2]*world{w(), w()}); err == nil || len(rep.Comparisons) != 0 {
+		if err := b.compare(t.Context(), rep, Comparison{}, [2]*costSetup{w(), w()}); err == nil || len(rep.Comparisons) != 0 {
 			t.Errorf("%+v, %v", rep.Comparisons, err)
 		}
 	})
@@ -49,8 +49,8 @@ func TestCompareGivesUp(t *testing.T) {
 func TestMeasureIdle(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		began := time.Now()
-		busyFor := func(busy time.Duration, cores float64) *world {
-			return &world{target: Target{
+		busyFor := func(busy time.Duration, cores float64) *costSetup {
+			return &costSetup{target: Target{
 				Memory: func(context.Context) ([]node.Memory, error) {
 					return []node.Memory{{Applied: uint64(min(time.Since(began), busy))}}, nil
 				},
@@ -62,7 +62,7 @@ func TestMeasureIdle(t *testing.T) {
 				},
 			}}
 		}
-		b, worlds := SendCost{Load: Load{Duration: time.Second}}, [2]*world{busyFor(0, 0.25), busyFor(costSettle, 0.5)}
+		b, worlds := SendCost{Load: Load{Duration: time.Second}}, [2]*costSetup{busyFor(0, 0.25), busyFor(costSettle, 0.5)}
 		if err := b.measureIdle(t.Context(), worlds); err != nil || worlds[0].idle != 0.25 || worlds[1].idle != 0.5 {
 			t.Errorf("%v and %v idle cores, want 0.25 and 0.5: %v", worlds[0].idle, worlds[1].idle, err)
 		}
@@ -74,7 +74,7 @@ func TestMeasureIdle(t *testing.T) {
 
 // TestAboveIdle: what idle nodes take is no cost of a send.
 func TestAboveIdle(t *testing.T) {
-	w := world{size: 7, idle: 0.1, rounds: []Figures{
+	w := costSetup{size: 7, idle: 0.1, rounds: []Figures{
 		{Completed: 1000, Cost: Cost{ServerCPU: 300}}, {Completed: 500, Cost: Cost{ServerCPU: 390}}, {Completed: 1000, Cost: Cost{ServerCPU: 310}},
 	}}
 	if sum := w.sum(); sum.AboveIdle != 200 || sum.ServerCPU != 310 || sum.Size != 7 || len(sum.Rounds) != 3 || sum.Rounds[1] != 190 {
@@ -84,12 +84,12 @@ func TestAboveIdle(t *testing.T) {
 
 // TestPart: as many conversations are sent to as were asked for, over all lanes.
 func TestPart(t *testing.T) {
-	w := world{lanes: make([]sendLane, 3), rounds: make([]Figures, 1)}
+	w := costSetup{lanes: make([]sendLane, 3), rounds: make([]Figures, 1)}
 	for i := range 100 {
 		l := &w.lanes[i%3]
 		l.convs = append(l.convs, &outbox{})
 	}
-	p := w.part(10)
+	p := w.subset(10)
 	got := []int{len(p.lanes[0].convs), len(p.lanes[1].convs), len(p.lanes[2].convs)}
 	if !slices.Equal(got, []int{4, 3, 3}) || len(w.lanes[0].convs) != 34 || p.rounds != nil {
 		t.Errorf("lanes with %v conversations", got)

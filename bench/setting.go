@@ -14,16 +14,16 @@ import (
 	"github.com/quorate/quorate/histogram"
 )
 
-// Setting is where and with what a measurement was made.
+// Setting records the machine and the build that a measurement used.
 type Setting struct {
 	Scenario string       `json:"scenario"`
-	Commit   string       `json:"commit"` // of this program; with "+" if it had changes
+	Commit   string       `json:"commit"` // the benchmark's commit, with "+" if the tree had uncommitted changes
 	Began    time.Time    `json:"began"`
 	Machine  Machine      `json:"machine"`
-	Probe    *Percentiles `json:"fsync_probe_ms,omitempty"` // a sync of 4 KiB, before the load; absent: there was no directory to try
+	Probe    *Percentiles `json:"fsync_probe_ms,omitempty"` // fsync latency for 4 KiB, before the load; absent without Target.ProbeDir
 }
 
-// Machine is what the bench ran on.
+// Machine describes the machine that ran the benchmark.
 type Machine struct {
 	Cores  int    `json:"cores"`
 	CPU    string `json:"cpu"`
@@ -31,7 +31,7 @@ type Machine struct {
 	Go     string `json:"go"`
 }
 
-// setting looks around. With a directory, it tries what a sync takes there.
+// setting describes the current machine and build. If probeDir is set, it also measures fsync latency there.
 func setting(scenario, probeDir string) (Setting, error) {
 	s := Setting{Scenario: scenario, Commit: commit(), Began: time.Now().UTC().Truncate(time.Second), Machine: machine()}
 	if probeDir == "" {
@@ -46,7 +46,7 @@ func setting(scenario, probeDir string) (Setting, error) {
 	return s, nil
 }
 
-// rows are the setting as a table has it.
+// rows formats the setting as table rows.
 func (s *Setting) rows() [][2]string {
 	rows := [][2]string{{"machine", fmt.Sprintf("%d cores, %s, %s, %s, commit %s", s.Machine.Cores, s.Machine.CPU, s.Machine.Kernel, s.Machine.Go, s.Commit)}}
 	if s.Probe != nil {
@@ -71,7 +71,7 @@ func machine() Machine {
 	return m
 }
 
-// commit is what this program was built from.
+// commit returns the revision that this program was built from.
 func commit() string {
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
@@ -89,15 +89,15 @@ func commit() string {
 	return revision + changed
 }
 
-// probes is how many syncs are tried, and probeBytes what is written for each:
-// about what a log has for one.
+// probes is the number of fsyncs to time. probeBytes is written before each one, and is about the size of one log
+// append.
 const (
 	probes     = 200
 	probeBytes = 4096
 	probeTime  = 3 * time.Second
 )
 
-// probe tries what a sync takes, for no longer than probeTime.
+// probe measures fsync latency in dir, for at most probeTime.
 func probe(dir string) (counts histogram.Counts, err error) {
 	f, err := os.CreateTemp(dir, "fsync-probe-*")
 	if err != nil {

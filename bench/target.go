@@ -19,53 +19,52 @@ import (
 
 // Scenario is one kind of load.
 type Scenario interface {
-	// Validate says everything that is wrong with what is asked for.
+	// Validate reports all invalid options.
 	Validate() error
-	// Run sets up, offers the load and measures. It fails if there is nothing to
-	// report; what failed under the load is in the report.
+	// Run sets up the scenario, offers the load and measures it. It returns an error if it cannot produce a report.
+	// Requests that fail under load are counted in the report instead.
 	Run(ctx context.Context, t Target) (Report, error)
 }
 
-// Target is the cluster that the load is for.
+// Target is the cluster under test.
 type Target struct {
-	Servers []string // each connection begins at another one
+	Servers []string // connections are spread over them round-robin
 	App     wire.AppID
 	Key     string
 	TLS     *tls.Config
 
-	// MasterKey signs in as the app itself, for what no user may do. Empty: that is
-	// not measured.
+	// MasterKey is used to sign in as the app itself, for operations that users may not perform. Without it, those
+	// cannot be measured.
 	MasterKey string
-	// Usage and Memory ask every node, in one order; nil: what they would tell is
-	// not measured. Memory has them collect garbage first.
+	// Usage and Memory return the figures of all nodes, always in the same order. Memory makes the nodes collect
+	// garbage first. If either is nil, its figures are not measured.
 	Usage  func(ctx context.Context) ([]node.Usage, error)
 	Memory func(ctx context.Context) ([]node.Memory, error)
 
-	// ProbeDir is a directory on the disk of the nodes. Empty: not known.
+	// ProbeDir is a directory on the nodes' disk, for measuring fsync latency. It may be empty.
 	ProbeDir string
-	// Progress is told sentences for people. Nil: nobody is.
+	// Progress receives human-readable progress messages. It may be nil.
 	Progress func(format string, args ...any)
 }
 
-// setupTimeout bounds how long sessions and conversations may take to be made.
+// setupTimeout bounds the creation of sessions and conversations.
 const setupTimeout = 10 * time.Minute
 
-func (t Target) say(format string, args ...any) {
+func (t Target) progressf(format string, args ...any) {
 	if t.Progress != nil {
 		t.Progress(format, args...)
 	}
 }
 
-// quietTimeout bounds how long the nodes are waited for until they have done what
-// was asked of them before, and memoryTimeout one question to all of them, which
-// collect garbage first.
+// quietTimeout bounds the wait for the nodes to finish their background work. memoryTimeout bounds one call of
+// Target.Memory, which includes a garbage collection.
 const (
 	quietTimeout  = 5 * time.Minute
 	memoryTimeout = 30 * time.Second
 )
 
-// quiet waits until the nodes have applied nothing for a while: what members are
-// told of their conversations comes after the answers. It also waits for their key filters.
+// quiet waits until the nodes have applied nothing for the duration settle, and have loaded their key filters. The wait
+// is needed because membership updates reach the users' logs after the responses are sent.
 func (t Target) quiet(ctx context.Context, settle time.Duration) ([]node.Memory, error) {
 	ctx, cancel := context.WithTimeout(ctx, quietTimeout)
 	defer cancel()
@@ -96,7 +95,7 @@ func (t Target) memory(ctx context.Context) ([]node.Memory, error) {
 	return memory, nil
 }
 
-// dial signs a user in; connection i begins at another server than i+1.
+// dial signs a user in. The index i selects the first server to try, round-robin.
 func (t Target) dial(ctx context.Context, i int, user wire.UserID, more ...func(*client.Options)) (*client.Client, error) {
 	first := i % len(t.Servers)
 	o := client.Options{
@@ -109,16 +108,16 @@ func (t Target) dial(ctx context.Context, i int, user wire.UserID, more ...func(
 	return client.Dial(ctx, o)
 }
 
-// asApp signs in as the app itself.
+// asApp is a client option that signs in as the app itself.
 func (t Target) asApp(o *client.Options) { o.User, o.Key, o.MasterKey = "", "", t.MasterKey }
 
-// newName is a name that no run before has had, for its users.
+// newName returns a unique prefix for the user ids of a run.
 func newName() string { return "bench-" + strings.ToLower(rand.Text()[:8]) }
 
-// userOf is one of a run's users.
+// userOf returns the id of a run's user i.
 func userOf(run string, i int) wire.UserID { return wire.UserID(fmt.Sprintf("%s-%d", run, i)) }
 
-// each does work for 0 to n−1, some at once. After an error no more is begun.
+// each calls do for 0 to n−1, with at most atOnce concurrent calls. It starts no more calls after an error.
 func each(ctx context.Context, n, atOnce int, do func(ctx context.Context, i int) error) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -137,7 +136,7 @@ func each(ctx context.Context, n, atOnce int, do func(ctx context.Context, i int
 	return context.Cause(ctx)
 }
 
-// closeAll closes clients, some at once; a nil one is skipped.
+// closeAll closes clients concurrently, and skips nil ones.
 func closeAll(clients []*client.Client) {
 	_ = each(context.Background(), len(clients), 64, func(_ context.Context, i int) error {
 		if clients[i] != nil {
@@ -147,8 +146,8 @@ func closeAll(clients []*client.Client) {
 	})
 }
 
-// openAll opens clients for users 0 to n−1 of a run. All that are open are
-// returned with an error too.
+// openAll opens clients for users 0 to n−1 of a run. Even on error it returns the open clients, and the caller must
+// close them.
 func (t Target) openAll(ctx context.Context, run string, n int, more ...func(*client.Options)) ([]*client.Client, error) {
 	clients := make([]*client.Client, n)
 	err := each(ctx, n, 64, func(ctx context.Context, i int) (err error) {
@@ -160,11 +159,11 @@ func (t Target) openAll(ctx context.Context, run string, n int, more ...func(*cl
 	return clients, err
 }
 
-// largestGroup is how many members a basic conversation may have. Larger groups
-// are system conversations: users are members of them and only the app speaks.
+// largestGroup is the maximum number of members of a basic conversation. Larger groups are system conversations, in
+// which only the app can send.
 const largestGroup = 500
 
-// kindOf is the kind of a group with so many members.
+// kindOf returns the kind of conversation for a group of the given size.
 func kindOf(members int) client.Kind {
 	if members > largestGroup {
 		return client.System
@@ -172,10 +171,10 @@ func kindOf(members int) client.Kind {
 	return client.Basic
 }
 
-// group makes a conversation with members, however many.
-func group(ctx context.Context, c *client.Client, n client.NewConversation) (*client.Conversation, error) {
+// createGroup creates a conversation with any number of members, adding them in batches.
+func createGroup(ctx context.Context, c *client.Client, n client.NewConversation) (*client.Conversation, error) {
 	members := n.Members
-	n.Name, n.Members = "bench", members[:min(len(members), wire.MaxMembersAdded-1)] // the creator is one too
+	n.Name, n.Members = "bench", members[:min(len(members), wire.MaxMembersAdded-1)] // the creator counts as a member
 	info, err := c.Create(ctx, n)
 	if err != nil {
 		return nil, fmt.Errorf("create a conversation: %w", err)
@@ -193,18 +192,18 @@ func group(ctx context.Context, c *client.Client, n client.NewConversation) (*cl
 	return conv, nil
 }
 
-// makeGroups makes conversations: i by client i modulo the number of clients.
-func (t Target) makeGroups(ctx context.Context, clients []*client.Client, n int, what func(i int) client.NewConversation) ([]*client.Conversation, error) {
+// makeGroups creates n conversations. Client i mod len(clients) creates conversation i.
+func (t Target) makeGroups(ctx context.Context, clients []*client.Client, n int, describe func(i int) client.NewConversation) ([]*client.Conversation, error) {
 	all := make([]*client.Conversation, n)
 	err := each(ctx, n, 256, func(ctx context.Context, i int) (err error) {
-		all[i], err = group(ctx, clients[i%len(clients)], what(i))
+		all[i], err = createGroup(ctx, clients[i%len(clients)], describe(i))
 		return err
 	})
 	return all, err
 }
 
-// openSenders opens connections for groups with so many members: of users, or of
-// the app where only that may speak.
+// openSenders opens n connections that can send to groups of the given size. They sign in as users, or as the app if
+// the groups are system conversations.
 func (t Target) openSenders(ctx context.Context, run string, n, members int, more ...func(*client.Options)) ([]*client.Client, error) {
 	more = append(more, manyPending)
 	if kindOf(members) == client.Basic {
@@ -216,8 +215,8 @@ func (t Target) openSenders(ctx context.Context, run string, n, members int, mor
 	return t.openAll(ctx, run, n, append(more, t.asApp)...)
 }
 
-// newGroup is a group with one member more than those: who makes it, or, of the
-// app's own, a user.
+// newGroup describes a group of the given size. A basic group lists one user fewer, because its creator becomes a
+// member. The app, which creates system conversations, does not.
 func newGroup(run string, members int) client.NewConversation {
 	others := members - 1
 	if kindOf(members) == client.System {

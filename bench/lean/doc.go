@@ -1,7 +1,6 @@
-// Package lean is a client of the LeanMessage dialect for measurements. It says
-// what the dialect's JavaScript SDK says and acknowledges as that does: once a
-// second and conversation, with the times of the first and the last message.
+// Package lean is a LeanMessage client for benchmarks. It sends the same commands as the official JavaScript SDK. Like
+// that SDK, it acknowledges messages once a second for each conversation, with the timestamps of the first and the last
+// message.
 //
-// It asks nothing again and reopens nothing: a connection that fails is an error
-// of the measurement.
+// It never retries or reconnects. A failed connection counts as an error in the measurement.
 package lean

@@ -19,38 +19,37 @@ import (
 )
 
 const (
-	// subprotocol asks for binary frames and unread counts.
+	// subprotocol selects binary frames and unread counts.
 	subprotocol = "lc.protobuf2.3"
-	// configBitmap is what the newest JavaScript SDK can do.
+	// configBitmap holds the capability flags of the newest JavaScript SDK.
 	configBitmap = 0xBB
-	// ackEvery is how often what came is acknowledged.
+	// ackEvery is how often received messages are acknowledged.
 	ackEvery = time.Second
 	// openTimeout bounds how long a session may take to open.
 	openTimeout = 10 * time.Second
 )
 
-// ErrClosed is the outcome of what had no answer when the connection ended.
+// ErrClosed is the result of a request that had no response when the connection closed.
 var ErrClosed = errors.New("lean: the connection is closed")
 
-// Options say whom to connect as.
+// Options configure a connection.
 type Options struct {
 	Server string // base URL of a node
 	App    string
 	User   string
 	TLS    *tls.Config
-	// Heard is told of each message that is pushed. It is called by the reading
-	// goroutine and must not block. Nil: nobody is told.
+	// Heard is called for each pushed message. It runs on the reading goroutine and must not block. It may be nil.
 	Heard func(*leanpb.DirectCommand)
 }
 
-// Conn is one client of the dialect, on a connection of its own.
+// Conn is one LeanMessage client with its own connection.
 type Conn struct {
-	opts Options
-	ws   *transport.LeanClient
-	all  sync.WaitGroup
-	room atomic.Value  // the id of the chat room that it has entered
-	wake chan struct{} // something waits to be written
-	done chan struct{} // closed with the connection
+	opts  Options
+	ws    *transport.LeanClient
+	loops sync.WaitGroup
+	room  atomic.Value  // the id of the chat room that the client has entered
+	wake  chan struct{} // signals that frames are queued
+	done  chan struct{} // closed when the connection closes
 
 	mu struct {
 		sync.Mutex
@@ -58,11 +57,11 @@ type Conn struct {
 		next    int32
 		waiting map[int32]func(*leanpb.GenericCommand, error)
 		frames  [][]byte
-		heard   map[string]*span
+		unacked map[string]*span
 	}
 }
 
-// span is what came of a conversation since the last acknowledgement.
+// span is the range of message timestamps that a conversation received since the last acknowledgement.
 type span struct{ from, to int64 }
 
 // Dial connects and opens the user's session.
@@ -79,16 +78,16 @@ func Dial(ctx context.Context, o Options) (*Conn, error) {
 	}
 	c := &Conn{opts: o, ws: ws, wake: make(chan struct{}, 1), done: make(chan struct{})}
 	c.mu.waiting = map[int32]func(*leanpb.GenericCommand, error){}
-	c.mu.heard = map[string]*span{}
-	c.all.Go(c.read)
-	c.all.Go(c.write)
+	c.mu.unacked = map[string]*span{}
+	c.loops.Go(c.read)
+	c.loops.Go(c.write)
 	if err := c.open(ctx); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the session of %s: %w", o.User, err), c.Close())
 	}
 	return c, nil
 }
 
-// discover asks the router where the WebSocket is.
+// discover gets the WebSocket's URL from the route endpoint.
 func discover(ctx context.Context, o Options) (string, error) {
 	query := url.Values{"appId": {o.App}, "secure": {"1"}}
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, o.Server+"/v1/route?"+query.Encode(), http.NoBody)
@@ -112,7 +111,7 @@ func discover(ctx context.Context, o Options) (string, error) {
 	return route.Server, nil
 }
 
-// open opens the session and waits for the answer.
+// open opens the session and waits for the response.
 func (c *Conn) open(ctx context.Context) error {
 	type outcome struct {
 		reply *leanpb.GenericCommand
@@ -152,8 +151,8 @@ func (c *Conn) EnterRoom(ctx context.Context, room string) error {
 	}
 }
 
-// Send sends a message. done is called once, from any goroutine, and must not
-// block. The token makes a repetition harmless; here nothing is repeated.
+// Send sends a message. done is called once, from any goroutine, and must not block. token is the idempotency key,
+// although this client never retries.
 func (c *Conn) Send(conversation, body, token string, done func(error)) {
 	c.request(&leanpb.GenericCommand{
 		Cmd: leanpb.CommandType_direct.Enum(), DirectMessage: &leanpb.DirectCommand{
@@ -167,15 +166,15 @@ func (c *Conn) Send(conversation, body, token string, done func(error)) {
 	})
 }
 
-// Close ends the connection. What has no answer fails.
+// Close closes the connection. Pending requests fail with ErrClosed.
 func (c *Conn) Close() error {
 	c.fail()
 	err := c.ws.Close()
-	c.all.Wait()
+	c.loops.Wait()
 	return err
 }
 
-// request sends a command that is answered.
+// request sends a command, and calls done with its response.
 func (c *Conn) request(g *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	c.mu.Lock()
 	if c.mu.closed {
@@ -190,12 +189,12 @@ func (c *Conn) request(g *leanpb.GenericCommand, done func(*leanpb.GenericComman
 	c.mu.Unlock()
 }
 
-// queueLocked queues a command. What waits is bounded by who asks: each request
-// is one frame.
+// queueLocked queues a command for the writer. Each request adds one frame, so the callers' limit on pending requests
+// bounds the queue.
 func (c *Conn) queueLocked(g *leanpb.GenericCommand) {
 	b, err := proto.Marshal(g)
 	if err != nil {
-		return // the commands here are all of this package
+		return // cannot happen: this package builds all commands
 	}
 	c.mu.frames = append(c.mu.frames, b)
 	select {
@@ -204,7 +203,7 @@ func (c *Conn) queueLocked(g *leanpb.GenericCommand) {
 	}
 }
 
-// write writes what waits, and acknowledges once a second.
+// write writes the queued frames, and sends acknowledgements once a second.
 func (c *Conn) write() {
 	ticks := time.NewTicker(ackEvery)
 	defer ticks.Stop()
@@ -230,19 +229,19 @@ func (c *Conn) write() {
 	}
 }
 
-// acknowledge says what came since the last time.
+// acknowledge queues acknowledgements for the messages received since its last call.
 func (c *Conn) acknowledge() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for conversation, s := range c.mu.heard {
+	for conversation, s := range c.mu.unacked {
 		c.queueLocked(&leanpb.GenericCommand{
 			Cmd: leanpb.CommandType_ack.Enum(), AckMessage: &leanpb.AckCommand{Cid: new(conversation), Fromts: &s.from, Tots: &s.to},
 		})
 	}
-	clear(c.mu.heard)
+	clear(c.mu.unacked)
 }
 
-// read takes what the node says until the connection ends.
+// read handles incoming commands until the connection closes.
 func (c *Conn) read() {
 	defer c.fail()
 	for {
@@ -254,14 +253,14 @@ func (c *Conn) read() {
 		if err := proto.Unmarshal(b, g); err != nil {
 			return
 		}
-		c.take(g)
+		c.handle(g)
 	}
 }
 
-func (c *Conn) take(g *leanpb.GenericCommand) {
+func (c *Conn) handle(g *leanpb.GenericCommand) {
 	if g.I == nil {
 		if m := g.GetDirectMessage(); m != nil {
-			c.note(m)
+			c.receive(m)
 		}
 		return
 	}
@@ -279,14 +278,14 @@ func (c *Conn) take(g *leanpb.GenericCommand) {
 	done(g, nil)
 }
 
-// note has a message acknowledged, and tells who wants to know.
-func (c *Conn) note(m *leanpb.DirectCommand) {
+// receive schedules the acknowledgement of a pushed message, and passes the message to Options.Heard.
+func (c *Conn) receive(m *leanpb.DirectCommand) {
 	if m.GetFromPeerId() != c.opts.User && !m.GetTransient() && c.room.Load() != m.GetCid() {
 		c.mu.Lock()
-		s := c.mu.heard[m.GetCid()]
+		s := c.mu.unacked[m.GetCid()]
 		if s == nil {
 			s = &span{from: m.GetTimestamp()}
-			c.mu.heard[m.GetCid()] = s
+			c.mu.unacked[m.GetCid()] = s
 		}
 		s.to = max(s.to, m.GetTimestamp())
 		c.mu.Unlock()
@@ -296,7 +295,7 @@ func (c *Conn) note(m *leanpb.DirectCommand) {
 	}
 }
 
-// fail ends the connection for both goroutines, and what has no answer.
+// fail marks the connection as closed, stops the writer, and fails all pending requests.
 func (c *Conn) fail() {
 	c.mu.Lock()
 	if c.mu.closed {

@@ -16,8 +16,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Each host has one TUN device. "quorate dev" listens only on 127.0.0.1, so the clients' host has no
-// loopback device and routes that address over the link. So do the addresses that the clients learn.
+// Each host has one TUN device. "quorate dev" listens only on 127.0.0.1, so the clients' host has no loopback device
+// and routes that address over the link. The addresses that the nodes advertise to clients therefore also use the link.
 const (
 	deviceName = "link0"
 	maxChanges = 200
@@ -50,7 +50,7 @@ func openDevice(own, peer netip.Addr) (*os.File, error) {
 	return os.NewFile(uintptr(fd), deviceName), nil
 }
 
-// setAddress replaces the device's address. It then reaches the peer, or without one, its /24 network.
+// setAddress replaces the device's address. The device then routes to peer, or to its own /24 network if peer is zero.
 func setAddress(own, peer netip.Addr) error {
 	set := func(operation uint, address netip.Addr) error {
 		return configure(deviceName, operation, func(r *unix.Ifreq) error { return r.SetInet4Addr(address.AsSlice()) })

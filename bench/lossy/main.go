@@ -1,8 +1,8 @@
 //go:build linux
 
-// Command lossy measures QUIC beside WebSocket with TLS, between two test hosts whose link delays and
-// drops packets. Each host is a network namespace, so it needs no privileges and nothing leaves the machine.
-// It prints one JSON object.
+// Command lossy compares QUIC with WebSocket over TLS, between two test hosts whose link delays and drops packets. Each
+// host is a network namespace, so the command needs no privileges and no packet leaves the machine. It prints one JSON
+// object.
 package main
 
 import (
@@ -20,7 +20,7 @@ import (
 // insideVariable is set once the program runs in its own namespaces.
 const insideVariable = "QUORATE_LOSSY_INSIDE"
 
-// options are the command line.
+// options holds the command-line flags.
 type options struct {
 	quorate, dir      string
 	delay, duration   time.Duration

@@ -19,7 +19,7 @@ import (
 
 const (
 	sendEvery = 200 * time.Millisecond
-	// firstRounds is how often each user opens a new client.
+	// firstRounds is how many times each user opens a new client, to time its first message.
 	firstRounds = 4
 	// afterChange is how long messages are sent after an address change.
 	afterChange = 5 * time.Second
@@ -36,15 +36,15 @@ type report struct {
 
 type figures struct {
 	Transport string `json:"transport"`
-	// First is from opening a new client until its first message is acknowledged.
+	// First is the time from opening a new client until its first message is acknowledged.
 	First samples `json:"first_message_ms"`
-	// Send is from when a message is due until it is acknowledged.
+	// Send is the time from when a message is due until it is acknowledged.
 	Send samples `json:"latency_ms"`
-	// Pause is, for each session and address change, the longest that a message then took.
+	// Pause holds the highest message latency for each session and address change.
 	Pause samples `json:"address_change_ms"`
 }
 
-// samples are durations. Any goroutine may add one.
+// samples is a list of durations. Its method add is safe for concurrent use.
 type samples struct {
 	mu  sync.Mutex
 	all []time.Duration
@@ -56,7 +56,7 @@ func (s *samples) add(d time.Duration) {
 	s.all = append(s.all, d)
 }
 
-// quantile returns the sample that so many of a hundred do not exceed. There must be one.
+// quantile returns a percentile of the samples. There must be at least one sample.
 func (s *samples) quantile(percent int) time.Duration {
 	slices.Sort(s.all)
 	return s.all[(len(s.all)*percent+99)/100-1]
@@ -76,7 +76,7 @@ type session struct {
 	conversation wire.ConversationID
 }
 
-// measure calls move(n) for the clients' nth address change.
+// measure runs all phases of the benchmark. It calls move(n) for the clients' nth address change.
 func (o *options) measure(ctx context.Context, server *serverHost, move func(n int) error) (*report, error) {
 	r := &report{DelayMillis: float64(o.delay) / float64(time.Millisecond), Loss: o.loss, Transports: []*figures{{Transport: "quic"}, {Transport: "wss"}}}
 	var sessions []*session
@@ -91,27 +91,27 @@ func (o *options) measure(ctx context.Context, server *serverHost, move func(n i
 			sessions = append(sessions, s)
 		}
 	}
-	defer func() { _ = together(context.WithoutCancel(ctx), sessions, (*session).close) }()
-	err := together(ctx, sessions, (*session).create)
+	defer func() { _ = forAllSessions(context.WithoutCancel(ctx), sessions, (*session).close) }()
+	err := forAllSessions(ctx, sessions, (*session).create)
 	if err == nil {
-		err = together(ctx, sessions, (*session).reopen)
+		err = forAllSessions(ctx, sessions, (*session).reopen)
 	}
 	if err == nil {
-		err = together(ctx, sessions, func(s *session, ctx context.Context) error { return s.sendFor(ctx, o.duration, &s.figures.Send) })
+		err = forAllSessions(ctx, sessions, func(s *session, ctx context.Context) error { return s.sendFor(ctx, o.duration, &s.figures.Send) })
 	}
 	for n := 1; n <= o.changes && err == nil; n++ {
 		var moved error
 		var mover sync.WaitGroup
 		mover.Go(func() { moved = errors.Join(clock.Sleep(ctx, 2*time.Second), move(n)) })
-		err = together(ctx, sessions, (*session).sendThroughChange)
+		err = forAllSessions(ctx, sessions, (*session).sendThroughChange)
 		mover.Wait()
 		err = errors.Join(err, moved)
 	}
 	return r, err
 }
 
-// together does the same in all sessions, starting them evenly over a second.
-func together(ctx context.Context, sessions []*session, do func(*session, context.Context) error) error {
+// forAllSessions runs do concurrently for all sessions, and spreads their starts evenly over a second.
+func forAllSessions(ctx context.Context, sessions []*session, do func(*session, context.Context) error) error {
 	errs := make([]error, len(sessions))
 	var all sync.WaitGroup
 	for i, s := range sessions {

@@ -41,7 +41,7 @@ type serverHost struct {
 func startServerHost(ctx context.Context, quorate, dir string) (*serverHost, error) {
 	h, started := &serverHost{ca: x509.NewCertPool()}, make(chan error)
 	go func() {
-		runtime.LockOSThread() // the namespace is this thread's, which ends with the goroutine
+		runtime.LockOSThread() // the namespace belongs to this thread, which exits with the goroutine
 		started <- h.start(ctx, quorate, dir)
 	}()
 	return h, <-started
@@ -69,7 +69,7 @@ func (h *serverHost) start(ctx context.Context, quorate, dir string) (err error)
 	return nil
 }
 
-// create has "quorate dev" write a cluster's files and create its app, and stops it.
+// create runs "quorate dev" to write a cluster's files and create its app, and then stops that process.
 func (h *serverHost) create(ctx context.Context, quorate, dir string) error {
 	dev := command(ctx, quorate, "dev", "--json", "--dir", dir)
 	dev.Env, dev.Stderr = append(os.Environ(), "QUORATE_PROFILE="+filepath.Join(dir, "own-profile.json")), os.Stderr
@@ -90,7 +90,8 @@ func (h *serverHost) create(ctx context.Context, quorate, dir string) error {
 	return err
 }
 
-// serveWithTLS starts a node of "quorate dev", which itself serves WebSocket only without TLS.
+// serveWithTLS starts a node from the files of "quorate dev", with TLS turned on. That command itself serves WebSocket
+// only without TLS.
 func (h *serverHost) serveWithTLS(ctx context.Context, quorate, config string) error {
 	text, err := os.ReadFile(config)
 	if err != nil {
@@ -116,7 +117,7 @@ func (h *serverHost) stop() {
 	}
 }
 
-// command is a process that is asked to stop when ctx is done.
+// command returns a command that gets SIGTERM when ctx is done.
 func command(ctx context.Context, program string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, program, args...)
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }

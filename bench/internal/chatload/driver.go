@@ -10,13 +10,13 @@ import (
 	"github.com/quorate/quorate/clock"
 )
 
-// A driver is the ordinary client of one system. It reports through the methods of [message].
+// A driver acts as the usual client of one chat system. It records its results in each [message].
 type driver interface {
 	connect(ctx context.Context, user int) error
-	// create makes the chat of m, sends m as its first message, and waits until that is stored.
+	// create creates the chat of m, sends m as its first message, and waits until m is stored.
 	create(ctx context.Context, m *message) error
-	// show does what an app does to show the chat list and keep it current.
-	show(ctx context.Context, user int) error
+	// openList does what an app does to show the chat list and keep it current.
+	openList(ctx context.Context, user int) error
 	// send runs in its own goroutine.
 	send(ctx context.Context, m *message)
 }
@@ -37,7 +37,7 @@ func setUp(ctx context.Context, w *workload, d driver, createAtOnce int, pause t
 	if err := clock.Sleep(ctx, pause); err != nil {
 		return err
 	}
-	if err := each(ctx, w.users, 32, d.show); err != nil {
+	if err := each(ctx, w.users, 32, d.openList); err != nil {
 		return fmt.Errorf("open the chat lists: %w", err)
 	}
 	return clock.Sleep(ctx, 5*time.Second)

@@ -48,10 +48,10 @@ func main() {
 	}
 }
 
-// run leaves its connections and their goroutines to the end of the process.
+// run sets up the workload and runs the trials. Its connections and their goroutines live until the process exits.
 func (o *options) run(ctx context.Context, rates io.Reader, out io.Writer) error {
-	if o.servers == "" || o.users <= 2*reach || o.users > maxUsers || o.warmup < 0 || o.duration < time.Second {
-		return fmt.Errorf("expected -servers, %d to %d -users, no negative -warmup and a -duration of at least 1s", 2*reach+1, maxUsers)
+	if o.servers == "" || o.users <= 2*chatsPerUser || o.users > maxUsers || o.warmup < 0 || o.duration < time.Second {
+		return fmt.Errorf("expected -servers, %d to %d -users, no negative -warmup and a -duration of at least 1s", 2*chatsPerUser+1, maxUsers)
 	}
 	w := newWorkload(o.users)
 	d, err := o.setUp(ctx, w)
@@ -59,7 +59,7 @@ func (o *options) run(ctx context.Context, rates io.Reader, out io.Writer) error
 		return err
 	}
 	emit := json.NewEncoder(out).Encode
-	err = emit(map[string]any{"users": o.users, "chats": o.users * reach, "warmup_s": o.warmup.Seconds(), "seconds": o.duration.Seconds()})
+	err = emit(map[string]any{"users": o.users, "chats": o.users * chatsPerUser, "warmup_s": o.warmup.Seconds(), "seconds": o.duration.Seconds()})
 	for lines := bufio.NewScanner(rates); err == nil && lines.Scan(); {
 		rate, invalid := strconv.Atoi(lines.Text())
 		if invalid != nil || rate < 1 || float64(rate)*(o.warmup+o.duration).Seconds() > maxMessages {

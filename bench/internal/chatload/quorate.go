@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// silence is that of the web client: an idle client pings after twice this.
+// silence is the web client's value of client.Options.Silence. An idle client pings after twice this time.
 const silence = 10 * time.Second
 
 // quorate drives users who get their messages from the chat list, as the React kit's users do.
@@ -27,15 +27,15 @@ type quorate struct {
 func newQuorate(w *workload, servers []string, app, key string) *quorate {
 	return &quorate{
 		load: w, servers: servers, app: wire.AppID(app), key: key,
-		users: make([]quorateUser, w.users), chats: make([]wire.ConversationID, w.users*reach),
+		users: make([]quorateUser, w.users), chats: make([]wire.ConversationID, w.users*chatsPerUser),
 	}
 }
 
 type quorateUser struct {
 	*client.Client
-	listed chan struct{} // closed by the first page
+	listed chan struct{} // closed when the first page of the chat list arrives
 
-	// A list shows only the last message. One that it skips has arrived when it shows a later one.
+	// A chat list shows only each chat's last message. A skipped message counts as delivered once a later one is shown.
 	mu      sync.Mutex
 	shown   map[wire.ConversationID]wire.Seq
 	awaited []storedMessage
@@ -69,8 +69,8 @@ func (q *quorate) create(ctx context.Context, m *message) (err error) {
 	return err
 }
 
-// show does what the React kit's ChatList does: it watches 50 chats, and the peer of each row.
-func (q *quorate) show(ctx context.Context, user int) error {
+// openList does what the React kit's ChatList does: it watches 50 chats, and the peer of each row.
+func (q *quorate) openList(ctx context.Context, user int) error {
 	u := &q.users[user]
 	if err := u.Chats().Watch(ctx, 50); err != nil {
 		return err

@@ -10,9 +10,9 @@ import (
 )
 
 const (
-	drainTimeout    = 5 * time.Second  // after a trial, until a message counts as missing
-	recoveryTimeout = 45 * time.Second // after that, until the server must have worked off its backlog
-	never           = time.Hour        // the latency of what did not happen
+	drainTimeout    = 5 * time.Second  // how long after a trial a message may arrive before it counts as missing
+	recoveryTimeout = 45 * time.Second // how much longer the server then has to clear its backlog
+	never           = time.Hour        // the latency recorded for an event that never happened
 )
 
 // trial is the load at one rate.
@@ -28,8 +28,8 @@ type result struct {
 	P50       float64 `json:"p50_ms"`
 	P99       float64 `json:"p99_ms"`
 	MarkP99   float64 `json:"mark_p99_ms"`
-	Failed    string  `json:"failed,omitempty"` // why the rate does not hold, whatever the latencies
-	Stuck     bool    `json:"stuck,omitempty"`  // another trial needs a new setup
+	Failed    string  `json:"failed,omitempty"` // why the rate was not sustained, regardless of the latencies
+	Stuck     bool    `json:"stuck,omitempty"`  // the server did not recover, so another trial needs a new setup
 }
 
 func (t trial) run(ctx context.Context, w *workload, send func(context.Context, *message), emit func(any) error) error {
@@ -60,7 +60,7 @@ func (t trial) run(ctx context.Context, w *workload, send func(context.Context, 
 		r.Failed = (*first).Error()
 	}
 	r.Stuck = !await(messages, recoveryTimeout) || w.userLost.Load()
-	w.failure.Store(nil) // errors of the backlog are not the next trial's
+	w.failure.Store(nil) // errors from the backlog must not fail the next trial
 	return errors.Join(err, emit(r))
 }
 

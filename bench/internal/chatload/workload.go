@@ -9,10 +9,10 @@ import (
 )
 
 const (
-	reach     = 5 // each user has a chat with the next 5 users, and so with 10
-	bodyBytes = 256
-	markShare = 0.5 // of the messages are marked as read
-	idDigits  = 8
+	chatsPerUser = 5 // each user has a chat with the next 5 users, and so has 10 chats in all
+	bodyBytes    = 256
+	markShare    = 0.5 // the fraction of messages that are marked as read
+	idDigits     = 8
 )
 
 // workload draws messages from a fixed seed, and collects the drivers' errors.
@@ -21,8 +21,8 @@ type workload struct {
 	rng   *rand.Rand
 	drawn int
 
-	current  atomic.Pointer[[]*message] // those drawn last, with consecutive ids
-	failure  atomic.Pointer[error]      // the first of this trial
+	current  atomic.Pointer[[]*message] // the latest batch of messages, with consecutive ids
+	failure  atomic.Pointer[error]      // the first error of this trial
 	userLost atomic.Bool                // a user is disconnected and does not reconnect
 }
 
@@ -37,7 +37,7 @@ func userName(user int) string { return "u" + strconv.Itoa(user) }
 
 // peersOf returns the other member of each of a user's chats.
 func (w *workload) peersOf(user int) (peers []int) {
-	for k := range reach {
+	for k := range chatsPerUser {
 		peers = append(peers, (user+1+k)%w.users, (user-1-k+w.users)%w.users)
 	}
 	return peers
@@ -45,12 +45,12 @@ func (w *workload) peersOf(user int) (peers []int) {
 
 // firstMessages draws one message for each chat.
 func (w *workload) firstMessages() []*message {
-	return w.draw(w.users*reach, func(i int) (int, bool) { return i, false })
+	return w.draw(w.users*chatsPerUser, func(i int) (int, bool) { return i, false })
 }
 
 // randomMessages draws n messages to uniformly random chats.
 func (w *workload) randomMessages(n int) []*message {
-	return w.draw(n, func(int) (int, bool) { return w.rng.IntN(w.users * reach), w.rng.Float64() < markShare })
+	return w.draw(n, func(int) (int, bool) { return w.rng.IntN(w.users * chatsPerUser), w.rng.Float64() < markShare })
 }
 
 func (w *workload) draw(n int, choose func(i int) (chat int, mark bool)) []*message {
@@ -80,10 +80,10 @@ func (w *workload) messageOf(text []byte) *message {
 	return nil
 }
 
-// event is when something first happened; nil: not yet.
+// event holds the time at which something first happened, or nil if it has not.
 type event struct{ atomic.Pointer[time.Time] }
 
-// record reports whether this is the first time.
+// record stores the current time, and reports whether this is the first occurrence.
 func (e *event) record() bool { return e.CompareAndSwap(nil, new(time.Now())) }
 
 type message struct {
@@ -92,7 +92,7 @@ type message struct {
 
 	due                    time.Time
 	acked, arrived, marked event
-	failed                 atomic.Bool // its send or read mark did, so nothing more is expected
+	failed                 atomic.Bool // its send or its read mark failed, so no further event is expected
 }
 
 // arrive records that a user has the message, and reports whether they now have to mark it as read.
@@ -104,7 +104,7 @@ func (m *message) unfinished() bool {
 	return m.acked.Load() == nil || m.arrived.Load() == nil || m.mark && m.marked.Load() == nil
 }
 
-// body is the id and random text, which needs no escaping in any protocol.
+// body returns the id followed by random text that needs no escaping in any protocol.
 func (m *message) body() []byte {
 	const letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_"
 	b := fmt.Appendf(make([]byte, 0, bodyBytes), "%0*d", idDigits, m.id)

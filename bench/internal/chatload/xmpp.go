@@ -25,7 +25,7 @@ type xmppUser struct {
 
 	mu      sync.Mutex // held while writing, so that unacked has the order of the stream
 	acked   int
-	unacked []*message // one for each stanza; nil: it is not a message
+	unacked []*message // one entry for each stanza; nil if the stanza is not a workload message
 }
 
 type stanza struct {
@@ -113,7 +113,7 @@ func (u *xmppUser) receive(user int) {
 			}
 			u.mu.Unlock()
 		case "message":
-			u.take(user, s)
+			u.handleMessage(user, s)
 			fallthrough
 		case "presence", "iq":
 			handled++
@@ -121,7 +121,7 @@ func (u *xmppUser) receive(user int) {
 	}
 }
 
-func (u *xmppUser) take(user int, s stanza) {
+func (u *xmppUser) handleMessage(user int, s stanza) {
 	if s.Type == "error" || s.Archived == nil {
 		u.load.fail(errors.New("a message bounced, or was delivered without being archived"))
 	} else if m := u.load.messageOf(s.Displayed.ID); m != nil {
@@ -143,5 +143,5 @@ func (x *xmpp) create(ctx context.Context, m *message) error {
 	return ctx.Err()
 }
 
-// show has nothing to do: the server has no chat list, and the client keeps its own.
-func (*xmpp) show(context.Context, int) error { return nil }
+// openList does nothing, because the server has no chat list and the client keeps its own.
+func (*xmpp) openList(context.Context, int) error { return nil }

@@ -14,7 +14,8 @@ import (
 // ticketTime is how long a bare connection stays open, so that its session ticket arrives.
 const ticketTime = 20 * time.Millisecond
 
-// measureBare returns the cost of a connection that resumes TLS and closes without a sign-in. No return can cost less.
+// measureBare returns the cost of a connection that resumes TLS and closes without a sign-in. It is the lower bound for
+// a reconnect.
 func (f *fleet) measureBare(ctx context.Context, url string) (usage, error) {
 	config := f.c.tls()
 	config.ClientSessionCache = tls.NewLRUClientSessionCache(1)
@@ -34,7 +35,7 @@ func (f *fleet) measureBare(ctx context.Context, url string) (usage, error) {
 		}
 		var reading sync.WaitGroup
 		defer reading.Wait()
-		reading.Go(func() { _, _ = conn.ReadFrame() }) // TLS takes the ticket in a read, which Close ends
+		reading.Go(func() { _, _ = conn.ReadFrame() }) // TLS processes the ticket only during a read; Close ends the read
 		err = clock.Sleep(ctx, ticketTime)
 		_ = conn.Close(transport.CloseGoingAway, "")
 		return err

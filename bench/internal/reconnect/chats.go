@@ -13,12 +13,12 @@ import (
 )
 
 const (
-	// Each list has so many direct chats and groups. No two users share a peer, so no list finds a
+	// The number of direct chats and of groups in each user's list. No two users share a peer, so no list finds a
 	// profile in a node's cache.
 	directChats, groupChats = 14, 6
 	listSize                = directChats + groupChats
 	groupSize               = 5
-	// settleTime is how long it takes any release to store the rows of a small chat after a message.
+	// settleTime is long enough for any release to store the rows of a small chat after a message.
 	settleTime = 12 * time.Second
 	atOnce     = 64
 	text       = "Are we still on for tomorrow? I can bring the slides."
@@ -27,9 +27,9 @@ const (
 func userOf(i int) wire.UserID    { return wire.UserID(fmt.Sprint("user-", i)) }
 func peerOf(i, k int) wire.UserID { return wire.UserID(fmt.Sprint("peer-", i, "-", k)) }
 
-// each runs work for the numbers below n, some at a time.
+// each runs work for 0 to n−1, with at most atOnce concurrent calls.
 func each(ctx context.Context, n int, work func(ctx context.Context, i int) error) error {
-	ctx, cancel := context.WithTimeout(ctx, giveUpAfter)
+	ctx, cancel := context.WithTimeout(ctx, waitTimeout)
 	defer cancel()
 	all, ctx := errgroup.WithContext(ctx)
 	all.SetLimit(atOnce)
@@ -73,7 +73,8 @@ func createChats(ctx context.Context, c *cluster, users int) error {
 	return clock.Sleep(ctx, settleTime)
 }
 
-// openList reads a list until it is whole. The first read creates its rows, which is no part of a return.
+// openList reads a user's chat list until it is complete. The first read creates the list's rows, and that cost must
+// not be counted as part of a reconnect.
 func openList(ctx context.Context, c *cluster, user wire.UserID) error {
 	q, err := client.Dial(ctx, c.options(user, c.Nodes[0].url("wss")))
 	if err != nil {
@@ -115,7 +116,7 @@ func createGroup(ctx context.Context, q *client.Client, first, users int) error 
 	return err
 }
 
-// sendAsPeer has one of a user's peers send them a message.
+// sendAsPeer sends a message to a user from the user's first peer.
 func sendAsPeer(ctx context.Context, c *cluster, user int) error {
 	q, err := client.Dial(ctx, c.options(peerOf(user, 0), c.Nodes[0].url("wss")))
 	if err != nil {

@@ -25,13 +25,13 @@ import (
 const (
 	storageNodes, edgeNodes = 3, 2
 	firstPort               = "17400"
-	metricsOffset           = 3 // from a node's client port
-	// giveUpAfter bounds every wait.
-	giveUpAfter = 2 * time.Minute
+	metricsOffset           = 3 // the metrics port minus the client port
+	// waitTimeout bounds every wait.
+	waitTimeout = 2 * time.Minute
 )
 
-// access is what a client needs to sign in.
-type access struct {
+// credentials holds what a client needs to sign in.
+type credentials struct {
 	App struct {
 		ID        wire.AppID `json:"id"`
 		Key       string     `json:"key"`
@@ -40,18 +40,18 @@ type access struct {
 	CA []byte `json:"ca"`
 }
 
-func (a *access) tls() *tls.Config {
-	pool, _ := transport.ParseCAPool(a.CA) // without it, no server is trusted
+func (a *credentials) tls() *tls.Config {
+	pool, _ := transport.ParseCAPool(a.CA) // if the CA is invalid, no server is trusted
 	return transport.ClientTLS(pool)
 }
 
-func (a *access) options(user wire.UserID, servers ...string) client.Options {
+func (a *credentials) options(user wire.UserID, servers ...string) client.Options {
 	return client.Options{Servers: servers, App: a.App.ID, Key: a.App.Key, User: user, TLS: a.tls()}
 }
 
 // cluster is three storage nodes and two edges on loopback. All serve TLS with one certificate.
 type cluster struct {
-	access
+	credentials
 
 	Nodes []*process `json:"nodes"`
 
@@ -77,7 +77,7 @@ func (p *process) metricsURL() string {
 func (p *process) kill() {
 	if p.cmd != nil {
 		_ = p.cmd.Process.Kill()
-		_ = p.cmd.Wait() // it reports the signal
+		_ = p.cmd.Wait() // its error only reports the kill signal
 		p.cmd = nil
 	}
 }
@@ -85,7 +85,7 @@ func (p *process) kill() {
 func (c *cluster) storage() []*process { return c.Nodes[:storageNodes] }
 func (c *cluster) edges() []*process   { return c.Nodes[storageNodes:] }
 
-// startCluster returns a cluster that must be stopped, also with an error.
+// startCluster starts a cluster. The caller must stop it, even on error.
 func startCluster(ctx context.Context, binary string, shards int) (_ *cluster, err error) {
 	c := &cluster{binary: binary}
 	if c.dir, err = os.MkdirTemp("", "quorate-reconnect"); err != nil {
@@ -100,7 +100,7 @@ func startCluster(ctx context.Context, binary string, shards int) (_ *cluster, e
 	return c, c.serve(ctx)
 }
 
-// create has "quorate dev" set the cluster up. It is stopped again, because it serves no HTTPS.
+// create sets up the cluster's files with "quorate dev". It then stops that process, which does not serve HTTPS.
 func (c *cluster) create(ctx context.Context, shards int) error {
 	dev := exec.CommandContext(ctx, c.binary, "dev", "--json", "--dir", c.dir, "--port", firstPort,
 		"--nodes", strconv.Itoa(storageNodes), "--edges", strconv.Itoa(edgeNodes), "--shards", strconv.Itoa(shards))
@@ -119,7 +119,7 @@ func (c *cluster) create(ctx context.Context, shards int) error {
 	return errors.Join(err, dev.Process.Signal(syscall.SIGTERM), dev.Wait())
 }
 
-// serve starts the nodes that do not run, and waits until all are ready.
+// serve starts the nodes that are not running, and waits until all are ready.
 func (c *cluster) serve(ctx context.Context) error {
 	for _, p := range c.Nodes {
 		if p.cmd != nil {
@@ -145,7 +145,7 @@ func (c *cluster) serve(ctx context.Context) error {
 			if err == nil {
 				break
 			}
-			if time.Since(began) > giveUpAfter/2 || clock.Sleep(ctx, 100*time.Millisecond) != nil {
+			if time.Since(began) > waitTimeout/2 || clock.Sleep(ctx, 100*time.Millisecond) != nil {
 				log, _ := os.ReadFile(filepath.Join(p.Dir, "quorate.log"))
 				return fmt.Errorf("%s is not ready: %w\n%s", p.Name, err, log)
 			}
@@ -158,5 +158,5 @@ func (c *cluster) stop() {
 	for _, p := range c.Nodes {
 		p.kill()
 	}
-	_ = os.RemoveAll(c.dir) // it is among the temporary files
+	_ = os.RemoveAll(c.dir) // a leftover temporary directory is harmless
 }

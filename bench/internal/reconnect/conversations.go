@@ -14,10 +14,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The connected users are so many pairs, who together send a message at this interval.
+// pairs is the number of pairs of connected users. Together they send one message every sendInterval.
 const pairs, sendInterval = 20, 10 * time.Millisecond
 
-// conversations are the users who stay connected during a storm.
+// conversations holds the users who stay connected and keep chatting during a reconnect storm.
 type conversations struct {
 	clients   []*client.Client
 	senders   []*client.Conversation
@@ -25,7 +25,7 @@ type conversations struct {
 	reading   [pairs]sync.Mutex // a subscription has one reader at a time
 }
 
-// openConversations returns conversations that must be closed, also with an error.
+// openConversations connects the users and opens their chats. The caller must close the result, even on error.
 func openConversations(ctx context.Context, c *cluster, url string) (*conversations, error) {
 	v := &conversations{}
 	for i := range 2 * pairs {
@@ -50,8 +50,8 @@ func openConversations(ctx context.Context, c *cluster, url string) (*conversati
 	return v, nil
 }
 
-// p99During sends messages while work runs, and waits for all of them. A delay counts from when the
-// message was due, so a sender that is held up hides nothing.
+// p99During sends messages while work runs, waits for them, and returns the p99 of their delivery latency. Latency
+// counts from when a message was due, so a delayed sender cannot hide a stall.
 func (v *conversations) p99During(ctx context.Context, work func() error) (time.Duration, error) {
 	var delays histogram.Histogram
 	var all errgroup.Group

@@ -18,17 +18,17 @@ type device struct {
 	*client.Client
 
 	list   client.ChatList
-	routes chan string         // each lets it dial one URL
+	routes chan string         // each URL sent here allows one successful dial
 	conns  chan transport.Conn // the current connection
-	events chan struct{}       // its list has had an event
+	events chan struct{}       // signals an event of the chat list
 	quic   *transport.QUICDialer
 }
 
 func openDevice(ctx context.Context, c *cluster, user wire.UserID, url string) (d *device, err error) {
 	d = &device{routes: make(chan string, 1), conns: make(chan transport.Conn, 1), events: make(chan struct{}, 1)}
 	o := c.options(user, url)
-	o.Device, o.Dialer, o.AttemptTimeout = "phone", d.dial, giveUpAfter
-	o.Silence = giveUpAfter // it neither pings nor leaves by itself
+	o.Device, o.Dialer, o.AttemptTimeout = "phone", d.dial, waitTimeout
+	o.Silence = waitTimeout // the client neither pings nor disconnects by itself
 	o.Handlers.Chats = func(e client.ChatsChanged) {
 		d.list.Apply(e)
 		select {
@@ -64,7 +64,7 @@ func (d *device) dial(ctx context.Context, _ client.Server, config *tls.Config) 
 	}
 	select {
 	case d.conns <- conn:
-	default: // a node has refused or closed the last one
+	default: // a node has refused or closed the previous connection
 		<-d.conns
 		d.conns <- conn
 	}
@@ -80,11 +80,11 @@ func (d *device) dialQUIC(ctx context.Context, address string, config *tls.Confi
 	return d.quic.Dial(ctx, address)
 }
 
-// leave closes the connection without signing out.
-func (d *device) leave() { _ = (<-d.conns).Close(transport.CloseGoingAway, "") }
+// disconnect closes the connection without signing out.
+func (d *device) disconnect() { _ = (<-d.conns).Close(transport.CloseGoingAway, "") }
 
-// comeBack lets the client connect, and waits until its list is current.
-func (d *device) comeBack(ctx context.Context, url string) error {
+// reconnect lets the client connect to url, and waits until its chat list is current.
+func (d *device) reconnect(ctx context.Context, url string) error {
 	select {
 	case <-d.events:
 	default:
@@ -96,7 +96,7 @@ func (d *device) comeBack(ctx context.Context, url string) error {
 func (d *device) awaitList(ctx context.Context) error {
 	select {
 	case <-d.events:
-	case <-time.After(giveUpAfter / 4):
+	case <-time.After(waitTimeout / 4):
 		return errors.New("a chat list has not arrived")
 	case <-ctx.Done():
 		return ctx.Err()

@@ -1,6 +1,6 @@
-// Command reconnect measures what a returning session costs the servers, and what a storm of them does to
-// the connected users. It runs two builds of quorate in turn, with the same data and load, and prints
-// Markdown. It fails if a return costs clearly more than the baseline's.
+// Command reconnect measures what a reconnecting session costs the servers, and how a reconnect storm affects the users
+// who stay connected. It runs two builds of quorate in turn, with the same data and load, and prints Markdown. It fails
+// if a reconnect costs clearly more than in the baseline build. Flags and output call a reconnect a "return".
 package main
 
 import (
@@ -21,11 +21,11 @@ type options struct {
 
 // results are the figures of one build.
 type results struct {
-	returns []returnCost
-	bare    []returnCost // connections without a sign-in
-	storms  []stormResult
-	// leftBehind is by how many bytes the live heaps of all nodes grow for each return.
-	leftBehind float64
+	reconnects []reconnectCost
+	bare       []reconnectCost // connections without a sign-in
+	storms     []stormResult
+	// heapGrowth is the growth of all nodes' live heaps for each reconnect, in bytes.
+	heapGrowth float64
 }
 
 func main() {
@@ -78,7 +78,7 @@ func run(ctx context.Context, o *options) (err error) {
 }
 
 func measure(ctx context.Context, o *options, binary string) (*results, error) {
-	say("%s: starting a cluster, and creating %d chat lists", binary, o.users)
+	progressf("%s: starting a cluster, and creating %d chat lists", binary, o.users)
 	c, err := startCluster(ctx, binary, o.shards)
 	defer c.stop()
 	if err != nil {
@@ -89,7 +89,7 @@ func measure(ctx context.Context, o *options, binary string) (*results, error) {
 	}
 	r := &results{}
 	if o.returns {
-		if err := measureReturns(ctx, c, o, r); err != nil {
+		if err := measureReconnects(ctx, c, o, r); err != nil {
 			return nil, fmt.Errorf("measure returns: %w", err)
 		}
 	}
@@ -101,10 +101,10 @@ func measure(ctx context.Context, o *options, binary string) (*results, error) {
 		if err != nil {
 			return nil, fmt.Errorf("measure a storm over %s: %w", scheme, err)
 		}
-		say("%+v", s)
+		progressf("%+v", s)
 		r.storms = append(r.storms, s)
 	}
 	return r, nil
 }
 
-func say(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) }
+func progressf(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) }

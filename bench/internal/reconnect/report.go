@@ -8,15 +8,16 @@ import (
 	"time"
 )
 
-// A return may cost so many times the baseline's. The CPU time of single runs differs by up to a third.
-// Counts are steadier, but subtracting the idle cluster's leaves a remainder, which countSlack allows for.
+// The tolerances are the factors by which a reconnect may exceed the baseline's cost. The CPU time of single runs
+// varies by up to a third. Counts are steadier, but subtracting those of the idle cluster leaves some noise, which
+// countSlack allows for.
 const (
 	cpuTolerance   = 1.5
 	countTolerance = 1.25
 	countSlack     = 0.5
 )
 
-// regressions names the costs of a return that exceed the baseline's by more than noise.
+// regressions names the costs of a reconnect that exceed the baseline's by more than noise.
 func regressions(before, now usage) (names []string) {
 	for _, c := range []struct {
 		name       string
@@ -44,12 +45,12 @@ func report(o *options, before, now *results) (text string, regressed error) {
 		fmt.Fprintf(&b, "%d sessions with %d chats each return, %d a second, with %d shards. The figures are for one return, on all nodes.\n\n", o.users, listSize, o.rate, o.shards)
 		b.WriteString("| Return | Build | TLS resumed | Queries | Raft entries | Peer messages | Server CPU | Ratio | Regressed |\n|---|---|--:|--:|--:|--:|--:|--:|---|\n")
 	}
-	for i, cost := range now.returns {
+	for i, cost := range now.reconnects {
 		for k, r := range builds {
-			u, verdict := r.returns[i], " | "
+			u, verdict := r.reconnects[i], " | "
 			if k > 0 {
-				worse := strings.Join(regressions(before.returns[i].usage, u.usage), ", ")
-				if verdict = fmt.Sprintf("%.2f | %s", u.CPU/before.returns[i].CPU, worse); worse != "" {
+				worse := strings.Join(regressions(before.reconnects[i].usage, u.usage), ", ")
+				if verdict = fmt.Sprintf("%.2f | %s", u.CPU/before.reconnects[i].CPU, worse); worse != "" {
 					regressed = errors.Join(regressed, fmt.Errorf("%s: more %s than at %s", cost.Name, worse, names[0]))
 				}
 			}
@@ -61,7 +62,7 @@ func report(o *options, before, now *results) (text string, regressed error) {
 		fmt.Fprintf(&b, "| Only a connection, without a sign-in, %s | this build | %.0f%% | | | | %.2f ms | | |\n", u.Name, 100*u.Resumed, u.CPU)
 	}
 	if o.returns {
-		fmt.Fprintf(&b, "\nWith this build, the live heaps of all nodes together changed by %+.0f bytes for each return.\n\n", now.leftBehind)
+		fmt.Fprintf(&b, "\nWith this build, the live heaps of all nodes together changed by %+.0f bytes for each return.\n\n", now.heapGrowth)
 	}
 	if len(now.storms) > 0 {
 		fmt.Fprintf(&b, "An edge with %d sessions is killed. %d users on the other edge exchange %d messages a second.\n\n", o.sessions, 2*pairs, time.Second/sendInterval)

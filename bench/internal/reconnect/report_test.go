@@ -6,7 +6,7 @@ import (
 )
 
 func TestReportFailsOnRegressions(t *testing.T) {
-	of := func(u usage) *results { return &results{returns: []returnCost{{"edge", u}}} }
+	of := func(u usage) *results { return &results{reconnects: []reconnectCost{{"edge", u}}} }
 	for now, want := range map[usage]string{
 		{CPU: 2, Queries: 4}:                 "<nil>",
 		{CPU: 2.7, Queries: 5, Entries: 0.1}: "<nil>",

@@ -16,16 +16,16 @@ const (
 	// idleTime is how long the idle cost is measured. It also keeps sessions from being so short that their
 	// clients back off.
 	idleTime = 3500 * time.Millisecond
-	// aftermath is how long the measurement goes on after the last return, for work that follows it.
+	// aftermath is how long the measurement continues after the last reconnect, to include deferred work.
 	aftermath = 750 * time.Millisecond
-	// offlineAfter is longer than it takes to record that a user has gone.
+	// offlineAfter is longer than the cluster needs to record that a user is offline.
 	offlineAfter = 4 * time.Second
 	// One in missedShare users gets a message while they are away.
 	missedShare = 5
 )
 
-// returnCost is what one return costs, beyond an idle cluster with the same sessions.
-type returnCost struct {
+// reconnectCost is the cost of one reconnect, minus that of an idle cluster with the same sessions.
+type reconnectCost struct {
 	Name string
 	usage
 }
@@ -35,10 +35,10 @@ type fleet struct {
 	c       *cluster
 	rate    int
 	devices []*device
-	idle    usage // for each second
+	idle    usage // the idle cluster's usage per second
 }
 
-func measureReturns(ctx context.Context, c *cluster, o *options, r *results) error {
+func measureReconnects(ctx context.Context, c *cluster, o *options, r *results) error {
 	e1, e2, n1, n2 := c.edges()[0], c.edges()[1], c.storage()[0], c.storage()[1]
 	f := &fleet{c: c, rate: o.rate, devices: make([]*device, o.users)}
 	defer f.close(ctx)
@@ -59,22 +59,22 @@ func measureReturns(ctx context.Context, c *cluster, o *options, r *results) err
 		if err != nil {
 			return fmt.Errorf("%s: %w", m.name, err)
 		}
-		r.returns = append(r.returns, returnCost{m.name, used})
-		say("%s: %.2f", m.name, used)
+		r.reconnects = append(r.reconnects, reconnectCost{m.name, used})
+		progressf("%s: %.2f", m.name, used)
 	}
 	for _, scheme := range []string{"wss", "quic"} {
 		used, err := f.measureBare(ctx, e2.url(scheme))
 		if err != nil {
 			return fmt.Errorf("bare connections over %s: %w", scheme, err)
 		}
-		r.bare = append(r.bare, returnCost{scheme, used})
+		r.bare = append(r.bare, reconnectCost{scheme, used})
 	}
-	if r.leftBehind, err = f.measureHeap(ctx, e1.url("wss"), e2.url("wss")); err != nil {
+	if r.heapGrowth, err = f.measureHeap(ctx, e1.url("wss"), e2.url("wss")); err != nil {
 		return err
 	}
 	used, err := f.measureAbsence(ctx, e2.url("wss"))
-	r.returns = append(r.returns, returnCost{"At another edge after 16 s offline, WebSocket", used})
-	say("after an absence: %.2f; heap growth: %.0f", used, r.leftBehind)
+	r.reconnects = append(r.reconnects, reconnectCost{"At another edge after 16 s offline, WebSocket", used})
+	progressf("after an absence: %.2f; heap growth: %.0f", used, r.heapGrowth)
 	if err != nil || o.profile == "" {
 		return err
 	}
@@ -86,7 +86,7 @@ func (f *fleet) paced(ctx context.Context, work func(*device) error) error {
 	var all errgroup.Group
 	began := time.Now()
 	for i, d := range f.devices {
-		_ = clock.Sleep(ctx, time.Until(began.Add(time.Duration(i)*time.Second/time.Duration(f.rate)))) // work notices the end
+		_ = clock.Sleep(ctx, time.Until(began.Add(time.Duration(i)*time.Second/time.Duration(f.rate)))) // work handles cancellation
 		all.Go(func() error { return work(d) })
 	}
 	return all.Wait()
@@ -94,8 +94,8 @@ func (f *fleet) paced(ctx context.Context, work func(*device) error) error {
 
 func (f *fleet) move(ctx context.Context, url string) error {
 	return f.paced(ctx, func(d *device) error {
-		d.leave()
-		return d.comeBack(ctx, url)
+		d.disconnect()
+		return d.reconnect(ctx, url)
 	})
 }
 
@@ -108,7 +108,7 @@ func (f *fleet) measureIdle(ctx context.Context) error {
 	return err
 }
 
-// cost returns what work and its aftermath use for each device, beyond the idle cost.
+// cost returns the usage per device during work and for the period after it, minus the idle cost.
 func (f *fleet) cost(ctx context.Context, after time.Duration, work func() error) (usage, error) {
 	used, took, err := f.c.during(ctx, func() error {
 		if err := work(); err != nil {
@@ -119,7 +119,7 @@ func (f *fleet) cost(ctx context.Context, after time.Duration, work func() error
 	return usage{}.plus(1/float64(len(f.devices)), used.plus(-took.Seconds(), f.idle)), err
 }
 
-// measureMove has each device lose its connection to one node, and return at once at another.
+// measureMove disconnects each device from one node, and immediately reconnects it to another.
 func (f *fleet) measureMove(ctx context.Context, from, to string) (usage, error) {
 	if from != "" {
 		if err := f.move(ctx, from); err != nil {
@@ -132,7 +132,7 @@ func (f *fleet) measureMove(ctx context.Context, from, to string) (usage, error)
 	return f.cost(ctx, aftermath, func() error { return f.move(ctx, to) })
 }
 
-// measureHeap returns by how much the heaps grow for each return, with the same sessions on the first node.
+// measureHeap returns the heap growth for each reconnect. Both samples are taken with all sessions on the first node.
 func (f *fleet) measureHeap(ctx context.Context, first, second string) (float64, error) {
 	var heaps []float64
 	for _, url := range []string{first, second, first} {
@@ -140,7 +140,7 @@ func (f *fleet) measureHeap(ctx context.Context, first, second string) (float64,
 			return 0, err
 		}
 		if url == first {
-			_ = clock.Sleep(ctx, aftermath) // liveHeap notices the end
+			_ = clock.Sleep(ctx, aftermath) // liveHeap handles cancellation
 			heap, err := f.c.liveHeap(ctx)
 			if err != nil {
 				return 0, err
@@ -151,15 +151,15 @@ func (f *fleet) measureHeap(ctx context.Context, first, second string) (float64,
 	return (heaps[1] - heaps[0]) / float64(2*len(f.devices)), nil
 }
 
-// measureAbsence has the devices stay away until their users count as offline, and some miss a message.
-// It counts their leaving and their return, and not the messages.
+// measureAbsence keeps the devices disconnected until their users count as offline, and sends some of them a message.
+// It counts the cost of disconnecting and reconnecting, but not of those messages.
 func (f *fleet) measureAbsence(ctx context.Context, to string) (usage, error) {
 	if err := f.measureIdle(ctx); err != nil {
 		return usage{}, err
 	}
 	leaving, err := f.cost(ctx, offlineAfter, func() error {
 		return f.paced(ctx, func(d *device) error {
-			d.leave()
+			d.disconnect()
 			return nil
 		})
 	})
@@ -172,7 +172,7 @@ func (f *fleet) measureAbsence(ctx context.Context, to string) (usage, error) {
 	if err != nil {
 		return usage{}, err
 	}
-	returning, err := f.cost(ctx, aftermath, func() error { return f.paced(ctx, func(d *device) error { return d.comeBack(ctx, to) }) })
+	returning, err := f.cost(ctx, aftermath, func() error { return f.paced(ctx, func(d *device) error { return d.reconnect(ctx, to) }) })
 	for i := 0; err == nil && i < len(f.devices)/missedShare; i++ {
 		if chats, _ := f.devices[i*missedShare].list.All(); chats[0].Peer != peerOf(i*missedShare, 0) || chats[0].Unread != 1 {
 			err = fmt.Errorf("the list of %s lacks the message that they missed", userOf(i*missedShare))

@@ -20,18 +20,18 @@ import (
 
 const quietTime = 3 * time.Second
 
-// stormResult is what the death of an edge with all its sessions has caused.
+// stormResult describes the reconnect storm after an edge is killed.
 type stormResult struct {
 	Scheme             string
 	AllBack            time.Duration
-	QuietP99, StormP99 time.Duration // of the connected users' deliveries
-	CPU                float64       // milliseconds for each session, with the connected users' chat
+	QuietP99, StormP99 time.Duration // delivery latency of the users who stay connected
+	CPU                float64       // milliseconds for each session, including the connected users' messages
 }
 
-// crowd is the sessions on the edge that is killed. They run in a process of their own, so that the
-// connected users' clients do not wait behind them.
+// crowd describes the sessions on the edge that is killed. They run in a separate process, so that they do not delay
+// the connected users' clients.
 type crowd struct {
-	access
+	credentials
 
 	Servers  []string    `json:"servers"`
 	Victim   wire.NodeID `json:"victim"`
@@ -40,13 +40,13 @@ type crowd struct {
 }
 
 func measureStorm(ctx context.Context, c *cluster, o *options, scheme string) (r stormResult, _ error) {
-	ctx, cancel := context.WithTimeout(ctx, giveUpAfter)
+	ctx, cancel := context.WithTimeout(ctx, waitTimeout)
 	defer cancel()
 	victim, survivor := c.edges()[0], c.edges()[1]
 	if err := c.serve(ctx); err != nil {
 		return r, err
 	}
-	await, stop, err := startCrowd(ctx, o.nice, &crowd{c.access, []string{victim.url(scheme), survivor.url(scheme)}, victim.Name, o.users, o.sessions})
+	await, stop, err := startCrowd(ctx, o.nice, &crowd{c.credentials, []string{victim.url(scheme), survivor.url(scheme)}, victim.Name, o.users, o.sessions})
 	if err != nil {
 		return r, err
 	}
@@ -54,15 +54,15 @@ func measureStorm(ctx context.Context, c *cluster, o *options, scheme string) (r
 	if err := await(); err != nil {
 		return r, err
 	}
-	talk, err := openConversations(ctx, c, survivor.url("wss"))
-	defer talk.close()
+	connected, err := openConversations(ctx, c, survivor.url("wss"))
+	defer connected.close()
 	if err != nil {
 		return r, err
 	}
-	if r.QuietP99, err = talk.p99During(ctx, func() error { return clock.Sleep(ctx, quietTime) }); err != nil {
+	if r.QuietP99, err = connected.p99During(ctx, func() error { return clock.Sleep(ctx, quietTime) }); err != nil {
 		return r, err
 	}
-	r.StormP99, err = talk.p99During(ctx, func() error {
+	r.StormP99, err = connected.p99During(ctx, func() error {
 		victim.kill()
 		began, cpu := time.Now(), c.cpu()
 		err := await()
@@ -94,13 +94,14 @@ func startCrowd(ctx context.Context, nice int, c *crowd) (await func() error, st
 	}
 	stop = func() {
 		_ = in.Close()
-		_ = cmd.Wait() // await has reported a failure
+		_ = cmd.Wait() // await has already reported any failure
 	}
 	return await, stop, json.NewEncoder(in).Encode(c)
 }
 
-// runCrowd prints a line when all sessions have their lists at the victim, and another when all have them
-// elsewhere. It ends with its input. The clients have the default options, and find the other edge by themselves.
+// runCrowd prints a line when all sessions have loaded their chat lists from the victim edge, and another when all have
+// reloaded them from another node. It returns when its input ends. The clients use the default options, and find the
+// other edge by themselves.
 func runCrowd(ctx context.Context) error {
 	var c crowd
 	input := json.NewDecoder(os.Stdin)
@@ -117,7 +118,7 @@ func runCrowd(ctx context.Context) error {
 		back.Wait()
 		_, _ = os.Stdout.WriteString("back\n")
 	}()
-	_ = input.Decode(&c) // until the end of the input
+	_ = input.Decode(&c) // blocks until the input ends
 	return nil
 }
 

@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-// usage is what all nodes together have used.
+// usage holds the resources that all nodes together have used.
 type usage struct {
 	CPU                                     float64 // milliseconds
 	Queries, Entries, PeerMessages, Resumed float64
@@ -78,7 +78,7 @@ func (c *cluster) counts(ctx context.Context) (u usage, _ error) {
 func (c *cluster) liveHeap(ctx context.Context) (bytes float64, _ error) {
 	for _, p := range c.Nodes {
 		var text string
-		for range 2 { // the second collection empties the pools
+		for range 2 { // the second collection empties each sync.Pool
 			var err error
 			if text, err = get(ctx, http.DefaultClient, p.metricsURL()+"/debug/pprof/heap?gc=1&debug=1"); err != nil {
 				return 0, err
@@ -89,7 +89,7 @@ func (c *cluster) liveHeap(ctx context.Context) (bytes float64, _ error) {
 	return bytes, nil
 }
 
-// sum adds up the last words of the lines with a prefix.
+// sum adds up the last field of each line that starts with prefix.
 func sum(text, prefix string) (total float64) {
 	for line := range strings.Lines(text) {
 		if strings.HasPrefix(line, prefix) {
@@ -101,7 +101,7 @@ func sum(text, prefix string) (total float64) {
 }
 
 func get(ctx context.Context, web *http.Client, url string) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, giveUpAfter)
+	ctx, cancel := context.WithTimeout(ctx, waitTimeout)
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, http.NoBody)
 	if err != nil {
