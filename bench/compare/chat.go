@@ -7,24 +7,25 @@ import (
 	"gonum.org/v1/plot/plotter"
 )
 
-// The steps of the chat.
+// The steps of the chat benchmark.
 const (
 	chatSearch = "chat-search"
 	chatLong   = "chat-hour"
 )
 
-// chatGroup finds the highest rate of the chat, and then offers longRate for an hour; 0: half of the rate that it found.
+// chatGroup finds the highest rate of the chat benchmark, and then offers longRate for an hour. If longRate is 0, it
+// offers half of the highest rate.
 func chatGroup(longRate float64) group {
 	return group{section: "chat", shards: shards, chat: true, steps: []step{
 		{name: chatSearch, title: "highest rate, 30 s", args: []string{"chat", "--set", chatSet, "--search-from", "250"}},
 		{
 			name: chatLong, title: "fixed rate, 1 h", args: []string{"chat", "--set", chatSet, "--seed", "2", "--duration", "1h", "--interval", "1m"},
-			rate: func(b *book) float64 { return cmp.Or(longRate, b.report(chatSearch).Saturation/2) },
+			rate: func(b *recordStore) float64 { return cmp.Or(longRate, b.report(chatSearch).Saturation/2) },
 		},
 	}}
 }
 
-// chat is what the bench of a chat has more.
+// chat holds the report fields that are specific to "quorate bench chat".
 type chat struct {
 	Saturation     float64        `json:"saturation_per_s"`
 	List           latency        `json:"chat_list_ms"`
@@ -39,7 +40,7 @@ type chatInterval struct {
 	Completed float64 `json:"completed_per_s"`
 	Delivery  latency `json:"delivery_ms"`
 	List      latency `json:"chat_list_ms"`
-	RSS       float64 `json:"server_rss_bytes"` // 0: a node did not answer
+	RSS       float64 `json:"server_rss_bytes"` // 0 if a node did not respond
 	Stored    float64 `json:"state_disk_bytes"`
 	Debt      float64 `json:"compaction_debt_bytes"`
 }
@@ -48,7 +49,7 @@ func chatHeads() []string {
 	return []string{"", "messages/s", "delivery p50 ms", "p99 ms", "chat list p99 ms", "server CPU µs", "memory MB", "disk kB", "failed", "missing"}
 }
 
-// losses counts what a chat run did not send, and what did not arrive.
+// losses counts a chat run's failed or unsent requests, and its missing deliveries.
 func (r *report) losses() (failed, missing uint64) {
 	return r.Failed + r.OverLimit, max(r.Missing, r.ListMissing) + r.CursorsMissing
 }
@@ -63,7 +64,7 @@ func chatRows(title string, r *report) [][]string {
 }
 
 // longRun describes the worst minutes of the long run, which its totals hide.
-func (b *book) longRun() string {
+func (b *recordStore) longRun() string {
 	all := b.report(chatLong).Intervals
 	if len(all) == 0 {
 		return ""
@@ -84,7 +85,7 @@ func (b *book) longRun() string {
 }
 
 // chatCurves draws the long run by minute.
-func (b *book) chatCurves() *curves {
+func (b *recordStore) chatCurves() *curves {
 	c := &curves{title: "An hour of chat", x: "minute", lines: []line{{name: "messages/s"}, {name: "delivery p99, ms"}, {name: "compaction debt of all nodes, MB"}}}
 	for _, one := range b.report(chatLong).Intervals {
 		for i, v := range []float64{one.Completed, one.Delivery.P99, one.Debt / 1e6} {

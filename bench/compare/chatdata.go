@@ -21,8 +21,8 @@ const (
 	copyTimeout = 20 * time.Minute
 )
 
-// chatCluster is three nodes with the data set of "bench chat", in a directory that is kept between runs.
-// The data is created on one node, which takes half as long, and then the others join.
+// chatCluster is three nodes with the data set of "bench chat", in a directory that is kept between runs. The data is
+// created on a single node, which halves the time, and then the other nodes join.
 type chatCluster struct {
 	*runningQuorate // the first node
 
@@ -30,7 +30,7 @@ type chatCluster struct {
 	progress io.Writer
 }
 
-// benchChat runs "quorate bench chat" on that cluster, without recording anything.
+// benchChat runs "quorate bench chat" on a [chatCluster], without recording anything.
 func benchChat(ctx context.Context, args []string, out, progress io.Writer) error {
 	flags := flag.NewFlagSet("bench-chat [flags] [-- flags of quorate bench chat; none: only create the data]", flag.ContinueOnError)
 	exe := flags.String("quorate", "bin/compare/quorate", "the quorate program")
@@ -51,7 +51,7 @@ func benchChat(ctx context.Context, args []string, out, progress io.Writer) erro
 	return cmd.Run()
 }
 
-// startChatCluster creates what is missing of the data, and returns when the nodes are idle.
+// startChatCluster creates any missing data, starts the nodes, and returns when they are idle.
 func startChatCluster(ctx context.Context, exe, parent string, progress io.Writer) (*chatCluster, error) {
 	first := &runningQuorate{quorateSystem: &quorateSystem{exe: exe, shards: shards}, dir: filepath.Join(parent, "chat"), port: chatPort}
 	c := &chatCluster{runningQuorate: first, progress: progress}
@@ -61,7 +61,7 @@ func startChatCluster(ctx context.Context, exe, parent string, progress io.Write
 	if err := c.create(ctx); err != nil {
 		return nil, fmt.Errorf("create the chat's data in %s: %w", c.dir, err)
 	}
-	say(progress, "starting three nodes with the data in %s", c.dir)
+	progressf(progress, "starting three nodes with the data in %s", c.dir)
 	err := c.startNodes(ctx)
 	if err == nil {
 		err = c.awaitBalance(ctx)
@@ -73,7 +73,7 @@ func startChatCluster(ctx context.Context, exe, parent string, progress io.Write
 	return c, nil
 }
 
-// create resumes if it was interrupted.
+// create creates the data set on one node. It resumes an interrupted creation.
 func (c *chatCluster) create(ctx context.Context) error {
 	done := filepath.Join(c.dir, "created")
 	if _, err := os.Stat(done); err == nil {
@@ -82,14 +82,14 @@ func (c *chatCluster) create(ctx context.Context) error {
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
 		return err
 	}
-	say(c.progress, "creating the chat's data on one node")
+	progressf(c.progress, "creating the chat's data on one node")
 	alone := *c.runningQuorate
 	alone.moreEnv = []string{"GOGC=400"} // nothing is measured in these processes
 	if err := alone.startDev(ctx, 1); err != nil {
 		return err
 	}
 	defer alone.stop()
-	// The creation would split shards that the measured load does not.
+	// Turn off automatic splits: creating the data would trigger them, although the measured load does not.
 	if _, err := output(alone.command(ctx, "cluster", "set", "split.busy=0", "split.commands=0")); err != nil {
 		return err
 	}
@@ -101,7 +101,8 @@ func (c *chatCluster) create(ctx context.Context) error {
 	return os.WriteFile(done, nil, 0o600)
 }
 
-// startNodes begins with the nodes that have already joined, because the first node needs them for its quorum.
+// startNodes starts all nodes. It starts those that have already joined first, because the first node needs them for
+// its quorum.
 func (c *chatCluster) startNodes(ctx context.Context) error {
 	for len(c.joined) < nodes-1 {
 		if _, err := os.Stat(filepath.Join(c.nextDir(), "quorate.toml")); err != nil {
@@ -127,13 +128,13 @@ func (c *chatCluster) startNodes(ctx context.Context) error {
 		c.pids = append(c.pids, p.pid())
 		c.urls = append(c.urls, fmt.Sprintf("http://%s:%d", loopback, c.port+(i+1)*portsPerNode))
 	}
-	c.moreEnv = []string{"QUORATE_SERVER=" + strings.Join(c.urls, ",")} // the profile has only the first node
+	c.moreEnv = []string{"QUORATE_SERVER=" + strings.Join(c.urls, ",")} // the profile lists only the first node
 	return nil
 }
 
 func (c *chatCluster) nextDir() string { return filepath.Join(c.dir, fmt.Sprint("n", len(c.joined)+2)) }
 
-// serve starts the next node. With a join token, it is a new one.
+// serve starts the next node. If token is set, the node joins the cluster as a new member.
 func (c *chatCluster) serve(ctx context.Context, token string) error {
 	dir := c.nextDir()
 	p, err := prepare(ctx, dir+".log", c.exe, "serve", "--dir", dir)
@@ -158,15 +159,15 @@ func (c *chatCluster) awaitBalance(ctx context.Context) error {
 	defer cancel(nil)
 	err := c.dev.await(alive, copyTimeout, func(ctx context.Context) error {
 		if i := slices.IndexFunc(c.joined, (*process).hasEnded); i >= 0 {
-			cancel(c.joined[i].gone())
+			cancel(c.joined[i].exitError())
 		}
-		return c.spread(ctx)
+		return c.checkBalanced(ctx)
 	})
 	if err != nil {
 		return err
 	}
-	say(c.progress, "waiting for compactions")
-	return awaitRest(ctx, c.pids, 3*time.Second, copyTimeout)
+	progressf(c.progress, "waiting for compactions")
+	return awaitIdle(ctx, c.pids, 3*time.Second, copyTimeout)
 }
 
 func (c *chatCluster) stop() {

@@ -26,12 +26,12 @@ type chatSystem struct {
 	Name         string  `json:"name"`
 	Version      string  `json:"version"`
 	Searched     bool    `json:"searched"`
-	Highest100ms int     `json:"highest_per_s_p99_100ms"` // 0: not even lowestRate
+	Highest100ms int     `json:"highest_per_s_p99_100ms"` // 0 if even lowestRate failed
 	Highest1s    int     `json:"highest_per_s_p99_1s"`
 	Base         trial   `json:"median_at_200"`
 	Trials       []trial `json:"trials"`
 
-	expected100ms, expected1s int // 0: unknown
+	expected100ms, expected1s int // the highest rates of an earlier report; 0 if unknown
 	start                     func(ctx context.Context, dir string) (chatServer, error)
 }
 
@@ -44,7 +44,7 @@ type trial struct {
 	P99       float64 `json:"p99_ms"`
 	MarkP99   float64 `json:"mark_p99_ms"`
 	Failed    string  `json:"failed,omitempty"`
-	Stuck     bool    `json:"stuck,omitempty"` // another trial needs a new setup
+	Stuck     bool    `json:"stuck,omitempty"` // the server did not recover, so another trial needs a new setup
 
 	// From /proc.
 	ServerCPU float64 `json:"server_cpu_us_per_message"`
@@ -58,19 +58,19 @@ type trial struct {
 	Allocated    float64 `json:"allocated_bytes_per_message"`
 }
 
-func (t *trial) holds(p99 float64) bool { return t.Failed == "" && max(t.P99, t.MarkP99) <= p99 }
+func (t *trial) sustained(p99 float64) bool { return t.Failed == "" && max(t.P99, t.MarkP99) <= p99 }
 
 func (t *trial) figures() []*float64 {
 	return []*float64{&t.Delivered, &t.P50, &t.P99, &t.MarkP99, &t.ServerCPU, &t.LoadCores, &t.Others, &t.Queries, &t.PeerMessages, &t.Syncs, &t.Allocated}
 }
 
-// String is the trial's line of progress.
+// String formats the trial as a progress line.
 func (t *trial) String() string {
 	return fmt.Sprintf("%5d/s: p50 %.1f ms, p99 %.1f ms, of read marks %.1f ms; CPU %.0f µs; load %.2f cores, others %.2f  %s",
 		t.Rate, t.P50, t.P99, t.MarkP99, t.ServerCPU, t.LoadCores, t.Others, t.Failed)
 }
 
-// measureBase runs the first trials, and takes the median of each figure.
+// measureBase runs the trials at baseRate, and takes the median of each figure.
 func (s *chatSystem) measureBase(try func(rate int) (trial, error)) error {
 	for range rounds {
 		t, err := try(baseRate)
@@ -90,7 +90,7 @@ func (s *chatSystem) measureBase(try func(rate int) (trial, error)) error {
 	return nil
 }
 
-// expect takes the rates that an earlier report has for this system.
+// expect copies this system's highest rates from an earlier report, as starting points for the search.
 func (s *chatSystem) expect(previous *chatResult) {
 	for _, p := range previous.Systems {
 		if p.Name == s.Name {
@@ -99,7 +99,7 @@ func (s *chatSystem) expect(previous *chatResult) {
 	}
 }
 
-// search also finds the highest rates. Every trial counts for both bounds.
+// search runs measureBase, and then finds the highest rates for both latency bounds. Every trial counts for both.
 func (s *chatSystem) search(try func(rate int) (trial, error)) error {
 	if err := s.measureBase(try); err != nil {
 		return err
@@ -120,7 +120,7 @@ func (s *chatSystem) search(try func(rate int) (trial, error)) error {
 	}
 }
 
-// Table has one row for each system.
+// Table returns a Markdown table with one row for each system.
 func (r *chatResult) Table() string {
 	heads := []string{"", "messages/s, p99 ≤ 100 ms", "p99 ≤ 1 s", "p50 ms", "p99 ms", "CPU µs", "queries", "peer messages", "syncs", "allocated kB"}
 	var rows [][]string

@@ -29,12 +29,12 @@ type chatSetup struct {
 	events *json.Decoder
 }
 
-// open starts both. The caller calls close, also after an error.
-func (s *chatSetup) open(ctx context.Context, c *chatComparison, of *chatSystem, workload *chatWorkload) (err error) {
+// open starts the server and the load generator. The caller must call close, even on error.
+func (s *chatSetup) open(ctx context.Context, c *chatComparison, sys *chatSystem, workload *chatWorkload) (err error) {
 	if s.dir, err = scratch(c.dir, "compare-chat-"); err != nil {
 		return err
 	}
-	server, err := of.start(ctx, s.dir)
+	server, err := sys.start(ctx, s.dir)
 	if err != nil {
 		return err
 	}
@@ -58,7 +58,7 @@ func (s *chatSetup) open(ctx context.Context, c *chatComparison, of *chatSystem,
 	return s.read(workload)
 }
 
-// close returns the error of the work, and its own.
+// close stops both processes. It returns err, the error of the caller's work, joined with any cleanup error.
 func (s *chatSetup) close(ctx context.Context, err error) error {
 	if s.load != nil {
 		s.load.stop()
@@ -67,7 +67,7 @@ func (s *chatSetup) close(ctx context.Context, err error) error {
 		s.server.stop()
 	}
 	defer syscall.Sync() // unwritten data must not slow the next system
-	return leave(ctx, s.dir, err)
+	return cleanUpScratch(ctx, s.dir, err)
 }
 
 func (s *chatSetup) read(event any) error {
@@ -77,7 +77,7 @@ func (s *chatSetup) read(event any) error {
 	return nil
 }
 
-// chatUsage is what has been used until a moment.
+// chatUsage is the cumulative resource usage at one point in time.
 type chatUsage struct {
 	counters
 
@@ -94,13 +94,13 @@ func (s *chatSetup) awaitUsage(ctx context.Context) (u chatUsage, _ error) {
 	u.at = time.Now()
 	u.servers, errs[0] = cpuOfTrees(s.server.servers())
 	u.load, errs[1] = cpuOf([]int{s.load.pid()})
-	u.machine, errs[2] = busy()
+	u.machine, errs[2] = machineCPU()
 	u.counters, errs[3] = s.server.counters(ctx)
 	return u, errors.Join(errs[:]...)
 }
 
 func (s *chatSetup) try(ctx context.Context, rate int) (t trial, _ error) {
-	fmt.Fprintln(s.rates, rate) // if the process has ended, the next read says why
+	fmt.Fprintln(s.rates, rate) // if the process has exited, the next read reports why
 	before, err := s.awaitUsage(ctx)
 	if err != nil {
 		return t, err
@@ -119,8 +119,8 @@ func (s *chatSetup) try(ctx context.Context, rate int) (t trial, _ error) {
 	t.Others = max(0, after.machine-before.machine-servers-generator).Seconds() / seconds
 	t.Queries, t.PeerMessages = (after.queries-before.queries)/messages, (after.peerMessages-before.peerMessages)/messages
 	t.Syncs, t.Allocated = (after.syncs-before.syncs)/messages, (after.allocated-before.allocated)/messages
-	if t.holds(1000) || t.Stuck {
+	if t.sustained(1000) || t.Stuck {
 		return t, nil
 	}
-	return t, awaitRest(ctx, s.server.servers(), time.Second, 15*time.Second)
+	return t, awaitIdle(ctx, s.server.servers(), time.Second, 15*time.Second)
 }

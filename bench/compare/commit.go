@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// cleanCommit returns the last commit that changed anything but the outputs, so that committing them does
-// not outdate them. It fails if anything else differs from that commit.
+// cleanCommit returns the last commit that changed a file outside outputs. Committing the outputs therefore does not
+// make them outdated. It fails if any other file has uncommitted changes.
 func cleanCommit(ctx context.Context, outputs ...string) (string, error) {
 	git := func(args ...string) (string, error) { return output(exec.CommandContext(ctx, "git", args...)) }
 	root, err := git("rev-parse", "--show-toplevel")
@@ -33,7 +33,7 @@ func cleanCommit(ctx context.Context, outputs ...string) (string, error) {
 	return git(append([]string{"log", "-1", "--abbrev=12", "--format=%h"}, paths...)...)
 }
 
-// builtFromHead fails if the quorate program is of another commit than the one that is checked out.
+// builtFromHead fails unless the quorate program was built from the commit that is checked out.
 func builtFromHead(ctx context.Context, exe string) error {
 	head, err := output(exec.CommandContext(ctx, "git", "rev-parse", "HEAD"))
 	if err != nil {
@@ -47,11 +47,11 @@ func builtFromHead(ctx context.Context, exe string) error {
 }
 
 // commit returns the commit of all records. It fails if they differ, or if one has none.
-func (b *book) commit() (string, error) {
+func (b *recordStore) commit() (string, error) {
 	steps := map[string][]string{}
 	for _, name := range slices.Sorted(maps.Keys(b.records)) {
-		of := b.records[name].Commit
-		steps[of] = append(steps[of], name)
+		commitID := b.records[name].Commit
+		steps[commitID] = append(steps[commitID], name)
 	}
 	if all := slices.Collect(maps.Keys(steps)); len(all) == 1 && all[0] != "" {
 		return all[0], nil

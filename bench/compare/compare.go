@@ -19,14 +19,14 @@ type system interface {
 	start(ctx context.Context, dir string) (running, error)
 }
 
-// running is a cluster that is ready: leaders are spread.
+// running is a cluster that is ready for load, with its leaders spread evenly.
 type running interface {
 	servers() []int                                     // the process ids of its nodes
-	load(ctx context.Context, l load) (*process, error) // prepared, not started
+	load(ctx context.Context, l load) (*process, error) // returns the load generator, not yet started
 	stop()
 }
 
-// load is what is asked of either system.
+// load describes the load, which is the same for both systems.
 type load struct {
 	connections, conversations, inFlight, body int
 	warmup, duration                           time.Duration
@@ -41,16 +41,16 @@ func stopAll(all []*process) {
 	stopping.Wait()
 }
 
-// setup is a system as it is measured.
+// setup is one configuration of a system under test.
 type setup struct {
-	System string `json:"system"`
-	Sync   string `json:"sync"`
-	Groups int    `json:"groups"` // shards or streams
-	record bool   // for the record: fewer rounds
-	system system
+	System        string `json:"system"`
+	Sync          string `json:"sync"`
+	Groups        int    `json:"groups"` // shards or streams
+	informational bool   // not used in the ratios, and measured in fewer rounds
+	system        system
 }
 
-// String is how tables name it.
+// String returns the setup's name in tables.
 func (s setup) String() string {
 	if s.System == quorateName {
 		return fmt.Sprintf("%s, %d shards", s.System, s.Groups)
@@ -69,7 +69,7 @@ const (
 	syncDefault = "default"
 )
 
-// comparison is one run of this program.
+// comparison is one run of the comparison with NATS.
 type comparison struct {
 	quorate, nats, dir, out string
 	rounds, records, turns  int
@@ -78,7 +78,7 @@ type comparison struct {
 	progress                io.Writer
 }
 
-// newComparison is what is told of in flags, without them being parsed.
+// newComparison returns a comparison and registers its flags. The caller parses them.
 func newComparison(flags *flag.FlagSet, progress io.Writer) *comparison {
 	c := &comparison{progress: progress, inFlight: []int{64, 512}, base: load{
 		connections: 8, conversations: 64, body: 256, warmup: 2 * time.Second,
@@ -116,7 +116,7 @@ func compareNATS(ctx context.Context, args []string, out, progress io.Writer) er
 
 func (c *comparison) validate() error {
 	if c.rounds < 1 || c.records < 0 || c.turns < 1 || c.base.duration < time.Second {
-		return fmt.Errorf("%w: want a round and a turn at least, and a second", errMisused)
+		return fmt.Errorf("%w: want a round and a turn at least, and a second", errUsage)
 	}
 	return nil
 }
@@ -124,7 +124,7 @@ func (c *comparison) validate() error {
 // publish writes the table and, as the last line, the ratios.
 func (c *comparison) publish(r *result, out io.Writer) error {
 	if c.out != "" {
-		if err := keepJSON(c.out, r); err != nil {
+		if err := writeJSON(c.out, r); err != nil {
 			return err
 		}
 	}
@@ -134,7 +134,7 @@ func (c *comparison) publish(r *result, out io.Writer) error {
 	return r.ratioLine(out)
 }
 
-// run measures everything, in turn.
+// run measures all setups, round by round.
 func (c *comparison) run(ctx context.Context) (*result, error) {
 	if err := absolute(&c.quorate, &c.nats, &c.dir); err != nil {
 		return nil, err
@@ -155,7 +155,7 @@ func (c *comparison) run(ctx context.Context) (*result, error) {
 	return r, nil
 }
 
-// setups are the systems: the first three make the ratios.
+// setups returns the configurations to measure. The ratios use the first three.
 func (c *comparison) setups(self string) []setup {
 	quorate := func(shards int) setup {
 		return setup{System: quorateName, Sync: syncAlways, Groups: shards, system: &quorateSystem{exe: c.quorate, shards: shards}}
@@ -169,7 +169,7 @@ func (c *comparison) setups(self string) []setup {
 	}
 	all := []setup{quorate(shards), nats(8, true), nats(1, true), quorate(16), nats(8, false), nats(1, false)}
 	for i := range all {
-		all[i].record = i >= 3
+		all[i].informational = i >= 3
 	}
 	return all
 }

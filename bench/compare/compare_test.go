@@ -76,13 +76,13 @@ func TestOwnProcessorTimeIsRead(t *testing.T) {
 	if _, err := cpuOf([]int{os.Getpid()}); err != nil {
 		t.Error(err)
 	}
-	if total, err := busy(); err != nil || total <= 0 {
+	if total, err := machineCPU(); err != nil || total <= 0 {
 		t.Errorf("%v, %v", total, err)
 	}
 }
 
 func TestPlanInterleavesAndTurnsAround(t *testing.T) {
-	setups := []setup{{System: "a"}, {System: "b"}, {System: "c", record: true}}
+	setups := []setup{{System: "a"}, {System: "b"}, {System: "c", informational: true}}
 	var got []string
 	for i, round := range plan(setups, 3, 1) {
 		for _, which := range round {
@@ -210,13 +210,13 @@ func TestWatchWantsToKnowWhenTheWarmUpBegins(t *testing.T) {
 	w := &window{pids: []int{os.Getpid()}, load: os.Getpid(), duration: time.Second}
 	var log bytes.Buffer
 	err := w.watch(t.Context(), strings.NewReader("opening connections\n"), &log)
-	if err == nil || !strings.Contains(err.Error(), measuring) {
+	if err == nil || !strings.Contains(err.Error(), warmupMarker) {
 		t.Errorf("%v", err)
 	}
 	if log.String() != "opening connections\n" {
 		t.Errorf("logged %q", log.String())
 	}
-	if err := w.watch(t.Context(), strings.NewReader(measuring+" 2s\n"), &log); err == nil {
+	if err := w.watch(t.Context(), strings.NewReader(warmupMarker+" 2s\n"), &log); err == nil {
 		t.Error("a load that ends before its time is taken")
 	}
 }

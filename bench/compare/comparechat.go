@@ -42,7 +42,7 @@ func compareChat(ctx context.Context, args []string, out, progress io.Writer) er
 		return err
 	}
 	if flags.NArg() > 0 || c.users <= 10 || c.warmup < 0 || c.duration < time.Second {
-		return fmt.Errorf("%w: expected only flags, more than 10 users, no negative warm-up and a duration of at least 1s", errMisused)
+		return fmt.Errorf("%w: expected only flags, more than 10 users, no negative warm-up and a duration of at least 1s", errUsage)
 	}
 	if c.isolated {
 		return c.run(ctx, out)
@@ -55,7 +55,7 @@ func compareChat(ctx context.Context, args []string, out, progress io.Writer) er
 	if c.out == "" {
 		return nil
 	}
-	return keepJSON(c.out, r)
+	return writeJSON(c.out, r)
 }
 
 // compareChatIsolated runs "compare chat" in a network namespace that has only loopback.
@@ -67,7 +67,7 @@ func compareChatIsolated(ctx context.Context, args []string, progress io.Writer)
 	if err != nil {
 		return nil, fmt.Errorf("find this program: %w", err)
 	}
-	// Go raises the limit of open files only for itself, and ejabberd needs one for each user.
+	// Go raises the limit of open files only for its own process, and ejabberd needs one descriptor for each user.
 	const script = `ip link set lo up && ulimit -n "$(ulimit -Hn)" && exec "$@"`
 	cmd := exec.CommandContext(ctx, "unshare", append([]string{"--net", "--ipc", "sh", "-c", script, "sh", self, "chat", "-isolated"}, args...)...)
 	cmd.Stderr, cmd.Cancel = progress, func() error { return cmd.Process.Signal(syscall.SIGTERM) }
@@ -87,7 +87,7 @@ func (c *chatComparison) run(ctx context.Context, out io.Writer) error {
 	var previous struct {
 		Report chatResult `json:"report"`
 	}
-	if _, err := (&book{dir: c.previous}).read(ejabberdStep+".json", &previous); err != nil {
+	if _, err := (&recordStore{dir: c.previous}).read(ejabberdStep+".json", &previous); err != nil {
 		return err
 	}
 	r := &chatResult{At: time.Now().UTC().Format(time.RFC3339), Commit: commit(ctx), Machine: machine(), Systems: systems}
@@ -100,7 +100,7 @@ func (c *chatComparison) run(ctx context.Context, out io.Writer) error {
 	return json.NewEncoder(out).Encode(r)
 }
 
-// systems fails if a program is missing, before any time is spent on the others.
+// systems returns the systems to measure. It fails if a program is missing, before any measurement starts.
 func (c *chatComparison) systems(ctx context.Context) (all []*chatSystem, _ error) {
 	for _, q := range []struct{ name, exe string }{{quorateName, c.quorate}, {quorateName + " " + c.baselineName, c.baseline}} {
 		if q.exe == "" {
@@ -134,7 +134,7 @@ func (c *chatComparison) measure(ctx context.Context, s *chatSystem, workload *c
 	}()
 	try := func(rate int) (t trial, err error) {
 		if current == nil {
-			say(c.progress, "%s: setting up", s.Name)
+			progressf(c.progress, "%s: setting up", s.Name)
 			current = &chatSetup{}
 			if err := current.open(ctx, c, s, workload); err != nil {
 				return t, err
@@ -143,7 +143,7 @@ func (c *chatComparison) measure(ctx context.Context, s *chatSystem, workload *c
 		if t, err = current.try(ctx, rate); err != nil {
 			return t, err
 		}
-		say(c.progress, "  %v", &t)
+		progressf(c.progress, "  %v", &t)
 		if t.Stuck {
 			err, current = current.close(ctx, nil), nil
 		}

@@ -11,35 +11,35 @@ import (
 	"text/template"
 )
 
-// documentText is the document's prose, with a place for each table.
+// documentText is the document's template, with a placeholder for each table.
 //
 //go:embed performance.md.tmpl
 var documentText string
 
-// document is what the prose has places for. Empty: not measured, and left out.
+// document is the data for the template. An empty field was not measured, and the template omits its section.
 type document struct {
 	Machine    string
-	Others     string // what other programs took; empty: next to nothing
+	Others     string // CPU cores that other programs used; empty if negligible
 	Commit     string
 	NATS       string
 	Ejabberd   *chatResult
 	ChatShards int
 	LongRun    string
-	Sections   map[string]string // their tables
+	Sections   map[string]string // the Markdown table of each section
 }
 
 // publish writes the document, and replaces the reports and the plot in dir.
-func (b *book) publish(groups []group, dir, path string) error {
-	of, err := b.commit()
+func (b *recordStore) publish(groups []group, dir, path string) error {
+	commitID, err := b.commit()
 	if err != nil {
 		return err
 	}
-	text, err := b.document(groups, of)
+	text, err := b.document(groups, commitID)
 	if err != nil {
 		return err
 	}
-	published := &book{dir: dir, records: map[string]*record{}}
-	if err := published.adopt(b, of); err != nil {
+	published := &recordStore{dir: dir, records: map[string]*record{}}
+	if err := published.copyMissing(b, commitID); err != nil {
 		return err
 	}
 	for _, name := range b.missing(groups) {
@@ -53,8 +53,8 @@ func (b *book) publish(groups []group, dir, path string) error {
 	return b.chatCurves().save(filepath.Join(dir, "chat.svg"))
 }
 
-// document fills in the prose.
-func (b *book) document(groups []group, ofCommit string) (string, error) {
+// document renders the template.
+func (b *recordStore) document(groups []group, ofCommit string) (string, error) {
 	t, err := template.New("performance").Funcs(template.FuncMap{"number": number}).Parse(documentText)
 	if err != nil {
 		return "", fmt.Errorf("read the document's template: %w", err)
@@ -76,8 +76,8 @@ func (b *book) document(groups []group, ofCommit string) (string, error) {
 	return out.String(), nil
 }
 
-// machine is what the first step that was measured says of it.
-func (b *book) machine(groups []group) string {
+// machine describes the machine, from the first report that names one.
+func (b *recordStore) machine(groups []group) string {
 	for _, g := range groups {
 		for _, s := range g.steps {
 			if m := b.report(s.name).Machine; m.CPU != "" {
@@ -88,23 +88,23 @@ func (b *book) machine(groups []group) string {
 	return ""
 }
 
-// others says how much of the machine others had, if it is worth saying.
-func (b *book) others() string {
-	const worthSaying = 0.1
+// others returns the range of CPU cores that other programs used, or "" if it is negligible.
+func (b *recordStore) others() string {
+	const threshold = 0.1
 	var all []float64
 	for _, r := range b.records {
 		if r.Others != nil {
 			all = append(all, *r.Others)
 		}
 	}
-	if len(all) == 0 || slices.Max(all) < worthSaying {
+	if len(all) == 0 || slices.Max(all) < threshold {
 		return ""
 	}
 	return fmt.Sprintf("%.1f to %.1f", slices.Min(all), slices.Max(all))
 }
 
-// table makes a section's table; empty: nothing was measured for it.
-func (b *book) table(groups []group, name string, l layout) string {
+// table returns a section's table, or "" if none of its steps was measured.
+func (b *recordStore) table(groups []group, name string, l layout) string {
 	var titles []string
 	byTitle := map[string][]report{}
 	for _, g := range groups {

@@ -13,9 +13,9 @@ import (
 )
 
 // exampleBook has been measured in part.
-func exampleBook(t *testing.T) *book {
+func exampleBook(t *testing.T) *recordStore {
 	t.Helper()
-	b := &book{dir: t.TempDir(), records: map[string]*record{}}
+	b := &recordStore{dir: t.TempDir(), records: map[string]*record{}}
 	nats, err := json.Marshal(example())
 	if err != nil {
 		t.Fatal(err)
@@ -24,7 +24,7 @@ func exampleBook(t *testing.T) *book {
 	for name, text := range map[string]string{
 		"ingest-200": `{` + setting + `,"offered_per_s":200,"completed_per_s":199.9,"latency_ms":{"p50":1.5,"p99":6,"p99_9":9,"max":12.25},
 			"server_cpu_us_per_message":432.1,"server_rss_bytes":150000000,"disk_bytes_per_payload_byte":12.5,"sync_ms":{"p50":0.5,"p99":3}}`,
-		full:                 `{` + setting + `,"offered_per_s":2000,"completed_per_s":2000,"latency_ms":{"p50":20,"p99":90}}`,
+		maxRateStep:          `{` + setting + `,"offered_per_s":2000,"completed_per_s":2000,"latency_ms":{"p50":20,"p99":90}}`,
 		"ingest-50-percent":  `{` + setting + `,"offered_per_s":500,"completed_per_s":500,"latency_ms":{"p50":2,"p99":20}}`,
 		"overload-peak-1":    `{` + setting + `,"completed_per_s":2000}`,
 		"overload-peak-2":    `{` + setting + `,"completed_per_s":2100}`,
@@ -46,7 +46,7 @@ func exampleBook(t *testing.T) *book {
 	} {
 		others := 0.25
 		r := &record{Others: &others, Name: name, Commit: "abcdef", Command: "quorate bench " + name, Shards: 16, Report: json.RawMessage(text)}
-		if err := b.keep(r); err != nil {
+		if err := b.save(r); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -80,7 +80,7 @@ func TestDocument(t *testing.T) {
 // the committed measurements, so that the next "make performance" loses no edit.
 func TestCommittedDocument(t *testing.T) {
 	groups := suite(time.Second, 0)
-	b, err := openBook("../../docs/performance", groups)
+	b, err := openStore("../../docs/performance", groups)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -109,7 +109,7 @@ func TestPlots(t *testing.T) {
 
 func TestBookIsReadBack(t *testing.T) {
 	b := exampleBook(t)
-	back, err := openBook(b.dir, suite(time.Second, 0))
+	back, err := openStore(b.dir, suite(time.Second, 0))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -127,7 +127,7 @@ func TestBookIsReadBack(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(b.dir, "ingest-200.json"), []byte("{"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := openBook(b.dir, suite(time.Second, 0)); err == nil {
+	if _, err := openStore(b.dir, suite(time.Second, 0)); err == nil {
 		t.Error("a broken file is passed over")
 	}
 }

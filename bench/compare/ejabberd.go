@@ -18,13 +18,13 @@ import (
 //go:embed ejabberd.yml
 var ejabberdConfig []byte
 
-// The ports are fixed, because the network namespace is new.
+// The ports can be fixed, because the comparison runs in a new network namespace.
 const (
 	postgresPort = "27432"
 	xmppAddress  = loopback + ":27222"
 )
 
-// usersSQL creates the accounts, each with the ten users that it chats with in its roster.
+// usersSQL creates the accounts. Each user's roster lists their ten chat partners.
 const usersSQL = `insert into users (username, password) select 'u' || u, 'bench' from generate_series(0, %[1]d - 1) u;
 insert into rosterusers (username, jid, nick, subscription, ask, askmessage, server, subscribe, type)
 select 'u' || u, 'u' || (u + k + %[1]d) %% %[1]d || '@localhost', '', 'B', 'N', '', 'N', '', 'item'
@@ -57,7 +57,8 @@ type runningEjabberd struct {
 	processes []*process
 }
 
-// start refuses a network that reaches other hosts: the database has no password, and the users' is known.
+// start starts PostgreSQL and ejabberd. It refuses to run on a network that reaches other hosts, because the database
+// has no password and the users' password is public.
 func (s *ejabberdSystem) start(ctx context.Context, dir string) (chatServer, error) {
 	links, err := net.Interfaces()
 	if err != nil {
@@ -99,14 +100,14 @@ func (r *runningEjabberd) startPostgres(ctx context.Context) error {
 	return r.sql(ctx, "-1", "-f", "/usr/share/ejabberd/sql/pg.sql", "-c", fmt.Sprintf(usersSQL, r.users))
 }
 
-// startEjabberd starts it without Erlang distribution and DNS.
+// startEjabberd starts ejabberd with Erlang distribution and DNS turned off.
 func (r *runningEjabberd) startEjabberd(ctx context.Context) error {
 	config, inetrc := filepath.Join(r.dir, "ejabberd.yml"), filepath.Join(r.dir, "inetrc")
 	hosts := []byte("{lookup,[file]}.\n{host,{127,0,0,1},[\"localhost\"]}.\n")
 	if err := errors.Join(os.WriteFile(config, ejabberdConfig, 0o600), os.WriteFile(inetrc, hosts, 0o600)); err != nil {
 		return fmt.Errorf("configure ejabberd: %w", err)
 	}
-	// Idle schedulers must not spin: that would count as CPU time, and take it from PostgreSQL.
+	// Idle Erlang schedulers must not busy-wait. That would count as CPU time, and take CPU from PostgreSQL.
 	p, err := r.spawn(ctx, "ejabberd.log", "env", "HOME="+r.dir, "XDG_CONFIG_HOME="+r.dir, "ERL_LIBS="+r.erlangLibs, "ERL_INETRC="+inetrc,
 		"ERL_CRASH_DUMP_BYTES=0", "EJABBERD_CONFIG_PATH="+config, "EJABBERD_LOG_PATH="+filepath.Join(r.dir, "server.log"),
 		"erl", "+sbwt", "none", "+sbwtdcpu", "none", "+sbwtdio", "none", "-noinput",
@@ -135,7 +136,8 @@ func (r *runningEjabberd) run(ctx context.Context, exe string, args ...string) e
 	return err
 }
 
-// spawn starts a process that only stop ends, because PostgreSQL must outlive its clients.
+// spawn starts a process that ignores the cancellation of ctx. Only stop ends it, because PostgreSQL must outlive its
+// clients.
 func (r *runningEjabberd) spawn(ctx context.Context, log, exe string, args ...string) (*process, error) {
 	p, err := prepare(context.WithoutCancel(ctx), filepath.Join(r.dir, log), exe, args...)
 	if err != nil {

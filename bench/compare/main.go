@@ -19,7 +19,7 @@ func main() {
 	os.Exit(code) //nolint:forbidigo // this is main
 }
 
-// command is one of the things that this program does.
+// command is a subcommand of this program.
 type command func(ctx context.Context, args []string, out, progress io.Writer) error
 
 const usage = `compare nats         measure Quorate and NATS JetStream in turn
@@ -31,7 +31,7 @@ compare performance  measure what docs/performance.md tells, and write it
 Every command takes -h.
 `
 
-// run is main without the process around it: 0 done, 1 failed, 2 misused.
+// run runs a subcommand and returns the exit code: 0 for success, 1 for a failure, 2 for a usage error.
 func run(ctx context.Context, args []string, out, progress io.Writer) int {
 	commands := map[string]command{"nats": compareNATS, "nats-load": natsLoad, "chat": compareChat, "bench-chat": benchChat, "performance": performance}
 	if len(args) == 0 || commands[args[0]] == nil {
@@ -42,7 +42,7 @@ func run(ctx context.Context, args []string, out, progress io.Writer) int {
 	switch {
 	case err == nil, errors.Is(err, flag.ErrHelp):
 		return 0
-	case errors.Is(err, errMisused):
+	case errors.Is(err, errUsage):
 		fmt.Fprintln(progress, "compare:", err)
 		return 2
 	default:
@@ -51,22 +51,22 @@ func run(ctx context.Context, args []string, out, progress io.Writer) int {
 	}
 }
 
-// errMisused is wrapped by what is wrong with the command line.
-var errMisused = errors.New("misused")
+// errUsage is wrapped by errors in the command line.
+var errUsage = errors.New("misused")
 
-// parse parses a command's flags; arguments that are left over are an error.
+// parse parses a command's flags. It leaves any remaining arguments to the caller.
 func parse(flags *flag.FlagSet, args []string, progress io.Writer) error {
 	flags.SetOutput(progress)
 	if err := flags.Parse(args); err != nil {
 		if errors.Is(err, flag.ErrHelp) {
 			return err
 		}
-		return fmt.Errorf("%w: %w", errMisused, err)
+		return fmt.Errorf("%w: %w", errUsage, err)
 	}
 	return nil
 }
 
-// say writes a line of progress with the time.
-func say(progress io.Writer, format string, args ...any) {
+// progressf writes a timestamped progress line.
+func progressf(progress io.Writer, format string, args ...any) {
 	fmt.Fprintf(progress, "%s  %s\n", time.Now().Format(time.TimeOnly), fmt.Sprintf(format, args...))
 }

@@ -16,10 +16,10 @@ import (
 	"time"
 )
 
-// suiteRun runs the suite. It collects the reports of each commit in a directory of their own, so
-// that the published ones stay consistent, and the tree clean, until all steps are measured.
+// suiteRun runs the suite. It collects the reports of each commit in a separate directory until all steps are measured.
+// Until then, the published reports stay consistent and the working tree stays clean.
 type suiteRun struct {
-	*comparison // with NATS; its program, directory and duration are also those of the other steps
+	*comparison // the NATS comparison; the other steps share its program, directory and duration
 
 	to, doc                string
 	baseline, baselineName string
@@ -27,7 +27,7 @@ type suiteRun struct {
 	only                   *regexp.Regexp
 	again, partial, soak   bool
 	commit                 string
-	book                   *book
+	store                  *recordStore
 }
 
 func performance(ctx context.Context, args []string, out, progress io.Writer) (err error) {
@@ -47,7 +47,7 @@ func performance(ctx context.Context, args []string, out, progress io.Writer) (e
 		return err
 	}
 	if s.only, err = regexp.Compile(*only); err != nil {
-		return fmt.Errorf("%w: -only: %w", errMisused, err)
+		return fmt.Errorf("%w: -only: %w", errUsage, err)
 	}
 	if err := errors.Join(s.validate(), absolute(&s.quorate, &s.dir, &s.to, &s.doc)); err != nil {
 		return err
@@ -61,7 +61,7 @@ func performance(ctx context.Context, args []string, out, progress io.Writer) (e
 	}
 	err = s.finish(groups, out)
 	if s.soak {
-		hour := s.book.report(chatLong)
+		hour := s.store.report(chatLong)
 		err = errors.Join(err, checkSoak(&hour, out))
 	}
 	return err
@@ -69,15 +69,15 @@ func performance(ctx context.Context, args []string, out, progress io.Writer) (e
 
 // finish writes the document, unless a step that it needs is missing.
 func (s *suiteRun) finish(groups []group, out io.Writer) error {
-	missing := slices.DeleteFunc(s.book.missing(groups), func(name string) bool { return name == chatLong })
+	missing := slices.DeleteFunc(s.store.missing(groups), func(name string) bool { return name == chatLong })
 	if len(missing) > 0 && !s.partial {
 		_, err := fmt.Fprintf(out, "%s is unchanged until these steps are measured: %s\n", s.doc, strings.Join(missing, " "))
 		return err
 	}
-	return s.book.publish(groups, s.to, s.doc)
+	return s.store.publish(groups, s.to, s.doc)
 }
 
-// resume finds the reports that this commit already has, published or not.
+// resume loads the existing reports of this commit, published or not.
 func (s *suiteRun) resume(ctx context.Context, groups []group) (err error) {
 	if s.commit, err = cleanCommit(ctx, s.to, s.doc, s.dir); err != nil {
 		return err
@@ -85,19 +85,18 @@ func (s *suiteRun) resume(ctx context.Context, groups []group) (err error) {
 	if err := builtFromHead(ctx, s.quorate); err != nil {
 		return err
 	}
-	if s.book, err = openBook(filepath.Join(s.dir, "reports", s.commit), groups); err != nil {
+	if s.store, err = openStore(filepath.Join(s.dir, "reports", s.commit), groups); err != nil {
 		return err
 	}
-	say(s.progress, "the reports are collected in %s", s.book.dir)
-	published, err := openBook(s.to, groups)
+	progressf(s.progress, "the reports are collected in %s", s.store.dir)
+	published, err := openStore(s.to, groups)
 	if err != nil {
 		return err
 	}
-	return s.book.adopt(published, s.commit)
+	return s.store.copyMissing(published, s.commit)
 }
 
-// run measures what is wanted of all groups. What fails keeps the others from
-// nothing.
+// run measures the selected steps of all groups. A group that fails does not stop the others.
 func (s *suiteRun) run(ctx context.Context, groups []group) error {
 	var errs []error
 	for _, g := range groups {
@@ -114,8 +113,8 @@ func (s *suiteRun) run(ctx context.Context, groups []group) error {
 
 func (s *suiteRun) natsFew(ctx context.Context) (any, error) { return s.comparison.run(ctx) }
 
-// natsMany has two longer turns, because each of Quorate's first creates its conversations, which takes
-// several times as long as the turn.
+// natsMany runs the NATS comparison with many conversations. It uses only two longer turns, because each turn of
+// Quorate first creates its conversations, which takes several times as long as the turn.
 func (s *suiteRun) natsMany(ctx context.Context) (any, error) {
 	c := *s.comparison
 	c.base.connections, c.base.conversations, c.records, c.turns = 64, 50_000, 0, 2
@@ -141,32 +140,32 @@ func absolute(paths ...*string) error {
 	return nil
 }
 
-// wanted returns the steps of a group that have to be measured.
-func (s *suiteRun) wanted(g group) (steps []step) {
+// selected returns the steps of a group that have to be measured.
+func (s *suiteRun) selected(g group) (steps []step) {
 	for _, one := range g.steps {
 		switch {
 		case !s.only.MatchString(one.name), one.name == chatLong && !s.soak:
-		case s.again || s.book.records[one.name] == nil:
+		case s.again || s.store.records[one.name] == nil:
 			steps = append(steps, one)
 		default:
-			say(s.progress, "%s is already measured; -again repeats it", one.name)
+			progressf(s.progress, "%s is already measured; -again repeats it", one.name)
 		}
 	}
 	return steps
 }
 
-// group measures those steps on one cluster.
+// group measures the selected steps of a group on one cluster.
 func (s *suiteRun) group(ctx context.Context, g group) (err error) {
-	wanted := s.wanted(g)
-	if len(wanted) == 0 {
+	selected := s.selected(g)
+	if len(selected) == 0 {
 		return nil
 	}
 	dir, err := scratch(s.dir, "suite-")
 	if err != nil {
 		return err
 	}
-	defer func() { err = leave(ctx, dir, err) }()
-	others, err := othersNow(ctx)
+	defer func() { err = cleanUpScratch(ctx, dir, err) }()
+	others, err := backgroundCores(ctx)
 	if err != nil {
 		return err
 	}
@@ -174,7 +173,7 @@ func (s *suiteRun) group(ctx context.Context, g group) (err error) {
 	switch {
 	case g.chat && s.chatProfile != "":
 		env = append(os.Environ(), "QUORATE_PROFILE="+s.chatProfile)
-		g.shards = 0 // not known of a cluster that is already running
+		g.shards = 0 // unknown for a cluster that is already running
 	case g.chat:
 		cluster, err := startChatCluster(ctx, s.quorate, s.dir, s.progress)
 		if err != nil {
@@ -183,7 +182,7 @@ func (s *suiteRun) group(ctx context.Context, g group) (err error) {
 		defer cluster.stop()
 		env = cluster.env()
 	case g.shards > 0:
-		say(s.progress, "%s: starting a cluster of %d shards", g.section, g.shards)
+		progressf(s.progress, "%s: starting a cluster of %d shards", g.section, g.shards)
 		cluster, err := startQuorate(ctx, &quorateSystem{exe: s.quorate, shards: g.shards, push: g.push}, dir)
 		if err != nil {
 			return fmt.Errorf("%s: start a cluster: %w", g.section, err)
@@ -191,38 +190,38 @@ func (s *suiteRun) group(ctx context.Context, g group) (err error) {
 		defer cluster.stop()
 		env = cluster.env()
 	}
-	for _, one := range wanted {
+	for _, one := range selected {
 		r := &record{Name: one.name, Commit: s.commit, Shards: g.shards, Others: &others}
 		if err := s.step(ctx, dir, env, one, r); err != nil {
 			return fmt.Errorf("%s: %w", one.name, err)
 		}
-		if err := s.book.keep(r); err != nil {
+		if err := s.store.save(r); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// othersNow is how many cores are busy while this program measures nothing.
-func othersNow(ctx context.Context) (float64, error) {
-	const moment = 2 * time.Second
-	before, err := busy()
+// backgroundCores measures how many cores are busy while this program runs no load.
+func backgroundCores(ctx context.Context) (float64, error) {
+	const interval = 2 * time.Second
+	before, err := machineCPU()
 	if err != nil {
 		return 0, err
 	}
-	if err := wait(ctx, moment); err != nil {
+	if err := wait(ctx, interval); err != nil {
 		return 0, err
 	}
-	after, err := busy()
-	return (after - before).Seconds() / moment.Seconds(), err
+	after, err := machineCPU()
+	return (after - before).Seconds() / interval.Seconds(), err
 }
 
-// step runs quorate bench, and takes down what it prints. It speaks to the
-// cluster that its environment tells it of, or starts one in the directory.
+// step runs one step, usually "quorate bench", and stores its output in r. The command uses the cluster that env names.
+// If env is nil, it starts its own cluster in dir.
 func (s *suiteRun) step(ctx context.Context, dir string, env []string, one step, r *record) error {
 	if one.compare != nil {
 		r.Command = "compare " + strings.Join(one.args, " ")
-		say(s.progress, "%s", r.Command)
+		progressf(s.progress, "%s", r.Command)
 		compared, err := one.compare(s, ctx)
 		if err == nil {
 			r.Report, err = json.Marshal(compared)
@@ -231,7 +230,7 @@ func (s *suiteRun) step(ctx context.Context, dir string, env []string, one step,
 	}
 	args := append([]string{"bench"}, one.args...)
 	if one.rate != nil {
-		rate := one.rate(s.book)
+		rate := one.rate(s.store)
 		if rate <= 0 {
 			return errors.New("what its rate follows from is not measured yet")
 		}
@@ -246,7 +245,7 @@ func (s *suiteRun) step(ctx context.Context, dir string, env []string, one step,
 	if one.lossy {
 		exe, args, r.Command = filepath.Join(filepath.Dir(s.quorate), "lossy"), []string{"-quorate", s.quorate, "-dir", dir}, "lossy"
 	}
-	say(s.progress, "  %s", r.Command)
+	progressf(s.progress, "  %s", r.Command)
 	p, err := prepare(ctx, filepath.Join(dir, one.name+".log"), exe, args...)
 	if err != nil {
 		return err
@@ -258,9 +257,9 @@ func (s *suiteRun) step(ctx context.Context, dir string, env []string, one step,
 	}
 	<-p.ended
 	if !json.Valid(out.Bytes()) {
-		return p.gone()
+		return p.exitError()
 	}
-	r.Report = bytes.TrimSpace(out.Bytes()) // also after a failure, which the report describes
+	r.Report = bytes.TrimSpace(out.Bytes()) // kept even if the run failed, because the report describes the failure
 	return ctx.Err()
 }
 

@@ -14,15 +14,16 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 )
 
-// natsSystem is how NATS is set up for a measurement.
+// natsSystem is a configuration of NATS.
 type natsSystem struct {
 	exe     string // nats-server
-	self    string // this program, for the load
+	self    string // the path of this program, which generates the load
 	streams int
 	always  bool // sync_interval: always
 }
 
-// natsConfig is a node's configuration: defaults, but for what is compared.
+// natsConfig is the template of a node's configuration. It keeps the defaults, except for the settings under
+// comparison.
 const natsConfig = `server_name: n{{.Node}}
 listen: 127.0.0.1:{{.Client}}
 jetstream: {
@@ -47,7 +48,7 @@ type natsNode struct {
 	Always              bool
 }
 
-// config is what the node's server reads.
+// config renders the node's configuration file.
 func (n *natsNode) config() (string, error) {
 	t, err := template.New("nats").Parse(natsConfig)
 	if err != nil {
@@ -60,7 +61,7 @@ func (n *natsNode) config() (string, error) {
 	return text.String(), nil
 }
 
-// runningNATS is three processes.
+// runningNATS is a running NATS cluster of three processes.
 type runningNATS struct {
 	*natsSystem
 
@@ -69,7 +70,7 @@ type runningNATS struct {
 	urls  []string
 }
 
-// natsReadyTimeout bounds how long streams and leaders may take.
+// natsReadyTimeout bounds how long it may take to create the streams and place their leaders.
 const natsReadyTimeout = 60 * time.Second
 
 // start implements system.
@@ -119,10 +120,10 @@ func (r *runningNATS) startNodes(ctx context.Context) error {
 	return nil
 }
 
-// makeStreams makes the streams, and spreads their leaders over the nodes.
+// makeStreams creates the streams, and spreads their leaders over the nodes.
 func (r *runningNATS) makeStreams(ctx context.Context) error {
 	var js jetstream.JetStream
-	err := r.until(ctx, func(context.Context) error {
+	err := r.retry(ctx, func(context.Context) error {
 		conn, err := nats.Connect(strings.Join(r.urls, ","))
 		if err != nil {
 			return err
@@ -141,7 +142,7 @@ func (r *runningNATS) makeStreams(ctx context.Context) error {
 			Name: fmt.Sprintf("S%d", i), Subjects: []string{fmt.Sprintf("bench.%d.*", i)},
 			Storage: jetstream.FileStorage, Replicas: nodes,
 		}
-		err := r.until(ctx, func(ctx context.Context) error {
+		err := r.retry(ctx, func(ctx context.Context) error {
 			_, err := js.CreateOrUpdateStream(ctx, config)
 			return err
 		})
@@ -150,16 +151,16 @@ func (r *runningNATS) makeStreams(ctx context.Context) error {
 		}
 	}
 	for i := range r.streams {
-		if err := r.until(ctx, func(ctx context.Context) error { return lead(ctx, js, i) }); err != nil {
+		if err := r.retry(ctx, func(ctx context.Context) error { return placeLeader(ctx, js, i) }); err != nil {
 			return fmt.Errorf("lead stream %d: %w", i, err)
 		}
 	}
 	return nil
 }
 
-// lead asks for a stream's leader to be where it is wanted; nil: it is there
-// and both others follow.
-func lead(ctx context.Context, js jetstream.JetStream, i int) error {
+// placeLeader requests that the leader of stream i move to its assigned node. It returns nil once that node leads and
+// both followers are up to date.
+func placeLeader(ctx context.Context, js jetstream.JetStream, i int) error {
 	stream, err := js.Stream(ctx, fmt.Sprintf("S%d", i))
 	if err != nil {
 		return err
@@ -184,11 +185,11 @@ func lead(ctx context.Context, js jetstream.JetStream, i int) error {
 	return nil
 }
 
-// tryTimeout bounds one try: a request may be lost while the cluster forms.
+// tryTimeout bounds one attempt, because a request may be lost while the cluster forms.
 const tryTimeout = 3 * time.Second
 
-// until tries until it succeeds, a node ends, or ctx does.
-func (r *runningNATS) until(ctx context.Context, try func(context.Context) error) error {
+// retry calls try until it succeeds, a node exits, or ctx is done.
+func (r *runningNATS) retry(ctx context.Context, try func(context.Context) error) error {
 	for {
 		once, cancel := context.WithTimeout(ctx, tryTimeout)
 		err := try(once)
@@ -199,7 +200,7 @@ func (r *runningNATS) until(ctx context.Context, try func(context.Context) error
 		for _, n := range r.nodes {
 			select {
 			case <-n.ended:
-				return n.gone()
+				return n.exitError()
 			default:
 			}
 		}

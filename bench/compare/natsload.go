@@ -17,8 +17,8 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 )
 
-// loadReport is what a load prints, of either system: the part of what
-// "quorate bench ingest --json" prints that is compared.
+// loadReport is the output of either load generator. It is the subset of "quorate bench ingest --json" that is
+// compared.
 type loadReport struct {
 	Completed float64 `json:"completed_per_s"`
 	Messages  int     `json:"messages"`
@@ -27,7 +27,7 @@ type loadReport struct {
 	Seconds   float64 `json:"seconds"`
 }
 
-// latency is percentiles in milliseconds.
+// latency holds percentiles in milliseconds.
 type latency struct {
 	P50  float64 `json:"p50"`
 	P99  float64 `json:"p99"`
@@ -35,7 +35,7 @@ type latency struct {
 	Max  float64 `json:"max"`
 }
 
-// drainTimeout bounds how long answers may take after the measured time.
+// drainTimeout bounds the wait for acknowledgements after the measurement window.
 const drainTimeout = 30 * time.Second
 
 // natsLoadRun keeps messages in flight on a NATS cluster, as
@@ -43,29 +43,29 @@ const drainTimeout = 30 * time.Second
 type natsLoadRun struct {
 	servers     []string
 	streams     int
-	subjects    int // over all streams, as the conversations
+	subjects    int // the total over all streams; a subject corresponds to a conversation
 	connections int
 	inFlight    int // over all connections
 	body        int
 	warmup      time.Duration
 	duration    time.Duration
 
-	from, until time.Time // the measured time
+	from, until time.Time // the measurement window
 }
 
 // natsLane is one connection.
 type natsLane struct {
-	run    *natsLoadRun
-	conn   *nats.Conn
-	js     jetstream.JetStream
-	places chan struct{} // one for each message in flight
+	run   *natsLoadRun
+	conn  *nats.Conn
+	js    jetstream.JetStream
+	slots chan struct{} // a semaphore with one slot for each message in flight
 
-	mu        sync.Mutex
-	due       map[*nats.Msg]time.Time
-	latencies []time.Duration // of what was due in the measured time
-	completed int             // was answered in it, whenever it was due
-	errors    int
-	first     error
+	mu         sync.Mutex
+	due        map[*nats.Msg]time.Time
+	latencies  []time.Duration // for the messages that were due in the window
+	completed  int             // messages acknowledged in the window, whenever they were due
+	errors     int
+	firstError error
 }
 
 func natsLoad(ctx context.Context, args []string, out, progress io.Writer) error {
@@ -84,7 +84,7 @@ func natsLoad(ctx context.Context, args []string, out, progress io.Writer) error
 		return err
 	}
 	if r.streams < 1 || r.subjects < r.streams || r.connections < 1 || r.inFlight < r.connections || r.body < 1 {
-		return fmt.Errorf("%w: want at least one of each, a subject for each stream and a message for each connection", errMisused)
+		return fmt.Errorf("%w: want at least one of each, a subject for each stream and a message for each connection", errUsage)
 	}
 	r.servers = strings.Split(servers, ",")
 	report, err := r.run(ctx, progress)
@@ -125,15 +125,15 @@ func (r *natsLoadRun) open(i int) (*natsLane, error) {
 	if i < r.inFlight%r.connections {
 		share++
 	}
-	l := &natsLane{run: r, places: make(chan struct{}, share), due: map[*nats.Msg]time.Time{}}
+	l := &natsLane{run: r, slots: make(chan struct{}, share), due: map[*nats.Msg]time.Time{}}
 	var err error
 	if l.conn, err = nats.Connect(r.servers[i%len(r.servers)], nats.DontRandomize()); err != nil {
 		return nil, fmt.Errorf("connect: %w", err)
 	}
 	l.js, err = jetstream.New(l.conn,
 		jetstream.WithPublishAsyncMaxPending(r.inFlight+r.connections),
-		jetstream.WithPublishAsyncAckHandler(func(_ jetstream.JetStream, m *nats.Msg, _ *jetstream.PubAck) { l.answered(m, nil) }),
-		jetstream.WithPublishAsyncErrHandler(func(_ jetstream.JetStream, m *nats.Msg, err error) { l.answered(m, err) }))
+		jetstream.WithPublishAsyncAckHandler(func(_ jetstream.JetStream, m *nats.Msg, _ *jetstream.PubAck) { l.onResponse(m, nil) }),
+		jetstream.WithPublishAsyncErrHandler(func(_ jetstream.JetStream, m *nats.Msg, err error) { l.onResponse(m, err) }))
 	if err != nil {
 		l.conn.Close()
 		return nil, fmt.Errorf("speak JetStream: %w", err)
@@ -148,12 +148,12 @@ func (l *natsLane) saturate(running context.Context, i int) {
 	_, _ = rand.Read(body) // it never fails
 	for n := 0; ; n++ {
 		select {
-		case l.places <- struct{}{}:
+		case l.slots <- struct{}{}:
 		case <-running.Done():
 			return
 		}
 		if running.Err() != nil {
-			<-l.places
+			<-l.slots
 			return
 		}
 		m := &nats.Msg{Subject: subjects[n%len(subjects)], Data: body}
@@ -161,14 +161,14 @@ func (l *natsLane) saturate(running context.Context, i int) {
 		l.due[m] = time.Now()
 		l.mu.Unlock()
 		if _, err := l.js.PublishMsgAsync(m); err != nil {
-			l.answered(m, err)
+			l.onResponse(m, err)
 		}
 	}
 }
 
-// subjectsOf returns where a connection sends to: subjects i, i + connections,
-// i + 2 · connections and so on, as Quorate's load shares its conversations.
-// The subjects of each connection are spread over all streams.
+// subjectsOf returns the subjects that a connection sends to. Connection i gets subjects i, i + connections, i + 2 ·
+// connections and so on, which is how Quorate's load divides its conversations. The subjects of each connection are
+// spread over all streams.
 func (r *natsLoadRun) subjectsOf(connection int) []string {
 	var subjects []string
 	for s := connection; s < max(r.subjects, r.connections); s += r.connections {
@@ -180,8 +180,8 @@ func (r *natsLoadRun) subjectsOf(connection int) []string {
 
 func (r *natsLoadRun) measured(t time.Time) bool { return !t.Before(r.from) && t.Before(r.until) }
 
-// answered counts an answer as Quorate's bench does.
-func (l *natsLane) answered(m *nats.Msg, err error) {
+// onResponse counts a response by the same rules as Quorate's bench.
+func (l *natsLane) onResponse(m *nats.Msg, err error) {
 	now := time.Now()
 	l.mu.Lock()
 	due := l.due[m]
@@ -193,28 +193,27 @@ func (l *natsLane) answered(m *nats.Msg, err error) {
 	case !l.run.measured(due):
 	case err != nil:
 		l.errors++
-		if l.first == nil {
-			l.first = err
+		if l.firstError == nil {
+			l.firstError = err
 		}
 	default:
 		l.latencies = append(l.latencies, now.Sub(due))
 	}
 	l.mu.Unlock()
-	<-l.places
+	<-l.slots
 }
 
-// drain waits for the answers that are still out; those that never come are
-// errors.
+// drain waits for the outstanding responses. Those that do not arrive count as errors.
 func (l *natsLane) drain() {
 	timeout := time.NewTimer(drainTimeout)
 	defer timeout.Stop()
-	for range cap(l.places) {
+	for range cap(l.slots) {
 		select {
-		case l.places <- struct{}{}:
+		case l.slots <- struct{}{}:
 		case <-timeout.C:
 			l.mu.Lock()
 			l.errors += len(l.due)
-			l.first = errors.Join(l.first, context.DeadlineExceeded)
+			l.firstError = errors.Join(l.firstError, context.DeadlineExceeded)
 			l.mu.Unlock()
 			return
 		}
@@ -230,21 +229,20 @@ func (r *natsLoadRun) report(lanes []*natsLane, progress io.Writer) loadReport {
 		completed += l.completed
 		all = append(all, l.latencies...)
 		rep.Errors += l.errors
-		if l.first != nil {
-			fmt.Fprintf(progress, "%d messages failed, the first: %v\n", l.errors, l.first)
+		if l.firstError != nil {
+			fmt.Fprintf(progress, "%d messages failed, the first: %v\n", l.errors, l.firstError)
 		}
 		l.mu.Unlock()
 	}
 	slices.Sort(all)
 	rep.Messages = len(all)
 	rep.Completed = float64(completed) / rep.Seconds
-	rep.Latency = latency{P50: at(all, 0.5), P99: at(all, 0.99), P999: at(all, 0.999), Max: at(all, 1)}
+	rep.Latency = latency{P50: quantile(all, 0.5), P99: quantile(all, 0.99), P999: quantile(all, 0.999), Max: quantile(all, 1)}
 	return rep
 }
 
-// at returns a percentile of sorted latencies, in milliseconds, by the same
-// rule as Quorate's bench.
-func at(sorted []time.Duration, part float64) float64 {
+// quantile returns a quantile of sorted latencies, in milliseconds, by the same rule as Quorate's bench.
+func quantile(sorted []time.Duration, part float64) float64 {
 	if len(sorted) == 0 {
 		return 0
 	}

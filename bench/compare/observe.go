@@ -20,21 +20,20 @@ type sample struct {
 
 	ServerCPU float64 `json:"server_cpu_us_per_message"`
 	ClientCPU float64 `json:"client_cpu_us_per_message"`
-	Others    float64 `json:"other_cores"` // what the rest of the machine was busy with
-	SyncMS    latency `json:"sync_ms"`     // of the disk, before the cluster was started
+	Others    float64 `json:"other_cores"` // CPU cores that other programs used
+	SyncMS    latency `json:"sync_ms"`     // the disk's fsync latency, before the cluster was started
 }
 
-// String is for the progress.
+// String formats the sample as a progress line.
 func (s *sample) String() string {
 	return fmt.Sprintf("%.0f/s, p50 %.2f ms, p99 %.2f ms, CPU µs %.0f servers %.0f load, others %.2f cores",
 		s.Completed, s.Latency.P50, s.Latency.P99, s.ServerCPU, s.ClientCPU, s.Others)
 }
 
-// measuring is in the line that a load writes to stderr when its warm-up
-// begins.
-const measuring = "warming up for"
+// warmupMarker appears in the line that a load generator writes to stderr when its warm-up begins.
+const warmupMarker = "warming up for"
 
-// observe runs a load on a cluster, and measures processor time from outside.
+// observe runs a load on a cluster, and measures CPU time from outside.
 func observe(ctx context.Context, cluster running, l load) (*sample, error) {
 	p, err := cluster.load(ctx, l)
 	if err != nil {
@@ -48,19 +47,19 @@ func observe(ctx context.Context, cluster running, l load) (*sample, error) {
 	}
 	p.cmd.Stderr = write
 	err = p.start()
-	_ = write.Close() // the process has it
+	_ = write.Close() // the child process has its own copy
 	if err != nil {
 		_ = read.Close()
 		return nil, err
 	}
 	w := window{pids: cluster.servers(), load: p.pid(), warmup: l.warmup, duration: l.duration}
-	said := make(chan error, 1)
-	go func() { said <- w.watch(ctx, read, p.log) }()
+	watchErr := make(chan error, 1)
+	go func() { watchErr <- w.watch(ctx, read, p.log) }()
 	<-p.ended
-	watched := <-said
+	watched := <-watchErr
 	_ = read.Close()
 	if p.err != nil {
-		return nil, p.gone()
+		return nil, p.exitError()
 	}
 	if watched != nil {
 		return nil, fmt.Errorf("measure processor time: %w", watched)
@@ -68,44 +67,44 @@ func observe(ctx context.Context, cluster running, l load) (*sample, error) {
 	return w.sample(out.Bytes())
 }
 
-// window is the measured time, or most of it, seen from outside.
+// window measures CPU time from outside, over most of the load's measurement window.
 type window struct {
 	pids             []int
 	load             int
 	warmup, duration time.Duration
 
-	servers, client, machine time.Duration // what each has taken
+	servers, client, machine time.Duration // the CPU time that each has used
 	took                     time.Duration
 }
 
-// watch copies what the load says to its log, and takes the time. It returns
-// when the load closes its end.
+// watch copies the load generator's stderr to its log, and starts measuring at warmupMarker. It returns when the load
+// generator closes the pipe.
 func (w *window) watch(ctx context.Context, r io.Reader, log io.Writer) error {
 	lines := bufio.NewScanner(r)
 	timed, cancel := context.WithCancel(ctx)
 	var timing chan error
 	for lines.Scan() {
 		fmt.Fprintln(log, lines.Text())
-		if timing == nil && strings.Contains(lines.Text(), measuring) {
+		if timing == nil && strings.Contains(lines.Text(), warmupMarker) {
 			timing = make(chan error, 1)
-			go func() { timing <- w.take(timed) }()
+			go func() { timing <- w.measure(timed) }()
 		}
 	}
 	defer cancel()
 	if timing == nil {
-		return fmt.Errorf("the load has not said %q: is it another version?", measuring)
+		return fmt.Errorf("the load has not said %q: is it another version?", warmupMarker)
 	}
 	select {
 	case err := <-timing:
 		return err
 	default:
-		cancel() // it has ended early
+		cancel() // the load generator ended early
 		return <-timing
 	}
 }
 
-// take waits for the warm-up, and measures.
-func (w *window) take(ctx context.Context) error {
+// measure waits for the warm-up to end, and then measures CPU time.
+func (w *window) measure(ctx context.Context) error {
 	var before, after [3]time.Duration
 	if err := wait(ctx, w.warmup); err != nil {
 		return err
@@ -114,8 +113,8 @@ func (w *window) take(ctx context.Context) error {
 		return err
 	}
 	begin := time.Now()
-	// Not to the end: the load ends right after its time, and on a busy machine
-	// this program may be late.
+	// Stop before the end of the window. The load generator exits right after it, and on a busy machine this program
+	// may wake up late.
 	if err := wait(ctx, w.duration*9/10); err != nil {
 		return err
 	}
@@ -134,7 +133,7 @@ func (w *window) read(to *[3]time.Duration) (err error) {
 	if to[1], err = cpuOf([]int{w.load}); err != nil {
 		return err
 	}
-	to[2], err = busy()
+	to[2], err = machineCPU()
 	return err
 }
 
@@ -147,7 +146,7 @@ func wait(ctx context.Context, d time.Duration) error {
 	}
 }
 
-// sample puts together what the load says and what was seen.
+// sample combines the load generator's report with the measured CPU time.
 func (w *window) sample(out []byte) (*sample, error) {
 	s := &sample{}
 	if err := json.Unmarshal(out, &s.loadReport); err != nil {
@@ -163,7 +162,7 @@ func (w *window) sample(out []byte) (*sample, error) {
 	return s, nil
 }
 
-// probeDisk says how long the disk takes to sync a small write.
+// probeDisk measures the latency of a small write with its fsync.
 func probeDisk(dir string) (latency, error) {
 	const (
 		writes = 200
@@ -187,5 +186,5 @@ func probeDisk(dir string) (latency, error) {
 		took = append(took, time.Since(begin))
 	}
 	slices.Sort(took)
-	return latency{P50: at(took, 0.5), P99: at(took, 0.99), P999: at(took, 0.999), Max: at(took, 1)}, nil
+	return latency{P50: quantile(took, 0.5), P99: quantile(took, 0.99), P999: quantile(took, 0.999), Max: quantile(took, 1)}, nil
 }

@@ -12,16 +12,15 @@ import (
 	"gonum.org/v1/plot/vg"
 )
 
-// The size of plots, and of what is in them.
+// The dimensions of plots and their lines.
 const (
 	plotWidth  = 18 * vg.Centimeter
 	plotHeight = 9 * vg.Centimeter
 	lineWidth  = vg.Length(2)
 )
 
-// shades are the colours of the first, second and so on of what is compared;
-// they differ in brightness too.
-func shades(i int) color.Color {
+// seriesColor returns the color of line i. The colors also differ in brightness.
+func seriesColor(i int) color.Color {
 	all := []color.Color{
 		color.RGBA{R: 0x1b, G: 0x5e, B: 0x9c, A: 0xff},
 		color.RGBA{R: 0xe0, G: 0x8a, B: 0x1e, A: 0xff},
@@ -30,7 +29,7 @@ func shades(i int) color.Color {
 	return all[i%len(all)]
 }
 
-// newPlot makes an empty one.
+// newPlot returns an empty plot.
 func newPlot(title, x, y string) *plot.Plot {
 	p := plot.New()
 	p.Title.Text, p.X.Label.Text, p.Y.Label.Text = title, x, y
@@ -46,7 +45,7 @@ func newPlot(title, x, y string) *plot.Plot {
 	return p
 }
 
-// thousands are the usual ticks, their labels with commas.
+// thousands returns the default ticks, with thousands separators in their labels.
 func thousands(low, high float64) []plot.Tick {
 	ticks := plot.DefaultTicks{}.Ticks(low, high)
 	for i := range ticks {
@@ -57,7 +56,7 @@ func thousands(low, high float64) []plot.Tick {
 	return ticks
 }
 
-// decimals is how many a tick's label wants.
+// decimals returns the number of decimal places for a tick's label.
 func decimals(v float64) int {
 	if v == math.Trunc(v) {
 		return 0
@@ -71,7 +70,7 @@ type line struct {
 	points plotter.XYs
 }
 
-// curves is a chart of lines, with a logarithmic height.
+// curves is a line chart with a logarithmic Y axis.
 type curves struct {
 	title, x, y string
 	lines       []line
@@ -90,7 +89,7 @@ func (c *curves) draw() (*plot.Plot, error) {
 		if err != nil {
 			return nil, fmt.Errorf("draw %q: %w", c.title, err)
 		}
-		drawn.Color, points.Color = shades(i), shades(i)
+		drawn.Color, points.Color = seriesColor(i), seriesColor(i)
 		drawn.Width = lineWidth
 		p.Add(drawn, points)
 		p.Legend.Add(l.name, drawn)
@@ -99,7 +98,7 @@ func (c *curves) draw() (*plot.Plot, error) {
 	return p, nil
 }
 
-// save writes the chart. Without points, it removes an earlier one.
+// save writes the chart. If the chart has no points, save removes the file instead.
 func (c *curves) save(path string) error {
 	if len(c.lines[0].points) == 0 {
 		return os.RemoveAll(path)

@@ -19,20 +19,18 @@ import (
 // stopTimeout bounds how long a process may take to stop; then it is killed.
 const stopTimeout = 15 * time.Second
 
-// process is a server or a load that this program has started. It is in a
-// process group of its own, so that Ctrl-C reaches this program only, which
-// stops the others in order.
+// process is a server or load generator that this program has started. It has its own process group, so Ctrl-C reaches
+// only this program, which then stops its children in order.
 type process struct {
 	name  string
-	log   *os.File // what it writes to stderr, unless somebody reads it
+	log   *os.File // receives its stderr, unless the caller redirects that
 	cmd   *exec.Cmd
 	end   context.CancelFunc
 	ended chan struct{}
 	err   error // valid once ended is closed
 }
 
-// prepare makes a process that is not started yet. It is told to stop when ctx
-// ends.
+// prepare creates a process without starting it. The process gets SIGTERM when ctx is done.
 func prepare(ctx context.Context, log, exe string, args ...string) (*process, error) {
 	file, err := os.OpenFile(log, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
@@ -60,17 +58,17 @@ func (p *process) start() error {
 	return nil
 }
 
-// stop stops the process and waits for its end.
+// stop stops the process and waits for it to exit.
 func (p *process) stop() {
 	p.end()
 	<-p.ended
 }
 
-// pid is valid once the process is started.
+// pid returns the process id. The process must have been started.
 func (p *process) pid() int { return p.cmd.Process.Pid }
 
-// gone says why a process has ended that should not have.
-func (p *process) gone() error {
+// exitError returns the error for a process that has exited unexpectedly.
+func (p *process) exitError() error {
 	return fmt.Errorf("%s (pid %d) has ended, see %s: %w", p.name, p.pid(), p.log.Name(), p.err)
 }
 
@@ -83,7 +81,7 @@ func (p *process) hasEnded() bool {
 	}
 }
 
-// await repeats a check until it succeeds, the process ends or the time is over.
+// await repeats a check until it succeeds, the process exits or the timeout expires.
 func (p *process) await(ctx context.Context, timeout time.Duration, check func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -96,7 +94,7 @@ func (p *process) await(ctx context.Context, timeout time.Duration, check func(c
 		case <-ctx.Done():
 			return errors.Join(context.Cause(ctx), err)
 		case <-p.ended:
-			return p.gone()
+			return p.exitError()
 		case <-time.After(500 * time.Millisecond):
 		}
 	}
@@ -113,11 +111,10 @@ func output(cmd *exec.Cmd) (string, error) {
 	return strings.TrimSpace(string(text)), nil
 }
 
-// ticks is the unit of processor time in /proc: Linux gives 1/100 s on all
-// machines that Go runs on.
+// ticks is the number of clock ticks per second in /proc. Linux uses 100 on all machines that Go runs on.
 const ticks = 100
 
-// cpuOf is the processor time that processes have taken together.
+// cpuOf returns the total CPU time that the processes have used.
 func cpuOf(pids []int) (time.Duration, error) {
 	var sum time.Duration
 	for _, pid := range pids {
@@ -134,9 +131,9 @@ func cpuOf(pids []int) (time.Duration, error) {
 	return sum, nil
 }
 
-// cpuOfTrees is like cpuOf, and includes all descendants, also those that have ended.
+// cpuOfTrees is like cpuOf, but includes all descendants, even those that have exited.
 func cpuOfTrees(roots []int) (sum time.Duration, _ error) {
-	const parent, firstTime, lastTime = 1, 11, 14 // among the fields after the name
+	const parent, firstTime, lastTime = 1, 11, 14 // indexes into the fields after the program's name
 	entries, err := os.ReadDir("/proc")
 	if err != nil {
 		return 0, fmt.Errorf("list the processes: %w", err)
@@ -147,7 +144,7 @@ func cpuOfTrees(roots []int) (sum time.Duration, _ error) {
 		if err != nil {
 			continue
 		}
-		text, _ := os.ReadFile(filepath.Join("/proc", e.Name(), "stat")) // it may have ended
+		text, _ := os.ReadFile(filepath.Join("/proc", e.Name(), "stat")) // the process may have exited
 		if f := strings.Fields(string(text[bytes.LastIndexByte(text, ')')+1:])); len(f) > lastTime {
 			children[f[parent]], times[pid] = append(children[f[parent]], pid), f[firstTime:lastTime+1]
 		}
@@ -165,20 +162,20 @@ func cpuOfTrees(roots []int) (sum time.Duration, _ error) {
 	return sum, nil
 }
 
-// parseProcStat returns user and system time of a /proc/PID/stat. The second
-// field is the program's name, which may hold anything, in parentheses.
+// parseProcStat returns the sum of user and system time from a /proc/PID/stat. The second field is the program's name
+// in parentheses, which may contain any character.
 func parseProcStat(text string) (time.Duration, error) {
 	end := strings.LastIndexByte(text, ')')
 	fields := strings.Fields(text[end+1:])
-	const user, system = 11, 12 // fields 14 and 15 of all, less the two before
+	const user, system = 11, 12 // fields 14 and 15 in proc(5), indexed from the field after the name
 	if end < 0 || len(fields) <= system {
 		return 0, fmt.Errorf("%q is no /proc/PID/stat", text)
 	}
 	return sumTicks(fields[user : system+1])
 }
 
-// busy is the time that all processors of the machine were not idle.
-func busy() (time.Duration, error) {
+// machineCPU returns the total time that the machine's processors have been busy.
+func machineCPU() (time.Duration, error) {
 	text, err := os.ReadFile("/proc/stat")
 	if err != nil {
 		return 0, fmt.Errorf("read the machine's processor time: %w", err)
@@ -186,8 +183,8 @@ func busy() (time.Duration, error) {
 	return parseMachineStat(string(text))
 }
 
-// parseMachineStat returns user, nice, system, irq, softirq and steal of
-// /proc/stat: what is neither idle nor waiting for a disk.
+// parseMachineStat returns the sum of user, nice, system, irq, softirq and steal time from /proc/stat. That is all time
+// except idle and iowait.
 func parseMachineStat(text string) (time.Duration, error) {
 	line, _, _ := strings.Cut(text, "\n")
 	f := strings.Fields(line)
@@ -209,10 +206,10 @@ func sumTicks(fields []string) (time.Duration, error) {
 	return sum, nil
 }
 
-// loopback is the only place where anything listens.
+// loopback is the only address on which the servers listen.
 const loopback = "127.0.0.1"
 
-// freePorts returns ports that nobody listens on just now.
+// freePorts returns n ports that are currently free.
 func freePorts(ctx context.Context, n int) ([]int, error) {
 	var ports []int
 	var lc net.ListenConfig
@@ -221,14 +218,13 @@ func freePorts(ctx context.Context, n int) ([]int, error) {
 		if err != nil {
 			return nil, fmt.Errorf("find a free port: %w", err)
 		}
-		defer func() { _ = l.Close() }() // only once all are found, so that they differ
+		defer func() { _ = l.Close() }() // keep it open until all are found, so that the ports differ
 		ports = append(ports, l.Addr().(*net.TCPAddr).Port)
 	}
 	return ports, nil
 }
 
-// freeBlock returns a port that is free with those above it, below where the
-// kernel takes ports for outgoing connections from.
+// freeBlock returns the first of size consecutive free ports. They are below the kernel's ephemeral port range.
 func freeBlock(ctx context.Context, size int) (int, error) {
 	const lowest, highest = 20_000, 32_000
 	for first := lowest + os.Getpid()%5_000; first+size < highest; first += size {

@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// pushGroups are the same sends without push and with it, each on a new cluster.
+// pushGroups measure the same sends without and with push notifications, each on a new cluster.
 func pushGroups(d time.Duration) []group {
 	var all []group
 	add := func(name, title string, push bool, load ...string) {
@@ -23,8 +23,9 @@ func pushGroups(d time.Duration) []group {
 	return all
 }
 
-// pushOn has the app push every message, to a server on loopback that takes everything until the context ends.
-func (r *runningQuorate) pushOn(ctx context.Context) error {
+// enablePush makes the app send a push notification for every message. A server on loopback accepts and discards them
+// until ctx is done.
+func (r *runningQuorate) enablePush(ctx context.Context) error {
 	server := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { _, _ = io.Copy(io.Discard, r.Body) }))
 	context.AfterFunc(ctx, server.Close)
 	credentials := fmt.Sprintf(`{"url":%q,"secret":"whsec_%s"}`, server.URL, base64.StdEncoding.EncodeToString(make([]byte, 32)))

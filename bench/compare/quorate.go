@@ -12,9 +12,9 @@ import (
 	"time"
 )
 
-// quorateSystem is how Quorate is set up for a measurement.
+// quorateSystem is a configuration of Quorate.
 type quorateSystem struct {
-	exe    string // quorate
+	exe    string // the path of the quorate program
 	shards int
 	push   bool
 }
@@ -24,7 +24,7 @@ type runningQuorate struct {
 	*quorateSystem
 
 	dir     string
-	port    int // the first node's first
+	port    int // the first port of the first node
 	moreEnv []string
 
 	dev  *process
@@ -41,7 +41,7 @@ type devApp struct {
 // portsPerNode is the distance between the ports of the nodes of "quorate dev".
 const portsPerNode = 10
 
-// quorateReadyTimeout bounds how long leaders may take to be spread.
+// quorateReadyTimeout bounds the wait for the leaders to spread over the nodes.
 const quorateReadyTimeout = 30 * time.Second
 
 // start implements system.
@@ -62,8 +62,8 @@ func startQuorate(ctx context.Context, s *quorateSystem, dir string) (*runningQu
 	if err := r.startDev(ctx, nodes); err != nil {
 		return nil, err
 	}
-	if err = r.dev.await(ctx, quorateReadyTimeout, r.spread); err == nil && s.push {
-		err = r.pushOn(ctx)
+	if err = r.dev.await(ctx, quorateReadyTimeout, r.checkBalanced); err == nil && s.push {
+		err = r.enablePush(ctx)
 	}
 	if err != nil {
 		r.stop()
@@ -76,7 +76,7 @@ func startQuorate(ctx context.Context, s *quorateSystem, dir string) (*runningQu
 func (r *runningQuorate) startDev(ctx context.Context, n int) error {
 	dev, err := prepare(ctx, filepath.Join(r.dir, "dev.log"), r.exe, "dev", "--json", "--nodes", fmt.Sprint(n),
 		"--shards", fmt.Sprint(r.shards), "--port", fmt.Sprint(r.port), "--dir", filepath.Join(r.dir, "cluster"),
-		"--app-setting", "leanmessage.rate.send=0") // what is measured is not what an app allows its users
+		"--app-setting", "leanmessage.rate.send=0") // the app's rate limit must not cap the measurement
 	if err != nil {
 		return err
 	}
@@ -106,7 +106,8 @@ func (r *runningQuorate) startDev(ctx context.Context, n int) error {
 	return nil
 }
 
-// env keeps the profile with the cluster, and not in the user's own place. It drops the user's variables, which may name another cluster.
+// env returns the environment for quorate commands. It keeps the profile in the cluster's directory, so that the user's
+// own profile is untouched. It drops the user's QUORATE_ variables, which may name another cluster.
 func (r *runningQuorate) env() []string {
 	inherited := slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "QUORATE_") })
 	return slices.Concat(inherited, r.moreEnv, []string{"QUORATE_PROFILE=" + filepath.Join(r.dir, "profile.json")})
@@ -119,8 +120,8 @@ func (r *runningQuorate) command(ctx context.Context, args ...string) *exec.Cmd 
 	return cmd
 }
 
-// spread is an error as long as replicas or leaders are missing, or leaders are not spread.
-func (r *runningQuorate) spread(ctx context.Context) error {
+// checkBalanced returns an error while replicas or leaders are missing, or the leaders are unevenly spread.
+func (r *runningQuorate) checkBalanced(ctx context.Context) error {
 	text, err := r.command(ctx, "cluster", "status", "--json").Output()
 	if err != nil {
 		return fmt.Errorf("ask for the cluster's status: %w", err)
@@ -172,5 +173,5 @@ func (r *runningQuorate) load(ctx context.Context, l load) (*process, error) {
 	return p, nil
 }
 
-// stop implements running. The nodes are dev's own to stop.
+// stop implements running. "quorate dev" stops its own nodes.
 func (r *runningQuorate) stop() { r.dev.stop() }

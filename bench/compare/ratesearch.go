@@ -5,7 +5,7 @@ import "slices"
 // The rates that a search tries, in messages a second.
 const (
 	lowestRate = 100
-	baseRate   = 200 // where it starts, and where latencies and costs are compared
+	baseRate   = 200 // the first rate, at which latencies and costs are compared
 )
 
 // searchRates returns round numbers that are about 12 % apart.
@@ -18,18 +18,18 @@ func searchRates() (all []int) {
 	return all
 }
 
-// highestRate returns the highest rate that holds with a bound for the p99, or 0. If next is
-// not 0, the search is not finished, and needs a trial at that rate.
+// highestRate returns the highest rate that is sustained within a bound for the p99, or 0. If next is not 0, the search
+// is not finished, and needs a trial at that rate.
 //
-// Single trials find the limit. Then the rate below it must hold in two of three trials, and the rate
-// above it must fail in two of three. So the median of three trials decides, without three whole searches.
-// The expected rate, if not 0, only shortens the way to the limit.
+// Single trials locate the limit. Then the rate below it must pass in two of three trials, and the rate above it must
+// fail in two of three. The median of three trials therefore decides, without three complete searches. The expected
+// rate, if not 0, only speeds up the search.
 func highestRate(trials []trial, p99 float64, expected int) (highest, next int) {
 	const majority = rounds/2 + 1
 	all := searchRates()
 	held, failed := make([]int, len(all)), make([]int, len(all))
 	for _, t := range trials {
-		if i := slices.Index(all, t.Rate); t.holds(p99) {
+		if i := slices.Index(all, t.Rate); t.sustained(p99) {
 			held[i]++
 		} else {
 			failed[i]++
@@ -56,8 +56,8 @@ func highestRate(trials []trial, p99 float64, expected int) (highest, next int) 
 	return highest, next
 }
 
-// between chooses the next rate to try. All are indexes of searchRates. It approaches the limit from
-// below and in strides, because a deep overload leaves a backlog that takes long to clear.
+// between chooses the next rate to try. Its arguments and its result are indexes into searchRates. It approaches the
+// limit from below in bounded steps, because a deep overload leaves a backlog that takes long to clear.
 func between(good, bad, expected int) int {
 	const stride, near = 4, 2
 	switch start := expected - near; {

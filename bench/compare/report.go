@@ -1,7 +1,7 @@
 package main
 
-// report is what "quorate bench SCENARIO --json" prints, of all scenarios: as
-// much as the document tells of it.
+// report decodes the output of "quorate bench SCENARIO --json" for any scenario. It has only the fields that the
+// document uses.
 type report struct {
 	Machine struct {
 		Cores  int    `json:"cores"`
@@ -19,7 +19,7 @@ type report struct {
 	Transports []lossyTransport `json:"transports"`
 }
 
-// figures are what came of one load.
+// figures are the results of one load.
 type figures struct {
 	Completed float64 `json:"completed_per_s"`
 	OverLimit uint64  `json:"over_limit"`
@@ -29,7 +29,7 @@ type figures struct {
 	RSS       float64 `json:"server_rss_bytes"`
 }
 
-// fanout is what a bench of groups has more.
+// fanout holds the report fields of "quorate bench fanout".
 type fanout struct {
 	Members     int     `json:"members"`
 	Groups      int     `json:"groups"`
@@ -39,8 +39,7 @@ type fanout struct {
 	DeliveryCPU float64 `json:"server_cpu_us_per_delivery"`
 }
 
-// sessions is what the bench of connections has; the number of them a fan-out
-// has too.
+// sessions holds the report fields of "quorate bench connections". A fan-out report also sets Sessions.
 type sessions struct {
 	Sessions   int     `json:"sessions"`
 	IdleCores  float64 `json:"idle_cores"`
@@ -49,7 +48,7 @@ type sessions struct {
 	} `json:"per_session"`
 }
 
-// failover is what the bench of a killed node has.
+// failover holds the report fields of "quorate bench failover".
 type failover struct {
 	Conversations int     `json:"conversations"`
 	Longest       float64 `json:"longest_without_success_ms"`

@@ -14,14 +14,14 @@ import (
 	"time"
 )
 
-// result is all that was measured.
+// result is the report of a comparison with NATS.
 type result struct {
 	At       string  `json:"at"`
 	Commit   string  `json:"commit"`
 	Machine  string  `json:"machine"`
 	Go       string  `json:"go"`
 	NATS     string  `json:"nats_server"`
-	Seconds  float64 `json:"seconds"` // of each measurement
+	Seconds  float64 `json:"seconds"` // the duration of each measurement
 	Body     int     `json:"body_bytes"`
 	Conns    int     `json:"connections"`
 	Convs    int     `json:"conversations"`
@@ -30,7 +30,7 @@ type result struct {
 	inFlight []int
 }
 
-// cell is one line of the table.
+// cell is one row of the table: a setup with a number of messages in flight.
 type cell struct {
 	setup
 
@@ -47,7 +47,7 @@ func newResult(c *comparison, setups []setup) *result {
 	}
 	for _, n := range c.inFlight {
 		for _, s := range setups {
-			if !s.record || c.records > 0 {
+			if !s.informational || c.records > 0 {
 				r.Cells = append(r.Cells, &cell{setup: s, InFlight: n})
 			}
 		}
@@ -72,7 +72,7 @@ func (r *result) find(s setup, inFlight int) *cell {
 	return nil
 }
 
-// medianOf takes the median of each figure by itself.
+// medianOf takes the median of each figure separately.
 func medianOf(all []*sample) sample {
 	of := func(figure func(*sample) float64) float64 {
 		values := make([]float64, len(all))
@@ -101,7 +101,7 @@ func medianOf(all []*sample) sample {
 	return m
 }
 
-// median is the value in the middle, or between the two in the middle.
+// median returns the median of values. For an even count, it is the mean of the middle two.
 func median(values []float64) float64 {
 	if len(values) == 0 {
 		return 0
@@ -114,7 +114,7 @@ func median(values []float64) float64 {
 	return (sorted[half-1] + sorted[half]) / 2
 }
 
-// table writes the medians for people.
+// table writes the medians as a human-readable table.
 func (r *result) table(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(out, "%s, commit %s, nats-server %s, %s\n%d B, %d connections, %d conversations or subjects, %.0f s a round, medians\n\n",
@@ -134,7 +134,7 @@ func (r *result) table(out io.Writer) error {
 	return err
 }
 
-// spread is the slowest and the fastest round.
+// spread returns the throughput of the slowest and of the fastest round.
 func (c *cell) spread() (low, high float64) {
 	for i, s := range c.Rounds {
 		if i == 0 {
@@ -145,8 +145,9 @@ func (c *cell) spread() (low, high float64) {
 	return low, high
 }
 
-// ratios is the last line: how many times as many messages Quorate takes, as a new
-// cluster is, as NATS does with sync_interval always: with 8 streams, and with a single one.
+// ratios is the last line of the output. Each field is Quorate's throughput with the default shard count, divided by
+// that of NATS with "sync_interval: always". The Ratio fields compare with 8 streams and the Single fields with one.
+// The suffix is the number of messages in flight.
 type ratios struct {
 	Ratio64   float64 `json:"ratio_64"`
 	Ratio512  float64 `json:"ratio_512"`
@@ -158,18 +159,18 @@ func (r *result) ratios() ratios {
 	return ratios{Ratio64: r.ratio(8, 64), Ratio512: r.ratio(8, 512), Single64: r.ratio(1, 64), Single512: r.ratio(1, 512)}
 }
 
-// ratio is 0 as long as one of the two is not measured.
+// ratio returns Quorate's throughput divided by that of NATS, or 0 if either is not measured.
 func (r *result) ratio(streams, inFlight int) float64 {
 	ours, theirs := r.compared(streams, inFlight)
 	if ours == nil || theirs == nil || theirs.Completed == 0 {
 		return 0
 	}
-	const digits = 100 // two
+	const digits = 100 // round to two decimal places
 	return float64(int(ours.Completed/theirs.Completed*digits+0.5)) / digits
 }
 
-// cpuRatio is how many times as much processor time NATS takes for a message.
-// On a machine that others use too it says more than the rates do.
+// cpuRatio returns the CPU time per message of NATS, divided by that of Quorate. On a shared machine it is more
+// reliable than the throughput ratio.
 func (r *result) cpuRatio(inFlight int) float64 {
 	ours, theirs := r.compared(8, inFlight)
 	if ours == nil || theirs == nil || ours.ServerCPU+ours.ClientCPU == 0 {
@@ -178,8 +179,8 @@ func (r *result) cpuRatio(inFlight int) float64 {
 	return (theirs.ServerCPU + theirs.ClientCPU) / (ours.ServerCPU + ours.ClientCPU)
 }
 
-// compared is what the ratios are made of: all rounds together. Two medians may be of
-// different rounds, and so of a machine that was faster for one system than for the other.
+// compared returns the samples for the ratios, which are means over all rounds. Two medians could come from different
+// rounds, between which the machine's speed may have changed.
 func (r *result) compared(streams, inFlight int) (ours, theirs *sample) {
 	if c := r.find(setup{System: quorateName, Sync: syncAlways, Groups: shards}, inFlight); c != nil {
 		ours = meanOf(c.Rounds)
@@ -199,7 +200,7 @@ func (r *result) ratioLine(out io.Writer) error {
 	return err
 }
 
-// commit is what is measured, or "unknown" outside of a repository.
+// commit describes the commit under test, or returns "unknown" outside a repository.
 func commit(ctx context.Context) string {
 	text, err := exec.CommandContext(ctx, "git", "describe", "--always", "--dirty", "--abbrev=10").Output()
 	if err != nil {
@@ -208,10 +209,10 @@ func commit(ctx context.Context) string {
 	return strings.TrimSpace(string(text))
 }
 
-// machine is what it is measured on.
+// machine describes the processor and the kernel.
 func machine() string {
 	model := "unknown processor"
-	text, _ := os.ReadFile("/proc/cpuinfo") // only a name
+	text, _ := os.ReadFile("/proc/cpuinfo") // on error, the model stays unknown
 	for line := range strings.Lines(string(text)) {
 		if name, value, ok := strings.Cut(line, ":"); ok && strings.TrimSpace(name) == "model name" {
 			model = strings.TrimSpace(value)
@@ -222,7 +223,7 @@ func machine() string {
 	return fmt.Sprintf("%s, %d cores, Linux %s", model, runtime.NumCPU(), strings.TrimSpace(string(kernel)))
 }
 
-// natsVersion is what the server says of itself.
+// natsVersion returns the version that the NATS server reports.
 func natsVersion(ctx context.Context, exe string) string {
 	text, err := exec.CommandContext(ctx, exe, "--version").Output()
 	if err != nil {

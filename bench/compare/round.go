@@ -11,14 +11,14 @@ import (
 	"time"
 )
 
-// plan returns which setups each round has: first those that make the ratios, in
-// an order that turns around each time, then those for the record.
+// plan returns the setup indexes for each round. The rounds for the ratios come first, followed by those for the
+// informational setups. Every other round reverses the order of its setups.
 func plan(setups []setup, rounds, records int) [][]int {
 	var all [][]int
 	for round := range rounds + records {
 		var these []int
 		for i, s := range setups {
-			if s.record == (round >= rounds) {
+			if s.informational == (round >= rounds) {
 				these = append(these, i)
 			}
 		}
@@ -37,8 +37,8 @@ func (c *comparison) measure(ctx context.Context, r *result, round []int) (err e
 		return err
 	}
 	defer func() {
-		err = leave(ctx, dir, err)
-		syscall.Sync() // what is left must not burden the next one
+		err = cleanUpScratch(ctx, dir, err)
+		syscall.Sync() // unwritten data must not slow the next round
 	}()
 	synced, err := probeDisk(dir)
 	if err != nil {
@@ -54,7 +54,7 @@ func (c *comparison) measure(ctx context.Context, r *result, round []int) (err e
 		clusters = append(clusters, cluster)
 	}
 	for _, n := range c.inFlight {
-		samples, err := c.inTurn(ctx, clusters, n)
+		samples, err := c.measureInTurns(ctx, clusters, n)
 		if err != nil {
 			return fmt.Errorf("%d in flight: %w", n, err)
 		}
@@ -75,10 +75,9 @@ func startIn(ctx context.Context, s setup, dir string) (running, error) {
 	return s.system.start(ctx, dir)
 }
 
-// inTurn loads one cluster after the other, again and again, and returns the samples of each. A
-// machine that others share is faster or slower by a third for many seconds: in short turns all
-// systems meet the same machine.
-func (c *comparison) inTurn(ctx context.Context, clusters []running, inFlight int) ([][]*sample, error) {
+// measureInTurns loads the clusters one at a time in repeated short turns, and returns the samples of each. The speed
+// of a shared machine can vary by a third for many seconds, and short turns expose all systems to the same conditions.
+func (c *comparison) measureInTurns(ctx context.Context, clusters []running, inFlight int) ([][]*sample, error) {
 	l := c.base
 	l.inFlight, l.warmup, l.duration = inFlight, l.warmup/time.Duration(c.turns), l.duration/time.Duration(c.turns)
 	samples := make([][]*sample, len(clusters))
@@ -89,7 +88,7 @@ func (c *comparison) inTurn(ctx context.Context, clusters []running, inFlight in
 				return nil, err
 			}
 			samples[i] = append(samples[i], s)
-			if err := awaitRest(ctx, cluster.servers(), 100*time.Millisecond, 10*time.Second); err != nil {
+			if err := awaitIdle(ctx, cluster.servers(), 100*time.Millisecond, 10*time.Second); err != nil {
 				return nil, err
 			}
 		}
@@ -97,20 +96,20 @@ func (c *comparison) inTurn(ctx context.Context, clusters []running, inFlight in
 	return samples, nil
 }
 
-// awaitRest waits for a cluster's flushes and compactions, which must not burden the next one.
-// It returns after a moment in which the servers used at most a fifth of a core, or after the longest wait.
-func awaitRest(ctx context.Context, servers []int, moment, longest time.Duration) error {
+// awaitIdle waits for a cluster's flushes and compactions, which must not slow the next measurement. It returns after
+// an interval in which the servers used at most a fifth of a core, or after the timeout.
+func awaitIdle(ctx context.Context, servers []int, interval, timeout time.Duration) error {
 	var before time.Duration
-	for range longest / moment {
+	for range timeout / interval {
 		used, err := cpuOf(servers)
 		if err != nil {
 			return err
 		}
-		if used-before <= moment/5 {
+		if used-before <= interval/5 {
 			break
 		}
 		before = used
-		if err := wait(ctx, moment); err != nil {
+		if err := wait(ctx, interval); err != nil {
 			return err
 		}
 	}
@@ -118,7 +117,7 @@ func awaitRest(ctx context.Context, servers []int, moment, longest time.Duration
 	return nil
 }
 
-// meanOf joins turns, or rounds, of one length. It is no median: a slow turn counts in full.
+// meanOf averages turns, or rounds, of equal length. Unlike a median, it gives a slow turn its full weight.
 func meanOf(turns []*sample) *sample {
 	var m sample
 	for _, s := range turns {

@@ -19,9 +19,9 @@ func scratch(parent, prefix string) (string, error) {
 	return dir, nil
 }
 
-// leave removes such a directory, unless the work in it has failed: then its logs are
-// worth keeping. It returns the work's error, and its own.
-func leave(ctx context.Context, dir string, err error) error {
+// cleanUpScratch removes a scratch directory. If the work in it failed and was not canceled, the directory is kept for
+// its logs. It returns the work's error, joined with any error of the removal.
+func cleanUpScratch(ctx context.Context, dir string, err error) error {
 	if err != nil && ctx.Err() == nil {
 		return err
 	}

@@ -12,7 +12,8 @@ const (
 	maxGrowth   = 3
 )
 
-// checkSoak prints the growth of memory. It also fails if the load did not get through, because idle nodes do not grow.
+// checkSoak prints the memory growth, and fails if it is too large. It also fails if requests failed or deliveries are
+// missing, because nodes that do no work would pass trivially.
 func checkSoak(r *report, out io.Writer) error {
 	growth, err := memoryGrowth(r.Intervals)
 	if err != nil {
@@ -32,8 +33,8 @@ func describeGrowth(percent float64) string {
 	return fmt.Sprintf("Memory changed by %+.1f%% in the last %d minutes.", percent, lastMinutes)
 }
 
-// memoryGrowth returns the percentage by which a least-squares line through the last minutes rises.
-// The difference of two samples would depend on when the nodes last collected garbage.
+// memoryGrowth returns the percentage by which a least-squares line through the last minutes rises. The difference
+// between two samples would depend on when the nodes last collected garbage.
 func memoryGrowth(all []chatInterval) (float64, error) {
 	var n, sumX, sumY, sumXX, sumXY float64
 	for _, one := range all {

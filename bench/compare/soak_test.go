@@ -36,7 +36,7 @@ func TestSoak(t *testing.T) {
 
 func TestDocumentNeedsNoSoak(t *testing.T) {
 	b, groups := exampleBook(t), suite(time.Second, 0)
-	s := &suiteRun{book: b, to: b.dir, doc: filepath.Join(b.dir, "performance.md")}
+	s := &suiteRun{store: b, to: b.dir, doc: filepath.Join(b.dir, "performance.md")}
 	if err := b.publish(groups, s.to, s.doc); err != nil {
 		t.Fatal(err)
 	}

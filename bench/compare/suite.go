@@ -9,25 +9,25 @@ import (
 
 // step is one measurement with "quorate bench".
 type step struct {
-	name  string // of its file, and how the document finds it
-	title string // of its row; of several steps with one title, the row shows the median by throughput
+	name  string // names the step's file, and identifies the step in the document
+	title string // the row's title; if steps share one, the row shows the step with the median throughput
 	lossy bool   // it runs bench/lossy instead
 	args  []string
-	rate  func(*book) float64 // where --rate follows from what was measured before; nil: it does not
+	rate  func(*recordStore) float64 // if set, computes --rate from earlier results
 
-	compare func(*suiteRun, context.Context) (any, error) // runs a comparison instead; args are then those of this program
+	compare func(*suiteRun, context.Context) (any, error) // if set, runs a comparison instead; args are then arguments of this program
 }
 
-// group is steps on one cluster.
+// group is a list of steps that run on one cluster.
 type group struct {
-	section string // of the document
-	shards  int    // of a new cluster; 0: each step starts nodes of its own
-	push    bool   // its app has a push service
-	chat    bool   // it uses the cluster that has the chat's data
+	section string // the section of the document
+	shards  int    // the shard count of a new cluster; with 0, each step starts its own nodes
+	push    bool   // the cluster's app has a push service
+	chat    bool   // use the cluster that has the chat data set
 	steps   []step
 }
 
-// shards is what a new cluster has: one a node.
+// shards is the default shard count of a new cluster: one for each node.
 const shards = nodes
 
 // The steps that compare Quorate with other systems.
@@ -37,11 +37,11 @@ const (
 	natsMany     = "nats-many"
 )
 
-// suite is all that docs/performance.md shows, the short steps first. d is how long most steps measure.
+// suite returns all steps that docs/performance.md shows, the short ones first. d is the duration of most steps.
 func suite(d time.Duration, chatRate float64) []group {
 	return slices.Concat([]group{
 		{section: "sends", shards: shards, steps: rates(d)},
-		{section: "sends", shards: shards, steps: dialects(d)},
+		{section: "sends", shards: shards, steps: protocols(d)},
 		{section: "sends", shards: shards, steps: overload(d)},
 	}, transportGroups(d), pushGroups(d), []group{
 		{section: "fanout", shards: shards, steps: fanouts(d)},
@@ -53,36 +53,36 @@ func suite(d time.Duration, chatRate float64) []group {
 	})
 }
 
-// full is the step that finds how much is taken, with many messages in flight.
-const full = "ingest-full"
+// maxRateStep is the step that finds the maximum throughput, with many messages in flight.
+const maxRateStep = "ingest-full"
 
 // rates measure latency at the highest rate, at half of it, and on a nearly idle cluster.
 func rates(d time.Duration) []step {
 	return []step{
-		{name: full, title: "512 in flight", args: []string{"ingest", "--conversations", "1000", "--in-flight", "512", "--duration", d.String()}},
+		{name: maxRateStep, title: "512 in flight", args: []string{"ingest", "--conversations", "1000", "--in-flight", "512", "--duration", d.String()}},
 		{name: "ingest-200", title: "200 a second", args: []string{"ingest", "--rate", "200", "--duration", d.String()}},
 		{
 			name: "ingest-50-percent", title: "half of the first row", args: []string{"ingest", "--conversations", "1000", "--duration", d.String()},
-			rate: func(b *book) float64 { return b.report(full).Completed / 2 },
+			rate: func(b *recordStore) float64 { return b.report(maxRateStep).Completed / 2 },
 		},
 	}
 }
 
-// overload alternates the most that 400 connections get through with ten times as much.
+// overload alternates two steps. One finds the peak throughput of 400 connections, and the other offers ten times that
+// rate.
 func overload(d time.Duration) (all []step) {
 	for round := range rounds {
 		peak := fmt.Sprint("overload-peak-", round+1)
 		args := []string{"ingest", "--conversations", "1000", "--connections", "400", "--duration", d.String()}
 		all = append(all, step{name: peak, title: "2,000 in flight", args: slices.Concat(args, []string{"--in-flight", "2000"})}, step{
 			name: fmt.Sprint("overload-tenfold-", round+1), title: "overload: 10 times that rate", args: slices.Concat(args, []string{"--limit", "25000"}),
-			rate: func(b *book) float64 { return 10 * b.report(peak).Completed },
+			rate: func(b *recordStore) float64 { return 10 * b.report(peak).Completed },
 		})
 	}
 	return all
 }
 
-// fanouts are groups of several sizes, whose online members are each told of
-// every message.
+// fanouts measure groups of several sizes, in which every online member receives every message.
 func fanouts(d time.Duration) []step {
 	var all []step
 	for _, g := range []struct{ groups, members, online, inFlight string }{
@@ -97,8 +97,8 @@ func fanouts(d time.Duration) []step {
 	return all
 }
 
-// dialects are the same sends through both dialects.
-func dialects(d time.Duration) (all []step) {
+// protocols measure the same sends over the native and the LeanMessage protocol.
+func protocols(d time.Duration) (all []step) {
 	for _, dialect := range [][2]string{{"native", "native"}, {"leanmessage", "LeanMessage"}} {
 		all = append(all, step{name: "dialect-" + dialect[0] + "-64", title: "64 in flight, " + dialect[1] + " protocol", args: []string{
 			"ingest", "--dialect", dialect[0], "--conversations", "512", "--in-flight", "64", "--transport", "ws", "--duration", d.String(),

@@ -6,13 +6,13 @@ import (
 	"strings"
 )
 
-// layout is how a section's table shows a report.
+// layout defines how a section's table shows a report.
 type layout struct {
 	heads []string
 	rows  func(title string, r *report) [][]string
 }
 
-// layouts are those of the sections that "quorate bench" and bench/lossy fill.
+// layouts returns the layouts of the sections that "quorate bench" and bench/lossy fill.
 func layouts() map[string]layout {
 	sends := layout{[]string{"", "messages/s", "p50 ms", "p99 ms", "CPU µs", "failed"}, sendRows}
 	return map[string]layout{
@@ -48,7 +48,7 @@ func failoverRows(_ string, r *report) [][]string {
 	}}
 }
 
-// natsTable has two columns for each comparison that was measured.
+// natsTable returns a table with two columns for each comparison that was measured.
 func natsTable(all ...*result) string {
 	if all = slices.DeleteFunc(all, func(r *result) bool { return r == nil }); len(all) == 0 {
 		return ""
@@ -78,7 +78,7 @@ func natsTable(all ...*result) string {
 	return markdownTable(heads, append(rows, last)) + "\nThe version of NATS is " + all[0].NATS + ".\n"
 }
 
-// markdownTable writes a table, figures to the right.
+// markdownTable formats a table, with numeric columns aligned to the right.
 func markdownTable(heads []string, rows [][]string) string {
 	var out strings.Builder
 	line := func(cells []string) { fmt.Fprintf(&out, "| %s |\n", strings.Join(cells, " | ")) }
@@ -86,7 +86,7 @@ func markdownTable(heads []string, rows [][]string) string {
 	rule := make([]string, len(heads))
 	for i := range heads {
 		rule[i] = "---"
-		if len(rows) > 0 && isFigure(rows[0][i]) {
+		if len(rows) > 0 && isNumeric(rows[0][i]) {
 			rule[i] = "---:"
 		}
 	}
@@ -97,13 +97,13 @@ func markdownTable(heads []string, rows [][]string) string {
 	return out.String()
 }
 
-// isFigure tells numbers from words, by how they begin and end.
-func isFigure(cell string) bool {
+// isNumeric reports whether a cell is empty or looks like a number, judging by its first and last character.
+func isNumeric(cell string) bool {
 	digit := func(b byte) bool { return b >= '0' && b <= '9' }
 	return cell == "" || digit(cell[len(cell)-1]) && (digit(cell[0]) || cell[0] == '-')
 }
 
-// number writes a figure with commas between thousands.
+// number formats v with thousands separators and the given number of decimal places.
 func number(v float64, digits int) string {
 	text := fmt.Sprintf("%.*f", digits, v)
 	whole, part, _ := strings.Cut(text, ".")

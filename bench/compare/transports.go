@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// rounds is how often each step of a ratio is measured, in turn with the other.
+// rounds is how often each side of a comparison is measured, alternating with the other side.
 const rounds = 3
 
 // transportGroups compare QUIC with WebSocket.
@@ -31,7 +31,7 @@ const (
 	quic      = "QUIC"
 )
 
-// connections are idle sessions that follow only their user's log.
+// connections returns a step that measures idle sessions, which subscribe only to their user's log.
 func connections(transport, title string) step {
 	return step{
 		name: "sessions-" + transport + "-0", title: title,
@@ -39,7 +39,7 @@ func connections(transport, title string) step {
 	}
 }
 
-// lossyTransport is what bench/lossy reports of one transport.
+// lossyTransport is the result of bench/lossy for one transport.
 type lossyTransport struct {
 	Transport string  `json:"transport"`
 	First     latency `json:"first_message_ms"`
