@@ -40,7 +40,7 @@ func (s *stack) run(name string, loop func(context.Context) error) {
 		err := loop(ctx)
 		if ctx.Err() == nil {
 			s.fail(errors.Join(fmt.Errorf("%s ended", name), err))
-			err = nil // told already
+			err = nil // fail has reported it
 		}
 		done <- err
 	}()
@@ -50,7 +50,7 @@ func (s *stack) run(name string, loop func(context.Context) error) {
 	})
 }
 
-// fail has the node stop in order, unless it does already.
+// fail begins an orderly stop of the node. Only the first failure is kept.
 func (s *stack) fail(err error) {
 	select {
 	case s.failed <- err:

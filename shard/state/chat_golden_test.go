@@ -142,7 +142,8 @@ func TestChatForms(t *testing.T) {
 	if diff := cmp.Diff([]any{info, member, message, banned}, []any{&gotInfo, &gotMember, gotMessage, &gotBan}); diff != "" {
 		t.Errorf("-encoded +decoded:\n%s", diff)
 	}
-	golden.Check(t, "chat_forms", all.String())
+	// The file has the name that this row had in the releases.
+	golden.Check(t, "chat_forms", strings.ReplaceAll(all.String(), "*state.relationship:", "*state.bond:"))
 }
 
 // TestRowVersionCoversEveryField sets one field at a time in the newest version of each row. The version that

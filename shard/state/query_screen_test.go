@@ -13,7 +13,7 @@ import (
 // withhold what it protects. Otherwise portable.Never names its loss. Then add it here.
 func TestScreenKnows(t *testing.T) {
 	var got strings.Builder
-	for _, value := range []any{Conversation{}, Info{}, Policy{}, Limits{}, Charter{}, Member{}, MemberMore{}, Message{}, MessageMore{}, Carried{}, userHead{}} {
+	for _, value := range []any{Conversation{}, Info{}, Policy{}, Limits{}, Charter{}, Member{}, MemberMore{}, MemberOptions{}, Message{}, MessageMore{}, Carried{}, userHead{}} {
 		kind := reflect.TypeOf(value)
 		fmt.Fprint(&got, "\n", kind.Name(), ":")
 		for field := range kind.Fields() {
@@ -40,7 +40,8 @@ Policy: Preset Members Store Past Unread Lowered Notices Join Invite Remove Spea
 Limits: MemberLimit Receipts RetentionMillis TTLMillis DisappearMillis
 Charter: Template Features Who RecallMillis Roles SlowMillis
 Member: User Role Nickname Joined JoinedOffset JoinedSeq Muted MutedUntil Quiet More
-MemberMore: Title Properties ClearedSeq ClearedOffset Hidden Dismissed Ignores IgnoredSeq Muting Archived
+MemberMore: Title Properties ClearedSeq ClearedOffset Hidden Dismissed Ignores IgnoredSeq Options Muting Archived
+MemberOptions:
 Message: ID Seq Offset From Timestamp Body ContentType Mentions MentionAll Targets Edited Recalled Imported Count Counted Receipt Deleted
   Truncated Brought Accepted Redated Push More
 MessageMore: Carried ReplySeq Nickname Role Audience Editor Reactions Call ThreadSeq Summary StreamEnd Missed

@@ -581,7 +581,7 @@ var rowTable = [256]rowKind{
 		retention:    kept("it waits for delivery"),
 	},
 	0x37: {
-		name: "document.Letter", owner: ownerApp, restore: restoreNever,
+		name: "document.DeadLetter", owner: ownerApp, restore: restoreNever,
 		user:         userRule{mayRemain: true, note: "as document.Event"},
 		export:       exportedByNode(),
 		conversation: notOfConversation(),
@@ -590,19 +590,19 @@ var rowTable = [256]rowKind{
 
 	// Package outlet: event delivery. These rows are stored under the shard's first slot.
 	0x50: {
-		name: "outlet.Place", owner: ownerApp, restore: restoreNever,
+		name: "outlet.Cursor", owner: ownerApp, restore: restoreNever,
 		user:         namesNoUser("it holds offsets"),
 		conversation: kept("it may hold the id until the cursor moves"),
 		retention:    kept("it ends with its sink"),
 	},
 	0x51: {
-		name: "outlet.Late", owner: ownerApp, restore: restoreNever,
+		name: "outlet.Retry", owner: ownerApp, restore: restoreNever,
 		user:         namesNoUser("it holds an offset and the last error"),
 		conversation: kept("it holds no messages, and event delivery removes it"),
 		retention:    kept("it waits for delivery"),
 	},
 	0x52: {
-		name: "outlet.Letter", owner: ownerApp, restore: restoreNever,
+		name: "outlet.DeadLetter", owner: ownerApp, restore: restoreNever,
 		user:         namesNoUser("it holds offsets and the last error"),
 		conversation: kept("it holds no messages"),
 		retention:    kept("an operator retries or drops a dead letter"),
