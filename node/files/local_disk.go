@@ -31,6 +31,10 @@ type Shelf struct {
 	dir  string
 	full func() bool
 	next atomic.Uint64 // counter for the names of temporary files
+
+	// synced marks, by the first byte of a hash, the directories whose own entry is known to be durable. That a
+	// directory exists proves nothing: another upload may have made it, and not have synced its parent yet.
+	synced [256]atomic.Bool
 }
 
 // OpenShelf opens the file store in dir, and creates the directory if needed. It deletes incomplete files. The function
@@ -121,13 +125,14 @@ func (a *fileWriter) commit(want Content) error {
 	}
 	s := a.shelf
 	dir, path := s.path(want.Sum)
-	if _, err := s.fs.Stat(dir); err != nil {
+	if _, err := s.fs.Stat(dir); err != nil || !s.synced[want.Sum[0]].Load() {
 		if err := s.fs.MkdirAll(dir, 0o700); err != nil {
 			return fmt.Errorf("make a directory of files: %w", err)
 		}
 		if err := raftlog.SyncDir(s.fs, s.dir); err != nil {
 			return err
 		}
+		s.synced[want.Sum[0]].Store(true)
 	}
 	if err := s.fs.Rename(a.path, path); err != nil {
 		return fmt.Errorf("give a file its name: %w", err)
