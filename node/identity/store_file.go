@@ -2,6 +2,7 @@ package identity
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/rand"
 	"encoding/hex"
 	"encoding/json"
@@ -201,10 +202,11 @@ func PutAside(fs vfs.FS, dir string) (string, error) {
 	return aside, errors.Join(raftlog.SyncDir(fs, aside), raftlog.SyncDir(fs, dir))
 }
 
-// Aside returns the quarantine directories that PutAside has created.
+// Aside returns the quarantine directories that PutAside has created, the oldest first.
 func Aside(fs vfs.FS, dir string) (paths []string) {
-	names, _ := fs.List(dir) // an unreadable directory counts as empty
-	for _, name := range slices.Sorted(slices.Values(names)) {
+	names, _ := fs.List(dir)                                                                                        // an unreadable directory counts as empty
+	slices.SortFunc(names, func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }) // lost-9, lost-10
+	for _, name := range names {
 		if strings.HasPrefix(name, "lost-") {
 			paths = append(paths, fs.PathJoin(dir, name))
 		}

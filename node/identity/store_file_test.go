@@ -120,3 +120,15 @@ func TestSecondName(t *testing.T) {
 		t.Errorf("of two stores (-want +got):\n%s", diff)
 	}
 }
+
+func TestAsideIsInNumericOrder(t *testing.T) {
+	fs, want := vfs.NewMem(), []string{"data/lost-2", "data/lost-9", "data/lost-10"}
+	for _, dir := range want {
+		if err := fs.MkdirAll(dir, 0o700); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if diff := cmp.Diff(want, Aside(fs, "data")); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
