@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/internal/backoff"
 	"github.com/quorate/quorate/internal/eventsink"
+	"github.com/quorate/quorate/internal/truncate"
 	"github.com/quorate/quorate/shard/outlet"
 	"github.com/quorate/quorate/wire"
 )
@@ -141,6 +142,5 @@ func (t *dispatcher) proceed(k *task, m *outlet.Move) {
 }
 
 func reason(err error) string {
-	text := err.Error()
-	return text[:min(len(text), maxReason)]
+	return truncate.UTF8(err.Error(), maxReason)
 }

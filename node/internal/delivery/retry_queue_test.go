@@ -3,6 +3,7 @@ package delivery
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -82,4 +83,11 @@ func TestHurried(t *testing.T) {
 		time.Sleep(2 * time.Second) // of the bubble's clock
 		w.want("a", created, "1")
 	})
+}
+
+func TestReasonEndsBetweenCharacters(t *testing.T) {
+	start := strings.Repeat("a", maxReason-1)
+	if got := reason(errors.New(start + "茶")); got != start {
+		t.Errorf("got %q", got)
+	}
 }
