@@ -35,7 +35,7 @@ type tempCluster struct {
 const portTries = 20
 
 // start starts a temporary cluster, and waits until it is ready.
-func (f *tempClusterFlags) start(ctx context.Context, e *env) (c *tempCluster, err error) {
+func (f *tempClusterFlags) start(ctx context.Context, e *env) (_ *tempCluster, err error) {
 	if f.Nodes < 1 || f.Nodes > 99 || f.Shards < 1 || f.Shards > 1024 {
 		return nil, misused("%d nodes and %d shards: expected 1 to 99 nodes and 1 to 1024 shards", f.Nodes, f.Shards)
 	}
@@ -43,7 +43,7 @@ func (f *tempClusterFlags) start(ctx context.Context, e *env) (c *tempCluster, e
 	if err != nil {
 		return nil, fmt.Errorf("make a directory for the cluster: %w", err)
 	}
-	c = &tempCluster{dir: dir}
+	c := &tempCluster{dir: dir}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, c.close())

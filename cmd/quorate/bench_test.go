@@ -2,6 +2,8 @@ package main
 
 import (
 	"bytes"
+	"net"
+	"os"
 	"strings"
 	"testing"
 )
@@ -54,5 +56,21 @@ func TestBenchMisuse(t *testing.T) {
 		if code != exitMisused || out != "" || !strings.Contains(errs, c.want) {
 			t.Errorf("%v exits with %d and says %q, want %q", c.args, code, errs, c.want)
 		}
+	}
+}
+
+func TestBenchOnATakenPort(t *testing.T) {
+	taken, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = taken.Close() }()
+	_, port, _ := net.SplitHostPort(taken.Addr().String())
+	dir := t.TempDir()
+	if code, _, errs := try(t, "bench", "failover", "--port", port, "--dir", dir); code == 0 || !strings.Contains(errs, port) {
+		t.Errorf("exits with %d and says %q", code, errs)
+	}
+	if left, _ := os.ReadDir(dir); len(left) > 0 {
+		t.Errorf("%s was left behind", left[0].Name())
 	}
 }
