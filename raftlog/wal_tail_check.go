@@ -21,7 +21,7 @@ import (
 //
 // The files consist of blocks of little-endian chunks. A manifest's chunks have no log number and no synced offset:
 //
-//	| checksum, 4 | length, 2 | type, 1 | log number, 4 | synced offset, 8 | payload |
+//	| checksum (4 bytes) | length (2 bytes) | type (1 byte) | log number (4 bytes) | synced offset (8 bytes) | payload |
 const (
 	chunkBlock            = 32 << 10
 	manifestHead, walHead = 7, 19

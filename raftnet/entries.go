@@ -18,7 +18,7 @@ import (
 //
 // Entries carry no index: they are numbered consecutively from previous index + 1. Each entry is:
 //
-//	| term | type, 1 | appended at, nanoseconds since 1970, 0: unknown | data | extensions |
+//	| term | type (1 byte) | appended at, nanoseconds since 1970, 0: unknown | data | extensions |
 
 // entryBytes is an upper bound on the encoded size of an entry, excluding its data and extensions.
 const entryBytes = 48

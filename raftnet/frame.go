@@ -12,14 +12,14 @@ import (
 
 // The layout of a frame. Fixed-size numbers are big-endian, and the others are uvarints.
 //
-//	| version, 1 | kind, 1 | id, 8 | body |
+//	| version (1 byte) | kind (1 byte) | id (8 bytes) | body |
 //
 // The sender of a request chooses the id, and the response repeats it.
 //
 // A request to a node that has lost a disk has version 2. It ends with the generation of the store that it is meant
 // for:
 //
-//	| 2 | kind, 1 | id, 8 | body | generation, 4 |
+//	| 2 | kind (1 byte) | id (8 bytes) | body | generation (4 bytes) |
 const (
 	version          = 1
 	versionAddressed = 2
@@ -109,7 +109,7 @@ type sender struct {
 // appendHeader encodes raft's header without the address. The network identifies the node, and a server's address
 // equals its ID.
 //
-//	| protocol version, 1 | server id, empty for the node's first store |
+//	| protocol version (1 byte) | server id, empty for the node's first store |
 func appendHeader(b []byte, h raft.RPCHeader) []byte {
 	b = append(b, byte(h.ProtocolVersion))
 	if string(h.ID) == string(h.Addr) && ServerOf(string(h.ID)).Generation == 1 {
@@ -135,7 +135,7 @@ func (s sender) header(r *bin.Reader) raft.RPCHeader {
 	return h
 }
 
-// Heartbeat: | header | term | urgent, 1 |.
+// Heartbeat: | header | term | urgent (1 byte) |.
 
 func appendHeartbeat(b []byte, m *raft.AppendEntriesRequest, urgent bool) []byte {
 	b = appendHeader(b, m.RPCHeader)
@@ -150,7 +150,7 @@ func (s sender) heartbeat(body []byte) (m *raft.AppendEntriesRequest, urgent boo
 	return m, urgent, r.Close()
 }
 
-// Vote: | header | term | last index | last term | by transfer, 1 |.
+// Vote: | header | term | last index | last term | by transfer (1 byte) |.
 
 func appendVote(b []byte, m *raft.RequestVoteRequest) []byte {
 	b = appendHeader(b, m.RPCHeader)
@@ -232,7 +232,7 @@ func isConfiguration(b []byte) (ok bool) {
 	return true
 }
 
-// Response to a heartbeat or append: | term | last index | flags, 1 |, flags: 1 success, 2 no back-off.
+// Response to a heartbeat or append: | term | last index | flags (1 byte) |, flags: 1 success, 2 no back-off.
 
 func appendAppendResponse(b []byte, m *raft.AppendEntriesResponse) []byte {
 	b = bin.AppendUvarint(b, m.Term)
@@ -258,7 +258,7 @@ func decodeAppendResponse(body []byte, m *raft.AppendEntriesResponse) error {
 	return r.Close()
 }
 
-// Response to a vote, pre-vote or snapshot: | term | yes, 1 |.
+// Response to a vote, pre-vote or snapshot: | term | yes (1 byte) |.
 
 func appendYesNo(b []byte, term uint64, yes bool) []byte {
 	return bin.AppendBool(bin.AppendUvarint(b, term), yes)
@@ -270,7 +270,7 @@ func decodeYesNo(body []byte) (term uint64, yes bool, err error) {
 	return term, yes, r.Close()
 }
 
-// Chunk of a snapshot: | number, from 1 | state, 1 | data |.
+// Chunk of a snapshot: | number, from 1 | state (1 byte) | data |.
 
 // chunkState says whether more chunks follow.
 type chunkState uint8

@@ -119,7 +119,7 @@ func (id ConversationID) Generated() bool {
 // MessageID names a message. It is 22 characters of an order-preserving base64, so the IDs of one conversation sort in
 // the order of sending. It encodes these 16 bytes:
 //
-//	| milliseconds, 6 | fingerprint of the conversation, 4 | sequence, 6 |   big-endian
+//	| milliseconds (6 bytes) | fingerprint of the conversation (4 bytes) | sequence (6 bytes) |   big-endian
 type MessageID string
 
 // messageAlphabet is sorted by byte value, so that the text sorts as the bytes do.

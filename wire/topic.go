@@ -9,7 +9,7 @@ import (
 
 // The ID of a topic has this form:
 //
-//	| community | ~t~ | first 10 hex digits of the SHA-256 of the topic's key | nonce in hex, 6 |
+//	| community | ~t~ | first 10 hex digits of the SHA-256 of the topic's key | 6 hex digits of a nonce |
 //
 // Clients cannot choose IDs that contain a tilde, so no other conversation has such an ID.
 const (

@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A cluster sends a backup as frames: | length, 4 | kind, 1 | content |. The catalog comes first. Each shard in it
+// A cluster sends a backup as frames: | length (4 bytes) | kind (1 byte) | content |. The catalog comes first. Each shard in it
 // follows, as rows, log entries and an end frame.
 const (
 	FrameCatalog = 'C' // JSON

@@ -10,7 +10,7 @@ import (
 
 // Each file consists of 17 stripes of equal size, each followed by its CRC-32. The first 16 together hold
 //
-//	| version, 1 | length, 4 | content | zeros |
+//	| version (1 byte) | length (4 bytes) | content | zeros |
 //
 // The last stripe is their XOR, so any one stripe can be rebuilt from the others.
 const (

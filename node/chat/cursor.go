@@ -15,7 +15,7 @@ import (
 // user's slot, and the chats in which the client is ahead of that position. Apps store cursors, so the format is
 // durable:
 //
-//	| kind, 1 | epoch | position | (chat, 8 | number) ... | checksum, 4 |   in base64url
+//	| kind (1 byte) | epoch | position | (chat (8 bytes) | number) ... | checksum (4 bytes) |   in base64url
 //
 // The checksum covers the app and the user. It detects mistakes, and is not an access check.
 type cursor struct {

@@ -8,16 +8,16 @@ import (
 
 // Nodes transfer files over streams. A stream opens with one of these requests (sizes are in bytes):
 //
-//	| version, 1 | opPut |
-//	| version, 1 | opGet | hash, 32 | size, 8 | start offset, 8 |
+//	| version (1 byte) | opPut |
+//	| version (1 byte) | opGet | hash (32 bytes) | size (8 bytes) | start offset (8 bytes) |
 //
 // Each message that follows begins with its type:
 //
 //	| msgData | chunk of content |
 //	| msgEnd |                       ends a get
-//	| msgEnd | hash, 32 | size, 8 |  ends a put, and gives the expected content
+//	| msgEnd | hash (32 bytes) | size (8 bytes) |  ends a put, and gives the expected content
 //	| msgDone |                      acknowledges a put once it is synced
-//	| msgFailed | error code, 1 |    may replace any other message
+//	| msgFailed | error code (1 byte) |    may replace any other message
 const (
 	messageVersion = 1
 

@@ -77,7 +77,7 @@ var errVersion = errors.New("route: unknown message version")
 
 // proposal is a request for a shard's leader to propose a command.
 //
-//	| version 1 | shard | epoch | slot | key, 8 | command |
+//	| version 1 | shard | epoch | slot | key (8 bytes) | command |
 type proposal struct {
 	shard   wire.ShardID
 	epoch   uint64

@@ -33,14 +33,14 @@ const (
 
 // Records from a hub to an edge. A message is
 //
-//	| number | index | flags, 1 | record | record ... |
+//	| number | index | flags (1 byte) | record | record ... |
 //
 // The number counts the stream's messages from 1. With this message, all changes to the edge's logs up to the Raft
 // index have been sent.
 //
 //	push      | 1 | log | after | count | (origin | length, entry) ... |   all entries in (after, after + count]
-//	answer    | 2 | id | refusal, 1 | last | floor | from | read | flags, 1 |   then by its flags | name | avatar | or | list |
-//	cursor    | 3 | log | user | read | read stamp | delivered | delivered stamp | receipts, 1 | origin | count | asked ... |
+//	answer    | 2 | id | refusal (1 byte) | last | floor | from | read | flags (1 byte) |   then by its flags | name | avatar | or | list |
+//	cursor    | 3 | log | user | read | read stamp | delivered | delivered stamp | receipts (1 byte) | origin | count | asked ... |
 //	transient | 4 | log | origin | length, message |
 //	will      | 5 | log | number | length, message |
 //	tally     | 6 | log | sender | id | sequence | read | audience |
@@ -48,7 +48,7 @@ const (
 //	piece     | 7 | log | id | sequence | offset | readers | at | text |   since format level 13
 //	chat      | 8 | log | length, update | length, stored chat |           since format level 17
 //
-// where asked is | id | sequence | from | timestamp | read, 1 |.
+// where asked is | id | sequence | from | timestamp | read (1 byte) |.
 const (
 	recordPush      byte = 1
 	recordAnswer    byte = 2
@@ -65,7 +65,7 @@ const (
 	flagLost byte = 1
 )
 
-// A log is encoded as | app | kind, 1 | id |. Strings are length-prefixed.
+// A log is encoded as | app | kind (1 byte) | id |. Strings are length-prefixed.
 const (
 	logConversation byte = 0
 	logUser         byte = 1 // higher values are the user's change feeds
@@ -83,7 +83,7 @@ var errBadMessage = errors.New("tail: malformed message")
 
 // EncodeOpen encodes the request that opens a stream to a shard's hub:
 //
-//	| version 4 | shard, 4 | incarnation |
+//	| version 4 | shard (4 bytes) | incarnation |
 //
 // The incarnation identifies one run of the edge's process. It changes when the node restarts.
 func EncodeOpen(s wire.ShardID, incarnation string) []byte {

@@ -46,7 +46,7 @@ const rowVersion = 1
 
 // append appends the durable form; the id is in the key.
 //
-//	| version, 1 | created | updated | version | n | n x ( name | value ) | m | m x ( name | value ) | k | k x ( path | number, 8 ) |
+//	| version (1 byte) | created | updated | version | n | n x ( name | value ) | m | m x ( name | value ) | k | k x ( path | number, 8 ) |
 func (d *Document) append(b []byte) []byte {
 	b = append(b, rowVersion)
 	b = bin.AppendUvarint(b, uint64(d.Created))

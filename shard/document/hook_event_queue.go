@@ -13,8 +13,8 @@ import (
 // slot and follow it through splits and merges.
 const (
 	tableQueue      byte = 0x35 // the head of an object's queue; absent while the queue is empty
-	tableEvent      byte = 0x36 // | number, 8 | a queued event
-	tableDeadLetter byte = 0x37 // | number, 8 | a dead letter
+	tableEvent      byte = 0x36 // | number (8 bytes) | a queued event
+	tableDeadLetter byte = 0x37 // | number (8 bytes) | a dead letter
 )
 
 // MaxQueueBytes limits the size of one object's queued events. Once it is reached, a write that would add an event is
@@ -63,7 +63,7 @@ const eventVersion = 1
 
 // encode returns the durable form; the number is in the key.
 //
-//	| version, 1 | class | id | since | tries | reason | hook | user | address | n | n x key | the document's row |
+//	| version (1 byte) | class | id | since | tries | reason | hook | user | address | n | n x key | the document's row |
 func (e *Event) encode() []byte {
 	b := bin.AppendString(bin.AppendString([]byte{eventVersion}, e.Class), e.Object.ID)
 	b = bin.AppendUvarint(bin.AppendUvarint(b, uint64(e.Since)), uint64(e.Tries))
@@ -121,7 +121,7 @@ type queue struct {
 
 // append appends the durable form.
 //
-//	| version, 1 | class | id | last, 8 | bytes |
+//	| version (1 byte) | class | id | last (8 bytes) | bytes |
 func (q *queue) append(b []byte) []byte {
 	b = bin.AppendString(bin.AppendString(append(b, eventVersion), q.key.Class), q.key.ID)
 	return bin.AppendUvarint(binary.BigEndian.AppendUint64(b, q.last), q.bytes)

@@ -16,9 +16,9 @@ import (
 const (
 	tableDocument    byte = 0x30 // | id |                        the document
 	tableValue       byte = 0x31 // the holder of a unique value
-	tableVoid        byte = 0x32 // | number, 8 | a void claim, which the document must never list
-	tableToken       byte = 0x33 // | instance, 16 | n mod 256, 1 | result for a native idempotency key
-	tableRandomToken byte = 0x34 // | half day, 4 | token | result for a random idempotency key
+	tableVoid        byte = 0x32 // | number (8 bytes) | a void claim, which the document must never list
+	tableToken       byte = 0x33 // | instance (16 bytes) | n mod 256 (1 byte) | result for a native idempotency key
+	tableRandomToken byte = 0x34 // | half day (4 bytes) | token | result for a random idempotency key
 )
 
 // timerVoid deletes the row of a void claim once it is no longer needed.

@@ -13,7 +13,7 @@ const SecretProvenance = "provenance"
 const KindSetTombstone kernel.Kind = 180
 
 const (
-	tableTombstone byte   = 0x3d // value: | version, 1 | proven |
+	tableTombstone byte   = 0x3d // value: | version (1 byte) | proven |
 	tombstoneLevel uint32 = 15
 )
 

@@ -62,7 +62,7 @@ func (c *Claim) apply(s *Subject, h *kernel.Header) kernel.Result {
 
 // entry records which object holds a unique value.
 //
-//	| version, 1 | id | number, 8 | since |
+//	| version (1 byte) | id | number (8 bytes) | since |
 type entry struct {
 	id     string
 	number uint64 // claim number; 0 if the value is free

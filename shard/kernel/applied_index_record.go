@@ -11,7 +11,7 @@ import (
 // Record is a shard's applied position in the Raft log. It is the first row of the shard's key range, and is written in
 // the same batch as the rows that it describes.
 //
-//	| version, 1 | applied | term | configuration index | chain, 8 | stamp | n | configuration, n |
+//	| version (1 byte) | applied | term | configuration index | chain (8 bytes) | stamp | n | configuration, n |
 //
 // Numbers without a width are uvarints. Version 2 marks a sealed shard, and ends with | sealed |. Version 3 ends with |
 // sealed | [TimeJumps] |, and version 4 adds | [BackfillProgress] | to that.

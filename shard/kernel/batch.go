@@ -36,7 +36,7 @@ type batch struct {
 
 // begin starts the hash chain of an entry. The chain's link is
 //
-//	xxh64( previous link, 8 | index, 8 | writes ... )
+//	xxh64( previous link (8 bytes) | index (8 bytes) | writes ... )
 //
 // where each write is its kind (1 set, 2 delete, 3 delete range), the key's length, the value's length, the key and the
 // value. Writes are hashed in the order in which they are made.

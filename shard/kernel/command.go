@@ -79,9 +79,9 @@ const (
 
 // EncodeCommand appends the durable form:
 //
-//	| version, 1 | kind | app | actor | token kind, 1 | token | node | session | request | age | fields of the kind
+//	| version (1 byte) | kind | app | actor | token kind (1 byte) | token | node | session | request | age | fields of the kind
 //
-// A native token is | instance, 16 | n |, and a random token is a string. Strings are prefixed with their length, and
+// A native token is | instance (16 bytes) | n |, and a random token is a string. Strings are prefixed with their length, and
 // numbers are uvarints.
 func EncodeCommand(b []byte, h Header, c Command) []byte {
 	size := encodedBytes + len(h.App) + len(h.Actor) + len(h.Token.Random) + len(h.Origin.Node)

@@ -8,7 +8,7 @@ import (
 
 // tokenRow is the decoded row of an idempotency key:
 //
-//	| version, 1 | n, 0 if random | stamp | result | n, result | n, result | ... | 0 |
+//	| version (1 byte) | n, 0 if random | stamp | result | n, result | n, result | ... | 0 |
 //
 // A row with a single result has version 1, and ends after that result.
 type tokenRow struct {

@@ -11,20 +11,20 @@ import (
 
 // Every key begins with the slot and the table:
 //
-//	| slot, 2 | table, 1 | ... |      numbers are big-endian, so bytes sort as numbers do
+//	| slot (2 bytes) | table (1 byte) | ... |      numbers are big-endian, so bytes sort as numbers do
 //
 // In most tables the subject follows: its app, and then its name, called the root. Each is prefixed with its length, so
 // that no ID is a prefix of another:
 //
-//	| slot, 2 | table, 1 | n, 1 | app, n | m, 1 | root, m | rest |
+//	| slot (2 bytes) | table (1 byte) | n (1 byte) | app, n | m (1 byte) | root, m | rest |
 //
 // The comment on each table's constant shows the rest of its keys. Every value begins with its format version. Table
 // bytes are never reused. The subjects' tables are 0x10 to 0x6f.
 const (
-	TableRecord byte = 0x00 // only under the shard's first slot: | slot, 2 | 0x00 |
-	tableTimer  byte = 0x70 // | due ms, 8 | kind, 1 | key of the row that is due, without its slot |
-	tableOutbox byte = 0x71 // | target slot, 2 | kind, 1 | n, 1 | app, n | m, 1 | conversation, m | user |
-	tableInbox  byte = 0x73 // | n, 1 | app, n | kind, 1 | m, 1 | conversation, m | user |  newest version taken, kept as tombstone
+	TableRecord byte = 0x00 // only under the shard's first slot: | slot (2 bytes) | 0x00 |
+	tableTimer  byte = 0x70 // | due ms (8 bytes) | kind (1 byte) | key of the row that is due, without its slot |
+	tableOutbox byte = 0x71 // | target slot (2 bytes) | kind (1 byte) | n (1 byte) | app, n | m (1 byte) | conversation, m | user |
+	tableInbox  byte = 0x73 // | n (1 byte) | app, n | kind (1 byte) | m (1 byte) | conversation, m | user |  newest version taken, kept as tombstone
 )
 
 // Scope identifies the subject that a key belongs to.

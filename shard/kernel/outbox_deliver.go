@@ -59,7 +59,7 @@ func (c *DeliverOutbox) apply(t *Txn) Result {
 // inboxKey returns the key that stores the last applied version of an outbox row. It is used for updates that leave no
 // row of their own:
 //
-//	| slot, 2 | table, 1 | n, 1 | app, n | kind, 1 | m, 1 | conversation, m | user |
+//	| slot (2 bytes) | table (1 byte) | n (1 byte) | app, n | kind (1 byte) | m (1 byte) | conversation, m | user |
 func inboxKey(o *OutboxRef) []byte {
 	b := AppendShort(AppendTable(nil, o.Target(), tableInbox), o.App)
 	b = AppendShort(append(b, byte(o.Kind)), o.Conversation)

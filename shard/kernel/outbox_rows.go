@@ -82,7 +82,7 @@ type OutboxNote struct {
 
 // NoteMore is a message's optional metadata.
 //
-//	| id | mentions | mention all, 1 |
+//	| id | mentions | mention all (1 byte) |
 type NoteMore struct {
 	ID         wire.MessageID
 	Mentions   []wire.UserID
@@ -192,7 +192,7 @@ func decodeOutboxValue(b []byte) (uint64, OutboxNote, error) {
 
 // outboxKey is the key of an outbox row:
 //
-//	| source slot, 2 | table, 1 | target slot, 2 | kind, 1 | n, 1 | app, n | m, 1 | conversation, m | user |
+//	| source slot (2 bytes) | table (1 byte) | target slot (2 bytes) | kind (1 byte) | n (1 byte) | app, n | m (1 byte) | conversation, m | user |
 func outboxKey(o *OutboxRef) []byte {
 	b := AppendTable(nil, o.Source(), tableOutbox)
 	b = binary.BigEndian.AppendUint16(b, uint16(o.Target()))

@@ -29,14 +29,14 @@ const (
 	minStripeBytes = 1 << 10
 	maxStripeBytes = 1 << 30 // two laps of the log fit in a position
 
-	// A record of the log is | second half of the key's hash, 8 | length, 2 | unused bytes after it, 1 | value |.
+	// A record of the log is | second half of the key's hash (8 bytes) | length (2 bytes) | unused bytes after it (1 byte) | value |.
 	recordHead = 11
 	// idleBit in the length marks a record that has not been used since the last pass of [PackedCache.Expire].
 	idleBit = 1 << 15
 	// A hole is a freed record. Holes are listed in size classes that are holeClassBytes wide. An allocation searches
 	// holeClasses classes, starting at its own.
 	holeClassBytes, holeClasses = 8, 12
-	// A bucket of the index is | tag, 4 | ... | position, 4 | ... |. A free way has the tag 0.
+	// A bucket of the index is | tag (4 bytes) | ... | position (4 bytes) | ... |. A free way has the tag 0.
 	bucketWays  = 16
 	bucketBytes = 2 * 4 * bucketWays
 	// bucketLoad is the average number of used ways per bucket at which the index doubles. A key takes the emptier of

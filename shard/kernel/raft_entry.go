@@ -28,7 +28,7 @@ const (
 
 // AppendEntry packs commands, as [EncodeCommand] wrote them, into one entry:
 //
-//	| version, 1 | stamp | count | length, command | length, command | ...
+//	| version (1 byte) | stamp | count | length, command | length, command | ...
 //
 // The stamp is the leader's time in milliseconds since 1970.
 func AppendEntry(b []byte, stampMillis int64, commands [][]byte) []byte {
@@ -38,7 +38,7 @@ func AppendEntry(b []byte, stampMillis int64, commands [][]byte) []byte {
 // AppendEntryAt is [AppendEntry] for a cluster whose nodes have all reached a format level. From
 // level 11 on, the entry is marked with the level, which apply reads with [Txn.AtLevel]:
 //
-//	| version, 3 | level, 1 | stamp | count | length, command | ...
+//	| version 3 (1 byte) | level (1 byte) | stamp | count | length, command | ...
 //
 // A marked entry is also [Bundled]. Below level 11 the result is that of AppendEntry.
 func AppendEntryAt(b []byte, level uint32, stampMillis int64, commands [][]byte) []byte {

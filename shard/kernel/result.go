@@ -81,7 +81,7 @@ const (
 	resultEnd
 )
 
-// EncodeResult appends the durable form: | version, 1 | bits of the fields that
+// EncodeResult appends the durable form: | version (1 byte) | bits of the fields that
 // are not zero | those fields |.
 func EncodeResult(b []byte, r Result) []byte {
 	b = append(b, resultVersion)

@@ -9,7 +9,7 @@ import (
 // A [TableHint.Latest] table has one cached row for each subject, so the cache does not grow with the table. That row
 // is the last one written or, if there is none, the first one read. It is encoded as:
 //
-//	| n, 1 | key after the subject, n | value |
+//	| n (1 byte) | key after the subject, n | value |
 //
 // A row larger than maxLatestBytes is not cached.
 const maxLatestBytes = 512

@@ -9,7 +9,7 @@ import (
 // tail holds the last few rows of a group, which is the set of keys that share a [FilterPart]. It is cached as one
 // value:
 //
-//	| whole, 1 | n, 1 | key after the group, n | m, 1 | value, m | ... |
+//	| whole (1 byte) | n (1 byte) | key after the group, n | m (1 byte) | value, m | ... |
 //
 // The rows are in key order, with no gaps up to the end of the group. If whole is set, the tail contains the entire
 // group.

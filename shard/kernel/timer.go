@@ -28,7 +28,7 @@ const maxTimerKeyBytes = 256
 
 // A Timer schedules an action on a row. It is stored in that row's slot, where timers are sorted by due time:
 //
-//	| slot, 2 | table, 1 | due, 8 | kind, 1 | key of the row without its slot |
+//	| slot (2 bytes) | table (1 byte) | due (8 bytes) | kind (1 byte) | key of the row without its slot |
 //
 // Timers are rows because apply has no clock. The leader finds those that are due, and proposes a
 // [Sweep] that names them.

@@ -12,9 +12,9 @@ import (
 
 // The tables of event delivery. Package kernel describes the key layout.
 const (
-	tableCursor     byte = 0x50 // | n, 1 | app, n | sink | the cursor
-	tableRetry      byte = 0x51 // | n, 1 | app, n | m, 1 | sink, m | conversation | a retry queue entry
-	tableDeadLetter byte = 0x52 // | n, 1 | app, n | m, 1 | sink, m | l, 1 | conversation, l | upto, 8 | a dead letter
+	tableCursor     byte = 0x50 // | n (1 byte) | app, n | sink | the cursor
+	tableRetry      byte = 0x51 // | n (1 byte) | app, n | m (1 byte) | sink, m | conversation | a retry queue entry
+	tableDeadLetter byte = 0x52 // | n (1 byte) | app, n | m (1 byte) | sink, m | l (1 byte) | conversation, l | upto (8 bytes) | a dead letter
 )
 
 // Place is a shard's delivery cursor for one of an app's sinks.
@@ -106,7 +106,7 @@ func sinkPrefix(slot wire.Slot, table byte, app wire.AppID, name string) []byte 
 	return kernel.AppendShort(kernel.AppendShort(kernel.AppendTable(nil, slot, table), app), name)
 }
 
-// encode returns | version, 1 | upto | time | moves | late | letters | edge |. Version 2 adds | count | first slot |
+// encode returns | version (1 byte) | upto | time | moves | late | letters | edge |. Version 2 adds | count | first slot |
 // last slot | time | first slot | ..., and version 3 adds | types | after that.
 func (p Place) encode() []byte {
 	b := bin.AppendUvarint(bin.AppendUvarint([]byte{1}, p.Upto), uint64(p.Time))
@@ -206,7 +206,7 @@ func decodeLate(id wire.ConversationID, b []byte) (Late, error) {
 	return l, kernel.CloseRow(in, "conversation that is late")
 }
 
-// append appends | after | again, 1 | trouble |; the rest is in the key of the row.
+// append appends | after | again (1 byte) | trouble |; the rest is in the key of the row.
 func (l *Letter) append(b []byte) []byte {
 	return l.Trouble.append(bin.AppendBool(bin.AppendUvarint(b, uint64(l.After)), l.Again))
 }

@@ -137,7 +137,7 @@ func startOffsetOf(r kernel.Reader, slot wire.Slot) wire.Offset {
 	return begin
 }
 
-// appendStartOffset appends the row that stores a slot's start offset: | version, 1 | offset |.
+// appendStartOffset appends the row that stores a slot's start offset: | version (1 byte) | offset |.
 func appendStartOffset(b []byte, o wire.Offset) []byte {
 	return bin.AppendUvarint(append(b, 1), uint64(o))
 }

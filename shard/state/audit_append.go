@@ -84,7 +84,7 @@ func (c *AppendAudit) apply(t *txn, _ *kernel.Header) kernel.Result {
 	return kernel.Result{}
 }
 
-// auditHead is the row that counts the entries of a class: | version, 1 | entries | oldest |.
+// auditHead is the row that counts the entries of a class: | version (1 byte) | entries | oldest |.
 type auditHead struct {
 	entries uint64
 	oldest  int64 // no entry is older; scans start here, to skip the tombstones of dropped entries

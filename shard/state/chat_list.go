@@ -16,13 +16,13 @@ import (
 const (
 	listHead         byte = 1 // - the [chatList]
 	listChat         byte = 2 // | conversation |                           a [ChatRow]
-	listOrder        byte = 3 // | class, 1 | active, 8 | conversation | index of the settled chats, in reverse list order
+	listOrder        byte = 3 // | class (1 byte) | active (8 bytes) | conversation | index of the settled chats, in reverse list order
 	listWarm         byte = 4 // | conversation | warm chats that do not fit in the head
 	listLabels       byte = 5 // - folders and friend lists
 	listJoinRequests byte = 6 // | conversation | marks join requests that wait for the user's decision
 	listRead         byte = 7 // - when the user last viewed their requests
 	listContact      byte = 8 // | user |                                   a [Contact]
-	listInbox        byte = 9 // | number, 8 |                              a [LogRange] with new entries: user_inbox.go
+	listInbox        byte = 9 // | number (8 bytes) |                              a [LogRange] with new entries: user_inbox.go
 )
 
 func listKey[S ~string](s kernel.Scope, kind byte, rest S) []byte {

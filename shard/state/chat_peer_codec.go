@@ -19,7 +19,7 @@ type PeerValue interface {
 // Version 2 adds the unread counts of threads and topics. It is used only if one of them is not zero.
 const peerVersion, nestedPeerVersion = 1, 2
 
-// AppendPeerValue appends | version, 1 | fields |.
+// AppendPeerValue appends | version (1 byte) | fields |.
 func AppendPeerValue[T PeerValue](b []byte, v T) []byte {
 	f := newCodec()
 	defer f.release()
@@ -82,7 +82,7 @@ func (u *ChatUpdate) fields(f *fieldCodec) {
 	}
 }
 
-// message encodes or decodes | sequence | truncated, 1 | length, 4 | row |.
+// message encodes or decodes | sequence | truncated (1 byte) | length (4 bytes) | row |.
 func (f *fieldCodec) message(id wire.ConversationID, m **Message) {
 	if f.in == nil {
 		f.values(&(*m).Seq, &(*m).Truncated)

@@ -75,7 +75,7 @@ func (f *pooledCodec) release() {
 	codecPool.Put(f)
 }
 
-// encodeRow returns | version, 1 | fields |.
+// encodeRow returns | version (1 byte) | fields |.
 func encodeRow(v encodable) []byte {
 	const usualBytes = 64
 	return appendRow(make([]byte, 0, usualBytes), v)
@@ -261,7 +261,7 @@ func (f *fieldCodec) flag(set bool) bool {
 	return set
 }
 
-// nullableField is | present, 1 | value |.
+// nullableField is | present (1 byte) | value |.
 func nullableField[T any](f *fieldCodec, v **T) {
 	if !f.flag(*v != nil) {
 		return

@@ -118,7 +118,7 @@ const (
 
 // appendHead appends
 //
-//	| version, 1 | flags, 1 | seq | offset | timestamp | count | members | floor offset | floor seq | floor count | gone |
+//	| version (1 byte) | flags (1 byte) | seq | offset | timestamp | count | members | floor offset | floor seq | floor count | gone |
 //
 // Version 2 adds
 //
@@ -128,7 +128,7 @@ const (
 //
 //	| list changes | listed since |
 //
-// Version 5 ends with the [journal]. Version 6 inserts | nested, 1 | has journal, 1 | before the journal, and omits an
+// Version 5 ends with the [journal]. Version 6 inserts | nested (1 byte) | has journal (1 byte) | before the journal, and omits an
 // empty journal.
 func appendHead(b []byte, h *head) []byte {
 	version := h.version()
@@ -214,7 +214,7 @@ func decodeHead(b []byte) (head, error) {
 
 // appendInfo appends
 //
-//	| version, 1 | policy | name | creator | created | updated | patched | expires | unique, 1 | properties: count | name | value | ...
+//	| version (1 byte) | policy | name | creator | created | updated | patched | expires | unique (1 byte) | properties: count | name | value | ...
 //
 // Version 1 has a shorter policy and no patched. It is written whenever it can represent the info. Version 3, for
 // imported conversations, appends
@@ -223,7 +223,7 @@ func decodeHead(b []byte) (head, error) {
 //
 // Version 4 then appends the extended policy ([Charter]), and version 5 the interval of slow mode. Version 6 is
 //
-//	| version, 6 | previous retention | until | an info of an earlier version |
+//	| version 6 (1 byte) | previous retention | until | an info of an earlier version |
 func appendInfo(b []byte, c *Info) []byte {
 	if c.Grace.Until != 0 {
 		b = bin.AppendVarint(bin.AppendVarint(append(b, graceVersion), c.Grace.Previous), c.Grace.Until)

@@ -84,7 +84,7 @@ func (k UniqueKey) conversation(stamp int64, generation, salt uint64) wire.Conve
 
 // uniqueRowKey returns the key of a member set's row:
 //
-//	| slot, 2 | table, 1 | n, 1 | app, n | 32, 1 | SHA-256, 32 |
+//	| slot (2 bytes) | table (1 byte) | n (1 byte) | app, n | 32 (1 byte) | SHA-256 (32 bytes) |
 func uniqueRowKey(app wire.AppID, key UniqueKey) []byte {
 	return kernel.Scope{Slot: wire.SlotOf(app, string(key[:])), App: app, Root: string(key[:])}.Key(nil, tableUnique)
 }

@@ -15,7 +15,7 @@ const pairChars = 40
 
 // PairOf returns the id of the direct chat of two users:
 //
-//	| ~ | beginning of the SHA-256 of | lower id | 0 | higher id | in hex, 40 |
+//	| ~ | beginning of the SHA-256 of | lower id | 0 | higher id | in hex (40 bytes) |
 func PairOf(a, b wire.UserID) wire.ConversationID {
 	sum := sha256.Sum256([]byte(min(a, b) + "\x00" + max(a, b)))
 	return wire.ConversationID(reservedMark + hex.EncodeToString(sum[:pairChars/2]))

@@ -68,7 +68,7 @@ func (c *conversation) markerKey(as ImportedAs, user wire.UserID) []byte {
 	return append(append(c.scope.Key(nil, tableBrought), byte(as)), user...)
 }
 
-// appendPlainMarker appends a marker without an origin: | version, 1 | added, 1 |.
+// appendPlainMarker appends a marker without an origin: | version (1 byte) | added (1 byte) |.
 func appendPlainMarker(b []byte, added bool) []byte { return bin.AppendBool(append(b, 1), added) }
 
 func decodePlainMarker(b []byte) (added bool, err error) {

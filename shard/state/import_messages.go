@@ -86,9 +86,9 @@ func (m *ImportedMessage) Size() int {
 
 // Append appends | conversation | count |, then for each message
 //
-//	| id | from | timestamp | edited | flags, 1 | body | content type | mentions |
+//	| id | from | timestamp | edited | flags (1 byte) | body | content type | mentions |
 //
-// and then | import | hold changes, 1 |, if either is set.
+// and then | import | hold changes (1 byte) |, if either is set.
 func (c *ImportMessages) Append(b []byte) []byte {
 	b = bin.AppendUvarint(bin.AppendString(b, c.Conversation), uint64(len(c.Messages)))
 	for i := range c.Messages {

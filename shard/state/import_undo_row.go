@@ -18,8 +18,8 @@ type UndoKind byte
 // The other kinds, each with the rest of its key in [tableUndo]. For a set, the rest is | user |.
 const (
 	UndoDeletion UndoKind = 0  // nothing
-	UndoColumns  UndoKind = 16 // | import, 8 |
-	UndoMessage  UndoKind = 17 // | seq, 8 | import, 8 |
+	UndoColumns  UndoKind = 16 // | import (8 bytes) |
+	UndoMessage  UndoKind = 17 // | seq (8 bytes) | import (8 bytes) |
 	UndoBlock    UndoKind = 18 // it has no such row: see [blockMarker]
 )
 

@@ -16,47 +16,47 @@ const (
 	tableHead         byte = 0x10 // -                        head: the fields that every send changes, or the tombstone
 	tableInfo         byte = 0x11 // -                        info: policy, name, properties
 	tableMember       byte = 0x12 // | user |                 member
-	tableMessage      byte = 0x13 // | seq, 8 |               message, in its current state
-	tableEntry        byte = 0x14 // | offset, 8 |            log entry other than a message, with the last sequence at that point
-	tableException    byte = 0x15 // | n, 1 | user, n | seq, 8 |  E: running sum of the member's unread exceptions
-	tableRecalled     byte = 0x16 // | seq, 8 |               R: a recalled or deleted message that no longer counts as unread
-	tableMention      byte = 0x17 // | n, 1 | user, n | seq, 8 |  the message mentions this member
-	tableMentionAll   byte = 0x18 // | seq, 8 |               the message mentions all members
+	tableMessage      byte = 0x13 // | seq (8 bytes) |               message, in its current state
+	tableEntry        byte = 0x14 // | offset (8 bytes) |            log entry other than a message, with the last sequence at that point
+	tableException    byte = 0x15 // | n (1 byte) | user, n | seq (8 bytes) |  E: running sum of the member's unread exceptions
+	tableRecalled     byte = 0x16 // | seq (8 bytes) |               R: a recalled or deleted message that no longer counts as unread
+	tableMention      byte = 0x17 // | n (1 byte) | user, n | seq (8 bytes) |  the message mentions this member
+	tableMentionAll   byte = 0x18 // | seq (8 bytes) |               the message mentions all members
 	tableCursor       byte = 0x19 // | user |                 read and delivered cursors
 	tableBlocked      byte = 0x1a // | user |                 the user has blocked this conversation; copied from the user's slot
 	tableImported     byte = 0x1b // | message id |           sequence of a message with an externally assigned id
-	tableToken        byte = 0x1c // | instance, 16 | n mod 256, 1 |  response for a native idempotency key, after the responses bundled with it
+	tableToken        byte = 0x1c // | instance (16 bytes) | n mod 256 (1 byte) |  response for a native idempotency key, after the responses bundled with it
 	tableBanned       byte = 0x21 // | user |                 the user is banned
 	tableMuted        byte = 0x22 // | user |                 mute of a user who has no member row here
-	tableDeviceCursor byte = 0x23 // | n, 1 | user, n | device |  the device's delivery cursor
-	tableRandomToken  byte = 0x24 // | half of a day, 4 | token |  response for a random idempotency key; formerly in 0x1d, without the time
-	tableBrought      byte = 0x25 // | kind, 1 | user |       marks a user's status, such as a membership or ban, as imported
-	tableScheduled    byte = 0x63 // | n, 1 | sender, n | id, 8 |  a scheduled message
-	tableDisappeared  byte = 0x64 // | last seq, 8 |          a run of messages that have disappeared
-	tableAside        byte = 0x26 // | seq, 8 | kind, 1 | … | extensions, reactions and receipts of a message: message_metadata.go
-	tablePinned       byte = 0x27 // | seq, 8 |               the message is pinned
-	tableHidden       byte = 0x28 // | n, 1 | user, n | seq, 8 |  the member has deleted the message for themselves
-	tableApplicant    byte = 0x29 // | decided, 1 | user |    request to join
+	tableDeviceCursor byte = 0x23 // | n (1 byte) | user, n | device |  the device's delivery cursor
+	tableRandomToken  byte = 0x24 // | half of a day (4 bytes) | token |  response for a random idempotency key; formerly in 0x1d, without the time
+	tableBrought      byte = 0x25 // | kind (1 byte) | user |       marks a user's status, such as a membership or ban, as imported
+	tableScheduled    byte = 0x63 // | n (1 byte) | sender, n | id (8 bytes) |  a scheduled message
+	tableDisappeared  byte = 0x64 // | last seq (8 bytes) |          a run of messages that have disappeared
+	tableAside        byte = 0x26 // | seq (8 bytes) | kind (1 byte) | … | extensions, reactions and receipts of a message: message_metadata.go
+	tablePinned       byte = 0x27 // | seq (8 bytes) |               the message is pinned
+	tableHidden       byte = 0x28 // | n (1 byte) | user, n | seq (8 bytes) |  the member has deleted the message for themselves
+	tableApplicant    byte = 0x29 // | decided (1 byte) | user |    request to join
 	tableOfficer      byte = 0x2a // | user |                 the member is an owner or manager, or has a custom role
 	tableNotes        byte = 0x2b // -                        version of the last outbox note sent to users
 	tableDirty        byte = 0x6d // -                        a change is not yet in the members' chat lists: chat_dirty.go
-	tableCall         byte = 0x3e // | ringing, 1 | call id | a call: call.go
+	tableCall         byte = 0x3e // | ringing (1 byte) | call id | a call: call.go
 	tableBond         byte = 0x2c // -                        relationship in a direct chat: friendship, requests and blocks
 	tableFile         byte = 0x2d // | file id |              an uploaded file: file.go
-	tableMerged       byte = 0x59 // | n, 1 | file id, n | position, 8 |  a copy in a merged message: file_merged.go
-	tableHold         byte = 0x5a // | n, 1 | file id, n | report id |  the file is held as evidence for a report: file_hold.go
-	tableRank         byte = 0x2e // | role, 1 | user |       owners and managers: member_rank_index.go
+	tableMerged       byte = 0x59 // | n (1 byte) | file id, n | position (8 bytes) |  a copy in a merged message: file_merged.go
+	tableHold         byte = 0x5a // | n (1 byte) | file id, n | report id |  the file is held as evidence for a report: file_hold.go
+	tableRank         byte = 0x2e // | role (1 byte) | user |       owners and managers: member_rank_index.go
 	tableLastSent     byte = 0x2f // | user |                 when the user last sent a message under slow mode
-	tableStream       byte = 0x38 // | seq, 8 |               progress of a streamed message; with | position, 8 |, a chunk of its text
-	tableSearchFilter byte = 0x66 // | first seq, 8 |         the filter of a block of messages: search_filter.go
-	tableDay          byte = 0x20 // | n, 1 | app, n | day since 1970, 4 | conversation |  first sequence of the day
+	tableStream       byte = 0x38 // | seq (8 bytes) |               progress of a streamed message; with | position (8 bytes) |, a chunk of its text
+	tableSearchFilter byte = 0x66 // | first seq (8 bytes) |         the filter of a block of messages: search_filter.go
+	tableDay          byte = 0x20 // | n (1 byte) | app, n | day since 1970 (4 bytes) | conversation |  first sequence of the day
 
 	// Threads and topics; root is the conversation.
-	tableThread        byte = 0x39 // | seq of the last reply, 8 |  the thread's root
-	tableUnreadThread  byte = 0x67 // | n, 1 | user, n | root, 8 |  the thread may have unread replies for the user
+	tableThread        byte = 0x39 // | seq of the last reply (8 bytes) |  the thread's root
+	tableUnreadThread  byte = 0x67 // | n (1 byte) | user, n | root (8 bytes) |  the thread may have unread replies for the user
 	tableTopic         byte = 0x3a // | topic |                a topic of this community
 	tableTopicSettings byte = 0x3b // | user |                 a member's settings for this topic
-	tableJoinMark      byte = 0x3c // | offset in the community, 8 |  this topic's position when users joined the community
+	tableJoinMark      byte = 0x3c // | offset in the community (8 bytes) |  this topic's position when users joined the community
 
 	// The directory, invite links and invitations; root is the conversation, or the user for tableUserInvitation.
 	tableDirectory      byte = 0x55 // -                 the conversation is listed: directory.go
@@ -71,37 +71,37 @@ const (
 
 	// Users; root is the user.
 	tableUser            byte = 0x40 // -                     user head: last offset and floor of the user log, valid-after
-	tableUserEntry       byte = 0x41 // | offset, 8 |         log entry
+	tableUserEntry       byte = 0x41 // | offset (8 bytes) |         log entry
 	tableMembership      byte = 0x42 // | conversation |      membership, copied from the conversation's slot, or its tombstone
 	tableUserBlock       byte = 0x43 // | conversation |      the user blocks this conversation
-	tableUserToken       byte = 0x44 // | instance, 16 | n mod 256, 1 |  like tableToken
-	tableUserRandomToken byte = 0x4c // | half of a day, 4 | token |  like tableRandomToken; formerly in 0x45, without the time
+	tableUserToken       byte = 0x44 // | instance (16 bytes) | n mod 256 (1 byte) |  like tableToken
+	tableUserRandomToken byte = 0x4c // | half of a day (4 bytes) | token |  like tableRandomToken; formerly in 0x45, without the time
 	tableTag             byte = 0x46 // | tag |               the session that holds the tag
 	tableDevices         byte = 0x47 // -                     the user's devices and their logins
 	tableWill            byte = 0x48 // -                     the message to send when the user's last session is lost
 	tableRoom            byte = 0x49 // -                     the chat room that the user is in
 	tableBroadcast       byte = 0x4b // | cursor name |       one of the user's cursors in the app's broadcasts
-	tableMembershipOrder byte = 0x4a // | offset, 8 | conversation |  memberships by user log offset, for paging newest first
-	tableLists           byte = 0x4d // | kind, 1 | … |       chats, labels and contacts: chat_list.go
+	tableMembershipOrder byte = 0x4a // | offset (8 bytes) | conversation |  memberships by user log offset, for paging newest first
+	tableLists           byte = 0x4d // | kind (1 byte) | … |       chats, labels and contacts: chat_list.go
 	tableCard            byte = 0x4e // -                     profile, last seen and status
 	tableUserCalls       byte = 0x3f // | conversation |      the user has a ringing call in the conversation
 	tableOnline          byte = 0x4f // -                     the user has a session
 
 	// Imports; root is the conversation, or for a block the user.
 	tableImportBase    byte = 0x6a // -                 the base of the three-way merge: import_base.go
-	tableReplaced      byte = 0x6b // | seq, 8 |        when an imported message was replaced here
+	tableReplaced      byte = 0x6b // | seq (8 bytes) |        when an imported message was replaced here
 	tableImportedBlock byte = 0x6c // | conversation |  whether the import source has this block
-	tableUndo          byte = 0x6e // | kind, 1 | … |   data that an import deleted or overwrote: import_undo_row.go
+	tableUndo          byte = 0x6e // | kind (1 byte) | … |   data that an import deleted or overwrote: import_undo_row.go
 
 	// Rows that belong to a slot rather than to one conversation or user.
-	tableUnique byte = 0x60 // | n, 1 | app, n | 32, 1 | SHA-256 of the member set, 32 |  candidates of a unique conversation
+	tableUnique byte = 0x60 // | n (1 byte) | app, n | 32 (1 byte) | SHA-256 of the member set (32 bytes) |  candidates of a unique conversation
 	tableBegin  byte = 0x61 // the offset after which the slot's new logs start; 0 without this row
 
-	tablePeopleLog   byte = 0x53 // | n, 1 | app, n |  the head of the slot's people event log: people_event_log.go
-	tablePeopleEvent byte = 0x54 // | n, 1 | app, n | offset, 8 |  a people event, kept until it is delivered
+	tablePeopleLog   byte = 0x53 // | n (1 byte) | app, n |  the head of the slot's people event log: people_event_log.go
+	tablePeopleEvent byte = 0x54 // | n (1 byte) | app, n | offset (8 bytes) |  a people event, kept until it is delivered
 
-	tableActiveUsers byte = 0x62 // | n, 1 | app, n |  how many of the slot's users signed in on each of the last days
-	tableAudit       byte = 0x65 // | 0xff | class, 1 | time, 8 | serial, 8 |  an audit log entry; without time and serial, the head of a class
+	tableActiveUsers byte = 0x62 // | n (1 byte) | app, n |  how many of the slot's users signed in on each of the last days
+	tableAudit       byte = 0x65 // | 0xff | class (1 byte) | time (8 bytes) | serial (8 bytes) |  an audit log entry; without time and serial, the head of a class
 )
 
 func conversationScope(app wire.AppID, id wire.ConversationID) kernel.Scope {

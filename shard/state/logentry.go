@@ -130,7 +130,7 @@ const (
 
 // appendEntryRow appends the stored encoding of an entry that is not a message. The offset is in the key.
 //
-//	| version, 1 | kind, 1 | flags, 1 | seq | stamp | actor | target | users | role, 1 | until |
+//	| version (1 byte) | kind (1 byte) | flags (1 byte) | seq | stamp | actor | target | users | role (1 byte) | until |
 //
 // The flag entryUserLog adds
 //

@@ -67,7 +67,7 @@ const (
 
 // appendMember appends
 //
-//	| version, 1 | role, 1 | flags, 1 | nickname | joined | joined offset | joined seq | muted until |
+//	| version (1 byte) | role (1 byte) | flags (1 byte) | nickname | joined | joined offset | joined seq | muted until |
 //
 // Version 1 has only the muted flag, version 2 adds the quiet flag, and version 3 ends with a [MemberMore]. The oldest
 // version that fits is written.

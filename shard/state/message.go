@@ -85,7 +85,7 @@ const (
 
 // appendMessage appends a message's stored encoding. The sequence is in the key.
 //
-//	| version, 1 | flags, 1 | offset | timestamp | count | from | content type | body |
+//	| version (1 byte) | flags (1 byte) | offset | timestamp | count | from | content type | body |
 //
 // Depending on the flags, these fields follow:
 //
@@ -237,7 +237,7 @@ func decodeMessageWith(conversation wire.ConversationID, seq wire.Seq, b []byte,
 	return m, nil
 }
 
-// appendImported appends the row that maps an externally assigned id to its message: | version, 1 | sequence |.
+// appendImported appends the row that maps an externally assigned id to its message: | version (1 byte) | sequence |.
 func appendImported(b []byte, seq wire.Seq) []byte {
 	return bin.AppendUvarint(append(b, 1), uint64(seq))
 }

@@ -14,7 +14,7 @@ import (
 // replaces two rows: the sender's unread exception, and the response for the idempotency key. A flush writes those
 // rows, bundled, and empties the journal. A record is
 //
-//	| sender's position * 2 + counted, 1 | user | instance | n | seq | offset | timestamp |
+//	| sender's position * 2 + counted (1 byte) | user | instance | n | seq | offset | timestamp |
 //
 // Only a sender's first record has the user and the instance. The last three fields are deltas from the previous
 // record.

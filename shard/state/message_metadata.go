@@ -186,15 +186,15 @@ func (c *SendMessage) checkCharter(t *txn, conv *conversation) kernel.Result {
 // The kinds of per-message rows in tableAside. Each comment shows the rest of the key.
 const (
 	asideExtension byte = 1  // | key |
-	asideReaction  byte = 2  // | n, 1 | emoji, n | user |
+	asideReaction  byte = 2  // | n (1 byte) | emoji, n | user |
 	asideTally     byte = 3  // -
 	asideReceipt   byte = 4  // | user |
-	asideQuote     byte = 5  // | sequence of the reply, 8 |
+	asideQuote     byte = 5  // | sequence of the reply (8 bytes) |
 	asideHidden    byte = 6  // | user | from format level 11: points to the member's row in tableHidden
-	asideReply     byte = 8  // | sequence of the reply, 8 | in the message's thread
+	asideReply     byte = 8  // | sequence of the reply (8 bytes) | in the message's thread
 	asideFollower  byte = 9  // | user | their [ThreadCursor]
 	asideVote      byte = 10 // | user | their choices in the poll
-	asideVoter     byte = 11 // | option, 1 | user | unless the poll is anonymous
+	asideVoter     byte = 11 // | option (1 byte) | user | unless the poll is anonymous
 	asideReach     byte = 16 // - the [Reach] of a service's message
 )
 

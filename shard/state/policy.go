@@ -103,7 +103,7 @@ const policyWho1 = 6
 
 // appendPolicy appends
 //
-//	| preset, 1 | flags | who: join, invite, remove, speak, change, manage, block, recall, 8 | member limit | receipts | retention | ttl |
+//	| preset (1 byte) | flags | who: join, invite, remove, speak, change, manage, block, recall (8 bytes) | member limit | receipts | retention | ttl |
 //
 // Version 1 of the info row omits block and recall, which then equal manage. It also omits the flags Ranked and
 // OwnerStays, which are then true and false.

@@ -15,7 +15,7 @@ import (
 
 // A search filter summarizes a full block of a conversation's messages. The leader builds it, because
 // apply must not use Unicode's tables, and here it is opaque. Apply keeps one invariant: a stored
-// filter was built from the block as it is now. The row is | version, 1 | data |.
+// filter was built from the block as it is now. The row is | version (1 byte) | data |.
 
 // SearchBlockMessages is how many consecutive messages share a filter.
 const SearchBlockMessages = 32

@@ -21,7 +21,7 @@ const broadcastVersion = 1
 
 // WrapBroadcast encodes a broadcast's metadata, content type and body as the body of one message:
 //
-//	| version, 1 | service | valid till | content type | body |
+//	| version (1 byte) | service | valid till | content type | body |
 func WrapBroadcast(b Broadcast, contentType string, body []byte) []byte {
 	out := bin.AppendString([]byte{broadcastVersion}, b.Service)
 	out = bin.AppendUvarint(out, uint64(max(b.ValidTill, 0)))

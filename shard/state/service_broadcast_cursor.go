@@ -83,7 +83,7 @@ func broadcastCursorsFull(t *txn, s kernel.Scope) bool {
 
 const broadcastCursorVersion = 1
 
-// appendBroadcastCursor encodes a cursor's row: | version, 1 | sequence |.
+// appendBroadcastCursor encodes a cursor's row: | version (1 byte) | sequence |.
 func appendBroadcastCursor(b []byte, seq wire.Seq) []byte {
 	return bin.AppendUvarint(append(b, broadcastCursorVersion), uint64(seq))
 }

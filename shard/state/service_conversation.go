@@ -46,7 +46,7 @@ const (
 
 // ThreadOf returns the id of a user's thread with a service:
 //
-//	| service | ~ | beginning of the SHA-256 of the user in hex, 20 |
+//	| service | ~ | beginning of the SHA-256 of the user in hex (20 bytes) |
 //
 // It reports false if the service's id is empty, reserved, or too long for that.
 func ThreadOf(service wire.ConversationID, user wire.UserID) (wire.ConversationID, bool) {

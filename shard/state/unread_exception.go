@@ -40,7 +40,7 @@ type exceptions struct {
 
 // exceptionRow is the decoded E row:
 //
-//	| version, 1 | sum | step | step | ... | 0 |
+//	| version (1 byte) | sum | step | step | ... | 0 |
 //
 // Each step is the distance in sequence numbers to the user's next own message, starting from the sequence number in
 // the key. Each step lowers the sum by one. A row without steps has version 1, and ends after the sum.

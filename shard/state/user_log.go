@@ -81,7 +81,7 @@ const userHeadVersion = 4
 //
 // Version 2, which is used for a banned user, appends
 //
-//	| banned, 1 |
+//	| banned (1 byte) |
 //
 // Version 3 also appends the gaps of the user log, and version 4 the details of a ban.
 type userHead struct {

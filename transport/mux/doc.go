@@ -17,7 +17,7 @@
 //
 // A transport frame is a batch of messages:
 //
-//	| length, uvarint | kind, 1 | fields of the kind | length | kind | …
+//	| length, uvarint | kind (1 byte) | fields of the kind | length | kind | …
 //
 // The first frame in each direction contains only a hello. The second describes the process.
 //

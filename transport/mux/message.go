@@ -16,17 +16,17 @@ const version = 1
 type kind uint8
 
 const (
-	kindHello    kind = 1 + iota // | version, 1 | cluster | node | lowest level | highest level |
+	kindHello    kind = 1 + iota // | version (1 byte) | cluster | node | lowest level | highest level |
 	kindPing                     // no fields; shows that the sender is alive
 	kindRaft                     // | shard | frame |
-	kindCall                     // | id | method, 1 | body |
+	kindCall                     // | id | method (1 byte) | body |
 	kindAnswer                   // | id | body |
-	kindFailure                  // | id | code, 1 | op | text | leader |
-	kindOpen                     // | stream | method, 1 | window | body |
-	kindData                     // | stream | by opener, 1 | message |
-	kindCredit                   // | stream | by opener, 1 | bytes |
-	kindEnd                      // | stream | by opener, 1 |
-	kindFragment                 // | class<<1, plus 1 on the last fragment, 1 | fragment of a message |
+	kindFailure                  // | id | code (1 byte) | op | text | leader |
+	kindOpen                     // | stream | method (1 byte) | window | body |
+	kindData                     // | stream | by opener (1 byte) | message |
+	kindCredit                   // | stream | by opener (1 byte) | bytes |
+	kindEnd                      // | stream | by opener (1 byte) |
+	kindFragment                 // | class<<1, plus 1 on the last fragment (1 byte) | fragment of a message |
 	kindVisit                    // like kindHello, but opens a connection for a single call
 	kindInterval                 // | milliseconds |: the interval at which the receiver must ping; needs IdleLevel
 	kindProbe                    // | node | node | …: the receiver must respond at once and probe these nodes; needs IdleLevel

@@ -16,7 +16,7 @@ import (
 //	dialer    | hello |                     | process |
 //	acceptor           | hello | process |
 //
-//	process:  | lowest level | id | entered, 1 | stamp | age | later fields, which are ignored |
+//	process:  | lowest level | id | entered (1 byte) | stamp | age | later fields, which are ignored |
 const offerProcess = 0
 
 // ageTolerance is an upper bound on the error in a process's age. The error is the transit time of the frame that

@@ -117,7 +117,7 @@ func ofMPEG(f *file) time.Duration {
 }
 
 // xingFrames returns the number of frames that an MP3's first frame announces: | "Xing" or "Info" |
-// flags, 4 | frames, 4 | bytes, 4 |. It returns 0 if the stream has since been cut or joined with another.
+// flags (4 bytes) | frames (4 bytes) | bytes (4 bytes) |. It returns 0 if the stream has since been cut or joined with another.
 func xingFrames(first []byte, size int64) uint32 {
 	const hasFrames, hasBytes, lastTag = 1, 2, 128
 	i := max(bytes.Index(first, []byte("Xing")), bytes.Index(first, []byte("Info")))

@@ -11,10 +11,10 @@ const maxTracks = 64
 
 // movie holds the state from the MP4 boxes parsed so far. A box is
 //
-//	| length including the header, 4 | type, 4 | data |
+//	| length including the header (4 bytes) | type (4 bytes) | data |
 //
 // where length 1 means that the length is in the next 8 bytes, and 0 that the box ends with the
-// file. The data of the boxes that are read here begins with | version | flags, 3 |.
+// file. The data of the boxes that are read here begins with | version | flags (3 bytes) |.
 type movie struct {
 	*file
 
@@ -75,11 +75,11 @@ func (m *movie) readBox(kind string, data, end int64) {
 	switch kind {
 	case "mvhd", "tkhd", "mdhd":
 		m.readHeader(kind, data)
-	case "stts": // | entries, 4 | and for each | samples, 4 | duration of each, 4 |
+	case "stts": // | entries (4 bytes) | and for each | samples (4 bytes) | duration of each (4 bytes) |
 		for at := data + 8; at+8 <= end && !m.failed; at += 8 {
 			m.track.end += m.number(at, 4) * m.number(at+4, 4)
 		}
-	case "trex": // | track, 4 | description, 4 | duration of a sample, 4 |
+	case "trex": // | track (4 bytes) | description (4 bytes) | duration of a sample (4 bytes) |
 		m.selectTrack(m.number(data+4, 4))
 		m.track.defaultSample = m.number(data+12, 4)
 	case "tfhd":
@@ -98,7 +98,7 @@ func (m *movie) readBox(kind string, data, end int64) {
 // timeSize returns the size of a time field in bytes, which depends on the box's version.
 func (m *movie) timeSize(data int64) int { return 4 + 4*int(m.number(data, 1)&1) }
 
-// readHeader reads | created | modified |, and then the id of a track or | units a second, 4 | duration |.
+// readHeader reads | created | modified |, and then the id of a track or | units a second (4 bytes) | duration |.
 func (m *movie) readHeader(kind string, data int64) {
 	size := m.timeSize(data)
 	at := data + 4 + 2*int64(size)
@@ -123,7 +123,7 @@ func (m *movie) selectTrack(id uint64) {
 	}
 }
 
-// readFragmentHeader reads | track, 4 | and, as the flags say, | offset, 8 | description, 4 | duration of a sample, 4 |.
+// readFragmentHeader reads | track (4 bytes) | and, as the flags say, | offset (8 bytes) | description (4 bytes) | duration of a sample (4 bytes) |.
 func (m *movie) readFragmentHeader(data int64) {
 	const hasOffset, hasDescription, hasDuration = 1, 2, 8
 	flags := int64(m.number(data, 4))
@@ -134,7 +134,7 @@ func (m *movie) readFragmentHeader(data int64) {
 	}
 }
 
-// readRun reads a trun box: | samples, 4 |, up to two more fields, and then up to four fields per sample. A sample's
+// readRun reads a trun box: | samples (4 bytes) |, up to two more fields, and then up to four fields per sample. A sample's
 // duration is its first field. The flags determine which fields are present.
 func (m *movie) readRun(data, end int64) {
 	const ofRun, ofSample, hasDurations = 0x005, 0xf00, 0x100

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// ofWAV reads chunks: | type, 4 | length, 4 | data, padded to an even length |.
+// ofWAV reads chunks: | type (4 bytes) | length (4 bytes) | data, padded to an even length |.
 func ofWAV(f *file) time.Duration {
 	le := binary.LittleEndian
 	complete := int64(le.Uint32(f.at(0, 12)[4:]))+8 == f.size
@@ -18,7 +18,7 @@ func ofWAV(f *file) time.Duration {
 		}
 		length := int64(le.Uint32(head[4:]))
 		switch at += 8; string(head[:4]) {
-		case "fmt ": // | format, 2 | channels, 2 | samples a second, 4 | bytes a second, 4 | bytes of a sample, 2 |
+		case "fmt ": // | format (2 bytes) | channels (2 bytes) | samples a second (4 bytes) | bytes a second (4 bytes) | bytes of a sample (2 bytes) |
 			if b := f.at(at, 14); b != nil {
 				format, rate, sampleSize = uint32(le.Uint16(b)), le.Uint32(b[4:]), uint32(le.Uint16(b[12:]))
 			}

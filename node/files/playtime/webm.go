@@ -94,7 +94,7 @@ func (w *webm) readElement(id uint64, data, end int64) {
 		}
 	case idTimestamp:
 		w.cluster = int64(w.number(data, size))
-	case idBlock, idSimpleBlock: // | track | time in the cluster, 2 | …
+	case idBlock, idSimpleBlock: // | track | time in the cluster (2 bytes) | …
 		track, n := w.varint(data)
 		w.addBlock(track, w.cluster+int64(int16(w.number(data+int64(n), 2))))
 	}

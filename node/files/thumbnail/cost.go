@@ -92,7 +92,7 @@ func pngCost(file []byte, width, height int64) cost {
 
 // pngHasTransparency reports whether the file has a tRNS chunk, which makes the decoder store gray pixels as RGBA.
 func pngHasTransparency(file []byte) bool {
-	// Chunks: | length, 4 | type, 4 | data | checksum, 4 |
+	// Chunks: | length (4 bytes) | type (4 bytes) | data | checksum (4 bytes) |
 	for at := int64(8); at+8 <= int64(len(file)); at += 12 + int64(binary.BigEndian.Uint32(file[at:])) {
 		if string(file[at+4:at+8]) == "tRNS" {
 			return true

@@ -35,7 +35,7 @@ func jpegCost(file []byte, width, height int64) (cost, bool) {
 	}
 }
 
-// readHeader reads | precision | height, 2 | width, 2 | count | and, for each component,
+// readHeader reads | precision | height (2 bytes) | width (2 bytes) | count | and, for each component,
 // | id | sampling factors | table |.
 func (f *jpegFrame) readHeader(data []byte, width, height int64) bool {
 	if f.blocks != nil || len(data) < 9 || len(data)%3 != 0 {

@@ -187,7 +187,7 @@ func (d *reducedJPEG) readSegment(marker byte, data []byte) bool {
 	return !isFrame(marker)
 }
 
-// readFrame reads | precision | height, 2 | width, 2 | count | and, for each component,
+// readFrame reads | precision | height (2 bytes) | width (2 bytes) | count | and, for each component,
 // | id | sampling factors | table |.
 func (d *reducedJPEG) readFrame(data []byte) bool {
 	if len(data) != 6+3 && len(data) != 6+3*3 && len(data) != 6+4*3 || data[0] != 8 {
@@ -260,7 +260,7 @@ func (d *reducedJPEG) readQuantization(data []byte) bool {
 	return true
 }
 
-// readHuffmanTables reads tables: | class, id | counts of codes by length, 16 | symbols |.
+// readHuffmanTables reads tables: | class, id | counts of codes by length (16 bytes) | symbols |.
 func (d *reducedJPEG) readHuffmanTables(data []byte) bool {
 	for len(data) > 0 {
 		class, id := data[0]>>4, data[0]&15

@@ -37,7 +37,7 @@ func isFrame(marker byte) bool {
 // endsData reports whether the byte after a 0xff is a marker that ends entropy-coded data or padding.
 func endsData(b byte) bool { return b != 0 && b != 0xff && b&^7 != markerRestart }
 
-// nextSegment reads | 0xff | marker | length including this field, 2 | data |. It skips entropy-coded data and padding
+// nextSegment reads | 0xff | marker | length including this field (2 bytes) | data |. It skips entropy-coded data and padding
 // as image/jpeg does.
 func nextSegment(b []byte) (marker byte, data, rest []byte) {
 	for {

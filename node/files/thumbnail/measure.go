@@ -48,7 +48,7 @@ func Measure(from io.Reader) (Picture, error) {
 	return Picture{format, size.Width, size.Height}, nil
 }
 
-// measureFrame reads a JPEG's frame header: | precision | height, 2 | width, 2 | count | components, 3 each |.
+// measureFrame reads a JPEG's frame header: | precision | height (2 bytes) | width (2 bytes) | count | components, 3 each |.
 func measureFrame(data []byte) (Picture, error) {
 	if len(data) < 6+3 || len(data) != 6+3*int(data[5]) {
 		return Picture{}, ErrPicture

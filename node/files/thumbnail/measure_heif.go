@@ -7,7 +7,7 @@ import (
 	"math"
 )
 
-// HEIC and AVIF files are trees of boxes: | length including the header, 4 | type, 4 | data |.
+// HEIC and AVIF files are trees of boxes: | length including the header (4 bytes) | type (4 bytes) | data |.
 const (
 	maxBrands  = 128     // bytes of the first box that are read
 	maxMetaBox = 1 << 20 // bytes; a photo of 200 tiles needs about 10 KiB
@@ -78,13 +78,13 @@ func measurePrimaryItem(meta []byte, format string) (_ Picture, sideways bool, _
 	return Picture{format, int(width), int(height)}, sideways, nil
 }
 
-// fraction reads | numerator, 4 | denominator, 4 |.
+// fraction reads | numerator (4 bytes) | denominator (4 bytes) |.
 func fraction(b []byte) uint32 {
 	return binary.BigEndian.Uint32(b) / max(binary.BigEndian.Uint32(b[4:]), 1)
 }
 
 // associations returns the indexes of the primary item's properties. Both boxes begin with
-// | version | flags, 3 |. Then pitm has an item's id, and ipma has | count, 4 | and, for each item,
+// | version | flags (3 bytes) |. Then pitm has an item's id, and ipma has | count (4 bytes) | and, for each item,
 // | id | count | indexes |.
 func associations(ipma, pitm []byte) map[int]bool {
 	if len(ipma) < 8 || len(pitm) < 6 {

@@ -82,7 +82,7 @@ func (m *metadata) readJPEG(r *bufio.Reader) (p Picture) {
 	return p
 }
 
-// readPNG reads chunks: | length, 4 | type, 4 | data | checksum, 4 |.
+// readPNG reads chunks: | length (4 bytes) | type (4 bytes) | data | checksum (4 bytes) |.
 func (m *metadata) readPNG(r *bufio.Reader) {
 	const maxColorChunks = 128 // bytes; one of each type takes 89
 	inflated := false
@@ -123,7 +123,7 @@ func inflateProfile(chunk []byte) []byte {
 	return profile
 }
 
-// readWebP reads chunks: | type, 4 | length, 4 | data, padded to an even length |.
+// readWebP reads chunks: | type (4 bytes) | length (4 bytes) | data, padded to an even length |.
 func (m *metadata) readWebP(r *bufio.Reader) {
 	for length := int64(12); skip(r, length+length%2); {
 		head := peek(r, 8)

@@ -14,7 +14,7 @@ type webpFrame struct {
 	header []byte          // a file header that turns chunks into a still WebP
 }
 
-// nextChunk reads | type, 4 | length, 4 | data, padded to an even length |. It returns an empty type at the end of the
+// nextChunk reads | type (4 bytes) | length (4 bytes) | data, padded to an even length |. It returns an empty type at the end of the
 // data. It does the same for a truncated chunk, because the decoder would allocate the chunk's declared length.
 func nextChunk(b []byte) (kind string, data, rest []byte) {
 	if len(b) <= 8 {
@@ -44,7 +44,7 @@ func findChunk(chunks []byte, wanted string) []byte {
 func firstFrame(file []byte, p Picture) webpFrame {
 	const alphaFlag = 0x10
 	canvas := image.Rect(0, 0, p.Width, p.Height)
-	// | x/2, 3 | y/2, 3 | width-1, 3 | height-1, 3 | duration, 3 | flags | chunks |
+	// | x/2 (3 bytes) | y/2 (3 bytes) | width-1 (3 bytes) | height-1 (3 bytes) | duration (3 bytes) | flags | chunks |
 	frame := findChunk(file[12:], "ANMF")
 	if len(frame) < 16 {
 		return webpFrame{canvas, file[12:], file[:12]}

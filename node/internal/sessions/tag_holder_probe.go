@@ -25,7 +25,7 @@ const (
 //
 //	| version 1 | incarnation | app | user | tag | session | device |
 //
-// The response is | connected, 1 |.
+// The response is | connected (1 byte) |.
 type probe struct {
 	incarnation string // of the session's node
 	app         wire.AppID

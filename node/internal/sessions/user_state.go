@@ -13,7 +13,7 @@ import (
 
 // userState is the response to a [UserQuery], whose request is a tag:
 //
-//	| version 2 | valid after | session that holds the tag | banned, 1 |
+//	| version 2 | valid after | session that holds the tag | banned (1 byte) |
 //
 // followed, for a user with a profile, by | updated | name | avatar |.
 type userState struct {

@@ -7,12 +7,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A frame between nodes is | version, 1 | record ... |.
+// A frame between nodes is | version (1 byte) | record ... |.
 const frameVersion = 1
 
 // record is one member's update on its way to the leader of their slot:
 //
-//	| app | user | conversation | peer | revision | forwarded, 1 | update |
+//	| app | user | conversation | peer | revision | forwarded (1 byte) | update |
 type record struct {
 	state.ChatRef
 	revision  uint64

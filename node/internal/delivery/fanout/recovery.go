@@ -19,7 +19,7 @@ const recoveryTimeout = 300 * time.Millisecond
 
 // recoverRecent queries all nodes for the unstored updates of a new leader's users. The request is
 //
-//	| version, 1 | first slot | last slot |
+//	| version (1 byte) | first slot | last slot |
 func (s *Service) recoverRecent(ctx context.Context, slots wire.SlotRange, t *term) {
 	defer close(t.recovered)
 	if mutant.On(mutant.UpdatesNotRecovered) { // a planted bug, see package mutant

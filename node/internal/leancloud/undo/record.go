@@ -45,7 +45,7 @@ type Record struct {
 
 	// Key is the id of the record's own object:
 	//
-	//	| import, 12 | stage, 1 | hash of class and id, 24 | inverted version, 16 | random, 10 |
+	//	| import (12 bytes) | stage (1 byte) | hash of class and id (24 bytes) | inverted version (16 bytes) | random (10 bytes) |
 	//
 	// So objects come before memberships, and the records of an object are adjacent, newest first.
 	// The random part keeps a batch and its retry from dropping each other's records.

@@ -16,7 +16,7 @@ import (
 // JoinToken lets one node join. It holds a secret, the fingerprint of the cluster's CA
 // and some peer addresses. Its text form is "quorate1." followed by this in base64url:
 //
-//	| secret, 16 | fingerprint, 32 | count | address | address | ...
+//	| secret (16 bytes) | fingerprint (32 bytes) | count | address | address | ...
 type JoinToken struct {
 	Secret    [16]byte
 	Authority transport.Fingerprint

@@ -14,7 +14,7 @@ import (
 
 // A stored filter is
 //
-//	| format, 8 | oldest timestamp | targeted, 1 | words, 8 each, little-endian |
+//	| format (8 bytes) | oldest timestamp | targeted (1 byte) | words, 8 each, little-endian |
 //
 // The format identifies everything that determines a filter's bits. A filter of another format counts as missing. Raise
 // the number here with any change to folding, tokens or hashing.

@@ -27,8 +27,8 @@ const (
 // Binary returns a codec for the exported fields of a type, except those tagged `json:"-"`.
 //
 //	message  | version 1 | value |
-//	struct   | key, 2 | length | value | for each field that is not zero, then | 0, 2 |
-//	pointer  | is set, 1 | value |
+//	struct   | key (2 bytes) | length | value | for each field that is not zero, then | 0 (2 bytes) |
+//	pointer  | is set (1 byte) | value |
 //	list     | count | value ... |
 //	map      | count | key, value ... |, in no order
 //

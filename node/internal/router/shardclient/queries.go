@@ -76,7 +76,7 @@ func AnswerAsk(ctx context.Context, from ask.Source, h query.Header, r *ask.Requ
 
 // The response in the format query.AskJSON is
 //
-//	| version 1 | refusal, 1 | text | the answer in JSON, unless it was refused |
+//	| version 1 | refusal (1 byte) | text | the answer in JSON, unless it was refused |
 const jsonResponseVersion = 1
 
 func appendJSONResponse(b []byte, r AskResponse) ([]byte, error) {

@@ -14,7 +14,7 @@ import (
 
 // Loss reports a session that ended without signing out. It is encoded as
 //
-//	| version | shard | app | user | tag | session | others, 1 |
+//	| version | shard | app | user | tag | session | others (1 byte) |
 //
 // The version is 2 if CancelWill is set, else 1.
 type Loss struct {

@@ -42,7 +42,7 @@ var (
 
 // request is encoded as
 //
-//	| version 1 | kind, 1 | conversation | limit | count | user ... |
+//	| version 1 | kind (1 byte) | conversation | limit | count | user ... |
 type request struct {
 	kind         byte
 	conversation wire.ConversationID
