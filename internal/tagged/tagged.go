@@ -16,10 +16,12 @@
 // To add a field:
 //
 //  1. Add a [Tag] in tags.go.
-//  2. Write and read the field before the struct's other fields, but after a row's version byte. The field
-//     that follows must begin with a varint, a length or a bool, as nearly all do. A struct that has only
-//     tagged fields must not directly follow another of its type.
+//  2. Write and read the field directly before the struct's first varint, length or bool. That is usually its
+//     first field. Never put it before a raw byte or a fixed-width number, which could hold the same two bytes.
+//     A struct that has only tagged fields must not directly follow another of its type.
 //  3. Leave the field at zero until the cluster has reached its format level.
+//  4. Add an example with the field set to a golden file. Tagged fields are read in the order of the calls, so a
+//     released one must never be moved or removed.
 package tagged
 
 import (

@@ -180,12 +180,12 @@ func taggedField[T any](f *fieldCodec, tag tagged.Tag, v *T) {
 	switch {
 	case f.in != nil:
 		*v = tagged.Read(f.in, tag, func(in *bin.Reader) (read T) {
-			(&fieldCodec{in: in}).values(&read)
+			(&fieldCodec{in: in, extended: true, nested: true}).values(&read)
 			return read
 		})
 	case !reflect.ValueOf(v).Elem().IsZero(): // only saves time
 		f.out = tagged.Append(f.out, tag, *v, func(b []byte, value T) []byte {
-			inner := fieldCodec{out: b}
+			inner := fieldCodec{out: b, extended: true, nested: true} // the value has no version of its own
 			inner.values(&value)
 			return inner.out
 		})

@@ -46,6 +46,18 @@ func TestTaggedFieldsOfACommand(t *testing.T) {
 	}
 }
 
+// A tagged value keeps the fields that depend on the version of a row.
+func TestTaggedValueIsWhole(t *testing.T) {
+	want := ChatRow{Revision: 3, Standing: Standing{Nested: NestedUnread{Threads: 2}}}
+	var out fieldCodec
+	taggedField(&out, 1001, &want)
+	var got ChatRow
+	in := bin.NewReader(out.out)
+	if taggedField(&fieldCodec{in: in}, 1001, &got); in.Close() != nil || !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, %v", got, in.Close())
+	}
+}
+
 // No row or command may take a field of a newer format for one of its own.
 func TestUnknownTaggedFieldsAreRefused(t *testing.T) {
 	unknown := tagged.Append(nil, 1001, true, bin.AppendBool)

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/e2e/sim/history"
-	"github.com/quorate/quorate/node/native"
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -87,7 +87,7 @@ func (r Replica) readPost(app state.Reader, m *state.Message) (p history.Post, e
 		Message: *messageOf(m), Counted: m.Counted, Redated: m.Redated,
 		Unlisted: m.Is(state.TraitUnlisted), Dropped: m.Is(state.TraitDropped), Pinned: m.Is(state.TraitPinned),
 	}
-	if p.Body, _ = wire.TextOf(native.Message(m).GetContentType(), m.Body); m.More == nil {
+	if p.Body, _ = wire.TextOf(protocol.Message(m).GetContentType(), m.Body); m.More == nil {
 		return p, nil
 	}
 	p.ClientID = m.More.ClientID

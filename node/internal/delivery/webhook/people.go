@@ -142,7 +142,7 @@ func DescribePeople() webhookdoc.Webhook {
 	w := webhookdoc.Webhook{
 		Title: "Events about people", Schema: "PeopleEvent", Types: map[string]string{},
 		Data: webhookdoc.Object{Schema: "PeopleEventData", Description: "What an event about people is about.", Type: reflect.TypeFor[payload]()},
-		Description: "Sent to the URL in the app setting `events.Webhook`, if `events.types` names the type or `people`. They arrive at least once, " +
+		Description: "Sent to the URL in the app setting `events.webhook`, if `events.types` names the type or `people`. They arrive at least once, " +
 			"and in order for each user, pair of users, conversation or report. Answer with 2xx within 15 seconds, or it is retried with the same `Webhook-Id`.",
 	}
 	for t := range peopleevent.Recorded.Types() {
