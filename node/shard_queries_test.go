@@ -96,7 +96,7 @@ func goldenQueryOf[Request, Response any](t *testing.T, kind *query.Kind[Request
 			fmt.Fprintf(&text, "response\n%s", encodedSample(t, f.Response, response, exact))
 		}
 	}
-	golden.File(t, "internal/query/testdata/"+kind.Name+".golden", text.String())
+	golden.File(t, "internal/router/query/testdata/"+kind.Name+".golden", text.String())
 	return kind.Name
 }
 
