@@ -55,6 +55,7 @@ func (c *client) hasEnded() bool {
 func (c *client) expel(code int, reason string) {
 	m := c.pushOf(leanpb.CommandType_session, leanpb.OpType_closed)
 	m.SessionMessage = &leanpb.SessionCommand{Code: new(int32(code)), Reason: new(reason)}
+	c.socket.forget(c) // first, so that the client's reaction to the push cannot reach this session
 	c.out.sendLast(c.socket, encodePush(m))
 	c.finish(false)
 }
