@@ -20,7 +20,7 @@ type Sink interface {
 	Tell(ctx context.Context, app wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error)
 }
 
-// ErrRefused, wrapped in an error of [Sink.Tell], means that the receiver rejects this particular entry.
+// ErrRefused is wrapped in an error of [Sink.Tell] when the receiver rejects this particular entry.
 // After a few attempts the entry becomes a dead letter, and delivery continues with the next one.
 var ErrRefused = errors.New("refused")
 
