@@ -4,7 +4,7 @@ import "github.com/quorate/quorate/shard/state"
 
 // ActiveUsers is a query for the number of a shard's users who signed in on each recent day.
 type ActiveUsers struct {
-	// Millis is a time on the last day. The caller chooses it, so that all shards count the same days.
+	// Millis is a time within the newest day to count. The caller chooses it, so that all shards count the same days.
 	Millis int64 `json:"millis"`
 }
 
@@ -17,7 +17,7 @@ func (q *ActiveUsers) answer(e executor, a *Answer) error {
 	return err
 }
 
-// SumActiveUsers adds up the answers of all shards. A user is in only one of them.
+// SumActiveUsers adds up the answers of all shards. Each user belongs to one shard, so nobody is counted twice.
 func SumActiveUsers(answers []*Answer) (sum ActiveUserCounts) {
 	for _, a := range answers {
 		if a.ActiveUsers != nil {

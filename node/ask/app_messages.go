@@ -12,14 +12,15 @@ import (
 // maxAppTime is the time limit for scanning an app's messages in one query.
 const maxAppTime = 2 * time.Second
 
-// AppMessages is a query for the messages of all conversations of the app. Messages are ordered by timestamp, then by
-// ID. The query returns those between Start and End, beginning at Start. Copies of one message stay on the same page,
-// even if that exceeds the limit. Only the app may send it.
+// AppMessages is a query for the messages of all conversations of the app. Only the app may send this query. Messages
+// are ordered by timestamp, then by ID. The query returns those between Start and End, beginning at Start. A message
+// that was sent to several conversations has a copy in each. All copies stay on the same page, even if that exceeds the
+// limit.
 type AppMessages struct {
 	Start Place       `json:"start"`
 	End   Place       `json:"end"`
 	Newer bool        `json:"newer,omitempty"` // read forward from Start; otherwise backward
-	From  wire.UserID `json:"from,omitempty"`  // only this user's messages, excluding those sent to services
+	From  wire.UserID `json:"from,omitempty"`  // only this user's messages, excluding those sent to system conversations (official accounts)
 	Limit int         `json:"limit"`
 
 	NoBroadcasts bool `json:"no_broadcasts,omitempty"` // exclude broadcasts to all users
@@ -31,8 +32,9 @@ type AppMessagePage struct {
 	Cut      bool                   `json:"cut,omitempty"`
 	Next     state.AppMessagesPlace `json:"next,omitzero"`
 
-	// Final is the time from which this shard's messages may still be in flight, in milliseconds since 1970. Slot is
-	// one of the shard's slots. See [state.Pass].
+	// Final is the time before which this shard's messages are complete, in milliseconds since 1970. Messages with that
+	// timestamp or a later one may still arrive. Slot is one of the shard's slots, and identifies the shard. See
+	// [state.Pass].
 	Final int64     `json:"final,omitempty"`
 	Slot  wire.Slot `json:"slot,omitempty"`
 }

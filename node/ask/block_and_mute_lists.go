@@ -20,8 +20,9 @@ const (
 // MaxListed is the maximum number of users that one [Listed] query returns.
 const MaxListed = 1000
 
-// Listed is a query for a page of a user list. If Of is set, it instead checks which of those users are on the list. If
-// the conversation stores members, a calling user must be one of them.
+// Listed is a query for a page of a conversation's blocked or muted users. If the field Of is set, the query instead
+// checks which of those users are on the list. If the conversation keeps a member list, a calling user must be a
+// member.
 type Listed struct {
 	Conversation wire.ConversationID `json:"conversation"`
 	List         List                `json:"list"`
@@ -81,7 +82,7 @@ func (q *Listed) among(e executor) ([]wire.UserID, error) {
 	return slices.DeleteFunc(slices.Clone(q.Of), func(u wire.UserID) bool { return !on[u] }), err
 }
 
-// each calls f with the users of the list, until it returns false.
+// each calls f for each user on the list, until f returns false.
 func (q *Listed) each(e executor, f func(wire.UserID) bool) error {
 	after := wire.UserID("")
 	for {
@@ -125,7 +126,7 @@ func (q *Listed) page(e executor, after wire.UserID) (users []wire.UserID, last 
 	return users, last, err
 }
 
-// Blocks is a query for the conversations that the caller has blocked, and so cannot be added to.
+// Blocks is a query for the conversations that the caller has blocked. The caller cannot be added to those.
 type Blocks struct{}
 
 // ConversationList is a list of conversation IDs.

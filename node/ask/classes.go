@@ -7,7 +7,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Classes is a query for the app's classes in a shard. Only the app may send it.
+// Classes is a query for the app's classes in a shard. A class is a named collection of stored objects, like a table,
+// and its columns are the objects' fields. Only the app may send this query.
 type Classes struct{}
 
 // ClassList maps class names to column types. The types are inferred from a sample of each class's objects.
@@ -67,8 +68,8 @@ func (l ClassList) add(class string, d *document.Document) error {
 	return nil
 }
 
-// Add records a column's type. If a column has several types, the one whose name sorts first wins. Only clients other
-// than LeanCloud's write mixed types.
+// Add records a column's type. If a column has several types, the one whose name sorts first wins. LeanCloud's clients
+// never mix types in a column, but other clients can.
 func (c Columns) Add(column string, t leandoc.ColumnType) {
 	old, exists := c[column]
 	if t.Type == "" || exists && (old.Type < t.Type || old.Type == t.Type && old.Class <= t.Class) {

@@ -10,14 +10,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Holds is a query that checks whether a conversation matches a [where] condition. Only the app may send it.
+// Holds is a query that checks whether a conversation matches a condition in the syntax of package [where]. Only the
+// app may send it.
 type Holds struct {
 	Conversation wire.ConversationID `json:"conversation"`
 	Where        json.RawMessage     `json:"where"`
 }
 
-// Held is the result of [Holds]. Known identifies the version of the conversation that was checked. A command that
-// depends on the result passes it as a precondition.
+// Held is the result of [Holds]. The field Known identifies the version of the conversation that was checked. A command
+// that depends on the result passes that version as a precondition.
 type Held struct {
 	Holds bool        `json:"holds,omitempty"`
 	Known state.Known `json:"known"`

@@ -38,9 +38,10 @@ func isType(m *state.Message, want int64) bool {
 	return ok && !binary && got == want
 }
 
-// typeFilter returns bytes that the stored row of every message of the given type contains: the type's number, which
-// has only one JSON spelling. It returns nil for recalled messages and for text messages. A recalled message has no
-// body, and native text has no type number.
+// typeFilter returns bytes that appear in every stored message of the given type, so that a scan can skip other
+// messages without decoding them. The bytes are the type's number, which has only one spelling in JSON. It returns nil
+// for recalled messages, which have no body. It also returns nil for text messages, because text sent through the
+// native protocol has no type number.
 func typeFilter(want int64) []byte {
 	if want == Recalled || want == wire.TypeText {
 		return nil

@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Kinds is a query for the presets of some conversations and the caller's role in each. Conversations that do not exist
-// are omitted.
+// Kinds is a query for the preset (the type, such as group or chat room) of some conversations, and for the caller's
+// role in each. Conversations that do not exist are omitted.
 type Kinds struct {
 	Of []wire.ConversationID `json:"of"`
 }
@@ -24,8 +24,8 @@ type Kind struct {
 	Created      int64               `json:"created"`           // milliseconds since 1970
 	Expires      int64               `json:"expires,omitempty"` // 0: never
 	Members      uint32              `json:"members,omitempty"`
-	Role         state.Role          `json:"role,omitempty"` // the caller's role; none: not a member
-	Exposure     state.Exposure      `json:"exposure,omitempty"`
+	Role         state.Role          `json:"role,omitempty"`     // the caller's role; RoleNone: not a member
+	Exposure     state.Exposure      `json:"exposure,omitempty"` // how much of the conversation non-members may see
 }
 
 func (q *Kinds) answer(e executor, a *Answer) error {

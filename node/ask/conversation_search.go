@@ -22,7 +22,7 @@ const (
 	MaxCandidates = 10_000
 
 	// maxScanned is the maximum number of rows that one search examines in a shard. maxFindTime is the time limit of a
-	// search without a work allowance.
+	// search that has no work budget (see [AppRequest.Allowance]).
 	maxScanned  = 200_000
 	maxFindTime = 2 * time.Second
 	// appFindTime replaces maxFindTime for the app's own searches. It is longer because the app has no other way to
@@ -32,9 +32,11 @@ const (
 	maxFindBytes = 8 << 20
 )
 
-// Find is a search for conversations that match a [where] condition, either among those in Of or among all. Temporary
-// conversations are found only if Temporary is set. A non-member sees what the conversation's [state.Exposure] allows,
-// and never its last message or who has muted it.
+// Find is a search for conversations that match a [where] condition. It searches either the conversations in the field
+// Of or the whole shard. Temporary conversations are found only if Temporary is set. A non-member sees only what the
+// conversation's [state.Exposure] allows. They never see its last message or who has muted it.
+//
+// Conditions and results treat a conversation as a JSON object, whose fields are called columns.
 type Find struct {
 	Where     json.RawMessage       `json:"where,omitempty"`
 	Sort      string                `json:"sort,omitempty"`
@@ -47,7 +49,7 @@ type Find struct {
 	Places    bool                  `json:"places,omitempty"`    // return only the sort columns
 	Count     bool                  `json:"count,omitempty"`     // include the total number of matches
 	After     json.RawMessage       `json:"after,omitempty"`     // return only matches after this cursor: see [where.Order.Edge]
-	Stranger  bool                  `json:"stranger,omitempty"`  // the app searches on behalf of a user who is a member of no conversation
+	Stranger  bool                  `json:"stranger,omitempty"`  // restrict the app's search to what a non-member may see
 }
 
 // Matches holds the matching conversations in the requested order.
@@ -156,8 +158,8 @@ func findTime(app bool) time.Duration {
 	return maxFindTime
 }
 
-// timedOut reports whether a search has passed its time limit. A search with an allowance has none:
-// its work is counted, so that load on the node cannot turn a valid query into a client error.
+// timedOut reports whether a search has passed its time limit. A search with a work budget has no time limit. Its work
+// is counted instead, so that load on the node cannot turn a valid query into a client error.
 func (e executor) timedOut(limit time.Time) bool { return e.meter == nil && time.Now().After(limit) }
 
 // scan examines the candidates and keeps those that match.
@@ -231,7 +233,7 @@ func (f *finder) examineID(id wire.ConversationID) error {
 }
 
 func (f *finder) examine(c *state.ConversationDetail) error {
-	// Check for every conversation, because matching a single one can be slow.
+	// Check the limits before every conversation, because matching a single one can be slow.
 	if err := f.checkLimits(); err != nil {
 		return err
 	}
@@ -251,7 +253,7 @@ func (f *finder) uses(column string) bool { return f.query.Uses(column) || f.ord
 func (f *finder) consider(c *state.ConversationDetail) error {
 	switch c.Policy.Preset {
 	case state.PresetThread, state.PresetBroadcast:
-		return nil // these are internal parts of services
+		return nil // these hold a system conversation's private chats and broadcasts, and are not searchable
 	default:
 	}
 	if (c.Policy.Preset == state.PresetTemporary) != f.q.Temporary {

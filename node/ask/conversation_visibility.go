@@ -5,8 +5,8 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// redact removes what the caller may not see of a conversation, before a query is matched
-// against it, and reports whether they may find it at all.
+// redact removes the parts of a conversation that the caller may not see. It runs before the search condition is
+// matched, so that a condition cannot reveal them. It reports whether the caller may find the conversation at all.
 func (f *finder) redact(c *state.ConversationDetail) (visible bool, err error) {
 	exposure := c.Policy.Exposure()
 	if f.user == "" && !f.q.Stranger || exposure == state.ExposureFull && (f.user == "" || len(c.Quiet) == 0) {

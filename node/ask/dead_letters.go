@@ -10,7 +10,8 @@ import (
 // maxLetters bounds the dead letters returned for one sink.
 const maxLetters = 1000
 
-// Outlets is a query for the delivery status of the app's event sinks, and for a page of their dead letters.
+// Outlets is a query for the delivery status of the app's event sinks ("outlets"), such as webhooks. It also returns a
+// page of each sink's dead letters, which are the events that could not be delivered.
 type Outlets struct {
 	Letters      int                 `json:"letters"`                // maximum dead letters per sink; those being redelivered are omitted
 	Conversation wire.ConversationID `json:"conversation,omitempty"` // only this conversation's dead letters
@@ -28,8 +29,8 @@ type OutletList struct {
 // OutletInfo is the status of one event sink: its cursor, retry queue and dead letters.
 type OutletInfo struct {
 	Name    string          `json:"name"`
-	Place   outlet.Place    `json:"place"`
-	Late    []outlet.Late   `json:"late,omitempty"`
+	Place   outlet.Place    `json:"place"`          // the delivery cursor
+	Late    []outlet.Late   `json:"late,omitempty"` // the retry queue
 	Letters []outlet.Letter `json:"letters,omitempty"`
 }
 

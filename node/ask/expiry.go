@@ -7,7 +7,8 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// expiryScanTime bounds the count in one shard. After it, the answer is partial.
+// expiryScanTime is the time limit for counting the expiring data in one shard. When it is reached, the answer is
+// partial.
 const expiryScanTime = 3 * time.Second
 
 // Expiry is a query for the data that a retention period, or a limit on idle conversations, would delete.

@@ -22,9 +22,9 @@ type History struct {
 
 // Place is a position in a conversation's history, given as a message or a time. The zero value means unbounded.
 type Place struct {
-	Message  wire.MessageID `json:"message,omitempty"` // empty: use Time
-	Time     int64          `json:"time,omitempty"`    // milliseconds since 1970
-	Included bool           `json:"included,omitempty"`
+	Message  wire.MessageID `json:"message,omitempty"`  // empty: use Time
+	Time     int64          `json:"time,omitempty"`     // milliseconds since 1970
+	Included bool           `json:"included,omitempty"` // the range includes this position itself
 }
 
 // HistoryPage holds messages in ascending order, regardless of the query's direction.
@@ -102,7 +102,7 @@ func (q *History) readByID(e executor, page *HistoryPage) error {
 	return err
 }
 
-// bounds converts Start and End to the range of query. It returns false if the range is empty.
+// bounds sets the range of the given state query from q.Start and q.End. It returns false if the range is empty.
 func (q *History) bounds(e executor, query *state.HistoryQuery) (bool, error) {
 	low, high := q.End, q.Start
 	if q.Newer {
@@ -162,8 +162,8 @@ func (e executor) eachMessage(query state.HistoryQuery, f func(*state.Message) b
 }
 
 // resolvePlace converts a position to a sequence number, or else to a time. A deleted message can still be resolved,
-// because its ID encodes its sequence number. The ID of an imported message may encode its position in the source
-// system instead.
+// because a message ID encodes its sequence number. For an imported message, the encoded number may be its position in
+// the source system instead.
 func (e executor) resolvePlace(id wire.ConversationID, p Place) (wire.Seq, int64, error) {
 	if p.Message != "" {
 		m, err := e.st.Message(e.app, id, p.Message, e.user)

@@ -5,19 +5,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxCounted caps a shard's counts of objects with pending events and of dead letters.
+// maxCounted is the number at which a shard stops counting. It applies to both HookEventList.Waiting and
+// HookEventList.Dead.
 const maxCounted = 100_000
 
-// HookEvents is a query for an app's pending and dead-lettered after-hook events. It needs format level 10.
+// HookEvents is a query for an app's undelivered after-hook events. Such an event notifies the app's server that a
+// stored object has changed. It is either pending, or a dead letter whose delivery was given up. The query needs format
+// level 10, which added these events.
 type HookEvents struct {
-	// After maps [HookEventList.Shard] to the [HookEventList.Cursor] of an earlier answer. If it is set, the totals are
-	// not computed.
+	// After holds the cursors for the next page. It maps [HookEventList.Shard] to the [HookEventList.Cursor] of an
+	// earlier answer. If it is set, the totals are not computed.
 	After map[wire.Slot][]byte `json:"after,omitempty"`
 }
 
 // HookEventList is one shard's result for [HookEvents].
 type HookEventList struct {
-	Shard   wire.Slot    `json:"shard"`   // its first slot
+	Shard   wire.Slot    `json:"shard"`   // the shard's first slot
 	Waiting int          `json:"waiting"` // objects with pending events
 	Dead    int          `json:"dead"`    // dead letters
 	Letters []HookLetter `json:"letters,omitempty"`
@@ -44,15 +47,15 @@ type HookLetter struct {
 func (q *HookEvents) answer(e executor, a *Answer) error {
 	list := &HookEventList{Shard: e.st.Slots().First}
 	a.HookEvents = list
-	counts := len(q.After) == 0
+	withTotals := len(q.After) == 0
 	err := e.st.Documents.Letters(e.app, q.After[list.Shard], func(cursor []byte, l *document.Event) bool {
 		if list.Dead++; len(list.Letters) < document.MaxSettled {
 			list.Letters = append(list.Letters, HookLetter{l.Class, l.Object.ID, l.Hook, l.Number, l.Since, l.Tries, l.Reason})
 			list.Cursor = append(list.Cursor[:0], cursor...)
 		}
-		return e.ctx.Err() == nil && (counts && list.Dead < maxCounted || len(list.Letters) < document.MaxSettled)
+		return e.ctx.Err() == nil && (withTotals && list.Dead < maxCounted || len(list.Letters) < document.MaxSettled)
 	})
-	if err != nil || !counts {
+	if err != nil || !withTotals {
 		return err
 	}
 	if e.hooks != nil {

@@ -6,7 +6,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Imports is one query of [state.Imports]. Only the app may send it. Exactly one field is set.
+// Imports is a query that an import of data from another system uses to inspect a shard. Exactly one field is set, and
+// it selects a method of [state.Imports]. Only the app may send this query.
 type Imports struct {
 	State      *ImportCursor         `json:"state,omitempty"`
 	SentHere   *ImportCursor         `json:"sent_here,omitempty"`

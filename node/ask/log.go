@@ -5,8 +5,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Log is a query for the entries of a log, in order. The caller cannot restart from the beginning. If it has read
-// entries that the shard has since lost, the page continues after the lost range.
+// Log is a query for the entries of a conversation's or a user's log, in order. The shard may have lost entries that
+// the caller has already read, for example after a restore. The page then continues after the lost range, because the
+// caller cannot restart from the beginning.
 type Log struct {
 	Conversation wire.ConversationID `json:"conversation,omitempty"` // empty: the caller's own log
 	After        wire.Offset         `json:"after"`

@@ -16,8 +16,8 @@ type Memberships struct {
 	Limit  int         `json:"limit"`
 }
 
-// MembershipPage is a page of a user's memberships. It is read from the user's slot, which may lag behind the
-// conversations.
+// MembershipPage is a page of a user's memberships. It is read from a copy on the user's shard, which may lag behind
+// the conversations.
 type MembershipPage struct {
 	Memberships []state.Membership `json:"memberships,omitempty"`
 	More        bool               `json:"more,omitempty"`
@@ -38,12 +38,12 @@ type Members struct {
 	After        wire.UserID         `json:"after,omitempty"`
 	Limit        int                 `json:"limit"`
 
-	// All, if set, lists the members of all conversations in the shard, starting after the given membership.
-	// Conversation is then ignored. Only the app may use it.
+	// If the field All is set, the query lists the members of all conversations in the shard, starting after that
+	// membership. The field Conversation is then ignored. Only the app may set All.
 	All *state.Joined `json:"all,omitempty"`
 }
 
-// MemberPage is a page of members, with the conversation's preset.
+// MemberPage is a page of members, with the conversation's preset (its type).
 type MemberPage struct {
 	state.MemberPage
 

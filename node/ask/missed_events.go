@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// MaxSince is the maximum number of entries per log that a query for missed events scans. The newest entries are
-// preferred.
+// MaxSince is the maximum number of entries per log that a query for missed events scans. If there are more, the oldest
+// are omitted.
 const MaxSince = 1000
 
 // UserSince is a query for the entries that were added to the calling user's log after a given time.
@@ -26,7 +26,7 @@ type UserEntries struct {
 // UserBan says that a conversation blocked or unblocked the user while they were not a member.
 type UserBan struct {
 	Conversation wire.ConversationID `json:"conversation"`
-	Kind         state.EntryKind     `json:"kind"` // EntryShutOut or EntryLetIn
+	Kind         state.EntryKind     `json:"kind"` // EntryShutOut (blocked) or EntryLetIn (unblocked)
 	By           wire.UserID         `json:"by,omitempty"`
 	Millis       int64               `json:"millis"`
 }
@@ -81,7 +81,7 @@ type EventList struct {
 	Missing bool      `json:"missing,omitempty"` // older events were omitted
 }
 
-// EventIn is an event or a receipt, with the preset of its conversation.
+// EventIn is an event or a receipt, with the preset (type) of its conversation.
 type EventIn struct {
 	leandoc.Event
 
@@ -152,8 +152,9 @@ func (q *Since) addEvents(e executor, in SinceIn, list *EventList) error {
 	return q.receipts(e, &c, list)
 }
 
-// earlierBlock adds the block that removed the user, if it is older than q.Since. The removal reaches the user's log
-// later than the conversation's log, so q.Since can fall between the two entries.
+// earlierBlock handles a user who was removed by being blocked. It adds the "blocked" event even though that event is
+// older than q.Since. The removal reaches the user's log later than the conversation's log, so q.Since can fall between
+// the two entries. The parameter left is the offset of the removal.
 func (q *Since) earlierBlock(e executor, c *state.Conversation, left wire.Offset, list *EventList) error {
 	if left < 2 {
 		return nil

@@ -11,12 +11,13 @@ import (
 )
 
 const (
-	// IndexWait is how long a search with a work allowance waits for its class to be indexed.
+	// IndexWait is how long a search with a work budget waits for its class (a collection of stored objects) to be
+	// indexed. See [AppRequest.Allowance] for the budget.
 	IndexWait = 500 * time.Millisecond
 	// objectBatch is the number of objects read at once.
 	objectBatch = 256
-	// smallClass is the class size up to which objects are always read by ID. A full scan also spends time on the rows
-	// of other classes.
+	// smallClass is the number of objects up to which a class is always read by ID and never scanned. A scan of a small
+	// class is not cheaper, because it also spends time on the rows of other classes.
 	smallClass = 10_000
 )
 
@@ -83,8 +84,8 @@ func (x *indexedSearch) count() (int, error) {
 	return sure + x.matched, err
 }
 
-// page reads candidates in sort order until no later one can be on the page. Each round fetches a longer prefix of the
-// candidates, starting over because the index is not locked while objects are read.
+// page reads candidates in sort order until no later one can be on the page. Each round requests a longer prefix of the
+// candidates from the index. It starts from the first candidate again, because the index can change between rounds.
 func (x *indexedSearch) page() error {
 	for n := min(x.q.Limit, x.maxReads); n > 0; n = min(4*n+objectBatch, x.maxReads) {
 		first, more, ok := x.view.First(n)
@@ -101,8 +102,8 @@ func (x *indexedSearch) page() error {
 	return nil
 }
 
-// fill reads candidates until it has a full page of matches, and reports whether it does. An object that changed after
-// it was indexed does not count, because it may now sort later.
+// fill reads candidates until it has a full page of matches, and reports whether the page is full. An object that
+// changed after it was indexed is not counted toward the page, because it may now sort later.
 func (x *indexedSearch) fill(first []columns.Match) (full bool, err error) {
 	const atLeast = 16
 	matched := 0
@@ -152,7 +153,7 @@ func (x *indexedSearch) scanIsCheaper(candidates int) bool {
 	return all > smallClass && int64(candidates)*(lookupWork+rowWork) > all*(slotWork+rowWork)
 }
 
-// fallBackToScan returns [columns.ErrNoIndex] to request a full scan. If the work allowance cannot cover one, it
+// fallBackToScan returns [columns.ErrNoIndex] to request a full scan. If a full scan would exceed the work budget, it
 // refuses the search instead.
 func (x *indexedSearch) fallBackToScan() error {
 	if work := int64(x.view.Objects()) * (slotWork + rowWork); x.allowance > 0 && work > x.allowance {

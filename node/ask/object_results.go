@@ -9,19 +9,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxWholeBytes bounds the column data in an answer whose objects may be truncated. It is small because several shards
-// are queried at once.
+// maxWholeBytes is the size limit of an answer if the search allows truncated objects. A truncated object has only the
+// columns (fields) that it is sorted by. The limit is small because several shards are queried at once.
 const maxWholeBytes = 1 << 20
 
 // foundObjects collects the first matches of a search in sort order.
 type foundObjects struct {
-	limit      int
-	cut        bool // later matches may be truncated to their sort columns
-	order      *where.Order
-	all        []foundObject
-	size       int  // total bytes in all
-	prunedSize int  // size after the last prune
-	full       bool // the matches exceed the size limit of an answer
+	limit       int
+	mayTruncate bool // later matches may be truncated to their sort columns
+	order       *where.Order
+	all         []foundObject
+	size        int  // total size of the matches in bytes
+	prunedSize  int  // size after the last prune
+	full        bool // the matches exceed the size limit of an answer
 }
 
 type foundObject struct {
@@ -34,7 +34,7 @@ func (f *foundObjects) add(o Object, at where.Place) {
 	one := foundObject{o, at, o.Size()}
 	f.all, f.size = append(f.all, one), f.size+one.size
 	maxBytes := maxFindBytes
-	if f.cut {
+	if f.mayTruncate {
 		maxBytes = maxWholeBytes
 	}
 	if len(f.all) >= 2*f.limit+100 || f.size > max(maxBytes, 2*f.prunedSize) {
@@ -42,8 +42,8 @@ func (f *foundObjects) add(o Object, at where.Place) {
 	}
 }
 
-// prune sorts the matches and drops those beyond the limit. If cut is set, matches that exceed the size budget keep
-// only their sort columns.
+// prune sorts the matches and drops those beyond the limit. If f.mayTruncate is set, matches that exceed the size
+// budget keep only their sort columns.
 func (f *foundObjects) prune() {
 	slices.SortFunc(f.all, func(a, b foundObject) int { return f.order.Compare(a.place, b.place) })
 	clear(f.all[min(len(f.all), f.limit):])
@@ -52,8 +52,8 @@ func (f *foundObjects) prune() {
 	for i := range f.all {
 		one := &f.all[i]
 		// Reserve half of the budget for matches that are found later.
-		if f.cut && !one.object.Cut && f.size+one.size > maxWholeBytes/2 && i > 0 {
-			one.object.cut(f.order)
+		if f.mayTruncate && !one.object.Cut && f.size+one.size > maxWholeBytes/2 && i > 0 {
+			one.object.truncate(f.order)
 			one.size = one.object.Size()
 		}
 		f.size += one.size
@@ -69,7 +69,7 @@ func (f *foundObjects) tooLarge() error {
 	return wire.Errorf(wire.CodeLimit, "", "the objects are too large together: ask for fewer")
 }
 
-// Size returns the size of the columns and secrets in bytes.
+// Size returns the size in bytes of the object's columns, including the secret ones that clients never see.
 func (o *Object) Size() int {
 	size := 0
 	for _, columns := range []map[string]json.RawMessage{o.Columns, o.Secrets} {
@@ -80,8 +80,8 @@ func (o *Object) Size() int {
 	return size
 }
 
-// cut removes everything but the sort columns.
-func (o *Object) cut(order *where.Order) {
+// truncate removes everything but the sort columns.
+func (o *Object) truncate(order *where.Order) {
 	maps.DeleteFunc(o.Columns, func(column string, _ json.RawMessage) bool { return !order.Uses(column) })
 	o.Secrets, o.Cut = nil, true
 }

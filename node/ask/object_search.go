@@ -15,8 +15,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Objects is a search in one of the app's classes, either among the objects in Of or in the whole shard. It returns the
-// objects that match a [where] condition and that By may read.
+// Objects is a search in one of the app's classes. A class is a named collection of stored objects, and their fields
+// are called columns. The search covers either the IDs in the field Of or the whole shard. It returns the objects that
+// match a [where] condition and that the caller (the field By) may read.
 type Objects struct {
 	Class string          `json:"class"`
 	By    document.Asker  `json:"by"`
@@ -35,8 +36,8 @@ type Objects struct {
 	// combined with Count. A node of an earlier release ignores it.
 	Edge json.RawMessage `json:"edge,omitempty"`
 
-	// Prepare only checks whether the class is still being indexed for this search. A node of an earlier release
-	// ignores it and runs the search.
+	// If Prepare is set, the query only checks whether the class is still being indexed for this search. A node of an
+	// earlier release ignores the field and runs the search.
 	Prepare bool `json:"prepare,omitempty"`
 }
 
@@ -45,12 +46,12 @@ type ObjectPage struct {
 	Objects []Object `json:"objects,omitempty"`
 	Count   int      `json:"count,omitempty"`
 
-	// Indexing says that there is no result yet: the class is being indexed.
-	// A request without an allowance waits instead.
+	// Indexing is set if there is no result yet, because the class is being indexed. A request without a work budget
+	// waits for the index instead.
 	Indexing bool `json:"indexing,omitempty"`
 }
 
-// Object is an object of a class. Secrets are returned only to the app itself.
+// Object is an object of a class. Its secrets are columns that are returned only to the app itself.
 type Object struct {
 	ID      string                     `json:"id"`
 	Created int64                      `json:"created"` // milliseconds since 1970
@@ -87,12 +88,12 @@ func (o *Object) Decoded(wanted func(column string) bool) map[string]any {
 	return doc
 }
 
-// Taken is a query for the object that has claimed a unique value in its class.
+// Taken is a query for the object that has reserved a value which must be unique in its class, such as a username.
 type Taken struct {
 	Value []byte `json:"value"` // the value's [document.Value.Root]
 }
 
-// TakenBy holds the ID of the object that has claimed the value. It is empty if the value is free.
+// TakenBy holds the ID of the object that has reserved the value. The ID is empty if the value is free.
 type TakenBy struct {
 	ID string `json:"id,omitempty"`
 }
@@ -108,7 +109,7 @@ func (q *Objects) answer(e executor, a *Answer) error {
 		return wire.Errorf(wire.CodeLimit, "", "%d matches of %d objects, want at most %d of %d", q.Limit, len(q.Of), MaxFound, MaxCandidates)
 	}
 	s := objectSearch{executor: e, q: q, deadline: time.Now().Add(findTime(q.By.App))}
-	s.found = foundObjects{limit: q.Limit, cut: q.Cut, order: &s.order}
+	s.found = foundObjects{limit: q.Limit, mayTruncate: q.Cut, order: &s.order}
 	err := s.parse()
 	if err != nil {
 		return &wire.Error{Code: wire.CodeInvalid, Text: err.Error(), Err: err}
@@ -152,7 +153,7 @@ type objectSearch struct {
 	edge     *where.Place
 	deadline time.Time // the search's deadline
 	found    foundObjects
-	used     map[string]bool // cached results of uses
+	used     map[string]bool // cached results of [objectSearch.uses]
 
 	scanned, matched int
 }
@@ -180,7 +181,7 @@ func (s *objectSearch) scan() error {
 	if s.q.Prepare {
 		return nil
 	}
-	s.found, s.matched = foundObjects{limit: s.q.Limit, cut: s.q.Cut, order: &s.order}, 0
+	s.found, s.matched = foundObjects{limit: s.q.Limit, mayTruncate: s.q.Cut, order: &s.order}, 0
 	var failed error
 	err := s.st.Documents.Each(s.app, s.q.Class, func(d *document.Document) bool {
 		s.meter.Spend(slotWork)
@@ -190,7 +191,7 @@ func (s *objectSearch) scan() error {
 	return cmp.Or(failed, err)
 }
 
-// withMemoryHint extends a limit error with an explanation if the class has no index for lack of memory.
+// withMemoryHint adds an explanation to a limit error, if the node had too little memory to index the class.
 func (s *objectSearch) withMemoryHint(err error) error {
 	e, ok := errors.AsType[*wire.Error](err)
 	if !ok || e.Code != wire.CodeLimit || !s.q.All || s.objects == nil || !s.objects.OutOfMemory(s.app, s.q.Class) {
@@ -252,7 +253,7 @@ func (s *objectSearch) consider(d *document.Document) {
 
 // visible reports whether an object is after the cursor and the caller may read it.
 func (s *objectSearch) visible(d *document.Document) bool {
-	return d.ID > s.q.After && (public(d.Column(document.ColumnACL)) || d.Allows(&s.q.By, false))
+	return d.ID > s.q.After && (isPublic(d.Column(document.ColumnACL)) || d.Allows(&s.q.By, false))
 }
 
 // builtIn returns an object's ID and the timestamp columns that the search uses.

@@ -158,18 +158,18 @@ func (r *Request) selected() shardQuery {
 	return nil
 }
 
-// Source is the data that queries read: a shard's state and its column indexes. Without an index, searches scan all
-// conversations.
+// Source is the data that queries read: a shard's state and its search indexes. Without an index, a search scans all
+// conversations or objects.
 type Source struct {
 	State   *state.State
 	Columns *columns.Index // indexes conversations
-	Objects *columns.Index // indexes the objects of apps' classes
+	Objects *columns.Index // indexes the objects that apps store
 
 	Hooks HookQueue // may be nil
 }
 
-// HookQueue is a shard's queue of after-hook events. It is an interface and not
-// a func so that [Source] stays comparable.
+// HookQueue is a shard's queue of after-hook events, which notify an app's server of changed objects. It is an
+// interface and not a func, so that [Source] stays comparable.
 type HookQueue interface {
 	// Reason returns why an app's pending events are not delivered yet.
 	Reason(app wire.AppID) string

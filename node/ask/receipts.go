@@ -11,8 +11,9 @@ const maxReceiptMembers = 2
 // maxCursors is the maximum number of member cursors in one answer.
 const maxCursors = 1000
 
-// withReceipts adds receipt times to messages, from the other member's cursors. A cursor stores only the time of its
-// last move. That time is exact for the newest message that the cursor passed, and an upper bound for older ones.
+// withReceipts adds to each message the times at which the other member received and read it. The times come from that
+// member's delivery and read cursors. A cursor stores only the time of its last move. That time is exact for the newest
+// message that the cursor passed, and an upper bound for older ones.
 func (e executor) withReceipts(c *state.Conversation, messages []*state.Message) ([]Message, error) {
 	out := make([]Message, len(messages))
 	for i, m := range messages {
@@ -54,7 +55,7 @@ type CursorList struct {
 }
 
 // Cursor holds a member's delivery and read positions. Every message sent up to AckAt was delivered, and every message
-// sent up to ReadAt was read. A time of 0 means that no message was.
+// sent up to ReadAt was read. A time of 0 means that no message was delivered, or read.
 type Cursor struct {
 	User      wire.UserID `json:"user"`
 	Read      wire.Seq    `json:"read,omitempty"`
@@ -83,8 +84,9 @@ func (q *Cursors) answer(e executor, a *Answer) error {
 	return nil
 }
 
-// capBeforeNext caps the time of a cursor's move to just before the timestamp of the next message. That message may
-// have been sent before the move, and clients assume that the cursor has passed every message up to the returned time.
+// capBeforeNext returns the time to report for a cursor that moved to message seq at the time stamp. Clients assume
+// that a cursor has passed every message up to its reported time. But the next message may have been sent before the
+// move. So the result is capped to just before that message's timestamp.
 func (e executor) capBeforeNext(id wire.ConversationID, seq wire.Seq, stamp int64) (int64, error) {
 	if seq == 0 || stamp == 0 {
 		return 0, nil

@@ -9,8 +9,8 @@ import (
 // MaxPlaces is the maximum number of positions in one [Places] query.
 const MaxPlaces = 1000
 
-// Places is a query that converts positions to sequence numbers. Clients identify the messages that they have received
-// or read by message ID and time.
+// Places is a query that converts positions in conversations to sequence numbers. It is needed because clients report
+// what they have received or read as a message ID and a time.
 type Places struct {
 	Of []PlaceIn `json:"of"`
 }

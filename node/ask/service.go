@@ -11,10 +11,10 @@ import (
 
 // Broadcasts is a query for messages sent to all users of the app. It goes to the shard of [state.BroadcastLog].
 type Broadcasts struct {
-	Service wire.ConversationID `json:"service,omitempty"` // only this service's broadcasts; empty: all
-	After   wire.Seq            `json:"after,omitempty"`   // only broadcasts after this sequence number
-	ValidAt int64               `json:"valid_at,omitempty"`
-	Start   Place               `json:"start"` // as in [History]
+	Service wire.ConversationID `json:"service,omitempty"`  // only the broadcasts of this service (a system conversation that users subscribe to); empty: all
+	After   wire.Seq            `json:"after,omitempty"`    // only broadcasts after this sequence number
+	ValidAt int64               `json:"valid_at,omitempty"` // omit broadcasts that have expired by this time; 0: omit none
+	Start   Place               `json:"start"`              // as in [History]
 	End     Place               `json:"end"`
 	Newer   bool                `json:"newer,omitempty"`
 	Type    *int64              `json:"type,omitempty"`
@@ -106,7 +106,8 @@ func (q *Broadcasts) match(m *state.Message) (Broadcast, bool) {
 	}
 }
 
-// BroadcastPlaces is a query for the caller's broadcast cursors. It goes to the caller's own shard.
+// BroadcastPlaces is a query for the caller's broadcast cursors, which record how far they have received the
+// broadcasts. It goes to the caller's own shard.
 type BroadcastPlaces struct{}
 
 // BroadcastPlaceList holds a user's broadcast cursors, ordered by name.
@@ -153,7 +154,7 @@ type SubscriberPage struct {
 	More        bool         `json:"more,omitempty"`
 }
 
-// answer must read all members, because they are stored by ID and not by time.
+// answer has to read all subscribers, because they are stored in order of ID and not of time.
 func (q *Subscribers) answer(e executor, a *Answer) error {
 	if e.user != "" {
 		return &kernel.RefusedError{Refusal: kernel.Forbidden}

@@ -2,8 +2,12 @@ package ask
 
 import "github.com/quorate/quorate/shard/state"
 
-// Sessions is a query for the session state that outlives a user's connections: the holder of each tag, the will, and
-// the current chat room. It goes to the user's own shard.
+// Sessions is a query for the session state that outlives a user's connections. It goes to the user's own shard. The
+// state has three parts:
+//
+//   - the session that holds each tag (a label, such as "mobile", that only one session can have)
+//   - the will (a message that is sent if the user's last session is lost)
+//   - the current chat room
 type Sessions struct{}
 
 func (*Sessions) answer(e executor, a *Answer) error {

@@ -50,8 +50,8 @@ type State struct {
 	Seq          wire.Seq            `json:"seq,omitempty"`    // the last message
 	Read         wire.Seq            `json:"read,omitempty"`   // with SyncUnread: the last message that the caller has read
 
-	// With SyncUnread.
-	Told      bool           `json:"told,omitempty"` // notify the caller: their unread count is nonzero, or has changed
+	// These fields are set only if the query has a SyncUnread.
+	Told      bool           `json:"told,omitempty"` // the client must be notified, because the unread count is nonzero or has changed
 	Unread    uint64         `json:"unread,omitempty"`
 	Mentioned bool           `json:"mentioned,omitempty"`
 	Newest    *state.Message `json:"newest,omitempty"` // the newest message visible to the caller, if Told is set
@@ -141,7 +141,7 @@ func (q *SyncUnread) read(e executor, id wire.ConversationID, s *State) error {
 }
 
 // shouldNotify reports whether the unread state has changed after q.Since, through a new message, a move of the read
-// cursor, or a recall. A nonzero count is enough if q.Since is 0 or q.All is set.
+// cursor, or a recall. If q.Since is 0 or q.All is set, any nonzero unread count also returns true.
 func (q *SyncUnread) shouldNotify(e executor, id wire.ConversationID, s *State) (bool, error) {
 	if q.Since == 0 || q.All && s.Unread > 0 {
 		return s.Unread > 0, nil
@@ -165,7 +165,7 @@ func (q *SyncUnread) shouldNotify(e executor, id wire.ConversationID, s *State) 
 	return changes.Recalled, err
 }
 
-// read finds the messages that were changed, each once.
+// read finds the messages that were edited or recalled. A message that changed several times is returned once.
 func (q *SyncChanged) read(e executor, id wire.ConversationID, s *State) error {
 	changes, err := e.st.MessagesChanged(e.app, id, e.user, q.Since)
 	s.Changed, s.MoreChanged = changes.Messages, changes.More
@@ -189,7 +189,7 @@ func (q *SyncMissed) read(e executor, id wire.ConversationID, a *state.Access, s
 	if q.Limit <= 0 || left == 0 {
 		return nil
 	}
-	// Later messages are not in the count.
+	// Start at unread.Last, because later messages are not included in unread.Count.
 	query := state.HistoryQuery{App: e.app, Conversation: id, Reader: e.user, From: unread.Last, Upto: unread.Read + 1, Limit: wire.MaxPageEntries}
 	err = e.eachMessage(query, func(m *state.Message) bool {
 		if m.From != e.user && m.Brought == 0 {

@@ -2,7 +2,8 @@ package ask
 
 import "github.com/quorate/quorate/shard/document"
 
-// Tombstone queries the tombstone of an imported object. The answer is nil if there is none.
+// Tombstone is a query for the record that remains after an imported object is deleted. The answer is nil if there is
+// no such record.
 type Tombstone struct {
 	Class string `json:"class"`
 	ID    string `json:"id"`

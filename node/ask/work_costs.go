@@ -15,10 +15,10 @@ import (
 const (
 	lookupWork = 30_000 // to read a row by its id
 	rowWork    = 13_000 // to read the next row, and decode it
-	slotWork   = 6000   // to find the next row of a class, which is spread over all slots
+	slotWork   = 6000   // to find the next object of a class (a collection), whose objects are spread over all slots
 	columnWork = 40     // for each column of a row
 	memberWork = 600    // to read a member of a conversation
-	matchWork  = 1500   // to keep a match in order
+	matchWork  = 1500   // to insert a match into the sorted results
 
 	// AnswerWork is the work of one byte of a shard's answer: it is encoded, sent and decoded.
 	AnswerWork = 15
@@ -30,7 +30,7 @@ func (r *Request) Searches() bool {
 	return r.Find != nil || r.Holds != nil || r.Objects != nil && (r.Objects.All || r.Objects.Cut)
 }
 
-// errWork is the refusal of a search that has used its allowance.
+// errWork returns the error for a search that has used up its work budget.
 func errWork() error {
 	return &wire.Error{Code: wire.CodeLimit, Text: budget.ErrWork.Error(), Err: budget.ErrWork}
 }
@@ -41,7 +41,7 @@ func documentWork(d *document.Document, by *document.Asker) int64 {
 	for i := range d.Columns {
 		work += int64(len(d.Columns[i].Value))
 	}
-	if acl := d.Column(document.ColumnACL); acl != nil && !by.App && !public(acl) {
+	if acl := d.Column(document.ColumnACL); acl != nil && !by.App && !isPublic(acl) {
 		work += leandoc.DecodeWork(acl) + 4*int64(len(by.Roles)*bytes.Count(acl, []byte("{")))
 	}
 	return work
@@ -53,7 +53,7 @@ func conversationWork(c *state.ConversationDetail, wanted func(column string) bo
 	for i := range c.Properties {
 		p := &c.Properties[i]
 		if work += 10*columnWork + int64(len(p.Value)); wanted(p.Name) {
-			work += 2 * leandoc.DecodeWork(p.Value) // it is validated first
+			work += 2 * leandoc.DecodeWork(p.Value) // the value is parsed twice: to validate it, and to decode it
 		}
 	}
 	return work
@@ -82,6 +82,6 @@ func objectWork(o *Object, order *where.Order) int64 {
 	return work
 }
 
-// public reports whether an ACL lets everyone read, without decoding it. This works because stored objects have sorted
-// keys.
-func public(acl []byte) bool { return bytes.HasPrefix(acl, []byte(`{"*":{"read":true`)) }
+// isPublic reports whether an ACL lets everyone read, without decoding it. A prefix check works because stored JSON
+// objects have sorted keys.
+func isPublic(acl []byte) bool { return bytes.HasPrefix(acl, []byte(`{"*":{"read":true`)) }

@@ -15,15 +15,16 @@ const announcementsTitle = "Announcements"
 // announcements chat at no cost.
 func (c Client) hasAnnouncements() bool { return c.Host.Settings(c.App).Announced }
 
-// readRows is readStoredRows plus the announcements chat, which is a warm chat of every user. The user's slot has a row
-// for it only if the user has pinned it, marked it or put it in a folder.
+// readRows is like [readStoredRows], but also returns the chat that holds the app's announcements. That chat is always
+// listed as warm, which means that its stored row is not kept current and the conversation must be read. The user's
+// slot stores a row for it only if the user has pinned it, marked it or put it in a folder.
 func readRows(ctx context.Context, c Client, q *state.ChatListQuery) (state.ChatRows, error) {
 	if !c.hasAnnouncements() {
 		return readStoredRows(ctx, c, q)
 	}
-	with := *q
-	with.Named = append(slices.Clip(q.Named), state.BroadcastLog)
-	rows, err := readStoredRows(ctx, c, &with)
+	extended := *q
+	extended.Named = append(slices.Clip(q.Named), state.BroadcastLog)
+	rows, err := readStoredRows(ctx, c, &extended)
 	if err != nil {
 		return rows, err
 	}
@@ -38,12 +39,14 @@ func readRows(ctx context.Context, c Client, q *state.ChatListQuery) (state.Chat
 	return rows, nil
 }
 
-// noticeAnnouncements returns true once: the first time that the watch finds that the app has announcements.
-func (w *chatWatch) noticeAnnouncements() bool {
+// firstSawAnnouncements reports whether the app has sent announcements and this [chatWatch] had not seen that yet. It
+// returns true at most once.
+func (w *chatWatch) firstSawAnnouncements() bool {
 	return !w.announced.Load() && w.hasAnnouncements() && !w.announced.Swap(true)
 }
 
-// account returns the official account that the chat belongs to, or "".
+// account returns the ID of the official account that the chat belongs to, or "". An official account is a conversation
+// through which the app sends messages to subscribed users.
 func (c *chat) account() wire.ConversationID {
 	switch c.preview.Preset {
 	case state.PresetSystem:
@@ -56,10 +59,11 @@ func (c *chat) account() wire.ConversationID {
 	}
 }
 
+// isWithAccount reports whether the chat is the user's private chat with an official account.
 func (c *chat) isWithAccount() bool { return c.preview.Preset == state.PresetThread }
 
 // addAccounts sets the name and avatar of each private chat with an official account to those of the account. It reads
-// as the app, because the user may not be a subscriber.
+// the accounts with the app's permissions, because the user may not be a subscriber.
 func addAccounts(ctx context.Context, c Client, chats []*chat) error {
 	var private, accounts []*chat
 	for _, one := range chats {

@@ -41,7 +41,7 @@ func (c Client) ListCalls(ctx context.Context, _ *pb.Request) (*pb.Response, err
 		return nil, err
 	}
 	found := make([][]*state.Call, len(ids))
-	_, err = each(ids, func(i int, id wire.ConversationID) (err error) { // each skips conversations that the user has left
+	_, err = forEachID(ids, func(i int, id wire.ConversationID) (err error) { // skips conversations that the user has left
 		found[i], err = queryGeneral[[]*state.Call](ctx, c, id, &generalRequest{Calls: &callQuery{CallRef: state.CallRef{Conversation: id}}})
 		return err
 	})
@@ -57,12 +57,14 @@ func (c Client) MayJoinCall(ctx context.Context, call state.CallRef) (speaks boo
 	return speaks, err
 }
 
-// blockersTimeout is how long a new call waits for its invitees' shards. Timing out is safe: an unresponsive shard
-// cannot ring its users either, and it checks their blocks itself when it receives the call.
+// blockersTimeout is how long [Client.CallBlockers] waits for the shards of a new call's invitees. Timing out is safe.
+// An unresponsive shard cannot ring its users either. When it does receive the call, it checks for itself whether they
+// have blocked the caller.
 const blockersTimeout = 2 * time.Second
 
 // CallBlockers returns the invitees of a new call who have blocked the user. If invitees is empty, it checks all
-// members. A direct chat stores blocks in its own slot, so it needs no query.
+// members of the conversation. It returns nil for a direct chat, because that conversation records who has blocked whom
+// and checks it itself.
 func (c Client) CallBlockers(ctx context.Context, id wire.ConversationID, invitees []wire.UserID) ([]wire.UserID, error) {
 	if state.IsPair(id) {
 		return nil, nil
@@ -70,7 +72,7 @@ func (c Client) CallBlockers(ctx context.Context, id wire.ConversationID, invite
 	if len(invitees) == 0 {
 		list := &pb.ListMembers{Conversation: string(id), Limit: state.MaxInvitees + 1}
 		resp, err := c.Host.Query(ctx, c.Asker, string(id), &pb.Request{Op: &pb.Request_ListMembers{ListMembers: list}})
-		if err != nil && !isRefusal(err) { // a refusal is reported later, by the command itself
+		if err != nil && !isRefusal(err) { // the command that starts the call reports a refusal later
 			return nil, err
 		}
 		for _, m := range resp.GetMembers().GetMembers() {

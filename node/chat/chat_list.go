@@ -14,14 +14,15 @@ import (
 )
 
 const (
-	defaultChats = 20
+	defaultChats = 20 // the default page size
 	// batchSize is the approximate number of conversations in one query or command.
 	batchSize = 500
 )
 
-// enlistUnsettled enlists the chats whose rows are out of date and have no update on the way. This happens if a
-// conversation has never been listed, or if its row update was lost. Until the row is current, every listing must read
-// the conversation.
+// enlistUnsettled calls [enlist] for the chats whose stored rows are out of date and have no update on the way. A row
+// is the copy of a chat's state that is stored with the user. It stays out of date if its conversation has never
+// appeared in a chat list, or if an update was lost. Until the row is current, every listing must read the conversation
+// itself.
 func enlistUnsettled(c Client, chats []*chat) {
 	var ids []wire.ConversationID
 	for _, one := range chats {
@@ -32,7 +33,8 @@ func enlistUnsettled(c Client, chats []*chat) {
 	enlist(c, ids)
 }
 
-// enlist requests, in the background, that the conversations bring the user's rows up to date.
+// enlist requests, in the background, that the conversations bring their rows in the user's stored chat list up to
+// date.
 func enlist(c Client, ids []wire.ConversationID) {
 	if len(ids) == 0 {
 		return
@@ -50,13 +52,13 @@ func enlist(c Client, ids []wire.ConversationID) {
 // listing is a page of chats and the data that was read to build it.
 type listing struct {
 	rows state.ChatRows
-	read []*chat // all chats with a preview; in the totals, the preview replaces the row
+	read []*chat // all chats whose previews were read; the unread totals use these previews instead of the rows
 	page []*chat
-	next string
+	next string // the cursor of the next page; empty: this is the last page
 }
 
-// choose selects the chats of a page. The candidates are the first settled chats and all chats whose rows are out of
-// date.
+// choose selects the chats of a page. It considers the first chats in list order whose rows are current, and every chat
+// whose row is out of date. For the latter, it reads a preview (the chat's current state) from the conversation.
 func choose(ctx context.Context, c Client, q *state.ChatListQuery) (*listing, error) {
 	limit := q.Limit
 	if len(q.Named) == 0 {
@@ -78,7 +80,7 @@ func choose(ctx context.Context, c Client, q *state.ChatListQuery) (*listing, er
 	return l, nil
 }
 
-// list selects a page and reads everything needed to display it.
+// list selects a page and reads everything needed to display it. The names and avatars of other users come from source.
 func list(ctx context.Context, c Client, q *state.ChatListQuery, source faceSource) (*listing, error) {
 	q.Remarks = len(q.Named) == 0 && !q.Filter.Groups
 	l, err := choose(ctx, c, q)
@@ -96,6 +98,7 @@ func list(ctx context.Context, c Client, q *state.ChatListQuery, source faceSour
 	return l, err
 }
 
+// choosePage fills the page with the first chats that match q, up to limit.
 func (l *listing) choosePage(q *state.ChatListQuery, limit int) {
 	l.page = chatsOf(l.rows.Settled)
 	for _, one := range l.read {
@@ -109,6 +112,7 @@ func (l *listing) choosePage(q *state.ChatListQuery, limit int) {
 	}
 }
 
+// chooseNamed fills the page with the chats that the query requested by ID.
 func (l *listing) chooseNamed() {
 	l.page = chatsOf(l.rows.Named)
 	for i, one := range l.page {

@@ -14,17 +14,17 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// A chat combines the row from the user's slot with the preview from the conversation's slot. A row is settled if it is
-// current. Otherwise the preview has the newer state.
+// chat is one item of a user's chat list. It combines two sources. The row is a copy of the chat's state that is stored
+// with the user, and may be out of date. The preview is read from the conversation itself, and is newer if the two
+// differ.
 type chat struct {
 	row     state.ChatRow
 	preview state.ChatPreview
 	full    bool // the preview has all fields needed for display
 
-	// The peer's name and avatar, and the user's remark on the peer. They are set only for a direct chat with a full
-	// preview.
-	face   versionedFace
-	remark string
+	// These fields describe the peer, who is the other user of a direct chat. They are set only if the preview is full.
+	face   versionedFace // the peer's name and avatar
+	remark string        // the user's private nickname for the peer
 }
 
 func chatsOf(rows []state.ChatRow) []*chat {
@@ -56,7 +56,8 @@ func (c *chat) standing() state.Standing {
 	return s
 }
 
-// settings returns the member's settings. Without a preview, only those in the row are known.
+// settings returns the user's settings for this chat. Without a preview, it returns only the settings that the row
+// stores.
 func (c *chat) settings() state.MemberSettings {
 	s, standing := c.preview.Settings(), c.standing()
 	s.Archived, s.Options = standing.Archived, standing.Options
@@ -70,15 +71,18 @@ func (c *chat) current() state.ChatRow {
 	return row
 }
 
+// position returns the chat's sort key in the list.
 func (c *chat) position() string {
 	row := c.current()
 	return row.Place()
 }
 
+// isUnsettled reports whether the user is still a member and the stored row is not being kept current.
 func (c *chat) isUnsettled() bool { return c.row.Joined != 0 && !c.row.Settled() && !c.gone() }
 
-// isFollowed reports whether a watch has to subscribe to the chat's log.
-func (c *chat) isFollowed() bool { return c.isUnsettled() && !c.preview.Pushed }
+// needsSubscription reports whether a [chatWatch] must subscribe to the conversation's log to receive its changes. That
+// is so if the row is not kept current and the conversation pushes no updates to its members.
+func (c *chat) needsSubscription() bool { return c.isUnsettled() && !c.preview.Pushed }
 
 // isAhead reports whether the preview is newer than the stored row.
 func (c *chat) isAhead() bool {
@@ -86,7 +90,7 @@ func (c *chat) isAhead() bool {
 	return c.row.Joined != 0 && (unstored || !c.row.Settled() || c.standing() != c.row.Standing)
 }
 
-// covers reports whether the preview already includes a stored change.
+// covers reports whether the preview already includes the given change to the stored row.
 func (c *chat) covers(stored *state.ListChange) bool {
 	return c.preview.Pushed && stored.Cold == c.row.Joined && stored.Revision <= c.preview.Revision()
 }
@@ -105,31 +109,31 @@ type chatBuffer struct {
 
 // toProtoInto is like toProto, but overwrites s instead of allocating.
 func (c *chat) toProtoInto(s *chatBuffer, labels *state.Labels) *pb.Chat {
-	g, row, out := &c.preview, c.current(), &s.chat
+	preview, row, out := &c.preview, c.current(), &s.chat
 	*out = pb.Chat{
-		Conversation: string(row.Conversation), Kind: pb.Kind(g.Preset), Preset: pb.Preset(g.Template), Peer: string(g.Peer), MemberCount: g.Members,
-		Title: cmp.Or(peerTitle(g.Peer, c.face.Face, c.remark), g.Name, c.fallbackTitle()), Account: string(c.account()),
-		Avatar: c.face.Avatar, Unread: row.Unread, ReadSeq: uint64(g.Read), LastOffset: uint64(g.Offset),
+		Conversation: string(row.Conversation), Kind: pb.Kind(preview.Preset), Preset: pb.Preset(preview.Template), Peer: string(preview.Peer), MemberCount: preview.Members,
+		Title: cmp.Or(peerTitle(preview.Peer, c.face.Face, c.remark), preview.Name, c.fallbackTitle()), Account: string(c.account()),
+		Avatar: c.face.Avatar, Unread: row.Unread, ReadSeq: uint64(preview.Read), LastOffset: uint64(preview.Offset),
 		ActiveMillis: max(row.Active, row.Drafted), Pinned: row.Pinned, Marks: row.Marks, Folders: labels.Names(row.Labels), Deleted: row.IsAbsent(),
 	}
 	out.UnreadThreads, out.MentionedThreads = uint32(row.Nested.Threads), uint32(row.Nested.MentionedThreads)
 	out.UnreadTopics, out.MentionedTopics = uint32(row.Nested.Topics), uint32(row.Nested.MentionedTopics)
-	if g.Members < 2 && state.IsPair(row.Conversation) { // only an erasure removes a member
+	if preview.Members < 2 && state.IsPair(row.Conversation) { // a direct chat loses a member only when that user is erased
 		out.PeerErased, out.Title, out.Peer, out.Avatar = true, erasedPeerTitle, "", ""
-	} else if g.Peer != "" {
-		out.PeerVersion = peerVersion(g.Peer, c.face.Face, c.remark)
+	} else if preview.Peer != "" {
+		out.PeerVersion = peerVersion(preview.Peer, c.face.Face, c.remark)
 	}
-	if g.Avatar != nil {
-		_ = json.Unmarshal(g.Avatar, &out.Avatar) // the app may store any value in this property
+	if preview.Avatar != nil {
+		_ = json.Unmarshal(preview.Avatar, &out.Avatar) // the app may store any value in this property
 	}
 	if row.Draft != "" {
 		out.Draft, out.DraftMillis = row.Draft, row.Drafted
 	}
 	protocol.ShowSettings(out, c.settings())
-	if g.Last != nil {
-		out.Last = protocol.MessageInto(&s.last, g.Last)
+	if preview.Last != nil {
+		out.Last = protocol.MessageInto(&s.last, preview.Last)
 	}
-	for _, m := range g.Mentions {
+	for _, m := range preview.Mentions {
 		out.Mentions = append(out.Mentions, &pb.Mention{Seq: uint64(m.Seq), Named: m.Named, All: m.All})
 	}
 	return out
@@ -150,7 +154,8 @@ func chatsToProto(chats []*chat, labels *state.Labels) (shown []*pb.Chat, cut bo
 	return shown, false
 }
 
-// totals returns the stored unread totals, adjusted for the previews of the given chats.
+// totals returns the user's unread totals. It starts from the stored totals, and replaces the stored counts of each
+// given chat with the counts in its preview.
 func totals(stored state.Totals, chats iter.Seq[*chat]) *pb.Totals {
 	var replaced state.Totals
 	for one := range chats {

@@ -23,7 +23,8 @@ func readStoredRows(ctx context.Context, c Client, q *state.ChatListQuery) (stat
 	}
 }
 
-// readPreviews reads each chat's preview from its conversation's shard.
+// readPreviews reads each chat's preview (its current state for this user) from the conversation's shard. If full is
+// set, the previews also have the fields needed for display.
 func readPreviews(ctx context.Context, c Client, chats []*chat, full bool) error {
 	ids, byID := make([]wire.ConversationID, len(chats)), make(map[wire.ConversationID]*chat, len(chats))
 	for i, one := range chats {
@@ -39,10 +40,11 @@ func readPreviews(ctx context.Context, c Client, chats []*chat, full bool) error
 	})
 }
 
-// faceSource returns users' names and avatars.
+// faceSource returns the "face" of each given user, which is their name and avatar.
 type faceSource func(context.Context, []wire.UserID) (map[wire.UserID]versionedFace, error)
 
-// readInFull reads everything beyond the rows that is needed to display the chats.
+// readInFull reads everything that is needed to display the chats and is not in the user's stored list: full previews,
+// names and avatars.
 func readInFull(ctx context.Context, c Client, rows *state.ChatRows, chats []*chat, source faceSource) error {
 	if err := readPreviews(ctx, c, chats, true); err != nil {
 		return err
@@ -56,6 +58,7 @@ func readInFull(ctx context.Context, c Client, rows *state.ChatRows, chats []*ch
 	return addFaces(ctx, chats, source)
 }
 
+// addRemarks sets the remark of each direct chat. A remark is the user's private nickname for the other user.
 func addRemarks(ctx context.Context, c Client, rows *state.ChatRows, chats []*chat) error {
 	if rows.HasRemarks {
 		for _, one := range chats {
@@ -74,6 +77,7 @@ func addRemarks(ctx context.Context, c Client, rows *state.ChatRows, chats []*ch
 	return err
 }
 
+// directChats returns the direct chats among chats, and the other user of each.
 func directChats(chats []*chat) (direct []*chat, peers []wire.UserID) {
 	direct, peers = make([]*chat, 0, len(chats)), make([]wire.UserID, 0, len(chats))
 	for _, one := range chats {
@@ -84,6 +88,7 @@ func directChats(chats []*chat) (direct []*chat, peers []wire.UserID) {
 	return direct, peers
 }
 
+// addFaces sets the other user's name and avatar on each direct chat.
 func addFaces(ctx context.Context, chats []*chat, source faceSource) error {
 	direct, peers := directChats(chats)
 	if len(peers) == 0 {
@@ -96,13 +101,14 @@ func addFaces(ctx context.Context, chats []*chat, source faceSource) error {
 	return err
 }
 
-// readFaces is a [faceSource].
+// readFaces is a [faceSource] that queries the users' shards.
 func (c Client) readFaces(ctx context.Context, users []wire.UserID) (map[wire.UserID]versionedFace, error) {
 	faces := make(map[wire.UserID]versionedFace, len(users))
 	return faces, readPersons(ctx, c, users, func(p *state.Person) { faces[p.User] = versionedFace{p.Face, p.NextPulse} })
 }
 
-// readMessages returns one page for each range. The ranges must belong to different conversations.
+// readMessages returns one page of messages for each range. The ranges must belong to different conversations. If
+// complete is set, the pages also include the messages of topics and the streamed messages that have ended.
 func readMessages(ctx context.Context, c Client, ranges []state.LogRange, complete bool) (map[wire.ConversationID]*state.MessagePage, error) {
 	kind := MessagesQuery
 	if complete {

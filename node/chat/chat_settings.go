@@ -34,14 +34,15 @@ func (c Client) ArchiveChats(ctx context.Context, req *pb.Request) (*pb.Response
 	})
 }
 
-// changeEach proposes a command to each of a request's conversations.
+// changeEach proposes one command to each of the given conversations. The response lists the conversations that
+// refused.
 func changeEach(ctx context.Context, c Client, req *pb.Request, conversations []string, command func(wire.ConversationID) kernel.Command) (*pb.Response, error) {
 	ids, err := protocol.CheckIDs[wire.ConversationID]("conversation", conversations)
 	if err != nil {
 		return nil, err
 	}
 	h := protocol.ForeignHeader(c.Asker, req) // the idempotency key keeps a late duplicate from undoing a newer request
-	return done(each(ids, func(_ int, id wire.ConversationID) error {
+	return done(forEachID(ids, func(_ int, id wire.ConversationID) error {
 		_, err := c.change(ctx, h, command(id))
 		return err
 	}))

@@ -17,14 +17,16 @@ import (
 
 // Host is the interface that this package needs from its node.
 type Host interface {
-	// Change proposes a command and waits. A refusal is in the result.
+	// Change proposes a command and waits until it is applied. If the shard refuses the command, the result reports
+	// that and the error is nil.
 	Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error)
-	// Question runs [Execute] on the leader of the root's shard.
+	// Question runs [Execute] on the leader of the shard that owns root. A root is the ID of a conversation or a user.
 	Question(ctx context.Context, app wire.AppID, user wire.UserID, root string, question []byte) ([]byte, error)
 	// Query runs a read request on the shard of one conversation.
 	Query(ctx context.Context, asker protocol.Caller, root string, req *pb.Request) (*pb.Response, error)
 	// Divide groups conversations or users by shard.
 	Divide(app wire.AppID, roots []string) [][]string
+	// Follow subscribes to a log.
 	Follow(r tail.Request) (*tail.Subscription, error)
 	// Go runs a task in a goroutine. Its context is canceled when the node stops.
 	Go(task func(ctx context.Context))
@@ -37,8 +39,8 @@ type Client struct {
 	protocol.Asker
 }
 
-// Handler runs one request. The table in node/internal/requests/operations maps requests to handlers, and says who may call
-// each.
+// Handler runs one request. The table in node/internal/requests/operations maps requests to handlers, and defines who
+// may call each handler.
 type Handler func(Client, context.Context, *pb.Request) (*pb.Response, error)
 
 // Run runs a handler, and names the request in its error.
@@ -67,7 +69,7 @@ func (c Client) header() kernel.Header {
 	return kernel.Header{App: c.App, Actor: c.User, Origin: c.Origin}
 }
 
-// change is [Host.Change], with a refusal as an error.
+// change is like [Host.Change], but returns a refusal as an error.
 func (c Client) change(ctx context.Context, h kernel.Header, command kernel.Command) (kernel.Result, error) {
 	result, err := c.Host.Change(ctx, h, command)
 	if err == nil && result.Refusal != kernel.None {
@@ -105,8 +107,9 @@ func isRefusal(err error) bool {
 	return !code.Retryable() && code != wire.CodeInternal
 }
 
-// each calls work for each ID in parallel, and returns the IDs that were refused. Any other error fails the whole call.
-func each[S ~string](ids []S, work func(i int, id S) error) (skipped []*pb.Skipped, _ error) {
+// forEachID calls work for each ID in parallel. It returns the IDs for which work failed with a refusal (see
+// [isRefusal]). Any other error fails the whole call.
+func forEachID[S ~string](ids []S, work func(i int, id S) error) (skipped []*pb.Skipped, _ error) {
 	for i, err := range inParallel(ids, work) {
 		if err != nil && !isRefusal(err) {
 			return nil, err
@@ -117,10 +120,12 @@ func each[S ~string](ids []S, work func(i int, id S) error) (skipped []*pb.Skipp
 	return skipped, nil
 }
 
+// grouping returns the settings for splitting a list of IDs into one batch of queries for each shard.
 func (c Client) grouping() query.Grouping {
 	return query.Grouping{Shards: c.Host, App: c.App, Size: batchSize, Parallel: maxParallel}
 }
 
+// done builds the response of a request whose only result is the list of skipped IDs.
 func done(skipped []*pb.Skipped, err error) (*pb.Response, error) {
 	return &pb.Response{Result: &pb.Response_Done{Done: &pb.Done{Skipped: skipped}}}, err
 }

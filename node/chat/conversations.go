@@ -19,7 +19,7 @@ func (c Client) GetConversations(ctx context.Context, req *pb.Request) (*pb.Resp
 		return nil, err
 	}
 	out := &pb.ConversationList{Conversations: make([]*pb.Conversation, len(ids))}
-	out.Skipped, err = each(ids, func(i int, id string) error {
+	out.Skipped, err = forEachID(ids, func(i int, id string) error {
 		resp, err := c.Host.Query(ctx, c.Asker, id, &pb.Request{Op: &pb.Request_GetConversation{GetConversation: &pb.GetConversation{Conversation: id}}})
 		out.Conversations[i] = resp.GetConversation()
 		return err

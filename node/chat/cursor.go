@@ -11,21 +11,23 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// cursor is a client's resume point in a chat list or a message stream. It holds a position in the data stored in the
-// user's slot, and the chats in which the client is ahead of that position. Apps store cursors, so the format is
-// durable:
+// cursor is the point from which a client resumes a chat list or a message stream. Its position refers to data stored
+// with the user: the change feed of their chat list, or the inbox that lists their chats' new messages. A client can
+// have received more of a chat than that data records, so the cursor also lists each such chat. Apps store cursors, so
+// the format must stay readable:
 //
 //	| kind (1 byte) | epoch | position | (chat (8 bytes) | number) ... | checksum (4 bytes) |   in base64url
 //
 // The checksum covers the app and the user. It detects mistakes, and is not an access check.
 type cursor struct {
-	epoch, position uint64
+	epoch, position uint64 // positions of different epochs are unrelated
 	ahead           []chatPosition
 }
 
+// chatPosition records how much of one chat the client has received.
 type chatPosition struct {
 	chat   chatHash
-	number uint64 // a revision in a list, an offset in a stream
+	number uint64 // the chat's revision in a list cursor, or its log offset in a stream cursor
 }
 
 // chatHash is the hash of a conversation's ID.
@@ -70,7 +72,7 @@ func (c Client) decodeCursor(kind byte, text string) (cursor, bool) {
 	return at, true
 }
 
-// has reports whether the client holds a chat at a revision.
+// has reports whether the cursor lists the chat at exactly this revision.
 func (at *cursor) has(id wire.ConversationID, revision uint64) bool {
 	return slices.Contains(at.ahead, chatPosition{hashChat(id), revision})
 }

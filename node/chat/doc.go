@@ -1,13 +1,13 @@
 // Package chat handles the native protocol's requests that span several shards: a user's chat list, profiles and
-// friends. It also runs the watches that push changes of chats, messages and profiles to sessions.
+// friends. It also runs watches. A watch pushes the changes of chats, messages or profiles to one session.
 //
 // The package stores no authoritative state. Invariants:
 //
 //   - Access is decided by the shard that owns the data. A conversation's shard decides what a member sees, and a
 //     user's shard decides who may see their presence.
-//   - The cost of a page depends only on the chats on it, the warm chats, and the chats that changed in the last few
-//     seconds. A warm chat is an active or very large group whose rows are not kept current. See
-//     docs/design/chat-list.md.
+//   - The cost of a page of the chat list depends only on the chats on it, the warm chats, and the chats that changed
+//     in the last few seconds. A warm chat is an active or very large group whose state is not kept current in its
+//     members' stored lists. See docs/design/chat-list.md.
 //   - A watch subscribes before it reads, so no change is lost between the two. If it may have missed an event, it
 //     reads the changes. If it cannot determine them, it sends a reset.
 //   - A message stream sends each message once, in conversation order, even across a resume.

@@ -7,15 +7,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Limits on a user's contacts. They are checked in the user's slot before the change is applied in the direct chat's
-// slot, so concurrent requests can exceed them slightly.
+// Limits on a user's contacts. A limit is checked on the user's shard. The change is applied afterwards, on the shard
+// of the two users' direct chat. So concurrent requests can exceed a limit slightly.
 const (
 	maxFriends  = 3000 // including outgoing requests
 	maxRequests = 1000 // incoming requests that await the user's decision
 	maxBlocked  = 3000
 )
 
-// checkContactLimit returns an error if adding other would exceed the user's limit for a relation.
+// checkContactLimit returns an error if user already has the maximum number of contacts with the given relation, and
+// the second user is not one of them.
 func checkContactLimit(ctx context.Context, c Client, user, other wire.UserID, relation state.Relation) error {
 	limit, what := maxFriends, "friends"
 	switch relation {

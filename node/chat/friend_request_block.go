@@ -14,8 +14,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// relate changes a relationship, and waits until the change reaches the user's own slot. The user can then read their
-// own write.
+// relate changes the relationship between the caller and another user. The change is copied to the caller's own shard
+// asynchronously. The function waits for that copy, so that the caller's next read includes the change.
 func relate(ctx context.Context, c Client, req *pb.Request, r *state.Relate) (kernel.Result, error) {
 	r.User = c.User
 	h := protocol.ForeignHeader(c.Asker, req)
@@ -67,20 +67,20 @@ func (c Client) AddFriend(ctx context.Context, req *pb.Request) (*pb.Response, e
 	return &pb.Response{Result: &pb.Response_Asked{Asked: &pb.Asked{Pending: result.More, Existed: result.Existed}}}, nil
 }
 
-// checkFriendRequest validates a friend request before anything is changed. It returns the other user's approval
-// setting.
+// checkFriendRequest validates a friend request before anything is changed. It returns the other user's setting for
+// whether new friends need their approval.
 func checkFriendRequest(ctx context.Context, c Client, other wire.UserID, r *pb.AddFriend) (state.Befriend, error) {
 	if len(r.GetSource()) > wire.MaxIDBytes || len(r.GetRemark()) > state.MaxPersonName {
 		return 0, wire.Errorf(wire.CodeLimit, "", "want a source of at most 64 bytes, and a remark of 256")
 	}
-	two, err := reachable(ctx, c, other, c.User)
+	people, err := reachable(ctx, c, other, c.User)
 	if err != nil {
 		return 0, err
 	}
-	if two[c.User].GetProfile().GetBarred() {
+	if people[c.User].GetProfile().GetBarred() {
 		return 0, wire.Errorf(wire.CodeForbidden, "", "the app does not let the user ask anybody")
 	}
-	befriend, theirs := state.Befriend(two[other].GetProfile().GetBefriend()-1), state.RelationReceived
+	befriend, theirs := state.Befriend(people[other].GetProfile().GetBefriend()-1), state.RelationReceived
 	if befriend == state.BefriendAnyone && !r.GetOneWay() {
 		theirs = state.RelationFriend
 	}
@@ -108,7 +108,7 @@ func (c Client) DecideFriend(ctx context.Context, req *pb.Request) (*pb.Response
 
 // RemoveFriends ends friendships.
 func (c Client) RemoveFriends(ctx context.Context, req *pb.Request) (*pb.Response, error) {
-	return c.changeEach(ctx, req, req.GetRemoveFriends().GetUsers(), state.DeedPart)
+	return c.relateToEach(ctx, req, req.GetRemoveFriends().GetUsers(), state.DeedPart)
 }
 
 // BlockUsers blocks or unblocks users.
@@ -117,16 +117,16 @@ func (c Client) BlockUsers(ctx context.Context, req *pb.Request) (*pb.Response, 
 	if req.GetBlockUsers().GetUnblock() {
 		deed = state.DeedUnblock
 	}
-	return c.changeEach(ctx, req, req.GetBlockUsers().GetUsers(), deed)
+	return c.relateToEach(ctx, req, req.GetBlockUsers().GetUsers(), deed)
 }
 
-// changeEach changes the caller's relationship with each of some users.
-func (c Client) changeEach(ctx context.Context, req *pb.Request, named []string, deed state.Deed) (*pb.Response, error) {
+// relateToEach changes the caller's relationship with each of the named users.
+func (c Client) relateToEach(ctx context.Context, req *pb.Request, named []string, deed state.Deed) (*pb.Response, error) {
 	users, err := protocol.CheckIDs[wire.UserID]("user", named)
 	if err != nil {
 		return nil, err
 	}
-	return done(each(users, func(_ int, other wire.UserID) error {
+	return done(forEachID(users, func(_ int, other wire.UserID) error {
 		if deed == state.DeedBlock {
 			if err := checkContactLimit(ctx, c, c.User, other, state.RelationBlocked); err != nil {
 				return err

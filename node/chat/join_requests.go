@@ -14,7 +14,7 @@ import (
 // cursorSeparator separates the conversation from the user in a page cursor. IDs cannot contain control characters.
 const cursorSeparator = "\n"
 
-// ListJoinRequests lists the pending join requests of all conversations in which the user may approve them.
+// ListJoinRequests lists the pending join requests that the user may approve, across all conversations.
 func (c Client) ListJoinRequests(ctx context.Context, req *pb.Request) (*pb.Response, error) {
 	r := req.GetListJoinRequests()
 	if r.GetDecided() {

@@ -16,9 +16,9 @@ import (
 
 // MarkAllRead moves the user's read cursors to the end of their unread chats, threads or topics.
 //
-// It first finds the end of each conversation, and only then records the request on the user's shard. As a result, the
-// first attempt never marks a message that is sent after its response. A retry skips the conversations that have
-// received a message since the first attempt.
+// It first finds the last message of each conversation, and only then records the request on the user's shard. So it
+// never marks a message that was sent after the client got the response. The record lets it recognize a retry of the
+// same request. A retry skips the conversations that have received a message since the first attempt.
 func (c Client) MarkAllRead(ctx context.Context, req *pb.Request) (*pb.Response, error) {
 	ends, err := unreadEnds(ctx, c, req.GetMarkAllRead())
 	if err != nil {
@@ -41,8 +41,8 @@ func unreadEnds(ctx context.Context, c Client, r *pb.MarkAllRead) (ends []state.
 			return nil, err
 		}
 		for _, one := range chats {
-			if g := &one.preview; g.Seq > g.Read {
-				ends = append(ends, state.UnreadEnd{Conversation: g.Conversation, Seq: g.Seq, Sent: g.Sent, Messages: true})
+			if preview := &one.preview; preview.Seq > preview.Read {
+				ends = append(ends, state.UnreadEnd{Conversation: preview.Conversation, Seq: preview.Seq, Sent: preview.Sent, Messages: true})
 			}
 		}
 	}
@@ -53,8 +53,9 @@ func unreadEnds(ctx context.Context, c Client, r *pb.MarkAllRead) (ends []state.
 	return append(ends, more...), err
 }
 
-// nestedEnds is unreadEnds for threads and topics. It queries every chat that has any, because the stored counts may
-// lag, and they omit messages that only cause a push notification.
+// nestedEnds is like [unreadEnds], for threads and topics. It queries every chat that has threads or topics, instead of
+// relying on the stored unread counts. Those counts may lag, and they omit messages that only cause a push
+// notification.
 func nestedEnds(ctx context.Context, c Client, r *pb.MarkAllRead) ([]state.UnreadEnd, error) {
 	scope := filterOf(r.GetScope())
 	scope.Absent = true
@@ -69,7 +70,7 @@ func nestedEnds(ctx context.Context, c Client, r *pb.MarkAllRead) ([]state.Unrea
 	}
 	chats := slices.Sorted(maps.Keys(threaded))
 	found := make([][]state.UnreadEnd, len(chats))
-	_, err = each(chats, func(i int, id wire.ConversationID) (err error) { // each skips conversations that the user has left
+	_, err = forEachID(chats, func(i int, id wire.ConversationID) (err error) { // skips conversations that the user has left
 		found[i], err = queryGeneral[[]state.UnreadEnd](ctx, c, id, &generalRequest{Nested: &nestedQuery{Conversation: id}})
 		return err
 	})
@@ -115,16 +116,18 @@ func markThreadsRead(ctx context.Context, c Client, ends []state.UnreadEnd) erro
 	})...)
 }
 
-// newestChats is the number of recent chats that are marked even if their unread count is 0. Messages that do not count
-// as unread still cause push notifications, and only moving the cursor withdraws those.
+// newestChats is the number of recent chats that are marked as read even if their unread count is 0. A message that
+// does not count as unread can still cause a push notification. Only moving the read cursor withdraws that
+// notification.
 const newestChats = 100
 
-// unreadChats returns the chats that may have unread messages or notifications, each with a preview.
+// unreadChats returns the chats that may have unread messages or notifications. It reads the current state of each into
+// the chat's preview field.
 func unreadChats(ctx context.Context, c Client, scope state.ChatFilter) ([]*chat, error) {
 	scope.Absent = true
 	q := &state.ChatListQuery{Filter: scope, Limit: math.MaxInt, Recent: true}
 	q.Filter.Unread = true
-	d, err := readRows(ctx, c, q)
+	rows, err := readRows(ctx, c, q)
 	if err != nil {
 		return nil, err
 	}
@@ -133,10 +136,10 @@ func unreadChats(ctx context.Context, c Client, scope state.ChatFilter) ([]*chat
 		return nil, err
 	}
 	seen := map[wire.ConversationID]bool{}
-	chats := slices.DeleteFunc(chatsOf(slices.Concat(d.Settled, d.Warm, d.Pending, newest.Settled)), func(one *chat) bool {
+	chats := slices.DeleteFunc(chatsOf(slices.Concat(rows.Settled, rows.Warm, rows.Pending, newest.Settled)), func(one *chat) bool {
 		again := seen[one.row.Conversation]
 		seen[one.row.Conversation] = true
-		return again || !scope.Wants(&one.row, &d.Labels)
+		return again || !scope.Wants(&one.row, &rows.Labels)
 	})
 	return chats, readPreviews(ctx, c, chats, false)
 }

@@ -13,8 +13,9 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// A user's threads and mentions are listed by walking their chat list and querying one chat at a time. A page considers
-// up to nestedCandidates chats, and queries at most nestedQueries of them.
+// In this file, "nested" refers to the threads, topics and mentions inside a chat. They are listed by walking the
+// user's chat list and querying one chat at a time. A page considers up to nestedCandidates chats, and queries at most
+// nestedQueries of them.
 const (
 	nestedCandidates = 500
 	nestedQueries    = 25
@@ -44,8 +45,8 @@ func (q *nestedQuery) answer(st *state.State, app wire.AppID, user wire.UserID) 
 
 // nestedPosition is a page cursor: a chat in the list, and a position within that chat.
 type nestedPosition struct {
-	Place        []byte              `json:"p,omitempty"` // see [state.ChatRow.Place]
-	Conversation wire.ConversationID `json:"c,omitempty"` // empty: the chat is done
+	Place        []byte              `json:"p,omitempty"` // the chat's sort key in the list: see [state.ChatRow.Place]
+	Conversation wire.ConversationID `json:"c,omitempty"` // empty: continue with the chat after Place
 	Within       state.NestedCursor  `json:"w,omitzero"`
 }
 
@@ -121,7 +122,8 @@ func readNested(ctx context.Context, c Client, q state.NestedQuery, after string
 	return page, next, nil
 }
 
-// nestedChats returns the candidate chats for a page, and the cursor that follows the last of them.
+// nestedChats returns the chats to query for a page. It also returns the cursor at which to continue after the last of
+// them, or "" if no chats remain.
 func nestedChats(ctx context.Context, c Client, q *state.NestedQuery, from *nestedPosition) (chats []nestedPosition, next string, _ error) {
 	filter := state.ChatFilter{Unread: q.Mentions || q.Unread, Nested: true}
 	l, err := choose(ctx, c, &state.ChatListQuery{Filter: filter, Below: from.Place, Limit: nestedCandidates})
@@ -146,6 +148,7 @@ func nestedChats(ctx context.Context, c Client, q *state.NestedQuery, from *nest
 	return chats, next, err
 }
 
+// withThreads returns the set of the given chats that have threads or topics.
 func withThreads(ctx context.Context, c Client, chats []*chat) (map[wire.ConversationID]bool, error) {
 	var mu sync.Mutex
 	ids, found := make([]wire.ConversationID, len(chats)), map[wire.ConversationID]bool{}

@@ -10,12 +10,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// manyWatchers is the number of watchers from which notifications are sent in a separate task, instead of under the
-// edge's lock.
+// manyWatchers is the threshold for notifying a profile's watchers in a separate goroutine. Fewer watchers are notified
+// directly from the subscription's callback, which holds a lock of the node's subscription layer (the edge).
 const manyWatchers = 64
 
-// profileCache keeps users' names and avatars current for all of a node's watches. It holds one subscription to each
-// user's profile feed. An entry exists while it has a watcher. The zero value is an empty cache.
+// profileCache keeps users' names and avatars current for all sessions of a node. A name and an avatar together are
+// called a face. The cache holds one subscription to each cached user's profile feed, which is the log of changes to
+// their profile and presence. A subscription starts asynchronously, and the confirmation of its start is called the
+// grant.
+//
+// An entry exists as long as it has a [profileWatcher]. The zero value is an empty cache.
 type profileCache struct {
 	recent recentPersons
 
@@ -48,6 +52,7 @@ type versionedFace struct {
 	next wire.Offset
 }
 
+// profile is the cache's entry for one user.
 type profile struct {
 	face     versionedFace
 	next     wire.Offset // the feed's next offset, as last seen; 0: the subscription is not granted yet
@@ -56,7 +61,7 @@ type profile struct {
 	sub      *subscription
 }
 
-// heldVersion is the version of a peer that a watcher's client shows.
+// heldVersion is the version of a user's name and avatar that a watcher's client displays. See [peerVersion].
 type heldVersion struct {
 	watcher *peerWatch
 	version uint32
@@ -80,7 +85,8 @@ func (c *profileCache) isAt(key profileKey, next wire.Offset) bool {
 	return current && face.next == next
 }
 
-// change changes an entry, if there is one, and passes the event on to its watchers.
+// change applies a function to a user's entry, if there is one. It passes the event that the function returns to the
+// entry's watchers.
 func (c *profileCache) change(key profileKey, how func(*profile) profileEvent) {
 	var watchers []profileWatcher
 	var e profileEvent
@@ -116,8 +122,8 @@ func (c *profileCache) put(key profileKey, face versionedFace) {
 	})
 }
 
-// watch adds a watcher. If the watcher has already read the user's name and avatar, it passes them as face. The result
-// reports whether the subscription is already granted.
+// watch adds a watcher for a user. The parameter face is the user's name and avatar if the watcher has already read
+// them, and zero otherwise. The result reports whether the subscription is already granted.
 func (c *profileCache) watch(host Host, key profileKey, w profileWatcher, face versionedFace) (granted bool, _ error) {
 	c.mu.Lock()
 	p := c.byUser[key]
@@ -183,7 +189,7 @@ func (c *profileCache) handleGrant(key profileKey, at tail.Started) (missed bool
 	})
 	for _, held := range waiting {
 		if !missed && held.version != peerVersion(key.user, face, "") {
-			held.watcher.suspect(key.user)
+			held.watcher.markForCheck(key.user)
 		}
 	}
 	return missed

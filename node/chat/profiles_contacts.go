@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// readPersons reads users from their shards, as the client may see them. It calls take for each, never concurrently.
+// readPersons reads the profiles and presence of users from their shards, limited to what the caller may see. It calls
+// take for each user, never concurrently.
 func readPersons(ctx context.Context, c Client, users []wire.UserID, take func(*state.Person)) error {
 	var mu sync.Mutex
 	return query.Each(ctx, c.grouping(), users, func(ctx context.Context, part []wire.UserID) error {
@@ -26,14 +27,14 @@ func readPersons(ctx context.Context, c Client, users []wire.UserID, take func(*
 	})
 }
 
-// persons returns users as the client sees them.
+// persons is like [readPersons], but returns the users in protocol form.
 func persons(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]*pb.Person, error) {
 	found := make(map[wire.UserID]*pb.Person, len(users))
 	return found, readPersons(ctx, c, users, func(p *state.Person) { found[p.User] = personToProto(p, c.User) })
 }
 
-// reachable is like persons, for a request that is addressed to one of the users. It refuses an erased addressee,
-// because the next owner of that ID would otherwise receive the request.
+// reachable is like [persons], for the addressee of a request and any other users. It fails if the addressee has been
+// erased, because the next owner of that ID would otherwise receive the request.
 func reachable(ctx context.Context, c Client, addressee wire.UserID, others ...wire.UserID) (map[wire.UserID]*pb.Person, error) {
 	found, erased := map[wire.UserID]*pb.Person{}, false
 	err := readPersons(ctx, c, append(others, addressee), func(p *state.Person) {
@@ -72,6 +73,7 @@ func personToProto(p *state.Person, reader wire.UserID) *pb.Person {
 	return out
 }
 
+// contacts queries the caller's relationships with other users.
 func contacts(ctx context.Context, c Client, q *state.ContactQuery) (state.Contacts, error) {
 	return queryShard(ctx, c, ContactsQuery, c.User, *q)
 }

@@ -10,14 +10,14 @@ import (
 
 const (
 	personsTTL = 3 * time.Second
-	// maxPersonBytes bounds a node's cache. When it is full, people watches query the shards instead.
+	// maxPersonBytes bounds a node's cache. When it is full, a [peopleWatch] queries the shards instead.
 	maxPersonBytes = 8 << 20
 	personOverhead = 256 // bytes per person, excluding strings
 )
 
-// recentPersons briefly caches the peer profiles that a new chat list has read, because an app usually watches those
-// users next. An entry is valid only for the user who read it, and only until the peer's profile feed advances. The
-// zero value is an empty cache.
+// recentPersons briefly caches the profiles that were read for the first page of a chat list. They belong to the other
+// users of the direct chats, and an app usually subscribes to those users next. An entry is valid only for the user who
+// read it, and only until the profile or presence changes. The zero value is an empty cache.
 type recentPersons struct {
 	mu       sync.Mutex
 	byReader map[profileKey]*personsRead
@@ -26,7 +26,7 @@ type recentPersons struct {
 
 // personsRead is the result of one read. It never changes.
 type personsRead struct {
-	widest state.Audience // the app's presence setting at the time of the read
+	widest state.Audience // who may see presence, according to the app's settings at the time of the read
 	byUser map[wire.UserID]*state.Person
 }
 
@@ -40,6 +40,7 @@ func (p *personsRead) size() (bytes int) {
 	return bytes
 }
 
+// keep caches the profiles that a user has read, for personsTTL. It does nothing if the cache is full.
 func (r *recentPersons) keep(reader profileKey, read *personsRead) {
 	size := read.size()
 	r.mu.Lock()
@@ -61,8 +62,8 @@ func (r *recentPersons) keep(reader profileKey, read *personsRead) {
 	})
 }
 
-// of returns the profiles that a user last read, or nil if the app's presence setting has changed since.
-func (r *recentPersons) of(reader profileKey, widest state.Audience) map[wire.UserID]*state.Person {
+// lastReadBy returns the profiles that a user last read, or nil if the app's presence setting has changed since.
+func (r *recentPersons) lastReadBy(reader profileKey, widest state.Audience) map[wire.UserID]*state.Person {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if read := r.byReader[reader]; read != nil && read.widest == widest {

@@ -11,24 +11,25 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// generalRequest is the request of a [GeneralQuery]. Exactly one of its parts is set. Released nodes rely on its JSON
-// keys.
+// generalRequest is the request of a [GeneralQuery]. Exactly one of its fields or embedded structs is set. Nodes of
+// earlier releases rely on its JSON keys.
 type generalRequest struct {
 	Labels    bool         `json:",omitempty"`
 	Approvals bool         `json:",omitempty"`
 	Calls     *callQuery   `json:",omitempty"`
-	Nested    *nestedQuery `json:",omitempty"` // from format level 18
+	Nested    *nestedQuery `json:",omitempty"` // from format level 18, which added unread threads and topics
 
-	// From format level 17, each of these has its own query kind.
+	// From format level 17, which added binary queries, each of the following is sent as its own [query.Kind] instead.
 	List     *state.ChatListQuery `json:"Desk,omitempty"`
 	Contacts *state.ContactQuery  `json:",omitempty"`
 	Messages []state.LogRange     `json:",omitempty"`
-	Complete []state.LogRange     `json:",omitempty"` // from format level 22
+	Complete []state.LogRange     `json:",omitempty"` // from format level 22, which added complete message streams
 	PreviewRequest
 	PersonRequest
 }
 
-// PreviewRequest is a query for the user's previews of some conversations.
+// PreviewRequest is a query for the previews of some conversations. A preview is a conversation as the user's chat list
+// shows it.
 type PreviewRequest struct {
 	Previews []wire.ConversationID `json:"Glances,omitempty"`
 	Full     bool                  `json:",omitempty"`
@@ -52,7 +53,8 @@ var (
 	CompleteQuery = newKind[[]state.MessagePage]("complete_messages", query.CompleteMessages, func(r []state.LogRange) generalRequest { return generalRequest{Complete: r} })
 )
 
-// newKind returns a kind that is sent as a [GeneralQuery] below format level 17.
+// newKind returns a query kind with two formats. Below format level 17, it is sent in JSON as a [GeneralQuery], and the
+// parameter general builds that request. From that level on, it is sent in binary.
 func newKind[Response, Request any](name string, number byte, general func(Request) generalRequest) *query.Kind[Request, Response] {
 	asGeneral := query.Codec[Request]{Append: func(b []byte, r Request) ([]byte, error) { return query.JSON[generalRequest]().Append(b, general(r)) }}
 	return &query.Kind[Request, Response]{Name: name, Formats: []query.Format[Request, Response]{
@@ -87,11 +89,13 @@ func (c Client) atLevel(level uint32) bool {
 	return !ok || host.Queries().Table().Level() >= level
 }
 
-// resumeLevel is the format level from which a restore invalidates the cursors of lists.
+// resumeLevel is the format level from which clients get cursors to resume their chat lists. Below it, restoring a
+// backup would not invalidate such cursors.
 const resumeLevel = 17
 
-// queryShard sends a query to the shard of a conversation or user. If the host does not support typed queries, it uses
-// the kind's first format. That format must be a generalRequest in JSON: {Number: query.ChatJSON, Borrowed: true}.
+// queryShard sends a query to the shard that owns root, which is the ID of a conversation or user. If the host does not
+// implement [query.Host], the query is sent in the kind's first format. That format must be a generalRequest in JSON:
+// {Number: query.ChatJSON, Borrowed: true}.
 func queryShard[Request, Response any, S ~string](ctx context.Context, c Client, kind *query.Kind[Request, Response], root S, request Request) (none Response, _ error) {
 	if host, ok := c.Host.(query.Host); ok {
 		return query.One(ctx, host.Queries(), kind, query.To(c.App, c.User, root), request)
@@ -106,7 +110,8 @@ func queryShard[Request, Response any, S ~string](ctx context.Context, c Client,
 	return kind.Formats[0].Response.Decode(encoded)
 }
 
-// queryGeneral sends a [GeneralQuery]. A must be exactly the type that [Source.General] returns for the request.
+// queryGeneral sends a [GeneralQuery]. The type parameter A must be exactly the type that [Source.General] returns for
+// the request.
 func queryGeneral[A any, S ~string](ctx context.Context, c Client, root S, q *generalRequest) (answer A, _ error) {
 	response, err := queryShard(ctx, c, GeneralQuery, root, *q)
 	if local, ok := response.(A); ok || err != nil {

@@ -12,7 +12,7 @@ import (
 // Source answers this package's queries from a replica.
 type Source struct {
 	State  *state.State
-	FanOut *fanout.Shard // nil: lists contain only stored data
+	FanOut *fanout.Shard // adds the chat changes that are not stored yet; if nil, chat lists have only stored data
 }
 
 // List is the handler of [ListQuery].

@@ -9,13 +9,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// subscription follows one log for a watch. Its callbacks run with a lock of the edge held.
+// subscription delivers the new entries of one log to a session's watch (see [Watches]). Its callbacks run under a lock
+// of the node's subscription layer, so they must not block.
 type subscription struct {
-	// onBatch receives nil if entries may have been missed, and an empty batch if the entries are withheld.
+	// onBatch receives new entries. It receives nil if entries may have been missed, and an empty batch if the user may
+	// not see the entries.
 	onBatch  func(*tail.Batch)
 	onBehind func(upto wire.Offset) // optional: called before onBatch(nil) if the subscription skips ahead to upto
-	onRead   func(wire.Seq)         // optional: the user's cursor in the conversation has moved
-	onUpdate func(*tail.ChatUpdate) // optional, for the feed of a chat list
+	onRead   func(wire.Seq)         // optional: called when the user's read cursor in the conversation moves
+	onUpdate func(*tail.ChatUpdate) // optional: receives the chat updates that accompany a chat list's change feed
 
 	host  Host
 	set   tail.Set
@@ -27,8 +29,9 @@ var (
 	_ tail.MembershipSink = (*subscription)(nil)
 )
 
-// subscribe starts a subscription. When it is granted, subscribe calls missed, which reports whether a change may have
-// preceded the grant. If so, or if the subscription fails, onBatch receives nil.
+// subscribe starts a subscription asynchronously. Once the start is confirmed, it calls the function missed, which
+// reports whether a change may have happened before the start. If so, or if the subscription fails, onBatch receives
+// nil.
 func (c Client) subscribe(r tail.Request, s *subscription, missed func(tail.Started) bool) (*subscription, error) {
 	s.host = c.Host
 	r.User, r.Sink, r.Set = c.User, s, &s.set
@@ -43,7 +46,8 @@ func (c Client) subscribe(r tail.Request, s *subscription, missed func(tail.Star
 	return s, nil
 }
 
-// feed returns the request for a user's change feed.
+// feed returns the subscription request for one of a user's change feeds, which are logs of changes to their chat list
+// or profile.
 func (c Client) feed(user wire.UserID, which state.ChangeFeed) tail.Request {
 	return tail.Request{Log: state.LogKey{App: c.App, User: user, Pulse: which}, FromEnd: true}
 }
@@ -91,5 +95,5 @@ func (s *subscription) MembershipChanged() { s.onBatch(&tail.Batch{}) }
 // DeliverTransient implements tail.Sink.
 func (*subscription) DeliverTransient(*tail.Transient) {}
 
-// Late implements tail.Sink.
+// Late implements tail.Sink. It catches up on the log in the background.
 func (s *subscription) Late() { s.host.Go(func(context.Context) { s.set.CatchUp() }) }

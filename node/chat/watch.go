@@ -14,7 +14,8 @@ type Pusher interface {
 	Push(frame []byte, always bool) bool
 }
 
-// Watches holds the watches of a node's sessions. The zero value is empty.
+// Watches holds the watches of a node's sessions. A watch pushes changes to one session. Each session can have three:
+// one for its chat list, one for new messages, and one for users' profiles and presence. The zero value is empty.
 type Watches struct {
 	profiles profileCache
 
@@ -83,7 +84,8 @@ func (w *Watches) Listed(session uint64, chats []*pb.Chat) {
 	}
 }
 
-// SettingsChanged updates the watches of apps that have changed who sees presence, or sent their first announcement.
+// SettingsChanged updates the watches after a change of app settings. Two changes matter: who may see presence, and
+// whether the app has ever sent an announcement.
 func (w *Watches) SettingsChanged() {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -17,16 +17,19 @@ import (
 )
 
 const (
-	// listBurst is how many events a list sends without a pause.
+	// listBurst is how many events a chatWatch can send in a row before its rate limit applies.
 	listBurst = 5
 	// maxListPositions bounds the number of chats in a list's cursor. After a resume, the chats that did not fit are
 	// sent again.
 	maxListPositions = 100
 )
 
-// chatWatch keeps a session's chat list current. It subscribes to the feed of the user's stored list, which also
-// carries the updates of small conversations. It also subscribes to the logs of warm conversations. It queries a chat
-// only if a change arrives without its data.
+// chatWatch keeps a session's chat list current. Its work runs in steps, one at a time: see [worker].
+//
+// The user's shard stores the list, with one row for each chat. A row can lag behind the chat's preview, which is its
+// current state in the conversation. The watch subscribes to the stored list's change feed. Small conversations also
+// push their updates through that feed before the updates are stored. Warm conversations (active or very large groups)
+// push none, so the watch subscribes to their logs. It queries a chat only if a change arrives without its data.
 type chatWatch struct {
 	worker
 	peers peerWatch
@@ -45,10 +48,10 @@ type chatWatch struct {
 	sent    cursor      // cursor of the last event sent; zero: the client needs a reset
 	seen    wire.Offset // the client has all changes of the stored list up to this offset
 	version state.ListVersion
-	totals  state.Totals // stored totals as of version; the rows in ahead have the same version
+	totals  state.Totals // the stored unread totals, read at the same list version as the rows in w.ahead
 	labels  state.Labels
-	ahead   map[wire.ConversationID]*chat // the chats whose rows are out of date
-	stale   map[wire.ConversationID]bool  // the chats that must be read and sent
+	ahead   map[wire.ConversationID]*chat // the chats whose previews are newer than their rows
+	stale   map[wire.ConversationID]bool  // the chats that must be read and sent; the empty ID stands for the whole list
 }
 
 func newChatWatch(c Client, to Pusher, steps *stepLimit, profiles *profileCache) *chatWatch {
@@ -67,7 +70,8 @@ func newChatWatch(c Client, to Pusher, steps *stepLimit, profiles *profileCache)
 
 func (w *chatWatch) restart(r *pb.WatchChats) { w.notify(func() { w.request = r }) }
 
-// listed records the peers of a page that the client has fetched.
+// listed records the direct chats on a page that the client has fetched, so that changes of the other users' names and
+// avatars are detected.
 func (w *chatWatch) listed(chats []*pb.Chat) {
 	w.notify(func() {
 		for _, c := range chats {
@@ -97,8 +101,8 @@ func (w *chatWatch) runStep(ctx context.Context) (err error) {
 		}
 	}
 	w.mu.Unlock()
-	switch announced := w.noticeAnnouncements(); {
-	case !open: // the subscription's grant triggers the next step
+	switch announced := w.firstSawAnnouncements(); {
+	case !open: // another step runs once the subscription has started
 		return nil
 	case missed, request != nil, w.failed:
 		err = w.query(ctx, func(ctx context.Context) error { return w.resume(ctx, granted) })
@@ -147,7 +151,8 @@ func (w *chatWatch) update(ctx context.Context, events []event) error {
 	return w.send(ctx, chats)
 }
 
-// cursorKind includes the archive filter, because a cursor is not valid for a list with a different filter.
+// cursorKind returns the kind byte of this watch's cursors. It encodes the archive filter, because a cursor is not
+// valid for a list with a different filter.
 func (w *chatWatch) cursorKind() byte { return listCursor | byte(w.filter.Archived)<<4 }
 
 // addTitles adds the names and avatars that the chats' updates lack.
@@ -158,8 +163,10 @@ func (w *chatWatch) addTitles(ctx context.Context, chats []*chat) error {
 	return w.query(ctx, func(ctx context.Context) error { return addAccounts(ctx, w.Client, chats) })
 }
 
+// needsReset reports whether the client's whole list must be replaced, instead of sending single chats.
 func (w *chatWatch) needsReset() bool { return w.stale[""] || len(w.stale) > protocol.MaxIDs }
 
+// findRenamed marks the direct chats whose title or avatar has changed as stale.
 func (w *chatWatch) findRenamed(ctx context.Context) error {
 	renamed, err := w.peers.renamed(ctx)
 	for _, id := range renamed {
@@ -243,7 +250,8 @@ func (w *chatWatch) send(ctx context.Context, chats []*chat) error {
 	return w.sendEvent(out, chats)
 }
 
-// sendEvent adds the totals and the cursor to an event, and pushes it. The event was built from chats.
+// sendEvent adds the unread totals and the cursor to an event, and pushes it. The parameter chats lists the chats that
+// the event contains.
 func (w *chatWatch) sendEvent(out *pb.ChatsChanged, chats []*chat) error {
 	at := cursor{epoch: w.version.Epoch, position: uint64(w.seen)}
 	for id, one := range w.ahead {

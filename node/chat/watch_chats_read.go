@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// reset sends the first page, which replaces the client's whole list.
+// reset sends the first page of the chat list, which replaces the client's whole list.
 func (w *chatWatch) reset(ctx context.Context) error {
 	w.sent = cursor{}
 	l, err := list(ctx, w.Client, &state.ChatListQuery{Filter: w.filter, Limit: w.limit}, w.peers.firstFaces)
@@ -24,14 +24,16 @@ func (w *chatWatch) reset(ctx context.Context) error {
 	return w.sendEvent(&pb.ChatsChanged{Reset_: true, Chats: page.GetChats(), Next: page.GetNext()}, l.page[:len(page.GetChats())])
 }
 
-// startFrom replaces the watch's state with the stored list and the chats that were read after it.
+// startFrom replaces the state of the [chatWatch] with the user's stored list, and with the chats that were then read
+// from their conversations.
 func (w *chatWatch) startFrom(rows *state.ChatRows, read []*chat) {
 	w.version, w.seen, w.totals, w.labels = rows.Version, rows.Version.Offset, rows.Totals, rows.Labels
 	w.ahead = map[wire.ConversationID]*chat{}
 	w.keep(read)
 }
 
-// keep records freshly read chats. It tracks those that are ahead of their rows, and forgets the others.
+// keep records chats that were just read from their conversations. If a chat's state is newer than its row in the
+// stored list, the chat is kept in w.ahead. Otherwise it is removed from there.
 func (w *chatWatch) keep(read []*chat) {
 	for _, one := range read {
 		if w.warm.cancel(one.row.Conversation); one.isAhead() {
@@ -42,8 +44,9 @@ func (w *chatWatch) keep(read []*chat) {
 	}
 }
 
-// resume sends the changes since the client's last event, which another node may have sent.
-func (w *chatWatch) resume(ctx context.Context, granted string) error {
+// resume sends the changes since the last event that the client received, possibly from another node. See changedRows
+// for encodedList.
+func (w *chatWatch) resume(ctx context.Context, encodedList string) error {
 	if w.sent.position != 0 {
 		if err := w.findRenamed(ctx); err != nil {
 			return err
@@ -52,7 +55,7 @@ func (w *chatWatch) resume(ctx context.Context, granted string) error {
 	if w.sent.position == 0 || w.needsReset() {
 		return w.reset(ctx)
 	}
-	rows, err := w.changedRows(ctx, granted)
+	rows, err := w.changedRows(ctx, encodedList)
 	if err != nil {
 		return err
 	}
@@ -72,12 +75,13 @@ func (w *chatWatch) resume(ctx context.Context, granted string) error {
 	return w.send(ctx, changed)
 }
 
-// changedRows returns the stored list's changes since the client's last event. The argument granted is the encoded list
-// that came with the feed's grant, or empty. If it shows that nothing has changed, no query is needed.
-func (w *chatWatch) changedRows(ctx context.Context, granted string) (state.ChatRows, error) {
+// changedRows returns the stored list's changes since the client's last event. The parameter encodedList is the list
+// that arrived when the subscription to the list's change feed started, or empty. If it shows that nothing has changed,
+// no query is needed.
+func (w *chatWatch) changedRows(ctx context.Context, encodedList string) (state.ChatRows, error) {
 	since := state.ListVersion{Epoch: w.sent.epoch, Offset: wire.Offset(w.sent.position)}
-	if granted != "" && len(w.stale) == 0 && !w.announced.Load() {
-		if rows, err := fanout.GrantedList.Decode([]byte(granted)); err == nil && rows.Version == since {
+	if encodedList != "" && len(w.stale) == 0 && !w.announced.Load() {
+		if rows, err := fanout.GrantedList.Decode([]byte(encodedList)); err == nil && rows.Version == since {
 			rows.Resumed = true
 			return rows, nil
 		}
@@ -85,7 +89,8 @@ func (w *chatWatch) changedRows(ctx context.Context, granted string) (state.Chat
 	return readRows(ctx, w.Client, &state.ChatListQuery{Since: since, Named: slices.Sorted(maps.Keys(w.stale))})
 }
 
-// missing returns the chats that a client at this cursor lacks. The chats in unstored must have previews.
+// missing returns the chats that a client at this cursor lacks. The parameter unstored lists the chats whose latest
+// state is not in the stored list. Their previews must have been read.
 func (at *cursor) missing(rows *state.ChatRows, unstored []*chat) []*chat {
 	byID := map[wire.ConversationID]*chat{}
 	for _, one := range chatsOf(rows.Noted) {
@@ -104,11 +109,11 @@ func (at *cursor) missing(rows *state.ChatRows, unstored []*chat) []*chat {
 	return slices.Collect(maps.Values(byID))
 }
 
-// readStale reads the stale chats, and sends them together with others.
-func (w *chatWatch) readStale(ctx context.Context, others []*chat) error {
+// readStale reads the chats in w.stale. It sends them in one event with otherChats, which need no read.
+func (w *chatWatch) readStale(ctx context.Context, otherChats []*chat) error {
 	named := slices.Collect(maps.Keys(w.stale))
 	for id := range w.ahead {
-		if !w.stale[id] { // its row must stay consistent with the totals
+		if !w.stale[id] { // the stored row of this chat must be of the same version as the unread totals
 			named = append(named, id)
 		}
 	}
@@ -126,11 +131,12 @@ func (w *chatWatch) readStale(ctx context.Context, others []*chat) error {
 	enlistUnsettled(w.Client, read)
 	w.version, w.totals, w.labels = rows.Version, rows.Totals, rows.Labels
 	w.keep(read)
-	others = slices.DeleteFunc(others, func(one *chat) bool { return w.stale[one.row.Conversation] })
-	return w.send(ctx, append(others, read...))
+	otherChats = slices.DeleteFunc(otherChats, func(one *chat) bool { return w.stale[one.row.Conversation] })
+	return w.send(ctx, append(otherChats, read...))
 }
 
-// applyRows updates the rows of the chats that are ahead, and returns the chats to read.
+// applyRows updates the stored rows of the chats in w.ahead, and returns the chats that must be read from their
+// conversations.
 func (w *chatWatch) applyRows(rows *state.ChatRows) (read []*chat) {
 	for i := range rows.Named {
 		row := &rows.Named[i]
@@ -142,7 +148,8 @@ func (w *chatWatch) applyRows(rows *state.ChatRows) (read []*chat) {
 		}
 	}
 	for i := range rows.Warm {
-		// This chat has become warm. The feed will report that later, but the totals need it now.
+		// This chat has become warm, so its row is no longer kept current. The change feed will report that later, but
+		// the unread totals need the chat's state now.
 		if row := &rows.Warm[i]; w.ahead[row.Conversation] == nil && !w.stale[row.Conversation] {
 			read, w.stale[row.Conversation] = append(read, &chat{row: *row}), true
 		}

@@ -14,31 +14,32 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// pollPeersEvery is how often a list checks the peers that it does not subscribe to.
+// pollPeersEvery is how often a peerWatch checks the peers that it does not subscribe to.
 const pollPeersEvery = 10 * time.Minute
 
-// peerWatch detects when one of the client's direct chats gets a new title or avatar. Both come from the other user's
-// profile, so the chat's log does not report the change. It tracks up to [wire.MaxWatched] users, and runs within the
-// steps of a chat watch.
+// peerWatch detects when one of the client's direct chats gets a new title or avatar. Both come from the profile of the
+// peer (the chat's other user), so the chat's log does not report the change. A peer's name and avatar are called their
+// face. A peerWatch tracks up to [wire.MaxWatched] peers, and runs within the steps of a [chatWatch].
 //
-// It subscribes to the profiles of the peers on the list's first page and on pages that the client has fetched. It
-// polls the others. Subscribing to every peer would add one subscription per new chat, for the rest of the session.
+// It follows (subscribes to) the profiles of the peers on the list's first page and on pages that the client has
+// fetched. It polls the others. Following every peer would add one subscription per new chat, for the rest of the
+// session.
 type peerWatch struct {
 	worker *worker
 	cache  *profileCache
 
 	// Guarded by the worker's lock.
 	held     map[wire.UserID]uint32 // peer versions that the client got from a list request or an earlier session
-	suspects map[wire.UserID]bool
+	suspects map[wire.UserID]bool   // the peers whose face may have changed
 	pollDue  bool
 
 	// Accessed only by steps.
 	shown  map[wire.UserID]shownPeer
-	window int         // maximum number of peers followed by rank
+	window int         // maximum number of followed peers, not counting those with rankAlways
 	poll   *time.Timer // nil: none is running
 }
 
-// shownPeer records which version of a peer the client displays.
+// shownPeer records which version of a peer the client displays. See [peerVersion].
 type shownPeer struct {
 	version uint32
 	rank    peerRank
@@ -59,12 +60,12 @@ func rankOf(one *chat) peerRank {
 	return peerRank(min(max(one.standing().Active/1000, one.row.Drafted/1000, 1), int64(rankAlways-1)))
 }
 
-// peerTitle returns the title of the direct chat with a user.
+// peerTitle returns the title of the direct chat with a user. A remark is the caller's private nickname for that user.
 func peerTitle(user wire.UserID, face state.Face, remark string) string {
 	return cmp.Or(remark, face.Name, string(user))
 }
 
-// peerVersion identifies a title and an avatar. It is never 0.
+// peerVersion returns a hash of a direct chat's title and avatar. It is never 0.
 func peerVersion(user wire.UserID, face state.Face, remark string) uint32 {
 	text := append(make([]byte, 0, 256), peerTitle(user, face, remark)...)
 	return max(1, uint32(xxhash.Sum64(append(append(text, 0), face.Avatar...))))
@@ -82,8 +83,8 @@ func (p *peerWatch) holdLocked(user string, version uint32) {
 	}
 }
 
-// suspect schedules a peer for comparison in the next step. Any goroutine may call it.
-func (p *peerWatch) suspect(user wire.UserID) {
+// markForCheck schedules a check of the peer's version in the next step. Any goroutine may call it.
+func (p *peerWatch) markForCheck(user wire.UserID) {
 	p.worker.notify(func() {
 		if p.suspects == nil {
 			p.suspects = map[wire.UserID]bool{}
@@ -95,12 +96,12 @@ func (p *peerWatch) suspect(user wire.UserID) {
 // profileChanged implements [profileWatcher].
 func (p *peerWatch) profileChanged(user wire.UserID, e profileEvent) {
 	if e.face {
-		p.suspect(user)
+		p.markForCheck(user)
 	}
 }
 
-// firstFaces is the [faceSource] for a list's first page. It caches the profiles for a people watch that may follow. It
-// also reads the session's own user, whom a people watch always includes.
+// firstFaces is the [faceSource] for a list's first page. It caches the profiles, because the session may start a
+// [peopleWatch] for the same users next. It also reads the session's own user, whom a peopleWatch always includes.
 func (p *peerWatch) firstFaces(ctx context.Context, users []wire.UserID) (map[wire.UserID]versionedFace, error) {
 	c, faces := p.worker.Client, make(map[wire.UserID]versionedFace, len(users)+1)
 	read := &personsRead{widest: c.Host.Settings(c.App).Presence, byUser: make(map[wire.UserID]*state.Person, len(users)+1)}
@@ -176,7 +177,7 @@ func (p *peerWatch) record(user wire.UserID, now shownPeer, face versionedFace) 
 	}
 	p.shown[user] = now
 	if cached, current := p.cache.get(p.key(user)); current && cached.Face != face.Face || !current && was.rank == rankPolled {
-		p.suspect(user)
+		p.markForCheck(user)
 	}
 	return nil
 }
@@ -251,8 +252,9 @@ func (p *peerWatch) putBack(held map[wire.UserID]uint32, suspects map[wire.UserI
 	p.pollDue = p.pollDue || pollDue
 }
 
-// followHeld subscribes to the peers in held, and returns the versions that must be compared now. The others need no
-// query, because the grant of a new subscription carries the profile.
+// followHeld subscribes to the peers in the map held, and returns the versions that must be compared now. The other
+// versions are compared when their subscriptions start. That needs no query, because the confirmation of the start
+// carries the profile.
 func (p *peerWatch) followHeld(held map[wire.UserID]uint32) (map[wire.UserID]uint32, error) {
 	compareNow := map[wire.UserID]uint32{}
 	for _, user := range slices.Sorted(maps.Keys(held)) {
@@ -274,6 +276,7 @@ func (p *peerWatch) followHeld(held map[wire.UserID]uint32) (map[wire.UserID]uin
 	return compareNow, nil
 }
 
+// compare returns the direct chats whose current peer version differs from the given one.
 func (p *peerWatch) compare(ctx context.Context, versions map[wire.UserID]uint32) (chats []wire.ConversationID, _ error) {
 	users := slices.Sorted(maps.Keys(versions))
 	faces, err := p.faces(ctx, users)

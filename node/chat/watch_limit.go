@@ -9,22 +9,24 @@ import (
 
 const (
 	stepsPerProcessor = 8
-	// maxHold is how long a step can hold a permit. A step that takes longer is waiting for a shard.
+	// maxHold is how long a step can hold a permit. After that, the permit is released, because the step must be
+	// waiting for a shard and is not using the processor.
 	maxHold = time.Second
 )
 
-// stepLimit bounds how many of a node's watches run a step at once. Without it, overload makes their queries time out,
-// and each watch then reads its whole list again. With it, updates are only delayed, and the changes that accumulate
+// stepLimit bounds how many of a node's watches run a step at once. A watch pushes changes to one session, and a step
+// is one round of its work: see [worker]. Without the limit, overload makes the watches' queries time out, and each
+// watch then reads its whole chat list again. With the limit, updates are only delayed, and the changes that accumulate
 // are read once.
 type stepLimit struct {
-	// Retries have their own permits, so that a shard without a leader does not block other watches. New watches also
-	// have their own, because thousands arrive at once when a node fails.
-	first, retry, start chan struct{}
+	// Each channel is a pool of permits. Retries have their own pool, so that a shard without a leader does not block
+	// other watches. New watches also have their own, because thousands start at once when a node fails.
+	normal, retry, start chan struct{}
 }
 
 func newStepLimit() *stepLimit {
 	n := stepsPerProcessor * max(2, runtime.GOMAXPROCS(0))
-	return &stepLimit{first: make(chan struct{}, n), retry: make(chan struct{}, n), start: make(chan struct{}, n)}
+	return &stepLimit{normal: make(chan struct{}, n), retry: make(chan struct{}, n), start: make(chan struct{}, n)}
 }
 
 // permitsOf returns the permits for a watch's next step.
@@ -35,7 +37,7 @@ func (l *stepLimit) permitsOf(w *worker) chan struct{} {
 	case !w.pushed:
 		return l.start
 	default:
-		return l.first
+		return l.normal
 	}
 }
 

@@ -12,7 +12,7 @@ func TestStepLimit(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l, began := newStepLimit(), time.Now()
 		var release func()
-		for range cap(l.first) {
+		for range cap(l.normal) {
 			release = l.acquire(t.Context(), &worker{pushed: true})
 		}
 		l.acquire(t.Context(), &worker{failed: true})
@@ -27,8 +27,8 @@ func TestStepLimit(t *testing.T) {
 			t.Errorf("a step behind stuck ones waited %v", waited)
 		}
 		synctest.Wait()
-		if release(); len(l.first) != 1 {
-			t.Errorf("%d permits are taken, want 1", len(l.first))
+		if release(); len(l.normal) != 1 {
+			t.Errorf("%d permits are taken, want 1", len(l.normal))
 		}
 	})
 }
@@ -36,7 +36,7 @@ func TestStepLimit(t *testing.T) {
 func TestEndedWatchDoesNotQuery(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &worker{steps: newStepLimit(), running: true, pushed: true}
-		for range cap(w.steps.first) {
+		for range cap(w.steps.normal) {
 			w.steps.acquire(t.Context(), w)
 		}
 		time.AfterFunc(maxHold/2, w.end)

@@ -19,22 +19,26 @@ const (
 	// A stream sends up to streamBurst events at once, and then one per streamInterval.
 	streamBurst    = 10
 	streamInterval = 20 * time.Millisecond
-	// maxStreamPositions is the number of per-chat positions in a cursor above which they are moved to the inbox. Until
-	// that is done, the cursor can grow to about three times as many, which still fits in a client's frame.
+	// maxStreamPositions is the number of per-chat offsets that a cursor should hold. Above it, the stream records
+	// those offsets in the user's inbox (see [messageStream]) and drops them from the cursor. Until that is done, the
+	// cursor can grow to about three times as many, which still fits in a client's frame.
 	maxStreamPositions = 128
-	// maxPassed is the number of consumed inbox entries that a stream keeps, to interpret updates that are older than
-	// its position.
-	maxPassed = 4 * maxStreamPositions
-	// cursorRefresh is the number of inbox entries without a message after which the client is sent a new cursor.
+	// maxConsumed is the number of consumed inbox entries that a stream keeps. It needs them to interpret updates that
+	// are older than its position.
+	maxConsumed = 4 * maxStreamPositions
+	// cursorRefresh is how many inbox entries a stream consumes before it sends a new cursor even without a message.
 	cursorRefresh = 1000
 )
 
-// messageStream sends a session the new messages of all its user's chats.
+// messageStream sends a session the new messages of all its user's chats. Its work runs in steps: see [worker].
 //
-// Its position consists of an index in the user's inbox, plus an offset for each chat in which the stream is ahead of
-// the inbox. Messages arrive with the updates of small conversations, and from subscriptions to warm ones. If an event
-// is not contiguous with the position, the stream reads the inbox and the logs. See watch_messages_complete.go for
-// complete streams.
+// Each user has a stored inbox. An inbox entry records that one chat's log has grown up to some offset. The stream's
+// position consists of an index in the inbox, plus an offset for each chat in which the stream is ahead of the inbox.
+// The position "covers" the messages that have been sent or queued. The client gets the position as a cursor.
+//
+// Small conversations push updates that contain their messages. Warm ones (active or very large groups) do not, so the
+// stream subscribes to their logs. If an event is not contiguous with the position, the stream reads the inbox and the
+// logs. A "complete" stream also delivers the messages of topics, and more: see watch_messages_complete.go.
 type messageStream struct {
 	worker
 	number uint32     // the stream number that the client chose
@@ -48,12 +52,12 @@ type messageStream struct {
 	next     uint64 // index of the first inbox entry not covered yet; 0: the stream has not started
 	sentNext uint64 // next as of the last event sent; 0: the client awaits its first event
 	ahead    map[chatHash]state.LogRange
-	passed   []state.LogRange // the most recent inbox entries before next
+	consumed []state.LogRange // the most recent inbox entries before next
 	missed   bool             // an event was missed, so chats may have messages beyond the inbox
 	followed map[wire.ConversationID]*followedLog
 	out      []*pb.Message // covered by the position, and not sent yet
-	gap      bool
-	complete bool // the client requested a complete stream, and the format level allows it
+	gap      bool          // the stream had to restart, so the next event reports that messages may be missing
+	complete bool          // the client requested a complete stream, and the format level allows it
 	deferred map[wire.ConversationID]deferredRead
 }
 
@@ -63,7 +67,7 @@ type followedLog struct {
 	upto   wire.Offset // the stream covers the log up to this offset
 	behind bool        // the log must be read from upto
 
-	// As of the last read, in a complete stream.
+	// These fields are set only in a complete stream, by the last read of the log.
 	member    *state.Member
 	hasTopics bool
 }
@@ -159,7 +163,7 @@ func (s *messageStream) handleUpdate(u *tail.ChatUpdate) bool {
 		}
 	}
 	if u.Stored.Inbox == s.next {
-		s.passed = nil // later updates rarely refer to earlier inbox entries
+		s.consumed = nil // later updates rarely refer to earlier inbox entries
 	}
 	r, covered := state.LogRange{Conversation: id, After: u.After, Upto: u.Preview.Offset}, max(at.Upto, u.Start)
 	if _, waits := s.deferred[id]; waits || s.complete && !isPlain(u) {
@@ -174,11 +178,11 @@ func (s *messageStream) handleUpdate(u *tail.ChatUpdate) bool {
 // coveredByInbox returns the offset up to which the consumed inbox entries cover a chat. It starts from the stored row,
 // which must not be newer than the stream's position, and adds the entries consumed since.
 func (s *messageStream) coveredByInbox(id wire.ConversationID, stored *state.StoredChat) (upto wire.Offset, known bool) {
-	if stored.Version.Epoch != s.epoch || stored.Inbox > s.next || s.next-stored.Inbox > uint64(len(s.passed)) {
+	if stored.Version.Epoch != s.epoch || stored.Inbox > s.next || s.next-stored.Inbox > uint64(len(s.consumed)) {
 		return 0, false
 	}
 	upto = stored.Row.Offset
-	for _, entry := range s.passed[uint64(len(s.passed))-(s.next-stored.Inbox):] {
+	for _, entry := range s.consumed[uint64(len(s.consumed))-(s.next-stored.Inbox):] {
 		if entry.Conversation != id {
 			continue
 		}
@@ -190,6 +194,7 @@ func (s *messageStream) coveredByInbox(id wire.ConversationID, stored *state.Sto
 	return upto, true
 }
 
+// handleStored applies a change of the user's stored chat list. Its result is that of [messageStream.handle].
 func (s *messageStream) handleStored(e *state.Entry) bool {
 	c, f := e.List, s.followed[e.Conversation]
 	if f != nil && s.complete {
@@ -203,10 +208,11 @@ func (s *messageStream) handleStored(e *state.Entry) bool {
 	case c.Inbox > s.next+1, !c.Added, s.ahead[hashChat(e.Conversation)].Upto < c.Offset && !mutant.On(mutant.InboxEntrySkipped): // a planted bug, see package mutant
 		return false
 	}
-	s.pass(state.LogRange{Conversation: e.Conversation, Upto: c.Offset})
+	s.consume(state.LogRange{Conversation: e.Conversation, Upto: c.Offset})
 	return true
 }
 
+// handleBatch applies new entries of a warm chat's log. Its result is that of [messageStream.handle].
 func (s *messageStream) handleBatch(b *tail.Batch) bool {
 	id := b.Log.Conversation
 	f := s.followed[id]
@@ -232,8 +238,8 @@ func (s *messageStream) handleBatch(b *tail.Batch) bool {
 	return false
 }
 
-// extend adds the messages of range r to a chat that is covered up to the given offset. It returns false if there is a
-// gap before r, or if the cursor is full.
+// extend queues the messages of range r, and advances the chat's position to the end of r. The parameter covered is the
+// chat's current position. It returns false if there is a gap before r, or if the cursor is full.
 func (s *messageStream) extend(r state.LogRange, covered wire.Offset, messages []*state.Message, to reader) bool {
 	if covered >= r.Upto {
 		return true
@@ -269,13 +275,13 @@ func (s *messageStream) cover(id wire.ConversationID, upto wire.Offset) {
 	}
 }
 
-// pass advances the position past the next inbox entry. The entry's messages must already be added.
-func (s *messageStream) pass(entry state.LogRange) {
+// consume advances the position past the next inbox entry. The entry's messages must already be added.
+func (s *messageStream) consume(entry state.LogRange) {
 	if chat := hashChat(entry.Conversation); entry.Upto == 0 || s.ahead[chat].Upto <= entry.Upto {
 		delete(s.ahead, chat)
 	}
 	s.next++
-	s.passed = append(s.passed[max(len(s.passed)+1-maxPassed, 0):], entry)
+	s.consumed = append(s.consumed[max(len(s.consumed)+1-maxConsumed, 0):], entry)
 }
 
 // flush sends the queued messages, and waits while the session's queue is full.
@@ -300,7 +306,7 @@ func (s *messageStream) flush(ctx context.Context) error {
 	return err
 }
 
-// follow subscribes to a warm chat that is covered up to the end of a page.
+// follow subscribes to a warm chat's log, starting at the end of page p.
 func (s *messageStream) follow(p *state.MessagePage) error {
 	id, upto := p.Conversation, p.Upto
 	if f := s.followed[id]; f != nil {
@@ -311,7 +317,7 @@ func (s *messageStream) follow(p *state.MessagePage) error {
 	sub, err := s.subscribe(tail.Request{Log: log, After: upto}, &subscription{onBatch: func(b *tail.Batch) {
 		if b == nil {
 			b = &tail.Batch{Log: log, Behind: true}
-		} else if b.Upto == 0 { // entries were withheld
+		} else if b.Upto == 0 { // the user may not see these entries
 			b = &tail.Batch{Log: log}
 		}
 		size := 0
@@ -327,11 +333,12 @@ func (s *messageStream) follow(p *state.MessagePage) error {
 	return err
 }
 
+// caughtUp records that the log has been read up to the end of page p.
 func (f *followedLog) caughtUp(p *state.MessagePage) {
 	f.upto, f.behind, f.member, f.hasTopics = max(f.upto, p.Upto), false, p.Member, p.HasTopics
 }
 
-// followOnly ends the subscriptions to all chats that are not in warm.
+// followOnly keeps the subscriptions to the given warm chats, and ends all others.
 func (s *messageStream) followOnly(warm []state.ChatRow) {
 	keep := make(map[wire.ConversationID]bool, len(warm))
 	for i := range warm {

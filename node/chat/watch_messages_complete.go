@@ -11,17 +11,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A complete stream differs from an ordinary one in three ways. It includes the messages of topics, it delivers a
-// streamed message when that message ends, and it flags the messages that should notify the user. It uses the same
-// positions, because all of these are entries in a chat's own log.
+// A complete stream is a [messageStream] with three additions:
 //
-// An ordinary message still arrives with its event and needs no query. For any other entry, the stream defers the chat,
-// and reads all deferred chats at the end of the step.
+//   - It includes the messages of topics, which are the sub-conversations of a community.
+//   - It delivers a streamed message (one whose body is written in parts) when the last part is written.
+//   - It flags the messages that should notify the user.
+//
+// It uses the same cursor as an ordinary stream, because each addition comes from an entry in the chat's own log.
+//
+// An ordinary message still arrives with its event and needs no query. Any other entry needs a read of the chat's log.
+// The stream defers these reads until it has handled the current batch of events (a step), and then does them together.
 
 // completeLevel is the format level from which communities log the messages of their topics.
 const completeLevel = 22
 
-// deferredRead is a range to read at the end of the step. It starts at the chat's position.
+// deferredRead is a range of a chat's log to read at the end of the step. It starts at the stream's position in that
+// chat.
 type deferredRead struct {
 	state.LogRange
 	joined wire.Offset // the offset at which the membership began
@@ -49,7 +54,7 @@ func isPlain(u *tail.ChatUpdate) bool {
 
 // needsRead reports whether the log must be read, because a batch may imply more than the ordinary messages in it.
 func (f *followedLog) needsRead(b *tail.Batch) bool {
-	if f.behind || b.Upto == 0 && f.hasTopics { // the entries that point to topics are withheld
+	if f.behind || b.Upto == 0 && f.hasTopics { // the user may not see the entries that point to topics, so such a batch looks empty
 		return true
 	}
 	return slices.ContainsFunc(b.Entries, func(e *state.Entry) bool {
@@ -93,7 +98,7 @@ func (s *messageStream) readDeferred(ctx context.Context) error {
 			} else if f != nil {
 				s.missed = true // the chat has become small enough to push updates
 			} else {
-				s.cover(p.Conversation, p.Upto) // the end of the pushed update, which the inbox will reach
+				s.cover(p.Conversation, p.Upto) // the inbox will reach this offset once the pushed update is stored
 			}
 		}
 		if err := s.flush(ctx); err != nil {
@@ -110,7 +115,7 @@ func (s *messageStream) silenceBanned(ctx context.Context, ranges []state.LogRan
 	if !ok {
 		return nil
 	}
-	banned := map[wire.UserID]bool{"": false} // the app itself
+	banned := map[wire.UserID]bool{"": false} // the empty sender is the app itself
 	for _, r := range ranges {
 		messages := pages[r.Conversation].Complete
 		for i, m := range messages {

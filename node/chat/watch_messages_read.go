@@ -18,8 +18,9 @@ const (
 	eventBytes = 64 << 10
 )
 
-// catchUp shortens the cursor and reads the inbox to its end. After a missed event, it then reads the chats
-// that have grown beyond the inbox.
+// catchUp shortens the cursor and reads the user's inbox to its end. The inbox is a stored list of the log ranges that
+// hold the user's new messages: see [messageStream]. After a missed event, catchUp also reads the chats that have
+// messages which the inbox does not list yet.
 func (s *messageStream) catchUp(ctx context.Context) error {
 	for {
 		if err := s.shortenCursor(ctx); err != nil {
@@ -57,8 +58,8 @@ func (s *messageStream) advance(ctx context.Context, rows *state.ChatRows) (done
 	return s.readUnstored(ctx, rows)
 }
 
-// movable returns the per-chat positions that can be moved to the inbox. It returns nil if the cursor is short, or if
-// too few can be moved.
+// movable returns the per-chat offsets that can be recorded in the inbox, and then dropped from the cursor. It returns
+// nil if the cursor is short, or if there are too few such offsets.
 func (s *messageStream) movable() (chats []state.LogRange) {
 	for _, r := range s.ahead {
 		if r.Conversation != "" {
@@ -71,7 +72,7 @@ func (s *messageStream) movable() (chats []state.LogRange) {
 	return chats
 }
 
-// shortenCursor moves per-chat positions to the inbox, if the cursor has too many.
+// shortenCursor records the cursor's per-chat offsets in the inbox, if the cursor has too many.
 func (s *messageStream) shortenCursor(ctx context.Context) error {
 	for part := range slices.Chunk(s.movable(), batchSize) {
 		if _, err := s.change(ctx, s.header(), &state.AdvanceInbox{User: s.User, Chats: part}); err != nil {
@@ -84,7 +85,7 @@ func (s *messageStream) shortenCursor(ctx context.Context) error {
 // begin sets the position to the present. If the cursor would be too long, the stream stays unstarted and begin must be
 // called again.
 func (s *messageStream) begin(ctx context.Context, rows *state.ChatRows) error {
-	s.gap, s.next, s.sentNext, s.passed = s.gap || s.next != 0, 0, 0, nil
+	s.gap, s.next, s.sentNext, s.consumed = s.gap || s.next != 0, 0, 0, nil
 	s.followOnly(nil)
 	clear(s.ahead)
 	unstored := slices.Concat(rows.Warm, rows.Pending)
@@ -107,7 +108,7 @@ func (s *messageStream) begin(ctx context.Context, rows *state.ChatRows) error {
 	return nil
 }
 
-// readInbox adds the messages of the inbox's next entries.
+// readInbox queues and sends the messages that the given inbox entries refer to. They must be the next entries.
 func (s *messageStream) readInbox(ctx context.Context, entries []state.LogRange) error {
 	if err := s.flush(ctx); err != nil {
 		return err
@@ -125,7 +126,7 @@ func (s *messageStream) readInbox(ctx context.Context, entries []state.LogRange)
 			return err
 		}
 		for _, e := range part {
-			s.pass(e)
+			s.consume(e)
 		}
 		if err := s.flush(ctx); err != nil {
 			return err
@@ -134,8 +135,9 @@ func (s *messageStream) readInbox(ctx context.Context, entries []state.LogRange)
 	return nil
 }
 
-// readUnstored adds the messages that the inbox does not cover, and subscribes to the warm chats. The rows must match
-// the stream's position. It stops early if the cursor must be shortened.
+// readUnstored sends the messages that the inbox does not list. It also subscribes to the warm chats, which are the
+// active or very large groups that do not update the inbox. The rows must have been read at the stream's position in
+// the inbox. It stops early if the cursor must be shortened.
 func (s *messageStream) readUnstored(ctx context.Context, rows *state.ChatRows) (done bool, _ error) {
 	s.followOnly(rows.Warm)
 	var ranges []state.LogRange
@@ -166,6 +168,7 @@ func (s *messageStream) readUnstored(ctx context.Context, rows *state.ChatRows) 
 	return true, nil
 }
 
+// followWarm subscribes to each warm chat among the given pages, starting at the end of its page.
 func (s *messageStream) followWarm(ends []*state.MessagePage, rows map[wire.ConversationID]*state.ChatRow) error {
 	var unlisted []wire.ConversationID
 	for _, p := range ends {
@@ -183,8 +186,8 @@ func (s *messageStream) followWarm(ends []*state.MessagePage, rows map[wire.Conv
 	return nil
 }
 
-// readLogs adds the messages of some ranges, and returns the last page of each. It skips chats that the user has left.
-// It also skips a chat whose entry in rows belongs to a different membership.
+// readLogs queues the messages of some ranges, and returns the last page of each range. It skips chats that the user
+// has left. It also skips a chat if the user has left and rejoined it since its entry in rows was read.
 func (s *messageStream) readLogs(ctx context.Context, ranges []state.LogRange, rows map[wire.ConversationID]*state.ChatRow) (ends []*state.MessagePage, _ error) {
 	for size := 0; len(ranges) > 0; {
 		pages, err := readMessages(ctx, s.Client, ranges, s.complete)
@@ -218,9 +221,9 @@ func (s *messageStream) readLogs(ctx context.Context, ranges []state.LogRange, r
 	return ends, nil
 }
 
-// addPage adds the messages after an offset. In a small chat, the position stops at the last message. The inbox may
-// never cover later entries, such as another member's private entry, so going further would keep the chat in the cursor
-// forever.
+// addPage queues the messages of a page that starts after the given offset. In a small chat, the position stops at the
+// last message and not at the end of the page. The inbox may never list the later log entries, such as another member's
+// private entry. A position beyond the inbox would then keep the chat in the cursor forever.
 func (s *messageStream) addPage(after wire.Offset, p *state.MessagePage) {
 	var upto wire.Offset
 	for _, m := range p.Messages {

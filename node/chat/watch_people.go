@@ -15,21 +15,23 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// peopleWatch follows users' profile feeds. It sends an event only if the data visible to its user has changed, so that
-// events do not reveal hidden presence.
+// peopleWatch pushes changes of users' profiles and presence to one session. It subscribes to each watched user's
+// profile feed, which is a log of those changes. It sends an event only if the data visible to the session's user has
+// changed, so that events do not reveal hidden presence. Its work runs in steps: see [worker].
 //
-// It reads a newly watched user immediately. It reads them again if the subscription starts at a different feed offset
-// than that read saw.
+// It reads a newly watched user immediately, without waiting for the grant (the confirmation that the subscription has
+// started). The read and the grant each report an offset of the feed. If the two differ, a change may have been missed,
+// so it reads the user again.
 type peopleWatch struct {
 	worker
 	profiles *profileCache
 
 	// Guarded by the worker's lock.
-	requested map[wire.UserID]bool
-	friends   bool
+	requested map[wire.UserID]bool // the users that the client requested by ID
+	friends   bool                 // also watch all friends of the session's user
 	report    bool                 // the client wants an event for every user who is no longer watched
-	widest    state.Audience       // the app's presence setting, as last seen
-	reread    bool                 // widest has changed, so all users must be read again
+	widest    state.Audience       // who may see presence, according to the app's settings as last seen
+	reread    bool                 // the presence setting has changed, so all users must be read again
 	changed   bool                 // the set of watched users may have changed
 	stale     map[wire.UserID]bool // users to read; true: send them even if unchanged
 
@@ -38,18 +40,20 @@ type peopleWatch struct {
 	dropped map[wire.UserID]bool // unwatched users not yet reported to the client; true: a friendship ended
 }
 
+// watched is the state of one watched user.
 type watched struct {
 	watch    *peopleWatch
 	sentHash uint64 // hash of the last data sent
 	named    bool   // requested by ID; otherwise watched as a friend
 
-	// The feed's next offset as seen by the last read and by the subscription's grant. Guarded by the worker's lock.
+	// The fields read and granted are the feed's next offset, as reported by the last read and by the grant. The
+	// worker's lock guards these three fields.
 	wasRead       bool
-	read, granted wire.Offset // granted is 0 before the grant, and again after the two are compared
+	read, granted wire.Offset // the latter is 0 before the grant, and again after the two are compared
 }
 
-// profileChanged implements [profileWatcher]. When the subscription to the session's own user is granted, their friends
-// are also listed again.
+// profileChanged implements [profileWatcher]. The grant for the session's own user always marks that user stale, which
+// also reloads their list of friends.
 func (one *watched) profileChanged(user wire.UserID, e profileEvent) {
 	switch {
 	case e.person, e.granted != 0 && user == one.watch.User:
@@ -59,7 +63,8 @@ func (one *watched) profileChanged(user wire.UserID, e profileEvent) {
 	}
 }
 
-// compare records one of the two offsets. If both are known and differ, it marks the user stale.
+// compare calls record, which sets one.read or one.granted. If both offsets are then known and differ, it marks the
+// user stale.
 func (one *watched) compare(user wire.UserID, record func()) {
 	one.watch.mu.Lock()
 	record()
@@ -119,6 +124,7 @@ func (w *peopleWatch) key(user wire.UserID) profileKey { return profileKey{w.App
 
 func (w *peopleWatch) markStale(user wire.UserID) { w.notify(func() { addStale(w.stale, user) }) }
 
+// addStale adds a user to the map stale, and keeps their value if it is already true.
 func addStale(stale map[wire.UserID]bool, user wire.UserID) {
 	if !stale[user] {
 		stale[user] = false
@@ -137,7 +143,7 @@ func (w *peopleWatch) checkAudience() {
 }
 
 func (w *peopleWatch) runStep(ctx context.Context) error {
-	w.counted = true // even without a query, the step may iterate over all watched users
+	w.rateLimited = true // even without a query, the step may iterate over all watched users
 	w.mu.Lock()
 	requested, friends, report, changed, stale := w.requested, w.friends, w.report, w.changed, w.stale
 	if w.reread {
@@ -168,13 +174,14 @@ func (w *peopleWatch) runStep(ctx context.Context) error {
 	return err
 }
 
-// reconcile makes the watched set equal to wanted, plus the user's friends if friends is set. A true value in wanted
-// means that the user was requested by ID. It adds newly watched users to stale.
-func (w *peopleWatch) reconcile(ctx context.Context, wanted map[wire.UserID]bool, friends bool, stale map[wire.UserID]bool) error {
+// reconcile makes the watched set equal to the users in wanted, plus the session's own user, plus their friends if
+// withFriends is set. A true value in wanted means that the user was requested by ID. Newly watched users are added to
+// the map stale.
+func (w *peopleWatch) reconcile(ctx context.Context, wanted map[wire.UserID]bool, withFriends bool, stale map[wire.UserID]bool) error {
 	if err := w.follow(w.User, stale); err != nil { // first, so that no change of the contacts is missed
 		return err
 	}
-	if wanted[w.User] = true; friends {
+	if wanted[w.User] = true; withFriends {
 		var own state.Contacts
 		err := w.query(ctx, func(ctx context.Context) (err error) {
 			own, err = contacts(ctx, w.Client, &state.ContactQuery{Relation: state.RelationFriend, Brief: true, Paging: state.Paging{Limit: math.MaxInt}})
@@ -189,7 +196,7 @@ func (w *peopleWatch) reconcile(ctx context.Context, wanted map[wire.UserID]bool
 			}
 		}
 	}
-	w.keep(wanted, friends)
+	w.keep(wanted, withFriends)
 	for _, user := range slices.Sorted(maps.Keys(wanted)) {
 		delete(w.dropped, user)
 		if err := w.follow(user, stale); err != nil {
@@ -217,7 +224,7 @@ func (w *peopleWatch) follow(user wire.UserID, stale map[wire.UserID]bool) error
 	return nil
 }
 
-// keep stops watching the users who are not in wanted.
+// keep stops watching the users who are not in the map wanted.
 func (w *peopleWatch) keep(wanted map[wire.UserID]bool, friends bool) {
 	for user, one := range w.watched {
 		if _, ok := wanted[user]; !ok {
@@ -228,8 +235,9 @@ func (w *peopleWatch) keep(wanted map[wire.UserID]bool, friends bool) {
 	}
 }
 
-// sendDropped sends a final event for each former friend. If all is set, it does so for every dropped user. A former
-// friend's event includes their profile, because older clients store it like any other event.
+// sendDropped sends a final event for each former friend. If the parameter all is set, it does so for every dropped
+// user. A former friend's event includes their profile, because older clients overwrite their stored profile with it,
+// as with any other event.
 func (w *peopleWatch) sendDropped(ctx context.Context, all bool) error {
 	maps.DeleteFunc(w.dropped, func(_ wire.UserID, wasFriend bool) bool { return !wasFriend && !all })
 	for part := range slices.Chunk(slices.Sorted(maps.Keys(w.dropped)), protocol.MaxIDs) {
@@ -251,8 +259,8 @@ func (w *peopleWatch) sendDropped(ctx context.Context, all bool) error {
 	return nil
 }
 
-// sendChanged reads the stale users, and sends those whose data differs from the last event or whose value in stale is
-// true.
+// sendChanged reads the users in the map stale. It sends each user whose data differs from the last event, or whose
+// value in the map is true.
 func (w *peopleWatch) sendChanged(ctx context.Context, stale map[wire.UserID]bool) error {
 	users := slices.DeleteFunc(slices.Sorted(maps.Keys(stale)), func(user wire.UserID) bool { return w.watched[user] == nil })
 	for part := range slices.Chunk(users, protocol.MaxIDs) {
@@ -290,7 +298,7 @@ func (w *peopleWatch) read(ctx context.Context, users []wire.UserID) (map[wire.U
 		one.compare(p.User, func() { one.wasRead, one.read = true, p.NextPulse })
 	}
 	var missing []wire.UserID
-	recent := w.profiles.recent.of(w.key(w.User), w.Host.Settings(w.App).Presence)
+	recent := w.profiles.recent.lastReadBy(w.key(w.User), w.Host.Settings(w.App).Presence)
 	for _, user := range users {
 		if p := recent[user]; p != nil && !w.watched[user].wasRead && w.profiles.isAt(w.key(user), p.NextPulse) {
 			take(p)

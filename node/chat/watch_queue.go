@@ -5,25 +5,25 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// event is input for a watch. One of its fields is set.
+// event is one change that a [chatWatch] or a [messageStream] has to handle. Exactly one field is set.
 type event struct {
-	update *tail.ChatUpdate
-	stored *state.Entry // an entry of the chat list's feed
-	batch  *tail.Batch  // entries of a conversation's log
+	update *tail.ChatUpdate // a change that a small conversation has pushed, and that is not stored yet
+	stored *state.Entry     // a change of the user's stored chat list
+	batch  *tail.Batch      // entries of a conversation's log
 }
 
 // eventOverhead is the approximate size of an event in bytes, excluding its messages.
 const eventOverhead = 512
 
-// eventQueue holds a watch's events in the order of their arrival. The worker's lock guards it.
+// eventQueue holds events in the order of their arrival. The lock of the owning [worker] guards it.
 type eventQueue struct {
 	events []event
 	bytes  int
 	missed bool // events were lost or dropped
-	open   bool // the subscription to the feed is granted
+	open   bool // the subscription to the chat list's change feed has started
 
 	used bool   // at least one event has ever been added
-	list string // the list that came with the grant, cleared by any later event; see [tail.Started]
+	list string // the encoded chat list as of that start, cleared by any later event; see [tail.Started]
 }
 
 func (q *eventQueue) add(e event, size int) {
@@ -41,7 +41,8 @@ func (q *eventQueue) take() (events []event, missed bool) {
 	return events, missed
 }
 
-// followList fills a queue from the feed of the user's chat list.
+// followList subscribes to the change feed of the user's chat list, and adds its events to q. If withList is set, it
+// also requests the list itself, for q.list.
 func (w *worker) followList(q *eventQueue, withList bool) (*subscription, error) {
 	r := w.feed(w.User, state.FeedChats)
 	r.WithList = withList
@@ -60,7 +61,7 @@ func (w *worker) followList(q *eventQueue, withList bool) (*subscription, error)
 		},
 	}, func(at tail.Started) bool {
 		w.notify(func() {
-			if q.open, q.missed = true, true; !q.used { // an update can overtake the grant
+			if q.open, q.missed = true, true; !q.used { // an update can arrive before the start is confirmed
 				q.list = at.List
 			}
 		})

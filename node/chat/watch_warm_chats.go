@@ -9,9 +9,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// warmChats follows, for a chat watch, the logs of the chats that push no updates. It applies a new message to the
-// preview locally, so that a message to 10,000 members does not cause 10,000 queries. It does the same for a read
-// cursor that reaches the last message. After any other entry, the chat is read again.
+// warmChats tracks the warm chats of a [chatWatch]. A warm chat is an active or very large group that pushes no updates
+// to its members, so its log needs a subscription.
+//
+// A new message is applied locally to the chat's preview (its state as the chat list shows it). Otherwise a message to
+// 10,000 members would cause 10,000 queries. A move of the read cursor to the last message is also applied locally.
+// After any other log entry, the preview is read again from the shard.
 type warmChats struct {
 	worker *worker
 
@@ -27,7 +30,7 @@ type warmChat struct {
 	due *time.Timer // timer of a postponed read: see [warmChats.postpone]
 }
 
-// logChanges accumulates a chat's changes since the last step.
+// logChanges accumulates a chat's changes since the last step of the [worker].
 type logChanges struct {
 	stale    bool // the chat must be read now
 	outdated bool // the chat must be read, but that can be postponed
@@ -69,8 +72,8 @@ func (c *warmChats) handleBatch(id wire.ConversationID, b *tail.Batch) {
 	})
 }
 
-// advance applies the accumulated changes to the chats. It adds each affected chat to changed, or to stale if it must
-// be read.
+// advance applies the accumulated changes to the chats. It adds each affected chat to one of two maps: stale if the
+// chat must be read again, and changed otherwise.
 func (c *warmChats) advance(chats, changed map[wire.ConversationID]*chat, stale map[wire.ConversationID]bool) {
 	c.worker.mu.Lock()
 	changes := c.changes
@@ -78,8 +81,8 @@ func (c *warmChats) advance(chats, changed map[wire.ConversationID]*chat, stale 
 	c.worker.mu.Unlock()
 	for id, n := range changes {
 		one := chats[id]
-		if one == nil || !one.isFollowed() || c.following[id] == nil {
-			continue // the feed covers it now
+		if one == nil || !one.needsSubscription() || c.following[id] == nil {
+			continue // the chat list's change feed reports this chat now
 		}
 		before := one.preview.Revision()
 		if n.stale || !one.full || n.outdated && !c.postpone(one) || !n.applyTo(&one.preview, c.worker.User) {
@@ -90,6 +93,7 @@ func (c *warmChats) advance(chats, changed map[wire.ConversationID]*chat, stale 
 	}
 }
 
+// applyTo applies the messages and the read cursor to a preview. It returns false if the preview must be read again.
 func (n *logChanges) applyTo(p *state.ChatPreview, user wire.UserID) (ok bool) {
 	ok = p.MarkRead(n.read)
 	for _, m := range n.messages {
@@ -106,7 +110,7 @@ func (n *logChanges) applyTo(p *state.ChatPreview, user wire.UserID) (ok bool) {
 func (c *warmChats) follow(chats map[wire.ConversationID]*chat) error {
 	c.keepOnly(chats)
 	for id, one := range chats {
-		if !one.isFollowed() || c.following[id] != nil {
+		if !one.needsSubscription() || c.following[id] != nil {
 			continue
 		}
 		read := one.preview.Read
@@ -122,9 +126,10 @@ func (c *warmChats) follow(chats map[wire.ConversationID]*chat) error {
 	return nil
 }
 
+// keepOnly ends every subscription except the open ones that the given chats still need.
 func (c *warmChats) keepOnly(chats map[wire.ConversationID]*chat) {
 	for id, f := range c.following {
-		if one := chats[id]; one == nil || !one.isFollowed() || !f.sub.isOpen() {
+		if one := chats[id]; one == nil || !one.needsSubscription() || !f.sub.isOpen() {
 			f.sub.close()
 			c.cancel(id)
 			delete(c.following, id)
@@ -132,14 +137,14 @@ func (c *warmChats) keepOnly(chats map[wire.ConversationID]*chat) {
 	}
 }
 
-// Postponed reads are spread over a window of delayPerMember times the number of members, up to maxDelay. So joins and
-// reactions in a large group cost about 200 reads a second.
+// The members' postponed reads of a chat are spread over a time window. Its length is delayPerMember times the number
+// of members, up to maxDelay. So joins and reactions in a large group cost about 200 reads a second.
 const (
 	delayPerMember = 10 * time.Millisecond
 	maxDelay       = time.Minute
 )
 
-// urgent reports whether an entry makes the chat be read immediately. Other entries cause a postponed read.
+// urgent reports whether a log entry requires reading the chat again immediately. Other entries cause a postponed read.
 func urgent(e *state.Entry) bool {
 	switch e.Kind {
 	case state.EntryMessage, state.EntryEdited, state.EntryRecalled, state.EntryDisappeared, state.EntryRewritten, state.EntryUpdated, state.EntryPolicy:
@@ -152,7 +157,7 @@ func urgent(e *state.Entry) bool {
 // postpone schedules a read of a chat. It returns false if the group is too small for a delay.
 func (c *warmChats) postpone(one *chat) bool {
 	window := min(time.Duration(one.preview.Members)*delayPerMember, maxDelay)
-	if one.preview.Preset == state.PresetBroadcast { // all users follow it
+	if one.preview.Preset == state.PresetBroadcast { // the app's announcements, which all users receive
 		window = maxDelay
 	}
 	if window <= coalesceInterval {

@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	// coalesceInterval is the usual interval between the events of a busy watch. Changes within it are merged into one
-	// event.
+	// coalesceInterval is the usual interval between the events of a busy watch (see [worker]). Changes within it are
+	// merged into one event.
 	coalesceInterval = 200 * time.Millisecond
 	// retryAfter is how long a watch waits after a query fails or the session's queue is full.
 	retryAfter  = time.Second
@@ -24,8 +24,9 @@ const (
 	maxQueueBytes = 256 << 10
 )
 
-// worker runs the steps of one watch, one at a time. A step handles the input that has arrived since the previous step.
-// Fields that only steps access need no lock. The worker's lock also guards the watch's input.
+// worker runs one watch. A watch pushes the changes of chats, messages or profiles to a session. The worker runs it in
+// steps, one at a time. A step handles the input that has arrived since the previous step. Fields that only steps
+// access need no lock. The worker's lock also guards the watch's input.
 type worker struct {
 	Client
 	to      Pusher
@@ -33,20 +34,20 @@ type worker struct {
 	step    func(ctx context.Context) error // retried if it fails
 	cleanup func()                          // cleans up after the last step
 
-	// The rate limit for steps that query or push.
+	// Steps that query or push are rate limited: up to burst of them in a row, and then one per interval.
 	interval time.Duration
 	burst    int
 
 	// Accessed only by steps.
-	failed   bool      // the previous step failed
-	pushed   bool      // some step has sent an event
-	counted  bool      // the current step counts against the rate limit
-	paidAt   time.Time // when the counted steps would end if each took one interval
-	release  func()    // releases the current step's permit; nil: it has made no query
-	deadline time.Time // deadline for the current step's queries
+	failed      bool      // the previous step failed
+	pushed      bool      // some step has sent an event
+	rateLimited bool      // the current step counts against the rate limit
+	busyUntil   time.Time // when the rate-limited steps so far would end if each took one interval
+	release     func()    // releases the current step's permit from the [stepLimit]; nil: the step has made no query
+	deadline    time.Time // deadline for the current step's queries
 
 	mu                    sync.Mutex
-	running, again, ended bool
+	running, again, ended bool // a goroutine is running; another step is needed; the watch was stopped
 }
 
 // notify calls change under the lock to update the watch's input, and schedules a step.
@@ -73,7 +74,7 @@ func (w *worker) run(ctx context.Context) {
 	for ctx.Err() == nil {
 		w.mu.Lock()
 		again, ended := w.again || w.failed, w.ended
-		w.running, w.again = again || ended, false // running stays set after the end, so that no new goroutine starts
+		w.running, w.again = again || ended, false // w.running stays set after the end, so that no new goroutine starts
 		w.mu.Unlock()
 		if ended {
 			w.cleanup()
@@ -87,21 +88,22 @@ func (w *worker) run(ctx context.Context) {
 		if pause := w.nextPause(); pause > 0 {
 			_ = clock.Sleep(ctx, pause) // if the node stops, the loop condition exits
 		}
-		w.release, w.counted = nil, false
+		w.release, w.rateLimited = nil, false
 	}
 }
 
+// nextPause charges the finished step to the rate limit, and returns how long to wait before the next step.
 func (w *worker) nextPause() time.Duration {
 	if w.failed {
 		return retryAfter
 	}
-	if !w.counted {
+	if !w.rateLimited {
 		return 0
 	}
 	now := time.Now()
-	owed := max(w.paidAt.Sub(now), 0) + w.interval
-	w.paidAt = now.Add(owed)
-	return owed - time.Duration(w.burst-1)*w.interval
+	backlog := max(w.busyUntil.Sub(now), 0) + w.interval
+	w.busyUntil = now.Add(backlog)
+	return backlog - time.Duration(w.burst-1)*w.interval
 }
 
 // query runs the part of a step that reads from shards, within the node's limit and the step's timeout.
@@ -109,7 +111,7 @@ func (w *worker) query(ctx context.Context, read func(context.Context) error) er
 	if w.release == nil {
 		tasks.GrowStack()
 		w.release = w.steps.acquire(ctx, w)
-		w.counted, w.deadline = true, time.Now().Add(stepTimeout)
+		w.rateLimited, w.deadline = true, time.Now().Add(stepTimeout)
 	}
 	if w.hasEnded() { // under overload, the client may have left during the wait for a permit
 		return errEnded
@@ -129,7 +131,7 @@ func (w *worker) push(e *pb.Events) error {
 	if err != nil {
 		return err
 	}
-	switch w.counted = true; {
+	switch w.rateLimited = true; {
 	case w.hasEnded():
 		return errEnded
 	case !w.to.Push(frame, false):
