@@ -10,29 +10,29 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// Accounts applies the rules of [UserClass] for one caller. Package people writes accounts with the node's privileges,
-// so it checks these rules first.
+// Accounts checks one caller's writes to user accounts against the permissions and other rules of [UserClass]. Package
+// people writes accounts with the node's full privileges, which bypass those rules. So it calls these checks first.
 type Accounts struct {
 	classes *Classes
-	visit   *Visit
+	request *Visit
 }
 
 // Accounts returns the account rules for a caller.
 func (c *Classes) Accounts(v *Visit) Accounts { return Accounts{c, v} }
 
-// Create is [Classes.Admit] for a new account with the given id. In a default ACL, _owner is the account itself, no
-// matter who signs it up.
+// Create checks a new account with the given id, and returns its default values: see [Classes.Admit]. The placeholder
+// _owner in a default ACL stands for the new account, no matter who signs it up.
 func (a Accounts) Create(ctx context.Context, id string, columns map[string]json.RawMessage) ([]data.Change, error) {
 	changes, err := accountChanges(columns)
 	if err != nil {
 		return nil, err
 	}
-	v := *a.visit
+	v := *a.request
 	v.Owner = id
 	return a.classes.Admit(ctx, &v, UserClass, changes)
 }
 
-// Update refuses a change that users may not make to their own account.
+// Update returns an error if the caller may not make this change to their own account.
 func (a Accounts) Update(ctx context.Context, id string, columns map[string]json.RawMessage, condition json.RawMessage) error {
 	if err := a.may(ctx, id, OpUpdate, condition); err != nil {
 		return err
@@ -41,16 +41,16 @@ func (a Accounts) Update(ctx context.Context, id string, columns map[string]json
 	if err != nil {
 		return err
 	}
-	return a.classes.mayUpdate(ctx, a.visit, data.Place{App: a.visit.App, Class: UserClass, ID: id}, changes)
+	return a.classes.mayUpdate(ctx, a.request, data.Place{App: a.request.App, Class: UserClass, ID: id}, changes)
 }
 
-// Delete refuses users who may not delete their own account.
+// Delete returns an error if the caller may not delete their own account.
 func (a Accounts) Delete(ctx context.Context, id string, condition json.RawMessage) error {
 	return a.may(ctx, id, OpDelete, condition)
 }
 
 func (a Accounts) may(ctx context.Context, id, op string, condition json.RawMessage) error {
-	v := a.visit
+	v := a.request
 	err := a.classes.MayWrite(ctx, v, data.Place{App: v.App, Class: UserClass, ID: id}, op)
 	if err != nil || v.By.Node || len(condition) == 0 {
 		return err
@@ -62,8 +62,9 @@ func (a Accounts) may(ctx context.Context, id, op string, condition json.RawMess
 	return r.refuseHidden(&data.Search{Class: UserClass, Where: condition}, nil, RuleHidden)
 }
 
-// accountChanges converts a request to the changes that the rules check. Every column yields at least one change,
-// because package people parses some columns differently and may store a value that is a no-op here.
+// accountChanges converts the columns (fields) of a request to the changes that the rules check. Every column yields at
+// least one change, even if its value would change nothing here. Package people parses some columns differently, and
+// may still store such a value.
 func accountChanges(columns map[string]json.RawMessage) ([]data.Change, error) {
 	var changes []data.Change
 	for _, path := range slices.Sorted(maps.Keys(columns)) {

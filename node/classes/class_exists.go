@@ -10,15 +10,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// usedClass holds an empty marker object for each class that [Declare] has marked. The marker's id is the class name.
-// Without it, a class would disappear with its last object. Clients cannot access it.
+// usedClass is the internal class (collection of objects) that records which classes exist. [Declare] adds an empty
+// marker object to it, whose id is the class name. Without a marker, a class would disappear with its last object.
+// Clients cannot access the markers.
 const usedClass = "_UsedClass"
 
-// ErrNewClass refuses a client's object in a class that does not exist: see [Visit.NoNewClasses].
+// ErrNewClass is returned when a client creates an object in a class that does not exist: see [Visit.NoNewClasses].
 var ErrNewClass = errors.New("creating a class needs the master key, or the setting class.creators=anyone")
 
-// Exists reports whether a class has rules, has objects, or ever had objects. It ignores ACLs, so the result says
-// nothing about any single object.
+// Exists reports whether a class has rules (such as permissions), has objects, or ever had objects. It ignores ACLs, so
+// the caller may not be able to read any of those objects.
 func (c *Classes) Exists(ctx context.Context, v *Visit, class string) (bool, error) {
 	if class == RoleClass || class == InstallationClass {
 		return true, nil
@@ -33,9 +34,9 @@ func (c *Classes) Exists(ctx context.Context, v *Visit, class string) (bool, err
 	return err == nil && len(found.Objects) > 0, err
 }
 
-// requireClass refuses a class that does not exist, unless the caller may create it. It marks an existing class, so
-// later checks read only the marker, at most once per rulesTTLMillis. A refusal is not cached, so a new class works at
-// once on every node.
+// requireClass refuses a class that does not exist, unless the caller may create it. If the class exists, it stores a
+// marker. Later checks then read only the marker, at most once per rulesTTLMillis. A refusal is not cached, so a new
+// class works at once on every node.
 func (c *Classes) requireClass(ctx context.Context, v *Visit, class string) error {
 	if !v.NoNewClasses || v.By.Node || class[0] == '_' { // system classes always exist
 		return nil

@@ -17,7 +17,8 @@ import (
 // ErrClass is returned for an invalid class name.
 var ErrClass = errors.New("a class is called by letters, digits and _, up to 64, and begins with a letter")
 
-// Classes serves the classes of all apps. It is safe for concurrent use.
+// Classes serves clients' requests for stored objects, for all apps. A class is a named collection of objects, like a
+// table, and an object's fields are called columns. It is safe for concurrent use.
 type Classes struct {
 	store  data.Store
 	millis func() int64
@@ -25,7 +26,7 @@ type Classes struct {
 	roster Roster
 }
 
-// New returns a Classes that keeps its objects in store. Millis returns the Unix time in milliseconds.
+// New returns a Classes that keeps its objects in store. The function millis returns the Unix time in milliseconds.
 func New(store data.Store, millis func() int64) *Classes {
 	return &Classes{store: store, millis: millis, cache: newAccessCache(), roster: NewRoster(store)}
 }
@@ -40,8 +41,8 @@ type Visit struct {
 
 	NoNewClasses bool // only the master key may create the first object of a class
 
-	// Owner is the user that _owner in a default ACL stands for; empty: By.User. It is a separate field because a
-	// request with the master key can also have a session.
+	// Owner is the user who replaces the placeholder _owner in a default ACL. If it is empty, By.User does. It is a
+	// separate field because a request with the master key can also have a session.
 	Owner string
 
 	Hooks Hooks // nil: none are called
@@ -125,7 +126,7 @@ func (c *Classes) Change(ctx context.Context, v *Visit, at data.Place, columns m
 		return nil, err
 	}
 	o, err := c.save(ctx, &data.Save{Place: at, By: v.By, Changes: changes, Where: condition})
-	if errors.Is(err, data.ErrNotFound) && len(condition) == 0 && c.lostRow(ctx, at, columns) {
+	if errors.Is(err, data.ErrNotFound) && len(condition) == 0 && c.isDeletedDeviceRow(ctx, at, columns) {
 		o, err = c.Install(ctx, v, columns)
 	}
 	return c.redactSaved(ctx, v, o, err)

@@ -13,15 +13,15 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// Errors for a save that violates a column rule.
+// Errors for a save that violates a rule about a column (a field of an object).
 var (
 	ErrReadOnly = errors.New("the column is read-only")
 	ErrRequired = errors.New("a required column is missing")
 )
 
-// Admit applies the rules of a class to a new object. It refuses an object that the caller may not create. Otherwise it
-// returns the default ACL and default values, as changes to apply before the caller's own. Every code path that creates
-// an object calls it.
+// Admit applies the rules of a class (a collection of objects) to a new object. It refuses an object that the caller
+// may not create. Otherwise it returns the default ACL and default values, as changes to apply before the caller's own.
+// Every code path that creates an object calls it.
 func (c *Classes) Admit(ctx context.Context, v *Visit, class string, changes []data.Change) ([]data.Change, error) {
 	if err := c.may(ctx, v, class, OpCreate); err != nil {
 		return nil, err
@@ -57,10 +57,10 @@ func (r *rules) require(v *Visit, class string, changes []data.Change) error {
 	return nil
 }
 
-// columnPassword is sent with an account, and never shown to a hook.
+// columnPassword holds the password in a request that creates an account. Hooks never see it.
 const columnPassword = "password"
 
-// hookMaySupply reports whether a beforeSave hook could still set the missing required columns. If so,
+// hookMaySupply reports whether the app's beforeSave hook could still set the missing required columns. If so,
 // [Classes.BeforeCreate] checks them after the hook.
 func (r *rules) hookMaySupply(ctx context.Context, v *Visit, class string, changes []data.Change) bool {
 	if v.Hooks == nil || class == UserClass && slices.Contains(r.missing(changes), columnPassword) {
@@ -85,7 +85,7 @@ func (r *rules) missing(changes []data.Change) []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(r.lists[RuleRequired])), func(column string) bool { return valued[column] || r.counters[column] != 0 })
 }
 
-// mayUpdate is maySet for an existing object.
+// mayUpdate checks the changes to an existing object. See [Classes.maySet].
 func (c *Classes) mayUpdate(ctx context.Context, v *Visit, at data.Place, changes []data.Change) error {
 	if err := c.keepFileReferences(ctx, v, at, changes); err != nil {
 		return err
@@ -94,7 +94,7 @@ func (c *Classes) mayUpdate(ctx context.Context, v *Visit, at data.Place, change
 }
 
 // maySet refuses a value of the wrong type and a write to a read-only column. It also refuses a new column, unless the
-// caller may add columns. Accepted new columns are added to the field list.
+// caller may add columns. Accepted new columns are added to the class's list of known columns, [RuleFields].
 func (c *Classes) maySet(ctx context.Context, v *Visit, class string, changes []data.Change, creating bool) error {
 	if err := c.checkTypes(ctx, v, class, changes); err != nil || v.By.Node {
 		return err
@@ -109,7 +109,7 @@ func (c *Classes) maySet(ctx context.Context, v *Visit, class string, changes []
 		if r.counters[column] != 0 {
 			return fmt.Errorf("%w: the server assigns the numbers in %s of class %s", ErrReadOnly, column, class)
 		}
-		if r.has(RuleReadOnly, column) && (!creating || !r.setOnce(class, column)) {
+		if r.has(RuleReadOnly, column) && (!creating || !r.maySetAtCreation(class, column)) {
 			return fmt.Errorf("%w: writing %s in class %s needs the master key", ErrReadOnly, column, class)
 		}
 		if _, restricted := r.rights[OpAddFields]; restricted && !r.hasColumn(class, column) {
@@ -125,9 +125,9 @@ func (c *Classes) maySet(ctx context.Context, v *Visit, class string, changes []
 	return c.addFields(ctx, data.Place{App: v.App, Class: PermissionClass, ID: class}, r, added)
 }
 
-// setOnce reports whether a client may set a read-only column at creation. This is allowed where the object could not
-// be created otherwise.
-func (r *rules) setOnce(class, column string) bool {
+// maySetAtCreation reports whether a client may set a read-only column when it creates an object. This is allowed if
+// the object could not be created otherwise.
+func (r *rules) maySetAtCreation(class, column string) bool {
 	hasDefault := r.defaults[column] != nil || column == columnACL && r.defaultACL != nil
 	return neededAtCreation(class, column) || r.has(RuleRequired, column) && !hasDefault
 }

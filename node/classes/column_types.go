@@ -19,7 +19,8 @@ func typeNames() []string {
 	return []string{"String", typeNumber, "Boolean", "Date", typeArray, typeObject, typeFile, "GeoPoint", "Bytes", typePointer, typeRelation, typeAny}
 }
 
-// TypeError refuses a value that does not have the type that [RuleTypes] declares for its column.
+// TypeError reports a value that does not have the type that [RuleTypes] declares for its column (a field of an
+// object).
 type TypeError struct {
 	Column    string
 	Want, Got leandoc.ColumnType
@@ -79,8 +80,8 @@ func (c *Classes) checkTypes(ctx context.Context, v *Visit, class string, change
 	return nil
 }
 
-// writtenType returns the type that a change gives its column. Want is the column's declared type. Null and Delete have
-// no type.
+// writtenType returns the type that a change gives its column. The parameter want is the column's declared type.
+// Setting null or deleting the column yields the zero type.
 func writtenType(one *data.Change, want leandoc.ColumnType) leandoc.ColumnType {
 	column, inner, dotted := strings.Cut(one.Path, ".")
 	switch {
@@ -97,8 +98,8 @@ func writtenType(one *data.Change, want leandoc.ColumnType) leandoc.ColumnType {
 	}
 }
 
-// containerType returns the column type that a write to a nested path implies. A relation operation arrives as three
-// such writes: to __type, className and the members.
+// containerType returns the column type that a write to a nested path implies. An operation on a Relation (a list of
+// references to other objects) arrives as three such writes: to __type, to className and to the list of ids.
 func containerType(path string, value json.RawMessage, want leandoc.ColumnType) leandoc.ColumnType {
 	var name string
 	_ = json.Unmarshal(value, &name) // name stays empty unless the value is a string

@@ -5,7 +5,8 @@ import (
 	"maps"
 )
 
-// aclFor returns the default ACL with _owner replaced by a user. If owner is empty, those rights are dropped.
+// aclFor returns the default ACL for a new object. The rights of the placeholder _owner go to the given user, or are
+// dropped if that user is empty.
 func (r *rules) aclFor(owner string) json.RawMessage {
 	acl := maps.Clone(r.defaultACL)
 	delete(acl, aclOwner)

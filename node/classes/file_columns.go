@@ -16,8 +16,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A response expands every file reference to the whole file object, even without an include. SDKs cannot read a File
-// that lacks its objectId or its url.
+// A stored object can refer to a file in any of its columns (fields). A response replaces every such reference with the
+// whole file object, even if the request does not ask for that with "include". SDKs cannot read a File that lacks its
+// objectId or its url.
 
 const (
 	fileClass = "_File"
@@ -34,7 +35,8 @@ func NamesFile(document map[string]any) bool {
 	return false
 }
 
-// valueNamesFile is NamesFile for one column. The value is raw JSON, or already decoded as in a conversation.
+// valueNamesFile is like [NamesFile], for one column. The value is either raw JSON or, for a conversation's properties,
+// already decoded.
 func valueNamesFile(value any) bool {
 	switch value := value.(type) {
 	case json.RawMessage:
@@ -67,8 +69,9 @@ func asReference(value map[string]any) (pointer, bool) {
 	return p, p.ID != "" && len(p.ID) <= wire.MaxIDBytes
 }
 
-// keepFileReferences stops a client from changing the type or id inside a stored file reference that has a copy of the
-// file's url. The file would then seem to be deleted, and the copy would be returned despite the file's ACL.
+// keepFileReferences refuses a client's change of the type or id inside a stored file reference, if that reference has
+// a copy of the file's url. After such a change, the file would seem to be deleted. [includer.missingFiles] would then
+// return the copied url, bypassing the file's ACL.
 func (c *Classes) keepFileReferences(ctx context.Context, v *Visit, at data.Place, changes []data.Change) error {
 	var parents [][]string
 	for _, one := range changes {
@@ -91,7 +94,7 @@ func (c *Classes) keepFileReferences(ctx context.Context, v *Visit, at data.Plac
 	stored := map[string]any{}
 	for _, path := range parents {
 		if column := path[0]; stored[column] == nil && mayNameFile(o.Columns[column]) {
-			stored[column], _ = jsonop.Decode(o.Columns[column]) // it is valid
+			stored[column], _ = jsonop.Decode(o.Columns[column]) // stored JSON is valid
 		}
 		if value, _ := jsonop.Get(stored, path); copiesFileURL(value) {
 			return invalid("%s refers to a file: replace it as a whole", strings.Join(path, "."))
@@ -106,9 +109,9 @@ func copiesFileURL(value any) bool {
 	return ok && p.Class == fileClass && (object["url"] != nil || object["key"] != nil)
 }
 
-// missingFiles rewrites the current level's references to files that were not found. If the caller may not read the
-// file, the reference becomes a plain pointer, because some SDKs store a copy of the url in it. If the file no longer
-// exists, the reference keeps that url, which may lead to another server.
+// missingFiles rewrites the references in in.sites whose files were not found. If the file exists but the caller may
+// not read it, the reference becomes a plain pointer. That hides the copy of the url which some SDKs store in the
+// reference. If the file no longer exists, the reference keeps its url, which may lead to another server.
 func (in *includer) missingFiles(ctx context.Context) error {
 	missing := slices.DeleteFunc(in.sites, func(p refSite) bool { return p.stored["__type"] != typeFile || in.objects[p.pointer] != nil })
 	hidden := map[string]bool{}

@@ -13,8 +13,8 @@ import (
 // maxIDsPerQuery is the batch size of a lookup by id. That many ids of maximum length fit in one query.
 const maxIDsPerQuery = 900
 
-// findEach looks up objects by id and calls f for each one that exists. The search s supplies the class, the caller and
-// the columns.
+// findEach looks up objects by id and calls f for each one that exists. The search s supplies the other parameters: the
+// app, the class, the caller and the fields to return.
 func findEach(ctx context.Context, store data.Store, s data.Search, ids []string, f func(*data.Object) error) error {
 	for some := range slices.Chunk(ids, maxIDsPerQuery) {
 		if err := budget.Of(ctx).Check(); err != nil {

@@ -12,12 +12,13 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// Hooks are an app's class hooks, for one request.
+// Hooks gives one request access to an app's hooks. A hook is app code that runs before or after a write to an object
+// of some class (collection).
 type Hooks interface {
 	// Before returns the hook that runs before a write, or nil if there is none.
 	Before(ctx context.Context, class string, write data.Write) (BeforeHook, error)
-	// After returns the context in which the write also queues the event for its after-hook, if there is one.
-	// Keys are the columns that an update changes.
+	// After returns the context to use for the write. If there is an after-hook, a write with that context also queues
+	// an event for the hook. The parameter keys lists the columns (fields) that an update changes.
 	After(ctx context.Context, at data.Place, write data.Write, keys []string) (context.Context, error)
 }
 
@@ -27,7 +28,8 @@ type BeforeHook func(ctx context.Context, object map[string]any) (map[string]jso
 // UpdatedKeys is the field of a hook's object that lists the columns which an update changes.
 const UpdatedKeys = "_updatedKeys"
 
-// HookDocument returns an object as hooks see it: with hidden columns, but without internal ones.
+// HookDocument returns an object as hooks see it. It includes the columns that are hidden from clients, but not the
+// server's internal ones.
 func HookDocument(o *data.Object) map[string]any {
 	document := Document(withRoleRelations(o))
 	for _, column := range internalColumns(o.Class) {
@@ -39,12 +41,12 @@ func HookDocument(o *data.Object) map[string]any {
 // Edits holds the columns that a beforeSave hook has changed, in the format of a request.
 type Edits map[string]json.RawMessage
 
-// Without returns changes, minus those to columns that the hook edited.
+// Without returns the given changes, except those to columns that the hook edited.
 func (e Edits) Without(changes []data.Change) []data.Change {
 	return slices.DeleteFunc(slices.Clone(changes), func(one data.Change) bool { return e[columnOf(one.Path)] != nil })
 }
 
-// Apply returns the changes with the hook's edits in place of those to the same columns.
+// Apply returns the given changes plus the hook's edits. An edit replaces any change to the same column.
 func (e Edits) Apply(changes []data.Change) ([]data.Change, error) {
 	edited, err := changesOf(e)
 	return append(e.Without(changes), edited...), err
@@ -110,7 +112,7 @@ func (c *Classes) requireAfterHook(ctx context.Context, v *Visit, class string, 
 	if err != nil {
 		return err
 	}
-	if unseen, ok := map[string]string{UserClass: columnPassword, fileClass: "url"}[class]; ok { // Admit has checked it
+	if unseen, ok := map[string]string{UserClass: columnPassword, fileClass: "url"}[class]; ok { // hooks never see this column, so Admit has checked it
 		changes = append(changes, data.Change{Path: unseen, Op: jsonop.Set})
 	}
 	return r.require(v, class, changes)

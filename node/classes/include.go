@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	// maxIncludeDepth limits the columns in one include path, and maxIncludeColumns those in all paths together. A
-	// shared prefix counts once.
+	// maxIncludeDepth limits the columns (field names) in one include path, such as "post.author". maxIncludeColumns
+	// limits the columns in all paths together. A prefix that several paths share is counted once.
 	maxIncludeDepth, maxIncludeColumns = 5, 100
 
 	// builtInBytes estimates the size of an included object's id, timestamps, type and class.
@@ -28,9 +28,9 @@ const (
 	encodeByteWork, encodePartWork = 6, 1000
 )
 
-// Include replaces the pointers at the given paths with their objects, and every file reference with its file. It skips
-// objects that the caller may not read. Paths is a comma-separated list of dotted paths. Show renders an included
-// object, and may set its __type.
+// Include replaces the pointers (references to other objects) at the given paths with those objects. It also replaces
+// every file reference with its file. It skips objects that the caller may not read. The parameter paths is a
+// comma-separated list of dotted paths. The function show renders an included object, and may set its __type.
 //
 // Each document and included object is charged to the request's budget once for every time it appears in the response.
 // An object that appears several times is one map in memory.
@@ -91,7 +91,7 @@ func parsePaths(paths string) (*pathTree, error) {
 	return root, nil
 }
 
-// includer expands the documents of one response, one level at a time.
+// includer expands the documents of one response, one level of nesting at a time.
 type includer struct {
 	classes *Classes
 
@@ -186,15 +186,15 @@ func (in *includer) collect(ctx context.Context, of *included) error {
 			if err := in.budget.Admit(ctx); err != nil {
 				return err
 			}
-			of.document[column], _ = jsonop.Decode(raw) // it is valid
+			of.document[column], _ = jsonop.Decode(raw) // stored JSON is valid
 		}
 		in.collectAt(of.document[column], func(v any) { of.document[column] = v }, paths, of.times)
 	}
 	return nil
 }
 
-// collectAt appends the references in a value to in.sites. Put replaces that value. Without paths it collects only file
-// references, at any depth.
+// collectAt appends the references in a value to in.sites. The function put replaces that value in its parent. If paths
+// is nil, it collects only file references, at any depth.
 func (in *includer) collectAt(value any, put func(any), paths *pathTree, times int64) {
 	switch value := value.(type) {
 	case []any:

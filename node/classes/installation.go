@@ -12,8 +12,9 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// InstallationClass has a row for each device that an app is installed on. A device is identified by its push token, or
-// by an installation id that the app generates.
+// InstallationClass is the class (collection of objects) with one object for each device that an app is installed on.
+// That object is called the device's row. A device is identified by its push token, or by an installation id that the
+// app generates.
 const InstallationClass = "_Installation"
 
 const (
@@ -25,8 +26,8 @@ const (
 // maxInstallAttempts limits how often Install starts over after a conflict with a concurrent request.
 const maxInstallAttempts = 5
 
-// Install updates a device's row, or creates one. The iOS SDKs send the row's id, even after Apple has given the device
-// a new token.
+// Install updates a device's row, or creates one. The request may also specify the row's id. The iOS SDKs do that, even
+// after Apple has given the device a new token.
 func (c *Classes) Install(ctx context.Context, v *Visit, columns map[string]json.RawMessage) (*data.Object, error) {
 	if err := c.may(ctx, v, InstallationClass, OpCreate); err != nil {
 		return nil, err
@@ -55,11 +56,11 @@ func (c *Classes) Install(ctx context.Context, v *Visit, columns map[string]json
 			return nil, err
 		}
 		o, err := c.saveDevice(ctx, s)
-		taken, other := errors.AsType[*data.TakenError](err)
+		taken, isTaken := errors.AsType[*data.TakenError](err)
 		switch {
 		case errors.Is(err, data.ErrNotFound): // the row was deleted
 			row = ""
-		case !other:
+		case !isTaken:
 			return o, err
 		case known != "": // the device has two rows: the app was reinstalled, and then got its old token
 			if err := c.deleteDuplicateRow(ctx, v, taken, known); err != nil {
@@ -85,7 +86,8 @@ func (c *Classes) installationSave(ctx context.Context, v *Visit, id string, cha
 	return s, err
 }
 
-// saveDevice saves a device's row, and adds it to the lists of its channels.
+// saveDevice saves a device's row, and adds the device to the index of each push channel that it subscribes to: see
+// [Devices].
 func (c *Classes) saveDevice(ctx context.Context, s *data.Save) (*data.Object, error) {
 	added, err := addedChannels(ctx, s.Changes)
 	if err != nil {
@@ -105,7 +107,8 @@ func (c *Classes) saveDevice(ctx context.Context, s *data.Save) (*data.Object, e
 }
 
 // requestedRow returns the row id that the request specifies, or "" if it specifies none. A caller without the update
-// permission may specify only their device's own row. For such a caller, the id of a missing row is ignored.
+// permission may specify only their own device's row. If such a caller specifies a row that does not exist, the id is
+// ignored.
 func (c *Classes) requestedRow(ctx context.Context, v *Visit, columns map[string]json.RawMessage, keys []deviceKey) (string, error) {
 	var row string
 	_ = json.Unmarshal(columns[leandoc.ColumnID], &row) // may be absent
@@ -155,8 +158,9 @@ func (c *Classes) findDevice(ctx context.Context, v *Visit, keys []deviceKey) (s
 	return "", nil
 }
 
-// lostRow reports whether a device is updating a row that was deleted, as opposed to one that its ACL hides.
-func (c *Classes) lostRow(ctx context.Context, at data.Place, columns map[string]json.RawMessage) bool {
+// isDeletedDeviceRow reports whether a failed update was for a device's row that has been deleted. It returns false if
+// the row exists and is only hidden by its ACL.
+func (c *Classes) isDeletedDeviceRow(ctx context.Context, at data.Place, columns map[string]json.RawMessage) bool {
 	if at.Class != InstallationClass || len(deviceKeysOf(columns)) == 0 {
 		return false
 	}
@@ -164,10 +168,10 @@ func (c *Classes) lostRow(ctx context.Context, at data.Place, columns map[string
 	return errors.Is(err, data.ErrNotFound)
 }
 
-// deleteDuplicateRow deletes the row that holds a conflicting device key, unless that row is keep.
-func (c *Classes) deleteDuplicateRow(ctx context.Context, v *Visit, taken *data.TakenError, keep string) error {
+// deleteDuplicateRow deletes the row that holds a conflicting device key, unless its id is keepID.
+func (c *Classes) deleteDuplicateRow(ctx context.Context, v *Visit, taken *data.TakenError, keepID string) error {
 	other, err := c.findDevice(ctx, v, []deviceKey{{taken.Column, taken.Value}})
-	if err != nil || other == "" || other == keep {
+	if err != nil || other == "" || other == keepID {
 		return err
 	}
 	err = c.store.Delete(ctx, data.Place{App: v.App, Class: InstallationClass, ID: other}, data.Asker{Node: true}, nil)

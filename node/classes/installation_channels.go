@@ -15,8 +15,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Devices finds the devices that a client is signed in on. A device's row lists its channels, and a channel is named
-// after a client's id. To avoid scanning all rows, each channel has an index object that lists its devices.
+// Devices finds the devices that a client (a user) is signed in on. Each device has a row, which is its object in
+// [InstallationClass]. The row lists the push channels that the device subscribes to. A signed-in device subscribes to
+// the channel whose name is the client's id. To avoid scanning all rows, each channel has an index object that lists
+// its devices.
 //
 // A list may have stale entries, so readers check each row. A missing entry would hide a device, so a row is added to
 // its lists after every save. A list that is not marked complete may lack rows from before the lists existed. Its first
@@ -53,8 +55,8 @@ func (d Devices) Note(ctx context.Context, app wire.AppID, row *data.Object) err
 	return d.addToLists(ctx, app, row.ID, channelsOf(row))
 }
 
-// noteAdded is like Note, for a request that added some channels. If the device has more than fewChannels, it updates
-// only the added ones, because the request's budget was checked only for those.
+// noteAdded is like [Devices.Note], for a request that added some channels. If the device has more than fewChannels
+// channels, only the lists of the added channels are updated. The request's work budget was checked only for those.
 func (d Devices) noteAdded(ctx context.Context, app wire.AppID, row *data.Object, added map[string]bool) error {
 	channels := channelsOf(row)
 	slices.Sort(channels)
@@ -165,7 +167,7 @@ func (d Devices) rows(ctx context.Context, app wire.AppID, ids []string) (map[st
 	return rows, err
 }
 
-// Of returns, for each client, the rows of the devices that it is signed in on.
+// Of returns, for each client, the rows of the devices that the client is signed in on.
 func (d Devices) Of(ctx context.Context, app wire.AppID, clients []string) (map[string][]*data.Object, error) {
 	lists, err := d.lists(ctx, app, clients)
 	if err != nil {
@@ -215,7 +217,8 @@ func (d Devices) lists(ctx context.Context, app wire.AppID, clients []string) (m
 	return lists, nil
 }
 
-// search scans all devices for clients whose lists are incomplete, and fills in those lists.
+// search scans all device rows to find the devices of the given clients, whose lists are incomplete. It stores the
+// results in the map lists.
 func (d Devices) search(ctx context.Context, app wire.AppID, clients []string, lists map[string]deviceList) error {
 	if len(clients) == 0 {
 		return nil
@@ -269,8 +272,8 @@ func (d Devices) markComplete(ctx context.Context, at data.Place, l *deviceList,
 	_, _ = d.store.Save(ctx, s)
 }
 
-// Link subscribes a device to a client's push notifications, or unsubscribes it. Device is a push token or an
-// installation id. A device without a row is ignored.
+// Link subscribes a device to a client's push notifications, or unsubscribes it if the parameter on is false. The
+// parameter device is a push token or an installation id. A device without a row is ignored.
 func (d Devices) Link(ctx context.Context, client data.Place, device string, on bool) error {
 	op := jsonop.AddUnique
 	if !on {

@@ -16,7 +16,8 @@ import (
 const (
 	columnACL = "ACL"
 
-	// PermissionClass has the rules of each class, in an object whose id is the name of the class:
+	// PermissionClass holds the permissions and other rules of each class (collection of objects). They are stored in
+	// an object whose id is the name of the class:
 	//
 	//	{"find": {"*": true}, "create": {"onlySignInUsers": true}, "delete": {"role:admin": true, "ID OF A USER": true}, "hidden": ["mail"]}
 	//
@@ -37,7 +38,7 @@ type accessCache struct {
 }
 
 type cacheEntry struct {
-	until int64
+	until int64  // expiry time, in Unix milliseconds
 	rules *rules // set for a class
 
 	name    string   // set for a role
@@ -106,8 +107,8 @@ func (c *Classes) may(ctx context.Context, v *Visit, class, op string) error {
 	return c.Permit(ctx, v, class, op)
 }
 
-// Permit refuses an operation that the permissions of a class do not grant to the caller.
-// The error is a [data.ErrForbidden].
+// Permit refuses an operation that the permissions of a class do not grant to the caller of the request v. The error is
+// a [data.ErrForbidden].
 func (c *Classes) Permit(ctx context.Context, v *Visit, class, op string) error {
 	if v.By.Node {
 		return nil

@@ -11,13 +11,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// secretImportedRoles is the secret of a member that holds [Memberships.Imported].
+// secretImportedRoles names the secret (a field that clients never see) in which a user or a role stores
+// [Memberships.Imported].
 const secretImportedRoles = "importedRoles"
 
-// Memberships are the ids of a member's roles.
+// Memberships holds the ids of the roles that a member is in. A member is a user or another role.
 type Memberships struct {
-	Held []string
-	// Imported lists the member's roles in the source at the last import. One that is not in Held was revoked locally.
+	Held []string // the current roles
+	// Imported lists the roles that the member had in the source system at the last import. A role that is in Imported
+	// but not in Held has been revoked in this cluster.
 	Imported []string
 }
 
@@ -28,8 +30,8 @@ func MembershipsOf(member *data.Object) (m Memberships) {
 	return m
 }
 
-// Merge changes both lists of a member in one write. Edit is called again if the member has changed meanwhile. If the
-// member is a role, call [Roster.Changed] afterwards.
+// Merge calls the function edit on a member's [Memberships], and stores the result in one write. If the member has
+// changed meanwhile, it calls the function again. If the member is a role, call [Roster.Changed] afterwards.
 func (r Roster) Merge(ctx context.Context, who data.Place, dryRun bool, edit func(*Memberships)) error {
 	for {
 		o, ids, err := r.member(ctx, who)
@@ -54,7 +56,7 @@ func (r Roster) Merge(ctx context.Context, who data.Place, dryRun bool, edit fun
 	}
 }
 
-// forget removes roles from both lists of a member. A missing member is not an error.
+// forget removes roles from both lists in a member's [Memberships]. A missing member is not an error.
 func (r Roster) forget(ctx context.Context, who data.Place, roles []string) error {
 	err := r.Merge(ctx, who, false, func(m *Memberships) {
 		gone := func(id string) bool { return slices.Contains(roles, id) }

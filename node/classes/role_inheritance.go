@@ -14,7 +14,7 @@ const (
 	RoleClass = "_Role"
 	roleName  = "name"
 
-	// The two relations of a role: its users and its child roles.
+	// The two fields that list a role's members: its users and its child roles.
 	roleUsers = "users"
 	roleRoles = "roles"
 
@@ -29,7 +29,8 @@ const (
 	rolePruneInterval = 100
 )
 
-// memberClass returns the class of the members in a role's relation, or "" if column is not such a relation.
+// memberClass returns the class (collection) of the members in one of a role's two member fields. It returns "" for any
+// other field.
 func memberClass(column string) string {
 	switch column {
 	case roleUsers:
@@ -61,8 +62,8 @@ func (c *Classes) Roles(ctx context.Context, app wire.AppID, account *data.Objec
 	return names, err
 }
 
-// expandRoles returns the given roles and all that they inherit, in breadth-first order. Complete is false if it
-// stopped at maxEffectiveRoles.
+// expandRoles returns the given roles and all roles that they inherit, in breadth-first order. The second result is
+// false if it stopped at maxEffectiveRoles.
 func (c *Classes) expandRoles(ctx context.Context, app wire.AppID, next []string, version uint64) (all []cacheEntry, complete bool, err error) {
 	seen := map[string]bool{}
 	for _, id := range next {
@@ -90,7 +91,7 @@ func (c *Classes) expandRoles(ctx context.Context, app wire.AppID, next []string
 	return all, complete, nil
 }
 
-// limitedRoster returns a roster for adding members, which enforces maxEffectiveRoles.
+// limitedRoster returns a [Roster] that enforces maxEffectiveRoles when it adds members.
 func (c *Classes) limitedRoster(ctx context.Context, app wire.AppID) (Roster, error) {
 	version, err := c.roster.version(ctx, app)
 	limited := c.roster
@@ -104,8 +105,8 @@ func (c *Classes) limitedRoster(ctx context.Context, app wire.AppID) (Roster, er
 	return limited, err
 }
 
-// loadRoles returns roles by id, from the cache if it has them at this version. A deleted role yields an entry without
-// a name.
+// loadRoles returns roles by id. It uses a cached role only if it was cached at the given version of the app's roles
+// (see [rolesPlace]). A deleted role yields an entry without a name.
 func (c *Classes) loadRoles(ctx context.Context, app wire.AppID, ids []string, version uint64) ([]cacheEntry, error) {
 	var roles []cacheEntry
 	var missing []string
@@ -123,7 +124,7 @@ func (c *Classes) loadRoles(ctx context.Context, app wire.AppID, ids []string, v
 		r := cacheEntry{}
 		_ = json.Unmarshal(o.Columns[roleName], &r.name) // a role without a name grants nothing
 		if len(r.name) > wire.MaxIDBytes {
-			r.name = "" // an imported name that is too long for a command
+			r.name = "" // only an import can store a name this long, and commands cannot carry it
 		}
 		r.parents, err = c.roster.rolesOf(ctx, app, o)
 		found[o.ID] = r
@@ -141,4 +142,5 @@ func (c *Classes) loadRoles(ctx context.Context, app wire.AppID, ids []string, v
 	return roles, nil
 }
 
+// asNode returns the caller that stands for the node itself, which has full access.
 func asNode() data.Asker { return data.Asker{Node: true} }

@@ -15,19 +15,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxDirectRoles limits the roles that a user or a role is directly in. That many ids take half the space of an
-// account.
+// maxDirectRoles limits the roles that a user or a role is directly in. That many ids take up half of the maximum size
+// of an account's object.
 const maxDirectRoles = 2000
 
 // Roster tracks role membership. A member is a user or another role, and lists its roles in its own object.
 //
 // Every request of a signed-in user reads their account anyway, so finding the roles of a user who has none costs
-// nothing. For other users, one more query checks that the node's cached roles are current. A list of users in each
-// role would be reread whenever someone joined, and the size of an object would limit it. The column index finds a
-// role's users instead.
+// nothing. For other users, one more query checks that the node's cached roles are current. The users of a role are
+// found by an indexed search.
 //
-// Older data does keep such legacy lists in the roles. A member is migrated on first use: its roles are copied into its
-// own object, which is then marked with [data.SecretRoles].
+// The alternative is a list of users in each role. Such a list would have to be read again whenever someone joined, and
+// the maximum size of an object would limit its length.
+//
+// Data from older releases does have such lists, called legacy lists here. A member is migrated on first use: its roles
+// are copied into its own object, which is then marked with [data.SecretRoles].
 type Roster struct {
 	store      data.Store
 	checkLimit func(ctx context.Context, roles []string) error // refuses a set of roles that is too large; nil: no check
@@ -43,8 +45,9 @@ func rolesPlace(app wire.AppID) data.Place {
 	return data.Place{App: app, Class: PermissionClass, ID: RoleClass}
 }
 
-// Changed invalidates the cached roles of an app on all nodes. The object that it rewrites also holds the rules of the
-// role class. Its update time is preserved, so that an import does not consider those rules newer than its own.
+// Changed invalidates the cached roles of an app on all nodes, by rewriting the object at [rolesPlace]. That object
+// also holds the permissions of [RoleClass]. Its update time is preserved, so that an import does not consider those
+// permissions newer than the ones it imports.
 func (r Roster) Changed(ctx context.Context, app wire.AppID) error {
 	s := &data.Save{Place: rolesPlace(app), By: asNode(), Mode: data.Upsert, Created: 1, Updated: 1}
 	mark, err := r.store.Get(ctx, s.Place, asNode())
@@ -110,7 +113,7 @@ func (r Roster) Unlisted(ctx context.Context, app wire.AppID, class string, ids 
 	return true, nil
 }
 
-// listOf returns the column of a role that lists its members of a class.
+// listOf returns the field in which a role lists its members of the given class, [UserClass] or [RoleClass].
 func listOf(class string) string {
 	if class == RoleClass {
 		return roleRoles
@@ -196,7 +199,8 @@ func (r Roster) member(ctx context.Context, at data.Place) (*data.Object, []stri
 	}
 }
 
-// Member returns the location of a role's member. Column is the relation: "users" or "roles".
+// Member returns the location of a role's member. The parameter column is the role's field for that kind of member:
+// "users" or "roles".
 func Member(app wire.AppID, column, id string) data.Place {
 	return data.Place{App: app, Class: memberClass(column), ID: id}
 }
@@ -210,25 +214,25 @@ func (r Roster) In(ctx context.Context, who data.Place) ([]string, error) {
 	return ids, err
 }
 
-// Place adds a user or a role to roles, or removes it if in is false. It returns the roles whose membership changed. If
-// the member is a role, call [Roster.Changed] afterwards.
-func (r Roster) Place(ctx context.Context, who data.Place, roles []string, in bool) (changed []string, err error) {
+// Place adds a user or a role to the given roles. If isMember is false, it removes it from them instead. It returns the
+// roles whose membership changed. If the member is a role, call [Roster.Changed] afterwards.
+func (r Roster) Place(ctx context.Context, who data.Place, roles []string, isMember bool) (changed []string, err error) {
 	for {
 		o, ids, err := r.member(ctx, who)
-		if errors.Is(err, data.ErrNotFound) && !in {
+		if errors.Is(err, data.ErrNotFound) && !isMember {
 			return nil, nil
 		}
 		if errors.Is(err, data.ErrNotFound) {
 			return nil, invalid("there is no %s %s to be put into a role", who.Class, who.ID)
 		}
-		changed = slices.DeleteFunc(slices.Clone(roles), func(id string) bool { return slices.Contains(ids, id) == in })
+		changed = slices.DeleteFunc(slices.Clone(roles), func(id string) bool { return slices.Contains(ids, id) == isMember })
 		if err != nil || len(changed) == 0 {
 			return nil, err
 		}
-		if _, migrated := directRoles(o); !migrated && !in {
+		if _, migrated := directRoles(o); !migrated && !isMember {
 			return changed, r.unlist(ctx, who, changed)
 		}
-		if in {
+		if isMember {
 			ids, err = r.appendRoles(ctx, who, ids, changed)
 		} else {
 			ids = slices.DeleteFunc(ids, func(id string) bool { return slices.Contains(changed, id) })
@@ -276,8 +280,8 @@ func (r Roster) unlist(ctx context.Context, who data.Place, roles []string) erro
 	return nil
 }
 
-// Vacate removes the former members of those roles that no longer exist. Call it before recreating deleted roles with
-// the same ids.
+// Vacate finds which of the given roles no longer exist, and removes those roles from the objects of their former
+// members. Call it before recreating deleted roles with the same ids.
 func (r Roster) Vacate(ctx context.Context, app wire.AppID, roles []string) error {
 	existing, err := r.existingRoles(ctx, app, roles)
 	gone := slices.DeleteFunc(slices.Clone(roles), func(id string) bool { return slices.Contains(existing, id) })
@@ -314,7 +318,8 @@ func (r Roster) existingRoles(ctx context.Context, app wire.AppID, ids []string)
 }
 
 // migrateList migrates the members in a role's legacy list, and removes them from the stored list. Members that are
-// missing or too large to migrate stay in it. On return, list holds only those that are too large.
+// missing or too large to migrate stay in the stored list. On return, the parameter list holds only the members that
+// are too large.
 func (r Roster) migrateList(ctx context.Context, app wire.AppID, role *data.Object, column string, list *relation) error {
 	all := list.Objects
 	list.Objects = nil

@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/node/lean/leandoc"
 )
 
-// byMembers rewrites a condition on a role's users or roles relation as a condition on role ids. Value is the original
-// condition.
+// byMembers supports searching roles by their members. It rewrites a condition on the field "users" or "roles" as a
+// condition on role ids, because membership is stored with the members and not in the role. The parameter value is the
+// original condition.
 func (r *resolver) byMembers(column string, value any) (map[string]any, error) {
 	if err := r.classes.mayQuery(r.ctx, r.v, &data.Search{Class: RoleClass}, column); err != nil {
 		return nil, err
@@ -48,7 +49,8 @@ func (r *resolver) byMembers(column string, value any) (map[string]any, error) {
 	return map[string]any{"$and": all}, nil
 }
 
-// idCondition builds an $in or $nin condition on ids. It splits them, because a query limits the length of a list.
+// idCondition builds an $in or $nin condition on ids. It splits a long list of ids into several conditions, because a
+// query limits the length of each list.
 func idCondition(op string, ids []string) map[string]any {
 	parts := []any{}
 	for some := range slices.Chunk(ids, maxSubqueryLimit) {

@@ -7,8 +7,9 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// withRoleRelations returns a copy of a saved role with both of its relations, and any other object
-// unchanged. A relation is stored only once it has had a member, but SDKs expect both in every role.
+// withRoleRelations returns a copy of a saved role that has both of its Relation fields, "users" and "roles". Any other
+// object is returned unchanged. Such a field is stored only after its first member is added, but SDKs expect both in
+// every role.
 func withRoleRelations(o *data.Object) *data.Object {
 	if o.Class != RoleClass || o.ID == "" {
 		return o

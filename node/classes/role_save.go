@@ -21,13 +21,13 @@ const undoTimeout = 5 * time.Second
 
 // memberChange adds members to a role, or removes them.
 type memberChange struct {
-	column string // the relation: roleUsers or roleRoles
+	column string // the role's field for this kind of member: roleUsers or roleRoles
 	ids    []string
 	add    bool
 }
 
-// splitMemberChanges separates the membership changes from a role's other changes, because membership is not stored in
-// the role.
+// splitMemberChanges separates the membership changes from a role's other changes, because membership is stored with
+// each member and not in the role.
 func splitMemberChanges(changes []data.Change) (memberships []memberChange, rest []data.Change, err error) {
 	for i := range changes {
 		one := &changes[i]
@@ -43,7 +43,7 @@ func splitMemberChanges(changes []data.Change) (memberships []memberChange, rest
 			memberships = append(memberships, p)
 		case one.Op == jsonop.Set && (inside == "__type" || inside == "className" && string(one.Value) == string(jsonString(class))):
 			rest = append(rest, *one)
-		case one.Op == jsonop.Set && inside == "" && isRelationStub(one.Value): // the client sends back the relation as it received it
+		case one.Op == jsonop.Set && inside == "" && isRelationStub(one.Value): // ignored: the client has sent the field back as it received it
 		default:
 			return nil, nil, invalid("the %s of a role are changed by AddRelation and RemoveRelation, with objects of class %s", column, class)
 		}
@@ -51,7 +51,8 @@ func splitMemberChanges(changes []data.Change) (memberships []memberChange, rest
 	return memberships, rest, nil
 }
 
-// isRelationStub reports whether a value is a relation as clients see it, without members.
+// isRelationStub reports whether a value is a Relation in the form that clients receive, which omits the list of
+// members.
 func isRelationStub(value json.RawMessage) bool {
 	r := relationOf(value)
 	return r != nil && len(r.Objects) == 0
@@ -105,7 +106,7 @@ func checkMemberBudget(ctx context.Context, memberships []memberChange) error {
 func (r Roster) applyMemberChanges(ctx context.Context, s *data.Save, o *data.Object, memberships []memberChange) (err error) {
 	at := data.Place{App: s.App, Class: RoleClass, ID: o.ID}
 	if s.Mode == data.Create {
-		_, _ = r.storeRoles(ctx, s.App, o, nil) // on failure, the role is migrated on first use
+		_, _ = r.storeRoles(ctx, s.App, o, nil) // store an empty list of parent roles; on failure, its first use does that
 	}
 	for _, p := range memberships {
 		errs := make([]error, len(p.ids))
@@ -126,7 +127,8 @@ func maybeDone(err error) bool {
 	return err == nil || unknown
 }
 
-// checkRole validates a role's name. The length is limited because a user's commands carry their role names.
+// checkRole validates a role's name. The length is limited because each write command carries the names of the caller's
+// roles.
 func checkRole(changes []data.Change) error {
 	for i := range changes {
 		one := &changes[i]

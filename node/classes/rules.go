@@ -13,7 +13,8 @@ import (
 	"github.com/quorate/quorate/node/lean/leandoc"
 )
 
-// The operations that a class can permit, as the keys of its object in [PermissionClass].
+// The operations that the rules of a class (a collection of objects) can permit. Each is a key in the class's rules
+// object, which is stored in [PermissionClass].
 const (
 	OpCreate    = "create"
 	OpFind      = "find"
@@ -23,7 +24,7 @@ const (
 	OpAddFields = "addFields" // write columns that are not in RuleFields
 )
 
-// The other keys of that object.
+// The other keys of a rules object. A column is a field of the class's objects.
 const (
 	RuleFields     = "fields"     // columns that need no OpAddFields
 	RuleHidden     = "hidden"     // columns that clients cannot read or query
@@ -57,8 +58,8 @@ func operations() []string {
 	return []string{OpCreate, OpFind, OpGet, OpUpdate, OpDelete, OpAddFields}
 }
 
-// rules is the parsed object of a class in PermissionClass. The zero value restricts nothing.
-// Requests share it, so it never changes after parsing.
+// rules is the parsed rules object of a class. The zero value restricts nothing. Requests share it, so it never changes
+// after parsing.
 type rules struct {
 	rights     map[string]map[string]bool // by operation: its grantees
 	lists      map[string]map[string]bool // by rule: its columns
@@ -68,12 +69,12 @@ type rules struct {
 	counters   map[string]int64           // see RuleAutoIncrement
 	indexed    []string                   // the paths in RuleUnique and RuleAutoIncrement
 
-	// unreadable is the error from parsing a stored rule. If it is set, the class is closed to clients.
+	// unreadable is the error from parsing a stored rule. If it is set, clients are denied all access to the class.
 	unreadable error
 }
 
-// storedRules parses stored rules, and fails closed. A malformed permission grants nothing, and a malformed field list
-// counts as empty. Any other malformed or unknown rule closes the class.
+// storedRules parses stored rules, and fails closed. A malformed permission grants nothing, and a malformed RuleFields
+// is treated as empty. Any other malformed or unknown rule denies clients all access to the class.
 func storedRules(columns map[string]json.RawMessage) *rules {
 	r := &rules{}
 	for _, key := range slices.Sorted(maps.Keys(columns)) {

@@ -13,7 +13,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// parseConstraints reads RuleUnique or RuleAutoIncrement. The store enforces them.
+// parseConstraints parses [RuleUnique] or [RuleAutoIncrement], the two kinds of constraint on a class of objects.
+// Package data enforces them.
 func (r *rules) parseConstraints(rule string, value json.RawMessage) error {
 	set, err := constraint.Parse(map[string]json.RawMessage{rule: value})
 	if rule == RuleAutoIncrement {
@@ -25,7 +26,8 @@ func (r *rules) parseConstraints(rule string, value json.RawMessage) error {
 	return err
 }
 
-// checkIndexed refuses a constraint on a column that is not stored as clients write it.
+// checkIndexed refuses a constraint on a column (field) that the server manages, because its stored value may differ
+// from what clients write.
 func checkIndexed(class, rule, column string) error {
 	managed := slices.Concat(internalColumns(class), map[string][]string{
 		UserClass: {columnPassword, "salt", "sessionToken", "authData"},
@@ -44,10 +46,11 @@ func checkIndexed(class, rule, column string) error {
 // ErrBackfilling is returned when a request saved constraints but could not finish indexing the existing objects.
 var ErrBackfilling = errors.New(`the rules are saved, but not all existing objects are indexed yet: repeat the request, or run "quorate app index"`)
 
-// backfillTimeout is how long a request that declares constraints spends on existing objects.
+// backfillTimeout is how long a request that declares constraints spends on indexing the existing objects.
 const backfillTimeout = 8 * time.Second
 
-// backfill indexes the existing objects after a save of rules. A repeated request continues it.
+// backfill indexes the existing objects of a class after its constraints were saved. If it times out, repeating the
+// request continues the work.
 func (c *Classes) backfill(ctx context.Context, saved *data.Save) error {
 	indexer, ok := c.store.(data.Indexer)
 	if !ok || !saved.ChangesConstraints() {

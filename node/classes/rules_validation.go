@@ -15,8 +15,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// CheckRules validates the columns of a class's object in [PermissionClass]. It refuses rules that are unknown,
-// malformed or would have no effect in that class. The error names the rule and the reason.
+// CheckRules validates the rules of a class (a collection of objects). The parameter columns holds the fields of the
+// class's object in [PermissionClass], one for each rule. It refuses rules that are unknown, malformed or would have no
+// effect in that class. The error names the rule and the reason.
 func CheckRules(class string, columns map[string]json.RawMessage) error {
 	if err := checkClassName(class); err != nil {
 		return fmt.Errorf("the id of an object in %s is the name of a class: %w", PermissionClass, err)
@@ -60,7 +61,7 @@ func checkScope(class, rule string) error {
 	return fmt.Errorf("%s is not enforced for class %s: %s", rule, class, why)
 }
 
-// checkValues checks the one rule that r holds.
+// checkValues validates the value of a rule. The receiver must hold only that rule.
 func (r *rules) checkValues(class, rule string) error {
 	var errs []error
 	for _, who := range slices.Sorted(maps.Keys(r.rights[rule])) {
@@ -154,8 +155,8 @@ func ServerColumn(column string) bool {
 // maxRuleAttempts limits how often a change of rules is retried after a concurrent change.
 const maxRuleAttempts = 20
 
-// saveRules changes the rules of a class if the result passes [CheckRules]. A change that only removes
-// keys is always accepted, so that rules which were stored unchecked can be repaired one by one.
+// saveRules changes the rules of a class if the result passes [CheckRules]. A change that only removes rules is always
+// accepted. So invalid rules that were stored without validation can be removed one by one.
 func (c *Classes) saveRules(ctx context.Context, s *data.Save) (*data.Object, error) {
 	defer c.cache.forget(s.Place)
 	removes := !slices.ContainsFunc(s.Changes, func(one data.Change) bool { return one.Op != jsonop.Delete })

@@ -18,7 +18,8 @@ import (
 const (
 	// maxSubqueryLimit is the largest limit of a subquery, and defaultSubqueryLimit applies if it sets none.
 	maxSubqueryLimit, defaultSubqueryLimit = 1000, 100
-	// maxRelated limits the members of a relation that a query can search. About that many ids fit in an object.
+	// maxRelated limits the members of a relation that a query can search. A relation is a field that lists references
+	// to other objects. About that many ids fit in one object.
 	maxRelated = 40_000
 	// maxSubqueries limits the subqueries in one query.
 	maxSubqueries = 10
@@ -33,7 +34,7 @@ type innerQuery struct {
 	Limit *int            `json:"limit"`
 }
 
-// resolver rewrites a query with subqueries into a query on a single class.
+// resolver rewrites a query with subqueries into a query on a single class (collection of objects).
 type resolver struct {
 	classes *Classes
 
@@ -82,7 +83,7 @@ func (r *resolver) document(all map[string]any) (map[string]any, error) {
 		case "$relatedTo":
 			one, err = r.relatedTo(value)
 		case "$or", "$and", "$nor":
-			resolved[key], err = r.each(value)
+			resolved[key], err = r.branches(value)
 		case roleUsers, roleRoles:
 			if r.class == RoleClass {
 				one, err = r.byMembers(key, value)
@@ -110,7 +111,8 @@ func (r *resolver) document(all map[string]any) (map[string]any, error) {
 	return resolved, nil
 }
 
-func (r *resolver) each(list any) (any, error) {
+// branches resolves each query object in the operand of $or, $and or $nor.
+func (r *resolver) branches(list any) (any, error) {
 	branches, ok := list.([]any)
 	if !ok {
 		return list, nil // the query parser rejects it later
@@ -210,8 +212,9 @@ func list(ids []string) []any {
 	return all
 }
 
-// operators resolves the subqueries among one key's operators into $in and $nin. If that operator is already in use,
-// the extra condition is returned in more, and must hold too.
+// operators resolves the subqueries in the condition on one key. Each subquery becomes an $in or $nin operator with its
+// results. If the condition already uses that operator, the new one is returned as a separate condition in the second
+// result. All of these conditions must hold.
 func (r *resolver) operators(key string, value any) (resolved any, more []any, err error) {
 	ops, ok := value.(map[string]any)
 	if !ok {
@@ -265,7 +268,7 @@ func (r *resolver) pointers(operand any) ([]any, error) {
 	return all, nil
 }
 
-// selected runs the subquery of a $select and returns each result's value at its key.
+// selected runs the subquery of a $select, and returns the value that each result has at the selected key.
 func (r *resolver) selected(operand any) ([]any, error) {
 	var s struct {
 		Key   string     `json:"key"`
@@ -297,7 +300,7 @@ func (r *resolver) selected(operand any) ([]any, error) {
 		if !ok {
 			continue
 		}
-		encoded, _ := jsonop.Encode(value) // it was decoded
+		encoded, _ := jsonop.Encode(value) // cannot fail, because the value came from JSON
 		if size += len(encoded); size > where.MaxQueryBytes {
 			return nil, invalid("the values that $select finds at %s have more than the %d bytes of a query: select fewer", s.Key, where.MaxQueryBytes)
 		}
@@ -328,7 +331,7 @@ func (r *resolver) countSubquery() error {
 	return budget.Of(r.ctx).Check()
 }
 
-// find runs a subquery. It fetches only the column of key, or only the ids if key is empty.
+// find runs a subquery. It fetches only the column in which the path key starts, or only the ids if that path is empty.
 func (r *resolver) find(q *innerQuery, key string) (*data.Found, error) {
 	if err := r.countSubquery(); err != nil {
 		return nil, err

@@ -6,13 +6,14 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// How the system classes differ from an app's own.
+// A class is a named collection of objects, and their fields are called columns. System classes have names that begin
+// with an underscore. This file defines how they differ from the classes that an app creates.
 
 const (
 	// UserClass holds user accounts.
 	UserClass = "_User"
-	// ConversationClass names conversations. They are not stored as objects, and only the permissions
-	// of their REST routes apply: see [Classes.Permit].
+	// ConversationClass is the class name for conversations. They are not stored as objects. The class exists only to
+	// hold the permissions for the conversation REST routes: see [Classes.Permit].
 	ConversationClass = "_Conversation"
 )
 
@@ -45,8 +46,8 @@ func closedByDefault(v *Visit, class, op string) bool {
 	}
 }
 
-// BuiltinColumns returns the columns that SDKs send for a system class. They exist from the start,
-// so they need no [OpAddFields].
+// BuiltinColumns returns the columns that SDKs send for a system class. They always exist, so writing them does not
+// need the permission [OpAddFields].
 func BuiltinColumns(class string) []string {
 	switch class {
 	case UserClass:
@@ -83,7 +84,7 @@ func internalColumns(class string) []string {
 	}
 }
 
-// managedColumns returns the columns of a class to which a rule cannot apply.
+// managedColumns returns the columns of a class to which the given rule, such as [RuleDefaults], cannot apply.
 func managedColumns(class, rule string) []string {
 	ignored := []string{"sessionToken", "salt", "emailVerified", "mobilePhoneVerified"} // ignored when a client sends them
 	switch [2]string{class, rule} {

@@ -26,15 +26,16 @@ const (
 	typePointer  = "Pointer"
 	typeRelation = "Relation"
 
-	// relationIDsKey is the key of the id list inside a stored relation.
+	// relationIDsKey is the key of the id list inside a stored [relation].
 	relationIDsKey = "objects"
 )
 
-// maxOperations limits the operations in one Batch, including nested ones. It is also the limit of a whole save.
+// maxOperations limits the operations in one "Batch" operation, including nested ones. The same limit applies to a
+// whole save.
 const maxOperations = 2000
 
-// changesOf parses a request's columns into changes. It skips the columns that only the server sets, which SDKs also
-// send.
+// changesOf parses a request's columns (the fields of an object) into changes. It skips the columns that only the
+// server sets, which SDKs also send.
 func changesOf(columns map[string]json.RawMessage) ([]data.Change, error) {
 	var changes []data.Change
 	for _, path := range slices.Sorted(maps.Keys(columns)) {
@@ -84,7 +85,7 @@ func appendChanges(changes []data.Change, path string, value json.RawMessage, de
 	return append(changes, data.Change{Path: one.Path, Op: one.Op, Value: one.Value}), nil
 }
 
-// operationOf returns a value's "__op", "ops" and "objects" fields. Op is empty for a plain value.
+// operationOf returns a value's "__op", "ops" and "objects" fields. The first is empty for a plain value.
 func operationOf(value json.RawMessage) (op string, ops, objects json.RawMessage) {
 	for name, member := range jsontext.Members(value) {
 		switch string(name) {
@@ -141,7 +142,7 @@ func jsonStrings(all []string) json.RawMessage {
 	return b
 }
 
-// relation is the stored form of a relation column.
+// relation is a column that lists references to objects of one class, as it is stored.
 type relation struct {
 	Type    string   `json:"__type"`
 	Class   string   `json:"className"`

@@ -7,7 +7,8 @@ import (
 	"github.com/quorate/quorate/shard/document"
 )
 
-// allows reports whether the object's ACL lets a caller read it or, with write set, write it.
+// allows reports whether the object's ACL lets the caller read the object. If the parameter write is set, it checks for
+// write access instead.
 func (o *Object) allows(by *Asker, write bool) bool {
 	var d document.Document
 	if acl, ok := o.Columns[document.ColumnACL]; ok {
@@ -25,11 +26,13 @@ func (o *Object) redactFor(by *Asker) *Object {
 	return o
 }
 
-// maxCommandRoles is the number of the caller's roles that a command may carry. For a caller with more, the node reads
-// the object, sends only the role that grants access, and pins the command to that version.
+// maxCommandRoles is the maximum number of the caller's roles that a write command may carry. If the caller has more,
+// the node first reads the object, and sends only the role that grants access. The command then applies only if the
+// object still has the version that was read.
 const maxCommandRoles = 100
 
-// writerRole returns one of roles that the ACL lets write the object, or nil if there is none.
+// writerRole returns a list with the first of the given roles that has write access to the object. It returns nil if
+// none has.
 func (o *Object) writerRole(roles []string) []string {
 	var acl map[string]map[string]any
 	_ = json.Unmarshal(o.Columns[document.ColumnACL], &acl) // a malformed entry grants nothing
@@ -40,13 +43,13 @@ func (o *Object) writerRole(roles []string) []string {
 	return roles[i : i+1]
 }
 
-// checkWrite returns an error if the caller may not change the object. A caller without read access gets ErrNotFound,
-// so that the object's existence stays hidden. That also applies to a conditional write, whose outcome would reveal the
-// content.
-func (o *Object) checkWrite(by *Asker, condition bool) error {
+// checkWrite returns an error if the caller may not change the object. A caller with neither read nor write access gets
+// ErrNotFound, so that the object's existence stays hidden. A conditional write always needs read access, because its
+// outcome would reveal the object's content.
+func (o *Object) checkWrite(by *Asker, isConditional bool) error {
 	reads, writes := o.allows(by, false), o.allows(by, true)
 	switch {
-	case !reads && (condition || !writes):
+	case !reads && (isConditional || !writes):
 		return ErrNotFound
 	case !writes:
 		return ErrForbidden

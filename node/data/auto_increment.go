@@ -16,12 +16,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// counterClass has an object for each auto-increment column. It outlives the rule, so that no number
-// is used twice.
+// counterClass is the internal class (collection of objects) that holds one counter for each auto-increment column. A
+// counter is kept even after its column stops being auto-increment, so that no number is used twice.
 const (
-	counterClass = "_IndexCounter"
-	columnLast   = "last" // the highest number that was assigned or seen
-	columnDraw   = "draw" // identifies the latest increment
+	counterClass      = "_IndexCounter"
+	columnLast        = "last" // the highest number that was assigned or seen
+	columnIncrementID = "draw" // a random token that identifies the latest increment
 )
 
 // shortDigest hashes a name of any length to a fixed-size part of an id.
@@ -30,6 +30,7 @@ func shortDigest(name string) string {
 	return hex.EncodeToString(sum[:12])
 }
 
+// counter returns the location of a column's counter.
 func (c *constraints) counter(column string) Place {
 	return Place{App: c.class.App, Class: counterClass, ID: shortDigest(c.class.Class + "." + column)}
 }
@@ -44,14 +45,14 @@ func (w *indexWriter) create(ctx context.Context, save *Save) (*Object, error) {
 	if w.lenient || len(w.Counters) == 0 {
 		return w.write(ctx, save, &Object{ID: save.ID})
 	}
-	trusted, err := w.shards.isBackfilled(ctx, w.constraints)
+	trustCounter, err := w.shards.isBackfilled(ctx, w.constraints)
 	if err != nil {
 		return nil, err
 	}
 	for range maxSaveAttempts {
 		numbered := save.clone()
 		for _, column := range slices.Sorted(maps.Keys(w.Counters)) {
-			n, err := w.nextNumber(ctx, column, trusted)
+			n, err := w.nextNumber(ctx, column, trustCounter)
 			if err != nil {
 				return nil, err
 			}
@@ -61,15 +62,16 @@ func (w *indexWriter) create(ctx context.Context, save *Save) (*Object, error) {
 		if taken, ok := errors.AsType[*DuplicateError](err); !ok || len(taken.Columns) > 1 || w.Counters[taken.Columns[0]] == 0 {
 			return o, err
 		}
-		trusted = false // an import took the number, or a restored counter is behind the objects
+		trustCounter = false // an import took the number, or a restored counter is behind the objects
 	}
 	return nil, errContended
 }
 
-// nextNumber allocates the next number of a column. An untrusted counter is first raised above all stored values.
-func (w *indexWriter) nextNumber(ctx context.Context, column string, trusted bool) (int64, error) {
+// nextNumber allocates the next number of a column. If trustCounter is false, the counter may be behind, so it is first
+// raised above all values that are stored in the column.
+func (w *indexWriter) nextNumber(ctx context.Context, column string, trustCounter bool) (int64, error) {
 	lowest := w.Counters[column]
-	if !trusted {
+	if !trustCounter {
 		highest, err := w.highestNumber(ctx, column)
 		if err != nil {
 			return 0, err
@@ -77,9 +79,9 @@ func (w *indexWriter) nextNumber(ctx context.Context, column string, trusted boo
 		lowest = max(lowest, highest+1)
 	}
 	for range maxSaveAttempts {
-		draw := changeTo(columnDraw, jsonop.Set, randomText())
+		incrementID := changeTo(columnIncrementID, jsonop.Set, randomText())
 		counter, err := w.shards.save(ctx, &Save{
-			Place: w.counter(column), By: Asker{Node: true}, Mode: Upsert, Changes: []Change{changeTo(columnLast, jsonop.Increment, 1), draw},
+			Place: w.counter(column), By: Asker{Node: true}, Mode: Upsert, Changes: []Change{changeTo(columnLast, jsonop.Increment, 1), incrementID},
 		})
 		if err != nil {
 			return 0, err
@@ -91,7 +93,7 @@ func (w *indexWriter) nextNumber(ctx context.Context, column string, trusted boo
 			if err := w.shards.raiseCounter(ctx, w.counter(column), lowest-1); err != nil {
 				return 0, err
 			}
-		case bytes.Equal(counter.Columns[columnDraw], draw.Value): // a retried command returns a later state, whose number may be another writer's
+		case bytes.Equal(counter.Columns[columnIncrementID], incrementID.Value): // the increment is ours; after a retried command, the number could be another writer's
 			return n, nil
 		}
 	}
@@ -114,7 +116,7 @@ func (w *indexWriter) highestNumber(ctx context.Context, column string) (int64, 
 	return constraint.Number(found.Objects[0].Columns[column]), nil
 }
 
-// raiseCounter makes a counter continue above a number.
+// raiseCounter raises a counter to at least the given number, so that it assigns only higher ones.
 func (s *Shards) raiseCounter(ctx context.Context, at Place, number int64) error {
 	const exactTries = 10
 	for try := range maxSaveAttempts {
@@ -122,7 +124,7 @@ func (s *Shards) raiseCounter(ctx context.Context, at Place, number int64) error
 		if err != nil || lastNumber(counter) >= number {
 			return err
 		}
-		save := replacing(at, counter, changeTo(columnLast, jsonop.Increment, number-lastNumber(counter)), changeTo(columnDraw, jsonop.Set, ""))
+		save := replacing(at, counter, changeTo(columnLast, jsonop.Increment, number-lastNumber(counter)), changeTo(columnIncrementID, jsonop.Set, ""))
 		if try >= exactTries { // a busy counter keeps changing, so skip the version check; a gap is harmless
 			save.If = 0
 		}
@@ -133,7 +135,8 @@ func (s *Shards) raiseCounter(ctx context.Context, at Place, number int64) error
 	return errContended
 }
 
-// replacing returns the save that changes exactly one version of an object from getOrEmpty.
+// replacing returns a save that succeeds only if the object still has the version of old. If old has version 0, as
+// [Shards.getOrEmpty] returns for a missing object, the save creates the object.
 func replacing(at Place, old *Object, changes ...Change) *Save {
 	s := &Save{Place: at, By: Asker{Node: true}, If: old.Version, Changes: changes}
 	if old.Version == 0 {
@@ -142,7 +145,7 @@ func replacing(at Place, old *Object, changes ...Change) *Save {
 	return s
 }
 
-// lostRace reports whether a save of one version failed because another write came first.
+// lostRace reports whether a save that required a specific version failed because another write came first.
 func lostRace(err error) bool {
 	return errors.Is(err, ErrCondition) || errors.Is(err, ErrExists) || errors.Is(err, ErrNotFound)
 }

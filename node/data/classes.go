@@ -7,7 +7,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Classes maps the name of each of an app's classes to the types of its columns.
+// Classes maps the name of each of an app's classes to the types of its columns. A class is a collection of objects,
+// like a table, and its columns are the objects' fields.
 type Classes = ask.ClassList
 
 // Classes implements Store.

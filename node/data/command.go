@@ -17,16 +17,18 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// WithLargeObjects returns a store that accepts objects of up to [document.MaxObjectBytes] while supported reports that
-// all nodes accept them. Otherwise the limit is [document.MaxBytes].
+// WithLargeObjects returns a store with a higher size limit for objects, [document.MaxObjectBytes]. That limit applies
+// only if the function supported returns true, which means that all nodes accept such objects. Otherwise the limit is
+// [document.MaxBytes].
 func (s *Shards) WithLargeObjects(supported func() bool) *Shards {
 	large := *s
 	large.supportsLarge = supported
 	return &large
 }
 
-// ErrTypesTooEarly refuses the class rule "types" during an upgrade. A node that does not know a rule
-// closes the class to clients. It is an [ErrInvalid].
+// ErrTypesTooEarly refuses a declaration of column types (the rule "types" of a class of objects) until all nodes are
+// upgraded. An older node would not recognize the rule, and would then deny clients all access to the class. It is an
+// [ErrInvalid].
 var ErrTypesTooEarly = fmt.Errorf("%w: column types need a newer version on some nodes: upgrade all, then try again", ErrInvalid)
 
 func (s *Save) declaresTypes() bool {
@@ -67,7 +69,7 @@ func commandOf(save *Save, large bool) (*document.Save, error) {
 	if c.CheckSize().Refusal == kernel.None {
 		return c, nil
 	}
-	for i := range c.Changes { // escapes and spaces are not stored; Python escapes a 3-byte Chinese character as 6 bytes
+	for i := range c.Changes { // escapes and spaces are not stored, and can double the size of Chinese text
 		c.Changes[i].Value = jsontext.Minify(c.Changes[i].Value)
 	}
 	result := c.CheckSize()
@@ -81,8 +83,8 @@ func sortedColumns(values map[string]json.RawMessage) (columns []document.Column
 	return columns
 }
 
-// Preview returns the error that applying the save to o would produce. O is nil for a new object. Preview checks
-// neither permissions nor unique values, and assumes that all nodes are upgraded.
+// Preview returns the error that applying the save to the object o would produce. Pass nil for a new object. Preview
+// checks neither permissions nor unique values, and assumes that all nodes are upgraded.
 func (s *Save) Preview(o *Object) error {
 	c, err := commandOf(s, true)
 	if err != nil {
@@ -96,13 +98,13 @@ func (s *Save) Preview(o *Object) error {
 // partWork is the replicas' cost of decoding and encoding one JSON value of a stored column.
 const partWork = 900
 
-// chargeDecoding charges the request for the stored columns that the replicas decoded for a command.
+// chargeDecoding charges the request's work budget for the stored columns that the replicas decoded for a command.
 func chargeDecoding(ctx context.Context, c kernel.Command, r *kernel.Result) {
 	parts := r.Count
-	if save, ok := c.(*document.Save); ok && !save.Large { // this result has no count, so assume that every column was decoded
+	if save, ok := c.(*document.Save); ok && !save.Large { // the result of such a save has no count, so assume that every column was decoded
 		parts = document.Parts(r.Data)
 	}
-	budget.Of(ctx).Charge(partWork * int64(parts)) // bounded by the size of an object
+	budget.Of(ctx).Charge(partWork * int64(parts)) // cannot overflow, because the size of an object is limited
 }
 
 // spendDecoding charges for decoding an object and its changes on this node.
@@ -114,7 +116,7 @@ func spendDecoding(ctx context.Context, o *Object, changes []Change) error {
 	for _, one := range changes {
 		parts += document.Parts(one.Value)
 	}
-	return budget.Of(ctx).Spend(partWork * int64(parts)) // bounded by the size of a request
+	return budget.Of(ctx).Spend(partWork * int64(parts)) // cannot overflow, because the size of a request is limited
 }
 
 // Creation fixes the createdAt and the id of a new object. It lets objects that are created concurrently sort as if
@@ -137,7 +139,8 @@ func Creations(n int) []Creation {
 	return all
 }
 
-// WithCreation returns a context in which a save without an id uses at for its new object. Use it for one save only.
+// WithCreation returns a context in which a save without an id uses the given Creation for its new object. Use the
+// context for one save only.
 func WithCreation(ctx context.Context, at Creation) context.Context {
 	return context.WithValue(ctx, creationKey{}, at)
 }

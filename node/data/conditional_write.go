@@ -6,10 +6,11 @@ import (
 	"errors"
 )
 
-// checkPreconditions checks a change's condition and guard against the current object. It returns the version that the
-// command must be pinned to, or 0 for any. The condition is evaluated only for a caller with read access, since others
-// could use it to guess the content. If by has too many roles for a command, they are reduced to the one that grants
-// access.
+// checkPreconditions checks a change's query condition (c.where) and its guard function against the current object. It
+// returns the version that the object must still have when the command is applied, or 0 for any version.
+//
+// The condition is evaluated only for a caller with read access, since other callers could use it to guess the content.
+// If the caller has too many roles to fit in a command, by.Roles is reduced to the one role that grants access.
 func (s *Shards) checkPreconditions(ctx context.Context, c *change, by *Asker) (uint64, error) {
 	many := len(by.Roles) > maxCommandRoles
 	if len(c.where) == 0 && !many && c.guard == nil {

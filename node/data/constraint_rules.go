@@ -18,9 +18,12 @@ import (
 )
 
 const (
+	// rulesClass holds one object for each class (collection of objects), with that class's rules. The rules include
+	// its constraints: unique indexes and auto-increment columns.
 	rulesClass = "_Permission"
-	// secretEpoch is the secret of a class's rules that changes whenever its constraints do. An index
-	// that is dropped and declared again is therefore backfilled again.
+	// secretEpoch names a secret (a field that clients never see) of a rules object. Its value is random, and changes
+	// whenever the constraints do. So if an index is dropped and declared again, the existing objects are indexed
+	// again.
 	secretEpoch = "constraints"
 
 	// constraintTTL is how long a node may use cached constraints.
@@ -56,26 +59,27 @@ func (c *ConstraintCache) put(rules Place, set *constraints) {
 type constraints struct {
 	constraint.Set
 
-	class      Place // without an id
-	epoch      string
+	class      Place  // without an id
+	epoch      string // the value of secretEpoch
 	expires    time.Time
-	backfilled atomic.Bool // the backfill is known to be complete
+	backfilled atomic.Bool // all objects that predate these constraints are known to be indexed
 }
 
-// WithConstraints returns a store that enforces the class rules "unique" and "autoIncrement". They can be saved only
-// while supported reports that all nodes enforce them.
+// WithConstraints returns a store that enforces the class rules "unique" and "autoIncrement". Those rules can be saved
+// only if the function supported returns true, which means that all nodes enforce them.
 func (s *Shards) WithConstraints(cache *ConstraintCache, supported func() bool) *Shards {
 	enforcing := *s
 	enforcing.cache, enforcing.supportsConstraints = cache, supported
 	return &enforcing
 }
 
-// enforces reports whether a class can have constraints. The server's own classes have none.
+// enforces reports whether a class can have constraints. The server's internal classes cannot.
 func (s *Shards) enforces(class string) bool {
 	served := class != "" && class[0] != '_' || slices.Contains([]string{"_User", "_Role", "_Installation", "_File"}, class)
 	return served && s.cache != nil
 }
 
+// rules returns the location of the rules object for p's class.
 func (p Place) rules() Place { return Place{App: p.App, Class: rulesClass, ID: p.Class} }
 
 // constraintsOf returns the constraints of an object's class, at most constraintTTL old.
@@ -101,8 +105,8 @@ func (s *Shards) readConstraints(ctx context.Context, at Place) (*constraints, e
 	return c, nil
 }
 
-// constraintsIn returns the constraints in the rules of a class. Rules without an epoch were stored
-// unchecked by an earlier release, and have none.
+// constraintsIn returns the constraints in the rules of a class. Rules without an epoch yield no constraints, because
+// an earlier release stored them without validation.
 func constraintsIn(rules *Object) (set constraint.Set) {
 	if rules.Secrets[secretEpoch] != nil {
 		set, _ = constraint.Parse(rules.Columns) // saveConstraints has checked them
@@ -153,7 +157,7 @@ func (s *Shards) saveConstraints(ctx context.Context, save *Save) (*Object, erro
 	return s.save(ctx, save)
 }
 
-// forgetConstraints invalidates the cached constraints if at is the rules object of a class.
+// forgetConstraints invalidates a class's cached constraints, if the given location is that of its rules object.
 func (s *Shards) forgetConstraints(at Place) {
 	if s.cache != nil && at.Class == rulesClass {
 		s.cache.put(at, nil)

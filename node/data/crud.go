@@ -18,7 +18,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Shards is the Store on a cluster's shards.
+// Shards implements [Store] on a cluster's shards.
 type Shards struct {
 	log             frontend.Log
 	millis          func() int64 // current Unix time, for new ids
@@ -32,8 +32,9 @@ type Shards struct {
 
 var _ Store = (*Shards)(nil)
 
-// New returns a Store that sends its commands and queries through log. Millis returns the Unix time in milliseconds. No
-// command is sent until supported reports that all nodes support object commands.
+// New returns a Store that sends its commands and queries through log. The function millis returns the Unix time in
+// milliseconds. The function supported reports whether all nodes support object commands. No command is sent until it
+// returns true.
 func New(log frontend.Log, millis func() int64, supported func() bool) *Shards {
 	return &Shards{log: log, millis: millis, supportsObjects: supported}
 }
@@ -75,6 +76,7 @@ func (s *Shards) Get(ctx context.Context, at Place, by Asker) (*Object, error) {
 	}
 }
 
+// root returns the key that determines the object's shard.
 func (p Place) root() string { return document.Key{Class: p.Class, ID: p.ID}.Root() }
 
 func (a *Asker) document() document.Asker {
@@ -93,13 +95,13 @@ func (s *Shards) Holder(ctx context.Context, at Place, column, value string, by 
 	}
 	at.ID = id
 	o, err := s.Get(ctx, at, by)
-	if err == nil && o.text(column) != value { // the value was claimed, but never saved
+	if err == nil && o.text(column) != value { // the object reserved the unique value, but never saved it
 		return nil, ErrNotFound
 	}
 	return o, err
 }
 
-// claimant returns the id of the object that has claimed a value in a class, or "".
+// claimant returns the id of the object that has claimed (reserved) a unique value in a class, or "".
 func (s *Shards) claimant(ctx context.Context, at Place, path, value string) (string, error) {
 	root := document.Value{Class: at.Class, Path: path, Text: value}.Root()
 	a, err := s.log.Ask(ctx, at.App, "", root, &ask.Request{AppRequest: ask.AppRequest{Taken: &ask.Taken{Value: []byte(root)}}})
@@ -121,7 +123,7 @@ func (s *Shards) Save(ctx context.Context, save *Save) (*Object, error) {
 	}
 }
 
-// save is Save without the constraints of the class.
+// save is like [Shards.Save], but ignores the unique indexes and auto-increment columns of the class.
 func (s *Shards) save(ctx context.Context, save *Save) (*Object, error) {
 	c, err := s.saveCommand(ctx, save)
 	if err != nil {
@@ -142,13 +144,13 @@ func (s *Shards) save(ctx context.Context, save *Save) (*Object, error) {
 		})
 	}
 	if err != nil {
-		if !uncertain(err) {
+		if !isOutcomeUnknown(err) {
 			u.renounce(ctx, "")
 		}
 		return nil, err
 	}
 	if len(result.Data) == 0 { // the response to a deduplicated retry has no data
-		u.renounce(ctx, "") // release this attempt's claims; those that the object uses stay
+		u.renounce(ctx, "") // release this attempt's claims, except those that the object uses
 		return s.readSaved(ctx, at, &save.By)
 	}
 	d, err := document.Decode(c.ID, result.Data)
@@ -194,7 +196,8 @@ type change struct {
 	claimValues func(ctx context.Context, values []document.Claimed) error // claims the unique values that the shard reports as unclaimed; nil: there are none
 }
 
-// noVersion is a version that no object has. A command pinned to it succeeds only as a duplicate of an earlier one.
+// noVersion is a version that no object has. A command that requires it can succeed in only one way: the shard
+// recognizes it as a retry of an earlier command.
 const noVersion = 1
 
 // change runs a command, and retries it after conflicts with concurrent writes.
@@ -280,8 +283,8 @@ func refusalError(r *kernel.Result) error {
 	}
 }
 
-// uncertain reports whether a write may have been applied, or may still be, despite its error.
-func uncertain(err error) bool {
+// isOutcomeUnknown reports whether a write may have been applied, or may still be, despite its error.
+func isOutcomeUnknown(err error) bool {
 	_, ok := errors.AsType[*wire.Error](err)
 	return ok
 }

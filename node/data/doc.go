@@ -1,16 +1,17 @@
-// Package data is the object store of an app: it saves, reads and searches documents of a
-// class, such as accounts, file metadata, devices and the app's own classes.
+// Package data is the object store of an app. It saves, reads and searches JSON objects. Each object belongs to a
+// class, which is a named collection like a table: accounts, file metadata, devices, or one that the app defines. An
+// object's fields are called columns.
 //
-// An object is one document in its own slot, and each change is one command there. So a [Save] is atomic, and nothing
-// but a read spans several objects. A value that must be unique in its class, such as a username, has an entry of its
-// own, which is claimed before the object gets the value.
+// Each object is stored on one shard, and each change is one command there. So a [Save] is atomic, and only reads can
+// span several objects. A value that must be unique in its class, such as a username, has a stored entry of its own. An
+// object claims (reserves) that entry before it gets the value.
 //
-// The class rules "unique" and "autoIncrement" are enforced here, below every frontend. An object
-// claims each of its index keys in the same way. One that already shares a key with another is
-// recorded as a duplicate instead: see [Indexer].
+// The class rules "unique" and "autoIncrement" are enforced here, so that they apply to every protocol frontend. An
+// object claims each of its keys in a unique index like any other unique value. If an existing object already shares a
+// key with another, it is recorded as a duplicate instead: see [Indexer].
 //
 // Invariants:
 //
 //   - To a caller who may not read an object, it does not exist.
-//   - An object's secrets are returned only to the node itself.
+//   - An object's secrets (fields that clients never see) are returned only to the node itself.
 package data

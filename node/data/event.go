@@ -22,16 +22,17 @@ const (
 
 type noticeKey struct{}
 
-// pendingNotice is an event, together with the write that should queue it.
+// pendingNotice is an event for the app's after-write hook, together with the write that should queue it.
 type pendingNotice struct {
 	at     Place
 	write  Write
 	notice document.Notice
 }
 
-// WithNotice returns a context in which one kind of write to an object also queues an event, in the same command. If at
-// has no id, it matches a new object of the class. Other writes that the request causes, such as to the members of a
-// role, queue no event. All nodes must support format level 10.
+// WithNotice returns a context in which one kind of write to an object also queues an event for the app's after-write
+// hook. The write and the event are one command. If the object's location has no id, it matches a new object of the
+// class. Other writes that the request causes, such as to the members of a role, queue no event. All nodes must support
+// format level 10, which added these events.
 func WithNotice(ctx context.Context, at Place, write Write, notice document.Notice) context.Context {
 	return context.WithValue(ctx, noticeKey{}, &pendingNotice{at, write, notice})
 }
@@ -57,7 +58,8 @@ func withEvent(ctx context.Context, at Place, c kernel.Command) kernel.Command {
 	return c
 }
 
-// Preview returns the object as it would be after some changes, without its secrets. It stores nothing.
+// Preview returns the object as it would be after some changes, without its secrets (the fields that clients never
+// see). It stores nothing.
 func (o *Object) Preview(changes []Change) (*Object, error) {
 	var columns []document.Column
 	for _, name := range slices.Sorted(maps.Keys(o.Columns)) {

@@ -23,10 +23,11 @@ import (
 )
 
 const (
-	// maxFullObjects is the largest limit for which shards return full objects. Above it they return brief ones, and
-	// only the final page is then read in full.
+	// maxFullObjects is the largest limit for which shards return full objects. Above it they return "brief" objects,
+	// which have only the columns needed for sorting. The objects that end up on the merged page are then read in full.
 	maxFullObjects = 200
-	// maxPageBytes limits the total size of a page's columns. A partial page ends after partialBytes.
+	// maxPageBytes limits the total size of a page's columns. With [Search.Partial], a page ends early after
+	// partialBytes.
 	maxPageBytes, partialBytes = budget.MaxAnswer, 8 << 20
 	// maxFindAttempts limits how often a search restarts because an object of the page disappeared before it was read
 	// in full.
@@ -40,7 +41,7 @@ const (
 // Matches reports whether an object matches a query in the syntax of package where.
 func (o *Object) Matches(query json.RawMessage) (bool, error) { return o.matchesWithin(query, nil) }
 
-// matches is Matches within the budget of a request.
+// matches is like [Object.Matches], but charges the work to the request's budget.
 func (o *Object) matches(ctx context.Context, query json.RawMessage) (bool, error) {
 	meter := budget.NewMeter(budget.Allowance(ctx))
 	ok, err := o.matchesWithin(query, meter)
@@ -67,7 +68,7 @@ func (o *Object) decoded(wanted func(string) bool) map[string]any {
 	return shown.Decoded(wanted)
 }
 
-// Edge returns the cursor for [Search.Edge] that continues after this object in the given order.
+// Edge returns the cursor for [Search.Edge] that continues after this object in the given sort order.
 func (o *Object) Edge(sort string) (json.RawMessage, error) {
 	order, err := where.ParseSort(sort, &where.Query{})
 	if err != nil {
@@ -173,7 +174,7 @@ func (s *Shards) page(ctx context.Context, f *Search, p pageSearch) (*Found, err
 		}
 		found := &Found{Count: count}
 		page = page[min(p.skip, len(page)):]
-		complete, err := s.complete(ctx, f, p.q, page)
+		complete, err := s.fetchInFull(ctx, f, p.q, page)
 		if err != nil {
 			return nil, searchError(err)
 		}
@@ -188,12 +189,13 @@ func (s *Shards) page(ctx context.Context, f *Search, p pageSearch) (*Found, err
 	return nil, &wire.Error{Code: wire.CodeUnavailable, Text: "the objects keep changing, ask again"}
 }
 
-// minFetchBatch is the smallest batch that complete requests after shards have truncated a response.
+// minFetchBatch is the smallest number of objects that [Shards.fetchInFull] requests at once, after shards have
+// truncated a response.
 const minFetchBatch = 16
 
-// complete fetches in full the objects of a page that the shards returned brief or truncated. It reports whether they
-// all still exist and match.
-func (s *Shards) complete(ctx context.Context, f *Search, q ask.Objects, page []ask.Object) (bool, error) {
+// fetchInFull reads again those objects of a page for which the shards returned only the sort columns. It reports
+// whether they all still exist and match.
+func (s *Shards) fetchInFull(ctx context.Context, f *Search, q ask.Objects, page []ask.Object) (bool, error) {
 	missing, size := map[string]*ask.Object{}, 0
 	for i := range page {
 		if page[i].Cut || q.Brief {
@@ -261,8 +263,9 @@ func (f *Search) sort(query *where.Query) string {
 	}
 }
 
-// firstMatches returns the first matches in order, and the total count. Ids spread objects evenly, so it requests
-// little more than its share of the page from each shard. It requests more only if that was not enough.
+// firstMatches returns the first matches in order, and the total count. Objects are spread evenly over the shards by
+// the hash of their ids. So each shard is first queried for only a little more than its expected share of the page. If
+// that is not enough, the query is repeated with a higher limit.
 func (s *Shards) firstMatches(ctx context.Context, app wire.AppID, plan where.Plan, q ask.Objects, order where.Order) ([]ask.Object, int, error) {
 	limit := q.Limit
 	if cluster, ok := s.log.(frontend.ShardShares); ok && !plan.ByID {
@@ -287,9 +290,9 @@ func (s *Shards) firstMatches(ctx context.Context, app wire.AppID, plan where.Pl
 	}
 }
 
-// shareOfPage returns how many of a page's objects to request from a shard that owns a fraction of the slots. The
-// shard's true share is binomial, and reaches this bound for about one page in 1,000. Requesting fewer matters when a
-// class outgrows the store's cache: each object then costs a disk read.
+// shareOfPage returns how many of a page's objects to request from a shard that owns the given fraction of all objects.
+// The shard's true share has a binomial distribution, and reaches the result for about one page in 1,000. Requesting
+// less than a whole page matters when the objects outgrow the store's cache, because each one then costs a disk read.
 func shareOfPage(objects int, fraction float64) int {
 	mean := float64(objects) * fraction
 	return min(objects, int(mean+3*math.Sqrt(mean*(1-fraction)))+3)
@@ -313,8 +316,8 @@ func (s *Shards) queryShards(ctx context.Context, app wire.AppID, plan where.Pla
 		if !indexing && !q.Prepare {
 			return answers, nil
 		}
-		// Apps do not retry, so the request waits for the index. A shard blocks each query only briefly, so other
-		// searches run in between.
+		// Apps do not retry, so the request waits until the index is built. It polls, and each poll waits on the shard
+		// only briefly, so that other searches can run in between.
 		if indexing && !mayWait(ctx) {
 			return nil, unavailable(ErrIndexing)
 		}
@@ -345,8 +348,9 @@ func (s *Shards) queryByIDs(ctx context.Context, app wire.AppID, ids []string, q
 	})
 }
 
-// merge merges the shards' responses, each limited to perShard objects, into a page of up to limit. It also returns the
-// total count. The last uncertain positions of the page may belong to objects that a shard did not return.
+// merge merges the shards' responses, each limited to perShard objects, into a page of up to limit objects. It also
+// returns the total count of matches. The third result is the number of positions at the end of the page that may be
+// wrong, because they may belong to objects that a shard did not return.
 func merge(answers []*ask.Answer, order where.Order, perShard, limit int) (page []ask.Object, count, uncertain int) {
 	type match struct {
 		object *ask.Object

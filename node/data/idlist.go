@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// withoutIDs removes the mandatory id lists from a large, valid query. Use it when each shard is queried only for its
-// own ids. Otherwise every shard would parse the whole list again.
+// withoutIDs removes the conditions of the form {"objectId": {"$in": [...]}} from a large, valid query. It removes only
+// those that every match must satisfy, which are at the top level or under $and. Use it when each shard is already
+// queried only for its own share of those ids. Otherwise every shard would parse the whole list again.
 func withoutIDs(query json.RawMessage) json.RawMessage {
 	const short = 4 << 10
 	if len(query) < short || query[0] != '{' {
@@ -27,7 +28,7 @@ func withoutIDs(query json.RawMessage) json.RawMessage {
 		for branch := range jsontext.Elements(list) {
 			branches = append(branches, withoutIDs(branch))
 		}
-		conditions["$and"], _ = jsonop.Encode(branches) // they are valid
+		conditions["$and"], _ = jsonop.Encode(branches) // cannot fail, because the branches are valid JSON
 	}
 	rest, _ := jsonop.Encode(conditions)
 	return rest

@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// Each list operation scans the whole list on every replica, and blocks the shard meanwhile. A state machine cannot
-// stop when a budget runs out, so the work is charged before the command is sent.
+// A list operation (Add, AddUnique or Remove on an array) scans the whole array on every replica, and blocks the shard
+// meanwhile. A replica cannot abandon a command halfway when the request's work budget runs out. So the work is charged
+// before the command is sent.
 
 const (
 	// freeRepeats is how many repeated operations on the same list a save may have before its cost is checked. Repeats
@@ -21,8 +22,8 @@ const (
 	replicas = 3
 )
 
-// listGuard returns a check that refuses a save whose list operations would exceed the budget on the current object. It
-// returns nil if the save needs no check.
+// listGuard returns a function that estimates the cost of a save's list operations on the current object. That function
+// returns an error if the cost exceeds the budget. If the save needs no such check, listGuard returns nil.
 func listGuard(ctx context.Context, changes []Change) func(*Object) error {
 	seen, repeats, added := map[string]bool{}, map[string]int64{}, map[string]int64{}
 	all := 0

@@ -2,11 +2,11 @@ package data
 
 import "github.com/quorate/quorate/node/ask"
 
-// pageFull reports whether a partial page has reached its size limit.
+// pageFull reports whether a page of this size must end early. Only a search that sets [Search.Partial] allows that.
 func (f *Search) pageFull(bytes int) bool { return f.Partial && bytes > partialBytes }
 
-// truncatePage returns the prefix of a page that was read in full and fits the size limit, and whether anything was cut
-// off. The prefix is never empty, because each shard returns its first object in full.
+// truncatePage ends a page at the size limit, or before the first object that a shard returned incomplete. It reports
+// whether it removed any objects. At least one object remains, because each shard returns its first object in full.
 func (f *Search) truncatePage(page []ask.Object) (_ []ask.Object, more bool) {
 	bytes := 0
 	for i := range page {

@@ -30,7 +30,7 @@ func (e *TakenError) Error() string { return "another object has this " + e.Colu
 // Unwrap returns [ErrTaken].
 func (e *TakenError) Unwrap() error { return ErrTaken }
 
-// Place is the location of an object.
+// Place is the location of an object. A class is a named collection of objects, like a table.
 type Place struct {
 	App       wire.AppID
 	Class, ID string
@@ -44,13 +44,13 @@ type Asker struct {
 	Roles []string
 }
 
-// Object is a document.
+// Object is a stored JSON document. Its fields are called columns.
 type Object struct {
 	Class, ID        string
 	Created, Updated int64                      // milliseconds since 1970
 	Version          uint64                     // grows with each change
 	Columns          map[string]json.RawMessage // without objectId, createdAt and updatedAt
-	Secrets          map[string]json.RawMessage // only for the node itself, and never searched
+	Secrets          map[string]json.RawMessage // fields that only the node itself can read; never searched
 }
 
 // Mode specifies whether a save requires the object to exist.
@@ -87,12 +87,13 @@ type Save struct {
 	Created, Updated int64
 }
 
-// Fields of role members, which are accounts and nested roles. Only package classes interprets them, and clients never
-// see them.
+// Fields that record role membership in the object of a member. A member is an account or another role. Only package
+// classes interprets these fields, and clients never see them.
 const (
 	// ColumnRoles holds the ids of the roles that a member is in.
 	ColumnRoles = "__roles"
-	// SecretRoles marks ColumnRoles as complete. An object without it dates from when roles listed their own members.
+	// SecretRoles is a secret that marks ColumnRoles as complete. An object without it was stored by an older release,
+	// which listed the members in the role's object instead.
 	SecretRoles = "roles"
 )
 
@@ -105,10 +106,10 @@ type Search struct {
 	Where       json.RawMessage // in the syntax of package where; empty: all objects
 	Order       string          // comma-separated columns, with a minus sign for descending; empty: by createdAt
 	Skip, Limit int
-	After       string   // scan cursor: only ids after this one, overriding Order and Skip; order the first page by objectId
+	After       string   // cursor: only ids after this one; overrides Order and Skip, so sort the first page by objectId
 	Count       bool     // also return the total number of matches
 	Only        []string // the columns needed, others may be omitted; empty: all
-	Partial     bool     // end a page of large objects before Limit instead of failing; not with Skip
+	Partial     bool     // let a page of large objects end before Limit instead of failing; do not combine with Skip
 
 	// Edge is a cursor: the search continues after that position in Order. See [Object.Edge]. It cannot be combined
 	// with Count.
@@ -128,12 +129,12 @@ type Store interface {
 	Get(ctx context.Context, at Place, by Asker) (*Object, error)
 	// Find searches a class.
 	Find(ctx context.Context, s *Search) (*Found, error)
-	// Holder looks up an object by the value of a column that was saved as Unique. The id in at is unused.
+	// Holder looks up an object by the value of a column that was saved with [Save.Unique]. The field at.ID is ignored.
 	Holder(ctx context.Context, at Place, column, value string, by Asker) (*Object, error)
 	// Classes lists an app's classes.
 	Classes(ctx context.Context, app wire.AppID) (Classes, error)
 	// Save applies a write and returns the resulting object.
 	Save(ctx context.Context, s *Save) (*Object, error)
-	// Delete deletes an object. If where is not empty, the object must match it.
+	// Delete deletes an object. If the query in the parameter where is not empty, the object must match it.
 	Delete(ctx context.Context, at Place, by Asker, where json.RawMessage) error
 }

@@ -8,18 +8,20 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// Tombstones is implemented by a [Store] that records which imported objects were deleted. Creating
-// such an object with [document.SecretProvenance] fails with ErrExists. All nodes must read format level 15.
+// Tombstones is implemented by a [Store] that keeps a record (a tombstone) of each imported object that was deleted. A
+// later import cannot recreate such an object: a save that creates it with [document.SecretProvenance] fails with
+// ErrExists. All nodes must support format level 15, which added tombstones.
 type Tombstones interface {
 	// Tombstone returns an object's tombstone, or nil if it has none.
 	Tombstone(ctx context.Context, at Place) (*document.Tombstone, error)
-	// SetTombstone does what [document.SetTombstone] describes.
+	// SetTombstone sets or removes an object's tombstone. See [document.SetTombstone] for the details.
 	SetTombstone(ctx context.Context, at Place, version uint64, to *document.Tombstone) error
 }
 
 var _ Tombstones = (*Shards)(nil)
 
-// Tombstone reports whether an object that is missing was imported and then deleted, here or in its source.
+// Tombstone reports whether a missing object was imported and then deleted, either in this cluster or in the system
+// that it was imported from.
 func Tombstone(ctx context.Context, store Store, at Place) (bool, error) {
 	tombstones, ok := store.(Tombstones)
 	if !ok {

@@ -15,8 +15,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// claimer claims an object's unique values for the duration of one save. Package document explains why the protocol is
-// safe if it is interrupted at any step.
+// claimer claims an object's unique values, such as a username, for the duration of one save. A claim reserves a value
+// for one object before that object is written, and is identified by a random number. Package document explains why the
+// protocol is safe if it is interrupted at any step.
 type claimer struct {
 	shards *Shards
 
@@ -70,16 +71,16 @@ func (s *Save) textAt(path string) (text string) {
 	return text
 }
 
-// claim claims values, which must be sorted by path. If one was claimed before, its old claim number is treated as
-// void.
+// claim claims the given values, which must be sorted by path. If this save has already claimed one of them, the new
+// claim replaces the old one.
 func (u *claimer) claim(ctx context.Context, values []document.Claimed) error {
 	answers, errs := make([]kernel.Result, len(values)), make([]error, len(values))
-	voids := make([]uint64, len(values))
+	oldNumbers := make([]uint64, len(values))
 	for i := range values {
-		voids[i] = u.forget(&values[i])
+		oldNumbers[i] = u.forget(&values[i])
 	}
-	runParallel(len(values), func(i int) { answers[i], errs[i] = u.tryClaim(ctx, &values[i], voids[i]) })
-	first := len(values) // index of the first value that another object has or has claimed
+	runParallel(len(values), func(i int) { answers[i], errs[i] = u.tryClaim(ctx, &values[i], oldNumbers[i]) })
+	first := len(values) // index of the first value that could not be claimed
 	for i := range values {
 		if errs[i] == nil && answers[i].Refusal == kernel.None {
 			u.record(&values[i], &answers[i])
@@ -118,9 +119,10 @@ func runParallel(n int, do func(i int)) {
 	others.Wait()
 }
 
-// tryClaim claims a value if it is unclaimed, or if its current claim has the number void.
-func (u *claimer) tryClaim(ctx context.Context, v *document.Claimed, void uint64) (kernel.Result, error) {
-	return u.command(ctx, &document.Claim{Value: u.root(v), ID: u.at.ID, Number: random() | 1, Instead: void})
+// tryClaim claims a value if it is unclaimed. It also takes over a current claim whose number equals the parameter
+// replaces.
+func (u *claimer) tryClaim(ctx context.Context, v *document.Claimed, replaces uint64) (kernel.Result, error) {
+	return u.command(ctx, &document.Claim{Value: u.root(v), ID: u.at.ID, Number: random() | 1, Instead: replaces})
 }
 
 func (u *claimer) root(v *document.Claimed) string {
@@ -148,11 +150,11 @@ func (u *claimer) forget(v *document.Claimed) uint64 {
 
 // await claims a value as soon as it is free.
 func (u *claimer) await(ctx context.Context, v *document.Claimed) error {
-	void := uint64(0)
+	replaces := uint64(0)
 	var holder uint64 // number of the competing claim
 	var since time.Time
 	for try := range maxClaimAttempts {
-		taken, err := u.tryClaim(ctx, v, void)
+		taken, err := u.tryClaim(ctx, v, replaces)
 		if err != nil {
 			return err
 		}
@@ -164,14 +166,15 @@ func (u *claimer) await(ctx context.Context, v *document.Claimed) error {
 		if taken.ClaimNumber() != holder {
 			holder, since = taken.ClaimNumber(), time.Now()
 		}
-		// Shard clocks stand still for a while after a clock has run ahead, so also measure the claim's age locally.
+		// After a clock has run ahead, a shard's time stops until real time catches up. So also measure the claim's age
+		// locally. The field Count holds that age in milliseconds.
 		taken.Count = max(taken.Count, uint64(time.Since(since).Milliseconds()))
 		free, err := u.isFree(ctx, v, &taken)
 		if err != nil {
 			return err
 		}
-		if void = taken.ClaimNumber(); !free {
-			void = 0
+		if replaces = taken.ClaimNumber(); !free {
+			replaces = 0
 			if err := backoff(ctx, try+2); err != nil {
 				return err
 			}
@@ -180,9 +183,9 @@ func (u *claimer) await(ctx context.Context, v *document.Claimed) error {
 	return &wire.Error{Code: wire.CodeUnavailable, Text: "many want the same " + v.Path + ", ask again"}
 }
 
-// isFree reports whether a competing claim is dead: its object does not have the value, and can no longer get it with
-// that claim. A claim younger than claimGraceMillis is left alone. It returns a [TakenError] if the object has the
-// value.
+// isFree reports whether a competing claim can be taken over. That is so if its object does not have the value, and can
+// no longer get it with that claim. A claim younger than claimGraceMillis is never free. The error is a [TakenError] if
+// the object has the value.
 func (u *claimer) isFree(ctx context.Context, v *document.Claimed, taken *kernel.Result) (bool, error) {
 	if taken.Refusal != kernel.Exists {
 		return false, refusalError(taken)
@@ -214,8 +217,8 @@ func (u *claimer) isFree(ctx context.Context, v *document.Claimed, taken *kernel
 	}
 }
 
-// renounce releases the claims that this save created for paths that sort after the given one. Errors are ignored,
-// because another object can take over an unused claim anyway.
+// renounce releases the claims that this save created for paths that sort after the given path. An empty path releases
+// all of them. Errors are ignored, because another object can take over an unused claim anyway.
 func (u *claimer) renounce(ctx context.Context, after string) {
 	var released []document.Claimed
 	u.claims = slices.DeleteFunc(u.claims, func(c document.Claimed) bool {

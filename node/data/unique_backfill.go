@@ -16,23 +16,24 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Indexer is a [Store] that enforces unique indexes and auto-increment columns. Its methods apply those constraints to
-// existing and imported objects. Each is safe to repeat, on any node.
+// Indexer is a [Store] that enforces constraints on a class (a collection of objects): unique indexes and
+// auto-increment columns. Its methods apply those constraints to existing and imported objects. Indexing the objects
+// that existed before a constraint is called the backfill. Each method is safe to repeat, on any node.
 type Indexer interface {
 	// ConstrainedClasses returns the classes that have constraints, in order.
 	ConstrainedClasses(ctx context.Context, app wire.AppID) ([]string, error)
-	// StartBackfill returns when all nodes enforce the current constraints of some classes. With rescan,
-	// a backfill that has already begun starts over.
+	// StartBackfill starts the backfill of some classes. It first waits until all nodes enforce their current
+	// constraints. If rescan is set, a backfill that has already begun starts over.
 	StartBackfill(ctx context.Context, app wire.AppID, classes []string, rescan bool) error
-	// Backfill indexes the next page of a class, and reports whether all objects are indexed then.
-	// With readOnly it only reports that.
+	// Backfill indexes the next page of a class, and reports whether all objects are now indexed. If readOnly is set,
+	// it indexes nothing and only reports.
 	Backfill(ctx context.Context, app wire.AppID, class string, readOnly bool) (done bool, err error)
-	// Duplicates returns a page of the values that several objects have, and the cursor of the next
-	// page; "" after the last. Unless readOnly, it also claims values that have become free, and may
-	// restart the backfill.
+	// Duplicates returns a page of the values that several objects share. It also returns the cursor of the next page,
+	// or "" after the last. Unless readOnly is set, it also reserves each value that has lost its owner for one of the
+	// remaining objects, and may restart the backfill.
 	Duplicates(ctx context.Context, app wire.AppID, class, after string, readOnly bool) (page []Duplicate, next string, err error)
-	// ReserveNumbers makes the auto-increment columns of a class continue above rows that are about to
-	// be imported.
+	// ReserveNumbers raises the auto-increment counters of a class above the numbers in the given rows, which are about
+	// to be imported.
 	ReserveNumbers(ctx context.Context, app wire.AppID, class string, rows []json.RawMessage) error
 }
 
@@ -41,7 +42,7 @@ var _ Indexer = (*Shards)(nil)
 // backfillClass stores the progress of each class's backfill. The object's id is the class name.
 const (
 	backfillClass = "_IndexBackfill"
-	columnEpoch   = "epoch" // the epoch of the constraints being backfilled
+	columnEpoch   = "epoch" // the version of the constraints being backfilled: see secretEpoch
 	columnAfter   = "after" // the id of the last indexed object
 	columnDone    = "done"
 
@@ -136,7 +137,7 @@ func (s *Shards) StartBackfill(ctx context.Context, app wire.AppID, classes []st
 	}
 	all = slices.DeleteFunc(all, func(b backfill) bool { return len(b.Indexes) == 0 || b.started() && !rescan })
 	if slices.ContainsFunc(all, func(b backfill) bool { return !b.started() }) {
-		if err := clock.Sleep(ctx, constraintTTL); err != nil { // until no node has older constraints
+		if err := clock.Sleep(ctx, constraintTTL); err != nil { // wait until the older constraints have expired from every node's cache
 			return unavailable(err)
 		}
 	}
@@ -180,8 +181,8 @@ func (s *Shards) Backfill(ctx context.Context, app wire.AppID, class string, rea
 	return !more && err == nil, err
 }
 
-// reindexSome indexes objects in order for about backfillStep, and returns how many. A whole page of
-// objects with many keys could outlast every request, and then no progress would be stored.
+// reindexSome indexes objects in order for about backfillStep, and returns how many it indexed. Without that limit, a
+// page of objects with many keys could take longer than the request's timeout, and no progress would ever be stored.
 func (s *Shards) reindexSome(ctx context.Context, c *constraints, page []Object) (indexed int, err error) {
 	began := time.Now()
 	for some := range slices.Chunk(page, maxConcurrent) {
@@ -195,8 +196,8 @@ func (s *Shards) reindexSome(ctx context.Context, c *constraints, page []Object)
 	return indexed, nil
 }
 
-// reindex makes an object claim exactly its keys, or records it as a duplicate. Its columns and
-// updatedAt stay as they are.
+// reindex makes an object claim (reserve) exactly the index keys that its columns produce. If another object has one of
+// them, it is recorded as a duplicate. Its columns and updatedAt stay as they are.
 func (s *Shards) reindex(ctx context.Context, c *constraints, o *Object) error {
 	for try := range maxSaveAttempts {
 		if o.Version == 0 {
@@ -234,7 +235,7 @@ func (s *Shards) reindexVersion(ctx context.Context, c *constraints, o *Object) 
 	}
 	if release := touch.withKeys(o, intact); len(release.Secrets) > 0 {
 		_, err := s.save(ctx, release)
-		return cmp.Or(err, ErrCondition) // the version has changed
+		return cmp.Or(err, ErrCondition) // the save has changed the version, so make reindex start over
 	}
 	if len(intact) == len(keys) {
 		return nil

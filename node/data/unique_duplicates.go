@@ -13,13 +13,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// duplicateClass has a record for each index key that objects have without claiming it. The record
-// keeps the key taken when its claimant is gone. It may name objects that no longer have the key.
+// In a unique index, each key is claimed (reserved) by one object, its claimant. Other objects can still have the same
+// key, if they predate the index or were imported. Keys are identified by their digests.
+//
+// duplicateClass is the internal collection that holds one record for each such key. The record lists the objects that
+// have the key without claiming it. It keeps new objects from taking the key after the claimant is gone. It may also
+// list objects that no longer have the key.
 const (
 	duplicateClass = "_IndexDuplicate"
 	columnIDs      = "ids"
 
-	// maxRecorded is the maximum number of ids in a record. A rescan finds the rest after the record shrinks.
+	// maxRecorded is the maximum number of ids in a record. When a full record shrinks, all objects are scanned again
+	// to find those that did not fit.
 	maxRecorded = 1000
 	// duplicatePage is the maximum number of records in a page.
 	duplicatePage = 100
@@ -36,7 +41,7 @@ type Duplicate struct {
 	More    bool              `json:"more,omitempty"` // there may be more objects than are listed
 
 	AutoIncrement bool `json:"autoIncrement,omitempty"` // the column is an auto-increment column
-	// Oversize lists objects that the index does not cover, because their arrays are too long.
+	// If Oversize is set, IDs instead lists objects that the index does not cover, because their arrays are too long.
 	Oversize bool `json:"oversize,omitempty"`
 }
 
@@ -61,7 +66,8 @@ func (s *Shards) recordDuplicate(ctx context.Context, c *constraints, id string,
 	})
 }
 
-// refuseRecorded returns a [DuplicateError] if a recorded object other than self still has a key.
+// refuseRecorded returns a [DuplicateError] if any object in a key's record still has that key. It ignores the object
+// whose id is self.
 func (s *Shards) refuseRecorded(ctx context.Context, c *constraints, digest, self string) error {
 	record, err := s.getOrEmpty(ctx, c.record(digest))
 	if err != nil {
@@ -84,18 +90,18 @@ func without(ids []string, id string) []string {
 	return slices.DeleteFunc(slices.Clone(ids), func(other string) bool { return other == id })
 }
 
-// sharing describes a key, and lists those of the given objects that still have it.
+// sharing returns a [Duplicate] for a key. Its IDs are those of the given objects that still have the key.
 func (s *Shards) sharing(ctx context.Context, c *constraints, digest string, ids []string) (Duplicate, error) {
-	each := make([]Duplicate, len(ids))
+	perObject := make([]Duplicate, len(ids))
 	err := forEach(ids, func(i int, id string) error {
 		o, err := s.getOrEmpty(ctx, c.object(id))
 		if err == nil {
-			each[i] = c.describe(o, digest)
+			perObject[i] = c.describe(o, digest)
 		}
 		return err
 	})
 	var all Duplicate
-	for _, one := range each {
+	for _, one := range perObject {
 		if all.IDs == nil {
 			all = one
 		} else {
@@ -115,7 +121,7 @@ func (c *constraints) describe(o *Object, digest string) Duplicate {
 	d := Duplicate{Class: o.Class, Columns: key.Columns, IDs: []string{o.ID}, Oversize: key.Oversize}
 	d.AutoIncrement = len(key.Columns) == 1 && c.Counters[key.Columns[0]] != 0
 	for _, value := range key.Values {
-		text, _ := jsonop.Encode(value) // it was decoded
+		text, _ := jsonop.Encode(value) // cannot fail, because the value came from JSON
 		if len(text) > maxShownValue {
 			text = fmt.Appendf(nil, `"(a value of %d bytes)"`, len(text))
 		}
@@ -154,8 +160,8 @@ func (s *Shards) Duplicates(ctx context.Context, app wire.AppID, class, after st
 	return slices.DeleteFunc(page, func(d Duplicate) bool { return len(d.IDs) < 2 && !d.Oversize }), next, err
 }
 
-// review returns the objects that have a recorded key now. Unless readOnly, it hands a free key to one
-// of them and prunes the record.
+// review returns the objects that have a recorded key now. Unless readOnly is set, it also makes one of them claim the
+// key if none does, and prunes the record.
 func (s *Shards) review(ctx context.Context, c *constraints, digest string, record *Object, readOnly bool) (Duplicate, error) {
 	claimant, err := s.claimant(ctx, c.class, keyPath(digest), keyText)
 	if err != nil {

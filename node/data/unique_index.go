@@ -16,9 +16,11 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// keyText is the value of each index key's secret. The digest is in the secret's name.
+// keyText is the constant value of the secrets that store index keys. A secret is a field that clients never see. An
+// object has one for each of its keys in a unique index, and the secret's name contains the key's digest.
 const keyText = "1"
 
+// keyPath returns the name of the secret for an index key.
 func keyPath(digest string) string { return document.IndexKeyPrefix + digest }
 
 // DuplicateError says which unique index refuses a save. It is an [ErrTaken].
@@ -33,11 +35,12 @@ func (e *DuplicateError) Unwrap() error { return ErrTaken }
 
 type importKey struct{}
 
-// Importing returns a context for saving imported objects. Such saves assign no auto-increment numbers, and record a
-// duplicate instead of refusing it.
+// Importing returns a context for saving imported objects. Such saves assign no auto-increment numbers. If one violates
+// a unique index, it still succeeds, and the object is recorded as a duplicate.
 func Importing(ctx context.Context) context.Context { return context.WithValue(ctx, importKey{}, true) }
 
-// saveConstrained saves an object under the constraints of its class.
+// saveConstrained saves an object, and enforces the unique indexes and auto-increment columns of its class (its
+// collection).
 func (s *Shards) saveConstrained(ctx context.Context, save *Save) (o *Object, err error) {
 	c, err := s.constraintsOf(ctx, save.Place)
 	if err != nil {
@@ -57,9 +60,9 @@ func (s *Shards) saveConstrained(ctx context.Context, save *Save) (o *Object, er
 	return o, err
 }
 
-// checkUniquePaths returns a [TakenError] if another object has a value that a save sets at one of its
-// unique paths. That error comes before a [DuplicateError], because callers recover from it: they merge
-// the rows of a device, or sign in to the account that a concurrent request has created.
+// checkUniquePaths returns a [TakenError] if the save sets a value at one of the paths in [Save.Unique], and another
+// object has that value. This error takes precedence over a [DuplicateError], because callers recover from it. For
+// example, they merge two objects for the same device, or sign in to the account that a concurrent request has created.
 func (s *Shards) checkUniquePaths(ctx context.Context, save *Save) error {
 	for _, path := range slices.Sorted(slices.Values(save.Unique)) {
 		text := save.textAt(path)
@@ -77,8 +80,8 @@ func (s *Shards) checkUniquePaths(ctx context.Context, save *Save) error {
 	return nil
 }
 
-// indexLateSave reindexes an object if the constraints changed during a slow save, because a backfill may have missed
-// it. The save has already succeeded, so errors are ignored and left to a rescan.
+// indexLateSave reindexes an object if the constraints changed during a slow save. The scan that indexes existing
+// objects may have missed it. The save has already succeeded, so errors are ignored and left to a later scan.
 func (s *Shards) indexLateSave(ctx context.Context, used *constraints, id string) {
 	ctx, cancel := context.WithTimeout(context.WithValue(ctx, noticeKey{}, nil), constraintTTL)
 	defer cancel()
@@ -95,8 +98,8 @@ func (c *constraints) object(id string) Place {
 	return Place{App: c.class.App, Class: c.class.Class, ID: id}
 }
 
-// indexWriter writes one object together with its index keys. Each key is a secret that the object
-// claims like any unique value, so the shards free it on an update or a deletion.
+// indexWriter writes one object together with its index keys. The object claims (reserves) each key's secret like any
+// unique value. So the shards free the key when the object drops it or is deleted.
 type indexWriter struct {
 	*constraints
 
@@ -143,7 +146,8 @@ func (s *Save) check(ctx context.Context, old *Object) error {
 	return err
 }
 
-// replace saves over exactly one version of an object, for which the save's condition holds.
+// replace applies a save only if the object still has the version of old. The caller has checked the save's condition
+// against that version.
 func (w *indexWriter) replace(ctx context.Context, save *Save, old *Object) (*Object, error) {
 	pinned := *save
 	if pinned.If, pinned.Where = old.Version, nil; old.Version == 0 {
@@ -153,14 +157,15 @@ func (w *indexWriter) replace(ctx context.Context, save *Save, old *Object) (*Ob
 	return w.write(ctx, &pinned, old)
 }
 
-// refuse returns a refusal, unless the save is the retry of one that succeeded.
+// refuse returns the given refusal. But if the save is a retry of one that succeeded, it returns the saved object
+// instead.
 func (w *indexWriter) refuse(ctx context.Context, save *Save, refusal error) (*Object, error) {
-	if save.Token == (kernel.Token{}) || save.ID == "" || uncertain(refusal) {
+	if save.Token == (kernel.Token{}) || save.ID == "" || isOutcomeUnknown(refusal) {
 		return nil, refusal
 	}
 	retry := *save
 	retry.Mode, retry.If = Update, noVersion
-	if o, err := w.shards.save(ctx, &retry); err == nil || uncertain(err) {
+	if o, err := w.shards.save(ctx, &retry); err == nil || isOutcomeUnknown(err) {
 		return o, err
 	}
 	return nil, refusal
@@ -200,8 +205,9 @@ func (w *indexWriter) preview(ctx context.Context, save *Save, old *Object) (*Ob
 	return indexed.Preview(changes)
 }
 
-// admit refuses a new key that a recorded duplicate has. Keys that the object already has without a claim are deleted
-// from keys, so that a duplicate stays editable.
+// admit checks the keys that an object would have after a save. It refuses a new key that a recorded duplicate has. If
+// the object is itself a duplicate, it already has some keys without a claim. Those are deleted from the map keys, so
+// that the object can still be updated.
 func (w *indexWriter) admit(ctx context.Context, old *Object, keys map[string]constraint.Key) error {
 	before := w.keysOf(old)
 	var added []string
@@ -219,7 +225,8 @@ func (w *indexWriter) admit(ctx context.Context, old *Object, keys map[string]co
 	return forEach(added, func(_ int, digest string) error { return w.shards.refuseRecorded(ctx, w.constraints, digest, old.ID) })
 }
 
-// writeLeniently claims the keys that are free, and records the object as a duplicate of the others.
+// writeLeniently saves an object even if some of its keys are taken. It claims the free keys, and records the object as
+// a duplicate for each other key.
 func (w *indexWriter) writeLeniently(ctx context.Context, save *Save, old *Object, keys map[string]constraint.Key) (*Object, error) {
 	var unclaimed []string
 	for _, digest := range slices.Sorted(maps.Keys(keys)) {
@@ -234,7 +241,7 @@ func (w *indexWriter) writeLeniently(ctx context.Context, save *Save, old *Objec
 			return nil, err
 		}
 		o, err := w.shards.save(ctx, save.withKeys(old, keys))
-		if err == nil { // a listing may have pruned the record meanwhile
+		if err == nil { // record again, because Duplicates may have pruned the record meanwhile
 			return o, w.shards.recordDuplicate(ctx, w.constraints, o.ID, unclaimed)
 		}
 		digest, _ := takenKey(err)
@@ -246,7 +253,7 @@ func (w *indexWriter) writeLeniently(ctx context.Context, save *Save, old *Objec
 	}
 }
 
-// keysOf returns the keys of an object from getOrEmpty.
+// keysOf returns an object's index keys. An object with version 0 does not exist, and has none.
 func (c *constraints) keysOf(o *Object) map[string]constraint.Key {
 	if o.Version == 0 {
 		return nil

@@ -26,7 +26,7 @@ func (o *object) allows(by data.Asker, right string) bool {
 	return acl["*"][right] || by.User != "" && acl[by.User][right]
 }
 
-// copyFor returns a copy of the object. Only the node itself gets the secrets.
+// copyFor returns a copy of the object for a caller. It includes the Secrets only if the caller is the node itself.
 func (o *object) copyFor(by data.Asker) *data.Object {
 	clone := o.Object
 	clone.Columns, clone.Secrets = maps.Clone(o.Columns), nil
@@ -123,8 +123,8 @@ func decode(text json.RawMessage) (any, error) {
 	return value, nil
 }
 
-// claim records the object's unique values and releases those that it no longer has. It fails if another object has
-// one.
+// claim records the object's unique values and releases those that it no longer has. It fails if another object already
+// has one of the values.
 func (s *Store) claim(o *object, c *data.Save) error {
 	for _, column := range c.Unique {
 		o.unique[column] = ""

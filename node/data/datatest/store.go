@@ -24,7 +24,7 @@ type Store struct {
 	mu      sync.Mutex
 	lastID  int
 	objects map[data.Place]*object
-	done    map[retryKey]bool
+	done    map[retryKey]bool // the saves with an idempotency key that have been applied
 
 	tombstones map[data.Place]*document.Tombstone
 }
@@ -43,7 +43,7 @@ type object struct {
 	unique map[string]string // the object's unique values, by path
 }
 
-// New returns an empty store. Now returns the Unix time in milliseconds.
+// New returns an empty store. The function now returns the Unix time in milliseconds.
 func New(now func() int64) *Store {
 	return &Store{now: now, objects: map[data.Place]*object{}, done: map[retryKey]bool{}, tombstones: map[data.Place]*document.Tombstone{}}
 }
