@@ -8,13 +8,15 @@ import (
 	"github.com/quorate/quorate/node/push/announcement"
 )
 
-// errNothingToShow ends an announcement.
+// errNothingToShow means that the message of an announcement no longer yields a notification. The announcement then
+// ends.
 var errNothingToShow = errors.New("its message was recalled or deleted, or has no notification")
 
-// messageContent builds the notification from the current version of an announcement's message. So an edit or a recall
-// applies to the devices that have not received it yet.
+// messageContent builds the notification for an announcement that pushes a broadcast message, which is a message to all
+// users. It reads the current version of the message, so an edit or a recall applies to the devices that have not been
+// notified yet.
 func (a *App) messageContent(ctx context.Context, o *announcement.Order) (*content, error) {
-	host, ok := a.host.(frontend.BroadcastReader)
+	host, ok := a.node.(frontend.BroadcastReader)
 	if !ok {
 		return nil, errNothingToShow
 	}

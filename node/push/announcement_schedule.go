@@ -9,12 +9,14 @@ import (
 	"github.com/quorate/quorate/node/push/announcement"
 )
 
+// An announcement is a push notification that an app sends to many devices, outside any conversation. Its progress is
+// stored in a record. It is sent in steps, and each step sends one page of devices to each push service.
 const (
 	// maxActiveAnnouncements is how many of an app's announcements a node sends concurrently.
 	maxActiveAnnouncements = 16
 	// stepTimeout limits one step of an announcement.
 	stepTimeout = 5 * time.Minute
-	// scanInterval is how often open announcements are rescanned and old records are removed.
+	// scanInterval is how often the store is scanned for unfinished announcements, and for old records to remove.
 	scanInterval = time.Hour
 	// maxScheduleWait limits one wait for a scheduled announcement, because the wall clock may be adjusted meanwhile.
 	maxScheduleWait = time.Minute
@@ -26,8 +28,8 @@ type schedule struct {
 	rescan  chan struct{} // signaled when announcements may be missing from the schedule
 
 	mu   sync.Mutex
-	due  map[string]int64 // by id, in milliseconds since 1970
-	busy map[string]bool
+	due  map[string]int64 // when the next step is due, in milliseconds since 1970, by announcement ID
+	busy map[string]bool  // the IDs of the announcements that have a step running
 }
 
 func newSchedule() *schedule {
@@ -38,12 +40,13 @@ func newSchedule() *schedule {
 func (a *App) Announced(id string) {
 	a.schedule.mu.Lock()
 	defer a.schedule.mu.Unlock()
-	a.schedule.due[id] = a.host.Millis()
+	a.schedule.due[id] = a.node.Millis()
 	tasks.Signal(a.schedule.changed)
 }
 
-// take returns the announcement that is due first. The caller must pass it to done afterwards. If none is due yet, or
-// too many are active, take returns how long to wait instead.
+// take returns the ID of the announcement that is due first, and marks it as busy. The caller must call [schedule.done]
+// after running the step. If no announcement is due yet, or too many are busy, take returns an empty ID and how long to
+// wait.
 func (g *schedule) take(now int64) (id string, wait time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -61,7 +64,8 @@ func (g *schedule) take(now int64) (id string, wait time.Duration) {
 	return id, 0
 }
 
-// done ends a step, and schedules the next one at due. A due time of 0 means that there is none.
+// done records that a step has ended, and schedules the next step for the time due. If due is 0, there is no next step.
+// A time that [App.Announced] has set during the step takes precedence.
 func (g *schedule) done(id string, due int64) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -77,7 +81,7 @@ func (a *App) runSchedule(ctx context.Context) {
 	var all sync.WaitGroup
 	defer all.Wait()
 	for ctx.Err() == nil {
-		id, wait := a.schedule.take(a.host.Millis())
+		id, wait := a.schedule.take(a.node.Millis())
 		if id != "" {
 			all.Go(func() {
 				due := a.step(ctx, id)
@@ -99,7 +103,7 @@ func (a *App) runSchedule(ctx context.Context) {
 // step runs one step of an announcement. It returns when the next step is due, or 0 if this node has nothing more to
 // do.
 func (a *App) step(ctx context.Context, id string) int64 {
-	if !a.host.Leads(announcement.Place(a.id, id)) {
+	if !a.node.Leads(announcement.Place(a.id, id)) {
 		return 0
 	}
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
@@ -107,7 +111,7 @@ func (a *App) step(ctx context.Context, id string) int64 {
 	due, err := a.announce(ctx, id)
 	if err != nil {
 		a.logger.Debug("an announcement waits", "announcement", id, "error", err)
-		return a.host.Millis() + firstBackoff.Milliseconds()
+		return a.node.Millis() + firstBackoff.Milliseconds()
 	}
 	return due
 }
@@ -129,14 +133,16 @@ func (a *App) runScans(ctx context.Context) {
 	}
 }
 
+// scan adds the unfinished announcements to the schedule. The node that leads the shard of the app's credentials also
+// removes old records.
 func (a *App) scan(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	if err := a.book().EachOpen(ctx, a.Announced); err != nil || !a.host.Leads(credentialsLocation(a.id)) { // only one node needs to remove old records
+	if err := a.announcementStore().EachOpen(ctx, a.Announced); err != nil || !a.node.Leads(credentialsLocation(a.id)) { // only one node needs to remove old records
 		return err
 	}
-	book := a.book()
-	if host, ok := a.host.(TrustedClock); ok {
+	book := a.announcementStore()
+	if host, ok := a.node.(TrustedClock); ok {
 		book.Millis = host.TrustedMillis
 	}
 	return book.Tidy(ctx)

@@ -19,16 +19,18 @@ import (
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// devicesPage is how many devices get an announcement before its cursor is saved. After a crash, up to this many may
-// get it again.
+// devicesPage is the number of devices in a page. An announcement's position in the list of devices (its cursor) is
+// saved after each page. After a crash, up to this many devices may be notified again.
 const devicesPage = announcement.MaxDevices
 
-// announcementStep is one step of an announcement. It sends one page of devices for each service that is due.
+// announcementStep is one step in sending an announcement, which is a push notification outside any conversation. The
+// announcement's record has a separate cursor and due time for each push service. A step sends one page of devices to
+// each service that is due.
 type announcementStep struct {
 	app *App
 
 	record *announcement.Record
-	began  int64
+	began  int64 // when the step began, in milliseconds since 1970
 
 	mu sync.Mutex // guards record
 }
@@ -36,14 +38,14 @@ type announcementStep struct {
 // announce runs one step of an announcement. It returns when the next step is due, in milliseconds since 1970, or 0 if
 // there is none.
 func (a *App) announce(ctx context.Context, id string) (int64, error) {
-	r, err := a.book().Get(ctx, id)
+	r, err := a.announcementStore().Get(ctx, id)
 	if errors.Is(err, data.ErrNotFound) {
 		return 0, nil // it was cancelled
 	}
 	if err != nil {
 		return 0, err
 	}
-	step := &announcementStep{app: a, record: r, began: a.host.Millis()}
+	step := &announcementStep{app: a, record: r, began: a.node.Millis()}
 	if due := r.Due(); due == 0 || due > step.began {
 		return due, nil
 	}
@@ -53,7 +55,7 @@ func (a *App) announce(ctx context.Context, id string) (int64, error) {
 	if err := step.send(ctx); err != nil {
 		return 0, err
 	}
-	if err := a.book().Note(ctx, r); err != nil {
+	if err := a.announcementStore().Note(ctx, r); err != nil {
 		return 0, err
 	}
 	return r.Due(), nil
@@ -66,8 +68,9 @@ func (a *App) clearProgress(id string) {
 	}
 }
 
-func (a *App) book() announcement.Book {
-	return announcement.Book{App: a.id, Store: a.host.Objects(), Millis: a.host.Millis}
+// announcementStore returns the store of the app's announcement records.
+func (a *App) announcementStore() announcement.Book {
+	return announcement.Book{App: a.id, Store: a.node.Objects(), Millis: a.node.Millis}
 }
 
 // send sends the next page for each service that is due. Services with the same cursor share one search for devices.
@@ -81,17 +84,17 @@ func (s *announcementStep) send(ctx context.Context) error {
 	if c == nil {
 		return err
 	}
-	at := map[string][]string{}
+	kindsByCursor := map[string][]string{}
 	for kind, lane := range r.Lanes {
 		if lane.Due <= s.began {
-			at[lane.After] = append(at[lane.After], kind)
+			kindsByCursor[lane.After] = append(kindsByCursor[lane.After], kind)
 		}
 	}
 	var all sync.WaitGroup
 	defer all.Wait()
-	for after, kinds := range at {
-		e := &job{at: pushKey{announcement: r.ID}, id: r.ID, page: after, until: time.UnixMilli(r.Until), content: c}
-		next, err := s.page(ctx, e)
+	for after, kinds := range kindsByCursor {
+		e := &job{key: pushKey{announcement: r.ID}, id: r.ID, afterRow: after, until: time.UnixMilli(r.Until), content: c}
+		next, err := s.loadPage(ctx, e)
 		for _, kind := range kinds {
 			switch o := s.app.sink(kind); {
 			case err != nil:
@@ -102,7 +105,7 @@ func (s *announcementStep) send(ctx context.Context) error {
 				all.Go(func() {
 					prog, err := o.deliver(ctx, e)
 					s.probe(ctx, o, *e, prog, next)
-					o.saveProgress(e.at, prog) // in case the cursor cannot be saved
+					o.saveProgress(e.key, prog) // prevents duplicates if the cursor cannot be saved and the page is sent again
 					s.recordResult(o, prog, next, err)
 				})
 			}
@@ -130,13 +133,14 @@ func (s *announcementStep) content(ctx context.Context) (*content, error) {
 	return c, nil
 }
 
-// page fills in the devices of a job. It returns the ID of the page's last row, or "" if this is the last page.
-func (s *announcementStep) page(ctx context.Context, e *job) (last string, err error) {
+// loadPage adds the next page of devices to a job. Each device is stored as one row of the installation class. loadPage
+// returns the ID of the page's last row, or "" if this is the last page.
+func (s *announcementStep) loadPage(ctx context.Context, e *job) (last string, err error) {
 	rows := s.explicitRows()
 	if len(rows) == 0 {
-		found, err := s.app.host.Objects().Find(ctx, &data.Search{
+		found, err := s.app.node.Objects().Find(ctx, &data.Search{
 			App: s.app.id, Class: classes.InstallationClass, By: data.Asker{Node: true},
-			Where: s.record.Where, Order: leandoc.ColumnID, After: e.page, Limit: devicesPage, Partial: true,
+			Where: s.record.Where, Order: leandoc.ColumnID, After: e.afterRow, Limit: devicesPage, Partial: true,
 		})
 		if err != nil {
 			return "", err
@@ -150,26 +154,26 @@ func (s *announcementStep) page(ctx context.Context, e *job) (last string, err e
 			e.devices = append(e.devices, d)
 		}
 	}
-	e.devices, err = s.app.addressed(ctx, s.record, e.devices, s.began)
+	e.devices, err = s.app.eligibleDevices(ctx, s.record, e.devices, s.began)
 	return last, err
 }
 
-// addressed returns the devices that are signed in. If the announcement is for a message, it also omits devices that
-// are in the foreground.
-func (a *App) addressed(ctx context.Context, r *announcement.Record, all []*device, since int64) ([]*device, error) {
+// eligibleDevices returns the devices that are signed in, according to login data no older than the time since. If the
+// announcement pushes a broadcast message, it also omits devices on which the app is in the foreground.
+func (a *App) eligibleDevices(ctx context.Context, r *announcement.Record, all []*device, since int64) ([]*device, error) {
 	all, logins, err := a.signedIn(ctx, all, since)
 	if r.Message == "" {
 		return all, err
 	}
 	s := a.settings.Load()
-	return slices.DeleteFunc(all, func(d *device) bool { return d.holder() != "" && logins[d.holder()].silences(s, d) }), err
+	return slices.DeleteFunc(all, func(d *device) bool { return d.loginUser() != "" && logins[d.loginUser()].suppresses(s, d) }), err
 }
 
-// stillAddressed rereads devices. It omits those that were removed or no longer match the announcement's query, which
-// is how LeanCloud's SDKs sign a device out.
+// stillAddressed reads the rows of the given devices again. It omits the devices that were removed, or that no longer
+// match the announcement's query. LeanCloud's SDKs sign a device out by changing its row so that it no longer matches.
 func (a *App) stillAddressed(ctx context.Context, r *announcement.Record, all []*device) ([]*device, error) {
 	if len(r.To.Tokens) > 0 {
-		return all, nil // they have no rows
+		return all, nil // explicitly listed push tokens have no stored rows
 	}
 	current, errs := make([]*device, len(all)), make([]error, len(all))
 	tasks.ForEach(len(all), maxConcurrent, func(i int) { current[i], errs[i] = a.reread(ctx, all[i].row, r.Where) })
@@ -180,7 +184,7 @@ func (a *App) stillAddressed(ctx context.Context, r *announcement.Record, all []
 func (a *App) reread(ctx context.Context, was *data.Object, where json.RawMessage) (*device, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	store, by := a.host.Objects(), data.Asker{Node: true}
+	store, by := a.node.Objects(), data.Asker{Node: true}
 	row, err := store.Get(ctx, data.Place{App: a.id, Class: classes.InstallationClass, ID: was.ID}, by)
 	if errors.Is(err, data.ErrNotFound) {
 		return nil, nil
@@ -189,13 +193,13 @@ func (a *App) reread(ctx context.Context, was *data.Object, where json.RawMessag
 		return nil, err
 	}
 	if row.Version != was.Version && len(where) > 0 {
-		query, _ := json.Marshal(map[string]any{leandoc.ColumnID: row.ID, "$and": []json.RawMessage{where}}) // where was JSON
+		query, _ := json.Marshal(map[string]any{leandoc.ColumnID: row.ID, "$and": []json.RawMessage{where}}) // cannot fail: the query is valid JSON
 		found, err := store.Find(ctx, &data.Search{App: a.id, Class: classes.InstallationClass, By: by, Where: query, Limit: 1})
 		if err != nil || len(found.Objects) == 0 {
 			return nil, err
 		}
 	}
-	return deviceOf(row, "", a.host.Millis()), nil
+	return deviceOf(row, "", a.node.Millis()), nil
 }
 
 // explicitRows builds synthetic rows for the push tokens that an announcement lists explicitly.
@@ -212,14 +216,16 @@ func (s *announcementStep) explicitRows() []data.Object {
 	return rows
 }
 
-// recordResult updates the announcement's record with the result of one service's page.
-func (s *announcementStep) recordResult(o *sink, prog *progress, next string, why error) {
+// recordResult updates the announcement's record after a page was sent to one push service. If sendErr is not nil, the
+// same page is retried after a backoff. Otherwise the service's cursor moves to the row ID next, which is empty after
+// the last page.
+func (s *announcementStep) recordResult(o *sink, prog *progress, next string, sendErr error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	r := s.record
-	if lane := r.Lanes[o.kind]; why != nil {
-		lane.Due = s.app.host.Millis() + backoff.Policy{First: firstBackoff, Max: maxBackoff}.Delay(lane.Tries).Milliseconds()
-		lane.Tries, lane.Why = lane.Tries+1, why.Error()
+	if lane := r.Lanes[o.kind]; sendErr != nil {
+		lane.Due = s.app.node.Millis() + backoff.Policy{First: firstBackoff, Max: maxBackoff}.Delay(lane.Tries).Milliseconds()
+		lane.Tries, lane.Why = lane.Tries+1, sendErr.Error()
 		r.Lanes[o.kind] = lane
 		return
 	}

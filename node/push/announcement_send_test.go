@@ -20,7 +20,7 @@ import (
 func (w *world) announce(text string, o announcement.Order) string {
 	w.t.Helper()
 	o.Data, o.Until = fmt.Appendf(nil, `{"alert":%q}`, text), w.Millis()+24*time.Hour.Milliseconds()
-	r, err := w.app.book().Add(w.t.Context(), o, "")
+	r, err := w.app.announcementStore().Add(w.t.Context(), o, "")
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -31,7 +31,7 @@ func (w *world) announce(text string, o announcement.Order) string {
 func (w *world) recordAfter(wait time.Duration, id string) *announcement.Record {
 	w.t.Helper()
 	time.Sleep(wait) // of the bubble's clock
-	r, err := w.app.book().Get(w.t.Context(), id)
+	r, err := w.app.announcementStore().Get(w.t.Context(), id)
 	if err != nil && !errors.Is(err, data.ErrNotFound) {
 		w.t.Fatal(err)
 	}
@@ -47,7 +47,7 @@ func TestAnnounced(t *testing.T) {
 		all := w.announce("all", announcement.Order{})
 		w.announce("token", announcement.Order{To: announcement.Named{Type: "ios", Tokens: []string{tokenOf("cat"), tokenOf("cat")}}})
 		w.announce("later", announcement.Order{At: later, Where: []byte(`{"channels":"bob"}`)})
-		if err := w.app.book().Remove(t.Context(), w.announce("never", announcement.Order{At: later})); err != nil {
+		if err := w.app.announcementStore().Remove(t.Context(), w.announce("never", announcement.Order{At: later})); err != nil {
 			t.Fatal(err)
 		}
 		r := w.recordAfter(59*time.Minute, all)
@@ -81,7 +81,7 @@ func TestAnnouncementGoesOn(t *testing.T) {
 		}
 		w.apple.Disturb(func(int) servicetest.Trouble { return servicetest.Trouble{Status: 503, Body: "ServiceUnavailable"} })
 		stop := w.run()
-		r, err := w.app.book().Add(t.Context(), announcement.Order{Data: []byte(`"hi"`), Rate: devicesPage, Until: w.Millis() + 10_000}, "")
+		r, err := w.app.announcementStore().Add(t.Context(), announcement.Order{Data: []byte(`"hi"`), Rate: devicesPage, Until: w.Millis() + 10_000}, "")
 		if err != nil {
 			t.Fatal(err)
 		}

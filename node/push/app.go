@@ -21,20 +21,20 @@ type Options = service.Options
 // Settings are an app's push configuration.
 type Settings struct {
 	Notice   string     // template for messages without their own push data; if empty, they are not pushed
-	Kinds    []string   // the services that the app has credentials for
+	Kinds    []string   // the push services that the app has credentials for, such as "apns" and "fcm"
 	Version  uint64     // version of the credentials
-	Withdraw bool       // withdraw notifications once their messages are no longer unread
-	Hook     hooks.Away // optional; called for each message that has recipients who are away
+	Withdraw bool       // remove notifications from devices once their messages are no longer unread
+	Hook     hooks.Away // optional; the app's own server, called for each message whose recipients have no session in the foreground
 
-	PerUser      bool              // a session in the foreground silences all of its user's devices
-	Placeholders map[string]string // replace "[image]" and the like in templates, by element kind
+	PerUser      bool              // a session in the foreground suppresses notifications on all of its user's devices
+	Placeholders map[string]string // texts that replace "[image]" and the like in templates, by the kind of message element
 
 	// VerifiedSender forces the title to be the sender's name if the sender has set the notification's content.
 	VerifiedSender bool
 }
 
-// route redirects a device to the app's webhook if the app has one, but has no credentials for the device's own
-// service.
+// route redirects a device to the app's webhook if the app has a webhook, but has no credentials for the device's own
+// push service. Otherwise it returns the device unchanged.
 func (s *Settings) route(d *device) *device {
 	if d.kind == "webhook" || !slices.Contains(s.Kinds, d.kind) && slices.Contains(s.Kinds, "webhook") {
 		return d.viaWebhook()
@@ -45,18 +45,18 @@ func (s *Settings) route(d *device) *device {
 // App sends the push notifications of one app.
 type App struct {
 	id     wire.AppID
-	host   Node
+	node   Node
 	logger *slog.Logger
 
 	settings    atomic.Pointer[Settings]
 	credentials *credentialCache
 	logins      *loginCache
 	devices     *deviceCache
-	plans       *planCache
+	plans       *planCache // the notification and the recipients of each recent message
 	memberCache memberCache
-	shown       *shownTracker
-	schedule    *schedule
-	rings       chan *ring
+	shown       *shownTracker // sent notifications that may have to be withdrawn
+	schedule    *schedule     // due times of announcements, which are pushes outside a conversation
+	rings       chan *ring    // new voice and video calls that are waiting to be pushed
 
 	background *tasks.Scope // runs retries and abandoned requests
 
@@ -67,17 +67,17 @@ type App struct {
 // NewApp returns the push sender for an app. The options set the addresses of the services.
 func NewApp(app wire.AppID, host Node, o *Options, logger *slog.Logger) *App {
 	a := &App{
-		id: app, host: host, logger: logger.With("app", app), sinks: map[string]*sink{},
+		id: app, node: host, logger: logger.With("app", app), sinks: map[string]*sink{},
 		background: tasks.NewScope(), shown: newShownTracker(), schedule: newSchedule(), rings: make(chan *ring, maxQueuedRings),
-		credentials: &credentialCache{app: app, host: host, options: o}, logins: newLoginCache(app, host), devices: &deviceCache{app: app, host: host, known: map[wire.UserID]cachedDevices{}},
+		credentials: &credentialCache{app: app, node: host, options: o}, logins: newLoginCache(app, host), devices: &deviceCache{app: app, node: host, known: map[wire.UserID]cachedDevices{}},
 	}
 	a.settings.Store(&Settings{})
 	a.plans = &planCache{fill: a.fillPlan, known: map[pushKey]*plan{}}
 	return a
 }
 
-// Outlets applies new settings, and returns an event sink for each of the app's services. Repeated calls return the
-// same sink for a service.
+// Outlets applies new settings, and returns an event sink for each of the app's push services. Repeated calls return
+// the same sink for a service.
 func (a *App) Outlets(s *Settings) []eventsink.Sink {
 	a.settings.Store(s)
 	var all []eventsink.Sink
@@ -90,6 +90,7 @@ func (a *App) Outlets(s *Settings) []eventsink.Sink {
 	return all
 }
 
+// sink returns the sink for a kind of push service, and creates it on first use.
 func (a *App) sink(kind string) *sink {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -102,7 +103,8 @@ func (a *App) sink(kind string) *sink {
 	return a.sinks[kind]
 }
 
-// Run sends announcements, pushes calls and withdraws notifications, until the context ends.
+// Run sends announcements, notifies users of incoming calls, and withdraws obsolete notifications, until the context
+// ends.
 func (a *App) Run(ctx context.Context) {
 	var all sync.WaitGroup
 	all.Go(func() { a.runWithdrawals(ctx) })

@@ -15,9 +15,10 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// The badge is the number on the app's icon. Push data may give one of these keywords instead of a number.
+// The badge is the number on the app's icon. A notification's JSON payload may set it to one of the three keywords
+// below instead of a number.
 const (
-	columnBadge = "badge"
+	columnBadge = "badge"         // the badge's key, both in a payload and in a device's stored row
 	increment   = "Increment"     // the previous number plus one
 	unread      = "Unread"        // the user's unread messages
 	unmuted     = "UnreadUnmuted" // the user's unread messages in chats that are not muted
@@ -26,32 +27,35 @@ const (
 // badgeCounter computes the badge for one device.
 type badgeCounter func(context.Context) (int, error)
 
-// badgeCounterFor returns the counter for a device. It returns nil if the badge is fixed or unchanged, or if the
-// service counts it.
+// badgeCounterFor returns the function that computes a device's badge for the notification e. It returns nil if the
+// notification has a fixed badge or leaves the badge unchanged, or if the push service increments the badge itself.
 func (a *App) badgeCounterFor(e *job, d *device) badgeCounter {
-	switch total := e.content.total(d.kind); {
+	switch total := e.content.unreadKeyword(d.kind); {
 	case e.keepBadge:
 		return nil
 	case total != "" && d.user != "":
-		return a.totalOf(reader{e.at.conversation, d.user}, total)
-	case e.content.of(d.kind).text(columnBadge) == increment && slices.Contains([]string{"apns", "fcm", "webpush", "webhook"}, d.kind):
-		return func(ctx context.Context) (int, error) { return a.increment(ctx, e.at, d) }
+		return a.unreadCounter(userChat{e.key.conversation, d.user}, total)
+	case e.content.payloadFor(d.kind).text(columnBadge) == increment && slices.Contains([]string{"apns", "fcm", "webpush", "webhook"}, d.kind):
+		return func(ctx context.Context) (int, error) { return a.increment(ctx, e.key, d) }
 	default:
 		return nil
 	}
 }
 
-// total returns which unread total a kind of service shows as the badge, or "" for none.
-func (c *content) total(kind string) string {
-	if badge := c.of(kind).text(columnBadge); badge == unread || badge == unmuted {
+// unreadKeyword returns "Unread" or "UnreadUnmuted" if the payload for a kind of push service sets the badge to that
+// keyword. Otherwise it returns "".
+func (c *content) unreadKeyword(kind string) string {
+	if badge := c.payloadFor(kind).text(columnBadge); badge == unread || badge == unmuted {
 		return badge
 	}
 	return ""
 }
 
-func (a *App) totalOf(r reader, total string) badgeCounter {
+// unreadCounter returns a function that counts a user's unread messages, as the keyword "Unread" or "UnreadUnmuted"
+// specifies.
+func (a *App) unreadCounter(r userChat, total string) badgeCounter {
 	return func(ctx context.Context) (int, error) {
-		t, err := a.host.Totals(ctx, a.id, r.user, r.conversation)
+		t, err := a.node.Totals(ctx, a.id, r.user, r.conversation)
 		if total == unmuted {
 			return t.Unmuted, err
 		}
@@ -59,11 +63,11 @@ func (a *App) totalOf(r reader, total string) badgeCounter {
 	}
 }
 
-// increment adds one to the badge in a device's row, and returns the new number. It is idempotent for each
-// notification. It returns 1 if the row is missing or cannot store the count.
+// increment adds one to the badge in a device's stored row, and returns the new number. A retry of the same
+// notification does not add again. It returns 1 if the row is missing or cannot store the count.
 func (a *App) increment(ctx context.Context, at pushKey, d *device) (int, error) {
 	sum := sha256.Sum256(fmt.Appendf(nil, "badge\x00%s\x00%d\x00%s\x00%s", at.conversation, at.offset, at.announcement, d.row.ID))
-	row, err := a.host.Objects().Save(ctx, &data.Save{
+	row, err := a.node.Objects().Save(ctx, &data.Save{
 		Place: data.Place{App: a.id, Class: classes.InstallationClass, ID: d.row.ID}, By: data.Asker{Node: true}, Updated: d.row.Updated,
 		Changes: []data.Change{{Path: columnBadge, Op: jsonop.Increment, Value: json.RawMessage("1")}},
 		Token:   kernel.Token{Random: base64.RawURLEncoding.EncodeToString(sum[:])},

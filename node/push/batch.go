@@ -11,36 +11,37 @@ import (
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// One bad push token can fail a whole batched request. So suspect tokens never share a request with other devices, and
-// each attempt divides them among splitInto requests.
+// One bad push token can fail a whole batched request. So tokens that are suspected of this never share a request with
+// other tokens. Each attempt also divides the suspect tokens among splitInto requests, to narrow down the bad one.
 const splitInto = 8
 
-// keepsRequests reports whether a service's requests are retried unchanged while it may be down. A webhook's request ID
-// depends on the tokens, and receivers use that ID to detect duplicates.
-func keepsRequests(kind string) bool { return kind == "webhook" }
+// retriesUnchanged reports whether requests to a kind of push service must be retried with the same tokens, as long as
+// the service may be down. A webhook's request ID is derived from the tokens, and receivers use that ID to detect
+// duplicates.
+func retriesUnchanged(kind string) bool { return kind == "webhook" }
 
 // request is one request to a push service: a notification, and the devices that get it.
 type request struct {
-	profile *profile
+	profile *profile // the push service and the credentials to use
 	notice  *service.Notice
 	devices []*device
 	count   badgeCounter // computes the badge of the only device; nil if not needed
-	probe   bool         // it is sent out of order, as a probe
+	probe   bool         // it is sent ahead of a failed notification, to test whether the service works (see probe.go)
 
 	at      time.Time        // when it was sent, by the wall clock
 	answers []service.Answer // one for each device; empty if it was not sent
 
-	began     time.Time
+	began     time.Time     // when its goroutine was started
 	done      chan struct{} // closed when the request has ended
 	claimed   atomic.Bool   // set when the request ends or the sender stops waiting, whichever is first
 	abandoned bool          // the sender stopped waiting first, and must not read the answers
 
-	outcomes map[string]service.Outcome // of an abandoned request, by row; set before done is closed
+	outcomes map[string]service.Outcome // only for an abandoned request: the outcomes by device row ID; set before done is closed
 }
 
-// pack groups devices into requests by their credentials. A device with its own badge, or in a backoff, gets a request
-// to itself. The caller must release the profile of each request.
-func (o *sink) pack(e *job, devices []*device) []*request {
+// buildRequests groups devices into requests by their credentials. A device gets a request to itself if its badge must
+// be counted, or if it is in a backoff. The caller must release the profile of each request to the credential cache.
+func (o *sink) buildRequests(e *job, devices []*device) []*request {
 	type batch struct {
 		profile *profile
 		suspect bool
@@ -59,7 +60,7 @@ func (o *sink) pack(e *job, devices []*device) []*request {
 			c = nil
 		}
 		if c == nil || paused || c.count != nil || one.service != nil && len(c.devices) >= one.service.Most() {
-			c = &request{profile: one, notice: e.notification(o.kind), count: o.app.badgeCounterFor(e, d), probe: e.probe, at: time.UnixMilli(o.app.host.Millis())}
+			c = &request{profile: one, notice: e.notification(o.kind), count: o.app.badgeCounterFor(e, d), probe: e.probe, at: time.UnixMilli(o.app.node.Millis())}
 			if all = append(all, c); !paused {
 				open[b] = c
 			}
@@ -71,6 +72,7 @@ func (o *sink) pack(e *job, devices []*device) []*request {
 	return all
 }
 
+// notification builds the job's notification for a kind of push service.
 func (e *job) notification(kind string) *service.Notice {
 	n := e.content.notification(kind)
 	n.ID, n.Group, n.Until, n.Call = e.id, e.group, e.until, e.call
@@ -80,7 +82,7 @@ func (e *job) notification(kind string) *service.Notice {
 	return n
 }
 
-// paused reports whether all its devices are in a backoff.
+// paused reports whether all of the request's devices are in a backoff.
 func (c *request) paused() bool {
 	for _, d := range c.devices {
 		if _, paused := c.profile.health.paused(d, c.notice.Call || c.notice.Urgent); !paused {
@@ -110,6 +112,8 @@ func (c *request) send(ctx context.Context) {
 	}
 }
 
+// try sends the request to the push service, and returns an answer for each device. It updates the backoffs from those
+// answers.
 func (c *request) try(ctx context.Context) []service.Answer {
 	if c.profile.service == nil {
 		answers := make([]service.Answer, len(c.devices))
@@ -144,8 +148,8 @@ func isBadRequest(answers []service.Answer) bool {
 	return !slices.ContainsFunc(answers, func(a service.Answer) bool { return a.Outcome != service.Wrong })
 }
 
-// badPayloadAfter is how many tokens must be rejected individually, with none accepted, before the payload is
-// considered the cause.
+// badPayloadAfter is the point at which [request.bisect] gives up. If the service has rejected this many single tokens
+// and accepted none, the payload is assumed to be the cause.
 const badPayloadAfter = 3
 
 // bisect resends a rejected request in halves, and updates its answers. Otherwise one malformed token would make the

@@ -7,28 +7,30 @@ import (
 )
 
 const (
-	// maxConcurrent limits the concurrent requests to one host with one set of credentials. Calls have a separate limit
-	// of the same size, so that they do not queue behind messages.
+	// maxConcurrent limits the concurrent requests to one host of a push service with one set of credentials.
+	// Notifications of incoming calls have a separate limit of the same size, so that they do not queue behind
+	// messages.
 	maxConcurrent = 64
 	// maxWebPushes limits an app's concurrent requests to all Web Push hosts that respond promptly. The other hosts,
 	// which may hang, share a separate limit of the same size.
 	maxWebPushes = 1024
-	// slowRequest is how long a conversation waits for a Web Push endpoint. The request then continues in the
-	// background.
+	// slowRequest is how long the delivery of a conversation's notifications waits for a Web Push endpoint. After that
+	// the request is abandoned: it continues in the background, and nothing waits for it.
 	slowRequest = 500 * time.Millisecond
-	// slowPage replaces slowRequest for a page of an announcement. It is longer, because the record counts only the
-	// responses that arrive in time.
+	// slowPage replaces slowRequest when a page of devices is sent an announcement (a push outside any conversation).
+	// It is longer, because the announcement's statistics include only the responses that arrive in time.
 	slowPage = 3 * time.Second
-	// slowService is how long a conversation waits for any other service. The request then continues in the background,
-	// its message stays in the log, and later messages are sent as probes.
+	// slowService replaces slowRequest for all push services other than Web Push. When such a request is abandoned, its
+	// message stays undelivered in the conversation's log. Later messages are then sent out of order, to test whether
+	// the service works (see probe.go).
 	slowService = 2 * time.Second
 )
 
 // destination is the key under which requests share a concurrency limit.
 type destination struct {
-	profile *profile
+	profile *profile // the push service and its credentials
 	host    string
-	call    bool
+	call    bool // the requests announce an incoming call
 }
 
 // send sends requests concurrently, and releases their profiles. When it returns, each request has been answered,
@@ -46,14 +48,16 @@ func (o *sink) send(ctx context.Context, e *job, requests []*request) {
 	all.Wait()
 }
 
+// sendTo is [sink.send] for the requests to one destination. If it cannot get the permits for a request in time, it
+// skips that request and all later ones.
 func (o *sink) sendTo(ctx context.Context, e *job, to destination, queue []*request) {
 	limit := slowRequest
-	if e.at.announcement != "" {
+	if e.key.announcement != "" {
 		limit = slowPage
 	}
 	began := time.Now()
-	// left returns the remaining time to wait for the host. Each prompt response extends it.
-	left := func() time.Duration {
+	// timeLeft returns the remaining time to wait for the host. Each prompt response extends that time.
+	timeLeft := func() time.Duration {
 		return limit - min(time.Since(began), time.Since(to.profile.health.lastPrompt(to.host)))
 	}
 	var started []*request
@@ -61,7 +65,7 @@ func (o *sink) sendTo(ctx context.Context, e *job, to destination, queue []*requ
 	for _, c := range queue {
 		var release func()
 		if !stalled && !c.paused() {
-			release = o.acquire(ctx, to, left)
+			release = o.acquire(ctx, to, timeLeft)
 			stalled = release == nil
 		}
 		if release == nil {
@@ -73,9 +77,9 @@ func (o *sink) sendTo(ctx context.Context, e *job, to destination, queue []*requ
 	}
 	for _, c := range started {
 		switch {
-		case o.detaches(e):
-			c.awaitOrAbandon(min(left(), limit-time.Since(c.began)))
-		case e.source != nil && e.queued.IsZero():
+		case o.skipsSlowRequests(e):
+			c.awaitOrAbandon(min(timeLeft(), limit-time.Since(c.began)))
+		case e.source != nil && e.queuedAt.IsZero():
 			c.awaitOrAbandon(slowService - time.Since(c.began))
 		default:
 			<-c.done
@@ -83,25 +87,28 @@ func (o *sink) sendTo(ctx context.Context, e *job, to destination, queue []*requ
 	}
 }
 
-// detaches reports whether event delivery moves past a notification whose request is slow. That applies only to Web
-// Push, where users choose the host. For other services, the notification must stay in the log until it is accepted.
-func (o *sink) detaches(e *job) bool { return o.kind == kindWebPush && !e.call }
+// skipsSlowRequests reports whether a notification counts as delivered once its request is abandoned. That applies only
+// to Web Push, where users choose the host, and not to calls. For other services, the message must stay undelivered in
+// the conversation's log until the service accepts the notification.
+func (o *sink) skipsSlowRequests(e *job) bool { return o.kind == kindWebPush && !e.call }
 
-// acquire waits for the permits of one request. It returns nil when ctx is done. For a call or Web Push, it also
-// returns nil when no time is left.
-func (o *sink) acquire(ctx context.Context, to destination, left func() time.Duration) (release func()) {
+// acquire waits until the concurrency limits allow one more request, and returns the function that releases the
+// permits. It returns nil when ctx is done. For a call or Web Push, it also returns nil when timeLeft has run out.
+func (o *sink) acquire(ctx context.Context, to destination, timeLeft func() time.Duration) (release func()) {
 	if o.kind != kindWebPush && !to.call {
 		if o.permits.Acquire(ctx, to) != nil {
 			return nil
 		}
 		return func() { o.permits.Release(to) }
 	}
-	for release == nil && ctx.Err() == nil && left() > 0 {
-		release = o.acquireWithin(ctx, to, left())
+	for release == nil && ctx.Err() == nil && timeLeft() > 0 {
+		release = o.acquireWithin(ctx, to, timeLeft())
 	}
 	return release
 }
 
+// acquireWithin takes two permits: one of the destination, and one of the pool that all prompt hosts, or all slow
+// hosts, share. It returns nil if that takes longer than limit.
 func (o *sink) acquireWithin(ctx context.Context, to destination, limit time.Duration) (release func()) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
@@ -122,7 +129,7 @@ func (o *sink) acquireWithin(ctx context.Context, to destination, limit time.Dur
 // start sends a request in a new goroutine. If the request is abandoned, that goroutine also handles its answers.
 func (o *sink) start(ctx context.Context, e *job, c *request, release func()) {
 	c.began, c.done = time.Now(), make(chan struct{})
-	if o.detaches(e) {
+	if o.skipsSlowRequests(e) {
 		ctx = o.app.background.Context()
 	}
 	run := func(scope context.Context) {
@@ -146,10 +153,10 @@ func (o *sink) start(ctx context.Context, e *job, c *request, release func()) {
 // handleAbandoned handles the answers to a request that the sender has stopped waiting for.
 func (o *sink) handleAbandoned(ctx context.Context, e job, c *request) {
 	prog := newProgress("")
-	e.keep = !o.detaches(&e)
+	e.keepInLog = !o.skipsSlowRequests(&e)
 	_ = o.handleAnswers(ctx, &e, c, prog) // failures are retried by the retry queue, or by the message's next attempt
 	c.outcomes = prog.done
-	o.app.shown.markDirty(e.at.conversation)
+	o.app.shown.markDirty(e.key.conversation)
 }
 
 // awaitOrAbandon waits until the request has ended, but no longer than limit.

@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// These name the object that stores an app's credentials. Clients cannot read its class, and the credentials are also
-// stored as secret fields.
+// An app's push credentials are stored in one object with this class and ID. Clients cannot read that class. As a
+// second protection, the credentials are in the object's secret fields.
 const (
 	credentialsClass = "_Push"
 	credentialsID    = "services"
@@ -25,29 +25,30 @@ func credentialsLocation(app wire.AppID) data.Place {
 	return data.Place{App: app, Class: credentialsClass, ID: credentialsID}
 }
 
-// credentialCache keeps an open service client for each of an app's credentials.
+// credentialCache keeps an open push service client for each set of credentials that an app has.
 type credentialCache struct {
 	app     wire.AppID
-	host    Node
+	node    Node
 	options *service.Options
 
 	mu       sync.Mutex
-	version  uint64 // version of the stored credentials object
-	profiles map[string]*profile
+	version  uint64              // version of the stored credentials object
+	profiles map[string]*profile // by full name, such as "apns/other"
 }
 
-// profile is a service with one set of credentials.
+// profile is the client of a push service, with one set of credentials. An app can have several named profiles for one
+// service.
 type profile struct {
 	name        string // "apns", or "apns/other"
 	team        string // Apple developer team ID
 	credentials json.RawMessage
 	service     service.Service // nil if the credentials are invalid; err has the reason
 	err         error
-	guard       service.Guard
-	health      health
+	guard       service.Guard // decides which push tokens are really dead
+	health      health        // the backoffs of push tokens and hosts
 
-	users   int // current users; guarded by the cache's lock, as is retired
-	retired bool
+	refs    int  // calls of acquire without a release; guarded by the cache's lock, as is retired
+	retired bool // the cache has dropped the profile, so the last release closes its client
 }
 
 // nameOf returns the full name of a profile, such as "apns" or "apns/other".
@@ -67,7 +68,7 @@ func (v *credentialCache) load(ctx context.Context, version uint64) error {
 	if current {
 		return nil
 	}
-	o, err := v.host.Objects().Get(ctx, credentialsLocation(v.app), data.Asker{Node: true})
+	o, err := v.node.Objects().Get(ctx, credentialsLocation(v.app), data.Asker{Node: true})
 	if errors.Is(err, data.ErrNotFound) {
 		o, err = &data.Object{Version: version}, nil
 	}
@@ -96,6 +97,7 @@ func (v *credentialCache) load(ctx context.Context, version uint64) error {
 	return nil
 }
 
+// open returns a profile for the given credentials. If they are invalid, the profile's err field is set.
 func open(name string, credentials json.RawMessage, o *service.Options) *profile {
 	p := &profile{name: name, credentials: credentials}
 	var parsed struct {
@@ -108,9 +110,10 @@ func open(name string, credentials json.RawMessage, o *service.Options) *profile
 	return p
 }
 
-// retire closes the service now if it is unused, and otherwise on its last release. The caller holds the cache's lock.
+// retire closes the profile's client now if it is unused, and otherwise on its last release. The caller holds the
+// cache's lock.
 func (p *profile) retire() {
-	if p.retired = true; p.users == 0 && p.service != nil {
+	if p.retired = true; p.refs == 0 && p.service != nil {
 		p.service.Close()
 	}
 }
@@ -121,11 +124,14 @@ func (v *credentialCache) acquire(d *device, team string) *profile {
 	defer v.mu.Unlock()
 	p := v.find(d, team)
 	if p != nil {
-		p.users++
+		p.refs++
 	}
 	return p
 }
 
+// find returns the profile that a device names, or else the default profile of its service. An Apple device that names
+// no profile gets one of its developer team, if there is one. A non-empty team overrides the device's team. The caller
+// holds the lock.
 func (v *credentialCache) find(d *device, team string) *profile {
 	if team == "" {
 		team = d.team
@@ -144,10 +150,11 @@ func (v *credentialCache) find(d *device, team string) *profile {
 	return fallback
 }
 
+// release ends a use of a profile that [credentialCache.acquire] has returned.
 func (v *credentialCache) release(p *profile) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	if p.users--; p.retired && p.users == 0 && p.service != nil {
+	if p.refs--; p.retired && p.refs == 0 && p.service != nil {
 		p.service.Close()
 	}
 }

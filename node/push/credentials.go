@@ -17,7 +17,7 @@ import (
 
 // Known describes a set of credentials without revealing them.
 type Known struct {
-	Name string `json:"name"` // the service, and the profile if any: "apns/other"
+	Name string `json:"name"` // the push service, followed by a profile name if the app has several sets for it: "apns" or "apns/other"
 	Set  int64  `json:"set"`  // when they were set, in milliseconds since 1970
 }
 
@@ -44,7 +44,7 @@ type Credentials struct {
 }
 
 // Set stores credentials under a name, and replaces any earlier ones. If they are invalid, the error wraps
-// [data.ErrInvalid]. It never quotes the credentials.
+// [data.ErrInvalid]. An error never quotes the credentials.
 func (c *Credentials) Set(ctx context.Context, name string, credentials json.RawMessage) error {
 	if err := CheckName(name); err != nil {
 		return fmt.Errorf("%w: %w", data.ErrInvalid, err)
@@ -99,7 +99,7 @@ func Kinds(all []Known) []string {
 	return slices.Compact(kinds) // the input is sorted
 }
 
-// columnOf returns the column that records when the named credentials were set.
+// columnOf returns the name of the field in the stored object that records when the named credentials were set.
 func columnOf(name string) string { return strings.Replace(name, "/", "_", 1) }
 
 // NewBrowserKey generates Web Push credentials. It also returns the public key that web pages pass to browsers.

@@ -12,11 +12,13 @@ import (
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// removeDead deletes the rows of devices whose tokens are dead, unless a device has registered again since.
+// removeDead deletes the stored rows of devices whose push tokens are no longer valid. It keeps a row if the device has
+// registered again since its token became invalid. Each Token in gone is a row ID and a push token, separated by a
+// space.
 func (a *App) removeDead(ctx context.Context, gone []service.Gone) {
 	for _, g := range gone {
 		id, token, _ := strings.Cut(g.Token, " ")
-		o, err := a.host.Objects().Get(ctx, data.Place{App: a.id, Class: classes.InstallationClass, ID: id}, data.Asker{Node: true})
+		o, err := a.node.Objects().Get(ctx, data.Place{App: a.id, Class: classes.InstallationClass, ID: id}, data.Asker{Node: true})
 		if err == nil && o.Updated <= g.Since.UnixMilli() && hasToken(o, token) {
 			a.remove(ctx, o)
 		} else if err != nil && !errors.Is(err, data.ErrNotFound) {
@@ -25,10 +27,10 @@ func (a *App) removeDead(ctx context.Context, gone []service.Gone) {
 	}
 }
 
-// remove deletes the row of a device, unless it has registered again since the row was read.
+// remove deletes the stored row of a device, unless the device has registered again since the row was read.
 func (a *App) remove(ctx context.Context, row *data.Object) {
 	query, _ := json.Marshal(map[string]any{"updatedAt": leandoc.Date(row.Updated)}) // never fails
-	err := a.host.Objects().Delete(ctx, data.Place{App: a.id, Class: classes.InstallationClass, ID: row.ID}, data.Asker{Node: true}, query)
+	err := a.node.Objects().Delete(ctx, data.Place{App: a.id, Class: classes.InstallationClass, ID: row.ID}, data.Asker{Node: true}, query)
 	if err != nil && !errors.Is(err, data.ErrNotFound) && !errors.Is(err, data.ErrCondition) {
 		a.logger.Debug("a device could not be removed", "error", err) // the next notification tries again
 	}

@@ -26,19 +26,23 @@ const (
 	maxVersions = 3
 )
 
-// sink sends notifications through one kind of service. It implements [eventsink.Sink].
+// sink sends notifications through one kind of push service, such as APNs. It implements [eventsink.Sink].
+//
+// All sinks share one [plan] for each message, which holds the notification and the devices that get it. Each attempt
+// turns the plan into a [job], with only the devices of this sink's service. A [progress] records each device's
+// outcome, so that a later attempt sends only to the devices that are still waiting.
 type sink struct {
 	app *App
 
 	kind    string
-	permits *keyedsem.Semaphore[destination]
-	pools   *keyedsem.Semaphore[bool] // keyed by whether the host responds promptly
-	queue   retryQueue
+	permits *keyedsem.Semaphore[destination] // limits the concurrent requests to each host
+	pools   *keyedsem.Semaphore[bool]        // two shared limits for Web Push and calls: true for hosts that respond promptly, false for the others
+	queue   retryQueue                       // notifications that have failed for individual devices
 	pacer   pacer
-	answers [service.Wrong + 1]atomic.Uint64 // by outcome
+	answers [service.Wrong + 1]atomic.Uint64 // counts the service's answers, by outcome
 
 	mu       sync.Mutex
-	progress map[pushKey]*progress
+	progress map[pushKey]*progress // for each unfinished notification; guarded by mu
 }
 
 // Name implements [eventsink.Sink].
@@ -54,7 +58,7 @@ func (o *sink) Hurry() {
 func (o *sink) Tell(ctx context.Context, _ wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	for i, e := range entries {
 		at := pushKey{conversation: id, offset: e.Offset}
-		if !o.pushes(e) {
+		if !o.mayPush(e) {
 			o.saveProgress(at, nil)
 			continue
 		}
@@ -69,13 +73,16 @@ func (o *sink) Tell(ctx context.Context, _ wire.AppID, id wire.ConversationID, e
 	return len(entries), nil
 }
 
-// pushes reports whether an entry may still cause a notification.
-func (o *sink) pushes(e *state.Entry) bool {
-	return e.MayPush() && o.app.host.Millis()-max(e.Message.Arrived(), e.Stamp) <= maxAgeMillis
+// mayPush reports whether a log entry may cause a notification, and is not too old for one.
+func (o *sink) mayPush(e *state.Entry) bool {
+	return e.MayPush() && o.app.node.Millis()-max(e.Message.Arrived(), e.Stamp) <= maxAgeMillis
 }
 
 // attempt pushes one message, and returns its progress, or nil if the notification could not be prepared. An error
-// means that some devices are still waiting for it. If blocked is not empty, the attempt is a probe.
+// means that some devices are still waiting for the notification.
+//
+// The map blocked holds the row IDs of devices that are waiting for an earlier message, and these are left out. If it
+// is not empty, the attempt is a probe: it runs out of order, to test whether the push service works.
 func (o *sink) attempt(ctx context.Context, at pushKey, m *state.Message, blocked map[string]bool) (*progress, error) {
 	var hook *hookAnswer
 	if p := o.savedProgress(at); p != nil && p.finished {
@@ -99,7 +106,8 @@ func (o *sink) attempt(ctx context.Context, at pushKey, m *state.Message, blocke
 	return prog, err
 }
 
-// prepare waits until a message is due, and returns its job, or nil if there is nothing to send.
+// prepare waits until a message is old enough to be pushed, and returns its job, or nil if there is nothing to send. A
+// retry passes the earlier response of the app's hook, so that the hook is not called again.
 func (o *sink) prepare(ctx context.Context, at pushKey, m *state.Message, earlier *hookAnswer) (*job, error) {
 	if wait := o.pacer.wait(time.Now()); wait > 0 && clock.Sleep(ctx, wait) != nil {
 		return nil, context.Cause(ctx)
@@ -111,26 +119,26 @@ func (o *sink) prepare(ctx context.Context, at pushKey, m *state.Message, earlie
 	if s.Hook == nil && s.Notice == "" && len(m.Push) == 0 {
 		return nil, nil
 	}
-	if err := clock.Sleep(ctx, min(time.Duration(m.Arrived()-o.app.host.Millis())*time.Millisecond+grace, grace)); err != nil {
+	if err := clock.Sleep(ctx, min(time.Duration(m.Arrived()-o.app.node.Millis())*time.Millisecond+grace, grace)); err != nil {
 		return nil, err
 	}
 	return o.jobFor(ctx, at, m, earlier)
 }
 
-// jobFor returns this service's job for a message, or nil if there is nothing to send. A plan may be old and a hook may
-// be slow, so the message and its recipients are checked again for each attempt.
+// jobFor returns this sink's job for a message, or nil if there is nothing to send. The cached plan may be old, and the
+// app's hook may be slow. So each attempt checks the message and its recipients again.
 func (o *sink) jobFor(ctx context.Context, at pushKey, m *state.Message, earlier *hookAnswer) (*job, error) {
 	var p *plan
 	var e job
 	for range maxVersions + 1 {
-		now, name, err := o.app.host.Current(o.app.id, at.conversation, m)
+		now, name, err := o.app.node.Current(o.app.id, at.conversation, m)
 		switch {
 		case err != nil || now == nil:
 			return nil, err
 		case p != nil && p.matches(now):
 			return &e, nil
 		}
-		if p, err = o.app.plans.of(ctx, at, subject{Message: now, name: name}, earlier); err != nil {
+		if p, err = o.app.plans.get(ctx, at, subject{Message: now, name: name}, earlier); err != nil {
 			return nil, err
 		}
 		e = p.job
@@ -145,16 +153,16 @@ func (o *sink) jobFor(ctx context.Context, at pushKey, m *state.Message, earlier
 // recipients returns the plan's devices that use this service and should still be notified. A device that several users
 // share appears once.
 func (o *sink) recipients(ctx context.Context, p *plan) ([]*device, error) {
-	s, since := o.app.settings.Load(), o.app.freshFor(p.message)
-	if o.isRetry(p.at) {
-		since = o.app.host.Millis()
+	s, since := o.app.settings.Load(), o.app.loginCutoff(p.message)
+	if o.isRetry(p.key) {
+		since = o.app.node.Millis()
 	}
 	all := slices.DeleteFunc(slices.Clone(p.devices), func(d *device) bool { return s.route(d).kind != o.kind })
 	all, err := o.app.wakeable(ctx, all, since)
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
-	due, err := o.app.stillDue(p.at.conversation, p.seq, slices.Collect(maps.Keys(usersOf(all))))
+	due, err := o.app.stillUnreadBy(p.key.conversation, p.seq, slices.Collect(maps.Keys(usersOf(all))))
 	if err != nil {
 		return nil, err
 	}
@@ -166,8 +174,8 @@ func (o *sink) recipients(ctx context.Context, p *plan) ([]*device, error) {
 	}), nil
 }
 
-// deliver sends a notification to this service's devices that do not have it yet, and returns the progress. An error
-// explains why some devices are still waiting.
+// deliver sends a notification to the devices that use this sink's service and have not received it yet. It returns the
+// progress. An error explains why some devices are still waiting.
 func (o *sink) deliver(ctx context.Context, e *job) (prog *progress, waitErr error) {
 	prog = o.startProgress(e)
 	return prog, o.deliverRest(ctx, e, prog)
@@ -179,7 +187,7 @@ func (o *sink) deliverRest(ctx context.Context, e *job, prog *progress) (waitErr
 	if err != nil {
 		return err
 	}
-	requests := o.pack(e, wanted)
+	requests := o.buildRequests(e, wanted)
 	if o.send(ctx, e, requests); ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
@@ -187,12 +195,12 @@ func (o *sink) deliverRest(ctx context.Context, e *job, prog *progress) (waitErr
 		switch {
 		case !one.abandoned:
 			waitErr = cmp.Or(o.handleAnswers(ctx, e, one, prog), waitErr)
-		case o.detaches(e):
+		case o.skipsSlowRequests(e):
 			prog.done[one.devices[0].row.ID], prog.refused = service.Wait, one.profile.name+": an endpoint has not answered in time"
 		default:
 			prog.inFlight = append(prog.inFlight, one)
 			for _, d := range one.devices {
-				prog.wait(d)
+				prog.markWaiting(d)
 			}
 		}
 	}
@@ -202,18 +210,20 @@ func (o *sink) deliverRest(ctx context.Context, e *job, prog *progress) (waitErr
 	return waitErr
 }
 
-// remaining returns the devices that an attempt sends to. It records in prog those that must wait.
+// remaining returns the devices that an attempt should send to. It omits devices that already have an outcome, or are
+// in their quiet hours. It also omits devices that must wait for an earlier request or message, and records those in
+// prog.
 func (o *sink) remaining(ctx context.Context, e *job, prog *progress) (wanted []*device, err error) {
 	var left []*device
 	inFlight := prog.collect()
-	allBlocked := keepsRequests(o.kind) && e.touchesOutage()
+	allBlocked := retriesUnchanged(o.kind) && e.touchesOutage()
 	for _, d := range e.devices {
 		switch row := d.row.ID; {
 		case prog.done[row] != 0:
 		case prog.ahead[row] != 0:
 			prog.done[row] = prog.ahead[row]
 		case inFlight[row], e.blocked[row], allBlocked:
-			prog.wait(d)
+			prog.markWaiting(d)
 		default:
 			left = append(left, d)
 		}
@@ -223,9 +233,9 @@ func (o *sink) remaining(ctx context.Context, e *job, prog *progress) (wanted []
 			return nil, err
 		}
 	}
-	s, now := o.app.settings.Load(), o.app.host.Millis()
+	s, now := o.app.settings.Load(), o.app.node.Millis()
 	for _, d := range left {
-		if d = s.route(d); d.kind == o.kind && (!d.quiet.contains(now) || e.content.of(d.kind).isSilent()) {
+		if d = s.route(d); d.kind == o.kind && (!d.quiet.contains(now) || e.content.payloadFor(d.kind).isSilent()) {
 			wanted = append(wanted, e.content.apply(d))
 		}
 	}
@@ -246,7 +256,7 @@ func (o *sink) handleAnswers(ctx context.Context, e *job, c *request, prog *prog
 			} else {
 				waitErr = fmt.Errorf("%s does not take it now: %s", c.profile.name, describe(a))
 				prog.outage = prog.outage || c.profile.health.down(d)
-				prog.wait(d)
+				prog.markWaiting(d)
 			}
 			if c.profile.health.shouldLog(&service.Answer{Code: "waits"}) { // one key for all reasons, since their texts contain port numbers
 				o.app.logger.Warn("notices wait for a push service", "service", c.profile.name, "reason", describe(a))

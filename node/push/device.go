@@ -11,15 +11,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// deviceTTL is how long a device is pushed after its row was last updated, in milliseconds.
+// deviceTTL is how long a device still gets notifications after its row was last updated, in milliseconds.
 const deviceTTL = 90 * 24 * 60 * 60 * 1000
 
 const (
+	// These are columns of a device's row.
 	columnHours = "quietHours"
 	columnZone  = "timeZone"
 	columnVoIP  = "voipToken"
 
-	// These columns tie a push token of the native protocol to a login.
+	// These columns are set only for a device that was registered through the native protocol (Quorate's own, as
+	// opposed to LeanCloud's). They tie its push token to a login.
 	columnDeviceID    = "nativeId"
 	columnLoginDevice = "nativeDevice"
 	columnLogin       = "nativeLogin"
@@ -28,7 +30,8 @@ const (
 	development = "development"
 )
 
-// device is a push recipient, parsed from an installation row.
+// device is a recipient of push notifications. It is parsed from a row of the installation class, which has one row for
+// each registered device.
 type device struct {
 	row   *data.Object
 	user  wire.UserID // empty for an announcement, which is not addressed to a user
@@ -39,17 +42,18 @@ type device struct {
 	team     string // Apple developer team ID
 	token    service.Token
 	quiet    quietHours
-	rerouted bool // the sender overrode its routing, so a refusal does not mean that the token is dead
+	rerouted bool // the notification overrides its topic, environment, team or token, so a refusal does not prove that the stored token is dead
 }
 
 // login identifies who registered a push token through the native protocol. It is zero for other rows.
 type login struct {
 	owner  wire.UserID
-	id     string // the owner's ID for the token; empty in rows of older releases
+	id     string // the ID that the owner chose when registering the token; empty in rows of older releases
 	device string // the session's device name; empty if it had none
-	number int64  // the session's login number; 0 without a session
+	number int64  // identifies the session's login; 0 if it was registered without a session
 }
 
+// loginOf returns the login in a device's row. The owner is stored as the first entry of the column "channels".
 func loginOf(row object) (l login) {
 	var channels []wire.UserID
 	if !strings.HasPrefix(row.text("installationId"), registeredPrefix) || json.Unmarshal(row["channels"], &channels) != nil || len(channels) == 0 {
@@ -60,8 +64,8 @@ func loginOf(row object) (l login) {
 	return l
 }
 
-// holder returns the user whose logins decide whether the device is pushed, or "" if there is none.
-func (d *device) holder() wire.UserID { return cmp.Or(d.user, d.login.owner) }
+// loginUser returns the user whose logins decide whether the device is notified, or "" if there is none.
+func (d *device) loginUser() wire.UserID { return cmp.Or(d.user, d.login.owner) }
 
 // vendors maps the vendor names of the Android SDKs to kinds of service.
 //
@@ -96,7 +100,7 @@ func deviceOf(row *data.Object, user wire.UserID, now int64) *device {
 	default:
 		d.kind = vendors[strings.ToLower(o.text("vendor"))]
 		d.token.Value = cmp.Or(o.text("registrationId"), o.text("deviceToken"))
-		if d.kind == "" { // LeanCloud's own channel, which only the app's webhook can replace
+		if d.kind == "" { // it used LeanCloud's own push service, which only the app's webhook can replace
 			d.kind = "webhook"
 			d.token.Value = cmp.Or(d.token.Value, o.text("installationId"))
 		}
@@ -117,6 +121,8 @@ func hasToken(row *data.Object, token string) bool {
 	return d != nil && d.token.Value == token
 }
 
+// fields returns the non-empty strings in a row, under new names. The map names gives the new name for each column to
+// copy.
 func fields(o object, names map[string]string) map[string]string {
 	all := map[string]string{}
 	for column, name := range names {

@@ -10,7 +10,8 @@ import (
 )
 
 const (
-	// deviceCacheTTL is how long a user's devices are cached, in milliseconds. A new token may go unused for that long.
+	// deviceCacheTTL is how long a user's devices are cached, in milliseconds. A newly registered push token may go
+	// unused for that long.
 	deviceCacheTTL = 10_000
 	// maxCachedDeviceUsers is the capacity of an app's device cache, in users.
 	maxCachedDeviceUsers = 20_000
@@ -19,7 +20,7 @@ const (
 // deviceCache caches the devices of an app's users.
 type deviceCache struct {
 	app  wire.AppID
-	host Node
+	node Node
 
 	mu    sync.Mutex
 	known map[wire.UserID]cachedDevices
@@ -27,39 +28,40 @@ type deviceCache struct {
 
 type cachedDevices struct {
 	all   []*device
-	until int64
+	until int64 // when the entry expires, in milliseconds since 1970
 }
 
-// of returns the pushable devices of the given users. A device that several of them share appears once for each user.
-func (d *deviceCache) of(ctx context.Context, users []wire.UserID) ([]*device, error) {
-	of, err := d.byUser(ctx, users)
+// forUsers returns the devices of the given users that can receive notifications. A device that several users share
+// appears once for each of them.
+func (d *deviceCache) forUsers(ctx context.Context, users []wire.UserID) ([]*device, error) {
+	byUser, err := d.byUser(ctx, users)
 	var all []*device
 	for _, u := range users {
-		all = append(all, of[u]...)
+		all = append(all, byUser[u]...)
 	}
 	return all, err
 }
 
-// byUser is like of, but groups the devices by user.
+// byUser is like [deviceCache.forUsers], but groups the devices by user.
 func (d *deviceCache) byUser(ctx context.Context, users []wire.UserID) (map[wire.UserID][]*device, error) {
-	now := d.host.Millis()
-	of, unknown := d.lookup(users, now)
+	now := d.node.Millis()
+	byUser, unknown := d.lookup(users, now)
 	if len(unknown) == 0 {
-		return of, nil
+		return byUser, nil
 	}
-	read, err := classes.NewDevices(d.host.Objects()).Of(ctx, d.app, unknown)
+	read, err := classes.NewDevices(d.node.Objects()).Of(ctx, d.app, unknown)
 	if err != nil {
 		return nil, err
 	}
 	for user, rows := range read {
 		for _, row := range rows {
 			if one := deviceOf(row, wire.UserID(user), now); one != nil {
-				of[one.user] = append(of[one.user], one)
+				byUser[one.user] = append(byUser[one.user], one)
 			}
 		}
 	}
-	d.store(unknown, of, now+deviceCacheTTL)
-	return of, nil
+	d.store(unknown, byUser, now+deviceCacheTTL)
+	return byUser, nil
 }
 
 // stillOwned rereads devices, bypassing the cache. It omits those that no longer belong to their users.
@@ -71,7 +73,7 @@ func (d *deviceCache) stillOwned(ctx context.Context, all []*device) ([]*device,
 	for user := range usersOf(all) {
 		users = append(users, string(user))
 	}
-	read, err := classes.NewDevices(d.host.Objects()).Of(ctx, d.app, users)
+	read, err := classes.NewDevices(d.node.Objects()).Of(ctx, d.app, users)
 	if err != nil {
 		return nil, err
 	}
@@ -79,34 +81,35 @@ func (d *deviceCache) stillOwned(ctx context.Context, all []*device) ([]*device,
 	for _, was := range all {
 		for _, row := range read[string(was.user)] {
 			if row.ID == was.row.ID {
-				owned = append(owned, deviceOf(row, was.user, d.host.Millis()))
+				owned = append(owned, deviceOf(row, was.user, d.node.Millis()))
 			}
 		}
 	}
 	return slices.DeleteFunc(owned, func(one *device) bool { return one == nil }), nil
 }
 
-func (d *deviceCache) lookup(users []wire.UserID, now int64) (of map[wire.UserID][]*device, unknown []string) {
+// lookup returns the cached devices of the given users, and the users who have no valid cache entry.
+func (d *deviceCache) lookup(users []wire.UserID, now int64) (byUser map[wire.UserID][]*device, unknown []string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	of = map[wire.UserID][]*device{}
+	byUser = map[wire.UserID][]*device{}
 	for _, u := range users {
 		if h, ok := d.known[u]; ok && now < h.until {
-			of[u] = h.all
+			byUser[u] = h.all
 		} else {
 			unknown = append(unknown, string(u))
 		}
 	}
-	return of, unknown
+	return byUser, unknown
 }
 
-func (d *deviceCache) store(users []string, of map[wire.UserID][]*device, until int64) {
+func (d *deviceCache) store(users []string, byUser map[wire.UserID][]*device, until int64) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if len(d.known)+len(users) > maxCachedDeviceUsers {
 		clear(d.known)
 	}
 	for _, u := range users {
-		d.known[wire.UserID(u)] = cachedDevices{of[wire.UserID(u)], until}
+		d.known[wire.UserID(u)] = cachedDevices{byUser[wire.UserID(u)], until}
 	}
 }

@@ -29,16 +29,17 @@ const (
 	registeredPrefix = "quorate-"
 )
 
-// Register manages the devices of one user of the native protocol. They are stored in the same class as the
-// installations of LeanCloud's SDKs, but no client can read them.
+// Register manages the devices that one user registers for push notifications through the native protocol (Quorate's
+// own, as opposed to LeanCloud's). Each device is a row in the installation class, which LeanCloud's SDKs also use. No
+// client can read the rows that Register writes.
 type Register struct {
 	App    wire.AppID
 	User   wire.UserID
 	Store  data.Store
 	Millis func() int64
 
-	// Device and Login identify the calling session, and are zero without one. A push token is valid only as long as
-	// its login.
+	// Device and Login are the device name and the login number of the calling session. They are zero if there is no
+	// session. A push token is valid only until the login that registered it ends.
 	Device string
 	Login  int64
 }
@@ -81,7 +82,7 @@ func (r Register) removeDuplicates(ctx context.Context, token string) error {
 	}
 	query, _ := json.Marshal(map[string][]map[string]string{"$or": {{"registrationId": token}, {"endpoint": token}}}) // never fails
 	found, err := r.Store.Find(ctx, &data.Search{App: r.App, Class: at.Class, By: by, Where: query, Limit: devicesPage})
-	if errors.Is(err, data.ErrInvalid) { // too many rows to search; the old ones expire after 90 days
+	if errors.Is(err, data.ErrInvalid) { // there are too many rows to search; a duplicate expires anyway, 90 days after its last update
 		return nil
 	}
 	if err != nil {
@@ -122,7 +123,7 @@ func checkVoIPToken(d *pb.SetDevice) error {
 	return nil
 }
 
-// installation derives the installation ID from the user and the device ID, so that no user can address another's
+// installation derives the installation ID from the user and the device ID, so that no user can address another user's
 // device.
 func (r Register) installation(id string) string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q", r.User, id))

@@ -26,7 +26,7 @@ func TestTXG098_Register(t *testing.T) {
 		then := func(err error, want string) {
 			t.Helper()
 			time.Sleep(time.Minute) // of the bubble's clock
-			all, failed := w.app.devices.of(t.Context(), []wire.UserID{"dan", "eve"})
+			all, failed := w.app.devices.forUsers(t.Context(), []wire.UserID{"dan", "eve"})
 			got := ""
 			for _, d := range all {
 				got += fmt.Sprintf("%s %s %s;", d.user, d.kind, d.token.Value)
@@ -47,7 +47,7 @@ func TestTXG098_Register(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		all, _ := w.app.devices.of(t.Context(), []wire.UserID{"fay"})
+		all, _ := w.app.devices.forUsers(t.Context(), []wire.UserID{"fay"})
 		for _, d := range all {
 			if d.token.Value == "0" {
 				t.Error("the oldest of too many devices stays")

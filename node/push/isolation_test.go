@@ -308,7 +308,7 @@ func TestAnnouncementRetriesOneDevice(t *testing.T) {
 			t.Errorf("%+v", r.Progress)
 		}
 		host.Disturb(nil)
-		if err := w.app.book().Remove(t.Context(), cancelled); err != nil {
+		if err := w.app.announcementStore().Remove(t.Context(), cancelled); err != nil {
 			t.Fatal(err)
 		}
 		if time.Sleep(2 * time.Minute); len(host.Taken()) != 1 || !strings.Contains(string(host.Taken()[0].Body), "kept") {
@@ -323,15 +323,15 @@ func TestBackoffTablesAreBounded(t *testing.T) {
 	browser := func(i int) *device {
 		return &device{row: &data.Object{ID: fmt.Sprint(i)}, kind: kindWebPush, token: service.Token{Value: fmt.Sprintf("https://h%d.test/", i)}}
 	}
-	other := &job{at: pushKey{conversation: "quiet", offset: 1}}
+	other := &job{key: pushKey{conversation: "quiet", offset: 1}}
 	q.add(other, browser(0), &h)
 	large, dropped := &state.Message{Body: make([]byte, 10<<10)}, 0
 	for i := range 2 * maxTokens {
 		h.record([]*device{browser(i)}, []service.Answer{{Outcome: service.Wait}}, time.Now())
-		_, n := q.add(&job{at: pushKey{conversation: "flood", offset: wire.Offset(i / 4)}, source: large}, browser(i), &h)
+		_, n := q.add(&job{key: pushKey{conversation: "flood", offset: wire.Offset(i / 4)}, source: large}, browser(i), &h)
 		dropped += n
 	}
-	if len(h.tokens) > maxTokens || len(h.hosts) > maxHosts || q.kib > maxRetryKiB || dropped == 0 || !q.has(other.at) {
-		t.Errorf("%d tokens, %d hosts, %d KiB, %d dropped; the quiet conversation is kept: %t", len(h.tokens), len(h.hosts), q.kib, dropped, q.has(other.at))
+	if len(h.tokens) > maxTokens || len(h.hosts) > maxHosts || q.kib > maxRetryKiB || dropped == 0 || !q.has(other.key) {
+		t.Errorf("%d tokens, %d hosts, %d KiB, %d dropped; the quiet conversation is kept: %t", len(h.tokens), len(h.hosts), q.kib, dropped, q.has(other.key))
 	}
 }

@@ -11,38 +11,40 @@ import (
 // maxCachedLogins is the capacity of an app's login cache, in users.
 const maxCachedLogins = 100_000
 
-// loginCache caches the logins of an app's users. It batches lookups: while one query is in flight, new lookups are
-// collected into the next one.
+// loginCache caches which devices of an app's users are signed in or in the foreground ([Logins]). It batches lookups:
+// while one query is in flight, new lookups are collected into the next query.
 type loginCache struct {
 	app      wire.AppID
-	host     Node
+	node     Node
 	inFlight chan struct{} // semaphore of size 1, held while a query is in flight
 
 	mu      sync.Mutex
 	entries map[wire.UserID]cachedLogins
-	next    *loginBatch
+	next    *loginBatch // the batch that is collecting lookups; nil if there is none
 }
 
 // cachedLogins holds a user's logins, and the time at which they were queried.
 type cachedLogins struct {
 	logins *Logins
-	at     int64
+	at     int64 // in milliseconds since 1970
 }
 
+// loginBatch is one query for the logins of several users.
 type loginBatch struct {
 	users map[wire.UserID]bool
-	done  chan struct{}
+	done  chan struct{} // closed once got or err is set
 	got   map[wire.UserID]*Logins
 	err   error
 }
 
 func newLoginCache(app wire.AppID, host Node) *loginCache {
-	return &loginCache{app: app, host: host, inFlight: make(chan struct{}, 1), entries: map[wire.UserID]cachedLogins{}}
+	return &loginCache{app: app, node: host, inFlight: make(chan struct{}, 1), entries: map[wire.UserID]cachedLogins{}}
 }
 
-// of returns the logins of each user. The data is no older than since, in milliseconds since 1970.
-func (p *loginCache) of(ctx context.Context, users []wire.UserID, since int64) (map[wire.UserID]*Logins, error) {
-	all, unknown := p.lookup(users, since)
+// get returns the logins of each user. It uses a cached entry only if that was queried at or after the time notBefore,
+// in milliseconds since 1970.
+func (p *loginCache) get(ctx context.Context, users []wire.UserID, notBefore int64) (map[wire.UserID]*Logins, error) {
+	all, unknown := p.lookup(users, notBefore)
 	for len(unknown) > 0 {
 		got, err := p.fetch(ctx, unknown)
 		if errors.Is(err, context.Canceled) && ctx.Err() == nil {
@@ -59,12 +61,12 @@ func (p *loginCache) of(ctx context.Context, users []wire.UserID, since int64) (
 	return all, nil
 }
 
-func (p *loginCache) lookup(users []wire.UserID, since int64) (all map[wire.UserID]*Logins, unknown []wire.UserID) {
+func (p *loginCache) lookup(users []wire.UserID, notBefore int64) (all map[wire.UserID]*Logins, unknown []wire.UserID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	all = make(map[wire.UserID]*Logins, len(users))
 	for _, u := range users {
-		if s, ok := p.entries[u]; ok && s.at >= since {
+		if s, ok := p.entries[u]; ok && s.at >= notBefore {
 			all[u] = s.logins
 		} else {
 			unknown = append(unknown, u)
@@ -116,8 +118,8 @@ func (p *loginCache) runBatch(ctx context.Context, q *loginBatch) {
 	for u := range q.users {
 		users = append(users, u)
 	}
-	at := p.host.Millis()
-	logins, err := p.host.Logins(ctx, p.app, users)
+	at := p.node.Millis()
+	logins, err := p.node.Logins(ctx, p.app, users)
 	if q.err = err; err != nil {
 		return
 	}

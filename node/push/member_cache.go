@@ -10,8 +10,8 @@ import (
 // cleared.
 const maxCachedMembers = 200_000
 
-// memberCache caches the members of conversations until they change. Each service needs them once in every
-// checkInterval.
+// memberCache caches the members of conversations until they change. Without it, the sink of each push service would
+// read the members of every active conversation once per [checkInterval].
 type memberCache struct {
 	mu    sync.Mutex
 	known map[wire.ConversationID]*memberList
@@ -38,8 +38,8 @@ func (r *memberCache) reset() {
 	r.known = nil
 }
 
-// cachedMembers returns the members of a conversation who may be pushed. It returns false if they do not fit in one
-// page, or cannot be read.
+// cachedMembers returns the members of a conversation who may get push notifications. It returns false if they cannot
+// be read, or if there are more than one page ([membersPage]) of them.
 func (a *App) cachedMembers(id wire.ConversationID) ([]wire.UserID, bool) {
 	r := &a.memberCache
 	r.mu.Lock()

@@ -16,12 +16,12 @@ const (
 	maxOverrideBytes = 2 << 10
 	// maxDataBytes bounds the data alone, which FCM carries twice.
 	maxDataBytes = 1 << 10
-	// keyOverrides is the only key of push data that holds [Overrides].
+	// keyOverrides is the key under which a message's push data holds [Overrides]. The push data then has no other key.
 	keyOverrides = "_overrides"
 )
 
-// Overrides are a sender's changes to the app's template for one message. They are stored as the message's push data,
-// so edits, recalls and erasure remove them.
+// Overrides are a sender's changes to the app's notification template for one message. They are stored in the message's
+// push data (the JSON in its Push field). So they are removed when the message is edited, recalled or erased.
 type Overrides struct {
 	Title       string `json:"title,omitempty"`
 	Description string `json:"description,omitempty"` // replaces the message's text
@@ -63,16 +63,16 @@ func (o Overrides) apply(n *service.Notice) {
 	}
 }
 
-// applyToApple applies the overrides to the template's "aps" object, which would otherwise take precedence over the
-// notification's title, text and sound.
-func (o Overrides) applyToApple(own object) {
+// applyToApple applies the overrides to the "aps" object in appleFields, which comes from the template. That object
+// would otherwise take precedence over the notification's title, text and sound.
+func (o Overrides) applyToApple(appleFields object) {
 	var aps, alert object
-	if o.Title+o.Description+o.Sound == "" || json.Unmarshal(own["aps"], &aps) != nil {
+	if o.Title+o.Description+o.Sound == "" || json.Unmarshal(appleFields["aps"], &aps) != nil {
 		return
 	}
 	if o.Sound != "" && aps["sound"] != nil {
 		aps["sound"] = quote(o.Sound)
-		own["aps"], _ = json.Marshal(aps) // it was JSON
+		appleFields["aps"], _ = json.Marshal(aps) // it was JSON
 	}
 	if o.Title+o.Description == "" || aps["alert"] == nil {
 		return
@@ -89,5 +89,5 @@ func (o Overrides) applyToApple(own object) {
 		delete(alert, "loc-key")
 	}
 	aps["alert"], _ = json.Marshal(alert) // it was JSON
-	own["aps"], _ = json.Marshal(aps)
+	appleFields["aps"], _ = json.Marshal(aps)
 }

@@ -18,9 +18,11 @@ type Node interface {
 	Current(app wire.AppID, id wire.ConversationID, m *state.Message) (*state.Message, string, error)
 	// Followers returns a page of the members who follow a thread.
 	Followers(app wire.AppID, id wire.ConversationID, thread wire.MessageID, p state.Paging) (state.MemberPage, error)
-	// StillUnread filters each user's messages to those that their devices should still show, unless the chat is muted.
+	// StillUnread takes some messages of a conversation for each user, and returns those whose notifications the user's
+	// devices should still show. It does not consider whether the user has muted the chat.
 	StillUnread(app wire.AppID, id wire.ConversationID, of map[wire.UserID][]wire.Seq) (map[wire.UserID][]wire.Seq, error)
-	// Totals returns the totals of a user's chat list, including the latest changes to one conversation.
+	// Totals counts the unread messages in all of a user's chats. The result includes the latest changes to the given
+	// conversation.
 	Totals(ctx context.Context, app wire.AppID, user wire.UserID, changed wire.ConversationID) (Totals, error)
 	// ProfileName returns the name in a user's profile, if there is one.
 	ProfileName(ctx context.Context, app wire.AppID, user wire.UserID) (string, error)
@@ -34,7 +36,7 @@ type baseNode interface {
 	Objects() data.Store
 	// Members returns a page of a conversation's members from the local replica, starting after the given user.
 	Members(app wire.AppID, id wire.ConversationID, after wire.UserID, limit int) (state.MemberPage, error)
-	// Allows reports whether push data, given as JSON, passes the app's word filters.
+	// Allows reports whether a notification's payload, given as JSON, passes the app's word filters.
 	Allows(ctx context.Context, app wire.AppID, pushData []byte) (bool, error)
 	// Leads reports whether this node leads the shard of an object.
 	Leads(at data.Place) bool

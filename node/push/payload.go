@@ -15,13 +15,15 @@ import (
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// notificationTTL is how long a service may try to reach a device.
+// notificationTTL is how long a push service may try to reach a device.
 const notificationTTL = 7 * 24 * time.Hour
 
 // object is a JSON object.
 type object map[string]json.RawMessage
 
-// content is a notification's content, in the format of LeanMessage's push data.
+// content is a notification's content, in the format of push data. Push data is the JSON that describes a notification
+// in LeanMessage, LeanCloud's chat protocol. It has keys such as "alert" and "title", and may have a separate payload
+// for each platform.
 type content struct {
 	route
 
@@ -29,7 +31,7 @@ type content struct {
 	overrides Overrides // set by the sender; they take precedence over the payload
 	channel   string    // Android notification channel; if empty, the credentials set it
 
-	sender *senderData // nil if the payload comes from the app
+	sender *senderData // restricts what a user's payload may set; nil if the payload comes from the app
 }
 
 // route holds the APNs routing options in push data.
@@ -97,6 +99,7 @@ func parse(data []byte) (*content, error) {
 	return c, nil
 }
 
+// text returns the string under a key, or "" if the value is not a string.
 func (o object) text(key string) string {
 	var text string
 	_ = json.Unmarshal(o[key], &text) // empty unless it is a string
@@ -108,8 +111,9 @@ func (o object) isTrue(key string) bool {
 	return value == "true" || value == "1"
 }
 
-// of returns the payload for a kind of service.
-func (c *content) of(kind string) object {
+// payloadFor returns the payload for a kind of push service: its platform's own payload if there is one, and otherwise
+// the general one.
+func (c *content) payloadFor(kind string) object {
 	for _, part := range platformKeys[kind] {
 		var own object
 		if json.Unmarshal(c.payload[part], &own) == nil && own != nil {
@@ -119,11 +123,12 @@ func (c *content) of(kind string) object {
 	return c.payload
 }
 
+// isSilent reports whether a payload is only passed to the app, and not displayed.
 func (o object) isSilent() bool {
 	return o.isTrue("silent") || o["alert"] == nil && o.isTrue("content-available")
 }
 
-// applyOrder applies an announcement's routing options.
+// applyOrder applies the routing options of an announcement, which is a push outside any conversation.
 func (c *content) applyOrder(o *announcement.Order) {
 	c.sandbox, c.team, c.topic, c.channel = c.sandbox || o.Sandbox, cmp.Or(o.Team, c.team), o.Topic, cmp.Or(o.Channel, c.channel)
 }
@@ -147,7 +152,7 @@ func (c *route) apply(d *device) *device {
 
 // notification builds the notification for a kind of service. If the badge has to be counted, the caller sets it.
 func (c *content) notification(kind string) *service.Notice {
-	payload := c.of(kind)
+	payload := c.payloadFor(kind)
 	if c.sender != nil {
 		payload = c.sender.restrict(kind, payload)
 	}
@@ -252,9 +257,9 @@ func takeAppleFields(payload, alert, custom object) object {
 	return all
 }
 
-// content returns the content of a message's notification, or nil if there is none. The hook's content comes first,
-// then the message's push data, then the app's template. Invalid push data is ignored, and so is a sender's text that
-// fails the word filters.
+// content returns the content of a message's notification, or nil if there is none. It uses the first of these that
+// exists: the push data from the app's hook, the message's push data, and the app's template. It ignores invalid push
+// data, and a sender's text that fails the word filters.
 func (a *App) content(ctx context.Context, m subject, fromHook []byte) (*content, error) {
 	if c, err := parse(fromHook); err == nil {
 		return c, nil
@@ -264,11 +269,11 @@ func (a *App) content(ctx context.Context, m subject, fromHook []byte) (*content
 		return a.render(ctx, m, Overrides{})
 	}
 	o, overrides := overridesIn(c)
-	payload, _ := json.Marshal(c.payload) // they were JSON
+	payload, _ := json.Marshal(c.payload) // cannot fail: the payload was parsed from JSON
 	if overrides {
 		payload, _ = json.Marshal([]string{o.Title, o.Description})
 	}
-	switch allowed, err := a.host.Allows(ctx, a.id, payload); {
+	switch allowed, err := a.node.Allows(ctx, a.id, payload); {
 	case err != nil:
 		return nil, err
 	case !allowed:

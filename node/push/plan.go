@@ -13,7 +13,8 @@ import (
 )
 
 const (
-	// maxPlans is how many plans an app keeps in memory. Plans are cached so that slower services can reuse them.
+	// maxPlans is how many plans an app keeps in memory. A [plan] holds the notification for one message, and the
+	// devices that get it. Plans are cached so that the sinks of slower push services can reuse them.
 	maxPlans = 2000
 	// maxPlannedDevices limits the total number of devices in those plans.
 	maxPlannedDevices = 50_000
@@ -21,7 +22,8 @@ const (
 	planTTL = 30 * time.Second
 )
 
-// pushKey identifies what is being pushed: either a message's position in a log, or an announcement.
+// pushKey identifies what is being pushed. That is either a message, given by its offset in a conversation's log, or an
+// announcement, which is a push outside any conversation.
 type pushKey struct {
 	conversation wire.ConversationID
 	offset       wire.Offset
@@ -30,27 +32,27 @@ type pushKey struct {
 
 // job is a notification, and the devices that it must be sent to.
 type job struct {
-	at      pushKey
-	id      string // notification ID; the same on every attempt
-	page    string // for an announcement: the ID of the row that this page starts after
-	group   string
-	seq     wire.Seq // the message's sequence number; 0 without a message
-	until   time.Time
-	content *content
-	devices []*device
-	source  *state.Message // the message as it is in the log, for retries; nil without a message
-	hook    *hookAnswer    // nil: the app's hook was not called
-	queued  time.Time      // when it first entered the retry queue; zero if this is not a retry
+	key      pushKey
+	id       string    // notification ID; the same on every attempt
+	afterRow string    // for an announcement, which is sent to one page of devices at a time: the device row ID after which this page starts
+	group    string    // groups notifications on the screen; the conversation's ID
+	seq      wire.Seq  // the message's sequence number; 0 without a message
+	until    time.Time // when the notification expires
+	content  *content
+	devices  []*device
+	source   *state.Message // the message as it is in the conversation's log, for retries; nil without a message
+	hook     *hookAnswer    // nil: the app's hook was not called
+	queuedAt time.Time      // when it first entered the retry queue; zero if this is not a retry
 
-	stale   bool            // its devices may have changed their owners since they were read
-	probe   bool            // it is sent out of order, as a probe
-	keep    bool            // failures stay in the log, because no attempt is waiting for the response
-	blocked map[string]bool // rows that a probe leaves out, because they wait for an earlier message
+	stale     bool            // its devices may have changed owners since they were read, and must be read again
+	probe     bool            // it is sent ahead of a failed notification, to test whether the push service works
+	keepInLog bool            // do not move it to the retry queue on failure, because its message is still pending in the conversation's log
+	blocked   map[string]bool // for a probe: the row IDs of devices to leave out, because they wait for an earlier message
 
 	keepBadge bool // the notification leaves the badge as it is
 	call      bool // it announces an incoming call
 	inThread  bool // its message is a reply in a thread
-	streamed  bool // its message was streamed
+	streamed  bool // its message's text was sent in pieces, as a stream
 }
 
 // hookAnswer is the response of the app's hook for one version of a message. Retries reuse it, because the hook may
@@ -61,7 +63,7 @@ type hookAnswer struct {
 	message *state.Message
 }
 
-// plan is the job for a message, with the devices of all services.
+// plan is the job for a message, with the devices of all push services.
 type plan struct {
 	job
 
@@ -85,13 +87,14 @@ type planCache struct {
 // matches reports whether the plan was built for this version of its message.
 func (p *plan) matches(m *state.Message) bool { return sameVersion(p.message, m) }
 
+// sameVersion reports whether a message has not been edited between two reads.
 func sameVersion(was, m *state.Message) bool {
 	return was.Edited == m.Edited && was.ContentType == m.ContentType && bytes.Equal(was.Body, m.Body) && bytes.Equal(was.Push, m.Push)
 }
 
-// of returns the plan for the given version of a message, and builds it if necessary. A retry passes the hook's earlier
-// answer.
-func (p *planCache) of(ctx context.Context, at pushKey, m subject, earlier *hookAnswer) (*plan, error) {
+// get returns the plan for the given version of a message, and builds it if necessary. A retry passes the earlier
+// response of the app's hook.
+func (p *planCache) get(ctx context.Context, at pushKey, m subject, earlier *hookAnswer) (*plan, error) {
 	p.mu.Lock()
 	p.evict()
 	one := p.known[at]
@@ -102,7 +105,7 @@ func (p *planCache) of(ctx context.Context, at pushKey, m subject, earlier *hook
 	first := one == nil
 	if first {
 		one = &plan{message: m.Message, begun: time.Now(), ready: make(chan struct{})}
-		one.job = job{at: at, id: string(m.ID), seq: m.Seq, until: expiryOf(m.Message), keepBadge: m.Is(state.TraitKeepBadge)}
+		one.job = job{key: at, id: string(m.ID), seq: m.Seq, until: expiryOf(m.Message), keepBadge: m.Is(state.TraitKeepBadge)}
 		one.inThread, one.streamed = m.Is(state.TraitThreadReply), m.Is(state.TraitStreamed)
 		one.hook = earlier
 		p.known[at], p.order = one, append(p.order, at)
@@ -124,7 +127,8 @@ func (p *planCache) of(ctx context.Context, at pushKey, m subject, earlier *hook
 	}
 }
 
-// evict drops the oldest plans while they are expired or the cache is over its limits. The caller holds the lock.
+// evict drops the oldest plan repeatedly, until no plan is expired and the cache is within its limits. The caller holds
+// the lock.
 func (p *planCache) evict() {
 	for len(p.order) > 0 {
 		oldest := p.known[p.order[0]]
@@ -165,11 +169,11 @@ func (p *planCache) discard(at pushKey, one *plan) {
 
 // fillPlan works out the notification for a message and the devices that get it.
 func (a *App) fillPlan(ctx context.Context, m subject, e *job) error {
-	to, err := a.audience(e.at.conversation, m.Message)
+	to, err := a.audience(e.key.conversation, m.Message)
 	if err != nil {
 		return err
 	}
-	away, all, err := a.notifiable(ctx, to.users, a.freshFor(m.Message))
+	away, all, err := a.notifiable(ctx, to.users, a.loginCutoff(m.Message))
 	if err != nil || len(away) == 0 {
 		return err
 	}
@@ -206,7 +210,7 @@ func (a *App) callHook(ctx context.Context, e *job, conversation string, m *stat
 	if e.hook != nil && sameVersion(e.hook.message, m) {
 		return e.hook.Waking, nil
 	}
-	due, err := a.stillDue(e.at.conversation, m.Seq, away)
+	due, err := a.stillUnreadBy(e.key.conversation, m.Seq, away)
 	if away = slices.DeleteFunc(away, func(user wire.UserID) bool { return !due[user] }); err != nil || len(away) == 0 {
 		return hooks.Waking{Skip: true}, err
 	}
@@ -214,10 +218,14 @@ func (a *App) callHook(ctx context.Context, e *job, conversation string, m *stat
 	return e.hook.Waking, context.Cause(ctx) // if ctx has ended, the hook may not have responded
 }
 
-// freshFor returns the earliest time at which login data may have been read to be used for a message's notification.
-func (a *App) freshFor(m *state.Message) int64 { return max(m.Arrived(), a.host.Millis()-maxLoginAge) }
+// loginCutoff returns how recent cached login data must be to decide who is notified of a message. The data must have
+// been read after the message arrived, and at most maxLoginAge ago. The result is in milliseconds since 1970.
+func (a *App) loginCutoff(m *state.Message) int64 {
+	return max(m.Arrived(), a.node.Millis()-maxLoginAge)
+}
 
-// expiryOf returns until when a push service may hold a message's notification for an offline device.
+// expiryOf returns the time at which a message's notification expires. Until then, a push service may hold it for an
+// offline device.
 func expiryOf(m *state.Message) time.Time {
 	until := time.UnixMilli(m.Arrived()).Add(notificationTTL)
 	if at := m.Disappears(); at != 0 && at < until.UnixMilli() {

@@ -14,19 +14,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A 500 or a timeout does not show whether the device or the service is at fault. Only a success for another device
-// does. In an app with little traffic, that device's notification is queued behind the failed one, so it is sent out of
-// order, as a probe. If the probe succeeds and the first device fails again, that device's notifications move to the
-// retry queue. Otherwise everything stays on disk.
+// When a push service returns status 500 or times out, it is unclear whether the device or the service is at fault. A
+// success for another device shows that the service works. But in an app with little traffic, the notification for
+// another device is queued behind the failed one. So that later notification is sent out of order, which is called a
+// probe.
+//
+// If the probe succeeds and the first device fails again, the first device's notifications move to the retry queue in
+// memory. Otherwise all notifications stay pending on disk.
 //
 // It would be simpler to assume a device fault until several users have failed. But a small app would then keep all
 // notifications of an outage in memory, and lose them if the leader changed.
 
 const (
-	// maxSuspects is how many devices of a conversation or page may be waiting before probes stop. Beyond it, the
-	// service is assumed to be at fault.
+	// maxSuspects is how many devices may be waiting for a failed notification before probes stop. It applies to each
+	// conversation, and to each page of an announcement's devices. Beyond it, the service is assumed to be at fault.
 	maxSuspects = 100
-	// probePages is how many pages one step of an announcement searches for a device to probe.
+	// probePages is how many pages of devices are searched for a device to probe, each time a page of an announcement
+	// has failed. An announcement is a push outside any conversation, and is sent to one page of devices at a time.
 	probePages = 10
 )
 
@@ -51,7 +55,7 @@ func (o *sink) LookAhead(ctx context.Context, id wire.ConversationID, failed wir
 	for entry := range later {
 		at := pushKey{conversation: id, offset: entry.Offset}
 		before := o.savedProgress(at)
-		if !o.pushes(entry) || before != nil && before.waitsOnlyFor(blocked) {
+		if !o.mayPush(entry) || before != nil && before.waitsOnlyFor(blocked) {
 			continue
 		}
 		prog, _ := o.attempt(ctx, at, entry.Message, blocked) // errors are reported when the message is delivered in order
@@ -67,12 +71,13 @@ func (o *sink) LookAhead(ctx context.Context, id wire.ConversationID, failed wir
 	return delay, true
 }
 
-// touchesOutage reports whether several devices are blocked, as in an outage, and this probe includes one of them.
+// touchesOutage reports whether several devices are waiting for an earlier message, as in an outage, and this job
+// includes one of them.
 func (e *job) touchesOutage() bool {
 	return len(e.blocked) > 1 && slices.ContainsFunc(e.devices, func(d *device) bool { return e.blocked[d.row.ID] })
 }
 
-// waitsOnlyFor reports whether every waiting device is in rows.
+// waitsOnlyFor reports whether the last attempt left no device waiting, other than those with the given row IDs.
 func (p *progress) waitsOnlyFor(rows map[string]bool) bool {
 	for row := range p.waiting {
 		if !rows[row] {
@@ -82,10 +87,11 @@ func (p *progress) waitsOnlyFor(rows map[string]bool) bool {
 	return p.finished || len(p.waiting) > 0 // false if the last attempt was interrupted
 }
 
-// nextProbe returns the delay before a conversation is retried after a probe.
-func (p *progress) nextProbe(before *progress, blocked map[string]bool) time.Duration {
+// nextProbe returns the delay before a conversation's failed notification is retried, given the progress p of a probe.
+// The parameter previous is the progress of the probe's message before this probe, or nil.
+func (p *progress) nextProbe(previous *progress, blocked map[string]bool) time.Duration {
 	switch {
-	case len(p.done) > 0 && (before == nil || len(p.done) > len(before.done)):
+	case len(p.done) > 0 && (previous == nil || len(p.done) > len(previous.done)):
 		return 0 // the service works, so the failed notification may move to the retry queue
 	case len(p.inFlight) > 0:
 		return retryInterval
@@ -96,16 +102,17 @@ func (p *progress) nextProbe(before *progress, blocked map[string]bool) time.Dur
 	}
 }
 
-// probe sends an announcement to one device beyond a page that has failed, and records the outcome in prog. Each call
-// uses the next device. After the last device it starts again at the end of the page.
+// probe is called after an announcement was sent to a page of devices. If some of them failed, it sends the
+// announcement to one device of a later page, and records the outcome in prog. Each call uses the next device. After
+// the last device, it starts again after pageEnd, the last row ID of the failed page.
 func (s *announcementStep) probe(ctx context.Context, o *sink, e job, prog *progress, pageEnd string) {
 	if pageEnd == "" || !prog.worthProbing() || len(prog.ahead) >= maxSuspects {
 		return
 	}
 	settings := s.app.settings.Load()
 	for range probePages {
-		e.page, e.devices, e.probe = cmp.Or(prog.searched, pageEnd), nil, true
-		last, err := s.page(ctx, &e)
+		e.afterRow, e.devices, e.probe = cmp.Or(prog.searched, pageEnd), nil, true
+		last, err := s.loadPage(ctx, &e)
 		if err != nil {
 			return // the next step tries again
 		}
@@ -124,9 +131,10 @@ func (s *announcementStep) probe(ctx context.Context, o *sink, e job, prog *prog
 	}
 }
 
-// recheck ends the backoffs of a host's tokens when the host accepts a probe, or accepts any request after a failed
-// probe. An outage may just have ended, and their notifications should then not move to the retry queue. A token is
-// rechecked at most once in each run of failures.
+// recheck ends the backoffs of a host's push tokens when the host accepts a probe, or accepts any request after a
+// failed probe. The reason is that an outage may just have ended. The failed tokens should then be retried at once,
+// instead of having their notifications moved to the retry queue. This happens at most once in each token's run of
+// failures.
 func (h *health) recheck(name string, answers []service.Answer, probe bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

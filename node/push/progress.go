@@ -9,36 +9,39 @@ import (
 )
 
 // maxProgressEntries is the number of messages for which a sink tracks which devices were notified. Beyond it, some
-// devices get a duplicate, which has the same ID and is shown once.
+// devices get a duplicate notification, which has the same ID and is shown once.
 const maxProgressEntries = 10_000
 
-// progress is the delivery state of a message, or of an announcement's page, that is still pending on disk. A value is
-// immutable once the sink has saved it. Each attempt works on a copy.
+// progress records which devices have received a notification that is still pending on disk. The notification is for a
+// message, or for an announcement (a push outside any conversation), which is sent to one page of devices at a time.
+// Devices are identified by the IDs of their stored rows.
+//
+// A value is immutable once the sink has saved it. Each attempt works on a copy.
 type progress struct {
-	page     string // see job.page
-	since    time.Time
-	done     map[string]service.Outcome // by the device's row ID
+	afterRow string                     // for an announcement: the row ID after which the page starts
+	since    time.Time                  // when the first attempt began
+	done     map[string]service.Outcome // the outcomes so far, by row ID
 	refused  string                     // the reason for the latest final failure; empty if there was none
 	inFlight []*request                 // requests that an attempt has stopped waiting for
-	hook     *hookAnswer
+	hook     *hookAnswer                // the response of the app's hook, which retries reuse
 
 	// These describe the last attempt.
-	waiting  map[string]bool // rows without an outcome, up to one more than maxSuspects
-	outage   bool            // the host of a waiting device is down
-	probe    bool            // it was a probe
+	waiting  map[string]bool // devices without an outcome, by row ID; at most maxSuspects+1
+	outage   bool            // the push service's host for a waiting device is down
+	probe    bool            // it was a probe: sent out of order, to test whether the push service works
 	finished bool            // nothing is left to send
 
-	// These are for an announcement's probes.
-	ahead    map[string]service.Outcome // outcomes of rows on later pages
-	searched string                     // the row after which the next probe looks for a device
+	// These are for an announcement's probes, which go to devices on later pages.
+	ahead    map[string]service.Outcome // outcomes of those devices, by row ID
+	searched string                     // the row ID after which the next probe looks for a device
 }
 
 func newProgress(page string) *progress {
-	return &progress{page: page, since: time.Now(), done: map[string]service.Outcome{}}
+	return &progress{afterRow: page, since: time.Now(), done: map[string]service.Outcome{}}
 }
 
-// wait records that a device has no outcome yet.
-func (p *progress) wait(d *device) {
+// markWaiting records that a device has no outcome yet.
+func (p *progress) markWaiting(d *device) {
 	if p.waiting == nil {
 		p.waiting = map[string]bool{}
 	}
@@ -47,7 +50,8 @@ func (p *progress) wait(d *device) {
 	}
 }
 
-// collect records the outcomes of the abandoned requests that have ended. It returns the rows of those still in flight.
+// collect records the outcomes of the requests in p.inFlight that have ended, and removes those requests. It returns
+// the row IDs of the devices whose requests are still in flight.
 func (p *progress) collect() map[string]bool {
 	rows := map[string]bool{}
 	p.inFlight = slices.DeleteFunc(p.inFlight, func(c *request) bool {
@@ -74,16 +78,16 @@ func (o *sink) savedProgress(at pushKey) *progress {
 
 // startProgress returns the progress that a new attempt starts with.
 func (o *sink) startProgress(e *job) *progress {
-	prog, p := newProgress(e.page), o.savedProgress(e.at)
+	prog, p := newProgress(e.afterRow), o.savedProgress(e.key)
 	prog.hook, prog.probe = e.hook, e.probe
 	if p == nil {
 		return prog
 	}
-	if prog.ahead = p.ahead; p.page != e.page {
+	if prog.ahead = p.ahead; p.afterRow != e.afterRow {
 		return prog
 	}
 	prog.done, prog.refused, prog.inFlight, prog.searched = maps.Clone(p.done), p.refused, slices.Clone(p.inFlight), p.searched
-	if p.probe == e.probe { // a success during an earlier probe does not rule out an outage now
+	if p.probe == e.probe { // restart the time when a probe becomes a normal attempt or the reverse: a success during an earlier probe does not rule out an outage now
 		prog.since = p.since
 	}
 	return prog
@@ -97,7 +101,7 @@ func (o *sink) saveProgress(at pushKey, p *progress) {
 		delete(o.progress, at)
 		return
 	}
-	if len(o.progress) >= maxProgressEntries { // drop expired entries, such as those of shards that have moved away
+	if len(o.progress) >= maxProgressEntries { // drop expired entries, such as those of conversations that another node now leads
 		maps.DeleteFunc(o.progress, func(at pushKey, p *progress) bool {
 			return at.announcement == "" && time.Since(p.since) > maxAgeMillis*time.Millisecond
 		})

@@ -20,9 +20,9 @@ func parseHours(text, zone string) (quietHours, error) {
 		return quietHours{}, nil
 	}
 	first, last, _ := strings.Cut(text, "-")
-	from, bad := time.Parse("15:04", strings.TrimSpace(first))
+	from, fromErr := time.Parse("15:04", strings.TrimSpace(first))
 	until, err := time.Parse("15:04", strings.TrimSpace(last))
-	if bad != nil || err != nil {
+	if fromErr != nil || err != nil {
 		return quietHours{}, fmt.Errorf("quiet hours are %.40q, expected a range such as 22:00-07:00", text)
 	}
 	location, err := zoneOf(zone)
@@ -57,7 +57,7 @@ func zoneOf(name string) (*time.Location, error) {
 		_, offset := t.Zone()
 		return time.FixedZone(name, offset), nil
 	}
-	if name == "Local" || strings.Contains(name, ".") || strings.Contains(name, "//") { // unlimited aliases of one file would fill the cache
+	if name == "Local" || strings.Contains(name, ".") || strings.Contains(name, "//") { // reject aliases such as "./UTC": their number is unlimited, so they could fill the cache
 		return nil, fmt.Errorf("unknown time zone %s", name)
 	}
 	location, err := time.LoadLocation(name)

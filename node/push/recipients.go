@@ -19,8 +19,8 @@ import (
 )
 
 const (
-	// grace is the minimum age of a message before its recipients' presence is checked. A user who comes back that soon
-	// needs no notification.
+	// grace is how long after a message's arrival its recipients' presence (whether they are online) is checked at the
+	// earliest. A user who comes back online within that time needs no notification.
 	grace = time.Second
 	// checkInterval is how often presence is checked. All shards check at the same moment, so that their queries can be
 	// batched.
@@ -33,25 +33,25 @@ const (
 type audience struct {
 	conversation string // the ID that apps use
 	users        []wire.UserID
-	muted        map[wire.UserID]bool // the users who have muted it
+	muted        map[wire.UserID]bool // the users who have muted the conversation
 }
 
-// members returns a page of the members who may be pushed. It is empty for a chat room, because a user who disconnects
-// from a room stays a member for a while.
+// members returns a page of the members who may get push notifications. It is empty for a chat room: a user who
+// disconnects from a room has left it, but is still listed as a member for a while.
 func (a *App) members(id wire.ConversationID, after wire.UserID) (state.MemberPage, error) {
-	page, err := a.host.Members(a.id, id, after, membersPage)
+	page, err := a.node.Members(a.id, id, after, membersPage)
 	if _, gone := errors.AsType[*kernel.RefusedError](err); gone || page.Preset == state.PresetRoom {
 		return state.MemberPage{}, nil
 	}
 	return page, err
 }
 
-// candidates is like members, but for one message. A reply in a thread is pushed only to the thread's followers.
+// candidates is like [App.members], but for one message. A reply in a thread is pushed only to the thread's followers.
 func (a *App) candidates(id wire.ConversationID, m *state.Message, after wire.UserID) (state.MemberPage, error) {
 	if !m.Is(state.TraitThreadReply) {
 		return a.members(id, after)
 	}
-	page, err := a.host.Followers(a.id, id, m.More.Thread, state.Paging{After: after, Limit: membersPage})
+	page, err := a.node.Followers(a.id, id, m.More.Thread, state.Paging{After: after, Limit: membersPage})
 	if _, gone := errors.AsType[*kernel.RefusedError](err); gone {
 		return state.MemberPage{}, nil
 	}
@@ -87,13 +87,13 @@ func (a *App) audience(id wire.ConversationID, m *state.Message) (*audience, err
 	}
 }
 
-// stillDue returns the users who should still be notified of a message.
-func (a *App) stillDue(id wire.ConversationID, seq wire.Seq, users []wire.UserID) (map[wire.UserID]bool, error) {
+// stillUnreadBy returns the users who should still be notified of a message.
+func (a *App) stillUnreadBy(id wire.ConversationID, seq wire.Seq, users []wire.UserID) (map[wire.UserID]bool, error) {
 	of := make(map[wire.UserID][]wire.Seq, len(users))
 	for _, user := range users {
 		of[user] = []wire.Seq{seq}
 	}
-	of, err := a.host.StillUnread(a.id, id, of)
+	of, err := a.node.StillUnread(a.id, id, of)
 	due := make(map[wire.UserID]bool, len(of))
 	for user, seqs := range of {
 		due[user] = len(seqs) > 0
@@ -103,7 +103,7 @@ func (a *App) stillDue(id wire.ConversationID, seq wire.Seq, users []wire.UserID
 
 // isBanned reports whether the app has banned a user. A message that they were streaming is then not pushed.
 func (a *App) isBanned(ctx context.Context, user wire.UserID) (bool, error) {
-	if bans, ok := a.host.(frontend.BanChecker); ok && user != "" {
+	if bans, ok := a.node.(frontend.BanChecker); ok && user != "" {
 		return bans.IsBanned(ctx, a.id, user)
 	}
 	return false, nil
@@ -127,11 +127,12 @@ var (
 	_ eventsink.Pausing = (*sink)(nil)
 )
 
-// Sift implements [eventsink.Filter]. It skips conversations in which no member has a wakeable device of this service, so
-// they have no cost per message.
+// Sift implements [eventsink.Filter]. It waits for the next presence check. Then it selects the conversations in which
+// some member may have to be notified through this sink's push service. The messages of all other conversations cause
+// no further work.
 func (o *sink) Sift(ctx context.Context, ids []wire.ConversationID, until int64) map[wire.ConversationID]bool {
 	due := time.UnixMilli(until).Add(grace + checkInterval - time.Millisecond).Truncate(checkInterval)
-	_ = clock.Sleep(ctx, min(due.Sub(time.UnixMilli(o.app.host.Millis())), grace+checkInterval)) // the steps below also stop when ctx ends
+	_ = clock.Sleep(ctx, min(due.Sub(time.UnixMilli(o.app.node.Millis())), grace+checkInterval)) // the steps below also stop when ctx ends
 	wanted, in := map[wire.ConversationID]bool{}, map[wire.UserID][]wire.ConversationID{}
 	for _, id := range ids {
 		users, known := o.app.cachedMembers(cmp.Or(id.Community(), id))

@@ -15,15 +15,15 @@ import (
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// While a service is down, a notification stays in its conversation's log, and later ones queue behind it. If only some
-// devices fail, they could block the cursor for hours. So their notifications move to a retry queue in memory, and the
-// conversation continues.
+// While a push service is down, a message stays undelivered in its conversation's log, and later messages queue behind
+// it. If only some devices fail, they could hold up the conversation's notifications for hours in the same way. So the
+// notifications for those devices move to a retry queue in memory, and delivery continues with the next message.
 
 const (
 	// maxAgeMillis is the age after which a message is no longer pushed. A failing service is retried for that long.
 	maxAgeMillis = 12 * 60 * 60 * 1000
-	// maxRetryKiB limits the memory of a service's retry queue. Beyond it, the conversation or announcement that uses
-	// the most loses its oldest notification.
+	// maxRetryKiB limits the memory of a push service's retry queue. Beyond it, the [retryLane] that uses the most
+	// memory loses its oldest notification.
 	maxRetryKiB = 50_000
 	// retryInterval is how often the queue is checked for backoffs that have ended.
 	retryInterval = time.Second
@@ -35,11 +35,11 @@ const (
 type retryQueue struct {
 	mu    sync.Mutex
 	lanes map[pushKey]*retryLane // by laneOf
-	kib   int
+	kib   int                    // estimated memory of all lanes, in KiB
 }
 
-// retryLane holds the queued notifications of one conversation or announcement. One goroutine retries them, and removes
-// the lane when it is empty.
+// retryLane holds the queued notifications of one conversation, or of one announcement (a push outside any
+// conversation). One goroutine retries them, and removes the lane when it is empty.
 type retryLane struct {
 	items []*retryItem // sorted by offset
 	kib   int
@@ -48,25 +48,27 @@ type retryLane struct {
 // retryItem is one notification.
 type retryItem struct {
 	job     job                     // without devices
-	waiting map[string]*retryTarget // by row
+	waiting map[string]*retryTarget // by the ID of the device's stored row
 	kib     int
 }
 
 // retryTarget is a device that is waiting for a queued notification.
 type retryTarget struct {
 	device      *device
-	health      *health
+	health      *health // the backoffs of the device's push service
 	tries       int
-	next        time.Time
-	failedAgain bool // it has failed since its last attempt began
+	next        time.Time // the earliest time of the next attempt
+	failedAgain bool      // it has failed since its last attempt began
 }
 
+// laneOf returns the key of a notification's lane, which is its own key without the offset.
 func laneOf(at pushKey) pushKey {
 	return pushKey{conversation: at.conversation, announcement: at.announcement}
 }
 
+// find returns the index at which a notification is, or belongs, in the lane, and whether it is there.
 func (l *retryLane) find(at pushKey) (int, bool) {
-	return slices.BinarySearchFunc(l.items, at, func(it *retryItem, at pushKey) int { return cmp.Compare(it.job.at.offset, at.offset) })
+	return slices.BinarySearchFunc(l.items, at, func(it *retryItem, at pushKey) int { return cmp.Compare(it.job.key.offset, at.offset) })
 }
 
 // add queues a notification for a device. It returns the lane if it had to create one, and the number of notifications
@@ -74,26 +76,26 @@ func (l *retryLane) find(at pushKey) (int, bool) {
 func (q *retryQueue) add(e *job, d *device, h *health) (created *retryLane, dropped int) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	lane := q.lanes[laneOf(e.at)]
+	lane := q.lanes[laneOf(e.key)]
 	if lane == nil {
 		lane = &retryLane{}
-		q.lanes[laneOf(e.at)], created = lane, lane
+		q.lanes[laneOf(e.key)], created = lane, lane
 	}
-	i, found := lane.find(e.at)
+	i, found := lane.find(e.key)
 	if !found {
 		it := &retryItem{job: *e, waiting: map[string]*retryTarget{}}
-		it.job.devices, it.job.queued = nil, cmp.Or(e.queued, time.Now())
+		it.job.devices, it.job.queuedAt = nil, cmp.Or(e.queuedAt, time.Now())
 		lane.items = slices.Insert(lane.items, i, it)
-		q.grow(lane, it, e.kib())
+		q.addSize(lane, it, e.kib())
 	}
 	it := lane.items[i]
 	it.job.hook = e.hook
 	if it.waiting[d.row.ID] == nil {
 		it.waiting[d.row.ID] = &retryTarget{}
-		if !e.queued.IsZero() { // it left the queue in an abandoned request, so derive the backoff from its age
-			it.waiting[d.row.ID].next = time.Now().Add(min(time.Since(e.queued), maxRetryBackoff))
+		if !e.queuedAt.IsZero() { // a retry has failed after its entry was removed, so the count of tries is lost; derive the backoff from its age
+			it.waiting[d.row.ID].next = time.Now().Add(min(time.Since(e.queuedAt), maxRetryBackoff))
 		}
-		q.grow(lane, it, 1)
+		q.addSize(lane, it, 1)
 	}
 	target := it.waiting[d.row.ID]
 	target.device, target.health, target.failedAgain = d, h, true
@@ -118,14 +120,15 @@ func (e *job) kib() int {
 	return size >> 10
 }
 
-func (q *retryQueue) grow(lane *retryLane, it *retryItem, kib int) {
+// addSize adds to the memory estimates of an item, its lane and the queue. The caller holds the lock.
+func (q *retryQueue) addSize(lane *retryLane, it *retryItem, kib int) {
 	q.kib, lane.kib, it.kib = q.kib+kib, lane.kib+kib, it.kib+kib
 }
 
 // remove drops an item, and returns how many devices were waiting for it. The caller holds the lock.
 func (q *retryQueue) remove(lane *retryLane, it *retryItem) int {
 	waited := len(it.waiting)
-	q.grow(lane, it, -it.kib)
+	q.addSize(lane, it, -it.kib)
 	it.waiting, lane.items = nil, slices.DeleteFunc(lane.items, func(other *retryItem) bool { return other == it })
 	return waited
 }
@@ -140,12 +143,13 @@ func (q *retryQueue) has(at pushKey) (found bool) {
 	return found
 }
 
-// items returns a lane's remaining items, and how many notifications have expired. It removes the lane if it is empty.
+// items removes a lane's finished and expired items, and returns the others. It also returns how many devices were
+// waiting for the expired items. It removes the lane if it is empty.
 func (q *retryQueue) items(at pushKey, lane *retryLane) (left []*retryItem, expired int) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	for _, it := range slices.Clone(lane.items) {
-		if len(it.waiting) == 0 || time.Since(it.job.queued) > maxAgeMillis*time.Millisecond {
+		if len(it.waiting) == 0 || time.Since(it.job.queuedAt) > maxAgeMillis*time.Millisecond {
 			expired += q.remove(lane, it)
 		}
 	}
@@ -155,7 +159,7 @@ func (q *retryQueue) items(at pushKey, lane *retryLane) (left []*retryItem, expi
 	return slices.Clone(lane.items), expired
 }
 
-// begin starts an attempt. It returns the item's job, and the devices whose backoffs have ended, by row.
+// begin starts an attempt. It returns the item's job, and the devices whose backoffs have ended, by row ID.
 func (q *retryQueue) begin(it *retryItem) (job, map[string]*device) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -172,15 +176,15 @@ func (q *retryQueue) begin(it *retryItem) (job, map[string]*device) {
 	return it.job, due
 }
 
-// end removes the devices that need no further attempt. If the attempt returned an error, it removes only devices with
-// an outcome.
+// end finishes an attempt, and removes the devices that need no further attempt from the item. If the attempt returned
+// an error, it removes only devices that have an outcome in prog.
 func (q *retryQueue) end(lane *retryLane, it *retryItem, tried map[string]*device, prog *progress, err error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	for row := range tried {
 		if target := it.waiting[row]; target != nil && !target.failedAgain && (err == nil || prog.done[row] != 0) {
 			delete(it.waiting, row)
-			q.grow(lane, it, -1)
+			q.addSize(lane, it, -1)
 		}
 	}
 }
@@ -204,16 +208,17 @@ func (o *sink) isRetry(at pushKey) bool {
 }
 
 // postpone moves a notification that has failed for a device to the retry queue. It returns false if the caller must
-// retry it instead: for a call, for a probe, or if the service may be down.
+// retry the notification instead. That applies to an incoming call, to a probe (see probe.go), to a job with keepInLog
+// set, and whenever the whole service may be down.
 func (o *sink) postpone(e *job, p *profile, d *device, a *service.Answer, prog *progress) bool {
-	if e.call || e.probe || e.keep || !a.PerToken && !p.health.isolated(d, prog.since) {
+	if e.call || e.probe || e.keepInLog || !a.PerToken && !p.health.isolated(d, prog.since) {
 		return false
 	}
 	if a.After.Milliseconds() >= maxAgeMillis {
 		return true // drop it, because it would expire before the retry
 	}
 	lane, dropped := o.queue.add(e, d, &p.health)
-	if at := e.at; lane != nil {
+	if at := e.key; lane != nil {
 		o.app.background.Go(func(ctx context.Context) { o.runRetries(ctx, at, lane) })
 	}
 	if dropped > 0 && p.health.shouldLog(&service.Answer{Code: "full"}) {
@@ -241,27 +246,27 @@ func (o *sink) runRetries(ctx context.Context, at pushKey, lane *retryLane) {
 	}
 }
 
-// retry rebuilds a queued notification, and sends it to the devices in due that should still get it.
-func (o *sink) retry(ctx context.Context, queued *job, due map[string]*device, prog *progress) error {
+// retry rebuilds a queued notification, and sends it to those of dueDevices that should still get it.
+func (o *sink) retry(ctx context.Context, queued *job, dueDevices map[string]*device, prog *progress) error {
 	if err := o.app.credentials.load(ctx, o.app.settings.Load().Version); err != nil {
 		return err
 	}
 	if queued.source == nil {
-		return o.retryAnnouncement(ctx, *queued, due, prog)
+		return o.retryAnnouncement(ctx, *queued, dueDevices, prog)
 	}
-	e, err := o.jobFor(ctx, queued.at, queued.source, queued.hook)
+	e, err := o.jobFor(ctx, queued.key, queued.source, queued.hook)
 	if e == nil {
 		return err
 	}
-	e.queued = queued.queued
-	e.devices = slices.DeleteFunc(e.devices, func(d *device) bool { return due[d.row.ID] == nil })
-	defer o.app.shown.markDirty(e.at.conversation) // the conversation may change while the requests are in flight
+	e.queuedAt = queued.queuedAt
+	e.devices = slices.DeleteFunc(e.devices, func(d *device) bool { return dueDevices[d.row.ID] == nil })
+	defer o.app.shown.markDirty(e.key.conversation) // the conversation may change while the requests are in flight
 	return o.deliverRest(ctx, e, prog)
 }
 
 func (o *sink) retryAnnouncement(ctx context.Context, e job, due map[string]*device, prog *progress) error {
-	now := o.app.host.Millis()
-	r, err := o.app.book().Get(ctx, e.at.announcement)
+	now := o.app.node.Millis()
+	r, err := o.app.announcementStore().Get(ctx, e.key.announcement)
 	if errors.Is(err, data.ErrNotFound) || now >= e.until.UnixMilli() {
 		return nil // it was cancelled, or has expired
 	}
@@ -271,7 +276,7 @@ func (o *sink) retryAnnouncement(ctx context.Context, e job, due map[string]*dev
 	if e.devices, err = o.app.stillAddressed(ctx, r, slices.Collect(maps.Values(due))); err != nil {
 		return err
 	}
-	if e.devices, err = o.app.addressed(ctx, r, e.devices, now); err != nil {
+	if e.devices, err = o.app.eligibleDevices(ctx, r, e.devices, now); err != nil {
 		return err
 	}
 	return o.deliverRest(ctx, &e, prog)

@@ -122,7 +122,7 @@ func TestCallsAndWithdrawalsGoToThePresentOwner(t *testing.T) {
 				defer w.run()()
 				fail(w)
 				time.Sleep(ringInterval / 2) // between two attempts
-				_, err := w.app.devices.of(t.Context(), []wire.UserID{"dan"})
+				_, err := w.app.devices.forUsers(t.Context(), []wire.UserID{"dan"})
 				if err = errors.Join(err, w.register(owner).Set(t.Context(), phone)); err != nil {
 					t.Fatal(err)
 				}

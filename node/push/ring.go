@@ -16,13 +16,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Calls bypass event delivery, which waits for seconds and retries for hours. Every replica tracks a new call in
-// memory, and the current leader sends its pushes. So a new leader may send them again.
+// The notifications for voice and video calls bypass event delivery, because that waits for seconds and retries for
+// hours. Instead, every replica tracks a new call in memory, and the current leader sends its notifications. So a new
+// leader may send them again.
 
 const (
 	// ringWindow is how long after its start a call is pushed, and its notifications are withdrawn.
 	ringWindow = 2 * time.Minute
-	// ringInterval is how often a call is checked for answers, failed pushes, and devices that have left the foreground.
+	// ringInterval is how often a call is checked for users who have answered, for failed pushes, and for devices that
+	// have left the foreground.
 	ringInterval = time.Second
 	// A node tracks up to maxRings calls of an app, and queues up to maxQueuedRings more. Further calls are not pushed.
 	maxRings, maxQueuedRings = 10_000, 1024
@@ -35,16 +37,17 @@ type Ringing struct {
 	Leads bool          // this node leads the call's shard
 }
 
-// ring sends the pushes of one call.
+// ring sends the push notifications of one call. Its maps are keyed by the ID of a device's stored row, and only the
+// goroutine in [ring.run] uses them.
 type ring struct {
 	app   *App
-	until int64 // the end of its ringWindow
+	until int64 // the end of its ringWindow, in milliseconds since 1970
 	read  func() (Ringing, error)
 
-	job     *job               // without devices; nil until it is first needed
-	done    map[string]bool    // rows that need no more pushes
-	noVoIP  map[string]bool    // rows whose VoIP token Apple has refused
-	showing map[string]*device // devices that got an ordinary notification, by row
+	job     *job               // the notification, without devices; nil until it is first needed
+	done    map[string]bool    // devices that need no more pushes
+	noVoIP  map[string]bool    // devices whose VoIP token Apple has refused; they get an ordinary notification instead
+	showing map[string]*device // devices that got an ordinary notification, which must be withdrawn later
 
 	requests ringRequests
 }
@@ -53,7 +56,7 @@ type ring struct {
 // from the local replica. Ring never blocks.
 func (a *App) Ring(started int64, read func() (Ringing, error)) {
 	until := started + ringWindow.Milliseconds()
-	if a.host.Millis() >= until { // the log is being replayed
+	if a.node.Millis() >= until { // the call is old, as when the Raft log is replayed
 		return
 	}
 	select {
@@ -63,6 +66,7 @@ func (a *App) Ring(started int64, read func() (Ringing, error)) {
 	}
 }
 
+// runRings starts a goroutine for each queued call, until the context ends.
 func (a *App) runRings(ctx context.Context) {
 	var all sync.WaitGroup
 	defer all.Wait()
@@ -81,18 +85,19 @@ func (a *App) runRings(ctx context.Context) {
 	}
 }
 
+// run pushes the call and withdraws its notifications, until nothing is left to do or its ringWindow ends.
 func (r *ring) run(ctx context.Context) {
 	r.requests.rows = map[string]bool{}
 	defer r.requests.running.Wait()
-	for ctx.Err() == nil && r.app.host.Millis() < r.until {
+	for ctx.Err() == nil && r.app.node.Millis() < r.until {
 		r.collect()
-		now, err := r.read()
+		current, err := r.read()
 		if err == nil {
-			if r.withdraw(ctx, now.Users); len(now.Users)+len(r.showing)+len(r.requests.rows) == 0 {
+			if r.withdraw(ctx, current.Users); len(current.Users)+len(r.showing)+len(r.requests.rows) == 0 {
 				return
 			}
-			if now.Leads && len(now.Users) > 0 {
-				err = r.push(ctx, now)
+			if current.Leads && len(current.Users) > 0 {
+				err = r.push(ctx, current)
 			}
 		}
 		if err != nil {
@@ -103,16 +108,16 @@ func (r *ring) run(ctx context.Context) {
 }
 
 // push rings the devices that should ring and have not been pushed yet.
-func (r *ring) push(ctx context.Context, now Ringing) error {
+func (r *ring) push(ctx context.Context, current Ringing) error {
 	a, s := r.app, r.app.settings.Load()
-	devices, err := a.devices.of(ctx, now.Users)
+	devices, err := a.devices.forUsers(ctx, current.Users)
 	if err != nil {
 		return err
 	}
 	devices = slices.DeleteFunc(devices, func(d *device) bool {
 		return r.done[d.row.ID] || r.requests.rows[d.row.ID] || !slices.Contains(s.Kinds, s.route(d).kind)
 	})
-	if devices, err = a.wakeable(ctx, devices, a.host.Millis()); err != nil || len(devices) == 0 {
+	if devices, err = a.wakeable(ctx, devices, a.node.Millis()); err != nil || len(devices) == 0 {
 		return err
 	}
 	if r.job != nil { // this may be a retry
@@ -120,14 +125,14 @@ func (r *ring) push(ctx context.Context, now Ringing) error {
 			return err
 		}
 	}
-	if err := cmp.Or(a.credentials.load(ctx, s.Version), r.prepare(ctx, now.Call)); err != nil {
+	if err := cmp.Or(a.credentials.load(ctx, s.Version), r.prepare(ctx, current.Call)); err != nil {
 		return err
 	}
 	// Check the call again, because the steps above may have been slow, and an iPhone must ring for every VoIP push.
-	if now, err = r.read(); err != nil || a.host.Millis() >= r.job.until.UnixMilli() {
+	if current, err = r.read(); err != nil || a.node.Millis() >= r.job.until.UnixMilli() {
 		return err
 	}
-	r.send(ctx, s, slices.DeleteFunc(devices, func(d *device) bool { return !slices.Contains(now.Users, d.user) }))
+	r.send(ctx, s, slices.DeleteFunc(devices, func(d *device) bool { return !slices.Contains(current.Users, d.user) }))
 	return nil
 }
 
@@ -136,7 +141,7 @@ func (r *ring) prepare(ctx context.Context, call *state.Call) error {
 	if r.job != nil {
 		return nil
 	}
-	name, err := r.app.host.ProfileName(ctx, r.app.id, call.Caller)
+	name, err := r.app.node.ProfileName(ctx, r.app.id, call.Caller)
 	if err != nil {
 		return err
 	}
@@ -144,7 +149,7 @@ func (r *ring) prepare(ctx context.Context, call *state.Call) error {
 	if own, err := parse(call.Push); err == nil {
 		o, _ = overridesIn(own)
 		texts, _ := json.Marshal([]string{o.Title, o.Description}) // strings never fail
-		if allowed, err := r.app.host.Allows(ctx, r.app.id, texts); err != nil || !allowed {
+		if allowed, err := r.app.node.Allows(ctx, r.app.id, texts); err != nil || !allowed {
 			o.Title, o.Description = "", ""
 		}
 	}
@@ -179,7 +184,7 @@ func (r *ring) collect() {
 	for _, result := range r.requests.collect() {
 		row, voip, sent := result.device.row.ID, result.device.token.Fields[service.FieldVoIP] != "", result.outcome == service.Sent
 		switch {
-		case result.outcome == 0: // it is retried
+		case result.outcome == 0: // no outcome, so the next round retries it
 		case voip && !sent:
 			r.noVoIP[row] = true
 		case !voip && sent:
@@ -197,7 +202,7 @@ func (r *ring) withdraw(ctx context.Context, ringing []wire.UserID) {
 	tasks.ForEach(len(over), maxConcurrentWithdrawals, func(i int) {
 		left, err := r.app.stillReachable(ctx, over[i:i+1])
 		w := &withdrawal{notices: []shownNotification{{id: r.job.id, group: r.job.group}}}
-		w.urgent = r.app.host.Millis() < r.job.until.UnixMilli() // after the deadline the device stops ringing by itself
+		w.urgent = r.app.node.Millis() < r.job.until.UnixMilli() // after the deadline the device stops ringing by itself
 		withdrawn[i] = err == nil && (len(left) == 0 || r.app.withdraw(ctx, w, left[0]))
 	})
 	for i, d := range over {
@@ -217,6 +222,6 @@ func (d *device) overVoIP() *device {
 	other := *d
 	other.token = service.Token{Value: token, Fields: map[string]string{service.FieldVoIP: "true"}}
 	maps.Copy(other.token.Fields, d.token.Fields)
-	other.rerouted = true // a refusal says nothing about the row's ordinary token
+	other.rerouted = true // so that a refusal of the VoIP token does not delete the device
 	return &other
 }

@@ -7,23 +7,24 @@ import (
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// ringRequests are the pushes of one call that are in flight. The call does not wait for them, so a
-// service or endpoint that hangs delays neither the other invitees' pushes nor their withdrawal.
+// ringRequests are the push requests in flight for one voice or video call. The call's goroutine does not wait for
+// them. So a push service or endpoint that hangs delays neither the notifications of the other invitees, nor the
+// withdrawal of those notifications.
 type ringRequests struct {
 	running sync.WaitGroup
-	rows    map[string]bool // in flight, or not collected yet; owned by the call's goroutine
+	rows    map[string]bool // row IDs of the devices whose results have not been collected yet; owned by the call's goroutine
 
 	mu    sync.Mutex
 	ended []ringResult
 }
 
-// ringResult is the result of a push to one device. The outcome is zero if it must be retried.
+// ringResult is the result of a push to one device. The outcome is zero if the push must be retried.
 type ringResult struct {
 	device  *device
 	outcome service.Outcome
 }
 
-// start pushes a call to devices.
+// start sends a call's notification to the given devices, in new goroutines.
 func (q *ringRequests) start(ctx context.Context, a *App, call *job, devices []*device) {
 	type batch struct{ kind, row string }
 	s, batches := a.settings.Load(), map[batch][]*device{}
@@ -48,7 +49,7 @@ func (q *ringRequests) start(ctx context.Context, a *App, call *job, devices []*
 	}
 }
 
-// collect returns the results of the pushes that have ended since the last call.
+// collect returns the results of the pushes that have ended since collect last ran.
 func (q *ringRequests) collect() (ended []ringResult) {
 	q.mu.Lock()
 	defer q.mu.Unlock()

@@ -12,13 +12,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// keyPayload is where LeanCloud's SDK for FCM looks for the app's keys.
+// keyPayload is the key in an FCM message under which LeanCloud's Android SDK looks for the app's custom data.
 const keyPayload = "payload"
 
-// senderData restricts the push data of a user's message.
+// senderData restricts the push data (the notification's JSON payload) that a user has attached to a message.
 type senderData struct {
 	verified bool     // see [Settings.VerifiedSender]
-	template *content // if verified: the app's own notification for the message, or nil
+	template *content // only if verified is set: the notification that the app's template yields for the message, or nil
 }
 
 // fromSender returns a message's push data, restricted to the fields that its sender may set.
@@ -39,10 +39,10 @@ func (a *App) fromSender(ctx context.Context, m subject, c *content) (_ *content
 	return c, err
 }
 
-// verifiedName returns the name in a user's profile, or else their ID. It ignores nicknames, because users choose those
-// even if the app controls the profiles.
+// verifiedName returns the name in a user's profile, or else their ID. It ignores nicknames, because users choose their
+// own nicknames even if the app controls the profiles.
 func (a *App) verifiedName(ctx context.Context, user wire.UserID) (string, error) {
-	name, err := a.host.ProfileName(ctx, a.id, user)
+	name, err := a.node.ProfileName(ctx, a.id, user)
 	return service.Shorten(cmp.Or(name, string(user)), maxNameBytes), err
 }
 
@@ -56,7 +56,7 @@ func (s *senderData) restrict(kind string, payload object) object {
 		delete(payload, keyPayload)
 	}
 	if pushType := payload.text("apns-push-type"); pushType != "alert" && pushType != "background" {
-		delete(payload, "apns-push-type") // "voip" would be a call
+		delete(payload, "apns-push-type") // the type "voip" would make the notification ring as a call
 	}
 	if !s.verified {
 		return payload
@@ -65,7 +65,7 @@ func (s *senderData) restrict(kind string, payload object) object {
 		payload["alert"] = quote(alert.text("body")) // without titles and localized keys
 	}
 	if s.template != nil {
-		for key, value := range s.template.of(kind) {
+		for key, value := range s.template.payloadFor(kind) {
 			if !isControlKey(key) || key == keyChannel {
 				payload[key] = value
 			}
@@ -74,8 +74,8 @@ func (s *senderData) restrict(kind string, payload object) object {
 	return payload
 }
 
-// isReserved reports whether a key is reserved for the server, so that apps trust it. The comparison ignores case,
-// because some decoders do.
+// isReserved reports whether only the server may set a key, so that apps can trust its value. The comparison ignores
+// case, because some JSON decoders do.
 func isReserved(key string) bool {
 	return strings.EqualFold(key, "call") || strings.EqualFold(key, "withdraw")
 }

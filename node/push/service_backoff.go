@@ -15,21 +15,23 @@ import (
 )
 
 const (
-	// A backoff starts at firstBackoff, and doubles up to maxBackoff. For a call it is at most callBackoff.
+	// A backoff starts at firstBackoff, and doubles up to maxBackoff. For the notification of an incoming call, it is
+	// at most callBackoff.
 	firstBackoff, maxBackoff, callBackoff = time.Second, time.Minute, 5 * time.Second
-	// maxRetryAfter bounds the backoff that a service can ask for.
+	// maxRetryAfter bounds the backoff that a push service can request with the Retry-After header.
 	maxRetryAfter = time.Hour
 	// toleratedFailures is how many consecutive failures it takes before a host's Retry-After is honored. Apple asks
 	// for 15 minutes whenever a single request fails.
 	toleratedFailures = 3
 	// outageUsers is the number of different users for whom a host must fail in a row before all its devices back off.
+	// That state is called an outage.
 	outageUsers = 3
 	// falseOutages limits how many outages one broken token can contribute to. After failing in that many without a
 	// success in between, the token no longer counts against its host. Otherwise a few broken tokens would pause the
 	// host again and again.
 	falseOutages = 2
-	// A profile tracks up to maxTokens failing push tokens and maxHosts hosts, at up to 1 KiB each. Beyond that it
-	// evicts some, which then get one request before their backoff would have ended.
+	// Each [health] tracks up to maxTokens failing push tokens and maxHosts hosts, at up to 1 KiB each. Beyond that it
+	// evicts some entries. An evicted token or host may get one request before its backoff would have ended.
 	maxTokens, maxHosts = 10_000, 1000
 	// logInterval is the minimum time between two warnings with the same reason.
 	logInterval = 10 * time.Minute
@@ -38,20 +40,20 @@ const (
 // kindWebPush is the Web Push service. It is the only one whose hosts are chosen by users.
 const kindWebPush = "webpush"
 
-// health holds the backoffs of one set of credentials. A failure pauses its push token. It pauses the host only if the
-// tokens of several users fail with no success in between, so that no user can pause others. The zero value is ready to
-// use, and its methods may be called from any goroutine.
+// health holds the backoffs for one push service with one set of credentials. A failed request pauses its push token.
+// The whole host is paused only if the tokens of several users fail with no success in between, so that no user can
+// pause others. The zero value is ready to use, and its methods may be called from any goroutine.
 type health struct {
 	mu      sync.Mutex
 	seed    maphash.Seed
-	tokens  map[uint64]*failures
-	hosts   map[string]*host
-	running map[uint64]time.Time // start time of each single-token request in flight, by token
-	logged  map[string]time.Time // when each reason was last logged
-	probed  []string             // hosts that have accepted nothing since a probe; Web Push needs no probes
+	tokens  map[uint64]*failures   // by the hash from [health.key]
+	hosts   map[string]*hostHealth // by the name from [hostOf]
+	running map[uint64]time.Time   // start time of each single-token request in flight, by token
+	logged  map[string]time.Time   // when each reason was last logged
+	probed  []string               // hosts that have accepted nothing since a probe, a request that tests whether the host works (see probe.go)
 }
 
-// failures is a run of failed requests.
+// failures is a run of consecutive failed requests, for one push token or one host.
 type failures struct {
 	host       string
 	count      int
@@ -60,21 +62,22 @@ type failures struct {
 	last       time.Time      // when the latest one ended
 	answer     service.Answer // the answer to the latest one
 	retryAfter time.Duration  // the part of answer.After that is honored
-	rechecked  time.Time      // when a probe ended one of its backoffs; zero if none has
+	rechecked  time.Time      // when [health.recheck] ended one of its backoffs early; zero if it has not
 	outages    int            // outages that have ended since this token last worked
 	shared     bool           // the latest one was a batch that failed as a whole
 	suspect    bool           // this token may be the cause, so batches that contain it are split
 }
 
-// host is one server of a service.
-type host struct {
+// hostHealth is the state of one server of a push service.
+type hostHealth struct {
 	outage     failures
 	users      []string  // users for whom it has failed since it last accepted a request, up to outageUsers
 	accepted   time.Time // when it last accepted a request
 	lastPrompt time.Time // when it last accepted one within slowRequest; zero if it has been slow since
 }
 
-// add counts a failure. It ignores a request that began before the previous failure was recorded, or before a recheck.
+// add counts a failure. It ignores a request that began before the previous failure was recorded, or before
+// f.rechecked.
 func (f *failures) add(a *service.Answer, began time.Time, honorRetryAfter bool) {
 	if f.count > 0 && !began.After(f.last) || began.Before(f.rechecked) {
 		return
@@ -118,7 +121,7 @@ func hostOf(d *device) string {
 // key returns a hash of a push token, which may be long. It also initializes the maps. The caller holds the lock.
 func (h *health) key(d *device) uint64 {
 	if h.tokens == nil {
-		h.seed, h.tokens, h.hosts, h.running = maphash.MakeSeed(), map[uint64]*failures{}, map[string]*host{}, map[uint64]time.Time{}
+		h.seed, h.tokens, h.hosts, h.running = maphash.MakeSeed(), map[uint64]*failures{}, map[string]*hostHealth{}, map[uint64]time.Time{}
 	}
 	return maphash.String(h.seed, d.token.Value)
 }
@@ -138,15 +141,15 @@ func (h *health) paused(d *device, call bool) (string, bool) {
 	if began, ok := h.running[key]; ok && h.hangs(d, time.Since(began)) {
 		return "the endpoint has not answered its last request yet", true
 	}
-	if at := h.hosts[hostOf(d)]; at != nil && at.outage.pauses(false) {
-		return describe(&at.outage.answer), true
+	if server := h.hosts[hostOf(d)]; server != nil && server.outage.pauses(false) {
+		return describe(&server.outage.answer), true
 	}
 	return "", false
 }
 
-// tokenPauses reports whether a token is in its backoff. The Retry-After of a batch may be meant for another of its
-// tokens. So it is ignored for the first retry in split batches, and once the host has accepted a request. The caller
-// holds the lock.
+// tokenPauses reports whether a token is in its backoff. If the token failed in a batch, the Retry-After may be meant
+// for another token of that batch. So Retry-After is ignored in two cases: for the first retry of a suspect token,
+// which goes into a smaller batch, and once the host has accepted a request. The caller holds the lock.
 func (h *health) tokenPauses(f failures, call bool) bool {
 	if f.shared && (f.suspect && f.count == 1 || h.acceptedSince(f.host, f.began)) {
 		f.retryAfter = 0
@@ -156,13 +159,13 @@ func (h *health) tokenPauses(f failures, call bool) bool {
 
 // acceptedSince reports whether a host has accepted a request since the given time. The caller holds the lock.
 func (h *health) acceptedSince(name string, since time.Time) bool {
-	at := h.hosts[name]
-	return at != nil && !at.accepted.Before(since)
+	server := h.hosts[name]
+	return server != nil && !server.accepted.Before(since)
 }
 
-// hangs reports whether a device's request has been in flight for so long that it should get no further ones. Except
-// for Web Push, the device must also have failed before, because its service may just be slow. The caller holds the
-// lock.
+// hangs reports whether a device's request has been in flight for so long that the device should get no further
+// requests. For services other than Web Push, the device must also have failed before, because the whole service may
+// just be slow. The caller holds the lock.
 func (h *health) hangs(d *device, waited time.Duration) bool {
 	if d.kind == kindWebPush {
 		return waited >= slowRequest
@@ -171,12 +174,12 @@ func (h *health) hangs(d *device, waited time.Duration) bool {
 	return waited >= slowService && f != nil && f.count > 0
 }
 
-// down reports whether a device's host is paused after failing for one new token after another.
+// down reports whether a device's host is paused, and its outage has lasted for more than toleratedFailures failures.
 func (h *health) down(d *device) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	at := h.hosts[hostOf(d)]
-	return at != nil && at.outage.count > toleratedFailures && at.outage.pauses(false)
+	server := h.hosts[hostOf(d)]
+	return server != nil && server.outage.count > toleratedFailures && server.outage.pauses(false)
 }
 
 // isSuspect reports whether a device may cause a batch that contains it to fail.
@@ -188,9 +191,9 @@ func (h *health) isSuspect(d *device) bool {
 	return f != nil && f.suspect && !f.answer.PerToken
 }
 
-// isolated reports whether a device's failure leaves the service's other devices unaffected. If not, the service may be
-// down. The notification was first tried at since.
-func (h *health) isolated(d *device, since time.Time) bool {
+// isolated reports whether a device's failure is limited to that device. If it returns false, the whole service may be
+// down. The parameter firstTried is the time of the notification's first attempt.
+func (h *health) isolated(d *device, firstTried time.Time) bool {
 	if d.kind == kindWebPush || hostOf(d) == development {
 		return true
 	}
@@ -199,19 +202,19 @@ func (h *health) isolated(d *device, since time.Time) bool {
 	key := h.key(d)
 	if f := h.tokens[key]; f != nil && f.answer.PerToken {
 		return true
-	} else if f != nil && f.count > 0 && f.since.Before(since) {
-		since = f.since
+	} else if f != nil && f.count > 0 && f.since.Before(firstTried) {
+		firstTried = f.since
 	}
-	at := h.hosts[hostOf(d)]
-	return at != nil && len(at.users) < outageUsers && !at.accepted.Before(since)
+	server := h.hosts[hostOf(d)]
+	return server != nil && len(server.users) < outageUsers && !server.accepted.Before(firstTried)
 }
 
-// lastPrompt returns when a host last accepted a request promptly, or zero if it has been slow since.
+// lastPrompt returns when a host last accepted a request within slowRequest, or zero if it has been slow since.
 func (h *health) lastPrompt(name string) time.Time {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if at := h.hosts[name]; at != nil {
-		return at.lastPrompt
+	if server := h.hosts[name]; server != nil {
+		return server.lastPrompt
 	}
 	return time.Time{}
 }
@@ -239,8 +242,8 @@ func (h *health) resetBackoffs() {
 	for _, f := range h.tokens {
 		f.last = time.Time{}
 	}
-	for _, at := range h.hosts {
-		at.outage.last = time.Time{}
+	for _, server := range h.hosts {
+		server.outage.last = time.Time{}
 	}
 }
 
@@ -248,35 +251,35 @@ func (h *health) resetBackoffs() {
 func (h *health) record(devices []*device, answers []service.Answer, began time.Time) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	name, accepted, witness := hostOf(devices[0]), false, -1
+	name, accepted, hostFailure := hostOf(devices[0]), false, -1
 	for i, d := range devices {
 		switch a := &answers[i]; {
 		case a.Outcome != service.Wait:
 			accepted = true
 			delete(h.tokens, h.key(d))
 		case h.recordTokenFailure(d, a, began, len(devices) > 1) && (!a.PerToken || d.kind == kindWebPush):
-			witness = i
+			hostFailure = i
 		}
 	}
-	at := h.hosts[name]
-	if at == nil {
-		evictIfFull(h.hosts, maxHosts, func(at *host) bool { return at.lastPrompt.IsZero() })
-		at = &host{}
-		h.hosts[name] = at
+	server := h.hosts[name]
+	if server == nil {
+		evictIfFull(h.hosts, maxHosts, func(server *hostHealth) bool { return server.lastPrompt.IsZero() })
+		server = &hostHealth{}
+		h.hosts[name] = server
 	}
 	switch {
 	case accepted:
-		h.recordAccepted(name, at)
-	case witness >= 0:
-		at.fail(cmp.Or(string(devices[witness].holder()), devices[witness].row.ID), &answers[witness], began)
+		h.recordAccepted(name, server)
+	case hostFailure >= 0:
+		server.fail(cmp.Or(string(devices[hostFailure].loginUser()), devices[hostFailure].row.ID), &answers[hostFailure], began)
 	}
 	if time.Since(began) >= slowRequest {
-		at.lastPrompt = time.Time{}
+		server.lastPrompt = time.Time{}
 	}
 }
 
-// recordTokenFailure pauses a push token, and reports whether this is its first consecutive failure. Only the first one
-// counts against the host, because a single token may fail indefinitely.
+// recordTokenFailure pauses a push token, and reports whether this failure counts against the host. Only the first of a
+// token's consecutive failures does, because a single token may fail indefinitely.
 func (h *health) recordTokenFailure(d *device, a *service.Answer, began time.Time, shared bool) (first bool) {
 	key := h.key(d)
 	if a.PerToken && a.After >= maxAgeMillis*time.Millisecond && d.kind != kindWebPush {
@@ -291,7 +294,7 @@ func (h *health) recordTokenFailure(d *device, a *service.Answer, began time.Tim
 	first = f.count == 0 && f.outages < falseOutages
 	// A webhook's token becomes suspect only with evidence: it first failed in a request of its own, or it fails again
 	// although the host works.
-	if !keepsRequests(d.kind) || f.count == 0 && !shared || f.count > 0 && h.acceptedSince(f.host, f.since) {
+	if !retriesUnchanged(d.kind) || f.count == 0 && !shared || f.count > 0 && h.acceptedSince(f.host, f.since) {
 		f.suspect = true
 	}
 	f.shared = shared && !a.PerToken
@@ -300,16 +303,16 @@ func (h *health) recordTokenFailure(d *device, a *service.Answer, began time.Tim
 }
 
 // recordAccepted ends a host's outage, and the backoffs of the tokens that failed during it.
-func (h *health) recordAccepted(name string, at *host) {
-	if at.outage.count > 0 {
+func (h *health) recordAccepted(name string, server *hostHealth) {
+	if server.outage.count > 0 {
 		h.endOutage(name)
 	}
 	now := time.Now()
-	*at = host{accepted: now, lastPrompt: now}
+	*server = hostHealth{accepted: now, lastPrompt: now}
 }
 
-// endOutage resets the failures of a host's tokens. If only a few have failed, they may have caused the outage, so
-// their outage counts are kept.
+// endOutage resets the failures of a host's tokens. If only a few tokens have failed, they may have caused the outage.
+// So their entries are kept, with their count of outages increased (see falseOutages).
 func (h *health) endOutage(name string) {
 	var failed []uint64
 	for key, f := range h.tokens {
@@ -325,12 +328,14 @@ func (h *health) endOutage(name string) {
 	}
 }
 
-func (at *host) fail(user string, a *service.Answer, began time.Time) {
-	if len(at.users) < outageUsers && !slices.Contains(at.users, user) {
-		at.users = append(at.users, user)
+// fail records that the host has failed for a user. Once it has failed for outageUsers users, each failure adds to its
+// outage.
+func (server *hostHealth) fail(user string, a *service.Answer, began time.Time) {
+	if len(server.users) < outageUsers && !slices.Contains(server.users, user) {
+		server.users = append(server.users, user)
 	}
-	if len(at.users) == outageUsers {
-		at.outage.add(a, began, false)
+	if len(server.users) == outageUsers {
+		server.outage.add(a, began, false)
 	}
 }
 
@@ -364,7 +369,7 @@ func (h *health) shouldLog(a *service.Answer) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	now, reason := time.Now(), describe(a)
-	if at, ok := h.logged[reason]; ok && now.Sub(at) < logInterval {
+	if server, ok := h.logged[reason]; ok && now.Sub(server) < logInterval {
 		return false
 	}
 	if h.logged == nil || len(h.logged) >= 100 {

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// baseURLNames lists the service addresses that can be overridden.
+// baseURLNames lists the names of the push services' base URLs, which an operator can override.
 //
 //nolint:gochecknoglobals // a table
 var baseURLNames = []string{
@@ -16,7 +16,7 @@ var baseURLNames = []string{
 	"oppo", "oppo.abroad", "vivo", "xiaomi",
 }
 
-// CheckBases validates overrides of the services' base URLs.
+// CheckBases validates overrides of the push services' base URLs.
 func CheckBases(urls map[string]string) error {
 	for _, name := range slices.Sorted(maps.Keys(urls)) {
 		if !slices.Contains(baseURLNames, name) {

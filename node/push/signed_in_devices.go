@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxLoginAge is how old a user's login data may be when a notification is first sent, in milliseconds. The data is
-// also always newer than the message.
+// maxLoginAge is how old a user's cached [Logins] may be when a message's notification is first sent, in milliseconds.
+// They must also have been read after the message arrived.
 const maxLoginAge = 3000
 
 // Logins says which of a user's devices are signed in, and which are in use.
@@ -33,22 +33,23 @@ func (l *Logins) signedIn(d *device) bool {
 		return false
 	case own.number != 0 && own.device != "":
 		return true
-	default: // the token's id names the device, and its registration counts as the login
+	default: // the login or its device is unknown: the token's ID stands in for a missing device name, and the time of registration for the login
 		return l.Reaches(cmp.Or(own.device, own.id), registered, registered)
 	}
 }
 
-// signedInLegacy is signedIn for a token that a LeanCloud SDK or an older release saved. A kick of all devices
-// invalidates such a token only if its device is recorded. The user may have signed in again under an older release,
-// and such clients register their token only once.
+// signedInLegacy is [Logins.signedIn] for a push token that a LeanCloud SDK or an older release saved. Signing a user
+// out of all devices invalidates such a token only if its device is listed in l.All. The reason is that the user may
+// have signed in again under an older release, which listed no devices, and such clients register their token only
+// once.
 func (l *Logins) signedInLegacy(name string, registered int64) bool {
 	recorded := l.Devices
 	recorded.ValidAfter = 0
 	return recorded.Reaches(name, 0, registered)
 }
 
-// nameOf returns the name of the device for which an older release stored a push token, or "" if none matches. The row
-// has only a hash of the device ID.
+// nameOf returns the name of the device for which an older release stored a push token, or "" if none matches. The
+// token's stored row has only an installation ID, which is a hash of the owner and the device's name.
 func (l *Logins) nameOf(owner wire.UserID, installation string) string {
 	for i := range l.All {
 		if name := l.All[i].Name; (Register{User: owner}).installation(name) == installation {
@@ -58,22 +59,23 @@ func (l *Logins) nameOf(owner wire.UserID, installation string) string {
 	return ""
 }
 
-// signedIn returns the devices whose login is still valid, using login data no older than since. It deletes the rows of
-// the others, except those saved by LeanCloud's SDKs, which several users can share.
-func (a *App) signedIn(ctx context.Context, all []*device, since int64) ([]*device, map[wire.UserID]*Logins, error) {
+// signedIn returns the devices whose login is still valid, and the logins of their users. It uses login data no older
+// than the time notBefore, in milliseconds since 1970. It deletes the stored rows of the other devices. Rows that
+// LeanCloud's SDKs saved are kept, because several users can share them.
+func (a *App) signedIn(ctx context.Context, all []*device, notBefore int64) ([]*device, map[wire.UserID]*Logins, error) {
 	var users []wire.UserID
 	for _, d := range all {
-		if user := d.holder(); user != "" {
+		if user := d.loginUser(); user != "" {
 			users = append(users, user)
 		}
 	}
-	logins, err := a.logins.of(ctx, users, since)
+	logins, err := a.logins.get(ctx, users, notBefore)
 	if err != nil {
 		return nil, nil, err
 	}
 	var left []*device
 	for _, d := range all {
-		if user := d.holder(); user == "" || logins[user].signedIn(d) {
+		if user := d.loginUser(); user == "" || logins[user].signedIn(d) {
 			left = append(left, d)
 		} else if d.login.owner != "" {
 			a.remove(ctx, d.row)

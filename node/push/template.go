@@ -30,12 +30,13 @@ const (
 	varPreview = "${preview}"
 )
 
-// subject is a message, with the details of its conversation that a template can show.
+// subject is the message that a notification is about, with the details of its conversation that the app's notification
+// template can show.
 type subject struct {
 	*state.Message
 
 	conversation string // the ID that apps use
-	name         string // empty for a direct chat
+	name         string // the conversation's name; empty for a direct chat
 }
 
 // render fills in the app's template for a message. It returns nil if there is nothing to show.
@@ -80,8 +81,8 @@ func authorOf(m *state.Message) wire.UserID {
 	return cmp.Or(m.More.Editor, m.From)
 }
 
-// senderName returns the sender's nickname in the conversation, else the name in their profile.
-// After another user's edit it is that user's name.
+// senderName returns the sender's nickname in the conversation, or else the name in their profile. If another user has
+// edited the message, it returns that user's name.
 func (a *App) senderName(ctx context.Context, m *state.Message) (string, error) {
 	if author := authorOf(m); author != m.From {
 		return a.verifiedName(ctx, author)
@@ -92,7 +93,7 @@ func (a *App) senderName(ctx context.Context, m *state.Message) (string, error) 
 	if m.From == "" {
 		return "", nil
 	}
-	return a.host.ProfileName(ctx, a.id, m.From) // messages of LeanCloud's SDKs carry no profile
+	return a.node.ProfileName(ctx, a.id, m.From) // messages of LeanCloud's SDKs carry no profile
 }
 
 // previewOf returns "Sender (Group): text", without the names that are empty.
@@ -110,8 +111,8 @@ func previewOf(sender, group, text string) string {
 // jsonString matches the strings of valid JSON.
 var jsonString = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
 
-// fill replaces the variables in the strings of a JSON template. A value cannot leave its string,
-// even where a string holds JSON itself, and variables in a value are not replaced.
+// fill replaces the variables in the strings of a JSON template. Values are escaped, so a value cannot break out of its
+// string. That also holds for a string that itself contains JSON. Variables inside a value are not replaced.
 func fill(template string, values *strings.Replacer) string {
 	if !strings.Contains(template, "${") {
 		return template
@@ -134,8 +135,8 @@ func quote(text string) json.RawMessage {
 	return b
 }
 
-// textOf returns a message's text, with placeholders for its other parts. It is empty for a message
-// that only the app understands, unless the app has a placeholder for those.
+// textOf returns a message's text, with placeholders such as "[image]" for its other parts. For a message in the app's
+// custom format, it returns the app's placeholder for "custom", which is empty by default.
 func textOf(m *state.Message, placeholders map[string]string) string {
 	placeholder := func(kind string) string {
 		if own, ok := placeholders[kind]; ok || kind == "custom" {
@@ -164,7 +165,7 @@ func isText(contentType string) bool {
 	return contentType == "" || strings.HasPrefix(strings.ToLower(contentType), "text/")
 }
 
-// kindOf names an element as the schema does: "image", "audio", "custom" and so on.
+// kindOf returns the kind of a message element, as the protobuf schema names it: "image", "audio", "custom" and so on.
 func kindOf(e *pb.Element) string {
 	m := e.ProtoReflect()
 	return string(m.WhichOneof(m.Descriptor().Oneofs().Get(0)).Name())

@@ -15,8 +15,8 @@ import (
 
 // Tried is the result of a test notification to one device.
 type Tried struct {
-	Device  string          `json:"device"`            // the id of its row
-	Service string          `json:"service,omitempty"` // includes the profile's name
+	Device  string          `json:"device"`            // the ID of the device's stored row
+	Service string          `json:"service,omitempty"` // the push service, with the name of its credentials if they have one: "apns/other"
 	Token   string          `json:"token,omitempty"`   // only the first characters
 	Sent    json.RawMessage `json:"sent,omitempty"`    // the notification, in a form that is the same for all services
 	Outcome string          `json:"outcome"`
@@ -41,11 +41,11 @@ func (a *App) Try(ctx context.Context, user wire.UserID, text string) ([]Tried, 
 	if err := a.credentials.load(ctx, s.Version); err != nil {
 		return nil, err
 	}
-	of, err := classes.NewDevices(a.host.Objects()).Of(ctx, a.id, []string{string(user)})
+	of, err := classes.NewDevices(a.node.Objects()).Of(ctx, a.id, []string{string(user)})
 	if err != nil {
 		return nil, err
 	}
-	m := &state.Message{ID: wire.MessageID("test-" + rand.Text()), From: user, Timestamp: a.host.Millis(), Body: []byte("This is a test")}
+	m := &state.Message{ID: wire.MessageID("test-" + rand.Text()), From: user, Timestamp: a.node.Millis(), Body: []byte("This is a test")}
 	if text != "" {
 		m.Push, _ = json.Marshal(map[string]string{"alert": text}) // never fails
 	}
@@ -64,14 +64,15 @@ func (a *App) Try(ctx context.Context, user wire.UserID, text string) ([]Tried, 
 	return all, nil
 }
 
+// try sends a test notification to the device in one stored row.
 func (a *App) try(ctx context.Context, e *job, row *data.Object, user wire.UserID) Tried {
 	t := Tried{Device: row.ID, Outcome: notSent}
-	d := deviceOf(row, user, a.host.Millis())
+	d := deviceOf(row, user, a.node.Millis())
 	if d == nil {
 		t.Reason = "the device has no push token, has turned notifications off, or has not registered for 90 days"
 		return t
 	}
-	if left, _, err := a.signedIn(ctx, []*device{d}, a.host.Millis()); err != nil {
+	if left, _, err := a.signedIn(ctx, []*device{d}, a.node.Millis()); err != nil {
 		t.Reason = "could not check the device's login: " + err.Error()
 		return t
 	} else if len(left) == 0 {
@@ -86,7 +87,7 @@ func (a *App) try(ctx context.Context, e *job, row *data.Object, user wire.UserI
 		return t
 	}
 	defer a.credentials.release(one)
-	req := &request{profile: one, notice: e.notification(d.kind), devices: []*device{d}, at: time.UnixMilli(a.host.Millis())}
+	req := &request{profile: one, notice: e.notification(d.kind), devices: []*device{d}, at: time.UnixMilli(a.node.Millis())}
 	req.send(ctx)
 	t.Service = one.name
 	t.Sent, _ = json.Marshal(map[string]any{"title": req.notice.Title, "text": req.notice.Text, "data": req.notice.Data}) // never fails
@@ -100,7 +101,7 @@ func (a *App) try(ctx context.Context, e *job, row *data.Object, user wire.UserI
 		t.Reason = describe(&answer)
 	} else if _, err := hoursOf(row.Columns); err != nil {
 		t.Reason = "the device is never quiet: " + err.Error()
-	} else if d.quiet.contains(a.host.Millis()) {
+	} else if d.quiet.contains(a.node.Millis()) {
 		t.Reason = "the device is in its quiet hours, so it gets no other notifications now"
 	}
 	return t

@@ -6,21 +6,23 @@ import (
 )
 
 const (
-	// spread is the time over which the messages of one checkInterval are pushed. Pushing them all at once would take
-	// CPU time from concurrent sends. It ends before the next interval's grace period starts.
+	// spread is the time over which a batch of notifications is sent. New messages are collected for one
+	// [checkInterval], and become ready to push at the same moment. Pushing them all at once would take CPU time from
+	// clients that are sending messages. The value is short enough that a batch ends at least [grace] before the next
+	// batch starts.
 	spread = (checkInterval - grace) * 4 / 5
-	// maxGap is the delay between two messages while there are few.
+	// maxGap is the longest delay between two pushes. It applies when there are few messages.
 	maxGap = time.Millisecond
 )
 
-// pacer spaces out pushes according to the number of messages in the previous interval. It does not limit throughput:
-// under a backlog, each interval handles more than twice as many messages as the one before.
+// pacer spaces out pushes according to the number of messages in the previous checkInterval. It does not limit
+// throughput: under a backlog, each interval handles more than twice as many messages as the one before.
 //
-// Without it, the slowest sends take eight times as long.
+// Without it, the slowest message sends by clients take eight times as long.
 type pacer struct {
 	mu                sync.Mutex
-	next, window      time.Time
-	current, previous int // messages in the current window, and in the previous one
+	next, window      time.Time // the earliest time for the next push, and the start of the current interval
+	current, previous int       // the number of messages in the current interval, and in the previous one
 }
 
 // wait reserves a time for the next message, and returns the delay until then.

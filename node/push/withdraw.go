@@ -14,9 +14,11 @@ import (
 )
 
 const (
-	// maxConcurrentWithdrawals is how many withdrawals are sent at the same time.
+	// maxConcurrentWithdrawals is how many withdrawals are sent at the same time. A withdrawal is a silent push that
+	// removes earlier notifications from a device.
 	maxConcurrentWithdrawals = 32
-	// withdrawInterval is the minimum time between two rounds. It limits the work for a busy conversation.
+	// withdrawInterval is the minimum time between two rounds of withdrawals. It limits the work for a busy
+	// conversation.
 	withdrawInterval = time.Second
 	// A withdrawal that fails is tried up to maxWithdrawTries times, withdrawRetryDelay apart.
 	withdrawRetryDelay = 30 * time.Second
@@ -26,12 +28,12 @@ const (
 // Read must be called when a user has read a conversation up to a message. It never blocks.
 func (a *App) Read(id wire.ConversationID, user wire.UserID, upto wire.Seq) {
 	streamed := false
-	a.shown.expire(reader{id, user}, func(n shownNotification) bool {
+	a.shown.expire(userChat{id, user}, func(n shownNotification) bool {
 		read := n.seq <= upto && !n.inThread
 		streamed = streamed || read && n.streamed
 		return read && !n.streamed
 	})
-	if streamed { // the state must be checked for whether the user has seen the stream's end
+	if streamed { // the user may have read a streamed message before it was complete, so check the local replica
 		a.shown.markDirty(id)
 	}
 }
@@ -40,8 +42,8 @@ func (a *App) Read(id wire.ConversationID, user wire.UserID, upto wire.Seq) {
 // never blocks.
 func (a *App) MessagesChanged(id wire.ConversationID) { a.shown.markDirty(id) }
 
-// runWithdrawals withdraws notifications until the context ends. After any change to a conversation, it checks the
-// state for which messages are still unread.
+// runWithdrawals withdraws notifications until the context ends. After any change to a conversation, it queries the
+// local replica to find out which messages are still unread.
 func (a *App) runWithdrawals(ctx context.Context) {
 	var failed []withdrawal
 	var retry <-chan time.Time
@@ -71,14 +73,14 @@ func (a *App) runWithdrawals(ctx context.Context) {
 // reconcile queues a withdrawal for each of a conversation's notifications whose message is no longer unread.
 func (a *App) reconcile(id wire.ConversationID) {
 	of := a.shown.messages(id)
-	left, err := a.host.StillUnread(a.id, id, of)
+	left, err := a.node.StillUnread(a.id, id, of)
 	if err != nil {
 		a.logger.Debug("push notifications cannot be compared with their conversation", "error", err)
 		return
 	}
 	for user, seqs := range of {
 		if len(left[user]) < len(seqs) {
-			a.shown.expire(reader{id, user}, func(n shownNotification) bool {
+			a.shown.expire(userChat{id, user}, func(n shownNotification) bool {
 				return slices.Contains(seqs, n.seq) && !slices.Contains(left[user], n.seq)
 			})
 		}
@@ -87,21 +89,23 @@ func (a *App) reconcile(id wire.ConversationID) {
 
 // withdrawal removes notifications of one conversation from one device.
 type withdrawal struct {
-	reader
+	userChat
 
 	notices []shownNotification
 	tries   int
 	urgent  bool // it stops a call from ringing
 }
 
-func withdrawalsOf(r reader, all []shownNotification) (each []withdrawal) {
+// withdrawalsOf groups a user's notifications into withdrawals: one for each device, or several if a device has more
+// than maxShown.
+func withdrawalsOf(r userChat, all []shownNotification) (each []withdrawal) {
 	byRow := map[string][]shownNotification{}
 	for i := range all {
 		byRow[all[i].row] = append(byRow[all[i].row], all[i])
 	}
 	for _, notices := range byRow {
 		for part := range slices.Chunk(notices, maxShown) {
-			each = append(each, withdrawal{reader: r, notices: part})
+			each = append(each, withdrawal{userChat: r, notices: part})
 		}
 	}
 	return each
@@ -124,6 +128,8 @@ func (a *App) withdrawAll(ctx context.Context, round []withdrawal) (failed []wit
 	return failed
 }
 
+// devicesFor returns the signed-in devices of the users that the withdrawals are for. If any withdrawal is a retry, it
+// also checks that the devices still belong to those users.
 func (a *App) devicesFor(ctx context.Context, round []withdrawal) (map[wire.UserID][]*device, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
@@ -131,14 +137,14 @@ func (a *App) devicesFor(ctx context.Context, round []withdrawal) (map[wire.User
 	for i := range round {
 		of[round[i].user] = nil
 	}
-	all, err := a.devices.of(ctx, slices.Collect(maps.Keys(of)))
+	all, err := a.devices.forUsers(ctx, slices.Collect(maps.Keys(of)))
 	if err != nil {
 		return nil, err
 	}
 	if slices.ContainsFunc(round, func(w withdrawal) bool { return w.tries > 0 }) {
 		all, err = a.stillReachable(ctx, all)
 	} else {
-		all, _, err = a.signedIn(ctx, all, a.host.Millis())
+		all, _, err = a.signedIn(ctx, all, a.node.Millis())
 	}
 	for _, d := range all {
 		of[d.user] = append(of[d.user], d)
@@ -152,16 +158,16 @@ func (a *App) stillReachable(ctx context.Context, all []*device) ([]*device, err
 	if err != nil {
 		return nil, err
 	}
-	all, _, err = a.signedIn(ctx, all, a.host.Millis())
+	all, _, err = a.signedIn(ctx, all, a.node.Millis())
 	return all, err
 }
 
-// withdraw sends one withdrawal. It returns false if it should be retried.
+// withdraw sends one withdrawal. It returns false if the withdrawal should be retried.
 func (a *App) withdraw(ctx context.Context, w *withdrawal, d *device) bool {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	last, badge := &w.notices[len(w.notices)-1], ""
-	n := &service.Notice{ID: last.id, Group: last.group, Silent: true, Urgent: w.urgent, Until: time.UnixMilli(a.host.Millis()).Add(notificationTTL)}
+	n := &service.Notice{ID: last.id, Group: last.group, Silent: true, Urgent: w.urgent, Until: time.UnixMilli(a.node.Millis()).Add(notificationTTL)}
 	for i := range w.notices {
 		n.Withdraws, badge = append(n.Withdraws, w.notices[i].id), cmp.Or(w.notices[i].badge, badge)
 	}
@@ -174,7 +180,7 @@ func (a *App) withdraw(ctx context.Context, w *withdrawal, d *device) bool {
 	}
 	defer a.credentials.release(c.profile)
 	if badge != "" {
-		c.count = a.totalOf(w.reader, badge)
+		c.count = a.unreadCounter(w.userChat, badge)
 	}
 	c.send(ctx)
 	return len(c.answers) > 0 && c.answers[0].Outcome != service.Wait

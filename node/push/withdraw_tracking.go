@@ -14,24 +14,26 @@ const (
 	// dropped from tracking, and stay on their devices.
 	maxTracked = 200_000
 	// maxShown is how many of the latest notifications are tracked for one device and conversation. Phones keep no more
-	// than that, and their IDs fit into one payload.
+	// than that, and that many IDs fit into one push payload.
 	maxShown = 100
 )
 
-// shownTracker tracks the notifications that devices show, until their messages are no longer unread. It is kept only
-// in memory, because a write for each notification would cost more than an occasional stale notification.
+// shownTracker tracks the notifications that devices show, so that they can be withdrawn (removed from the devices)
+// once their messages are no longer unread. It is kept only in memory, because a disk write for each notification would
+// cost more than an occasional stale notification.
 type shownTracker struct {
 	changed chan struct{} // signalled when there may be something to withdraw
 
 	mu     sync.Mutex
 	shown  map[wire.ConversationID]map[wire.UserID][]shownNotification
-	count  int                            // of notifications in shown
-	dirty  map[wire.ConversationID]bool   // conversations to be compared with the state
-	due    map[reader][]shownNotification // to be withdrawn
-	queued int                            // notifications in due
+	count  int                              // of notifications in shown
+	dirty  map[wire.ConversationID]bool     // conversations to check for messages that are no longer unread
+	due    map[userChat][]shownNotification // to be withdrawn
+	queued int                              // notifications in due
 }
 
-type reader struct {
+// userChat identifies one user's side of a conversation.
+type userChat struct {
 	conversation wire.ConversationID
 	user         wire.UserID
 }
@@ -41,23 +43,23 @@ type shownNotification struct {
 	seq     wire.Seq
 	id, row string // the notification's ID, and the ID of the device's row
 	group   string
-	badge   string // which unread total the badge shows; empty for none
-	route   route
+	badge   string // which unread count the app's icon shows: "Unread", "UnreadUnmuted", or empty for neither
+	route   route  // its APNs routing options, which the withdrawal must repeat
 
-	inThread bool // the conversation's read cursor does not cover it
-	streamed bool // the cursor may have passed it before it was complete
+	inThread bool // its message is a reply in a thread, which reading the conversation does not mark as read
+	streamed bool // its message was streamed, so the user may have read it before it was complete
 }
 
 func newShownTracker() *shownTracker {
 	return &shownTracker{
 		changed: make(chan struct{}, 1), shown: map[wire.ConversationID]map[wire.UserID][]shownNotification{},
-		dirty: map[wire.ConversationID]bool{}, due: map[reader][]shownNotification{},
+		dirty: map[wire.ConversationID]bool{}, due: map[userChat][]shownNotification{},
 	}
 }
 
 // add records that a device was sent the notification of a message.
 func (s *shownTracker) add(e *job, d *device) {
-	one := shownNotification{seq: e.seq, id: e.id, row: d.row.ID, group: e.group, badge: e.content.total(d.kind), route: e.content.route, inThread: e.inThread, streamed: e.streamed}
+	one := shownNotification{seq: e.seq, id: e.id, row: d.row.ID, group: e.group, badge: e.content.unreadKeyword(d.kind), route: e.content.route, inThread: e.inThread, streamed: e.streamed}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for id, users := range s.shown {
@@ -69,10 +71,10 @@ func (s *shownTracker) add(e *job, d *device) {
 		}
 		delete(s.shown, id)
 	}
-	if s.shown[e.at.conversation] == nil {
-		s.shown[e.at.conversation] = map[wire.UserID][]shownNotification{}
+	if s.shown[e.key.conversation] == nil {
+		s.shown[e.key.conversation] = map[wire.UserID][]shownNotification{}
 	}
-	users := s.shown[e.at.conversation]
+	users := s.shown[e.key.conversation]
 	had, kept := len(users[d.user]), 0
 	all := slices.DeleteFunc(users[d.user], func(n shownNotification) bool { return n.row == one.row && n.id == one.id })
 	all = append(all, one)
@@ -86,7 +88,7 @@ func (s *shownTracker) add(e *job, d *device) {
 	users[d.user], s.count = all, s.count+len(all)-had
 }
 
-// markDirty schedules a conversation's notifications to be compared with the state.
+// markDirty schedules a check of whether the messages of a conversation's notifications are still unread.
 func (s *shownTracker) markDirty(id wire.ConversationID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -96,7 +98,7 @@ func (s *shownTracker) markDirty(id wire.ConversationID) {
 	}
 }
 
-// markAllDirty schedules all notifications to be compared with the state.
+// markAllDirty is [shownTracker.markDirty] for all conversations.
 func (s *shownTracker) markAllDirty() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -127,14 +129,15 @@ func (s *shownTracker) messages(id wire.ConversationID) map[wire.UserID][]wire.S
 	return of
 }
 
-// expire queues for withdrawal those of a reader's notifications for which obsolete returns true.
-func (s *shownTracker) expire(r reader, obsolete func(shownNotification) bool) {
+// expire stops tracking some of a user's notifications in one conversation, and queues them for withdrawal. The
+// function isObsolete selects them.
+func (s *shownTracker) expire(r userChat, isObsolete func(shownNotification) bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	users := s.shown[r.conversation]
 	var gone []shownNotification
 	left := slices.DeleteFunc(users[r.user], func(n shownNotification) bool {
-		if !obsolete(n) {
+		if !isObsolete(n) {
 			return false
 		}
 		gone = append(gone, n)
@@ -156,10 +159,10 @@ func (s *shownTracker) expire(r reader, obsolete func(shownNotification) bool) {
 }
 
 // takeDue returns the notifications that were queued for withdrawal since the last call.
-func (s *shownTracker) takeDue() map[reader][]shownNotification {
+func (s *shownTracker) takeDue() map[userChat][]shownNotification {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	due := s.due
-	s.due, s.queued = map[reader][]shownNotification{}, 0
+	s.due, s.queued = map[userChat][]shownNotification{}, 0
 	return due
 }

@@ -16,16 +16,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Class is the storage class of announcement records. Clients cannot read it.
+// Class is the object class, comparable to a table, that stores the records of announcements. Clients cannot read it.
 const Class = "_Announcement"
 
 const (
+	// These are the columns of a stored record.
 	columnOrder    = "order"
 	columnProgress = "progress"
 	columnName     = "name"
 	columnAt       = "at"
-	columnOpen     = "open"
-	columnRequest  = "request"
+	columnOpen     = "open"    // true until the announcement has finished
+	columnRequest  = "request" // the idempotency key
 
 	// MaxOpen is the approximate limit on an app's unfinished announcements, including scheduled ones. Beyond it Add
 	// fails with ErrFull.
@@ -41,7 +42,8 @@ const (
 // ErrFull is returned by [Book.Add] while MaxOpen announcements are unfinished.
 var ErrFull = fmt.Errorf("%d pushes are scheduled or under way: wait, or cancel some", MaxOpen)
 
-// Book stores the announcements of an app.
+// Book stores the announcements of an app. An announcement is a push notification that is sent outside any
+// conversation.
 type Book struct {
 	App    wire.AppID
 	Store  data.Store
@@ -51,6 +53,7 @@ type Book struct {
 // Place returns the location of an announcement's record.
 func Place(app wire.AppID, id string) data.Place { return data.Place{App: app, Class: Class, ID: id} }
 
+// asNode returns the identity with which the node itself accesses the store.
 func asNode() data.Asker { return data.Asker{Node: true} }
 
 // encoded marshals a value of this package. That cannot fail, because its raw fields were validated as JSON on input.
@@ -198,6 +201,7 @@ func (b Book) Tidy(ctx context.Context) error {
 	return b.each(ctx, old, func(id string) error { return b.Remove(ctx, id) })
 }
 
+// each calls f with the ID of each record that matches a query.
 func (b Book) each(ctx context.Context, query map[string]any, f func(id string) error) error {
 	s := &data.Search{App: b.App, Class: Class, By: asNode(), Where: encoded(query), Order: leandoc.ColumnID, Limit: pageSize, Only: []string{columnOpen}}
 	for {

@@ -8,14 +8,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ErasedWith reports whether a record must be deleted when a user is erased. That is the case if it is addressed to the
-// user's channel, and no other channel is still waiting for it.
+// ErasedWith reports whether an announcement's record must be deleted when a user is erased. Announcements select
+// devices by channel, and each user's devices are in a channel that is named after the user. The record is deleted if
+// it selects the user's channel, unless it is unfinished and also selects other channels.
 func ErasedWith(record *document.Document, user wire.UserID) bool {
 	channels := channelsIn(OrderOf(record).Where)
 	return slices.Contains(channels, user) && (len(channels) == 1 || string(record.Column(columnOpen)) != "true")
 }
 
-// OrderOf returns the order in a record. Fields that cannot be decoded are left zero.
+// OrderOf returns the app's request ([Order]) from a stored record. Fields that cannot be decoded are left zero.
 func OrderOf(record *document.Document) (order Order) {
 	_ = json.Unmarshal(record.Column(columnOrder), &order)
 	return order

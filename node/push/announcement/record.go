@@ -7,7 +7,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// MaxDevices is how many devices an announcement can name by their tokens.
+// MaxDevices is how many devices an announcement can name by their push tokens. An announcement is a push notification
+// that is sent outside any conversation.
 const MaxDevices = 500
 
 // maxErrors is how many distinct errors a record keeps.
@@ -16,9 +17,10 @@ const maxErrors = 10
 // Order is an app's request for an announcement. It is stored as JSON, so fields may only be added.
 type Order struct {
 	Name string          `json:"name"` // for looking it up; need not be unique
-	Data json.RawMessage `json:"data"` // push data
+	Data json.RawMessage `json:"data"` // the notification's payload
 
-	// Message names a message to all users, whose notification is sent instead of Data. It needs format level 22.
+	// Message is the ID of a broadcast message, which goes to all users. If it is set, that message's notification is
+	// sent instead of Data. It needs the cluster's storage format to be at level 22 or later.
 	Message wire.MessageID `json:"message,omitempty"`
 
 	Where json.RawMessage `json:"where,omitempty"` // a query on the devices' rows; empty matches all
@@ -29,8 +31,8 @@ type Order struct {
 	Rate  int   `json:"rate,omitempty"` // devices per second; 0 is unlimited
 
 	Sandbox bool   `json:"sandbox,omitempty"` // use the APNs sandbox
-	Topic   string `json:"topic,omitempty"`
-	Team    string `json:"team,omitempty"`
+	Topic   string `json:"topic,omitempty"`   // the bundle ID, for Apple devices without one
+	Team    string `json:"team,omitempty"`    // Apple developer team ID
 	Channel string `json:"channel,omitempty"` // Android notification channel
 }
 
@@ -45,18 +47,18 @@ type Named struct {
 // Progress is the delivery state of an announcement. It is stored as JSON, so fields may only be added.
 type Progress struct {
 	Begun bool            `json:"begun,omitempty"`
-	Lanes map[string]Lane `json:"lanes,omitempty"` // one for each service that has not finished
+	Lanes map[string]Lane `json:"lanes,omitempty"` // one for each push service that has not finished
 
 	Devices int      `json:"devices,omitempty"` // devices that have an outcome
 	Sent    int      `json:"sent,omitempty"`
-	Dead    int      `json:"dead,omitempty"`
+	Dead    int      `json:"dead,omitempty"` // devices whose push token is no longer valid
 	Errors  []string `json:"errors,omitempty"`
 }
 
-// Lane is one service's cursor in the list of devices. Each service has its own, so that one that is down delays no
-// other.
+// Lane is one push service's position in the list of devices, which is sent one page at a time. Each service has its
+// own position, so that a service that is down delays no other.
 type Lane struct {
-	After string `json:"after,omitempty"` // row ID after which the next page starts
+	After string `json:"after,omitempty"` // the ID of the device row after which the next page starts
 	Due   int64  `json:"due,omitempty"`   // when the next page is due, in milliseconds since 1970
 	Tries int    `json:"tries,omitempty"` // failed attempts for that page
 	Why   string `json:"why,omitempty"`   // the last attempt's error
@@ -72,7 +74,7 @@ type Record struct {
 	version          uint64
 }
 
-// Due returns when the next step is due, in milliseconds since 1970, or 0 if the announcement has finished.
+// Due returns when the next page of devices is due, in milliseconds since 1970, or 0 if the announcement has finished.
 func (r *Record) Due() int64 {
 	switch {
 	case !r.Begun:

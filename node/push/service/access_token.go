@@ -19,10 +19,11 @@ const (
 	failureTTL = 5 * time.Second
 )
 
-// tokenSource caches an access token. Concurrent callers share one renewal.
+// tokenSource caches the access token with which requests to a push service are authorized. Concurrent callers share
+// one renewal.
 type tokenSource struct{ cache *tokencache.Cache[struct{}] }
 
-// loginError carries the answer to a failed fetch through the cache.
+// loginError wraps the [Answer] that explains a failed fetch, because the cache can hold only an error.
 type loginError struct{ answer *Answer }
 
 func (e loginError) Error() string { return e.answer.Detail }
@@ -56,12 +57,12 @@ func (l *tokenSource) get(ctx context.Context) (string, *Answer) {
 // refused records that the service has rejected a token. It reports whether a retry with a new one may succeed.
 func (l *tokenSource) refused(token string) bool { return l.cache.Refused(struct{}{}, token) }
 
-// use invokes call with the access token, and once more with a new token if the service rejects the first. It returns
-// an answer only if no token could be obtained. The caller must capture the service's response itself.
-func (l *tokenSource) use(ctx context.Context, call func(token string) (accepted bool)) *Answer {
+// use calls send with the access token, and once more with a new token if the service rejects the first. It returns an
+// answer only if no token could be obtained. The caller must capture the service's response itself.
+func (l *tokenSource) use(ctx context.Context, send func(token string) (accepted bool)) *Answer {
 	for range 2 {
 		token, failed := l.get(ctx)
-		if failed != nil || call(token) || !l.refused(token) {
+		if failed != nil || send(token) || !l.refused(token) {
 			return failed
 		}
 	}
@@ -84,7 +85,7 @@ func parseTokenResponse(r *reply) (string, time.Duration, *Answer) {
 		}
 		return access.Token, time.Duration(life) * time.Second, nil
 	}
-	failed := &Answer{Outcome: Credentials, After: r.after, Code: detail(string(access.Error)), Detail: "no access token: " + redact(strings.TrimSpace(access.Text))}
+	failed := &Answer{Outcome: Credentials, After: r.after, Code: cleanDetail(string(access.Error)), Detail: "no access token: " + redact(strings.TrimSpace(access.Text))}
 	if r.outcome() == Wait {
 		failed.Outcome = Wait
 	}

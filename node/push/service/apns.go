@@ -23,11 +23,11 @@ const (
 	apnsProduction   = "https://api.push.apple.com"
 	apnsSandbox      = "https://api.sandbox.push.apple.com"
 	apnsMaxBytes     = 4096
-	apnsMaxVoIP      = 5120
+	apnsMaxVoIP      = 5120                // maximum bytes of a VoIP payload
 	apnsMaxCollapse  = 64                  // maximum bytes of a collapse ID
 	apnsMaxTTL       = 30 * 24 * time.Hour // the longest that Apple stores a notification
 	apnsMaxVoIPTTL   = 5 * time.Second     // a late VoIP push would ring for a call that is over
-	apnsTokenTTL     = 55 * time.Minute    // renewed after 50; Apple allows renewal after 20, and expires a token after 60
+	apnsTokenTTL     = 55 * time.Minute    // the access token is renewed after 50 minutes; Apple allows renewal after 20, and rejects it after 60
 	apnsErrorBackoff = 15 * time.Minute    // the backoff that Apple requires after a server error
 )
 
@@ -37,9 +37,9 @@ type apnsCredentials struct {
 	Key    string `json:"key"`
 	KeyID  string `json:"key_id"`
 	TeamID string `json:"team_id"`
-	// Topic is the app's bundle ID. A token's "topic" field overrides it.
+	// Topic is the app's bundle ID. A push token's "topic" field overrides it.
 	Topic string `json:"topic"`
-	// Sandbox selects the environment for builds that come from Xcode. A token's "environment" field, either
+	// Sandbox selects the environment for builds that come from Xcode. A push token's "environment" field, either
 	// "production" or "development", overrides it.
 	Sandbox bool `json:"sandbox,omitempty"`
 }
@@ -49,7 +49,7 @@ type apns struct {
 
 	options *Options
 	login   *tokenSource
-	clients map[bool]*http2Client // true is the sandbox; never shared, since Apple ties a connection to one team
+	clients map[bool]*http2Client // by whether it is for the sandbox; not shared with other credentials, since Apple ties a connection to one team
 }
 
 func openAPNs(credentials json.RawMessage, o *Options) (Service, error) {
@@ -117,6 +117,7 @@ func (a *apns) isSandbox(to Token) bool {
 	return a.Sandbox
 }
 
+// sign creates an access token, and returns it with its lifetime.
 func (a *apns) sign(key *ecdsa.PrivateKey) (string, time.Duration, *Answer) {
 	t := jwt.NewWithClaims(jwt.SigningMethodES256, jwt.MapClaims{"iss": a.TeamID, "iat": a.options.Wall().Unix()})
 	t.Header["kid"] = a.KeyID
@@ -216,7 +217,8 @@ func apsFields(n *Notice) map[string]any {
 	return aps
 }
 
-// apnsCollapse returns a collapse ID that fits into the header. Notifications with the same one are shown only once.
+// apnsCollapse converts a notification's ID to a collapse ID that fits into the header. Notifications with the same
+// collapse ID are shown only once.
 func apnsCollapse(id string) string {
 	if len(id) <= apnsMaxCollapse && printable(id) {
 		return id
@@ -229,7 +231,7 @@ func printable(text string) bool {
 	return strings.IndexFunc(text, func(r rune) bool { return r <= ' ' || r > '~' }) < 0
 }
 
-// apnsID derives a UUID from a notification and a device, so that retries have the same one.
+// apnsID derives a UUID from a notification's ID and a push token, so that all retries have the same UUID.
 func apnsID(notice, device string) string {
 	sum := sha256.Sum256([]byte(notice + "\x00" + device))
 	sum[6], sum[8] = sum[6]&0x0f|0x80, sum[8]&0x3f|0x80 // UUID version 8: custom
@@ -245,7 +247,7 @@ func apnsAnswer(r *reply) Answer {
 		Since  int64  `json:"timestamp"` // in milliseconds
 	}
 	_ = json.Unmarshal(r.body, &refusal) // on failure, the HTTP status decides
-	a := Answer{Outcome: r.outcome(), Code: detail(refusal.Reason), After: r.after}
+	a := Answer{Outcome: r.outcome(), Code: cleanDetail(refusal.Reason), After: r.after}
 	switch refusal.Reason {
 	case "Unregistered", "ExpiredToken":
 		a.Outcome = Dead

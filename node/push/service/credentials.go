@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// fieldName matches plausible field names. Errors never quote other names, which may be misplaced secrets.
+// fieldName matches plausible field names. An error message quotes an unknown name only if it matches, because any
+// other name may be a misplaced secret.
 var fieldName = regexp.MustCompile(`^[a-z]{1,16}(_[a-z]{1,16}){0,3}$`)
 
 // parseCredentials decodes credentials into a struct whose fields all have JSON tags. Fields without omitempty are

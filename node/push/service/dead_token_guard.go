@@ -7,29 +7,32 @@ import (
 )
 
 const (
-	// roundSize is how many answers are evaluated together.
+	// roundSize is how many answers a [Guard] evaluates together, as one round. Only successes and doubtful answers are
+	// included. A doubtful answer says that a push token is dead, but a wrong configuration would cause the same
+	// answer.
 	roundSize = 200
 	// maxDoubtful is how many doubtful answers in a round are still plausible. More suggest a wrong configuration.
 	maxDoubtful = 6
-	// fewTokens is how many distinct tokens can always be considered dead, however often they fail in a round.
+	// fewTokens is a number of distinct tokens. If no more than this many get doubtful answers in a full round, they
+	// are considered dead, however many doubtful answers there were.
 	fewTokens = 3
 	// maxDoubtfulWithoutSuccess is the number of doubtful answers that ends a round early if nothing has been sent
 	// successfully.
 	maxDoubtfulWithoutSuccess = 10
 )
 
-// Guard protects push tokens that only look dead because of a wrong configuration, such as the wrong topic, another
-// project or a new key. It sees all answers for one set of credentials, and trusts the doubtful ones only if most
-// others are successes. New credentials need a new Guard.
+// Guard prevents the deletion of push tokens that only look dead because of a wrong configuration, such as the wrong
+// topic, another project or a new key. It sees all answers for one set of credentials, and trusts the doubtful answers
+// only if most other answers are successes. New credentials need a new Guard.
 //
 // Its methods may be called from any goroutine. The zero value is ready to use.
 type Guard struct {
 	mu       sync.Mutex
-	sent     int // sent, doubtful and suspects cover the current round
-	doubtful int
-	suspects map[string]time.Time // tokens with a doubtful answer, and when the request was sent
+	sent     int                  // successes in the current round
+	doubtful int                  // doubtful answers in the current round
+	suspects map[string]time.Time // the round's tokens with a doubtful answer, and when the request was sent
 	code     string               // code of the last doubtful answer
-	blamed   *Answer              // set if the last completed round pointed to the credentials
+	blamed   *Answer              // set if the last completed round suggested that the credentials are wrong
 }
 
 // Gone is a dead token. It should be deleted, unless its device has registered again after Since.
@@ -63,6 +66,8 @@ func (g *Guard) Add(token string, at time.Time, a Answer) []Gone {
 	return g.evaluate()
 }
 
+// evaluate ends the round if it has enough answers, and returns the tokens that it confirms as dead. The caller holds
+// the lock.
 func (g *Guard) evaluate() []Gone {
 	switch all := g.sent + g.doubtful; {
 	case g.sent == 0 && g.doubtful >= maxDoubtfulWithoutSuccess, all >= roundSize && g.doubtful > maxDoubtful && len(g.suspects) > fewTokens:

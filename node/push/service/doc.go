@@ -1,9 +1,9 @@
 // Package service sends push notifications to devices, through the push services of platform and phone vendors.
 //
 // [Open] returns a [Service]. Each kind of service has its own file, which converts a notification to the service's
-// format, and maps its response to one of seven outcomes. They share an HTTP client (httpClient) and an access token
-// cache (tokenSource). APNs uses a single HTTP/2 connection instead (http2Client). A [Guard] decides which push tokens
-// to delete, because some services report a token as dead when the configuration is wrong.
+// format, and maps the service's response to an [Outcome]. The services share an HTTP client (httpClient) and an access
+// token cache (tokenSource). APNs uses a single HTTP/2 connection (http2Client) instead of that HTTP client. A [Guard]
+// decides which push tokens to delete, because some services report a token as dead when the configuration is wrong.
 //
 // What always holds:
 //

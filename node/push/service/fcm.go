@@ -19,7 +19,7 @@ import (
 const (
 	fcmGoogle   = "https://fcm.googleapis.com"
 	fcmAudience = "https://oauth2.googleapis.com/token"
-	fcmMaxBytes = 4096                // per message; Google's error for a larger one looks like that for a dead token
+	fcmMaxBytes = 4096                // per message; checked here, because Google's error for a larger message looks like its error for a dead token
 	fcmMaxTTL   = 28 * 24 * time.Hour // the longest that Google stores a message
 	fcmBackoff  = time.Minute         // backoff after a 429 without Retry-After
 )
@@ -40,7 +40,7 @@ type fcmCredentials struct {
 type fcm struct {
 	*httpClient
 	login   *tokenSource
-	to      string
+	to      string // the URL to which messages are posted
 	channel string
 }
 
@@ -168,8 +168,8 @@ func fcmApple(n *Notice) map[string]any {
 	return map[string]any{"headers": header, "payload": map[string]any{"aps": aps}}
 }
 
-// fcmReserved reports whether a data key makes Google reject the message. That error looks like the one for a dead
-// token.
+// fcmReserved reports whether a data key makes Google reject the message. Such keys are caught before sending, because
+// Google's error for them looks like its error for a dead token.
 func fcmReserved(key string) bool {
 	return key == "from" || key == "message_type" || strings.HasPrefix(key, "google") || strings.HasPrefix(key, "gcm")
 }
@@ -194,7 +194,7 @@ func fcmAnswer(r *reply) Answer {
 	}
 	var refusal fcmRefusal
 	_ = json.Unmarshal(r.body, &refusal) // a proxy may send another format; the HTTP status then decides
-	a := Answer{Outcome: r.outcome(), Code: refusal.Error.Status, Detail: detail(refusal.Error.Message), After: r.after}
+	a := Answer{Outcome: r.outcome(), Code: refusal.Error.Status, Detail: cleanDetail(refusal.Error.Message), After: r.after}
 	aboutToken := false // the error concerns only the token
 	for _, d := range refusal.Error.Details {
 		if d.Code != "" {

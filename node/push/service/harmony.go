@@ -84,7 +84,7 @@ func (s *harmony) Send(ctx context.Context, n *Notice, tokens []Token) []Answer 
 	if refusal := checkSize(message); refusal != nil {
 		return repeatAnswer(len(tokens), *refusal)
 	}
-	message["target"] = map[string]any{"token": values(tokens)}
+	message["target"] = map[string]any{"token": tokenValues(tokens)}
 	return s.call(ctx, "/v3/"+url.PathEscape(s.Account.Project)+"/messages:send", kind, message, tokens)
 }
 
@@ -94,7 +94,7 @@ func (s *harmony) withdraw(ctx context.Context, ids []string, tokens []Token) (a
 		return refuse(len(tokens), "the credentials have no client_id")
 	}
 	for _, id := range ids {
-		message := map[string]any{"notifyId": numericID(&Notice{ID: id}), "token": values(tokens)}
+		message := map[string]any{"notifyId": numericID(&Notice{ID: id}), "token": tokenValues(tokens)}
 		answers = s.call(ctx, "/v1/"+url.PathEscape(s.Client)+"/messages:revoke", "0", message, tokens)
 	}
 	return answers
@@ -112,8 +112,8 @@ func (s *harmony) call(ctx context.Context, path, kind string, message map[strin
 	})
 }
 
-// message builds the message without its tokens, and returns it with the value of the push-type header. [Notice.Own] is
-// later applied to the whole message.
+// message builds the message without its push tokens, and returns it with the value of the push-type header. The caller
+// then merges the app's overrides ([Notice.Own]) into the whole message.
 func (s *harmony) message(n *Notice) (message map[string]any, kind string) {
 	options := map[string]any{"ttl": int(clampTTL(n, s.wall(), time.Second, 15*24*time.Hour) / time.Second)}
 	if n.Silent {

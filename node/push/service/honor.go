@@ -32,7 +32,7 @@ type honor struct {
 	*honorCredentials
 	*httpClient
 	login  *tokenSource
-	to     string
+	to     string // the URL to which messages are posted
 	failed failedTokens
 }
 
@@ -56,7 +56,7 @@ func (s *honor) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
 	if refusal != nil {
 		return repeatAnswer(len(tokens), *refusal)
 	}
-	message["token"] = values(tokens)
+	message["token"] = tokenValues(tokens)
 	return withAccessToken(ctx, s.login, len(tokens), func(token string) ([]Answer, bool) {
 		header := bearer(token)
 		header.Set("timestamp", strconv.FormatInt(s.wall.Millis(), 10))
@@ -70,9 +70,9 @@ func (s *honor) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
 	})
 }
 
-// message builds the message without its tokens. See applyOverrides for how [Notice.Own] is applied.
+// message builds the message without its push tokens. It merges in the app's overrides, as [applyOverrides] describes.
 func (s *honor) message(n *Notice) (map[string]any, *Answer) {
-	// The service stores a notification for a day by default, and guarantees no more.
+	// The service stores a notification for a day by default, and does not guarantee a longer time.
 	ttl := clampTTL(n, s.wall(), time.Second, 24*time.Hour)
 	android := map[string]any{"ttl": strconv.Itoa(int(ttl/time.Second)) + "s"}
 	message := map[string]any{"android": android}
@@ -116,7 +116,8 @@ type honorReply struct {
 	} `json:"data"`
 }
 
-// honorAnswers parses a response. The result refused is true if a new access token is needed.
+// honorAnswers parses a response into an answer for each push token. It also reports whether a new access token is
+// needed.
 func honorAnswers(r *reply, tokens []Token, now time.Time) (answers []Answer, refused bool) {
 	var result honorReply
 	if json.Unmarshal(r.body, &result) != nil || result.Code == "" || r.status >= 500 {
@@ -174,8 +175,8 @@ type failedTokens struct {
 	tokens map[string]bool // guarded by mu
 }
 
-// update records failures and successes. It changes the answer for a token that fails again to [Dead] with Doubtful
-// set.
+// update records failures and successes. If a token fails again, update changes its answer to [Dead], with the field
+// Doubtful set.
 func (f *failedTokens) update(tokens []Token, answers []Answer) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -148,11 +148,12 @@ func (r *reply) outcome() Outcome {
 
 // unanswered returns the answer for a request that got no response.
 func unanswered(err error) Answer {
-	return Answer{Outcome: Wait, Detail: detail(err.Error())}
+	return Answer{Outcome: Wait, Detail: cleanDetail(err.Error())}
 }
 
-// detail truncates a service's error text, and removes control characters, so that it can be shown to the operator.
-func detail(text string) string {
+// cleanDetail truncates a service's error text, and removes control characters, so that it can be shown to the
+// operator.
+func cleanDetail(text string) string {
 	text = strings.ToValidUTF8(text, "?")
 	if len(text) > maxDetail {
 		text = truncate.UTF8(text, maxDetail) + "…"

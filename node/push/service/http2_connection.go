@@ -27,7 +27,7 @@ const (
 )
 
 // http2Client keeps a single HTTP/2 connection to a server that treats frequent connecting as an attack. All requests
-// share the connection. After a short-lived one, it reconnects with exponential backoff.
+// share the connection. If a connection ends within stableAfter, the client reconnects with exponential backoff.
 //
 // [http.Client] is unsuitable, because it opens connections freely, and opens thousands if the server ends each one
 // with a graceful GOAWAY.
@@ -49,7 +49,7 @@ type http2Client struct {
 type http2Conn struct {
 	*http.ClientConn
 
-	first   chan struct{} // semaphore of size 1, used until the first response
+	first   chan struct{} // semaphore of size 1, held during a request; used only until the first response
 	ready   chan struct{} // closed on the first response
 	once    sync.Once
 	retired time.Time // when it stopped being used for new requests
@@ -119,7 +119,7 @@ func (l *http2Client) get(ctx context.Context) (*http2Conn, error) {
 		return l.conn, nil
 	}
 	if l.conn != nil {
-		l.ended(errors.New("the server has ended the connection"))
+		l.recordEnd(errors.New("the server has ended the connection"))
 	}
 	if left := l.delay - time.Since(l.since); left > 0 {
 		return nil, &backoffError{left, l.err}
@@ -127,7 +127,7 @@ func (l *http2Client) get(ctx context.Context) (*http2Conn, error) {
 	l.since = time.Now()
 	conn, err := l.transport.NewClientConn(ctx, l.to.Scheme, l.to.Host)
 	if err != nil && !errors.Is(ctx.Err(), context.Canceled) {
-		l.ended(err)
+		l.recordEnd(err)
 	}
 	if err != nil {
 		return nil, err
@@ -151,12 +151,12 @@ func (l *http2Client) drop(w *http2Conn, why error) {
 		}
 		return done
 	}), w)
-	l.ended(why)
+	l.recordEnd(why)
 }
 
-// ended records that the connection has ended or failed, and sets the backoff for the next one. The caller holds the
-// lock.
-func (l *http2Client) ended(why error) {
+// recordEnd records that the connection has ended or failed, and sets the backoff for the next one. The caller holds
+// the lock.
+func (l *http2Client) recordEnd(why error) {
 	l.conn, l.err = nil, why
 	if time.Since(l.since) > stableAfter {
 		l.delay = 0
@@ -186,7 +186,7 @@ type unprocessedError struct {
 
 func (e *unprocessedError) Unwrap() error { return e.error }
 
-// post sends a request. Until the first response has arrived, it waits for the request before it.
+// post sends a request. Until the connection's first response has arrived, requests are sent one at a time.
 func (w *http2Conn) post(r *http.Request, wall clock.Wall) (*reply, error) {
 	select {
 	case <-w.ready:

@@ -12,10 +12,10 @@ import (
 )
 
 const (
-	vendorMaxTokens = 1000 // tokens per request, for most vendors
+	vendorMaxTokens = 1000 // push tokens per request, for most phone vendors
 	vendorMaxBytes  = 4096 // bytes per message, without its tokens
 
-	// These are the lengths that a phone displays. The documentation gives no limit.
+	// These are the numbers of characters that a phone displays. The documentation gives no limit.
 	huaweiTitle = 40
 	huaweiText  = 256
 )
@@ -40,7 +40,7 @@ type huawei struct {
 	*huaweiCredentials
 	*httpClient
 	login *tokenSource
-	to    string
+	to    string // the URL to which messages are posted
 }
 
 func openHuawei(credentials json.RawMessage, o *Options) (Service, error) {
@@ -62,7 +62,7 @@ func (s *huawei) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
 	if err != nil {
 		return repeatAnswer(len(tokens), *err)
 	}
-	message["token"] = values(tokens)
+	message["token"] = tokenValues(tokens)
 	return withAccessToken(ctx, s.login, len(tokens), func(token string) ([]Answer, bool) {
 		r, err := s.postJSON(ctx, s.to, bearer(token), map[string]any{"message": message})
 		if err != nil {
@@ -72,9 +72,9 @@ func (s *huawei) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
 	})
 }
 
-// message builds the message without its tokens. See applyOverrides for how [Notice.Own] is applied.
+// message builds the message without its push tokens. It merges in the app's overrides, as [applyOverrides] describes.
 func (s *huawei) message(n *Notice) (map[string]any, *Answer) {
-	// The service stores a notification for a day by default, and guarantees no more.
+	// The service stores a notification for a day by default, and does not guarantee a longer time.
 	ttl := clampTTL(n, s.wall(), time.Second, 24*time.Hour)
 	android := map[string]any{"urgency": "HIGH", "ttl": strconv.Itoa(int(ttl/time.Second)) + "s"}
 	message := map[string]any{"android": android}
@@ -109,8 +109,8 @@ func (s *huawei) notification(n *Notice) map[string]any {
 	return notification
 }
 
-// applyOverrides merges [Notice.Own] into a message, and checks the resulting size. Its key "message" applies to the
-// whole message, and all other keys to the "android" part.
+// applyOverrides merges the app's overrides ([Notice.Own]) into a message, and checks the resulting size. The overrides
+// under the key "message" apply to the whole message. All others apply to its "android" part.
 func applyOverrides(n *Notice, message, android map[string]any) (map[string]any, *Answer) {
 	overrides := map[string]json.RawMessage{}
 	for name, value := range n.Own {
@@ -141,8 +141,8 @@ func checkSize(message map[string]any) *Answer {
 	return nil
 }
 
-// clickIntent returns the intent that starts the activity of LeanCloud's SDK. The SDK reads the app's custom data from
-// the extra "content".
+// clickIntent returns the Android intent that starts the activity of LeanCloud's SDK. The SDK reads the app's custom
+// data from the intent's extra named "content".
 func clickIntent(host string, n *Notice) string {
 	return "intent://" + host + "/notify_detail#Intent;scheme=lcpushscheme;launchFlags=0x10000000;S.content=" +
 		strings.ReplaceAll(url.QueryEscape(dataText(n)), "+", "%20") + ";end"
@@ -152,8 +152,8 @@ func bearer(token string) http.Header {
 	return http.Header{"Authorization": {"Bearer " + token}}
 }
 
-// huaweiAnswers parses a response from any version of the service. The result refused is true if a new access token is
-// needed.
+// huaweiAnswers parses a response from any version of the service into an answer for each push token. It also reports
+// whether a new access token is needed.
 func huaweiAnswers(r *reply, tokens []Token, now time.Time) (answers []Answer, refused bool) {
 	var result struct {
 		Code code   `json:"code"`
@@ -192,8 +192,9 @@ func huaweiCode(code code) Answer {
 	return Answer{Outcome: Wrong}
 }
 
-// partialAnswers parses the failed tokens of a partial success. The position of their list differs between versions,
-// and is not always documented. So any string that equals a token of the request counts.
+// partialAnswers returns an answer for each token after a partial success. The JSON in msg lists the failed tokens, but
+// the position of that list differs between versions, and is not always documented. So a token is treated as failed if
+// it appears as a string anywhere in msg.
 func partialAnswers(msg string, tokens []Token) []Answer {
 	var list any // nil if msg is not JSON
 	_ = json.Unmarshal([]byte(msg), &list)
@@ -204,19 +205,20 @@ func partialAnswers(msg string, tokens []Token) []Answer {
 	return answers
 }
 
-// collectFailures walks a JSON value, and maps each string in it to the answer that its enclosing key stands for.
-func collectFailures(list any, name string, named map[string]Answer) {
+// collectFailures walks a JSON value, and adds each string in it to byToken. The key that encloses a string is the
+// reason for the failure, and determines the answer.
+func collectFailures(list any, name string, byToken map[string]Answer) {
 	switch list := list.(type) {
 	case map[string]any:
 		for name, inside := range list {
-			collectFailures(inside, name, named)
+			collectFailures(inside, name, byToken)
 		}
 	case []any:
 		for _, inside := range list {
-			collectFailures(inside, name, named)
+			collectFailures(inside, name, byToken)
 		}
 	case string:
-		named[list] = huaweiReason(name)
+		byToken[list] = huaweiReason(name)
 	}
 }
 

@@ -18,18 +18,20 @@ import (
 	"time"
 )
 
-// This file has the code that the phone vendors' services share. One request carries many tokens. HTTP status 200 does
-// not mean success, because the result is a code in the body. A notification's sound depends on the channels that the
-// app has created on the phone, or on its category.
+// This file has the code that the push services of phone vendors (Huawei, Xiaomi and others) share. In these services,
+// one request carries many push tokens. HTTP status 200 does not mean success, because the result is a code in the
+// body. A notification's sound depends on the channels that the app has created on the phone, or on the notification's
+// category.
 
-// unverifiedService marks dead tokens as doubtful until one notification has been sent successfully. Until then, the
-// credentials may belong to another app, and vendors do not document how they respond to another app's tokens.
+// unverifiedService wraps a service, and sets [Answer.Doubtful] for every dead token until one notification has been
+// sent successfully. Until then, the credentials may belong to another app, and vendors do not document how they
+// respond to another app's tokens.
 type unverifiedService struct {
 	Service
 	verified atomic.Bool
 }
 
-// withVerification wraps the services that open returns in an unverifiedService.
+// withVerification wraps a service's constructor, so that it returns an unverifiedService.
 func withVerification(open func(json.RawMessage, *Options) (Service, error)) func(json.RawMessage, *Options) (Service, error) {
 	return func(credentials json.RawMessage, o *Options) (Service, error) {
 		s, err := open(credentials, o)
@@ -65,24 +67,24 @@ func repeatAnswer(n int, a Answer) []Answer {
 	return answers
 }
 
-// requestAnswers applies the result of a whole request to its n tokens. If there are several, a [Dead] outcome is
-// marked as doubtful.
+// requestAnswers applies the result of a whole request to each of its n tokens. If n is more than one, a [Dead] outcome
+// is marked as doubtful.
 func requestAnswers(n int, a Answer) []Answer {
 	a.Doubtful = a.Doubtful || a.Outcome == Dead && n > 1
 	return repeatAnswer(n, a)
 }
 
 // setTokenAnswers replaces the answers of the tokens that the service has reported individually.
-func setTokenAnswers(answers []Answer, tokens []Token, named map[string]Answer) {
+func setTokenAnswers(answers []Answer, tokens []Token, byToken map[string]Answer) {
 	for i := range tokens {
-		if a, ok := named[tokens[i].Value]; ok {
+		if a, ok := byToken[tokens[i].Value]; ok {
 			answers[i] = a
 		}
 	}
 }
 
-// narrowToTokens turns service-wide failures into per-token failures if any token of the request succeeded. In that
-// case the credentials are valid, and an exceeded quota is that of one phone.
+// narrowToTokens turns service-wide failures into per-token failures if any token of the request succeeded. That
+// success shows that the credentials are valid, and that an exceeded quota applies to only one phone.
 func narrowToTokens(answers []Answer) []Answer {
 	sent := slices.ContainsFunc(answers, func(a Answer) bool { return a.Outcome == Sent })
 	for i := range answers {
@@ -153,13 +155,13 @@ func byStatus(r *reply) Answer {
 	return a
 }
 
-// withCode adds the service's code, error text and Retry-After to an answer. A success counts only if the HTTP status
-// agrees.
+// withCode adds the service's code, error text and Retry-After to an answer. If the code means success but the HTTP
+// status does not, the status decides the answer.
 func (r *reply) withCode(a Answer, code code, text string) Answer {
 	if a.Outcome == Sent && r.outcome() != Sent {
 		return byStatus(r)
 	}
-	a.Code, a.Detail, a.After = detail(string(code)), redact(text), max(a.After, r.after)
+	a.Code, a.Detail, a.After = cleanDetail(string(code)), redact(text), max(a.After, r.after)
 	return a
 }
 
@@ -171,7 +173,7 @@ func redact(text string) string {
 	if len(text) > 16*maxDetail {
 		text = text[:16*maxDetail]
 	}
-	return detail(secretLike.ReplaceAllStringFunc(text, func(run string) string {
+	return cleanDetail(secretLike.ReplaceAllStringFunc(text, func(run string) string {
 		if strings.ContainsAny(run, "0123456789") {
 			return "…"
 		}
@@ -182,8 +184,8 @@ func redact(text string) string {
 // describeSkew returns a message for the operator if this node's clock differs from the service's by more than a
 // minute, and otherwise "".
 func describeSkew(r *reply, now time.Time) string {
-	there, err := http.ParseTime(r.header.Get("Date"))
-	if off := now.Sub(there).Round(time.Second); err == nil && off.Abs() > time.Minute {
+	serverTime, err := http.ParseTime(r.header.Get("Date"))
+	if off := now.Sub(serverTime).Round(time.Second); err == nil && off.Abs() > time.Minute {
 		return fmt.Sprintf("the clock of this node differs by %v from that of the service", off)
 	}
 	return ""
@@ -245,8 +247,8 @@ func dataText(n *Notice) string {
 	return string(encoded)
 }
 
-// values returns the value of each token.
-func values(tokens []Token) []string {
+// tokenValues returns the value of each token.
+func tokenValues(tokens []Token) []string {
 	list := make([]string, len(tokens))
 	for i := range tokens {
 		list[i] = tokens[i].Value

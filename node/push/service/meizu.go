@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	meizuTokens = 100
-	meizuTitle  = 32 // UTF-16 units, to be safe: the documentation says characters
+	meizuTokens = 100 // push tokens per request
+	meizuTitle  = 32  // this limit and the next are in UTF-16 units, to be safe; the documentation says characters
 	meizuText   = 100
 )
 
@@ -30,7 +30,7 @@ type meizuCredentials struct {
 type meizu struct {
 	*meizuCredentials
 	*httpClient
-	to string
+	to string // the URL to which messages are posted
 }
 
 func openMeizu(credentials json.RawMessage, o *Options) (Service, error) {
@@ -54,7 +54,7 @@ func (s *meizu) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
 	if err != nil {
 		return refuse(len(tokens), "the app's own keys are no JSON")
 	}
-	form := url.Values{"appId": {string(s.AppID)}, "pushIds": {strings.Join(values(tokens), ",")}, "messageJson": {string(encoded)}}
+	form := url.Values{"appId": {string(s.AppID)}, "pushIds": {strings.Join(tokenValues(tokens), ",")}, "messageJson": {string(encoded)}}
 	form.Set("sign", s.sign(form))
 	r, err := s.postForm(ctx, s.to, nil, form)
 	if err != nil {
@@ -73,7 +73,8 @@ func (s *meizu) sign(form url.Values) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// message builds the message without its tokens. [Notice.Own] is later applied to the whole message.
+// message builds the message without its push tokens. The caller then merges the app's overrides ([Notice.Own]) into
+// the whole message.
 func (s *meizu) message(n *Notice) map[string]any {
 	title, text := titleAndText(n)
 	kind := 1
@@ -86,7 +87,7 @@ func (s *meizu) message(n *Notice) map[string]any {
 	}
 	hours := (clampTTL(n, s.wall(), time.Hour, 72*time.Hour) + time.Hour - 1) / time.Hour
 	return map[string]any{
-		"noticeBarInfo": map[string]any{"title": cut(title, meizuTitle, units), "content": cut(text, meizuText, units), "noticeMsgType": kind},
+		"noticeBarInfo": map[string]any{"title": cut(title, meizuTitle, utf16Units), "content": cut(text, meizuText, utf16Units), "noticeMsgType": kind},
 		"clickTypeInfo": click,
 		"pushTimeInfo":  map[string]any{"offLine": 1, "validTime": int(hours)},
 		"advanceInfo":   map[string]any{"notifyKey": shortID(n)[:8]},

@@ -27,7 +27,8 @@ func overlay(message map[string]any, own map[string]json.RawMessage) {
 	}
 }
 
-// plainNotice is the notification format for receivers without their own: a service worker, or the app's webhook.
+// plainNotice is the JSON form of a notification for receivers that have no format of their own: a browser's service
+// worker, or the app's webhook.
 type plainNotice struct {
 	ID       string                     `json:"id,omitempty" help:"the same for each repetition, so that it shows only once"`
 	Group    string                     `json:"group,omitempty" help:"what belongs together on the screen, such as a conversation"`
@@ -43,7 +44,8 @@ type plainNotice struct {
 	Until    string                     `json:"until,omitempty" help:"the time after which it is not worth showing, as in RFC 3339"`
 }
 
-// plainFields returns the non-zero fields of a [plainNotice], merged with [Notice.Own].
+// plainFields returns the non-zero fields of a notification's [plainNotice], merged with the app's overrides
+// ([Notice.Own]).
 func plainFields(n *Notice) map[string]any {
 	plain := plainNotice{
 		ID: n.ID, Group: n.Group, Title: n.Title, Text: n.Text, Sound: n.Sound, Channel: n.Channel,

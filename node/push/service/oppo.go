@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	oppoTitle = 50
-	oppoText  = 50   // in the standard style; earlier versions of the API allowed 200
+	oppoTitle = 50   // characters
+	oppoText  = 50   // characters, in OPPO's standard notification style; earlier versions of the API allowed 200
 	oppoData  = 4096 // bytes of custom data
 
 	accessTokenTTL = 24 * time.Hour // for the access tokens of OPPO and vivo
@@ -56,7 +56,7 @@ type oppo struct {
 }
 
 type oppoRegion struct {
-	to    string
+	to    string // the URL to which messages are posted
 	login *tokenSource
 }
 
@@ -148,7 +148,7 @@ func (s *oppo) send(ctx context.Context, to oppoRegion, notification map[string]
 	})
 }
 
-// notification builds the notification object that all tokens share, merged with [Notice.Own].
+// notification builds the notification object that all tokens share, merged with the app's overrides ([Notice.Own]).
 func (s *oppo) notification(n *Notice) (map[string]any, *Answer) {
 	if n.Silent {
 		return nil, &Answer{Outcome: Wrong, Detail: "OPPO does not support silent notifications"}
@@ -202,7 +202,8 @@ func parseOPPOResponse(r *reply, now time.Time) (json.RawMessage, Answer) {
 	return result.Data, a
 }
 
-// oppoAnswers parses a response. The result refused is true if a new access token is needed.
+// oppoAnswers parses a response into an answer for each push token. It also reports whether a new access token is
+// needed.
 func oppoAnswers(r *reply, tokens []Token, now time.Time) (answers []Answer, refused bool) {
 	data, a := parseOPPOResponse(r, now)
 	answers = requestAnswers(len(tokens), a)

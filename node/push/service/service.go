@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Outcome is the result of sending a notification to one token.
+// Outcome is the result of sending a notification to one push token.
 type Outcome uint8
 
 // The possible outcomes.
@@ -30,20 +30,20 @@ type Notice struct {
 	Text   string
 	Sound  string
 	Silent bool // only passed to the app, and not displayed
-	Call   bool // an incoming call: where the service can wake the app, the app shows it
-	Urgent bool // a withdrawal that must wake the device, because it stops a call from ringing
+	Call   bool // it announces an incoming call; the app displays it itself, if the service can wake the app
+	Urgent bool // it withdraws the notification of a call, and must wake the device so that the ringing stops
 
-	// SoundFile equals Sound if that is known to name a file in the app on every platform. The phone vendors' services
-	// use only this field.
+	// SoundFile is the same as Sound, but is set only if the sound is known to be a file in the app on every platform.
+	// The phone vendors' services ignore Sound, and use only this field.
 	SoundFile string
 	// Channel is an Android notification channel. It overrides the one in the credentials.
 	Channel string
-	// Withdraws lists the IDs of earlier notifications to remove. The notification must then be silent, and [Withdraws]
-	// must be true for the service.
+	// Withdraws lists the IDs of earlier notifications to remove from the device. If it is not empty, Silent must be
+	// set, and the function [Withdraws] must return true for the service.
 	Withdraws []string
 
 	Badge *int // the number on the app's icon
-	More  bool // increment the badge, if Badge is nil and the service can count
+	More  bool // increment the badge, if Badge is nil and the service supports incrementing
 
 	Data  map[string]json.RawMessage // custom data for the app
 	Own   map[string]json.RawMessage // overrides in the service's own format; they take precedence
@@ -56,8 +56,8 @@ func (n *Notice) androidSound() string {
 	return name
 }
 
-// Withdraws reports whether a kind of service can remove notifications, or wake the app to remove them. Browsers must
-// display something for every push, and the other vendors cannot wake an app.
+// Withdraws reports whether a kind of service can remove notifications, or wake the app to remove them. Web Push
+// cannot, because browsers must display something for every push. The other phone vendors' services cannot wake an app.
 func Withdraws(kind string) bool {
 	return kind == "apns" || kind == "fcm" || kind == "harmony" || kind == "webhook"
 }

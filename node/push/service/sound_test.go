@@ -18,7 +18,7 @@ func TestMakersPlaySoundFile(t *testing.T) {
 		`"extra.sound_uri":["android.resource://com.example/raw/bell"]`: func(n *Notice) any {
 			x, form := &xiaomi{xiaomiCredentials: &xiaomiCredentials{}}, map[string][]string{}
 			x.Package = "com.example"
-			x.show(form, n)
+			x.addDisplayFields(form, n)
 			return form
 		},
 	} {

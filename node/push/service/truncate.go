@@ -6,15 +6,15 @@ import (
 	"unicode/utf8"
 )
 
-// cut truncates a text to a limit, measuring each rune with count, and appends an ellipsis if it removed anything. It
-// cuts only between grapheme clusters, so it never splits a flag or a combined emoji.
-func cut(text string, limit int, count func(rune) int) string {
+// cut truncates a text to a limit, and appends an ellipsis if it removed anything. The function sizeOf gives the size
+// of each rune. Cuts are made only between grapheme clusters, so they never split a flag or a combined emoji.
+func cut(text string, limit int, sizeOf func(rune) int) string {
 	total, fits := 0, 0 // fits is the last cut position that leaves space for the ellipsis
 	var before rune
 	flags := 0 // consecutive regional indicators; a flag is a pair of them
 	for at, r := range text {
 		if flags%2 == 0 || !isFlag(r) {
-			if !joins(before, r) && total+count('…') <= limit {
+			if !joins(before, r) && total+sizeOf('…') <= limit {
 				fits = at
 			}
 		}
@@ -22,7 +22,7 @@ func cut(text string, limit int, count func(rune) int) string {
 		if !isFlag(r) {
 			flags = 0
 		}
-		total += count(r)
+		total += sizeOf(r)
 		before = r
 	}
 	if total <= limit {
@@ -41,14 +41,14 @@ func joins(before, r rune) bool {
 
 func isFlag(r rune) bool { return r >= 0x1F1E6 && r <= 0x1F1FF }
 
-// characters counts each rune as one.
+// characters is a size function for [cut] that counts each rune as one.
 func characters(rune) int { return 1 }
 
-// units counts UTF-16 code units, as Java does. Most emoji count as two.
-func units(r rune) int { return max(utf16.RuneLen(r), 1) }
+// utf16Units is a size function for [cut] that counts UTF-16 code units, as Java does. Most emoji count as two.
+func utf16Units(r rune) int { return max(utf16.RuneLen(r), 1) }
 
-// columns counts non-ASCII runes as two, the width of a Chinese character.
-func columns(r rune) int {
+// displayWidth is a size function for [cut] that counts non-ASCII runes as two, the width of a Chinese character.
+func displayWidth(r rune) int {
 	if r <= unicode.MaxASCII {
 		return 1
 	}

@@ -16,9 +16,9 @@ func TestCut(t *testing.T) {
 		{"fits", "Lunch?", 6, characters, "Lunch?"},
 		{"one too many", "Lunch??", 6, characters, "Lunch…"},
 		{"Chinese characters are one", "一起吃午饭吗", 6, characters, "一起吃午饭吗"},
-		{"or two", "一起吃午饭吗", 11, columns, "一起吃午…"},
-		{"or two, and fit", "一起吃午饭吗", 12, columns, "一起吃午饭吗"},
-		{"emoji are two in Java", "ab😀", 3, units, "ab…"},
+		{"or two", "一起吃午饭吗", 11, displayWidth, "一起吃午…"},
+		{"or two, and fit", "一起吃午饭吗", 12, displayWidth, "一起吃午饭吗"},
+		{"emoji are two in Java", "ab😀", 3, utf16Units, "ab…"},
 		{"emoji are one", "ab😀", 3, characters, "ab😀"},
 		{"a family is one picture", "a👨‍👩‍👧‍👦b", 6, characters, "a…"},
 		{"an accent stays at its letter", "ae\u0301x", 3, characters, "a…"},
@@ -40,7 +40,7 @@ func FuzzCut(f *testing.F) {
 		if most < 2 || most > 1000 {
 			return
 		}
-		for _, count := range []func(rune) int{characters, units, columns} {
+		for _, count := range []func(rune) int{characters, utf16Units, displayWidth} {
 			got, total := cut(text, most, count), 0
 			for _, r := range got {
 				total += count(r)

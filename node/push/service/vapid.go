@@ -22,7 +22,8 @@ const (
 	maxOrigins = 100
 )
 
-// vapid signs Web Push requests (RFC 8292). A browser's subscription is permanently tied to its key.
+// vapid signs Web Push requests (RFC 8292). A browser's subscription is permanently tied to the signing key that it was
+// created with.
 type vapid struct {
 	key     *ecdsa.PrivateKey
 	public  string
@@ -33,6 +34,7 @@ type vapid struct {
 	signed map[string]signed // by origin
 }
 
+// signed is a cached Authorization header, and the time until which it is reused.
 type signed struct {
 	header string
 	until  time.Time

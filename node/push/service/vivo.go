@@ -19,12 +19,12 @@ import (
 )
 
 const (
-	vivoTitle = 40 // columns: a Chinese character is two
+	vivoTitle = 40 // this limit and the next are display widths: a Chinese character counts as two
 	vivoText  = 100
-	vivoKeys  = 10
+	vivoKeys  = 10   // keys of custom data
 	vivoData  = 1024 // characters of custom data, counting keys and values
 
-	vivoMaxSingleSends    = 16      // limits concurrent single sends; more tokens are sent as a list
+	vivoMaxSingleSends    = 16      // limits concurrent requests for single tokens; more tokens share one "list message" (see sendList)
 	vivoListQuotaExceeded = "10252" // the daily quota of list messages is used up
 	vivoUnauthorized      = "10000"
 )
@@ -112,7 +112,8 @@ func (s *vivo) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
 	return answers
 }
 
-// sendList stores the message at the service, and then sends it to all tokens.
+// sendList sends a list message: it stores the message at the service, and then sends it to all tokens with one
+// request. It also reports whether a new access token is needed.
 func (s *vivo) sendList(ctx context.Context, token string, message map[string]any, tokens []Token) ([]Answer, bool) {
 	r, err := s.call(ctx, "/message/saveListPayload", token, message)
 	if err != nil {
@@ -125,7 +126,7 @@ func (s *vivo) sendList(ctx context.Context, token string, message map[string]an
 	if a.Outcome != Sent {
 		return requestAnswers(len(tokens), a), a.Code == vivoUnauthorized
 	}
-	return s.send(ctx, "/message/pushToList", token, map[string]any{"regIds": values(tokens), "taskId": kept.Task}, tokens)
+	return s.send(ctx, "/message/pushToList", token, map[string]any{"regIds": tokenValues(tokens), "taskId": kept.Task}, tokens)
 }
 
 func (s *vivo) send(ctx context.Context, path, token string, message map[string]any, tokens []Token) ([]Answer, bool) {
@@ -143,7 +144,7 @@ func (s *vivo) call(ctx context.Context, path, token string, message map[string]
 	return s.postJSON(ctx, s.host+path, http.Header{"Authtoken": {token}}, message)
 }
 
-// message builds the message without its tokens, merged with [Notice.Own].
+// message builds the message without its push tokens, merged with the app's overrides ([Notice.Own]).
 func (s *vivo) message(n *Notice) (map[string]any, *Answer) {
 	if n.Silent {
 		return nil, &Answer{Outcome: Wrong, Detail: "vivo does not support silent notifications"}
@@ -153,7 +154,7 @@ func (s *vivo) message(n *Notice) (map[string]any, *Answer) {
 	// Versions of the documentation disagree on the minimum TTL: 1 minute or 15 minutes.
 	ttl := clampTTL(n, s.wall(), 15*time.Minute, 7*24*time.Hour)
 	message := map[string]any{
-		"title": cut(title, vivoTitle, columns), "content": cut(text, vivoText, columns),
+		"title": cut(title, vivoTitle, displayWidth), "content": cut(text, vivoText, displayWidth),
 		"notifyType": 4, "skipType": 1, "notifyId": numericID(n), "category": category, "classification": 1,
 		"timeToLive": int(ttl / time.Second),
 	}
@@ -216,7 +217,8 @@ func readVivo(r *reply, now time.Time) (vivoReply, Answer) {
 	return result, a
 }
 
-// vivoAnswers parses a response. The result refused is true if a new access token is needed.
+// vivoAnswers parses a response into an answer for each push token. It also reports whether a new access token is
+// needed.
 func vivoAnswers(r *reply, tokens []Token, now time.Time) (answers []Answer, refused bool) {
 	result, a := readVivo(r, now)
 	answers = requestAnswers(len(tokens), a)

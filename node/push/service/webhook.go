@@ -24,7 +24,8 @@ const webhookMaxTokens = 100
 // The types of request.
 const webhookPush, webhookWithdraw = "push", "push.withdraw"
 
-// webhookData documents the result of [webhookPayload], without any overrides from the app.
+// webhookData describes the result of [webhookPayload] for the generated documentation. It omits any overrides from the
+// app.
 type webhookData struct {
 	plainNotice
 

@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	webpushMaxBytes = 2500                // of the plaintext; mobile browsers accept little more
+	webpushMaxBytes = 2500                // of the plaintext; the limit of mobile browsers is only slightly higher
 	webpushMaxTTL   = 28 * 24 * time.Hour // the longest TTL that all push services support
 )
 
@@ -85,11 +85,11 @@ func (w *webpush) send(ctx context.Context, n *Notice, text []byte, to Token) An
 	if err != nil || endpoint.Scheme != "https" || endpoint.Host == "" {
 		return Answer{Outcome: Dead, Detail: "the endpoint must begin with https://"}
 	}
-	reader, err := newSubscriber(to.Fields)
+	browser, err := newSubscriber(to.Fields)
 	if err != nil {
 		return Answer{Outcome: Dead, Detail: err.Error()}
 	}
-	body, err := sealOnce(reader, text)
+	body, err := sealOnce(browser, text)
 	if err != nil {
 		return Answer{Outcome: Wrong, Detail: "encrypt: " + err.Error()}
 	}
@@ -118,25 +118,26 @@ func (w *webpush) send(ctx context.Context, n *Notice, text []byte, to Token) An
 	return webpushAnswer(r)
 }
 
-func sealOnce(reader *subscriber, text []byte) ([]byte, error) {
+// sealOnce encrypts a text for a browser, with a new key and a new salt.
+func sealOnce(browser *subscriber, text []byte) ([]byte, error) {
 	own, err := ecdh.P256().GenerateKey(rand.Reader)
 	if err != nil {
 		return nil, err
 	}
 	salt := make([]byte, 16)
 	_, _ = rand.Read(salt) // it never fails
-	return reader.seal(text, own, salt)
+	return browser.seal(text, own, salt)
 }
 
-// webpushAnswer maps the HTTP status to an answer. Rejected credentials are reported as [Dead] with Doubtful set,
-// because clients choose the endpoints, and one endpoint must not stop the others. If all endpoints reject them, the
-// [Guard] reports the credentials as wrong.
+// webpushAnswer maps the HTTP status to an answer. If the endpoint rejects the credentials, the outcome is a doubtful
+// [Dead] instead of [Credentials]. The reason is that clients choose the endpoints, and one endpoint must not stop the
+// others. If all endpoints reject the credentials, the [Guard] reports them as wrong.
 func webpushAnswer(r *reply) Answer {
 	a := Answer{Outcome: r.outcome(), After: r.after}
 	if a.Outcome == Sent {
 		return a
 	}
-	a.Code, a.Detail = strconv.Itoa(r.status), detail(string(r.body))
+	a.Code, a.Detail = strconv.Itoa(r.status), cleanDetail(string(r.body))
 	switch {
 	case r.status == http.StatusNotFound, r.status == http.StatusGone:
 		a.Outcome = Dead

@@ -15,10 +15,10 @@ import (
 )
 
 const (
-	xiaomiTitle    = 49  // this and the next two are in UTF-16 units
-	xiaomiText     = 127 // the description, which is also sent with a template
-	xiaomiVariable = 128 // one variable of a template
-	xiaomiPayload  = 4096
+	xiaomiTitle    = 49   // this and the next two are in UTF-16 units
+	xiaomiText     = 127  // the description, which is also sent with a template
+	xiaomiVariable = 128  // one variable of a template
+	xiaomiPayload  = 4096 // bytes of custom data
 )
 
 // xiaomiCredentials are the credentials for Xiaomi's push service.
@@ -37,8 +37,8 @@ type xiaomiCredentials struct {
 	// Variables holds the template's variables. In their values, {title} and {text} are replaced by the notification's
 	// title and text, as in {"name": "{title}", "words": "{text}"}.
 	Variables map[string]string `json:"template_variables,omitempty"`
-	// Blank replaces a variable that is empty after emoji are removed, which Xiaomi does not accept there. Default: 新消息
-	// ("new message").
+	// Blank replaces a variable whose value is empty once emoji are removed. Xiaomi does not accept emoji in variables.
+	// Default: 新消息 ("new message").
 	Blank string `json:"template_blank,omitempty"`
 	// Escaped URL-encodes the custom data a second time, as Xiaomi's documentation asks. Set it only for apps that
 	// expect this, since others expect plain JSON. Default: false.
@@ -48,7 +48,7 @@ type xiaomiCredentials struct {
 type xiaomi struct {
 	*xiaomiCredentials
 	*httpClient
-	to string
+	to string // the URL to which messages are posted
 }
 
 func openXiaomi(credentials json.RawMessage, o *Options) (Service, error) {
@@ -83,7 +83,7 @@ func (s *xiaomi) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
 	if refusal != nil {
 		return repeatAnswer(len(tokens), *refusal)
 	}
-	form.Set("registration_id", strings.Join(values(tokens), ","))
+	form.Set("registration_id", strings.Join(tokenValues(tokens), ","))
 	form.Set("restricted_package_name", s.Package)
 	r, err := s.postForm(ctx, s.to, http.Header{"Authorization": {"key=" + s.AppSecret}}, form)
 	if err != nil {
@@ -92,11 +92,11 @@ func (s *xiaomi) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
 	return xiaomiAnswers(r, tokens)
 }
 
-// form builds the request without its tokens. [Notice.Own] overrides fields of the form.
+// form builds the request without its push tokens. The app's overrides ([Notice.Own]) replace fields of the form.
 func (s *xiaomi) form(n *Notice) (url.Values, *Answer) {
 	longest := 10 * 24 * time.Hour
 	if s.Channel == "" {
-		longest = 24 * time.Hour // the limit for public messages
+		longest = 24 * time.Hour // the limit for messages without an approved channel
 	}
 	ttl := clampTTL(n, s.wall(), time.Second, longest)
 	form := url.Values{"pass_through": {"0"}, "time_to_live": {strconv.FormatInt(ttl.Milliseconds(), 10)}}
@@ -108,9 +108,9 @@ func (s *xiaomi) form(n *Notice) (url.Values, *Answer) {
 		form.Set("payload", payload)
 	}
 	if n.Silent {
-		form.Set("pass_through", "1") // Xiaomi has announced that it will discontinue these
+		form.Set("pass_through", "1") // Xiaomi has announced that it will discontinue silent (pass-through) messages
 	} else {
-		s.show(form, n)
+		s.addDisplayFields(form, n)
 	}
 	for name, value := range n.Own {
 		form.Set(name, asText(value))
@@ -118,10 +118,11 @@ func (s *xiaomi) form(n *Notice) (url.Values, *Answer) {
 	return form, nil
 }
 
-func (s *xiaomi) show(form url.Values, n *Notice) {
+// addDisplayFields adds the fields of a visible notification to a request.
+func (s *xiaomi) addDisplayFields(form url.Values, n *Notice) {
 	title, text := titleAndText(n)
-	form.Set("title", cut(title, xiaomiTitle, units))
-	form.Set("description", cut(text, xiaomiText, units))
+	form.Set("title", cut(title, xiaomiTitle, utf16Units))
+	form.Set("description", cut(text, xiaomiText, utf16Units))
 	form.Set("notify_type", "-1")
 	form.Set("notify_id", strconv.Itoa(numericID(n)))
 	form.Set("extra.notify_effect", "1") // a tap starts the app
@@ -137,7 +138,7 @@ func (s *xiaomi) show(form url.Values, n *Notice) {
 	form.Set("extra.template_id", s.Template)
 	variables := fillVariables(s.Variables, title, text)
 	for name, value := range variables {
-		variables[name] = cut(cmp.Or(stripSymbols(value), s.Blank, "新消息"), xiaomiVariable, units)
+		variables[name] = cut(cmp.Or(stripSymbols(value), s.Blank, "新消息"), xiaomiVariable, utf16Units)
 	}
 	encoded, _ := encode(variables) // strings never fail
 	form.Set("extra.template_param", string(encoded))

@@ -141,19 +141,20 @@ func (a *APNs) serveConn(conn *tls.Conn) {
 	l.run()
 }
 
-// handleRequest applies any injected fault to a request, and responds from another goroutine.
-func (a *APNs) handleRequest(l *serverConn, c *apnsClient, s *stream, before uint32) {
+// handleRequest applies any injected fault to a request, and responds from another goroutine. The parameter previousID
+// is the highest stream ID of the connection's earlier requests.
+func (a *APNs) handleRequest(l *serverConn, c *apnsClient, s *stream, previousID uint32) {
 	trouble := a.nextTrouble()
 	if trouble.Refused {
 		l.refuseLocked(s.id)
 		return
 	}
-	covered := !trouble.Unheard || before > s.id
-	if trouble.GoAway != "" && !covered {
-		l.goAwayLocked(before, http2.ErrCodeNo, trouble.GoAway)
+	processed := !trouble.Unheard || previousID > s.id
+	if trouble.GoAway != "" && !processed {
+		l.goAwayLocked(previousID, http2.ErrCodeNo, trouble.GoAway)
 		return
 	}
-	if !covered {
+	if !processed {
 		_ = l.conn.Close()
 		return
 	}
@@ -191,9 +192,9 @@ func APNsRefusal(status int, reason string) Reply {
 // apnsClient is the authentication state of one connection.
 type apnsClient struct {
 	mu     sync.Mutex
-	login  string
-	since  time.Time
-	issued time.Time
+	login  string    // the provider token (Apple's access token) that was last accepted
+	since  time.Time // when the connection first used that token
+	issued time.Time // when that token was issued
 }
 
 // process validates a request as Apple does, and records it if it is valid.
@@ -247,7 +248,7 @@ func checkPayload(s *stream) string {
 }
 
 // login checks a request's provider token. It skips verifying the signature if the connection's last request used the
-// same token, because that would dominate the run time of a large test.
+// same token, because verifying every request would dominate the run time of a large test.
 func (a *APNs) login(c *apnsClient, header string) *Reply {
 	refused := func(status int, reason string) *Reply {
 		r := APNsRefusal(status, reason)

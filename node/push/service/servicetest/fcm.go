@@ -35,10 +35,11 @@ type FCM struct {
 	access map[string]time.Time // expiry time of each access token
 }
 
-// NewFCM starts the fake on a network. It serves sends at address and OAuth at login, both given as host:port.
-func NewFCM(n *Network, address, login string) *FCM {
+// NewFCM starts the fake on a network. It accepts messages at address, and issues OAuth access tokens at loginAddress.
+// Both are given as host:port.
+func NewFCM(n *Network, address, loginAddress string) *FCM {
 	key := accountKey()
-	if n.hasFCM.Swap(true) { // two peers of one test must not accept each other's credentials
+	if n.hasFCM.Swap(true) { // two FCM fakes of one test must not accept each other's credentials
 		var err error
 		if key, err = rsa.GenerateKey(rand.Reader, 2048); err != nil {
 			n.t.Fatal(err)
@@ -46,7 +47,7 @@ func NewFCM(n *Network, address, login string) *FCM {
 	}
 	f := &FCM{key: key, Life: time.Hour, access: map[string]time.Time{}}
 	f.Peer = NewPeer(n, address, f.send)
-	f.Login = NewPeer(n, login, f.signIn)
+	f.Login = NewPeer(n, loginAddress, f.signIn)
 	return f
 }
 

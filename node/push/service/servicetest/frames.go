@@ -195,13 +195,13 @@ func (l *serverConn) refuseLocked(id uint32) {
 	_ = l.frames.WriteRSTStream(id, http2.ErrCodeRefusedStream) // the read loop notices a broken connection
 }
 
-// goAwayLocked sends GOAWAY with a reason, and discards the streams above last as unprocessed.
-func (l *serverConn) goAwayLocked(last uint32, code http2.ErrCode, reason string) {
+// goAwayLocked sends GOAWAY with a reason, and discards the streams with IDs above lastID as unprocessed.
+func (l *serverConn) goAwayLocked(lastID uint32, code http2.ErrCode, reason string) {
 	text, _ := json.Marshal(map[string]string{"reason": reason})
 	l.goingAway = true
-	_ = l.frames.WriteGoAway(last, code, text) // the read loop notices a broken connection
+	_ = l.frames.WriteGoAway(lastID, code, text) // the read loop notices a broken connection
 	for id := range l.open {
-		if id > last {
+		if id > lastID {
 			delete(l.open, id)
 		}
 	}

@@ -13,8 +13,8 @@ import (
 	"github.com/golang-jwt/jwt/v5"
 )
 
-// Harmony is a fake of the push service for HarmonyOS 5 and later. [Maker.SayOf] accepts any reason, such as
-// "tokenFormatError".
+// Harmony is a fake of the push service for HarmonyOS 5 and later. To make it reject a push token, call [Maker.SayOf]
+// with any reason, such as "tokenFormatError".
 type Harmony struct {
 	*Maker
 	ProjectID, ClientID, KeyID, SubAccount string
@@ -65,10 +65,10 @@ func (h *Harmony) answer(m *Maker, r *http.Request, body []byte) Reply {
 		return huaweiReply(code, "the token "+bearerOf(r)+" is refused")
 	}
 	message := object(body)
-	tokens := tokensAt(message, "target", "token")
+	tokens := takeTokensAt(message, "target", "token")
 	delete(message, "target")
 	if revokes && r.Header.Get("push-type") == "0" && message["notifyId"] != nil {
-		tokens = tokensAt(message, "token")
+		tokens = takeTokensAt(message, "token")
 	} else if code := harmonyCheck(r.Header.Get("push-type"), message, tokens); code != "80000000" {
 		return huaweiReply(code, "")
 	}
@@ -98,8 +98,9 @@ func (h *Harmony) checkLogin(token string) string {
 	return ""
 }
 
+// harmonyCheck validates a message, and returns the service's result code. The code 80000000 means success.
 func harmonyCheck(kind string, message map[string]any, tokens []string) string {
-	notification := at(message, "payload", "notification")
+	notification := valueAt(message, "payload", "notification")
 	click, ttl := numberAt(notification, "clickAction", "actionType"), numberAt(message, "pushOptions", "ttl")
 	switch {
 	case len(tokens) == 0:

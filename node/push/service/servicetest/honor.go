@@ -6,13 +6,14 @@ import (
 	"strconv"
 )
 
-// Honor is a fake of Honor's push service. [Maker.SayOf] accepts "expireTokens" and "failTokens".
+// Honor is a fake of Honor's push service. To make it reject a push token, call [Maker.SayOf] with "expireTokens" or
+// "failTokens".
 type Honor struct {
 	*Maker
 	AppID, ClientID, ClientSecret string
 }
 
-// NewHonor starts the fake, which serves both sends and logins.
+// NewHonor starts the fake, which both accepts messages and issues access tokens.
 func NewHonor(n *Network, address string) *Honor {
 	h := &Honor{AppID: "104400001", ClientID: "a1b2c3d4e5f60718", ClientSecret: "90d2b84e6e9c3b5a7f8e1d2c3b4f1c7a"}
 	h.Maker = newMaker(n, address, h.answer)
@@ -50,7 +51,7 @@ func (h *Honor) answer(m *Maker, r *http.Request, body []byte) Reply {
 		return honorReply("10207", nil)
 	}
 	message := object(body)
-	tokens := tokensAt(message, "token")
+	tokens := takeTokensAt(message, "token")
 	if code := honorCheck(message, tokens); code != "200" {
 		return honorReply(code, nil)
 	}
@@ -69,8 +70,9 @@ func honorReply(code string, data map[string]any) Reply {
 	return Reply{Status: http.StatusOK, Body: map[string]any{"code": number, "message": "code " + code, "data": data}}
 }
 
+// honorCheck validates a message, and returns the service's result code. The code 200 means success.
 func honorCheck(message map[string]any, tokens []string) string {
-	notification, shows := at(message, "android", "notification").(map[string]any)
+	notification, shows := valueAt(message, "android", "notification").(map[string]any)
 	click := numberAt(notification, "clickAction", "type")
 	switch {
 	case len(tokens) == 0:
@@ -83,7 +85,7 @@ func honorCheck(message map[string]any, tokens []string) string {
 		return "200"
 	case textAt(notification, "title") == "", textAt(notification, "body") == "", click < 1, click > 3,
 		!oneOf(textAt(notification, "importance"), "NORMAL", "LOW"),
-		at(message, "android", "ttl") != nil && !huaweiTTL.MatchString(textAt(message, "android", "ttl")):
+		valueAt(message, "android", "ttl") != nil && !huaweiTTL.MatchString(textAt(message, "android", "ttl")):
 		return "80100003"
 	}
 	return "200"

@@ -7,13 +7,14 @@ import (
 	"strings"
 )
 
-// Huawei is a fake of Huawei's push service for Android. [Maker.SayOf] accepts "illegal".
+// Huawei is a fake of Huawei's push service for Android. To make it reject a push token, call [Maker.SayOf] with
+// "illegal".
 type Huawei struct {
 	*Maker
 	AppID, AppSecret string
 }
 
-// NewHuawei starts the fake, which serves both sends and logins.
+// NewHuawei starts the fake, which both accepts messages and issues access tokens.
 func NewHuawei(n *Network, address string) *Huawei {
 	h := &Huawei{AppID: "100001", AppSecret: "4f1c7a90d2b84e6e9c3b5a7f8e1d2c3b"}
 	h.Maker = newMaker(n, address, h.answer)
@@ -44,7 +45,7 @@ func (h *Huawei) answer(m *Maker, r *http.Request, body []byte) Reply {
 		return huaweiReply("80200003", "the access token "+bearerOf(r)+" has expired")
 	}
 	message, _ := object(body)["message"].(map[string]any)
-	tokens := tokensAt(message, "token")
+	tokens := takeTokensAt(message, "token")
 	if code := huaweiCheck(message, tokens); code != "80000000" {
 		return huaweiReply(code, "")
 	}
@@ -55,6 +56,8 @@ func (h *Huawei) answer(m *Maker, r *http.Request, body []byte) Reply {
 	return huaweiSendReply(tokens, illegal, map[string]any{"success": len(tokens) - len(illegal), "failure": len(illegal), "illegal_tokens": illegal})
 }
 
+// huaweiSendReply returns the response to a message of which no, all or some tokens were invalid. In the last case, msg
+// describes the failures.
 func huaweiSendReply(tokens, illegal []string, msg map[string]any) Reply {
 	switch len(illegal) {
 	case 0:
@@ -72,8 +75,9 @@ func huaweiReply(code, msg string) Reply {
 
 var huaweiTTL = regexp.MustCompile(`^[1-9][0-9]{0,6}s$`)
 
+// huaweiCheck validates a message, and returns the service's result code. The code 80000000 means success.
 func huaweiCheck(message map[string]any, tokens []string) string {
-	notification, shows := at(message, "android", "notification").(map[string]any)
+	notification, shows := valueAt(message, "android", "notification").(map[string]any)
 	click := numberAt(notification, "click_action", "type")
 	switch {
 	case len(tokens) == 0, textAt(message, "data") == "" && !shows:
@@ -82,14 +86,14 @@ func huaweiCheck(message map[string]any, tokens []string) string {
 		return "80300010"
 	case size(message) > 4096:
 		return "80300008"
-	case at(message, "android", "ttl") != nil && !huaweiTTL.MatchString(textAt(message, "android", "ttl")):
+	case valueAt(message, "android", "ttl") != nil && !huaweiTTL.MatchString(textAt(message, "android", "ttl")):
 		return "80100004"
 	case !shows:
 		return "80000000"
 	case textAt(notification, "title") == "", textAt(notification, "body") == "", click < 1, click > 3,
 		click == 1 && !strings.HasPrefix(textAt(notification, "click_action", "intent"), "intent://"),
 		!oneOf(textAt(message, "android", "category"), "IM", "MARKETING", "WORK"),
-		at(notification, "badge") != nil && textAt(notification, "badge", "class") == "":
+		valueAt(notification, "badge") != nil && textAt(notification, "badge", "class") == "":
 		return "80100003"
 	}
 	return "80000000"

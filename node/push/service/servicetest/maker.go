@@ -11,13 +11,13 @@ import (
 	"time"
 )
 
-// Maker is the common part of the fakes of phone vendors' services. In these services a request carries many tokens,
-// and the result is a code in the response body. Its methods may be called from any goroutine.
+// Maker is the common part of the fakes of phone vendors' push services. In these services a request carries many push
+// tokens, and the result is a code in the response body. Maker's methods may be called from any goroutine.
 type Maker struct {
 	*Peer
 
 	mu         sync.Mutex
-	code       string               // returned for all requests; empty for normal operation
+	code       string               // the error code for all sends; empty for normal operation
 	tokenCodes map[string]string    // error codes of individual push tokens
 	access     map[string]time.Time // expiry time of each access token
 	logins     int
@@ -79,7 +79,8 @@ func (m *Maker) isAuthorized(access string) bool {
 	return time.Now().Before(m.access[access])
 }
 
-// deliver records a notification for each token without an error code. It returns the other tokens, grouped by code.
+// deliver records a notification for each token that [Maker.SayOf] has not given an error code. It returns the other
+// tokens, grouped by code.
 func (m *Maker) deliver(r *http.Request, tokens []string, notice any) map[string][]string {
 	body, _ := json.Marshal(notice) // it was JSON
 	refused := map[string][]string{}
@@ -122,8 +123,8 @@ func object(body []byte) map[string]any {
 	return o
 }
 
-// at returns the value at a path of keys in nested objects, or nil.
-func at(value any, names ...string) any {
+// valueAt returns the value at a path of keys in nested objects, or nil.
+func valueAt(value any, names ...string) any {
 	for _, name := range names {
 		inside, _ := value.(map[string]any)
 		value = inside[name]
@@ -132,22 +133,22 @@ func at(value any, names ...string) any {
 }
 
 func textAt(value any, names ...string) string {
-	text, _ := at(value, names...).(string)
+	text, _ := valueAt(value, names...).(string)
 	return text
 }
 
 func numberAt(value any, names ...string) float64 {
-	number, ok := at(value, names...).(float64)
+	number, ok := valueAt(value, names...).(float64)
 	if !ok {
 		return -1
 	}
 	return number
 }
 
-// tokensAt removes the list of strings at a path of keys, and returns it.
-func tokensAt(value any, names ...string) []string {
+// takeTokensAt removes the list of strings at a path of keys, and returns it.
+func takeTokensAt(value any, names ...string) []string {
 	last := len(names) - 1
-	around, _ := at(value, names[:last]...).(map[string]any)
+	around, _ := valueAt(value, names[:last]...).(map[string]any)
 	list, _ := around[names[last]].([]any)
 	delete(around, names[last])
 	var tokens []string

@@ -9,7 +9,8 @@ import (
 	"strings"
 )
 
-// Meizu is a fake of Meizu's push service. [Maker.SayOf] accepts any code, such as "110002".
+// Meizu is a fake of Meizu's push service. To make it reject a push token, call [Maker.SayOf] with any code, such as
+// "110002".
 type Meizu struct {
 	*Maker
 	AppID, AppSecret string

@@ -26,7 +26,7 @@ import (
 type Network struct {
 	t           testing.TB
 	certificate tls.Certificate
-	hasFCM      atomic.Bool
+	hasFCM      atomic.Bool // a fake of FCM has been started, so the next one needs its own key
 
 	mu        sync.Mutex
 	listeners map[string]*memoryListener // in-memory listeners, by host:port
@@ -137,7 +137,7 @@ func selfSigned() (tls.Certificate, error) {
 	}
 	template := &x509.Certificate{
 		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: "push services of a test"},
-		NotBefore: time.Unix(0, 0), NotAfter: time.Unix(1<<33, 0), // virtual time begins in 2000
+		NotBefore: time.Unix(0, 0), NotAfter: time.Unix(1<<33, 0), // wide enough for tests with virtual time, which begins in the year 2000
 		DNSNames: []string{"*.test"}, IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1), net.IPv6loopback},
 		IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageDigitalSignature | x509.KeyUsageCertSign,
 	}

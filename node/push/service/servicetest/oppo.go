@@ -11,7 +11,8 @@ import (
 	"time"
 )
 
-// OPPO is a fake of one region of OPPO's push service. [Maker.SayOf] accepts any code, such as "10000".
+// OPPO is a fake of one region of OPPO's push service. To make it reject a push token, call [Maker.SayOf] with any
+// code, such as "10000".
 type OPPO struct {
 	*Maker
 	AppKey, MasterSecret, Channel string
@@ -19,7 +20,7 @@ type OPPO struct {
 	delivered sync.Map // keyed by push token and message ID
 }
 
-// NewOPPO starts the fake, which serves both sends and logins.
+// NewOPPO starts the fake, which both accepts messages and issues access tokens.
 func NewOPPO(n *Network, address string) *OPPO {
 	o := &OPPO{AppKey: "b4f1c7a90d2b84e6e9c3b5a7f8e1d2c3", MasterSecret: "0d2b84e6e9c3b5a7f8e1d2c3b4f1c7a9", Channel: "im"}
 	o.Maker = newMaker(n, address, o.answer)
@@ -102,15 +103,16 @@ func (o *OPPO) authenticate(form url.Values) Reply {
 	return oppoReply("0", map[string]any{"auth_token": o.login(24 * time.Hour), "create_time": time.Now().UnixMilli()})
 }
 
+// check returns the service's error code for an invalid message, and otherwise "".
 func (o *OPPO) check(message map[string]any) string {
-	notification := at(message, "notification")
+	notification := valueAt(message, "notification")
 	title, content := []rune(textAt(notification, "title")), []rune(textAt(notification, "content"))
 	switch {
 	case numberAt(message, "target_type") != 2, len(title) < 1, len(title) > 50, len(content) < 1, len(content) > 50,
 		len(textAt(notification, "action_parameters")) > 4096, textAt(notification, "channel_id") != o.Channel,
 		numberAt(notification, "off_line_ttl") < 1, numberAt(notification, "off_line_ttl") > 3*24*3600:
 		return "41"
-	case !oneOf(textAt(notification, "category"), "IM", "ACCOUNT", "MARKETING"), at(notification, "notify_level") != nil && numberAt(notification, "notify_level") < 1:
+	case !oneOf(textAt(notification, "category"), "IM", "ACCOUNT", "MARKETING"), valueAt(notification, "notify_level") != nil && numberAt(notification, "notify_level") < 1:
 		return "67"
 	}
 	return ""

@@ -25,14 +25,14 @@ type Trouble struct {
 	Delay  time.Duration // wait this long first
 	Status int           // respond with this status, without processing the request
 	After  string        // the Retry-After header
-	Body   string
+	Body   string        // the response body that goes with Status
 
 	Unheard    bool // close the connection before processing the request
 	Unanswered bool // process the request, then close the connection without responding
 
-	// GoAway makes the APNs fake send GOAWAY with this reason. If Unheard is set, GOAWAY marks the request as
-	// unprocessed, so the client may resend it. If neither Unheard nor Unanswered is set, the request gets its
-	// response.
+	// GoAway makes the APNs fake send an HTTP/2 GOAWAY frame with this reason. If the field Unheard is also set, the
+	// frame marks the request as unprocessed, so the client may resend it. If neither of the two fields above is set,
+	// the request gets its response.
 	GoAway string
 	// Refused makes the APNs fake refuse the stream, as if the connection had too many requests.
 	Refused bool
@@ -59,17 +59,17 @@ type Reply struct {
 	Body   any // encoded as JSON; nil for no body
 }
 
-// NewPeer starts a fake at host:port on a network. It calls answer for each request. That function should call
+// NewPeer starts a fake at host:port on a network. The fake calls handle for each request. That function should call
 // [Peer.Take] for each notification that a phone would receive.
-func NewPeer(n *Network, address string, answer func(p *Peer, r *http.Request, body []byte) Reply) *Peer {
+func NewPeer(n *Network, address string, handle func(p *Peer, r *http.Request, body []byte) Reply) *Peer {
 	p := &Peer{}
-	p.answer = func(r *http.Request, body []byte) Reply { return answer(p, r, body) }
+	p.answer = func(r *http.Request, body []byte) Reply { return handle(p, r, body) }
 	p.URL = n.Serve(address, p)
 	return p
 }
 
-// Take records an accepted notification, and returns nil. If [Peer.Refuse] applies to its token, it returns that reply
-// instead.
+// Take records an accepted notification, and returns nil. If [Peer.Refuse] has set a reply for the notification's
+// token, Take records nothing and returns that reply.
 func (p *Peer) Take(push Push) *Reply {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -107,8 +107,8 @@ func (p *Peer) Requests() int {
 	return p.requests
 }
 
-// Disturb sets a function that chooses the fault for each later request. Requests are numbered from 1, starting with
-// the fake's first. Passing nil restores normal operation.
+// Disturb sets a function that chooses the fault for each later request. The function gets the request's number,
+// counted from 1 since the fake started. Passing nil restores normal operation.
 func (p *Peer) Disturb(trouble func(request int) Trouble) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

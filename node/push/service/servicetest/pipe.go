@@ -25,10 +25,10 @@ func newMemoryListener(address string) *memoryListener {
 }
 
 func (p *memoryListener) dial(ctx context.Context) (net.Conn, error) {
-	there, back := newPipeBuffer(), newPipeBuffer()
+	toServer, toClient := newPipeBuffer(), newPipeBuffer()
 	select {
-	case p.incoming <- &memoryConn{in: there, out: back}:
-		return &memoryConn{in: back, out: there}, nil
+	case p.incoming <- &memoryConn{in: toServer, out: toClient}:
+		return &memoryConn{in: toClient, out: toServer}, nil
 	case <-p.closed:
 		return nil, net.ErrClosed
 	case <-ctx.Done():
@@ -96,7 +96,7 @@ func (e *memoryConn) SetWriteDeadline(at time.Time) error {
 type pipeBuffer struct {
 	mu              sync.Mutex
 	changed         *sync.Cond
-	waiting         []byte
+	unread          []byte
 	closed          bool
 	readBy, writeBy time.Time
 }
@@ -110,7 +110,7 @@ func newPipeBuffer() *pipeBuffer {
 func (f *pipeBuffer) read(b []byte) (int, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	for len(f.waiting) == 0 {
+	for len(f.unread) == 0 {
 		if f.closed {
 			return 0, io.EOF
 		}
@@ -119,8 +119,8 @@ func (f *pipeBuffer) read(b []byte) (int, error) {
 		}
 		f.changed.Wait()
 	}
-	n := copy(b, f.waiting)
-	f.waiting = f.waiting[n:]
+	n := copy(b, f.unread)
+	f.unread = f.unread[n:]
 	f.changed.Broadcast()
 	return n, nil
 }
@@ -135,8 +135,8 @@ func (f *pipeBuffer) write(b []byte) (int, error) {
 		if expired(f.writeBy) {
 			return 0, os.ErrDeadlineExceeded
 		}
-		if len(f.waiting) < maxInPipe {
-			f.waiting = append(f.waiting, b...)
+		if len(f.unread) < maxInPipe {
+			f.unread = append(f.unread, b...)
 			f.changed.Broadcast()
 			return len(b), nil
 		}

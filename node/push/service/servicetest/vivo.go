@@ -11,7 +11,10 @@ import (
 	"time"
 )
 
-// Vivo is a fake of vivo's push service. [Maker.SayOf] accepts any status, such as "1" for an unknown token.
+// Vivo is a fake of vivo's push service. To make it reject a push token, call [Maker.SayOf] with any status, such as
+// "1" for an unknown token.
+//
+// A list message is a message that a client first stores at the service, and then sends to a list of tokens.
 type Vivo struct {
 	*Maker
 	AppID             int
@@ -23,7 +26,7 @@ type Vivo struct {
 	listRequests      int                       // attempts to store a list message
 }
 
-// NewVivo starts the fake, which serves both sends and logins.
+// NewVivo starts the fake, which both accepts messages and issues access tokens.
 func NewVivo(n *Network, address string) *Vivo {
 	v := &Vivo{
 		AppID: 10004, AppKey: "25509283-3767-4b9e-83fe-b6e55ac6b123", AppSecret: "8d1f3a52-77c0-4b1e-9d53-6a2b1c0e4f99",
@@ -112,13 +115,14 @@ func (v *Vivo) checkRequest(message map[string]any) string {
 	return ""
 }
 
+// vivoCheck returns the service's error code for an invalid message, and otherwise "".
 func vivoCheck(message map[string]any) string {
 	classification := 1.0
 	if oneOf(textAt(message, "category"), "NEWS", "CONTENT", "MARKETING", "SOCIAL") {
 		classification = 0
 	}
 	ttl, data := numberAt(message, "timeToLive"), 0
-	keys, _ := at(message, "clientCustomMap").(map[string]any)
+	keys, _ := valueAt(message, "clientCustomMap").(map[string]any)
 	for name, value := range keys {
 		text, isText := value.(string)
 		if !isText {
@@ -177,7 +181,7 @@ func (v *Vivo) sendList(r *http.Request, list map[string]any) Reply {
 	v.mu.Lock()
 	message := v.lists[textAt(list, "taskId")]
 	v.mu.Unlock()
-	tokens := tokensAt(list, "regIds")
+	tokens := takeTokensAt(list, "regIds")
 	if message == nil || len(tokens) < 2 || len(tokens) > 1000 {
 		return vivoReply("10353", nil)
 	}

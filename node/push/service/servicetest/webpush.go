@@ -29,7 +29,7 @@ type WebPush struct {
 }
 
 type browser struct {
-	server string // the server's public key
+	server string // the public VAPID key of the server that may send to it
 	key    *ecdh.PrivateKey
 	secret []byte
 }

@@ -9,8 +9,8 @@ import (
 	"unicode"
 )
 
-// Xiaomi is a fake of Xiaomi's push service. [Maker.SayOf] accepts "bad". A request in which all tokens are bad gets
-// the code 20301.
+// Xiaomi is a fake of Xiaomi's push service. To make it reject a push token, call [Maker.SayOf] with "bad". A request
+// in which all tokens are rejected gets the code 20301.
 type Xiaomi struct {
 	*Maker
 	AppSecret, Package, Channel, Template string
@@ -78,6 +78,7 @@ func xiaomiReply(code, reason string, data map[string]any) Reply {
 	return Reply{Status: http.StatusOK, Body: body}
 }
 
+// check returns the service's error code for an invalid request, and otherwise "".
 func (x *Xiaomi) check(form url.Values, tokens []string) string {
 	_, err := strconv.ParseUint(form.Get("time_to_live"), 10, 63)
 	switch {
