@@ -11,11 +11,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// asyncTimeout is the timeout of a hook whose response no request waits for.
+// asyncTimeout is the timeout of a hook that runs after an action, so that no client is waiting for its response.
 const asyncTimeout = 15 * time.Second
 
-// After delivers conversation events to an app's LeanEngine. It is an event sink ([eventsink.Sink]), so events are
-// retried while the engine is down.
+// After delivers conversation events to an app's LeanEngine, the app's own server that implements its hooks. It is an
+// event sink ([eventsink.Sink]), so events are retried while that server is down.
 type After struct{ *Engine }
 
 // After returns the engine's event sink, or false if the engine has no hook for these events.
@@ -68,14 +68,14 @@ type sent struct {
 // hookFor returns the hook and the payload for a log entry. The hook is empty if the entry has none.
 func (a After) hookFor(ctx context.Context, id wire.ConversationID, e *state.Entry) (hook string, payload any, err error) {
 	if _, thread := state.ServiceOf(id); thread && !e.CompletesMessage() {
-		return "", nil, nil // a service's per-user threads are hidden from apps
+		return "", nil, nil // a service conversation has a hidden conversation for each user, and apps see only its messages
 	}
 	switch e.Kind {
 	case state.EntryMessage, state.EntryEdited:
 		if !e.CompletesMessage() || !a.has("_messageSent") {
 			return "", nil, nil
 		}
-		payload, err := a.sent(ctx, id, e.Message)
+		payload, err := a.sentPayload(ctx, id, e.Message)
 		if errors.As(err, new(*kernel.RefusedError)) {
 			return "", nil, nil // the conversation no longer exists
 		}
@@ -91,7 +91,8 @@ func (a After) hookFor(ctx context.Context, id wire.ConversationID, e *state.Ent
 	}
 }
 
-func (a After) sent(ctx context.Context, id wire.ConversationID, m *state.Message) (*sent, error) {
+// sentPayload builds the payload of _messageSent.
+func (a After) sentPayload(ctx context.Context, id wire.ConversationID, m *state.Message) (*sent, error) {
 	to, system, err := a.receivers(ctx, id, m.From)
 	if err != nil {
 		return nil, err

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// hookOf returns the hook to call before an action, or "" if there is none. No hook is called when a user leaves a
-// conversation.
+// hookOf returns the name of the hook to call on the app's server before an action, or "" if there is none. No hook is
+// called when a user leaves a conversation.
 func hookOf(a *gate.Act) string {
 	switch a.Kind {
 	case gate.Send:
@@ -61,7 +61,7 @@ func (e *Engine) Pass(ctx context.Context, a *gate.Act) *gate.Refusal {
 	return refusal
 }
 
-// Asks reports whether the engine has any hook that is called before an action.
+// Asks reports whether the app's server has any hook that is called before an action.
 func (e *Engine) Asks() bool {
 	return slices.ContainsFunc([]string{
 		"_messageReceived", "_messageUpdate", "_conversationStart", "_conversationAdd", "_conversationRemove", "_conversationUpdate", "_rtmClientSign",

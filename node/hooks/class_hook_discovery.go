@@ -16,12 +16,14 @@ import (
 )
 
 const (
-	// discoveryTimeout is how long an engine has to list its hooks.
+	// discoveryTimeout is how long an engine has to list its hooks. An engine (LeanEngine) is an app's own server,
+	// which implements the app's hooks.
 	discoveryTimeout = 2 * time.Second
 	// listMillis is how long a list of hooks is cached. retryMillis is how long a failure is cached if there is no list
 	// to fall back on.
 	listMillis, retryMillis = 5000, 500
-	// keylessMillis replaces listMillis for an app without a hook key. Its list is used only to log a warning.
+	// keylessMillis replaces listMillis for an app without a hook key, the secret that authenticates calls of hooks. No
+	// hooks are called for such an app, so its list is used only to log a warning.
 	keylessMillis = 10 * 60 * 1000
 )
 
@@ -37,11 +39,12 @@ type ListStore interface {
 type hookList struct {
 	names []string // sorted
 	err   error    // set if no usable list is available
-	until int64
-	saved bool
+	until int64    // when it expires, in milliseconds since 1970
+	saved bool     // the [ListStore] has this list
 }
 
-// discovery caches the list of an engine's class and account hooks.
+// discovery caches the list of an engine's class hooks, which run when stored objects change, and its account hooks,
+// which run when users sign in or are verified.
 type discovery struct {
 	store      ListStore
 	list       atomic.Pointer[hookList]
@@ -86,13 +89,13 @@ func (c *Classes) renew(ctx context.Context, old *hookList) *hookList {
 		return c.accept(ctx, old, names)
 	}
 	list := &hookList{until: c.host.Millis() + listMillis}
-	stored, ok, failed := c.discovery.store.Load(ctx)
+	stored, ok, loadErr := c.discovery.store.Load(ctx)
 	switch {
 	case ok:
 		list.names = stored
 	case old != nil && old.err == nil:
 		list.names = old.names
-	case failed == nil && errors.Is(err, errNoList):
+	case loadErr == nil && errors.Is(err, errNoList):
 		c.logger.Warn("no class hooks are called until the app's server (leancloud.upstream) lists some", "error", err)
 		return c.accept(ctx, old, nil)
 	default:
@@ -110,16 +113,16 @@ func (c *Classes) accept(ctx context.Context, old *hookList, names []string) *ho
 	same := old != nil && old.err == nil && slices.Equal(old.names, names)
 	if !same {
 		c.logger.Info("an app's LeanEngine has listed its class hooks", "hooks", names)
-		if never := slices.DeleteFunc(slices.Clone(names), isCalled); len(never) > 0 {
+		if never := slices.DeleteFunc(slices.Clone(names), isCallable); len(never) > 0 {
 			c.logger.Warn("an app's LeanEngine has hooks that are never called", "hooks", never)
 		}
 	}
 	return &hookList{names: names, saved: same && old.saved || c.discovery.store.Save(ctx, names) == nil, until: c.host.Millis() + listMillis}
 }
 
-// errNoList means that the server does not implement the list request, for example a hand-written server for messaging
-// hooks. A proxy may respond the same way while the engine is being deployed, so this error never replaces an existing
-// list.
+// errNoList means that the app's server does not implement the request for its list of hooks. An example is a
+// hand-written server that has only messaging hooks. A proxy may respond the same way while the engine is being
+// deployed, so this error never replaces an existing list.
 var errNoList = errors.New("it has no list of functions")
 
 // discover fetches the engine's list of hooks. The request needs a master key. It tries each of the app's keys, because

@@ -5,7 +5,9 @@ import (
 	"strings"
 )
 
-// The class and account hooks. The names of after-hooks are stored in their events.
+// The names of the class hooks, which run when a stored object changes, and of the account hooks, which run when a user
+// signs in or is verified. A class is a collection of objects, like a table. The names of hooks that run after an
+// action are stored in the events that trigger them, so they must not change.
 const (
 	BeforeSave    = "beforeSave"
 	AfterSave     = "afterSave"
@@ -19,7 +21,8 @@ const (
 	VerifiedEmail = "onVerified/email"
 )
 
-// listedAs maps each hook to the prefix of its name in an engine's list of functions.
+// listedAs maps each hook to the prefix of its name in the list of functions that an app's server (its engine)
+// publishes.
 //
 //nolint:gochecknoglobals // a table
 var listedAs = map[string]string{
@@ -35,32 +38,32 @@ type Hook struct{ Class, Name string }
 
 // String returns the hook's path below /1.1/functions/.
 func (h Hook) String() string {
-	if h.verifies() {
+	if h.isVerification() {
 		return h.Name
 	}
 	return h.Class + "/" + h.Name
 }
 
-func (h Hook) verifies() bool { return h.Name == VerifiedSMS || h.Name == VerifiedEmail }
+func (h Hook) isVerification() bool { return h.Name == VerifiedSMS || h.Name == VerifiedEmail }
 
-// listed returns the hook's name in an engine's list.
-func (h Hook) listed() string {
-	if h.verifies() {
+// listedName returns the hook's name in an engine's list.
+func (h Hook) listedName() string {
+	if h.isVerification() {
 		return listedAs[h.Name]
 	}
 	return listedAs[h.Name] + h.Class
 }
 
-// hasHooks reports whether a class can have hooks.
-func hasHooks(class string) bool {
+// canHaveHooks reports whether a class can have hooks.
+func canHaveHooks(class string) bool {
 	return !strings.HasPrefix(class, "_") || slices.Contains([]string{"_User", "_Role", "_File"}, class)
 }
 
-// isCalled reports whether a name in an engine's list refers to a hook that the cluster can call.
-func isCalled(name string) bool {
+// isCallable reports whether a name in an engine's list refers to a hook that the cluster can call.
+func isCallable(name string) bool {
 	for _, prefix := range listedAs {
 		if class, ok := strings.CutPrefix(name, prefix); ok {
-			return hasHooks(class)
+			return canHaveHooks(class)
 		}
 	}
 	return false

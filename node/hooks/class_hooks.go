@@ -22,9 +22,10 @@ import (
 )
 
 const (
-	// BeforeTimeout is the timeout of a class hook that a request waits for. The whole request has 10 seconds.
+	// BeforeTimeout is the timeout of a hook that a client's request waits for. The whole request has 10 seconds.
 	BeforeTimeout = 8 * time.Second
-	// afterTimeout exceeds the Node.js SDK's own function timeout of 15 seconds.
+	// afterTimeout is the timeout of a hook that runs after an action. It exceeds the Node.js SDK's own function
+	// timeout of 15 seconds.
 	afterTimeout = 20 * time.Second
 	// maxObjectResponse fits an object of 1 MiB, even if the engine escapes every non-ASCII character.
 	maxObjectResponse = 4 << 20
@@ -32,14 +33,15 @@ const (
 	codeTimedOut = 124
 )
 
-// Classes calls the class and account hooks of an app's LeanEngine. Its methods may be called from
-// any goroutine.
+// Classes calls the class hooks and account hooks of an app's LeanEngine ("the engine"), which is the app's own server.
+// Class hooks run when a stored object changes, and account hooks run when a user signs in or is verified. Its methods
+// may be called from any goroutine.
 type Classes struct {
 	*Engine
 
 	discovery discovery
-	unlisted  atomic.Bool // the last request for the list has failed
-	signed    atomic.Bool // the engine's SDK checks a signature in the object, not the hook key
+	unlisted  atomic.Bool // the last request for the engine's list of hooks has failed
+	signed    atomic.Bool // the engine has an older SDK, which authenticates a call by a signature in the object instead of a shared secret (the hook key)
 }
 
 // ClassOptions holds the dependencies of [Classes].
@@ -77,8 +79,8 @@ func (e *RefusedError) isFromGateway() bool {
 	return e.code == e.status && (e.status == http.StatusTooManyRequests || e.status >= http.StatusBadGateway && e.status <= http.StatusGatewayTimeout)
 }
 
-// isMissingHook reports whether the response appears to come from an engine instance that lacks a hook which other
-// instances list.
+// isMissingHook reports whether the response appears to say that the hook does not exist. That happens if the engine
+// runs several instances, and only some of them have the hook.
 func (e *RefusedError) isMissingHook() bool {
 	return (e.status == http.StatusNotFound || e.status == http.StatusNotAcceptable) && strings.Contains(e.Detail, " hook")
 }
@@ -101,14 +103,14 @@ var ErrUndefined = errors.New("the engine does not define this hook any more")
 
 // Has reports whether the engine defines a hook. Its error is an [UnavailableError].
 func (c *Classes) Has(ctx context.Context, h Hook) (bool, error) {
-	if !hasHooks(h.Class) {
+	if !canHaveHooks(h.Class) {
 		return false, nil
 	}
 	names, err := c.hooks(ctx)
 	if err != nil {
 		return false, &UnavailableError{h, err}
 	}
-	_, found := slices.BinarySearch(names, h.listed())
+	_, found := slices.BinarySearch(names, h.listedName())
 	return found, nil
 }
 
@@ -134,8 +136,8 @@ func (c *Classes) Before(ctx context.Context, call *Call) (map[string]json.RawMe
 	return answer, err
 }
 
-// After calls a hook and ignores its result. A hook that throws an error still counts as called. If the error wraps
-// [eventsink.ErrRefused], the engine is up and the failure is specific to this call.
+// After calls a hook and ignores its result. If the hook throws an error, After still returns nil. If After's own error
+// wraps [eventsink.ErrRefused], the engine is up and the failure is specific to this call.
 func (c *Classes) After(ctx context.Context, call *Call) error {
 	bounded, cancel := context.WithTimeout(ctx, afterTimeout)
 	defer cancel()
@@ -165,7 +167,8 @@ func (c *Classes) isResponding(ctx context.Context) bool {
 	return err == nil
 }
 
-// run calls a hook, holding a permit from the pool if one is given. It logs when the engine goes down or recovers.
+// run calls a hook. If pool is not nil, the call counts against that pool's concurrency limit. If the engine rejects
+// one form of authentication, run tries the other. It logs when the engine goes down or recovers.
 func (c *Classes) run(ctx context.Context, pool *poolKey, call *Call) (answer map[string]json.RawMessage, err error) {
 	exchange := func() error {
 		signed := c.signed.Load()
@@ -196,11 +199,11 @@ var (
 	errTooLarge     = errors.New("it has answered with status 413: the object is too large for it")
 )
 
-// exchange makes one HTTP request. If signed is set, it adds the signature that older SDKs check instead of the hook
-// key.
-func (c *Classes) exchange(ctx context.Context, call *Call, signed bool) (map[string]json.RawMessage, error) {
+// exchange makes one HTTP request. If the parameter withSignature is true, it adds the signature that older SDKs check
+// instead of the hook key.
+func (c *Classes) exchange(ctx context.Context, call *Call, withSignature bool) (map[string]json.RawMessage, error) {
 	sent := *call
-	if field, subject := call.Hook.mark(); signed && call.Object != nil {
+	if field, subject := call.Hook.mark(); withSignature && call.Object != nil {
 		sent.Object = maps.Clone(call.Object)
 		sent.Object[field] = signMark(auth.KeysOf(&c.app).MasterKey, subject, c.host.Millis())
 	}
@@ -223,16 +226,16 @@ func (c *Classes) exchange(ctx context.Context, call *Call, signed bool) (map[st
 	if status == http.StatusOK && answer != nil {
 		return answer, nil
 	}
-	if (status == http.StatusNotFound || status == http.StatusNotAcceptable) && c.gone(ctx, call.Hook) {
+	if (status == http.StatusNotFound || status == http.StatusNotAcceptable) && c.isUndefined(ctx, call.Hook) {
 		return nil, ErrUndefined
 	}
 	return nil, failureOf(call.Hook, status, answer)
 }
 
-// gone reports whether the engine's current list omits the hook.
-func (c *Classes) gone(ctx context.Context, h Hook) bool {
+// isUndefined reports whether the engine's current list omits the hook.
+func (c *Classes) isUndefined(ctx context.Context, h Hook) bool {
 	names, err := c.discover(ctx)
-	return err == nil && !slices.Contains(names, h.listed())
+	return err == nil && !slices.Contains(names, h.listedName())
 }
 
 // failureOf converts a failed response to an error. It distinguishes an error thrown by the hook, which can have any
@@ -258,6 +261,7 @@ func failureOf(h Hook, status int, answer map[string]json.RawMessage) error {
 	}
 }
 
+// isKeyCheck reports whether an error message is the one with which an SDK rejects the app's keys.
 func isKeyCheck(message string) bool {
 	message = strings.ToLower(message)
 	return strings.HasPrefix(message, "unauthorized") || strings.HasPrefix(message, "hook key check failed")

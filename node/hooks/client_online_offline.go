@@ -8,14 +8,15 @@ import (
 )
 
 // maxPendingSessionEvents bounds an app's undelivered online and offline events on this node. Further events are
-// dropped, since an engine that is down for that long has already missed others.
+// dropped. The limit is reached only if the app's server (its engine) has been down for so long that it has already
+// missed other events.
 const maxPendingSessionEvents = 10_000
 
 // Why a session has ended.
 const (
 	closedByClient = 1
 	closedByLoss   = 2
-	closedByTag    = 3
+	closedByTag    = 3 // a new session of the user has the same tag, such as "mobile"
 )
 
 // client is the payload of _clientOnline and _clientOffline. It includes the session and a timestamp, so that receivers
@@ -30,25 +31,25 @@ type client struct {
 	Timestamp int64       `json:"timestamp"`
 }
 
-// ClientOnline notifies the engine that a session has started. It does not block: run must start its argument in a
-// goroutine.
-func (e *Engine) ClientOnline(s frontend.Session, run func(func(context.Context))) {
-	e.notifySession("_clientOnline", s, client{}, run)
+// ClientOnline notifies the engine that a session has started. It does not block, provided that the function spawn
+// starts its argument in a goroutine.
+func (e *Engine) ClientOnline(s frontend.Session, spawn func(func(context.Context))) {
+	e.notifySession("_clientOnline", s, client{}, spawn)
 }
 
-// ClientOffline notifies the engine that a session has ended. Clean means that the client logged out.
-func (e *Engine) ClientOffline(s frontend.Session, clean bool, run func(func(context.Context))) {
+// ClientOffline notifies the engine that a session has ended. The parameter loggedOut is true if the client logged out.
+func (e *Engine) ClientOffline(s frontend.Session, loggedOut bool, spawn func(func(context.Context))) {
 	payload := client{CloseCode: closedByLoss, CloseText: "connection lost"}
 	switch {
 	case s.Replaced:
 		payload = client{CloseCode: closedByTag, CloseText: "another session has the tag"}
-	case clean:
+	case loggedOut:
 		payload = client{CloseCode: closedByClient, CloseText: "logged out"}
 	}
-	e.notifySession("_clientOffline", s, payload, run)
+	e.notifySession("_clientOffline", s, payload, spawn)
 }
 
-func (e *Engine) notifySession(hook string, s frontend.Session, payload client, run func(func(context.Context))) {
+func (e *Engine) notifySession(hook string, s frontend.Session, payload client, spawn func(func(context.Context))) {
 	if e == nil || !e.has(hook) || s.User == "" {
 		return
 	}
@@ -57,7 +58,7 @@ func (e *Engine) notifySession(hook string, s frontend.Session, payload client, 
 		return
 	}
 	payload.ID, payload.Address, payload.Tag, payload.Session, payload.Timestamp = s.User, s.Address, s.Tag, s.Name, e.host.Millis()
-	run(func(ctx context.Context) {
+	spawn(func(ctx context.Context) {
 		defer e.pending.Add(-1)
 		ctx, cancel := context.WithTimeout(ctx, asyncTimeout)
 		defer cancel()

@@ -34,7 +34,7 @@ func (e *Engine) checkConversation(ctx context.Context, hook string, a *gate.Act
 		Attributes json.RawMessage `json:"attr"`
 		Mute       *bool           `json:"mute"`
 	}
-	if err := e.call(ctx, hook, payload, &reply); err != nil && !reply.Reject { // a rejection counts even if the rest of the response is invalid
+	if err := e.call(ctx, hook, payload, &reply); err != nil && !reply.Reject { // honor a rejection even if the rest of the response is invalid
 		return nil, err
 	}
 	if reply.Reject {
@@ -64,8 +64,8 @@ func initialMembers(by wire.UserID, users []wire.UserID) []wire.UserID {
 	return all
 }
 
-// checkLogin calls the hook that decides whether an account's user may get a login signature. Engines return either a
-// boolean or an object with a boolean result.
+// checkLogin calls the hook that decides whether the user of an account may get a signature for signing in to chat. The
+// app's server returns either a boolean or an object with a boolean result.
 func (e *Engine) checkLogin(ctx context.Context, hook string, a *gate.Act) (*gate.Refusal, error) {
 	var plain json.RawMessage
 	if err := e.call(ctx, hook, json.RawMessage(a.Attributes), &plain); err != nil {

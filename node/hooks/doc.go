@@ -3,8 +3,8 @@
 //
 // [Engine] calls the messaging hooks. A server that hangs, redirects, or sends an invalid or oversized response delays
 // a request by at most the app's hook timeout. The app's settings then decide whether the request is allowed or
-// refused. The app's own requests skip these checks.
+// refused. Requests from the app's own back end skip these hooks.
 //
-// [Classes] calls the hooks of objects and accounts. These also apply to the app's own requests, and a request is
-// always refused if its hook cannot be called.
+// [Classes] calls the hooks of stored objects and accounts. These hooks also apply to requests from the app's back end,
+// and a request is always refused if its hook cannot be called.
 package hooks

@@ -33,20 +33,21 @@ type Host interface {
 	Online(ctx context.Context, app wire.AppID, users []wire.UserID) ([]wire.UserID, error)
 }
 
-// errFunction says that a hook was called, and has failed.
+// errFunction means that a hook has run and has returned an error.
 var errFunction = errors.New("the hook has failed")
 
-// Engine is the client for an app's LeanEngine. It is an interceptor ([gate.Gate]).
+// Engine is the client for an app's LeanEngine ("the engine"), which is the app's own server that implements its hooks.
+// Engine is an interceptor ([gate.Gate]), so it can refuse or change users' actions.
 type Engine struct {
 	app      cluster.App
 	settings appsettings.Settings
 	names    []string // the hooks that the engine defines
 	host     Host
 	client   *outbound.Asker
-	permits  *keyedsem.Semaphore[poolKey]
-	down     atomic.Bool    // the last call has failed
-	pending  atomic.Int64   // undelivered online and offline events
-	breaker  circuitBreaker // circuit breaker for _receiversOffline
+	permits  *keyedsem.Semaphore[poolKey] // limits the concurrent calls of each hook
+	down     atomic.Bool                  // the last call has failed
+	pending  atomic.Int64                 // undelivered online and offline events
+	breaker  circuitBreaker               // circuit breaker for _receiversOffline
 	logger   *slog.Logger
 }
 
@@ -63,18 +64,19 @@ func NewEngine(host Host, app cluster.App, s appsettings.Settings, dialer *outbo
 
 func (e *Engine) has(hook string) bool { return slices.Contains(e.names, hook) }
 
-// call calls a hook that a request waits for. It decodes the hook's return value, if any, into result.
+// call calls a hook that a client's request waits for. It decodes the hook's return value, if any, into result.
 func (e *Engine) call(ctx context.Context, hook string, params, result any) error {
 	return e.withPermit(ctx, poolKey{hook: hook}, func() error { return e.try(ctx, hook, params, result) })
 }
 
-// poolKey identifies a pool of permits. Each hook has its own pool, so a hook that hangs does not delay the others.
+// poolKey identifies a pool of permits, which limits concurrent calls. Each hook has its own pool, so a hook that hangs
+// does not delay the others.
 type poolKey struct {
 	hook   string
-	nested bool // the engine's own request caused the call, and an outer call is waiting for it
+	nested bool // a request from the engine itself caused the call; it needs a separate pool, because an outer call may be waiting for it
 }
 
-// withPermit runs do while holding a permit from the pool.
+// withPermit runs a function while holding a permit from the pool.
 func (e *Engine) withPermit(ctx context.Context, pool poolKey, do func() error) error {
 	if err := e.permits.Acquire(ctx, pool); err != nil {
 		return fmt.Errorf("%d hooks are waited for: %w", maxParallel, err)

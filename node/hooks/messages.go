@@ -15,8 +15,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// defaultChangeCode is the code of a message change if the hook supplies none. Changes by hooks always have a positive
-// code.
+// defaultChangeCode is the code that tells a sender why a hook has changed their message, if the hook supplies no code.
+// Changes by hooks always have a positive code.
 const defaultChangeCode = 1
 
 // message is the payload of the message hooks.
@@ -40,8 +40,8 @@ type message struct {
 }
 
 // setContent copies a message's body into the payload. A binary body is encoded as base64.
-func (m *message) setContent(of *state.Message) {
-	body, binary := ask.Shown(of)
+func (m *message) setContent(source *state.Message) {
+	body, binary := ask.Shown(source)
 	if m.Binary, m.Content = binary, string(body); binary {
 		m.Content = base64.StdEncoding.EncodeToString(body)
 	}
@@ -61,14 +61,14 @@ type verdict struct {
 func (e *Engine) checkMessage(ctx context.Context, hook string, a *gate.Act) (*gate.Refusal, error) {
 	payload, err := e.messagePayload(ctx, a)
 	if errors.As(err, new(*kernel.RefusedError)) {
-		return nil, nil // the command itself will be refused, with the proper reason
+		return nil, nil // the conversation rejects the query, so the action itself will be refused later, with the proper reason
 	}
 	var reply verdict
 	if err == nil {
 		err = e.call(ctx, hook, payload, &reply)
 	}
 	switch {
-	case err != nil && !reply.Drop: // a rejection counts even if the rest of the response is invalid
+	case err != nil && !reply.Drop: // honor a rejection even if the rest of the response is invalid
 		return nil, err
 	case reply.Drop:
 		return &gate.Refusal{Code: reply.Code, Detail: reply.Detail}, nil
@@ -96,8 +96,8 @@ func (e *Engine) messagePayload(ctx context.Context, a *gate.Act) (*message, err
 	return m, nil
 }
 
-// receivers returns up to 1,000 members of a conversation, excluding the sender. It never reveals the subscribers of a
-// service.
+// receivers returns up to 1,000 members of a conversation, excluding the sender. It also reports whether this is a
+// system conversation, in which the app writes to its subscribers. For those it returns no members.
 func (e *Engine) receivers(ctx context.Context, id wire.ConversationID, from wire.UserID) (to []wire.UserID, system bool, err error) {
 	answer, err := e.host.Ask(ctx, e.app.ID, from, string(id), &ask.Request{Members: &ask.Members{Conversation: id, Limit: wire.MaxPageEntries}})
 	if err != nil {
@@ -131,7 +131,7 @@ func (e *Engine) apply(a *gate.Act, payload *message, reply *verdict) error {
 			contentType = ask.BinaryContent
 		}
 		limit := e.settings.Limit.MessageBytes
-		if a.Message.Stream != nil { // the hook saw a typed message, but a stream is plain text
+		if a.Message.Stream != nil { // the hook saw the text wrapped in a JSON message, but a streamed message is plain text
 			body, contentType, limit = []byte(wire.ReadableText("", body)), a.Message.ContentType, a.Message.MaxBodyBytes()
 		}
 		if len(body) > limit || !binary && !utf8.Valid(body) {

@@ -25,15 +25,16 @@ type circuitBreaker struct {
 	until    atomic.Int64 // the hook is skipped until this time, in milliseconds since 1970
 }
 
-// Waking holds an app's overrides for a message's push notifications. The zero value changes nothing.
+// Waking is the response of the _receiversOffline hook. It holds an app's overrides for a message's push notifications.
+// The zero value changes nothing.
 type Waking struct {
-	Skip    bool            `json:"skip"`
+	Skip    bool            `json:"skip"`         // send no notifications
 	Only    *[]wire.UserID  `json:"offlinePeers"` // the users to notify; nil: all offline recipients
 	Content json.RawMessage `json:"pushMessage"`  // push payload that replaces any other
 	Force   bool            `json:"force"`        // also notify users who have muted the conversation
 }
 
-// Away gets an app's push overrides for a message with offline recipients.
+// Away is a function that returns an app's push overrides for a message with offline recipients.
 type Away func(ctx context.Context, conversation string, m *state.Message, users []wire.UserID) Waking
 
 // Away returns a function that calls the _receiversOffline hook, or nil if the engine has no such hook.

@@ -12,8 +12,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Services posts the messages that users send to service conversations to the app's server, in LeanMessage's format. It
-// is an event sink ([eventsink.Sink]).
+// Services posts the messages that users send to service conversations to the app's server, in the format of
+// LeanMessage (LeanCloud's chat protocol). It is an event sink ([eventsink.Sink]).
+//
+// A service conversation connects the app with its subscribers. Each subscriber's exchange with the app is stored as a
+// separate conversation, which is called a thread here.
 type Services struct{ Server *webhook.Webhook }
 
 var _ eventsink.Filter = Services{}
@@ -38,7 +41,7 @@ func (s Services) Tell(ctx context.Context, app wire.AppID, id wire.Conversation
 		if !e.CompletesMessage() || m.Recalled || m.Deleted {
 			continue
 		}
-		if own, _ := state.ThreadOf(service, m.From); own != id { // not sent by the thread's user, such as the service's reply
+		if own, _ := state.ThreadOf(service, m.From); own != id { // the thread's user did not send it; it is a reply from the app, for example
 			continue
 		}
 		var shown message

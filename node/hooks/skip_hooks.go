@@ -12,17 +12,18 @@ import (
 	"github.com/quorate/quorate/node/auth"
 )
 
-// markMillis is the maximum difference between a signed mark's timestamp and the current time.
+// markMillis is the maximum difference between the current time and the timestamp of a signature in [Marks].
 const markMillis = 60 * 60 * 1000
 
-// Marks are the fields that SDKs add to a write to skip hooks.
+// Marks are the fields that LeanCloud's server SDKs add to a write request to skip hooks.
 type Marks struct {
 	Ignore []string `json:"__ignore_hooks"` // hooks to skip; requires the hook key or the master key
-	Before string   `json:"__before"`       // older SDKs: a signature by the master key
-	After  string   `json:"__after"`
+	Before string   `json:"__before"`       // older SDKs: skips the before-hooks; a timestamp and a signature made with the master key
+	After  string   `json:"__after"`        // the same for the after-hooks
 }
 
-// HasKey reports whether the app has a hook key, without which no hook is called.
+// HasKey reports whether the app has a hook key, the secret that the cluster shares with the app's server. Without it,
+// no class or account hook is called.
 func (c *Classes) HasKey() bool { return c.settings.Hooks.Key != "" }
 
 // IsKey reports whether the key in a request is the app's hook key.
@@ -30,8 +31,8 @@ func (c *Classes) IsKey(key string) bool {
 	return key != "" && subtle.ConstantTimeCompare([]byte(key), []byte(c.settings.Hooks.Key)) == 1
 }
 
-// Skips reports whether the marks of a request turn a hook off. Trusted says that the request has
-// the hook key or the master key. No mark turns an account hook off.
+// Skips reports whether the marks of a request turn a hook off. The parameter trusted is true if the request has the
+// hook key or the master key. No mark can turn off an account hook, such as onLogin.
 func (c *Classes) Skips(m *Marks, trusted bool, h Hook) bool {
 	field, subject := h.mark()
 	mark := map[string]string{"__before": m.Before, "__after": m.After}[field]
@@ -56,7 +57,7 @@ func (h Hook) mark() (field, subject string) {
 	case strings.HasPrefix(h.Name, "after"):
 		return "__after", "__after_for_" + h.Class
 	default:
-		return "__sign", h.listed()
+		return "__sign", h.listedName()
 	}
 }
 
