@@ -9,21 +9,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Watch reports stored messages that contain words from an app's report list. It is an event sink, so it does not delay
-// senders and misses no message when a node fails.
+// Watch reports stored messages to the moderators if they contain words from an app's "report" word list. It is an
+// event sink, so it does not delay senders and misses no message when a node fails.
 type Watch struct {
 	listCache
 
 	reports func() Reports
 }
 
-// NewWatch returns the Watch of an app. It reports nothing until [Watch.Want] is called. Neither function is called
-// before the first [Watch.Tell].
-func NewWatch(lists func() Lists, reports func() Reports, app wire.AppID) *Watch {
-	return &Watch{newListCache(lists, app), reports}
+// NewWatch returns the Watch of an app. It reports nothing until [Watch.Want] is called. The functions getLists and
+// getReports are not called before the first [Watch.Tell].
+func NewWatch(getLists func() Lists, getReports func() Reports, app wire.AppID) *Watch {
+	return &Watch{newListCache(getLists, app), getReports}
 }
 
-// Want selects the list to use from now on.
+// Want selects the word list to use from now on.
 func (w *Watch) Want(s appsettings.WordSettings) {
 	w.setWanted(appsettings.WordSettings{Report: s.Report})
 }

@@ -12,16 +12,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A report and its files are in different shards. The report is written first, so a hold without a pending report can
-// always be released.
+// A hold keeps the files of a reported message from being deleted until a moderator has decided the report. A report
+// and its files are in different shards, so they cannot be written atomically. The report is written first. So if a
+// hold has no pending report, it is always safe to release the hold.
 
 // FileHolder places and releases holds on files.
 type FileHolder interface {
 	HoldFiles(ctx context.Context, app wire.AppID, c *state.HoldFiles) error
 }
 
-// filesOf returns the ids of a message's files. It drops invalid ids, because a message from an SDK or an import can
-// contain anything.
+// filesOf returns the IDs of a message's files. It drops invalid IDs, because a message from a LeanCloud SDK or an
+// import can contain anything.
 func filesOf(m *state.Message) []string {
 	ids := slices.DeleteFunc(protocol.FileIDs(state.ShownType(m.ContentType), m.Body), func(id string) bool { return wire.ValidID(id) != nil })
 	return ids[:min(len(ids), state.MaxFilesPerMessage)]
@@ -37,11 +38,11 @@ func (r Reports) hold(ctx context.Context, app wire.AppID, report *Report, seq w
 	return nil
 }
 
-func (r Reports) release(ctx context.Context, app wire.AppID, in wire.ConversationID, report string, files []string) error {
+func (r Reports) release(ctx context.Context, app wire.AppID, conversation wire.ConversationID, report string, files []string) error {
 	if r.Files == nil || len(files) == 0 {
 		return nil
 	}
-	return r.Files.HoldFiles(ctx, app, &state.HoldFiles{Conversation: in, Report: report, IDs: files, Release: true})
+	return r.Files.HoldFiles(ctx, app, &state.HoldFiles{Conversation: conversation, Report: report, IDs: files, Release: true})
 }
 
 // ReleaseIfSettled releases a hold whose report is decided or erased.

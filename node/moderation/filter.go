@@ -16,7 +16,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// CodeHidden is the LeanMessage code for a message that had words replaced, or was refused because of them.
+// CodeHidden is the code that the LeanMessage protocol uses for a message that had words replaced, or was refused
+// because of them.
 const CodeHidden = -4408
 
 const (
@@ -31,9 +32,11 @@ type Filter struct{ listCache }
 
 var _ gate.NameFilter = (*Filter)(nil)
 
-// NewFilter returns the filter of an app. It allows everything until [Filter.Want] is called. The function lists is not
-// called until the filter is first used.
-func NewFilter(lists func() Lists, app wire.AppID) *Filter { return &Filter{newListCache(lists, app)} }
+// NewFilter returns the filter of an app. It allows everything until [Filter.Want] is called. The function getLists is
+// not called until the filter is first used.
+func NewFilter(getLists func() Lists, app wire.AppID) *Filter {
+	return &Filter{newListCache(getLists, app)}
+}
 
 // Want selects the lists to use from now on.
 func (f *Filter) Want(s appsettings.WordSettings) {
@@ -71,17 +74,19 @@ func (f *Filter) Pass(ctx context.Context, a *gate.Act) *gate.Refusal {
 	return nil
 }
 
-// Allows reports whether a JSON document is free of words to replace or refuse, in all of its strings.
+// Allows reports whether a JSON document is acceptable as it is: none of its strings contains a word that must be
+// replaced or refused.
 func (f *Filter) Allows(ctx context.Context, document []byte) (bool, error) {
 	list, err := f.list(ctx)
 	if err != nil {
 		return false, err
 	}
-	whole := slices.Concat([]byte(`{"all":`), bytes.ToValidUTF8(document, []byte("\ufffd")), []byte("}")) // wrapped, or only the text field of a typed message would be checked
+	whole := slices.Concat([]byte(`{"all":`), bytes.ToValidUTF8(document, []byte("\ufffd")), []byte("}")) // wrapped in an object so that all strings are checked, even if the document looks like a LeanMessage message with a text field
 	return list.CheckBody("", whole).Action == 0, nil
 }
 
-// check checks a message body in its stored form.
+// check checks a message body. It takes the content type as a message stores it, and converts that to the type that
+// clients see. A body that may have been streamed is also checked as Markdown.
 func check(list *words.List, contentType string, body []byte, mayBeStreamed bool) words.Checked {
 	if mayBeStreamed {
 		return list.CheckMarkdown(state.ShownType(contentType), body)
@@ -96,7 +101,7 @@ type listCache struct {
 	loading chan struct{} // semaphore of size 1, held while loading
 
 	mu      sync.Mutex
-	wanted  appsettings.WordSettings
+	wanted  appsettings.WordSettings // the current settings
 	loaded  appsettings.WordSettings // the settings that current was built from
 	current *words.List              // nil: not loaded yet
 }
@@ -121,10 +126,10 @@ func (h *listCache) cached() (*words.List, appsettings.WordSettings) {
 	return h.current, h.wanted
 }
 
-func (h *listCache) store(l *words.List, of appsettings.WordSettings) {
+func (h *listCache) store(l *words.List, settings appsettings.WordSettings) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.current, h.loaded = l, of
+	h.current, h.loaded = l, settings
 }
 
 // list returns the current list. The first caller loads it while the others wait.
@@ -156,7 +161,7 @@ func (h *listCache) list(ctx context.Context) (*words.List, error) {
 	}
 }
 
-// ListsOf returns the setting that names each action's list, for the actions that have one.
+// ListsOf returns, for each action that has a word list, the setting value that identifies the list.
 func ListsOf(s appsettings.WordSettings) map[words.Action]string {
 	all := map[words.Action]string{words.Replace: s.Replace, words.Refuse: s.Refuse, words.Report: s.Report}
 	maps.DeleteFunc(all, func(_ words.Action, setting string) bool { return setting == "" })

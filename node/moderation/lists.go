@@ -19,17 +19,18 @@ import (
 const MaxListBytes = 2 << 20
 
 const (
-	listClass = "_WordList"
-	listText  = "text"   // name of the secret that holds one part of a list
-	partBytes = 90 << 10 // size of a part, which must fit in an object as base64
+	listClass = "_WordList" // the object class that stores the parts of lists
+	listText  = "text"      // name of the secret field that holds one part of a list
+	partBytes = 90 << 10    // size of a part, which must fit in an object as base64
 	maxParts  = MaxListBytes/partBytes + 2
 )
 
 // ErrTooLarge is returned for a list that is larger than [MaxListBytes].
 var ErrTooLarge = errors.New("the word list is too large")
 
-// Lists stores the word lists of apps. A list is immutable. It is compressed and split into parts, each stored as a
-// secret of an object. An app setting selects the active list, so every node notices a change.
+// Lists stores the word lists of apps. A list is immutable. It is compressed and split into parts. Each part is stored
+// in its own object, in a secret field that clients cannot read. An app setting selects the active list, so every node
+// notices a change.
 type Lists struct{ Store data.Store }
 
 // listRef identifies a stored list. Its string form is the value of the setting.
@@ -47,6 +48,7 @@ func parseListRef(setting string) (s listRef, err error) {
 	return s, nil
 }
 
+// place returns the location of the object that holds one part of the list.
 func (s listRef) place(app wire.AppID, part int) data.Place {
 	return data.Place{App: app, Class: listClass, ID: fmt.Sprintf("%s-%d", s.id, part)}
 }

@@ -10,7 +10,8 @@ import (
 // FiltersNames implements [gate.NameFilter].
 func (*Filter) FiltersNames() {}
 
-// filterNames replaces listed words in names. It returns false if one has a word to refuse.
+// filterNames replaces the words of a list with stars in each of the names, in place. It returns false if a name
+// contains a word that must be refused.
 func filterNames(list *words.List, names []string) bool {
 	for i, name := range names {
 		v := list.Check(name)

@@ -24,15 +24,15 @@ const ReportClass = peopleevent.ReportClass
 // MaxReasonBytes limits the free text of a report.
 const MaxReasonBytes = 1 << 10
 
-// Report asks the moderators to review a message or a user.
+// Report is a request for the moderators to review a message or a user.
 type Report struct {
 	ID     string      `json:"id"`
-	By     wire.UserID `json:"by,omitempty"` // empty: the word list, or the app
+	By     wire.UserID `json:"by,omitempty"` // the reporting user; empty if the word filter or the app made the report
 	Reason string      `json:"reason,omitempty"`
 	Words  []string    `json:"words,omitempty"` // the listed words that were found
 	At     int64       `json:"at"`              // milliseconds since 1970
 
-	// A report about a user has no conversation, and its message has only From.
+	// In a report about a user, Conversation is empty, and only the field From of Message is set.
 	Conversation wire.ConversationID `json:"conversation"`
 	Message      Reported            `json:"message"`
 	User         *ReportedUser       `json:"user,omitempty"` // nil: a message is reported
@@ -47,11 +47,11 @@ type Reported struct {
 	Timestamp   int64           `json:"timestamp"` // milliseconds since 1970
 	Text        string          `json:"text"`
 	ContentType string          `json:"content_type,omitempty"`
-	Typed       json.RawMessage `json:"typed,omitempty"` // the body of a LeanMessage typed message
+	Typed       json.RawMessage `json:"typed,omitempty"` // the body of a LeanMessage typed message, which is structured JSON
 	Bytes       []byte          `json:"bytes,omitempty"` // the body of a binary message
 
 	Editor wire.UserID `json:"editor,omitempty"` // the last editor, if not the sender
-	Files  []string    `json:"files,omitempty"`  // the ids of its uploaded and merged files
+	Files  []string    `json:"files,omitempty"`  // the IDs of the files that it refers to
 }
 
 // Verdict is the outcome of a report. For a reported user, Keep dismisses the report, and Remove upholds it without any
@@ -93,8 +93,8 @@ const (
 	columnOpen     = "open"
 )
 
-// Make stores a report about a message, places a hold on its files, and returns the report. A repeated report returns
-// the existing one.
+// Make stores a report about a message, and returns the report. It also places a hold on the message's files, which
+// keeps them until the decision. A repeated report returns the existing one.
 func (r Reports) Make(ctx context.Context, app wire.AppID, report *Report, m *state.Message) (*Report, error) {
 	full := *report
 	full.Message = Reported{ID: m.ID, From: m.From, Timestamp: m.Sent(), ContentType: m.ContentType}
@@ -106,7 +106,7 @@ func (r Reports) Make(ctx context.Context, app wire.AppID, report *Report, m *st
 		full.Message.Editor = m.More.Editor
 	}
 	full.Message.Files = filesOf(m)
-	full.ID, full.At = full.idOf(m.Edited), r.Millis()
+	full.ID, full.At = full.deriveID(m.Edited), r.Millis()
 	stored, err := r.create(ctx, app, &full)
 	if err != nil {
 		return nil, err
@@ -136,13 +136,13 @@ func (r Reports) create(ctx context.Context, app wire.AppID, report *Report) (*R
 	return reportOf(o)
 }
 
-// idOf derives the report's id, so that repeats are deduplicated: there is one id per message and reporting user, or
-// per message version for the word list.
-func (r *Report) idOf(edited int64) string {
+// deriveID derives the report's ID, so that repeated reports are deduplicated. A user's report has one ID for each
+// message. A report by the word filter has one ID for each version of the message, which editedAt identifies.
+func (r *Report) deriveID(editedAt int64) string {
 	if r.By != "" {
-		edited = 0
+		editedAt = 0
 	}
-	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %d", r.Conversation, r.Message.ID, r.By, edited))
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %d", r.Conversation, r.Message.ID, r.By, editedAt))
 	return hex.EncodeToString(sum[:12])
 }
 
@@ -155,7 +155,7 @@ func reportOf(o *data.Object) (*Report, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read report %s: %w", o.ID, err)
 	}
-	r.Message.Text = wire.ReadableText(r.Message.ContentType, []byte(r.Message.Text)) // the whole body is stored
+	r.Message.Text = wire.ReadableText(r.Message.ContentType, []byte(r.Message.Text)) // the report stores the whole body, so extract the readable text
 	return &r, nil
 }
 
@@ -187,7 +187,7 @@ func (r Reports) List(ctx context.Context, app wire.AppID, w Wanted) ([]*Report,
 	return r.find(ctx, s, where)
 }
 
-// condition is a query's "where".
+// condition is the filter of a search for objects, in the form of its "where" JSON.
 type condition map[string]any
 
 func (r Reports) find(ctx context.Context, s *data.Search, where condition) (_ []*Report, count int, err error) {
@@ -234,7 +234,7 @@ func (r Reports) Decide(ctx context.Context, app wire.AppID, id string, d Decisi
 	}
 	report, err := reportOf(o)
 	if err == nil {
-		_ = r.release(ctx, app, report.Conversation, id, report.Message.Files) // the decision stands, and ReleaseIfSettled catches up
+		_ = r.release(ctx, app, report.Conversation, id, report.Message.Files) // on failure the decision stands, and ReleaseIfSettled releases the files later
 	}
 	return report, err
 }
@@ -242,9 +242,9 @@ func (r Reports) Decide(ctx context.Context, app wire.AppID, id string, d Decisi
 // decideBatchSize bounds the concurrent decisions of [Reports.DecideOthers].
 const decideBatchSize = 50
 
-// DecideOthers applies a report's decision to the pending reports about the same message or user. [Keep] skips reports
-// of another version of the message or profile, which the moderator has not seen. The reports are in different shards,
-// so this is not atomic: repeat it after an error.
+// DecideOthers applies a report's decision to the pending reports about the same message or user. If the verdict is
+// [Keep], it skips reports about another version of the message or profile, because the moderator has not seen that
+// version. The reports are in different shards, so this is not atomic: repeat the call after an error.
 func (r Reports) DecideOthers(ctx context.Context, app wire.AppID, decided *Report) error {
 	where := condition{
 		columnOpen: true, "report.conversation": decided.Conversation, "report.message.id": decided.Message.ID, "report.message.from": decided.Message.From,
@@ -255,7 +255,7 @@ func (r Reports) DecideOthers(ctx context.Context, app wire.AppID, decided *Repo
 			return err
 		}
 		err = tasks.All(page, func(_ int, other *Report) error {
-			if decided.Decision.Verdict == Keep && !other.showsSame(decided) {
+			if decided.Decision.Verdict == Keep && !other.hasSameContent(decided) {
 				return nil
 			}
 			_, err := r.Decide(ctx, app, other.ID, *decided.Decision)
@@ -271,7 +271,8 @@ func (r Reports) DecideOthers(ctx context.Context, app wire.AppID, decided *Repo
 	}
 }
 
-func (r *Report) showsSame(other *Report) bool {
+// hasSameContent reports whether two reports show the same version of a message or profile.
+func (r *Report) hasSameContent(other *Report) bool {
 	a, b := &r.Message, &other.Message
 	return a.Text == b.Text && bytes.Equal(a.Typed, b.Typed) && bytes.Equal(a.Bytes, b.Bytes) && reflect.DeepEqual(r.User, other.User)
 }

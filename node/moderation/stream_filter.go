@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// checkMessage checks a body. For a stream it checks only the new text, and withholds an ending that cannot be judged
-// yet: "ass" may become "assistant", and "cof" may become "coffee".
+// checkMessage checks a message's body against a word list. A streamed message arrives in pieces, and only its new text
+// is checked. If the end of that text cannot be judged yet, checkMessage withholds it until the next piece. For
+// example, a listed "ass" may become the harmless "assistant", and "cof" may become a listed "coffee".
 func checkMessage(list *words.List, a *gate.Act) words.Checked {
 	m, s := &a.Message, a.Message.Stream
 	if s == nil {

@@ -14,7 +14,8 @@ const (
 	// maxUserReports is how often one reporter can report one user. Each further report requires a decision on the
 	// previous one.
 	maxUserReports = 20
-	// retryWindow is how long a report with the same reason counts as a retry, even after a decision.
+	// retryWindow is how long a report with the same reason is treated as a retry of the earlier report, even after a
+	// decision.
 	retryWindow = 24 * time.Hour
 )
 
@@ -25,10 +26,10 @@ type ReportedUser struct {
 	Avatar string      `json:"avatar,omitempty"`
 }
 
-// ReportUser stores a report about a user, and returns it. It returns the reporter's earlier report instead if that is
-// still pending, or if this is a retry of it.
+// ReportUser stores a report about a user, and returns it. It returns the reporter's earlier report instead if that
+// report is still pending, or if this call is a retry of it.
 func (r Reports) ReportUser(ctx context.Context, app wire.AppID, by wire.UserID, user ReportedUser, reason string) (*Report, error) {
-	// Erasure and the moderators' tools find the reported user in Message.From.
+	// The moderators' tools, and the code that erases a user's data, look for the reported user in Message.From.
 	report := &Report{By: by, Reason: reason, At: r.Millis(), Message: Reported{From: user.ID}, User: &user}
 	for n := range maxUserReports {
 		sum := sha256.Sum256(fmt.Appendf(nil, "user %q %q %d", user.ID, by, n))
