@@ -25,13 +25,13 @@ type word struct {
 	action  Action
 	text    string // as written in the list
 
-	before, after bool // wildcards: the word also matches when letters precede it, or follow it
+	leadingWildcard, trailingWildcard bool // it has a leading or a trailing *, so it also matches when letters precede it, or follow it
 }
 
 // size returns the number of letters in the word.
 func (w *word) size() int { return len(w.letters) }
 
-// span is the index range of the words that have a state's prefix.
+// span is the range of indexes in automaton.words of the words that begin with a state's prefix.
 type span struct{ from, to int32 }
 
 // build builds an automaton. It sorts words in place.
@@ -41,7 +41,7 @@ func build(words []word) *automaton {
 	spans := []span{{0, int32(len(words))}}
 	for depth, next := 0, 0; next < len(spans); depth++ {
 		for upto := len(spans); next < upto; next++ {
-			spans = a.grow(spans, next, depth)
+			spans = a.addChildren(spans, next, depth)
 		}
 	}
 	a.states = append(slices.Clip(a.states), state{first: int32(len(spans))})
@@ -50,8 +50,9 @@ func build(words []word) *automaton {
 	return a
 }
 
-// grow adds the children of a state.
-func (a *automaton) grow(spans []span, s, depth int) []span {
+// addChildren adds the children of state s, whose prefix has depth letters. It appends their spans to spans, which has
+// one entry for each state.
+func (a *automaton) addChildren(spans []span, s, depth int) []span {
 	a.states[s].first = int32(len(spans))
 	from, to := spans[s].from, spans[s].to
 	for ; from < to && a.words[from].size() == depth; from++ {
@@ -102,17 +103,17 @@ func (a *automaton) next(s int32, r rune) int32 {
 	}
 }
 
-// find calls found for each match that respects the word's boundary rules. The match is text[from:to].
-func (a *automaton) find(text []letter, found func(w *word, from, to int)) {
+// find calls onMatch for each match that respects the word's boundary rules. The match is text[from:to].
+func (a *automaton) find(text []letter, onMatch func(w *word, from, to int)) {
 	a.findAnywhere(text, func(w *word, from, to int) {
 		if w.atBoundaries(text, from, to) {
-			found(w, from, to)
+			onMatch(w, from, to)
 		}
 	})
 }
 
 // findAnywhere is like find, but ignores word boundaries.
-func (a *automaton) findAnywhere(text []letter, found func(w *word, from, to int)) {
+func (a *automaton) findAnywhere(text []letter, onMatch func(w *word, from, to int)) {
 	s := int32(0)
 	for i, l := range text {
 		s = a.next(s, l.r)
@@ -122,8 +123,8 @@ func (a *automaton) findAnywhere(text []letter, found func(w *word, from, to int
 			}
 			for k := a.states[at].word - 1; ; k++ {
 				w := &a.words[k]
-				found(w, i+1-w.size(), i+1)
-				if !a.repeats(k) {
+				onMatch(w, i+1-w.size(), i+1)
+				if !a.sameAsNext(k) {
 					break
 				}
 			}
@@ -131,8 +132,8 @@ func (a *automaton) findAnywhere(text []letter, found func(w *word, from, to int
 	}
 }
 
-// repeats reports whether word k+1 has the same letters as word k.
-func (a *automaton) repeats(k int32) bool {
+// sameAsNext reports whether word k+1 has the same letters as word k.
+func (a *automaton) sameAsNext(k int32) bool {
 	return int(k)+1 < len(a.words) && slices.Equal(a.words[k].letters, a.words[k+1].letters)
 }
 
@@ -142,7 +143,7 @@ func (a *automaton) partialMatchLen(text []letter) (depth int) {
 	for _, l := range text {
 		s = a.next(s, l.r)
 	}
-	for level := a.states[0].first; level <= s; level = a.states[level].first { // the first state of each depth
+	for level := a.states[0].first; level <= s; level = a.states[level].first { // steps through the first state of each depth
 		depth++
 	}
 	return depth

@@ -19,19 +19,23 @@ type Checked struct {
 	Body   []byte   // the body to send
 }
 
-// CheckBody checks the parts of a body that readers see as text. For a typed message with elements, those are _lctext
-// and the file names. For other JSON they are all strings, and otherwise the whole body.
+// CheckBody checks the parts of a body that readers see as text. Those depend on the body's format:
+//
+//   - A typed message is LeanCloud's JSON format for a message made of elements, such as text, images and files. Its
+//     text (the key _lctext) and its file names are checked.
+//   - In other JSON, all strings are checked.
+//   - Any other body is checked as a whole.
 func (l *List) CheckBody(contentType string, body []byte) Checked {
 	return l.checkBody(contentType, body, isMarkdown(contentType))
 }
 
-// CheckMarkdown is [List.CheckBody] for a message that may have been streamed. Clients render
-// that as Markdown if it has no content type.
+// CheckMarkdown is [List.CheckBody] for a message that may have been streamed, that is, sent in pieces. Clients render
+// such a message as Markdown if it has no content type.
 func (l *List) CheckMarkdown(contentType string, body []byte) Checked {
 	return l.checkBody(contentType, body, contentType == "" || isMarkdown(contentType))
 }
 
-// CheckAppend checks a stream's text. Readers already have its first shown bytes, so those are never changed.
+// CheckAppend checks the text of a streamed message. Readers already have text[:shown], so that part is never changed.
 func (l *List) CheckAppend(contentType, text string, shown int) Verdict {
 	return l.check(text, shown, contentType == "" || isMarkdown(contentType))
 }
@@ -69,14 +73,15 @@ func isMarkdown(contentType string) bool {
 	return strings.HasPrefix(mediaType(contentType), "text/markdown")
 }
 
-// isText reports whether native clients may show a body of this type as it is, even if it is not UTF-8.
+// isText reports whether clients of Quorate's native protocol may show a body of this type as it is, even if it is not
+// UTF-8.
 func isText(contentType string) bool {
 	kind := mediaType(contentType)
 	return kind == "" || kind == "application/json" || strings.HasPrefix(kind, "text/")
 }
 
-// isJSON reports whether clients may decode a body as JSON. They may for an object with any content type, and for other
-// values with a JSON content type.
+// isJSON reports whether clients may decode a body as JSON. Clients decode a JSON object whatever its content type is.
+// They decode other JSON values only if the content type is JSON.
 func isJSON(contentType string, body []byte) bool {
 	return (bytes.HasPrefix(bytes.TrimSpace(body), []byte("{")) || strings.HasSuffix(mediaType(contentType), "json")) && json.Valid(body) && utf8.Valid(body)
 }
@@ -88,8 +93,8 @@ func (c *Checked) checkText(l *List, markdown bool) {
 	}
 }
 
-// checkBinary checks UTF-8 with control characters, which LeanCloud's SDKs show as text whatever its type. It may be a
-// length-prefixed encoding, so each byte of a word becomes one star and the size stays the same.
+// checkBinary checks a body that is UTF-8 with control characters. LeanCloud's SDKs show such a body as text, whatever
+// its type. It may be a length-prefixed encoding, so each byte of a word becomes one star and the size stays the same.
 func (c *Checked) checkBinary(l *List) {
 	v, hidden := l.search(string(c.Body), 0, false)
 	if c.add(&v); v.Action != Replace {
@@ -108,7 +113,7 @@ func (c *Checked) checkBinary(l *List) {
 func (c *Checked) add(v *Verdict) {
 	c.Action = max(c.Action, v.Action)
 	for _, w := range v.Words {
-		if len(c.Words) < maxNamed && !slices.Contains(c.Words, w) {
+		if len(c.Words) < maxVerdictWords && !slices.Contains(c.Words, w) {
 			c.Words = append(c.Words, w)
 		}
 	}
@@ -150,8 +155,8 @@ func quoted(text string) []byte {
 	return bytes.TrimRight(b.Bytes(), "\n")
 }
 
-// textsOf finds the strings to check in valid JSON, with their quotes. Keys match in any
-// case, as they do for the decoders that show the message.
+// textsOf finds the strings to check in valid JSON. The ranges include the quotes. Keys such as _lctext are matched
+// case-insensitively, as the clients' decoders match them.
 func textsOf(contentType string, body []byte) (texts []byteRange) {
 	typed := showsElements(contentType, body)
 	var key string
@@ -180,7 +185,7 @@ func textsOf(contentType string, body []byte) (texts []byteRange) {
 // isProse reports whether a character marks a JSON key as human-readable text, as opposed to an identifier.
 func isProse(r rune) bool { return r >= utf8.RuneSelf || unicode.IsSpace(r) }
 
-// attachment holds the fields that show whether a part of a typed message is an element.
+// attachment holds the fields that show whether a part of a typed message is an element other than text.
 type attachment struct {
 	Type     int64     `json:"_lctype"`
 	Location *struct{} `json:"_lcloc"`
@@ -188,6 +193,7 @@ type attachment struct {
 	Merged   *struct{} `json:"_merged"`
 }
 
+// exists reports whether clients display the part as an element.
 func (a attachment) exists() bool {
 	return slices.Contains([]int64{wire.TypeImage, wire.TypeAudio, wire.TypeVideo, wire.TypeFile}, a.Type) ||
 		a.Type == wire.TypeLocation && a.Location != nil || a.Custom != nil || a.Merged != nil
@@ -216,7 +222,7 @@ func isShown(path []string, key string) bool {
 	if strings.EqualFold(key, "_lctext") {
 		return len(path) == 1
 	}
-	// The name is in _lcfile or its metaData, also for further elements.
+	// A file name is in _lcfile, or in the metaData object inside it. That also applies to the elements in _more.
 	return strings.EqualFold(key, "name") && slices.ContainsFunc(path[max(len(path)-2, 0):], func(k string) bool { return strings.EqualFold(k, "_lcfile") })
 }
 

@@ -11,8 +11,8 @@
 //
 // Invariants:
 //
-//   - Valid UTF-8 stays valid, and JSON stays JSON. In a message with elements, only the value of _lctext and the file
-//     names change.
+//   - Valid UTF-8 stays valid, and JSON stays JSON. In LeanCloud's JSON messages with elements such as images, only the
+//     text (the value of _lctext) and the file names change.
 //   - A text without a listed word is returned byte for byte.
 //
 // The Aho-Corasick automaton is our own. The two maintained libraries that report overlapping matches took 10 and 40 s

@@ -46,7 +46,7 @@ func Read(file []byte) (*File, error) {
 		}
 		seen[text] = true
 		if _, err := newWord(Entry{Text: text}); err != nil {
-			f.Invalid = append(f.Invalid, fmt.Errorf("%s %d: %w", cmp.Or(e.unit, "line"), e.at, err))
+			f.Invalid = append(f.Invalid, fmt.Errorf("%s %d: %w", cmp.Or(e.unit, "line"), e.position, err))
 		} else {
 			f.Words = append(f.Words, text)
 		}

@@ -25,9 +25,9 @@ func isWordColumn(name string) bool {
 
 // entry is a word as read from a file, with its position.
 type entry struct {
-	text string
-	at   int
-	unit string // what at counts; empty: lines
+	text     string
+	position int
+	unit     string // what position counts, such as "item"; empty: lines
 }
 
 func (f *File) note(format string, args ...any) {
@@ -79,7 +79,7 @@ func (f *File) lines(file string) (lines []entry) {
 		case strings.HasPrefix(line, "# "):
 			comments++
 		case line != "":
-			lines = append(lines, entry{text: line, at: at})
+			lines = append(lines, entry{text: line, position: at})
 		}
 	}
 	if comments > 0 {
@@ -91,14 +91,14 @@ func (f *File) lines(file string) (lines []entry) {
 func splitAll(lines []entry, delimiters string) (all []entry) {
 	for _, line := range lines {
 		for _, text := range split(line.text, delimiters) {
-			all = append(all, entry{text: text, at: line.at})
+			all = append(all, entry{text: text, position: line.position})
 		}
 	}
 	return all
 }
 
-// split cuts a line at any of the delimiters, and removes the double quotes around a field. Unlike
-// encoding/csv it takes several delimiters, and a stray quote cannot swallow the following lines.
+// split cuts a line at any of the delimiters, and removes the double quotes around a field. Unlike encoding/csv, it
+// takes several delimiters, and an unmatched quote does not affect the following lines.
 func split(line, delimiters string) (fields []string) {
 	for {
 		field, rest, quoted := cutQuoted(strings.TrimLeft(line, " "))
@@ -155,10 +155,10 @@ func (f *File) fromTable(lines []entry, delimiter string) ([]entry, bool) {
 	var words []entry
 	for i := first; i < len(rows); i++ {
 		if column >= len(rows[i]) {
-			f.Invalid = append(f.Invalid, fmt.Errorf("line %d has no column %d", lines[i].at, column+1))
+			f.Invalid = append(f.Invalid, fmt.Errorf("line %d has no column %d", lines[i].position, column+1))
 			continue
 		}
-		words = append(words, entry{text: rows[i][column], at: lines[i].at})
+		words = append(words, entry{text: rows[i][column], position: lines[i].position})
 	}
 	return words, true
 }
@@ -166,7 +166,7 @@ func (f *File) fromTable(lines []entry, delimiter string) ([]entry, bool) {
 // wordColumn returns the first column of words in a table without a header. It returns -1 unless
 // some other column has only numbers (an id, a weight) or few distinct values (a category).
 func wordColumn(rows [][]string) int {
-	words, described := -1, false
+	words, hasMetadata := -1, false
 	for column := range rows[0] {
 		distinct, numbers := map[string]bool{}, true
 		for _, row := range rows {
@@ -179,12 +179,12 @@ func wordColumn(rows [][]string) int {
 		switch {
 		case len(distinct) == 1 && distinct[""]: // a separator at the end of each line
 		case numbers || len(distinct)*2 <= len(rows):
-			described = true
+			hasMetadata = true
 		case words < 0:
 			words = column
 		}
 	}
-	if !described {
+	if !hasMetadata {
 		return -1
 	}
 	return words

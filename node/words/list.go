@@ -37,14 +37,14 @@ func ParseAction(name string) Action {
 // Stars replaces a word, whatever its length.
 const Stars = "***"
 
-// Limits of one action's list.
+// Limits of a word list. An app has a separate list for each action.
 const (
 	MaxWords     = 100_000
 	MaxWordRunes = 50
 
-	maxNamed = 20 // matched words listed in a verdict
-	// maxLookBack is how many bytes of earlier text are rendered together with an append. It bounds the cost of a long
-	// stream.
+	maxVerdictWords = 20 // how many matched words a [Verdict] lists at most
+	// maxLookBack applies when text is appended to a streamed message. It is how many bytes of the earlier text are
+	// rendered together with the new text, to find words that span both. It bounds the cost of a long stream.
 	maxLookBack = 5 << 10
 )
 
@@ -90,7 +90,7 @@ func newWord(e Entry) (word, error) {
 	case len(letters) > MaxWordRunes:
 		return word{}, fmt.Errorf("%q has %d letters, want at most %d", e.Text, len(letters), MaxWordRunes)
 	}
-	w := word{letters: make([]rune, len(letters)), action: e.Action, text: e.Text, before: before, after: after}
+	w := word{letters: make([]rune, len(letters)), action: e.Action, text: e.Text, leadingWildcard: before, trailingWildcard: after}
 	for i, l := range letters {
 		w.letters[i] = l.r
 	}
@@ -110,8 +110,8 @@ type byteRange struct{ from, to int }
 // Check checks a plain text.
 func (l *List) Check(text string) Verdict { return l.check(text, 0, false) }
 
-// check checks text[from:], and never changes the text before it. If markup joins a word across that offset, only the
-// part after the offset is replaced.
+// check checks text[from:], and never changes text[:from]. A word may begin before that offset and end after it once
+// the markup is rendered. Only the part after the offset is then replaced.
 func (l *List) check(text string, from int, markdown bool) Verdict {
 	v, hidden := l.search(text, from, markdown)
 	if v.Action != Replace {
@@ -133,7 +133,7 @@ func (l *List) search(text string, from int, markdown bool) (v Verdict, hidden [
 			return
 		}
 		v.Action = max(v.Action, w.action)
-		if len(v.Words) < maxNamed && !slices.Contains(v.Words, w.text) {
+		if len(v.Words) < maxVerdictWords && !slices.Contains(v.Words, w.text) {
 			v.Words = append(v.Words, w.text)
 		}
 		if w.action == Replace {
@@ -150,9 +150,10 @@ func (l *List) search(text string, from int, markdown bool) (v Verdict, hidden [
 	return v, hidden
 }
 
-// rangeOf returns the byte range of letters[from:to] in the source text, whose length is bytes.
-func rangeOf(letters []letter, from, to, bytes int) byteRange {
-	p := byteRange{int(letters[from].at), bytes}
+// rangeOf returns the byte range of letters[from:to] in the source text. The parameter textLen is that text's length in
+// bytes.
+func rangeOf(letters []letter, from, to, textLen int) byteRange {
+	p := byteRange{int(letters[from].at), textLen}
 	for ; to < len(letters); to++ { // several letters may come from one character
 		if letters[to].at > letters[to-1].at {
 			p.to = int(letters[to].at)

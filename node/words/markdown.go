@@ -8,8 +8,9 @@ import (
 	"unicode/utf8"
 )
 
-// Markdown is not parsed: renderers differ, and a stream is checked before its markup is closed. Instead, anything that
-// may be markup is dropped, in linear time.
+// To find listed words in Markdown, this file approximates how a client would display the text. It does not parse
+// Markdown, because renderers differ, and because a streamed message is checked before its markup is closed. Instead,
+// anything that may be markup is dropped, in linear time.
 
 const escapable = "!\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~"
 
@@ -19,20 +20,21 @@ var entityPattern = regexp.MustCompile(`^&(#[0-9]{1,7}|#[xX][0-9a-fA-F]{1,6}|[A-
 type markdown struct {
 	rendering
 	text string
-	// ends maps the offset of each opening parenthesis to the end of its pair. It is nil unless spans are dropped.
-	ends map[int]int
+	// parenEnds maps the offset of each opening parenthesis to the offset after the matching closing one. It is nil
+	// unless [renderMarkdown] was called with dropSpans.
+	parenEnds map[int]int
 }
 
-// renderMarkdown decodes entities and escapes, and leaves out delimiters. With spans it also leaves
-// out the targets of links, HTML tags, and the spaces around code.
-func renderMarkdown(text string, spans bool) []glyph {
+// renderMarkdown decodes entities and escapes, and leaves out delimiters. If dropSpans is true, it also leaves out the
+// targets of links, HTML tags, and the spaces around code.
+func renderMarkdown(text string, dropSpans bool) []glyph {
 	m := markdown{text: text, rendering: rendering{glyphs: make([]glyph, 0, len(text))}}
-	if spans {
-		m.ends = parentheses(text)
+	if dropSpans {
+		m.parenEnds = parentheses(text)
 	}
 	for at := 0; at < len(text); {
 		if end := m.markupEnd(at); end > at {
-			m.edge, at = true, end
+			m.afterDropped, at = true, end
 			continue
 		}
 		shown, size := m.literal(text[at:])
@@ -69,7 +71,7 @@ func (*markdown) literal(text string) (shown string, size int) {
 
 // markupEnd returns the end of the markup that starts at an offset, or that offset if there is none.
 func (m *markdown) markupEnd(at int) int {
-	if m.ends != nil {
+	if m.parenEnds != nil {
 		if end := m.spanEnd(at); end > at {
 			return end
 		}
@@ -89,11 +91,11 @@ func (m *markdown) markupEnd(at int) int {
 
 func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
-// spanEnd is markupEnd for the markup that [renderMarkdown] drops only if spans is set.
+// spanEnd is like markupEnd, for the markup that [renderMarkdown] drops only if dropSpans is true.
 func (m *markdown) spanEnd(at int) int {
 	switch rest := m.text[at:]; {
 	case strings.HasPrefix(rest, "]("):
-		return max(at, m.ends[at+1])
+		return max(at, m.parenEnds[at+1])
 	case strings.HasPrefix(rest, "]["):
 		return max(at, m.closingEnd(at+1, "[]"))
 	case rest[0] == '<':
@@ -105,8 +107,8 @@ func (m *markdown) spanEnd(at int) int {
 	}
 }
 
-// closingEnd returns the offset after the bracket that closes the one at an offset. It returns 0 if there is none, or
-// if another bracket opens first.
+// closingEnd returns the offset after the bracket that closes the opening bracket at m.text[at]. It returns 0 if there
+// is none, or if another bracket opens first.
 func (m *markdown) closingEnd(at int, brackets string) int {
 	if n := strings.IndexAny(m.text[at+1:], brackets); n >= 0 && m.text[at+1+n] == brackets[1] {
 		return at + n + 2

@@ -9,21 +9,21 @@ import (
 
 const rightToLeftOverride, popDirection = '\u202e', '\u202c'
 
-// glyph is a displayed character, with its range in the source.
+// glyph is a displayed character, with its byte range in the source text.
 type glyph struct {
 	byteRange
-	r    rune
-	edge bool // something was dropped before it; a client might display that, so it counts as a word boundary
+	r            rune
+	afterDropped bool // markup or a control character was dropped before it; some clients display those, so a word may start here
 }
 
 // rendering is a text as a client shows it.
 type rendering struct {
-	glyphs []glyph
-	edge   bool // the edge flag for the next glyph
+	glyphs       []glyph
+	afterDropped bool // the value of the field afterDropped for the next glyph
 }
 
 func (v *rendering) add(r rune, p byteRange) {
-	v.glyphs, v.edge = append(v.glyphs, glyph{p, r, v.edge}), false
+	v.glyphs, v.afterDropped = append(v.glyphs, glyph{p, r, v.afterDropped}), false
 }
 
 // renderings returns the ways in which clients may display a text, other than literally.
@@ -55,11 +55,11 @@ func displayed(glyphs []glyph) []glyph {
 			slices.Reverse(v.glyphs[reversed:])
 			reversed = -1
 		}
-		switch v.edge = v.edge || g.edge; {
+		switch v.afterDropped = v.afterDropped || g.afterDropped; {
 		case g.r == rightToLeftOverride && reversed < 0:
 			reversed = len(v.glyphs)
 		case isUnprinted(g.r):
-			v.edge = true
+			v.afterDropped = true
 		default:
 			v.add(g.r, g.byteRange)
 		}
@@ -71,7 +71,7 @@ func displayed(glyphs []glyph) []glyph {
 }
 
 // findRendered calls found for each match in a rendering, with its range in the source.
-func (l *List) findRendered(glyphs []glyph, found func(*word, byteRange)) {
+func (l *List) findRendered(glyphs []glyph, onMatch func(*word, byteRange)) {
 	text, index := make([]byte, 0, len(glyphs)), make([]int32, 0, len(glyphs)) // index maps each byte to its glyph
 	for i, g := range glyphs {
 		for text = utf8.AppendRune(text, g.r); len(index) < len(text); {
@@ -80,16 +80,16 @@ func (l *List) findRendered(glyphs []glyph, found func(*word, byteRange)) {
 	}
 	letters := appendLetters(nil, string(text))
 	isEdge := func(i int) bool {
-		return i == 0 || i == len(letters) || isBoundary(letters[i-1].r, letters[i].r) || glyphs[index[letters[i].at]].edge
+		return i == 0 || i == len(letters) || isBoundary(letters[i-1].r, letters[i].r) || glyphs[index[letters[i].at]].afterDropped
 	}
 	l.findAnywhere(letters, func(w *word, from, to int) {
-		if (w.before || isEdge(from)) && (w.after || isEdge(to)) {
+		if (w.leadingWildcard || isEdge(from)) && (w.trailingWildcard || isEdge(to)) {
 			p := rangeOf(letters, from, to, len(text))
 			source := glyphs[index[p.from]].byteRange
 			for _, g := range glyphs[index[p.from] : index[p.to-1]+1] {
 				source = byteRange{min(source.from, g.from), max(source.to, g.to)}
 			}
-			found(w, source)
+			onMatch(w, source)
 		}
 	})
 }

@@ -2,25 +2,26 @@ package words
 
 import "unicode"
 
-// Settled returns the length of the prefix of an unfinished text that can be checked now. Whatever follows, checking
-// that prefix and the rest separately finds the same words as checking the whole.
+// Settled takes a text to which more may be appended, and returns the length in bytes of the prefix that can be checked
+// now. Whatever is appended later, checking that prefix and the rest separately finds the same words as checking the
+// whole.
 func (l *List) Settled(text string) int {
 	letters := appendLetters(nil, text)
 	stable := len(letters)
 	if stable > 0 && !isFinal(letters[stable-1].r) {
 		stable--
 	}
-	open := stable - l.partialMatchLen(letters[:stable]) // no word that begins earlier can still grow
-	if open == len(letters) {
+	partialStart := stable - l.partialMatchLen(letters[:stable]) // a listed word that is still incomplete cannot begin before this letter
+	if partialStart == len(letters) {
 		return len(text)
 	}
-	inWord := make([]bool, len(letters)) // a cut before this letter would split a listed word
+	inWord := make([]bool, len(letters)) // true if a cut before this letter would split a listed word
 	l.find(letters, func(_ *word, from, to int) {
 		for i := from + 1; i < to; i++ {
 			inWord[i] = true
 		}
 	})
-	for i := open; i > 0; i-- {
+	for i := partialStart; i > 0; i-- {
 		if a, b := letters[i-1], letters[i]; !inWord[i] && a.at < b.at && isBoundary(a.r, b.r) {
 			return int(b.at)
 		}
@@ -28,7 +29,8 @@ func (l *List) Settled(text string) int {
 	return 0
 }
 
-// isFinal reports whether a following character can neither add an accent to a letter nor extend its word.
+// isFinal reports whether r is unaffected by the next character, which can neither add an accent to r nor continue r's
+// word.
 func isFinal(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) || isIdeograph(r) }
 
 // RefusesPrefix reports whether an unfinished text is certain to be refused, whatever character follows.

@@ -22,7 +22,7 @@ type letter struct {
 // concurrent use.
 type Folder struct{ letters []letter }
 
-// Append appends a folded text, in which each run of white space is one space.
+// Append folds a text, and appends the result to folded. Each run of white space becomes one space.
 func (f *Folder) Append(folded []byte, text string) []byte {
 	f.letters = appendLetters(f.letters[:0], text)
 	for i, l := range f.letters {
@@ -116,9 +116,9 @@ func fold(text string) string {
 	return norm.NFC.String(dropCapitalAccents(text))
 }
 
-// dropCapitalAccents removes, from decomposed text, the accents that depend on case: Greek is written
-// without its acute in capitals, and the dot of Turkish "İ" is part of "i". It also makes Cherokee
-// upper case, as Unicode does; cases.Fold swaps its cases instead.
+// dropCapitalAccents takes decomposed text, and removes the accents whose presence depends on case. Greek capitals are
+// written without the acute accent, and the dot of Turkish "İ" is part of "i". It also converts Cherokee to upper case,
+// as Unicode's case folding does, because cases.Fold swaps the two Cherokee cases instead.
 func dropCapitalAccents(text string) string {
 	var base rune
 	return strings.Map(func(r rune) rune {
