@@ -10,17 +10,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Line is an app's chain of interceptors. It is safe for concurrent use.
+// Line is an app's chain of interceptors ([Gate]), which may refuse or change a user's action before it takes effect.
+// It is safe for concurrent use.
 type Line struct {
-	gates []Gate
-	waits bool
-	run   func(task func(context.Context))
+	gates    []Gate
+	mayBlock bool // at least one interceptor may block
+	run      func(task func(context.Context))
 
 	order  *tasks.Order[orderKey] // orders the actions when an interceptor may block
 	logger *slog.Logger
 }
 
-// orderKey identifies the actions that must stay in order: one user's in one conversation.
+// orderKey identifies the actions that must stay in order: those of one user in one conversation.
 type orderKey struct {
 	by           wire.UserID
 	conversation wire.ConversationID
@@ -32,7 +33,7 @@ func New(run func(task func(context.Context)), gates ...Gate) *Line {
 	if len(gates) == 0 {
 		return nil
 	}
-	return &Line{gates: gates, waits: slices.ContainsFunc(gates, Gate.Waits), run: run, order: new(tasks.Order[orderKey]), logger: slog.New(slog.DiscardHandler)}
+	return &Line{gates: gates, mayBlock: slices.ContainsFunc(gates, Gate.Waits), run: run, order: new(tasks.Order[orderKey]), logger: slog.New(slog.DiscardHandler)}
 }
 
 // LogTo sets the logger for panics in interceptors. It does nothing on a nil Line.
@@ -43,19 +44,19 @@ func (l *Line) LogTo(logger *slog.Logger) {
 }
 
 // Follow makes this chain share the ordering of the chain that it replaces, so that new actions wait for those still in
-// the old one. Either chain may be nil.
-func (l *Line) Follow(before *Line) {
-	if l != nil && before != nil {
-		l.order = before.order
+// the old chain. Either chain may be nil.
+func (l *Line) Follow(old *Line) {
+	if l != nil && old != nil {
+		l.order = old.order
 	}
 }
 
-// Pass runs an action through the interceptors, and then calls next once with the refusal or nil. If no interceptor can
-// block, next is called before Pass returns. Otherwise it is called in a goroutine. For one user and conversation, the
-// calls of next keep the order of the calls of Pass.
-func (l *Line) Pass(a *Act, next func(*Refusal)) {
-	if !l.waits {
-		next(l.intercept(context.Background(), a))
+// Pass runs an action through the interceptors, and then calls onResult once, with the refusal or nil. If no
+// interceptor can block, onResult is called before Pass returns. Otherwise it is called in a goroutine. For one user
+// and conversation, the results are delivered in the order in which Pass was called.
+func (l *Line) Pass(a *Act, onResult func(*Refusal)) {
+	if !l.mayBlock {
+		onResult(l.intercept(context.Background(), a))
 		return
 	}
 	before, leave := l.order.Enter(orderKey{a.By, a.Conversation})
@@ -65,11 +66,11 @@ func (l *Line) Pass(a *Act, next func(*Refusal)) {
 		if before != nil {
 			<-before
 		}
-		next(refusal)
+		onResult(refusal)
 	})
 }
 
-// Wait is a synchronous Pass. It does not order actions.
+// Wait is a synchronous [Line.Pass]. It does not order actions.
 func (l *Line) Wait(ctx context.Context, a *Act) *Refusal { return l.intercept(ctx, a) }
 
 func (l *Line) intercept(ctx context.Context, a *Act) *Refusal {

@@ -71,7 +71,7 @@ func TestOrder(t *testing.T) {
 // TestQuick: gates that wait for nobody are passed at once, and the first refusal ends it.
 func TestQuick(t *testing.T) {
 	l := New(nil, shouts{}, shouts{}, slow{})
-	l.waits = false // nobody comes to the slow one
+	l.mayBlock = false // nobody comes to the slow one
 	a, done := saying("tom", "tea?"), false
 	l.Pass(a, func(r *Refusal) {
 		done = true

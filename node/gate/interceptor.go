@@ -36,7 +36,7 @@ const (
 	Remove // removes users from a conversation; leaving is removing oneself
 	Update // changes a conversation's attributes, or mutes or unmutes its notifications for the user
 	SignIn // signs a user in; the attributes hold their account
-	Name   // sets only names; only a [NameFilter] receives it
+	Name   // sets only the texts in [Act.Names] or a conversation's name; only a [NameFilter] receives it
 )
 
 func (k Kind) String() string {
@@ -66,7 +66,7 @@ type Act struct {
 // Message is the message being sent, or the new content of an edited one.
 type Message struct {
 	ID          wire.MessageID // for Edit and Recall
-	From        wire.UserID    // By, or the user that the app sends as
+	From        wire.UserID    // the same as [Act.By], unless the app sends the message on behalf of a user
 	Body        []byte         // may be replaced, but not modified in place; empty for Recall
 	ContentType string         // as in [state.Message]
 	Mentions    []wire.UserID
@@ -74,8 +74,8 @@ type Message struct {
 	Targets     []wire.UserID // recipients of a targeted message; empty: all members; an interceptor may change it in a Send
 	Receipt     bool          // the sender requests delivery and read receipts
 	Transient   bool          // delivered only to online members, and never stored
-	Will        bool          // sent when the user's last session is lost
-	Stream      *Stream       // set for a streaming send, and for an append, which is an Edit
+	Will        bool          // the message is held back, and sent if the user's last session is lost
+	Stream      *Stream       // set if the text is sent in pieces: the first piece is a Send, and each later one is an Edit
 }
 
 // Change explains to the sender why the stored message differs from the one they sent. LeanMessage SDKs treat positive
