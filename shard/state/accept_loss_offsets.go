@@ -8,14 +8,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// An operator can accept the loss of acknowledged entries, so that a shard continues without them. A client may already
-// have read those entries, and reconnects with a cursor past them. If new entries reused the same offsets, that client
-// would silently miss them. So every log of the shard skips more offsets than can have been lost. A client whose cursor
-// is inside this gap must start over. A client whose cursor is before the gap reads on as usual.
+// An operator can accept the loss of acknowledged Raft entries, so that a shard continues without them. The logs of its
+// conversations and users then lose their newest entries. A client may already have read those entries, and reconnects
+// with a cursor past them. If new entries reused the same offsets, that client would silently miss them. So every log
+// of the shard skips more offsets than can have been lost. A client whose cursor is inside this gap must start over. A
+// client whose cursor is before the gap reads on as usual.
 //
-// A LeanMessage session has no way to start over, so it continues after the gap. Each log's head records the gap, so
-// snapshots and moves to other shards keep it. Storing an epoch with every offset would also work, but old clients and
-// apps that have stored an offset would have no epoch.
+// A session of LeanCloud's protocol (LeanMessage) has no way to start over, so it continues after the gap. The gap is
+// recorded in the log's head, the row that holds its last offset. So snapshots and moves to other shards keep the gap.
+// Storing an epoch with every offset would also work, but old clients and apps that have stored an offset would have no
+// epoch.
 
 // lostOffsets is how many offsets a log skips after an accepted loss. It is more than a log can grow while a replica is
 // offline.
@@ -151,11 +153,11 @@ func decodeStartOffset(b []byte) (wire.Offset, error) {
 // skippedRange is a range of offsets, (after, upto], that no entry of a log has.
 type skippedRange struct{ after, upto wire.Offset }
 
-// gaps lists the ranges that a log has skipped since its retention floor, in order. Its methods, except skipLost, need
-// valid cursors: 0, the offset of an entry, or the last offset of a gap.
+// gaps lists, in order, the ranges that a log has skipped since its retention floor (the offset up to which it was
+// trimmed). Its methods, except skipLost, need valid cursors: 0, the offset of an entry, or the last offset of a gap.
 type gaps []skippedRange
 
-// skip records a gap that starts after *last and has the length by. It advances *last to the end of the gap.
+// skip records a gap of the given length that starts after *last. It advances *last to the end of the gap.
 func (g *gaps) skip(last *wire.Offset, by wire.Offset) {
 	if by == 0 {
 		return
@@ -164,8 +166,8 @@ func (g *gaps) skip(last *wire.Offset, by wire.Offset) {
 	*last += by
 }
 
-// skipLost returns the end of the gap if the cursor at is inside one, which means that its reader has seen lost
-// entries. Otherwise it returns at.
+// skipLost returns the end of the gap that contains the cursor. A cursor inside a gap means that its reader has seen
+// lost entries. Any other cursor is returned unchanged.
 func (g gaps) skipLost(at wire.Offset) wire.Offset {
 	for _, s := range g {
 		if s.after < at && at < s.upto {
@@ -186,8 +188,8 @@ func (g gaps) entries(after, upto wire.Offset) wire.Offset {
 	return n
 }
 
-// advance returns the cursor that is the given number of entries past after. If a gap starts there, it returns the end
-// of the gap. It does not check that the log is that long.
+// advance moves a cursor forward by a number of entries, and returns the new cursor. If a gap starts at the new
+// position, it returns the end of that gap. It does not check that the log is that long.
 func (g gaps) advance(after, entries wire.Offset) wire.Offset {
 	upto := after + entries
 	for _, s := range g {

@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DeleteApp deletes all rows of the header's app in some slots. Each slot is emptied by a single command, because its
-// rows refer to each other: a timer must never find half a conversation.
+// DeleteApp deletes all rows that one app has in some slots. The command's header names the app. Each slot is emptied
+// by a single command, because its rows refer to each other: a timer must never find half a conversation.
 type DeleteApp struct {
 	Slots []wire.Slot
 	// UnlessData refuses the command with [kernel.Forbidden] if [IsData] is true for any of the rows.
@@ -52,7 +52,7 @@ func (c *DeleteApp) apply(t *txn, h *kernel.Header) kernel.Result {
 			return kernel.Refuse(kernel.Forbidden, "the app has data")
 		}
 	}
-	if t.report != nil && outlet.PeopleTypes(t.Txn, h.App) != 0 { // a restore keeps the sink, which must store its types again
+	if t.report != nil && outlet.PeopleTypes(t.Txn, h.App) != 0 { // the sink for people events must store its event types again, because it survives a restore
 		t.report.Outlets = append(t.report.Outlets, OutletMoved{App: h.App, Name: peopleevent.SinkName, Decided: true})
 	}
 	t.DropCaches()
@@ -88,7 +88,8 @@ func (t *txn) hasData(slot wire.Slot, app wire.AppID) (found bool) {
 	return found
 }
 
-// reportDeleted reports the conversations or objects in a table to the Applied hook, so that the indexes drop them.
+// reportDeleted reports the conversations or documents that are about to be deleted from a table to the
+// [Options.Applied] hook, so that the node's indexes drop them.
 func (t *txn) reportDeleted(slot wire.Slot, table byte, app wire.AppID) {
 	if t.report == nil {
 		return

@@ -29,12 +29,12 @@ type report struct {
 
 	sent        []sentMessage
 	more        []MessageMore
-	listEntries []listEntry
+	listEntries []listEntry // chat list changes that Appended points to
 
 	deliver kernel.DeliverOutbox // a decode buffer; pooled with the report, so that an idle replica frees it
 }
 
-// listEntry is an entry of a chat list's change feed, together with the change that it points to.
+// listEntry is an entry of a chat list's change feed, together with the [ListChange] that the entry points to.
 type listEntry struct {
 	entry  Entry
 	change ListChange
@@ -100,26 +100,27 @@ func (t *txn) newMessageMore() *MessageMore {
 	return &t.report.more[len(t.report.more)-1]
 }
 
-// Applied lists the changes of one Raft entry that edges and sweepers need. The hook must not modify it or anything
-// that it points to. The slices Appended and Dirty, entries of the kind [EntryMessage], and entries with a [ListChange]
-// are valid only until the hook returns.
+// Applied lists the changes of one Raft entry that the rest of the node acts on, for example by delivering them to
+// clients or by running timers. The [Options.Applied] hook must not modify it or anything that it points to. These
+// parts are valid only until the hook returns: the slices Appended and Dirty, entries of the kind [EntryMessage], and
+// entries with a [ListChange].
 type Applied struct {
 	Index    uint64
 	Stamp    int64
 	Appended []Appended
 	Changed  []LogKey // conversations with changes other than new messages and cursors; may have duplicates
 	Cursors  []CursorMoved
-	Tallies  []Tally
-	Revoked  []Revocation
-	Pieces   []Piece
-	Dirty    []DirtyChat // may have duplicates
+	Tallies  []Tally      // new read counts of messages
+	Revoked  []Revocation // users who may no longer read a topic
+	Pieces   []Piece      // text that was added to streaming messages
+	Dirty    []DirtyChat  // conversations whose members' chat lists need an update; may have duplicates
 
 	Documents []document.Key // documents that were changed or deleted; may have duplicates
 	Events    []document.Key // documents with a newly queued event for an after-hook
 	Hurried   []wire.AppID   // apps whose queued hook events must be retried immediately
 
 	Outlets      []OutletMoved
-	PeopleEvents []Appended // Entry is nil, and the conversation is a peopleevent.LogID
+	PeopleEvents []Appended // events about users, for webhooks; Entry is nil, and the conversation is a peopleevent.LogID
 
 	Outbox bool // rows were added to the outbox
 	Timers bool // timers were set
@@ -136,7 +137,8 @@ type OutletMoved struct {
 	Decided bool // an operator has decided on dead letters, so pending retries should run now
 }
 
-// Transient is a message that is delivered to connected sessions and never stored, such as a will.
+// Transient is a message that is delivered to connected sessions and never stored. An example is a will: the message
+// that the cluster sends when a user's last session is lost.
 type Transient struct {
 	Log     LogKey
 	Message *Message
@@ -163,7 +165,7 @@ type CursorMoved struct {
 
 	DeliveredStamp int64
 	Receipts       bool    // other members may see the cursors; otherwise only the user may
-	Receipt        []Asked // messages that this move has passed and whose senders requested a receipt
+	Receipt        []Asked // messages that the cursors have just passed and whose senders requested a receipt
 	Origin         kernel.Origin
 }
 

@@ -12,9 +12,9 @@ import (
 // on these numbers, so changing one needs a new format level.
 const (
 	auditRetentionMillis = 400 * 24 * 60 * 60 * 1000
-	maxAuditEntries      = 200_000 // per class
+	maxAuditEntries      = 200_000 // per [AuditClass]
 	maxAuditEntryBytes   = 2048
-	auditTrimBatch       = 1000 // deletions per class and command; no command adds more entries than this
+	auditTrimBatch       = 1000 // most entries of one class that a command deletes; no command adds more than this
 )
 
 // AppendAudit adds entries to the audit log, and drops those past its retention. If an entry already exists, the
@@ -22,7 +22,8 @@ const (
 type AppendAudit struct {
 	Entries  []AuditEntry
 	FromEdge bool // selects the command kind that edge nodes may propose
-	// Trusted bounds the expiry of old entries, like [kernel.Sweep.Trusted]. It needs format level 16.
+	// Trusted is a time in milliseconds that has certainly passed. Entries expire by this time if it is earlier than
+	// the Raft entry's, so that a wrong clock cannot delete them. It needs format level 16.
 	Trusted int64 `json:",omitempty"`
 }
 
@@ -84,7 +85,7 @@ func (c *AppendAudit) apply(t *txn, _ *kernel.Header) kernel.Result {
 	return kernel.Result{}
 }
 
-// auditHead is the row that counts the entries of a class: | version (1 byte) | entries | oldest |.
+// auditHead is the row that counts the entries of one [AuditClass]: | version (1 byte) | entries | oldest |.
 type auditHead struct {
 	entries uint64
 	oldest  int64 // no entry is older; scans start here, to skip the tombstones of dropped entries
@@ -101,6 +102,7 @@ func readAuditHead(r kernel.Reader, class AuditClass) (h auditHead) {
 	return h
 }
 
+// put stores a new entry, or merges its counters into the stored entry with the same ID.
 func (h *auditHead) put(t *txn, e *AuditEntry) {
 	key := auditKey(e.Class, e.ID)
 	if value := t.Get(key); value != nil {
@@ -118,6 +120,7 @@ func (h *auditHead) put(t *txn, e *AuditEntry) {
 	t.Put(key, e.Append(nil))
 }
 
+// trim deletes up to auditTrimBatch of the oldest entries, if they have expired or the class has too many.
 func (h *auditHead) trim(t *txn, class AuditClass, now int64) {
 	due := func() bool {
 		return h.entries > maxAuditEntries || h.entries > 0 && h.oldest < now-auditRetentionMillis

@@ -13,7 +13,7 @@ import (
 // AuditSlot is the slot that holds the cluster's audit log.
 const AuditSlot wire.Slot = 0
 
-// AuditClass is a part of the audit log. Each is capped separately, so that a flood of one kind of
+// AuditClass is a category of audit log entries. Each category has its own size limit, so that a flood of one kind of
 // request cannot push out the entries of another.
 type AuditClass uint8
 
@@ -23,11 +23,11 @@ const (
 	AuditOperatorChanges AuditClass = iota // by full operator keys, and the operator app's master key on the admin API
 	AuditOperatorReads                     // reads by the same keys, and all requests by read-only keys
 	AuditAppAdmin                          // by other master keys on the admin API, and by moderators' keys
-	AuditCommandLine                       // by the command line's sessions with a master key, and changes of class permissions
+	AuditCommandLine                       // by command-line sessions with a master key; also permission changes of object classes
 	AuditBackEnd                           // by master keys on all other APIs
-	AuditWrongKeys
-	AuditTokens // by sessions with a user's access token that claim to be the command line
-	auditClasses
+	AuditWrongKeys                         // requests with an invalid key
+	AuditTokens                            // by sessions with a user's access token that claim to be the command line
+	auditClasses                           // the number of classes
 )
 
 // AuditID identifies and orders entries.
@@ -41,7 +41,8 @@ func (id AuditID) Compare(other AuditID) int {
 	return cmp.Or(cmp.Compare(id.Time, other.Time), cmp.Compare(id.Serial, other.Serial))
 }
 
-// AuditRequest identifies the caller and the operation. Once it is stored, only an erasure changes it.
+// AuditRequest identifies the caller and the operation. Once it is stored, it changes only if a user that it names is
+// erased.
 type AuditRequest struct {
 	Actor, ActorKind, KeyID string
 	App                     wire.AppID
@@ -109,9 +110,10 @@ func decodeAuditEntry(r kernel.Reader, value []byte) AuditEntry {
 	return e
 }
 
-// auditHeadKey returns the key of a class's head, which is also the prefix of its entries. Other keys have the length
-// of an app's id after the table byte. This one has 0xff there, which is longer than the key, so [OwnerOf] assigns
-// these rows to no app.
+// auditHeadKey returns the key of the row that counts a class's entries. It is also the prefix of those entries' keys.
+//
+// In other tables, the byte after the table byte is the length of an app's id. Here that byte is 0xff, a length that
+// exceeds the rest of the key. So [OwnerOf] assigns these rows to no app.
 func auditHeadKey(class AuditClass) []byte {
 	return append(kernel.AppendTable(nil, AuditSlot, tableAudit), 0xff, byte(class))
 }

@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// PseudonymizeAudit replaces an erased user's id in the targets of some entries of the header's app.
+// PseudonymizeAudit replaces an erased user's id with a pseudonym in some audit log entries. It changes only
+// [AuditRequest.Target], and only in entries of the app that the command's header names.
 type PseudonymizeAudit struct {
 	User    string       // as it is written in targets
 	Entries []AuditEntry // only their classes and ids are used
@@ -52,8 +53,9 @@ func (c *PseudonymizeAudit) apply(t *txn, h *kernel.Header) kernel.Result { //no
 	return kernel.Result{}
 }
 
-// replace pseudonymizes the user's id in the "user" and "as" pairs of a target. It skips other pairs and existing
-// pseudonyms, because otherwise erasing a made-up user could hide any value.
+// replace pseudonymizes the user's id in a target, which is a list of NAME=VALUE pairs. It changes only the pairs named
+// "user" and "as", and leaves existing pseudonyms alone. Otherwise an app could hide any value by erasing a made-up
+// user with that value as the id.
 func (c *PseudonymizeAudit) replace(target string) string {
 	pairs := strings.Split(target, " ")
 	for i, pair := range pairs {

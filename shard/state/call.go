@@ -9,9 +9,10 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A call is one row of its conversation. Each step of a call appends an entry without content to the conversation's
-// log, and notifies the affected users (call_notify.go). When the call has stopped ringing for all invitees, it adds a
-// message to the conversation, the call record (call_record.go). Its row then stays for callKeptMillis.
+// A voice or video call is stored as one row of its conversation. A step is a change of its state: the start, an
+// answer, a cancellation or a timeout. Each step appends an entry without content to the conversation's log, and
+// notifies the affected users (call_notify.go). When the call has stopped ringing for all invitees, it adds a message
+// to the conversation, the call record (call_record.go). The call's row then stays for callKeptMillis.
 
 // Limits of calls.
 const (
@@ -50,7 +51,7 @@ const (
 	EntryCallRejected  EntryKind = 50
 	EntryCallCancelled EntryKind = 51
 	EntryCallTimedOut  EntryKind = 52
-	EntryCallChanged   EntryKind = 88 // user log: the call Tag in Conversation has started or changed
+	EntryCallChanged   EntryKind = 88 // user log: the call with the id Entry.Tag has started or changed
 )
 
 // IsCallStep reports whether entries of the kind are steps of a call.
@@ -61,7 +62,8 @@ func (e *Entry) CallStep() (id string, now CallState) {
 	return string(e.Changed), CallRinging + CallState(e.Kind-EntryCallStarted)
 }
 
-// OnlyForActor reports whether the entry is a step of a call that was silently dropped because of a block.
+// OnlyForActor reports whether the entry is a step of a call that was silently dropped because the invitee blocks the
+// caller. Only the user who made the step may see it. Such entries use the field Expired as their flag.
 func (e *Entry) OnlyForActor() bool { return e.Kind.IsCallStep() && e.Expired }
 
 // Invitee is a user who was invited to a call.
@@ -96,7 +98,7 @@ func (i *Invitee) fields(f *fieldCodec) {
 type CallOptions struct {
 	Data       string
 	Video      bool
-	OnlineOnly bool // the call is not pushed, not listed, and leaves no call record
+	OnlineOnly bool // only online users are called: no push notification, no listing, no call record
 	NoPush     bool
 	Push       []byte // overrides of the push notification
 }
@@ -114,7 +116,7 @@ type Call struct {
 	Invitees          []Invitee
 	Offset            wire.Offset // the offset of its first log entry
 	Started, Deadline int64       // milliseconds since 1970
-	Dropped           bool        // the invitee blocks the caller, so only the caller sees the call
+	Dropped           bool        // in a direct chat: the invitee blocks the caller, so only the caller sees the call
 	Face              Face        `json:",omitzero"` // the caller's name and avatar, kept for the call record; from format level 18
 }
 
@@ -149,6 +151,7 @@ func (c *Call) stateOf(user wire.UserID) CallState {
 	return 0
 }
 
+// hiddenFrom reports whether a block hides the call from a user. An empty user is the app, which sees every call.
 func (c *Call) hiddenFrom(user wire.UserID) bool {
 	return c.Dropped && user != c.Caller && user != "" || c.isBlockedBy(user)
 }
@@ -242,7 +245,8 @@ func (c *Call) finish(t *txn, conv *conversation, record bool) {
 	}
 }
 
-// sweepCall times out a ringing call, or deletes a finished one. A refusal keeps the timer.
+// sweepCall handles a call's timer: it times out a ringing call, or deletes a finished one. If it returns a refusal,
+// the timer is kept and runs again.
 func sweepCall(t *txn, key []byte) kernel.Refusal {
 	var call Call
 	s, _, err := kernel.SplitKey(key)
@@ -252,7 +256,7 @@ func sweepCall(t *txn, key []byte) kernel.Refusal {
 	switch conv, users := t.conversation(s), call.Users(CallRinging); {
 	case len(users) == 0:
 		t.Delete(key)
-	case conv == nil: // a restore may write the timer before the head
+	case conv == nil: // a restore may write the timer before the conversation
 		return kernel.NotFound
 	case conv.live(t.Stamp) != kernel.None:
 	case outboxFull(t, conv, call.notified(users)):

@@ -6,14 +6,14 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// AnswerCall accepts or rejects the actor's invitation, or cancels all invitations that are still ringing. The first
-// answer wins, and a later one is refused with Conflict.
+// AnswerCall accepts or rejects a call on behalf of the acting user, or lets the caller cancel all invitations that are
+// still ringing. The first answer wins, and a later one is refused with Conflict.
 type AnswerCall struct {
 	CallRef
 
 	State CallState // CallAccepted, CallRejected or CallCancelled
 	Data  string    // dropped if the actor may not send messages
-	Rules PairRules
+	Rules PairRules // the app's settings for direct chats
 }
 
 func (*AnswerCall) Kind() kernel.Kind         { return kindAnswerCall }
@@ -82,8 +82,9 @@ func (c *AnswerCall) invitees(t *txn, call *Call) ([]wire.UserID, kernel.Result)
 	}
 }
 
-// blocked refuses a user who may not write to the other member of a direct chat. A dropped call reaches nobody, so its
-// caller is treated as if there were no block.
+// blockRefusal returns a refusal if the user may not write to the other member of a direct chat. There is one
+// exception. If a block has silently dropped the call ([Call.Dropped]), the call reaches nobody, so its caller is
+// treated as if there were no block.
 func (c *Call) blocked(r kernel.Reader, s kernel.Scope, user wire.UserID, rules PairRules) kernel.Refusal {
 	refusal, silent := directChatRefusal(r, s, user, rules)
 	if silent && c.Dropped {

@@ -19,7 +19,8 @@ func (c *Call) userIDs() []*wire.UserID {
 	return ids
 }
 
-// usersInCall is the [userRule.names] of calls. It also removes what an erased user wrote.
+// usersInCall returns the user ids in a call's row, so that an erasure can replace them with [Erased]: see
+// [userRule.names]. Encoding the row again also removes the data that an erased user wrote.
 func usersInCall(_ *RowOwner, value []byte) userFields {
 	var c Call
 	if decodeRow(value, &c) != nil {
@@ -38,7 +39,7 @@ func usersInCall(_ *RowOwner, value []byte) userFields {
 	}}
 }
 
-// cancelErased cancels the invitations from and to an erased user.
+// cancelErased cancels the invitations from and to an erased user in the call that is stored at key.
 func cancelErased(conv roster, _ wire.UserID, key []byte) {
 	var c Call
 	if conv.live(conv.t.Stamp) != kernel.None || !loadRow(conv.t, key, &c) {

@@ -8,14 +8,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Devices do not subscribe to all conversations, so calls reach them through their user's log. A new outbox row
-// replaces any undelivered row for the same conversation and user, so it must also carry that row's call ids.
+// Devices do not subscribe to all conversations, so calls reach them through their user's log. That log may be in
+// another shard, so the change is sent through the outbox, the durable queue between slots. A new outbox row replaces
+// any undelivered row for the same conversation and user, so it must also carry that row's call ids.
 
-// maxUndeliveredCalls is the number of call ids in one outbox row at which new calls are refused. The ids of calls that
-// are already ringing can still be added.
+// maxUndeliveredCalls bounds the call ids in one outbox row. Once a row has this many, new calls are refused. The ids
+// of calls that are already ringing can still be added.
 const maxUndeliveredCalls = 100
 
-// notified returns the users to notify when the state of some invitees changes.
+// usersToNotify returns the users to notify when the state of some invitees changes.
 func (c *Call) notified(invitees []wire.UserID) []wire.UserID {
 	return slices.DeleteFunc(append([]wire.UserID{c.Caller}, invitees...), func(u wire.UserID) bool { return u == Erased || c.hiddenFrom(u) })
 }
@@ -27,7 +28,7 @@ func (c *Call) notify(t *txn, conv *conversation, users []wire.UserID) {
 	if conv.head.flags&headGone == 0 {
 		ringing = ringingCalls(t, conv.scope)
 	}
-	current := t.AtLevel(notificationsLevel) // from this level, blocks and bans must also find unlisted calls
+	current := t.AtLevel(notificationsLevel) // then OnlineOnly calls count too, so that blocks and bans can stop them
 	for _, user := range users {
 		ids := undeliveredCalls(t, conv, user)
 		if !slices.Contains(ids, c.ID) {
@@ -42,18 +43,20 @@ func (c *Call) notify(t *txn, conv *conversation, users []wire.UserID) {
 	}
 }
 
+// undeliveredCalls returns the call ids in the outbox row that has yet to reach the user's slot.
 func undeliveredCalls(t *txn, conv *conversation, user wire.UserID) []string {
 	n := t.PendingNote(&kernel.OutboxRef{Kind: OutboxCalls, App: conv.scope.App, Conversation: conv.id(), User: user})
 	return strings.Fields(string(n.Body))
 }
 
-// userCalls marks a conversation in which a user has a ringing call. It has a timer, because below
-// format level 18 a destroyed conversation does not report the end of its calls.
+// userCalls is a row in a user's slot that marks a conversation in which the user has a ringing call. A timer deletes
+// the row, because below format level 18 a destroyed conversation does not report the end of its calls.
 type userCalls struct{ Expires int64 }
 
 func (u *userCalls) fields(f *fieldCodec) { f.values(&u.Expires) }
 
-// applyCalls applies an [OutboxCalls] row in the user's slot.
+// applyCalls applies an [OutboxCalls] row in the user's slot. It returns false for a row that is outdated or repeated.
+// The row's field On is set if a call is still ringing, and its field By may name the caller.
 func applyCalls(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false

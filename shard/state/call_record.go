@@ -10,8 +10,8 @@ import (
 // MissedCallText is the text of the record of a call that nobody answered.
 const MissedCallText = "[missed call]"
 
-// record writes the call record: a message from the caller about a call that has stopped ringing. Its text is a
-// fallback for clients that do not support calls.
+// writeRecord writes the call record: a message from the caller about a call that has stopped ringing. Its text is a
+// fallback for clients that do not support calls. face is the caller's name and avatar.
 func (c *Call) record(t *txn, conv *conversation, face Face) {
 	if c.OnlineOnly || c.Caller == Erased || conv.maySend(t, c.Caller) != kernel.None {
 		return
@@ -43,7 +43,7 @@ func (c *Call) record(t *txn, conv *conversation, face Face) {
 func (c *Call) wasAnswered() bool { return c.has(CallAccepted) || c.has(CallRejected) }
 
 // setNotified sets who is notified of a call record: the invitees whose invitation timed out or was cancelled. Below
-// format level 18, all members are notified if nobody answered, and otherwise none.
+// format level 18 the rule differs. All members are notified if nobody answered, and no member is notified otherwise.
 func (c *Call) setNotified(t *txn, conv *conversation, m *Message) {
 	missed := slices.Concat(c.Users(CallTimedOut), c.Users(CallCancelled))
 	switch current := t.AtLevel(notificationsLevel); {
@@ -58,8 +58,8 @@ func (c *Call) setNotified(t *txn, conv *conversation, m *Message) {
 // maxJoinScan bounds the log entries that are read at the end of a call to check whether someone has joined.
 const maxJoinScan = 1000
 
-// predatesMembers reports whether members may have joined since the call began, who could read its record but not the
-// call itself.
+// predatesMembers reports whether members may have joined since the call began. Such members could read the call
+// record, but must not see the call's data. It returns false if new members may read all history anyway.
 func (c *Call) predatesMembers(t *txn, conv *conversation) (joined bool) {
 	if conv.info.Policy.Past {
 		return false
@@ -103,7 +103,8 @@ func (m *MessageMore) stripCall(t *txn, s kernel.Scope) {
 	}
 }
 
-// recordSize estimates how many bytes a record's call adds to a frame. The call may be nil.
+// recordSize estimates how many bytes the call adds to its record when that message is sent to a client. The call may
+// be nil.
 func (c *Call) recordSize() int {
 	if c == nil {
 		return 0

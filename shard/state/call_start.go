@@ -17,11 +17,11 @@ type StartCall struct {
 	Conversation  wire.ConversationID
 	Users         []wire.UserID // empty: all other members
 	TimeoutMillis int64
-	Rules         PairRules
+	Rules         PairRules // the app's settings for direct chats
 
 	// These need format level 18.
 	Face     Face          `json:",omitzero"`  // the caller's name and avatar
-	Blockers []wire.UserID `json:",omitempty"` // invitees who blocked the caller when the node checked
+	Blockers []wire.UserID `json:",omitempty"` // invitees who were blocking the caller when the proposing node checked
 }
 
 func (*StartCall) Kind() kernel.Kind         { return kindStartCall }
@@ -126,8 +126,8 @@ func checkCallLimits(t *txn, conv *conversation, users []wire.UserID) kernel.Res
 	return kernel.Result{}
 }
 
-// newCallID returns a version 8 UUID, because CallKit identifies calls by UUID. It is unique across apps, so it can
-// also name a room on a media server that several apps share.
+// newCallID returns a version 8 UUID, because Apple's CallKit identifies calls by UUID. It is unique across apps, so it
+// can also name a room on a media server that several apps share.
 func newCallID(conv *conversation, stamp int64) string {
 	sum := sha256.Sum256(bin.AppendVarint(conv.scope.Number(nil, tableCall, uint64(conv.head.offset)), stamp))
 	sum[6], sum[8] = sum[6]&0x0f|0x80, sum[8]&0x3f|0x80

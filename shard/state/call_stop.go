@@ -7,9 +7,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// From format level 18, a block, a ban, the caller's removal or the deletion of the conversation stops a ringing call.
-// Blocks and bans from the app are stored in the user's slot, which also lists the conversations where the user has
-// calls. That slot sends an [OutboxCallStop] to each of those conversations.
+// From format level 18, a ringing call stops if the invitee blocks the caller, if the caller is banned or removed, or
+// if the conversation is deleted.
+//
+// A user's blocks, and their ban from the whole app, are stored in the user's slot. That slot also lists the
+// conversations in which the user has ringing calls. It sends an [OutboxCallStop] to each of those conversations
+// through the outbox, the durable queue between slots.
 
 // maxStoppedCallers bounds the blocked callers in one undelivered outbox row. The newest are kept.
 const maxStoppedCallers = 100
@@ -25,8 +28,8 @@ func (s *callStop) fields(f *fieldCodec) {
 	listField(f, &s.Blocked)
 }
 
-// stopCallsOf stops the calls that are ringing for a user from a caller whom they have just blocked. An empty blocked
-// means that the user was banned from the app, and stops the user's own calls.
+// stopCallsOf stops the calls that are ringing for a user from blockedCaller, whom they have just blocked. If
+// blockedCaller is empty, the user was banned from the app, and the calls that they have started are stopped instead.
 func stopCallsOf(t *txn, user kernel.Scope, blocked wire.UserID) {
 	if !t.AtLevel(notificationsLevel) {
 		return
@@ -37,6 +40,8 @@ func stopCallsOf(t *txn, user kernel.Scope, blocked wire.UserID) {
 	}
 }
 
+// queueCallStop queues an [OutboxCallStop] for one conversation, and merges it with any undelivered one. blockedCaller
+// is as in stopCallsOf.
 func queueCallStop(t *txn, user kernel.Scope, id wire.ConversationID, blocked wire.UserID) {
 	var stop callStop
 	ref := kernel.OutboxRef{Kind: OutboxCallStop, App: user.App, Conversation: id, User: wire.UserID(user.Root), Version: t.markNonce()}
@@ -83,8 +88,8 @@ func (c *Call) isBlockedBy(user wire.UserID) bool {
 	return c != nil && slices.ContainsFunc(c.Invitees, func(i Invitee) bool { return i.Blocked && i.User == user })
 }
 
-// blockedAmong returns a bit mask in which bit i is set if users[i] blocks the caller. A step's log entry stores the
-// mask in [Entry.Until].
+// blockedAmong returns a bit mask in which bit i is set if users[i] blocks the caller. The log entry for a step of the
+// call (its start, an answer or its end) stores the mask in the field [Entry.Until].
 func (c *Call) blockedAmong(users []wire.UserID) (bits int64) {
 	for i, user := range users {
 		if c.isBlockedBy(user) {
@@ -94,7 +99,7 @@ func (c *Call) blockedAmong(users []wire.UserID) (bits int64) {
 	return bits
 }
 
-// hidesCallFrom reports whether the entry is a step of a call whose caller the user blocks.
+// hidesCallFrom reports whether the entry is a step of a call that the user must not see, because of a block.
 func (e *Entry) hidesCallFrom(user wire.UserID) bool {
 	if !e.Kind.IsCallStep() {
 		return false
@@ -103,12 +108,12 @@ func (e *Entry) hidesCallFrom(user wire.UserID) bool {
 	return e.OnlyForActor() && user != e.Actor || at >= 0 && e.Until&(1<<at) != 0
 }
 
-// ReachedUsers returns the users of a call's step without those who block the caller.
+// ReachedUsers returns the users that a call's log entry names, except those who block the caller.
 func (e *Entry) ReachedUsers() []wire.UserID {
 	return slices.DeleteFunc(slices.Clone(e.Users), e.hidesCallFrom)
 }
 
-// cancelCallsOf cancels the calls of former members, in the conversation and its topics.
+// cancelCallsOf cancels the ringing calls that former members have started, in the conversation and its topics.
 func (c roster) cancelCallsOf(users []wire.UserID) {
 	if !c.t.AtLevel(notificationsLevel) {
 		return

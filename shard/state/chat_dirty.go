@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DirtyMark records that a small conversation has a change that its members' chat list rows may not have yet. It is
-// stored atomically with the change, and the leader clears it after updating those rows. So a new leader can finish the
-// work.
+// DirtyMark records that a small conversation (up to [MaxPushedMembers]) has a change that may still be missing from
+// its members' chat lists. The mark is stored atomically with the change. The shard's leader updates the members' rows
+// and then clears the mark. So after a failover, the new leader can finish the work.
 type DirtyMark struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
@@ -23,6 +23,7 @@ func (m *DirtyMark) fields(f *fieldCodec) { f.values(&m.App, &m.Conversation, &m
 // Slot returns the conversation's slot.
 func (m *DirtyMark) Slot() wire.Slot { return wire.SlotOf(m.App, string(m.Conversation)) }
 
+// dirtyRow is the stored value of a [DirtyMark]. The app and the conversation are in the row's key.
 type dirtyRow struct{ Nonce uint64 }
 
 func (r *dirtyRow) fields(f *fieldCodec) { f.values(&r.Nonce) }
@@ -31,17 +32,20 @@ func (r *dirtyRow) fields(f *fieldCodec) { f.values(&r.Nonce) }
 type DirtyChat struct {
 	DirtyMark
 	Users []wire.UserID // the affected members; empty: all
-	// The end of the log before the change. An offset of 0 means unknown.
+	// After and AfterSeq are the last offset and sequence number of the conversation's log before the change. An offset
+	// of 0 means unknown.
 	After    wire.Offset
 	AfterSeq wire.Seq
 }
 
+// markDirty writes the conversation's dirty mark, and reports it to the [Options.Applied] hook. The parameters become
+// the fields of the [DirtyChat].
 func (c listing) markDirty(after wire.Offset, afterSeq wire.Seq, users []wire.UserID) {
 	t := c.t
 	if c.head.flags&headGone != 0 {
 		return
 	}
-	if c.head.flags&headWarm != 0 { // it has shrunk, or was warm when the cluster reached level 17
+	if c.head.flags&headWarm != 0 { // all members' rows are out of date: the conversation was large, or predates level 17
 		c.head.flags &^= headWarm | headWarming
 		c.countChange()
 		users = nil
@@ -57,13 +61,14 @@ func (c listing) markDirty(after wire.Offset, afterSeq wire.Seq, users []wire.Us
 	}
 }
 
+// markNonce returns a number that identifies the current Raft entry.
 func (t *txn) markNonce() uint64 {
 	const timeBits = 16 // Raft indexes repeat after a split or a restore, so the time is mixed in
 	return t.Index<<timeBits | t.Monotonic()%(1<<timeBits)
 }
 
-// markAfterLoss marks a conversation dirty after an accepted loss, because its members may have received updates for
-// the lost entries.
+// markAfterLoss marks a conversation dirty after an operator has accepted the loss of Raft entries
+// (accept_loss_offsets.go). Its members may have received updates for the lost entries.
 func (t *txn) markAfterLoss(headKey []byte, h *head) {
 	if s, _, err := kernel.SplitKey(headKey); err == nil && h.isPushed() && h.flags&headGone == 0 {
 		t.Put(s.Key(nil, tableDirty), encodeRow(&dirtyRow{t.markNonce()}))
@@ -71,7 +76,7 @@ func (t *txn) markAfterLoss(headKey []byte, h *head) {
 	}
 }
 
-// reportMark reports a conversation's mark, if it has one, as a change for all members.
+// reportMark reports a conversation's mark, if it has one, to the [Options.Applied] hook as a change for all members.
 func (t *txn) reportMark(s kernel.Scope) {
 	var row dirtyRow
 	if t.report != nil && loadRow(t, s.Key(nil, tableDirty), &row) {
@@ -109,7 +114,8 @@ func (c *ClearDirty) apply(t *txn, _ *kernel.Header) (result kernel.Result) {
 	return result
 }
 
-// DirtyMarks returns a page of the shard's marks. Pass a nil from for the first page. After the last page, next is nil.
+// DirtyMarks returns a page of the shard's marks. startKey is nil for the first page, and then the previous page's
+// result next. After the last page, next is nil.
 func (s Chats) DirtyMarks(from []byte, limit int) (marks []DirtyMark, next []byte, _ error) {
 	v, err := s.View()
 	if err != nil {

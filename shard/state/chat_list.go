@@ -9,10 +9,17 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// The kinds of a user's rows in tableLists, each with the rest of its key and its value.
+// A user's chat list is stored in their own slot, with one [ChatRow] for each of their conversations. A row has a copy
+// of the chat's list position and unread counts, its [Standing]. The conversation keeps that copy up to date by sending
+// notes ([chatNote]): see chat_list_update.go. This file uses these terms:
 //
-// A chat is settled if the user's own row has its current position and unread counts. Otherwise it is warm, and a
-// reader must query the conversation for them: see chat_list_update.go.
+//   - A chat is settled, or cold, if the copy is current.
+//   - Otherwise it is warm, and a reader must query the conversation.
+//   - The head is the one row that describes the whole list: a [chatList].
+//   - The inbox records in which order the logs of the user's chats have grown: see user_inbox.go.
+//
+// The constants are the kinds of a user's rows in tableLists. Each comment shows the rest of the key ("-" if there is
+// none), and then the value.
 const (
 	listHead         byte = 1 // - the [chatList]
 	listChat         byte = 2 // | conversation |                           a [ChatRow]
@@ -38,17 +45,17 @@ func appendSeq(b []byte, seq wire.Seq) []byte {
 	return binary.BigEndian.AppendUint64(slices.Clip(b), uint64(seq))
 }
 
-// ChatRow is the row that a user's slot keeps for one of their conversations. It has a copy of the chat's state, which
-// [chatNote] updates, and the user's own settings.
+// ChatRow is the row that a user's slot keeps for one of their conversations. It has the user's own settings, and a
+// copy of the chat's state. Notes from the conversation update that copy.
 type ChatRow struct {
 	Conversation wire.ConversationID // stored in the key
 	Joined       wire.Offset         `json:",omitempty"` // the offset at which the user joined; 0: not a member
-	Version      uint64              `json:"-"`          // the outbox version of the last note
-	Cold         wire.Offset         `json:",omitempty"` // the Joined for which Standing is current; 0: the chat is warm
+	Version      uint64              `json:"-"`          // the version of the outbox row that carried the last note
+	Cold         wire.Offset         `json:",omitempty"` // equals Joined if Standing is current for this membership; 0: the chat is warm
 	Standing
 	ChatSettings
 
-	// From format level 17.
+	// The remaining fields exist from format level 17. Changes of the list are numbered: see [chatList.Changes].
 	Revision uint64      `json:",omitempty"` // the revision of the last note: see [ChatPreview.Revision]
 	Offset   wire.Offset `json:",omitempty"` // the inbox covers the conversation's log up to this offset
 	Noted    uint64      `json:"-"`          // the number of the list change that stored the last note
@@ -94,19 +101,19 @@ func (c *ChatRow) appendSortKey(b []byte) []byte {
 // sortKeyPrefixBytes is the length of a sort key before the conversation id.
 const sortKeyPrefixBytes = 9
 
-// isStray reports whether the user has settings for a conversation in which their slot has no membership. That is
-// allowed, because the outbox row that reports the membership may still be in flight.
+// isStray reports whether the user has settings for a conversation of which they are not a member, according to their
+// own slot. That is allowed, because the conversation's report of a new membership may still be in flight.
 func (c *ChatRow) isStray() bool {
 	return c.Joined == 0 && (c.Pinned || c.Marks != 0 || c.Drafted != 0 || len(c.Labels) > 0)
 }
 
 // Totals count the unread messages of chats.
 type Totals struct {
-	Unread uint64
-	Loud   uint64 // excludes chats with muted notifications
+	Unread uint64 // unread messages in all counted chats
+	Loud   uint64 // like Unread, but without chats whose notifications are muted
 
-	Threads uint64 `json:",omitempty"` // as in [NestedUnread]
-	Topics  uint64 `json:",omitempty"`
+	Threads uint64 `json:",omitempty"` // threads with unread replies
+	Topics  uint64 `json:",omitempty"` // topics with unread messages
 }
 
 func (t *Totals) hasNested() bool { return t.Threads|t.Topics != 0 }
@@ -127,19 +134,20 @@ func (t *Totals) Add(s Standing) {
 type chatList struct {
 	scope kernel.Scope
 
-	Changes uint64      // the number of the last change in [FeedChats]
+	Changes uint64      // the number of the list's last change, as published in the feed [FeedChats]
 	Totals  Totals      // counts only the settled chats
 	Before  wire.Offset // memberships before this offset of the user's log have no chat row yet; 0: all have one
-	Strays  uint32
+	Strays  uint32      // the number of chats for which [ChatRow.isStray] is true
 
-	// Warm lists the first maxWarmInHead chats that are not settled, sorted by id. They are stored in the head because
-	// a scan for separate rows would also pass the uncompacted tombstones of all recently warm chats.
+	// Warm lists the first maxWarmInHead chats that are not settled, sorted by id. Storing them in separate rows would
+	// be slower: a scan of those rows would also have to skip the store's tombstones for all chats that were recently
+	// warm.
 	Warm    []wire.ConversationID
 	Spilled uint32 // the number of further warm chats, which have listWarm rows
 
 	// From format level 17.
-	Epoch   uint64 // differs after an erasure or a restore, which invalidates clients' cursors
-	Tracked uint64 // the rows record all changes after this one; 0: they record none
+	Epoch   uint64 // changes with an erasure or a restore, so that clients' older cursors become invalid
+	Tracked uint64 // changes with a higher number are recorded in ChatRow.Noted and Edited; 0: none are
 	Inbox   uint64 // the number of the inbox's next entry; 0: the user has no inbox
 }
 
@@ -189,7 +197,8 @@ func (d *chatList) track(t *txn) bool {
 	return d.Tracked != 0
 }
 
-// close writes the head, and notifies watchers of the chats that have changed. An empty id stands for all.
+// close writes the head, and notifies the list's subscribers of the chats that have changed. An empty id stands for all
+// chats.
 func (d *chatList) close(t *txn, changed ...wire.ConversationID) {
 	for _, id := range changed {
 		tracked := d.track(t)
@@ -285,7 +294,7 @@ func (d *chatList) setWarm(t *txn, id wire.ConversationID, warm bool) {
 	}
 }
 
-// warm returns the chats that are not settled.
+// warmChats returns the chats that are not settled.
 func (d *chatList) warm(r kernel.Reader) []wire.ConversationID {
 	ids := slices.Clone(d.Warm)
 	if d.Spilled > 0 {
@@ -297,8 +306,8 @@ func (d *chatList) warm(r kernel.Reader) []wire.ConversationID {
 	return ids
 }
 
-// count adds a chat to the list's counters, or subtracts it if add is false. It appends the chat's key in the order
-// index to b. It returns nil for a chat that is not settled, which has no such key.
+// adjustCounters adds a chat to the list's counters, or subtracts it if add is false. It appends the chat's key in the
+// order index to b. It returns nil for a chat that is not settled, which has no such key.
 func (d *chatList) count(b []byte, c *ChatRow, add bool) []byte {
 	step := uint64(1)
 	if !add {
@@ -316,7 +325,8 @@ func (d *chatList) count(b []byte, c *ChatRow, add bool) []byte {
 	return nil
 }
 
-// setChatMembership records a membership in the user's list, if they have a list. A joined of 0 ends the membership.
+// setChatMembership records a membership in the user's list, if they have a list. The parameter joined is the offset at
+// which they joined, or 0 to end the membership.
 func setChatMembership(t *txn, s kernel.Scope, id wire.ConversationID, joined wire.Offset) {
 	d, ok := loadChatList(t, s)
 	if !ok {

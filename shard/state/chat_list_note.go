@@ -5,12 +5,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// chatNote is the body of a row of the kind [OutboxChat]. It updates a member's [ChatRow].
+// chatNote is an update that a conversation sends to one member's slot, to refresh the [ChatRow] in their chat list. It
+// carries the chat's list position and unread counts, the [Standing]. It travels as the body of an outbox row of the
+// kind [OutboxChat].
 type chatNote struct {
 	Joined wire.Offset // identifies the membership by the offset at which it began
 	Standing
 
-	// From format level 17. The revision then orders the notes, instead of the outbox row's version.
+	// From format level 17, notes are ordered by Revision (see [ChatPreview.Revision]) instead of by the outbox row's
+	// version. Offset is the last offset of the conversation's log that the note covers.
 	Revision uint64
 	Offset   wire.Offset
 }
@@ -25,15 +28,15 @@ func (n *chatNote) fields(f *fieldCodec) {
 	}
 }
 
-// ListChange is the change that a note has made to a user's stored list. A watch that has already received the
-// [ChatUpdate] needs no further query.
+// ListChange is the change that a note has made to a user's stored list. It is published in the list's change feed. A
+// subscriber that has already received the matching [ChatUpdate] then needs no further query.
 type ListChange struct {
 	Standing
-	Cold     wire.Offset // as in [ChatRow], like Revision and Offset
+	Cold     wire.Offset // Cold, Revision and Offset are the new values of the same fields of [ChatRow]
 	Revision uint64
 	Offset   wire.Offset
 	Totals   Totals
-	Inbox    uint64 // the number of the inbox's next entry
+	Inbox    uint64 // the number of the next entry in the user's inbox: see user_inbox.go
 	Added    bool   // this note has added the inbox's last entry
 }
 
@@ -68,12 +71,13 @@ func (n *chatNote) applyByVersion(t *txn, s kernel.Scope, o *kernel.OutboxRow) b
 	return true
 }
 
+// applyByRevision stores a note from format level 17 on, unless the row already has the same or a higher revision.
 func (n *chatNote) applyByRevision(t *txn, s kernel.Scope, o *kernel.OutboxRow) bool {
 	d := &chatList{scope: s}
 	if !d.load(t) {
 		// A note with version 0 has bypassed the outbox, so it may arrive after its user or app was erased, and must
-		// not create a list then. If it has merely arrived before the membership, dropping it is safe: the chat counts
-		// as warm, and its first reader requests another note.
+		// not create a list then. If it has merely arrived before the membership, dropping it is safe. The chat's row
+		// then counts as out of date, and its first reader requests another note.
 		if o.Version == 0 && t.Get(s.Name(nil, tableMembership, string(o.Conversation))) == nil {
 			return false
 		}
@@ -95,6 +99,8 @@ func (n *chatNote) applyByRevision(t *txn, s kernel.Scope, o *kernel.OutboxRow) 
 	return true
 }
 
+// copyTo copies the note into a chat's row. If cold is true, the note has the chat's current Standing. Otherwise the
+// row is only marked as out of date, so that readers query the conversation.
 func (n *chatNote) copyTo(t *txn, c *ChatRow, cold bool) {
 	if c.Active > t.Stamp && t.AtLevel(kernel.RewindLevel) {
 		c.Active = 0 // a chat moves down only if a wrong clock dated it in the future

@@ -8,11 +8,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Standing is a member's state of a chat: the values that determine its position in their list, and the unread totals.
+// Standing is one member's state of a chat: the values that determine its position in their chat list, and its unread
+// counts.
 type Standing struct {
 	Active int64  `json:",omitempty"` // time of the last message they can see, or of their joining; Unix milliseconds
 	Unread uint64 `json:",omitempty"`
-	Quiet  bool   `json:",omitempty"`
+	Quiet  bool   `json:",omitempty"` // notifications are muted
 	Absent bool   `json:",omitempty"` // the member deleted the chat, and no message has arrived since
 
 	Archived bool          `json:",omitempty"` // the chat is left out of the totals
@@ -29,14 +30,16 @@ func (s *Standing) fields(f *fieldCodec) {
 	}
 }
 
-// activityScanLimit bounds the messages that are scanned for the newest one that a member can see. If all of them are
-// for other members, an older message is still counted and shown, but does not move the chat up.
+// activityScanLimit bounds the messages that are scanned to find the newest one that a member can see. If all scanned
+// messages are targeted at other members, an older visible message still counts as unread and is shown. But it does not
+// move the chat up in the list.
 const activityScanLimit = 256
 
 func standingOf(r kernel.Reader, c *conversation, m *Member) Standing {
 	return standingAfter(r, c, m, readPosition(r, c, m))
 }
 
+// standingAfter is standingOf for a caller that has already loaded the member's read cursor.
 func standingAfter(r kernel.Reader, c *conversation, m *Member, read wire.Seq) Standing {
 	more, s := m.more(), m.Settings().standing()
 	s.Active, s.Unread, s.Absent = m.Joined, unreadCount(r, c, m, read), more.Dismissed
@@ -49,10 +52,10 @@ func standingAfter(r kernel.Reader, c *conversation, m *Member, read wire.Seq) S
 	return s
 }
 
-// listedSearch is a search for the last message of a member's chat.
+// chatMessageSearch is a search for the last message that a member's chat list shows for a conversation.
 type listedSearch struct {
 	limit  int               // how many more messages to examine
-	shown  bool              // skip messages that have disappeared
+	shown  bool              // skip messages that were deleted or have disappeared
 	hidden map[wire.Seq]bool // also skip these messages
 
 	user  wire.UserID
@@ -69,7 +72,8 @@ func (s *listedSearch) visit(one *Message) bool {
 	return s.found == nil && s.limit > 0
 }
 
-// lastListed returns the newest message above the sequence number after that matches the search, or nil.
+// lastChatMessage returns the newest message that matches the search, or nil. It considers only messages whose sequence
+// number is greater than the parameter after.
 func lastListed(r kernel.Reader, c *conversation, m *Member, after wire.Seq, s listedSearch) *Message {
 	last := c.head.seq
 	if more := m.more(); more.Ignores {
@@ -113,7 +117,8 @@ func MentionOf(m *Message, user wire.UserID) (Mention, bool) {
 	return Mention{m.Seq, slices.Contains(m.Mentions, user), m.MentionAll}, inConversation(m, user).mentioned
 }
 
-// inConversation returns what a new message adds to the conversation's own counts, which leave out replies.
+// conversationVerdict returns how a new message affects the user's unread and mention counts for the conversation
+// itself. Those counts leave out replies in threads.
 func inConversation(m *Message, user wire.UserID) verdict {
 	return onArrival(m, user, ThreadCursor{Following: !m.Is(TraitThreadReply)})
 }
@@ -127,12 +132,12 @@ type ChatPreview struct {
 	Seq    wire.Seq    `json:",omitempty"` // the last message, even if the user cannot see it
 	Sent   int64       `json:",omitempty"` // the time of that message
 	Read   wire.Seq    `json:",omitempty"`
-	Warm   bool        `json:",omitempty"` // if false, the user's slot should have the current Standing
+	Warm   bool        `json:",omitempty"` // the [ChatRow] in the user's slot is out of date; if false, it should be current
 
 	Changes uint64      `json:",omitempty"` // see [ChatPreview.Revision]
 	Joined  wire.Offset `json:",omitempty"` // the offset at which the user joined
 	Pushed  bool        `json:",omitempty"` // its changes reach the member as [ChatUpdate]s
-	Dirty   bool        `json:",omitempty"` // some member's slot has yet to store a change
+	Dirty   bool        `json:",omitempty"` // the conversation has a change that some member's slot has not stored yet
 
 	// The remaining fields are set only in a full preview.
 	Preset   Preset      `json:",omitempty"`
@@ -147,8 +152,9 @@ type ChatPreview struct {
 	Mentions []Mention   `json:",omitempty"`
 }
 
-// Revision orders the previews of one member. Each of its parts only grows, and from format level 17
-// every change raises one of them. So a send or a read mark needs no counter of its own.
+// Revision orders the previews of one member: a higher revision is newer. It is the sum of three numbers that only
+// grow, and from format level 17 every change raises one of them. A send raises Offset and a read mark raises Read, so
+// neither has to update Changes.
 func (g *ChatPreview) Revision() uint64 { return g.Changes + uint64(g.Offset) + uint64(g.Read) }
 
 // previewOf returns a preview without the fields of a full one.
@@ -160,8 +166,8 @@ func previewOf(r kernel.Reader, c *conversation, m *Member) ChatPreview {
 	}
 }
 
-// messageCache is a reader in which [loadMessage] caches the last few messages. Callers must not modify them. One
-// preview reads the same messages several times, and so do the previews of different members.
+// messageCache wraps a reader, so that [loadMessage] can cache the last few messages in it. Callers must not modify
+// them. One preview reads the same messages several times, and so do the previews of different members.
 type messageCache struct {
 	kernel.Reader
 	scope  kernel.Scope
@@ -187,7 +193,7 @@ func (c *messageCache) load(s kernel.Scope, seq wire.Seq) *Message {
 }
 
 // Add updates a full preview with the member's next message, with the same result as a new query. It does not update
-// the counts of threads, which depend on the threads that the member follows.
+// the unread counts of threads, because those depend on which threads the member has subscribed to.
 func (g *ChatPreview) Add(m *Message, user wire.UserID) {
 	g.Offset, g.Seq, g.Sent = m.Offset, m.Seq, m.Arrived()
 	if g.Ignored {
@@ -244,10 +250,11 @@ const lastMessageScanLimit = 2 * maxHidden
 // maxAvatarProperty bounds the "avatar" property that a preview includes, in bytes. A larger value is not a URL.
 const maxAvatarProperty = 2 * maxAvatarBytes
 
+// fill sets the fields that only a full preview has.
 func (g *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
 	p, settings := &c.info.Policy, m.Settings()
 	g.Preset, g.Template, g.Name, g.Members = p.Preset, p.Chartered().Template, c.info.Name, c.head.members
-	g.Ignored, g.Muting = settings.Ignored, settings.Muting // the standing has the rest
+	g.Ignored, g.Muting = settings.Ignored, settings.Muting // the other settings are in Standing
 	if i, ok := findProperty(c.info.Properties, "avatar"); ok && len(c.info.Properties[i].Value) <= maxAvatarProperty {
 		g.Avatar = c.info.Properties[i].Value
 	}
@@ -263,7 +270,8 @@ func (g *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
 	}
 }
 
-// unreadMentions returns the first maxMentions messages above the sequence number after that mention a user.
+// unreadMentions returns the first maxMentions messages that mention a user. It considers only messages whose sequence
+// number is greater than the parameter after.
 func unreadMentions(r kernel.Reader, c *conversation, user wire.UserID, after wire.Seq, hidden map[wire.Seq]bool) (found []Mention) {
 	var named, all keyBuffer
 	for _, prefix := range [...][]byte{kernel.AppendShort(c.scope.Key(named[:0], tableMention), user), c.scope.Key(all[:0], tableMentionAll)} {

@@ -5,14 +5,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A topic has no row in chat lists. Its changes count as changes of its community, whose preview reads
-// the topics.
+// A topic is a conversation inside another one, its community. A topic has no row in chat lists. Its changes count as
+// changes of the community, whose preview reads the topics.
+//
+// A small conversation pushes each change to its members. A larger one is either cold (its members' chat list rows are
+// current) or warm (readers must query the conversation): see chat_list_update.go.
 const (
-	// topicActivityMillis is the minimum interval at which a community that is too large to push updates reports
-	// changes of its topics.
+	// topicActivityMillis is the minimum interval between two reports that a community's topics have changed. It
+	// applies to communities that are too large to push each change.
 	topicActivityMillis = 1000
-	// maxColdReads bounds the reads that it takes to make a conversation cold: its members times its topics, plus its
-	// members' listed threads.
+	// maxColdReads bounds the reads that it takes to make a conversation cold. The estimate is the number of members
+	// times the number of topics, plus the rows in the members' index of unread threads.
 	maxColdReads = 2000
 )
 
@@ -53,6 +56,7 @@ func (c listing) invalidateNested() {
 	}
 }
 
+// sweepTopicsLater sets the timer that runs sweepTopics, unless it is already set.
 func (c listing) sweepTopicsLater() {
 	if t, h := c.t, &c.head; h.nested&headTopicsChanged == 0 {
 		h.nested |= headTopicsChanged
@@ -61,11 +65,11 @@ func (c listing) sweepTopicsLater() {
 	}
 }
 
-// sweepTopics logs that a community's topics have changed. The entry makes the community warm, and makes watches read
-// it again.
+// sweepTopics appends an entry to a community's log, which says that its topics have changed. The entry makes the
+// community warm, and makes open chat lists read the community again.
 func sweepTopics(t *txn, headKey []byte) kernel.Refusal {
 	switch c := t.conversationAt(headKey); {
-	case c == nil: // a restore may write the timer before the head
+	case c == nil: // a restore may write the timer before the conversation
 		return kernel.NotFound
 	case c.live(t.Stamp) == kernel.None && c.head.nested&headTopicsChanged != 0:
 		c.head.nested &^= headTopicsChanged
@@ -75,7 +79,7 @@ func sweepTopics(t *txn, headKey []byte) kernel.Refusal {
 	return kernel.None
 }
 
-// staysWarm reports whether updating all members' rows would take too long.
+// staysWarm reports whether the conversation must stay warm, because updating all members' rows would take too long.
 func (c listing) staysWarm() bool {
 	if c.head.members > maxColdMembers || c.head.nested == 0 {
 		return c.head.members > maxColdMembers

@@ -7,33 +7,36 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// This file keeps members' chat lists up to date, although a send writes none of their rows. See
-// docs/design/chat-list.md. A conversation that updates chat lists is called listed.
+// Each member's slot has a row for each of their chats, with its list position and unread counts. Sending a message
+// writes none of those rows. This file brings them up to date afterwards: see docs/design/chat-list.md. A conversation
+// that updates its members' rows is called listed. Its state is kept in the flags of its [head], the row with its
+// counters.
 //
-// A small conversation writes a dirty mark, and its leader pushes the change: see chat_dirty.go.
+// From format level 17, a small conversation writes a dirty mark, and the shard's leader pushes the change to the
+// members: see chat_dirty.go.
 //
-// A larger conversation is either cold or warm. Below format level 17, so is every listed conversation.
+// Every other listed conversation is either cold or warm:
 //
-//   - Cold: the members' rows have its current position and unread counts, so their chats are settled.
+//   - Cold: the members' rows are current.
 //   - Warm: those rows are out of date, so readers must query the conversation.
 //
 // The first message makes a cold conversation warm, and a timer notifies the members' slots. Once the conversation has
 // been idle for a while, another timer sends them the new state and makes it cold again. The idle time grows with the
-// number of members, so no conversation causes more than about 20 rows a second.
+// number of members, so no conversation causes more than about 20 row updates a second.
 const (
-	fanOutLevel = 17
+	fanOutLevel = 17 // the format level from which small conversations push their changes
 
 	// MaxPushedMembers is the size up to which a conversation pushes its changes to each member.
 	MaxPushedMembers = 32
 
-	maxColdMembers     = 500 // a larger conversation stays warm; each user has few such conversations
-	coolMillis         = 10_000
-	coolMemberMillis   = 100
+	maxColdMembers     = 500            // a larger conversation stays warm; each user has few such conversations
+	coolMillis         = 10_000         // the idle time before a warm conversation becomes cold
+	coolMemberMillis   = 100            // added to that time for each member
 	largeRecheckMillis = 60 * 60 * 1000 // how often a large conversation checks whether it can become cold
 	dueImmediately     = 1              // a timer deadline that has passed on every leader's clock
 )
 
-// listing updates the members' chat lists while a command changes their conversation.
+// listUpdater updates the members' chat lists while a command changes their conversation.
 type listing roster
 
 func (h *head) isCold() bool { return h.flags&(headListed|headWarm) == headListed }
@@ -43,6 +46,7 @@ func (h *head) isSmall() bool {
 	return h.listChanges != 0 && h.flags&headListed != 0 && h.members <= MaxPushedMembers
 }
 
+// isPushed reports whether the conversation is small, and no longer warm from a time when it did not push.
 func (h *head) isPushed() bool { return h.isSmall() && h.isCold() }
 
 func (c listing) idleMillis() int64 { return coolMillis + coolMemberMillis*int64(c.head.members) }
@@ -56,7 +60,7 @@ func (c listing) migrate(since wire.Offset) {
 	}
 }
 
-// countChange raises the members' revisions, for a change that may have no log entry.
+// countChange counts a change that may have no log entry, so that the members' [ChatPreview.Revision] grows.
 func (c listing) countChange() {
 	if c.migrate(c.head.offset); c.head.listChanges != 0 {
 		c.head.listChanges++
@@ -74,6 +78,7 @@ func (c listing) begin(coolsAt int64) {
 	}
 }
 
+// markWarm makes the conversation warm, and sets the timer that runs sweepListing.
 func (c listing) warm(sweepAt int64) {
 	c.head.flags |= headWarm
 	c.touch(c.t)
@@ -92,6 +97,7 @@ func (c listing) invalidate() {
 	c.updateAll(c.head.offset, c.head.seq)
 }
 
+// updateAll starts an update of all members' rows. Its parameters are the end of the log before the change.
 func (c listing) updateAll(after wire.Offset, afterSeq wire.Seq) {
 	switch {
 	case c.head.isSmall():
@@ -104,9 +110,9 @@ func (c listing) updateAll(after wire.Offset, afterSeq wire.Seq) {
 	}
 }
 
-// changesLists reports whether an entry affects the lists of all members. From format level 11 nearly every entry does,
-// so that no list can miss a change. The exceptions are private entries and a deletion, whose commands update the
-// affected members themselves.
+// changesLists reports whether a log entry affects the chat lists of all members. From format level 11 nearly every
+// entry does, so that no list can miss a change. The exceptions are entries that only one member sees, and the deletion
+// of the conversation. The commands that write those entries update the affected members themselves.
 func changesLists(t *txn, kind EntryKind) bool {
 	if t.AtLevel(11) {
 		return !kind.IsPrivate() && kind != EntryDestroyed
@@ -151,7 +157,8 @@ func (c listing) updateMembers(users ...wire.UserID) {
 	}
 }
 
-// onMembersAdded runs after the log entry that added members. The chat is warm for them until their rows are updated.
+// onMembersAdded runs after the log entry that added members. The new members must query the conversation until their
+// rows are updated.
 func (c listing) onMembersAdded(users []wire.UserID) {
 	switch outgrown := c.head.listChanges != 0; {
 	case c.head.isSmall(), !c.head.isCold():
@@ -164,7 +171,7 @@ func (c listing) onMembersAdded(users []wire.UserID) {
 	}
 }
 
-// allMembers returns the members in order. Those of a direct chat need no scan.
+// allMembers returns the members in the order of their ids. For a direct chat it needs no scan.
 func (c *conversation) allMembers(r kernel.Reader) []wire.UserID {
 	if IsPair(c.id()) && c.head.members == 2 {
 		b := loadRelationship(r, c.scope)
@@ -212,8 +219,8 @@ func sweepListing(t *txn, headKey []byte) kernel.Refusal {
 	return kernel.None
 }
 
-// Enlist makes conversations of one shard update their members' chat lists from now on. A conversation that already
-// does so, and is cold, sends its state to the actor's slot again.
+// Enlist makes conversations of one shard listed, so that they update their members' chat lists from now on. A
+// conversation that is already listed and cold sends its state to the acting user's slot again.
 type Enlist struct{ Conversations []wire.ConversationID }
 
 func (*Enlist) Kind() kernel.Kind        { return kindEnlist }

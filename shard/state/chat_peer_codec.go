@@ -9,14 +9,15 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// PeerValue is a part of a chat update that nodes send to each other, from format level 17.
+// PeerValue is a chat list value that nodes send to each other, from format level 17.
 type PeerValue interface {
 	*ChatUpdate | *StoredChat
 	encodable
 	nestable
 }
 
-// Version 2 adds the unread counts of threads and topics. It is used only if one of them is not zero.
+// These are the versions of the encoding. Version 2 adds the unread counts of threads and topics, which are called
+// nested counts. It is used only if one of those counts is not zero.
 const peerVersion, nestedPeerVersion = 1, 2
 
 // AppendPeerValue appends | version (1 byte) | fields |.

@@ -9,20 +9,21 @@ import (
 // ChatSettings are a user's private settings for one chat: its pin, marks, draft and folders.
 type ChatSettings struct {
 	Pinned  bool     `json:",omitempty"`
-	Marks   uint64   `json:",omitempty"`
+	Marks   uint64   `json:",omitempty"` // bit flags that the user sets, such as markUnread
 	Draft   string   `json:",omitempty"`
 	Drafted int64    `json:",omitempty"` // when a draft was last set, in Unix milliseconds
 	Labels  []uint32 `json:",omitempty"` // folder ids; may include deleted folders
 
-	// Drafting keeps a chat without messages in the list. It is a separate flag because a draft from before format
-	// level 22 must not have that effect: the chat's stored sort key must be computable from its row.
+	// Drafting is set if the chat has a draft that keeps it in the list even without messages. Drafts from before
+	// format level 22 must not have that effect, because their chats' stored sort keys would no longer match their
+	// rows. So this is a separate flag, and is not derived from Draft.
 	Drafting bool `json:",omitempty"`
 }
 
 const (
 	// maxStrays bounds the chats for which a user has settings but no membership: see [ChatRow.isStray].
 	maxStrays  = 1000
-	markUnread = 2
+	markUnread = 2 // the bit in Marks with which a user marks a chat as unread
 	// reservedMarks are the bits that have no meaning yet and are not available to the app.
 	reservedMarks = 1<<32 - 1<<4
 )
@@ -83,8 +84,8 @@ func (c *ResetChat) apply(t *txn, h *kernel.Header) kernel.Result {
 	return (&SetChats{Conversations: []wire.ConversationID{c.Conversation}, Pinned: SwitchOff, Unmark: markUnread, Draft: new("")}).apply(t, h)
 }
 
-// changeChats applies update to some chats of the command's user. Result.Users lists the ids of the chats that it
-// refused.
+// changeChats applies update to some chats of the command's user. Result.Users lists the chats that were refused, with
+// each conversation id in place of a user id.
 func changeChats(t *txn, ids []wire.ConversationID, update func(*ChatRow)) (result kernel.Result) {
 	d := openChatList(t, t.Scope)
 	for _, id := range ids {

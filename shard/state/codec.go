@@ -16,8 +16,9 @@ import (
 // differ. Numbers are varints, and strings and lists begin with their length. A decoded value shares no memory with
 // the input.
 //
-// Add a field to a released value with [taggedField]. Row versions, spare flag bits and optional tails are how fields
-// were added up to format level 22. They remain so that stored bytes keep their meaning: do not use them again.
+// To add a field to a released value, use [taggedField]. Up to format level 22, fields were added in three other ways:
+// new row versions, spare flag bits, and optional trailing fields. Those mechanisms remain so that stored bytes keep
+// their meaning. Do not use them for new fields.
 type fieldCodec struct {
 	in  *bin.Reader // nil when encoding
 	out []byte
@@ -34,12 +35,14 @@ var _ = []extendable{
 	(*blockMarker)(nil), (*replacedRow)(nil), (*Stream)(nil), (*ThreadCursor)(nil), (*topicRow)(nil),
 }
 
-// nestable is a row whose version 3 has the unread counts of threads and topics. They are zero below format level 18.
+// nestable is a row whose version 3 adds the unread counts of threads and topics, which are nested in a conversation.
+// Those counts are zero below format level 18.
 type nestable interface{ hasNested() bool }
 
 var _ = []nestable{(*ChatRow)(nil), (*Totals)(nil), (*chatList)(nil), (*chatNote)(nil), (*StoredChat)(nil), (*ChatUpdate)(nil)}
 
-// encodable is a value with a durable encoding. Its method fields lists the fields in their stored order.
+// encodable is a value with a durable encoding. Its one method passes the value's fields to the codec, in their stored
+// order.
 type encodable interface{ fields(f *fieldCodec) }
 
 func appendFields(b []byte, v encodable) []byte {
@@ -58,8 +61,8 @@ func readFields(in *bin.Reader, v encodable) {
 	*in = f.reader
 }
 
-// pooledCodec is a codec with its reader. A codec escapes to the heap through [encodable], and one message needs dozens,
-// so they are reused.
+// pooledCodec is a codec with its reader. A codec escapes to the heap through [encodable], and handling one chat
+// message needs dozens of codecs, so they are reused.
 type pooledCodec struct {
 	fieldCodec
 	reader bin.Reader
@@ -174,8 +177,9 @@ func (f *fieldCodec) values(fields ...any) {
 	}
 }
 
-// taggedField is a field that was added to a released row or command. It takes any type that [fieldCodec.values]
-// takes, and no bytes while it is zero. Call it first in the struct's method fields: see package tagged.
+// taggedField encodes or decodes a field that was added to a released row or command. It accepts any type that
+// [fieldCodec.values] accepts. A zero value takes up no bytes. Call it before any other field in the type's [encodable]
+// method: see package tagged.
 func taggedField[T any](f *fieldCodec, tag tagged.Tag, v *T) {
 	switch {
 	case f.in != nil:
@@ -207,10 +211,10 @@ func readBytes(in *bin.Reader) []byte {
 	return nil
 }
 
-// idField is a string of at most 64 bytes, which is short enough to be part of a key.
+// idField encodes or decodes a string of at most 64 bytes, which is short enough to be part of a key.
 func idField[S ~string](f *fieldCodec, v *S) { customField(f, v, bin.AppendString, kernel.ReadID) }
 
-// uintField is an unsigned number of any type. Decoding refuses one that overflows the type.
+// uintField encodes or decodes an unsigned number of any type. Decoding fails if the number overflows the type.
 func uintField[T ~uint8 | ~uint32 | ~uint64](f *fieldCodec, v *T) {
 	if f.in == nil {
 		f.out = bin.AppendUvarint(f.out, uint64(*v))
@@ -222,7 +226,7 @@ func uintField[T ~uint8 | ~uint32 | ~uint64](f *fieldCodec, v *T) {
 	}
 }
 
-// enumField is a number that must be less than end.
+// enumField encodes or decodes a number that must be less than end.
 func enumField[T ~uint8 | ~uint32](f *fieldCodec, v *T, end T) {
 	if uintField(f, v); f.in != nil && *v >= end {
 		f.in.Fail(fmt.Errorf("%w: %T %d", bin.ErrRange, *v, *v))
@@ -252,7 +256,8 @@ func (f *fieldCodec) hasTail(set bool) bool {
 	return set
 }
 
-// flag encodes a bool that is not a field and returns it, or decodes one.
+// flag encodes or decodes a bool that is not stored in a field. It returns its argument when encoding, and the decoded
+// value when decoding.
 func (f *fieldCodec) flag(set bool) bool {
 	if f.in != nil {
 		return f.in.Bool()
@@ -261,7 +266,7 @@ func (f *fieldCodec) flag(set bool) bool {
 	return set
 }
 
-// nullableField is | present (1 byte) | value |.
+// nullableField encodes or decodes a pointer, as | present (1 byte) | value |.
 func nullableField[T any](f *fieldCodec, v **T) {
 	if !f.flag(*v != nil) {
 		return
@@ -272,7 +277,7 @@ func nullableField[T any](f *fieldCodec, v **T) {
 	f.values(*v)
 }
 
-// listField is | count | element ... |, with at most [kernel.MaxListed] elements.
+// listField encodes or decodes a slice of at most [kernel.MaxListed] elements, as | count | element ... |.
 func listField[T any](f *fieldCodec, v *[]T) {
 	if f.in == nil {
 		f.out = bin.AppendUvarint(f.out, uint64(len(*v)))

@@ -8,20 +8,24 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ofConversation is the subject of a command that changes a conversation.
+// ofConversation returns the [kernel.Subject] of a command that changes a conversation. The subject determines the
+// command's slot, and where its result is stored for retries.
 func ofConversation(id wire.ConversationID) kernel.Subject {
 	return kernel.Subject{Root: string(id), Answers: conversationAnswers()}
 }
 
-// ofUser is the subject of a command that changes a user's own rows.
+// ofUser returns the [kernel.Subject] of a command that changes a user's own rows.
 func ofUser(id wire.UserID) kernel.Subject {
 	return kernel.Subject{Root: string(id), Answers: userAnswers(), Owner: id}
 }
 
+// conversationResultTables names the tables that store the results of a conversation's commands. There is one table for
+// each kind of idempotency key.
 func conversationAnswers() kernel.Answers {
 	return kernel.Answers{Native: tableToken, Random: tableRandomToken}
 }
 
+// userResultTables is like conversationResultTables, for a user's commands.
 func userAnswers() kernel.Answers {
 	return kernel.Answers{Native: tableUserToken, Random: tableUserRandomToken}
 }
@@ -31,8 +35,8 @@ func DecodeCommand(b []byte) (kernel.Header, kernel.Command, error) {
 	return kernel.DecodeCommand(b, newCommand)
 }
 
-// CheckCommand returns the error that DecodeCommand would return. For a send it does not allocate. Every command must
-// pass this check before it is proposed, because a command that cannot be decoded stops every replica.
+// CheckCommand returns the error that DecodeCommand would return. For a [SendMessage] it does not allocate. Every
+// command must pass this check before it is proposed, because a command that cannot be decoded stops every replica.
 func CheckCommand(b []byte) error {
 	in := *bin.NewReader(b)
 	kind := kernel.OpenCommand(&in)

@@ -149,9 +149,9 @@ const (
 
 // commandSpec declares one kind of command.
 type commandSpec struct {
-	name   string // the kind's constant, without "kind"
-	level  uint32 // see [LevelOf]
-	use    commandUse
+	name   string                // the kind's constant, without "kind"
+	level  uint32                // the format level that introduced the command: see [LevelOf]
+	use    commandUse            // who may propose it, and whether it is accepted on a full disk
 	create func() kernel.Command // returns an empty command to decode into
 }
 

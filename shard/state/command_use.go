@@ -13,10 +13,11 @@ type commandUse uint8
 const (
 	// byNodes marks commands of the admin API and of the storage nodes' jobs.
 	byNodes commandUse = 0
-	// byClients marks commands that client requests cause, which edge nodes may propose.
+	// byClients marks commands that result from client requests. Edge nodes, which only serve clients, may propose
+	// them.
 	byClients commandUse = 1
-	// onFullDisk marks commands that may use the reserve of a full disk: deletions, commands needed to sign in and
-	// read, commands that revoke access, and commands that finish work that was already accepted.
+	// onFullDisk marks commands that may use the space that is held in reserve on a full disk: deletions, commands
+	// needed to sign in and read, commands that revoke access, and commands that finish work that was already accepted.
 	onFullDisk commandUse = 2
 )
 
@@ -32,6 +33,6 @@ func IsMaintenance(encoded []byte) bool {
 		return false
 	}
 	h, c, err := DecodeCommand(encoded)
-	// A [kernel.Pass] is allowed: it is a no-op that reads use to advance a shard's clock.
+	// Edge nodes may also propose a [kernel.Pass], the no-op that a query uses to advance a shard's clock.
 	return err != nil || !bytes.Equal(encoded, kernel.EncodeCommand(nil, h, kernel.Pass(kernel.CommandSlot(h, c))))
 }

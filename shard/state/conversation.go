@@ -8,20 +8,21 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// conversation holds a conversation's two decoded rows. The head changes with every send. The info rarely changes and
-// may be large. Apply caches this struct and changes it in place. Queries decode their own copy.
+// conversation holds a conversation's two decoded rows. The head has the counters, and changes with every send. The
+// info has the metadata, rarely changes, and may be large. The goroutine that applies commands caches this struct and
+// changes it in place. Queries decode their own copy.
 type conversation struct {
 	scope kernel.Scope
 	head  head
 	info  Info
 
 	touched uint64 // the Raft index at which the head was last added to the txn's dirty list
-	marked  uint64 // the Raft index at which the dirty mark was last written
+	marked  uint64 // the Raft index at which its [DirtyMark] was last written
 
 	idFilterGeneration uint64 // the generation of [importedIDFilter] that has all its imported ids; 0: none
 	tooManyImportedIDs bool   // it has too many imported ids to load into the filter
 
-	journalEnd journalEnd // cached for the last sender, so that their next send need not read the journal
+	journalEnd journalEnd // the end of head.journal, cached so that the last sender's next send need not read it
 }
 
 // head is the row with a conversation's counters, which every send changes. After a deletion it stays forever as the
@@ -45,22 +46,23 @@ type head struct {
 	lastReceiptSeq wire.Seq // the last message that requested a receipt
 	bans           uint32   // banned users
 	managers       uint32
-	mutes          uint32 // permanently muted members; if no members are stored, all muted users
+	mutes          uint32 // permanently muted members; in a conversation that stores no members, all muted users
 
-	gaps gaps // added in version 3, which is written only if there are gaps
+	gaps gaps // offsets that the log has skipped; added in version 3, which is written only if there are any
 
 	// Added in version 4, from format level 17: see chat_list_update.go.
-	listChanges uint64      // counts chat list changes that have no log entry; 0: the older rules still apply
-	listedSince wire.Offset // the last offset under the older rules
+	listChanges uint64      // counts chat list changes that have no log entry; 0: the rules from before level 17 apply
+	listedSince wire.Offset // the last offset to which those older rules applied
 
 	journal journal // added in version 5, which is written only if there is a journal
 
-	nested byte // added in version 6, from format level 18
+	nested byte // flags about threads and topics; added in version 6, from format level 18
 }
 
 // skip adds a gap of the given length at the end of the log.
 func (h *head) skip(by wire.Offset) { h.gaps.skip(&h.offset, by) }
 
+// The bits of head.flags.
 const (
 	headMuted   = 1 << iota // only managers and owners may send
 	headGone                // it was destroyed, and the head is its tombstone
@@ -72,10 +74,11 @@ const (
 	headWarming             // the members' slots have not yet been notified of headWarm
 )
 
-// The bits of head.nested. Without them, a preview reads nothing about threads and topics.
+// The bits of head.nested. If none is set, a chat list preview reads nothing about threads and topics. A backfill is
+// the background job that sets them for older data.
 const (
-	headHasThreads    = 1 << iota // it has had a reply at level 18 or a backfill, and keeps tableUnreadThread
-	headHasTopics                 // a topic has changed at level 18, or a backfill has found messages in one
+	headHasThreads    = 1 << iota // it has had a thread reply since level 18, or a backfill; it maintains tableUnreadThread
+	headHasTopics                 // a topic has changed since level 18, or a backfill has found messages in one
 	headTopicsChanged             // a timer is set to report another change of its topics
 )
 
@@ -91,11 +94,12 @@ type Info struct {
 	Unique     bool
 	Properties []Property // sorted by name
 
-	// These are set for an imported conversation, in milliseconds since 1970.
+	// These are set for a conversation that was imported from another system, the source. They are in milliseconds
+	// since 1970.
 	Brought int64 `json:",omitempty"` // when it last changed in the source; 0: it was not imported
 	Heard   int64 `json:",omitempty"` // the time of its last message in the source, which may no longer exist
 
-	Grace RetentionGrace `json:",omitzero"`
+	Grace RetentionGrace `json:",omitzero"` // set after the retention was shortened
 }
 
 // Property is one of a conversation's properties; the value is JSON.
@@ -107,7 +111,7 @@ type Property struct {
 const (
 	headVersion = 6
 	infoVersion = 5
-	// graceVersion precedes the info of a conversation whose retention was shortened.
+	// graceVersion marks an info row that begins with a [RetentionGrace].
 	graceVersion = 6
 
 	maxProperties    = 100
@@ -216,8 +220,8 @@ func decodeHead(b []byte) (head, error) {
 //
 //	| version (1 byte) | policy | name | creator | created | updated | patched | expires | unique (1 byte) | properties: count | name | value | ...
 //
-// Version 1 has a shorter policy and no patched. It is written whenever it can represent the info. Version 3, for
-// imported conversations, appends
+// Version 1 has a shorter policy and lacks the field patched. It is written whenever it can represent the info. Version
+// 3, for imported conversations, appends
 //
 //	| brought | heard |
 //
@@ -377,8 +381,8 @@ func (t *txn) addConversation(c *conversation) {
 	t.conversations.Put(c.scope.Key(nil, tableHead), c)
 }
 
-// live returns a refusal unless the conversation exists and has not been destroyed. c may be nil. An expired
-// conversation counts as destroyed, even before a sweep removes it.
+// live returns [kernel.None] if the conversation exists and has not been destroyed, and a refusal otherwise. c may be
+// nil. An expired conversation counts as destroyed, even before its timer removes it.
 func (c *conversation) live(now int64) kernel.Refusal {
 	switch {
 	case c == nil:
@@ -439,8 +443,9 @@ func (c *conversation) update(t *txn) int64 {
 // time gets Info.Updated.
 func (c *conversation) append(t *txn, e *Entry) wire.Offset { return c.appendAs(t, t.Header.Actor, e) }
 
+// appendAs is like append, with an explicit actor.
 func (c *conversation) appendAs(t *txn, actor wire.UserID, e *Entry) wire.Offset {
-	if c.isRetracted(t) { // its log ends with the deletion
+	if c.isRetracted(t) { // an import has deleted it, and its log must end with that deletion
 		c.touch(t)
 		return c.head.offset
 	}

@@ -8,13 +8,14 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// CreateConversation creates a conversation from a preset. If the creator is a user and the conversation stores
+// CreateConversation creates a conversation from a [Preset]. If the creator is a user and the conversation stores
 // members, the creator becomes its owner. Ids are never reused, even after a deletion.
 //
-// With Unique, if the id belongs to a conversation with exactly these members, the command returns that one
-// (Result.Existed). If its members have changed, the command is refused with Exists, and the caller tries the next
-// candidate. A unique conversation needs all of its members, so the command is refused with Blocked if one of them
-// blocks it.
+// Unique requests the one conversation that has exactly these members. The caller gets candidate ids from
+// [ResolveUnique]. If the id belongs to a conversation with exactly these members, the command returns that
+// conversation and sets Result.Existed. If that conversation's members have changed, the command is refused with
+// Exists, and the caller tries the next candidate. A unique conversation needs all of its members, so the command is
+// refused with Blocked if one of them has blocked the conversation.
 type CreateConversation struct {
 	ID         wire.ConversationID
 	Preset     Preset
@@ -24,11 +25,11 @@ type CreateConversation struct {
 	Properties []Property
 	TTLMillis  int64 // for a temporary conversation; 0 means a day; at most 30 days
 
-	Rules       Rules
+	Rules       Rules  // the permission model
 	MemberLimit uint32 // 0: the preset's limit
 	Invited     bool   // users cannot join by themselves, whatever the preset allows
 
-	More *Founding
+	More *Founding // optional settings beyond the preset; may be nil
 }
 
 func (*CreateConversation) Kind() kernel.Kind { return kindCreateConversation }
@@ -128,7 +129,7 @@ func (c *CreateConversation) policy(actor wire.UserID) (Policy, kernel.Result) {
 }
 
 // closed reports whether users cannot join by themselves. A unique conversation is defined by its members, so it is
-// closed, except under the rules of another protocol.
+// closed. The exception is one whose Rules select another protocol's permission model.
 func (c *CreateConversation) closed() bool {
 	return c.Invited || c.Unique && c.Rules == RulesPreset
 }

@@ -14,8 +14,8 @@ const (
 	maxTTLMillis     = 30 * dayMillis
 )
 
-// DestroyConversation deletes a conversation. Its head stays as a tombstone, so that its id is not reused. The members
-// are notified through the outbox, in batches of removeBatchSize.
+// DestroyConversation deletes a conversation. Its [head], the row with its counters, stays as a tombstone, so that its
+// id is not reused. The members' slots are notified through the outbox, in batches of removeBatchSize.
 type DestroyConversation struct {
 	ID wire.ConversationID
 	If Known // the precondition
@@ -65,10 +65,10 @@ func (c *DestroyConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 // removeBatchSize is how many members one command removes from a destroyed conversation.
 const removeBatchSize = wire.MaxMembersAdded
 
-// destroy turns the head into a tombstone and removes the first batch of members: see [conversation.remove].
+// destroy turns the head into a tombstone and removes the first batch of members: see [conversation.removeMemberBatch].
 func (c *conversation) destroy(t *txn, expired bool) (wire.Offset, kernel.Refusal) {
 	var users []wire.UserID
-	if !c.isTopic() { // its members stay in the community
+	if !c.isTopic() { // a topic's members belong to its community, and stay there
 		users = c.someMembers(t, removeBatchSize)
 	}
 	if outboxFull(t, c, users) {
@@ -81,7 +81,7 @@ func (c *conversation) destroy(t *txn, expired bool) (wire.Offset, kernel.Refusa
 
 // markGone closes the conversation to all readers and writers, and returns the offset of its [EntryDestroyed].
 func (c *conversation) markGone(t *txn, expired bool) wire.Offset {
-	c.flushJournal(t) // so that the tombstone has no user ids, and retries still find their responses
+	c.flushJournal(t) // moves recent send results out of the head, so that retries find them and the tombstone has no user ids
 	c.head.flags |= headGone
 	if expired {
 		c.head.flags |= headExpired
@@ -95,8 +95,8 @@ func (c *conversation) markGone(t *txn, expired bool) wire.Offset {
 	return offset
 }
 
-// remove removes a batch of members from a destroyed conversation. If members remain, it sets a timer for the next
-// batch. Otherwise it deletes all rows except the tombstone.
+// removeMemberBatch removes a batch of members from a destroyed conversation. If members remain, it sets a timer for
+// the next batch. Otherwise it deletes all rows except the tombstone.
 func (c *conversation) remove(t *txn, users []wire.UserID) {
 	for _, u := range users {
 		roster{c, t}.deleteMemberRows(u)
@@ -106,8 +106,8 @@ func (c *conversation) remove(t *txn, users []wire.UserID) {
 	}
 	c.touch(t)
 	if c.head.members > 0 {
-		// The new timer needs a later deadline than the one that may be running now, because the sweep deletes that
-		// one.
+		// This code may be running from a timer with the same key, which is deleted afterwards. So the new timer needs
+		// a later deadline.
 		t.SetTimer(t.Stamp+1, timerRemove, c.scope.Key(nil, tableHead))
 		return
 	}
@@ -133,8 +133,8 @@ func (c *conversation) deleteEmptyRelationship(t *txn) {
 	}
 }
 
-// deleteTables deletes the rows of a destroyed conversation as [rowTable] says. The order, by
-// table byte, is part of the hash chain.
+// deleteTables deletes the rows of a destroyed conversation as [rowTable] says. It deletes them in the order of their
+// table bytes. That order must not change, because replicas compare a running hash of their writes.
 func (c *conversation) deleteTables(t *txn) {
 	if t.AtLevel(11) {
 		c.deleteDays(t)
@@ -181,8 +181,9 @@ func sweepExpired(t *txn, headKey []byte) kernel.Refusal {
 	return r
 }
 
-// sweepRemoved handles the timer that removes the next batch of members from a destroyed conversation. For a retracted
-// or revived one, it notifies the next batch instead. A refusal keeps the timer.
+// sweepRemoved handles the timer that removes the next batch of members from a destroyed conversation. The same kind of
+// timer is used after an import has deleted a conversation, or that deletion was undone (import_retract.go). Then the
+// next batch is only notified. A refusal keeps the timer.
 func sweepRemoved(t *txn, headKey []byte) kernel.Refusal {
 	if kernel.KeyTable(headKey) == tableUndo {
 		return sweepAnnouncement(t, headKey)

@@ -6,9 +6,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// EndIdle destroys a conversation that has had no message and no change since Before. Only the app may propose it, and
-// only for basic conversations and rooms. If there has been activity since then, it does nothing and sets
-// Result.Existed.
+// EndIdle destroys a conversation that has had no message and no change since the time in the field Before. Only the
+// app may propose it, and only for basic conversations and rooms. If there has been activity since then, it does
+// nothing and sets Result.Existed.
 type EndIdle struct {
 	ID     wire.ConversationID
 	Before int64 // the last activity must be earlier than this, in milliseconds since 1970
@@ -46,7 +46,8 @@ func (c *EndIdle) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Conversation: c.ID, Offset: offset, Timestamp: t.Stamp}
 }
 
-// idleBefore reports whether nothing has happened since a time. Direct chats, topics and their communities never count as idle.
+// idleBefore reports whether the last activity was before the given time. Direct chats, topics, and conversations that
+// contain topics never count as idle.
 func (c *conversation) idleBefore(r kernel.Reader, before int64) bool {
 	return c.info.LastActive(c.head.timestamp) < before && !IsPair(c.id()) && !c.isTopic() && len(c.topicRows(r)) == 0
 }

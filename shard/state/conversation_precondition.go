@@ -14,8 +14,8 @@ type Known struct {
 	Offset  wire.Offset // must equal the log's last offset, which also covers messages; 0: any
 }
 
-// KnownOf returns the precondition that a conversation is unchanged. With messages, a new message also counts as a
-// change.
+// KnownOf returns the precondition that a conversation is unchanged. If includeMessages is true, a new message also
+// counts as a change.
 func KnownOf(c *Conversation, messages bool) Known {
 	k := Known{Updated: c.Updated}
 	if messages {

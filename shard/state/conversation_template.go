@@ -7,14 +7,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Founding holds the optional settings of a new conversation, beyond its preset.
+// Founding holds the optional settings of a new conversation, beyond its [Preset]. See [CreateConversation].
 type Founding struct {
-	Template Template // 0: use the preset's policy
-	Change   PolicyChange
-	Owner    wire.UserID // the owner, if the app creates the conversation
+	Template Template     // a predefined policy; 0: use the preset's policy
+	Change   PolicyChange // the creator's changes to that policy
+	Owner    wire.UserID  // the owner, if the app creates the conversation
 	Managers []wire.UserID
 
-	// Defaults are the app's changes to the template, which Change overrides. They need format level 22.
+	// Defaults are the app's changes to the template's policy. The field Change is applied after them. They need format
+	// level 22.
 	Defaults *PolicyChange `json:",omitempty"`
 }
 
@@ -35,7 +36,9 @@ func (n *Founding) fields(f *fieldCodec) {
 	}
 }
 
-// policy returns the new conversation's policy, which replaces the preset's policy p, or a refusal.
+// policy computes the new conversation's policy. It starts from the template's policy, or from the preset's policy p if
+// there is no template, and applies the changes. It returns a refusal if the result is invalid or the actor may not
+// choose it.
 func (n *Founding) policy(c *CreateConversation, p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	if n.Template != 0 {
 		p = n.Template.policy()
@@ -55,7 +58,7 @@ func (n *Founding) policy(c *CreateConversation, p Policy, actor wire.UserID) (P
 	return p, r
 }
 
-// applyChanges applies Defaults with the app's permissions, and then Change with the creator's.
+// applyChanges applies the field Defaults with the app's permissions, and then the field Change with the creator's.
 func (n *Founding) applyChanges(p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	if n.Defaults != nil {
 		var r kernel.Result
@@ -69,7 +72,7 @@ func (n *Founding) applyChanges(p Policy, actor wire.UserID) (Policy, kernel.Res
 	return n.Change.applyTo(p, actor)
 }
 
-// CheckDefaults returns why a change cannot be [Founding.Defaults] for the template, or nil.
+// CheckDefaults returns an error if the change is not valid as [Founding.Defaults] for this template.
 func (t Template) CheckDefaults(c *PolicyChange) error {
 	if _, r := c.applyTo(t.policy(), ""); r.Refusal != kernel.None {
 		return &kernel.RefusedError{Refusal: r.Refusal, Text: r.Text}
@@ -93,7 +96,8 @@ func (c *CreateConversation) creator(actor wire.UserID) wire.UserID {
 	return actor
 }
 
-// initialRole returns a user's role in the new conversation, and counts a manager in its head.
+// initialRole returns a user's role in the new conversation. For a manager, it also increments the conversation's count
+// of managers.
 func (c *CreateConversation) initialRole(conv *conversation, user wire.UserID) Role {
 	switch {
 	case user == conv.info.Creator:

@@ -11,8 +11,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ResolveUnique looks up the candidates for the conversation that has exactly these members. If there is no candidate,
-// it generates an id. Drop lists earlier candidates that the caller found to be deleted or to have other members.
+// ResolveUnique is the first step in finding or creating a unique conversation: the one that has exactly these members.
+// It returns candidate ids from a row that is stored for the member set. If there is no candidate, it generates an id.
+// The field Drop lists earlier candidates that the caller found to be deleted or to have other members.
 //
 // The caller tries Result.Conversations in order, with [CreateConversation]. That command creates the conversation,
 // confirms that it has these members, or is refused.
@@ -101,8 +102,9 @@ func loadUnique(r kernel.Reader, app wire.AppID, key UniqueKey) uniqueRow {
 	return row
 }
 
-// applyOffer applies an [OutboxOffer], which adds a conversation to a member set's candidates. The members may change
-// again, so the conversation itself checks them when the candidate is tried.
+// applyOffer applies an [OutboxOffer], which adds a conversation to a member set's candidates. The outbox row carries
+// the set's [UniqueKey] in its field User. The members may change again, so [CreateConversation] checks them when the
+// candidate is tried.
 func applyOffer(t *txn, o *kernel.OutboxRow) bool {
 	if len(o.User) != len(UniqueKey{}) {
 		return false

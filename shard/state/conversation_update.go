@@ -19,10 +19,10 @@ const (
 	SwitchOff  Switch = 2
 )
 
-// of returns the new value of a setting whose current value is on.
+// applyTo returns the new value of a setting, given its current value.
 func (s Switch) of(on bool) bool { return s == SwitchOn || on && s == SwitchKeep }
 
-// UpdateConversation changes a conversation's name, properties or mute.
+// UpdateConversation changes a conversation's name or properties, or mutes or unmutes all its members.
 type UpdateConversation struct {
 	ID      wire.ConversationID
 	SetName bool // replace the name with Name
@@ -35,7 +35,7 @@ type UpdateConversation struct {
 	Sent    []byte   // the change as the client sent it, passed on to other clients; at most 16 KiB
 
 	If    Known      // the precondition
-	Users UserChange // applied atomically with the rest; only the app may set it
+	Users UserChange // changes to the members, applied atomically with the rest; only the app may set it
 }
 
 // A Change is one operation on a conversation's name or properties.
@@ -172,8 +172,8 @@ func (c *UpdateConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// removed returns the properties that the log entry shows as null. It returns none if Sent is set, because Sent already
-// names them.
+// nullProperties returns the deleted properties that the update's log entry shows as null, from format level 11. It
+// returns none if the field Sent is set, because that already names them.
 func (c *UpdateConversation) removed(t *txn) []string {
 	if !t.AtLevel(11) || len(c.Sent) > 0 {
 		return nil
@@ -186,7 +186,7 @@ func (c *UpdateConversation) changesInfo() bool {
 	return c.SetName || len(c.Set)+len(c.Unset)+len(c.Changes) > 0
 }
 
-// allowed refuses an actor who lacks a permission that the update needs.
+// checkPermissions refuses an actor who lacks a permission that the update needs.
 func (c *UpdateConversation) allowed(t *txn, conv *conversation, actor wire.UserID) kernel.Result {
 	if c.Muted > SwitchOff {
 		return kernel.Refuse(kernel.Invalid, "no such switch")

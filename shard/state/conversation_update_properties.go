@@ -142,8 +142,8 @@ func (e *edit) encode() error {
 	return nil
 }
 
-// changed returns a JSON object that has the current value of each changed path. It omits deleted values and values
-// that are not JSON, except that the properties in removed appear as null.
+// diffJSON returns a JSON object that has the current value of each changed path. It omits deleted values and values
+// that are not JSON. The exception is the deleted properties that the parameter lists, which appear as null.
 func (e *edit) changed(removed []string) ([]byte, error) {
 	diff := map[string]any{}
 	for _, name := range removed {
@@ -193,8 +193,8 @@ func checkInfo(name string, properties []Property) kernel.Result {
 // sortedProperties returns a copy sorted by name. If two properties have the same name, the last one wins.
 func sortedProperties(ps []Property) []Property { return changedProperties(nil, ps, nil) }
 
-// changedProperties returns a copy of old with set and unset applied. It does not modify its arguments, and it copies
-// the values in set.
+// changedProperties returns a copy of the list old, in which some properties are set and others are deleted. It does
+// not modify its arguments, and it copies the new values.
 func changedProperties(old, set []Property, unset []string) []Property {
 	ps := slices.Clone(old)
 	for _, p := range set {

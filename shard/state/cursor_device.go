@@ -35,7 +35,8 @@ func (c *MoveDeviceCursor) Decode(in *bin.Reader) {
 	c.Delivered = wire.Seq(in.Uvarint())
 }
 
-// maxDevices bounds a member's device cursors. A further one replaces the least recently moved.
+// maxDevices bounds a member's device cursors. A cursor for one more device replaces the one that was moved least
+// recently.
 const maxDevices = 16
 
 func (c *MoveDeviceCursor) apply(t *txn, h *kernel.Header) kernel.Result {

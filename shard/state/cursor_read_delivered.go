@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// MoveCursors advances a batch of members' cursors, in any conversations of one shard. The larger value wins.
+// MoveCursors advances the read and delivery cursors of a batch of members, in any conversations of one shard. A cursor
+// never moves back.
 type MoveCursors struct {
 	Moves []CursorMove
 }
@@ -22,7 +23,7 @@ type CursorMove struct {
 	User         wire.UserID
 	Read         wire.Seq // 0: not moved
 	ReadAt       int64    // milliseconds
-	Delivered    wire.Seq // 0: not moved; kept only where the policy has receipts, and for a [Reach]
+	Delivered    wire.Seq // 0: not moved; stored only if the policy has receipts, or the conversation counts its readers ([Reach])
 	DeliveredAt  int64    // milliseconds
 }
 
@@ -94,7 +95,8 @@ func (c *MoveCursors) refuseMoved(t *txn, h *kernel.Header) kernel.Result {
 }
 
 // MarkDelivered is MoveCursors for the delivery receipts that clients send automatically. It silently skips a move that
-// is refused. Result.Users lists the conversations that keep no receipts.
+// is refused. Result.Users lists the conversations that keep no receipts, with each conversation id in place of a user
+// id.
 type MarkDelivered struct{ MoveCursors }
 
 func (*MarkDelivered) Kind() kernel.Kind { return kindMarkDelivered }
@@ -177,15 +179,16 @@ func (m *CursorMove) check(t *txn, h *kernel.Header, c *conversation) kernel.Ref
 	}
 }
 
-// recordRead records a people event for an advanced read cursor, except in [BroadcastLog].
+// recordRead records an event for the app's webhook (see package peopleevent) when a read cursor has advanced. It
+// records none for [BroadcastLog], the conversation of messages to all users.
 func (c *conversation) recordRead(t *txn, user wire.UserID, upto wire.Seq) {
 	if c.id() != BroadcastLog {
 		t.recordPeopleEvent(c.scope, &peopleevent.Event{Type: peopleevent.ConversationRead, User: user, Conversation: c.id(), Seq: upto})
 	}
 }
 
-// moved returns the cursors after the move. They never go back, never pass the last message, and never have a time in
-// the future.
+// newCursors returns the cursors after the move. They never go back, never pass the last message, and never have a time
+// in the future.
 func (m *CursorMove) moved(t *txn, old cursorRow, c *conversation) cursorRow {
 	now, stamp := old, t.Stamp
 	if read := min(m.Read, c.head.seq); read > old.Read || mutant.On(mutant.CursorGoesBack) && read > 0 { // a planted bug, see package mutant
@@ -208,7 +211,7 @@ func (m *CursorMove) moved(t *txn, old cursorRow, c *conversation) cursorRow {
 	return now
 }
 
-// clampTime caps a client's time at stamp. A time of 0 becomes stamp.
+// clampTime limits a client's time to stamp, the time of the Raft entry. A time of 0 becomes stamp.
 func clampTime(at, stamp int64) int64 {
 	if at <= 0 || at > stamp {
 		return stamp

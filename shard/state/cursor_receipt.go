@@ -8,16 +8,16 @@ import (
 )
 
 const (
-	// receiptMembers is the largest number of members at which senders get a receipt for each message that requested
-	// one.
+	// receiptMembers is the size limit for per-message receipts. In a conversation with more members, senders get none.
 	receiptMembers = 2
 	// One cursor move reports at most the newest maxReceipts messages, and scans at most maxReceiptScan to find them.
 	maxReceipts    = 100
 	maxReceiptScan = 300
 )
 
-// receipts returns the other users' messages that requested a receipt and that the move has passed. The delivered ones
-// come first, then the read ones, each in order. The result is only reported to the senders, and is not stored.
+// receipts returns the receipts that a cursor move causes. There is one for each message that the cursor has passed, if
+// another user sent the message and requested a receipt. Delivery receipts come first, then read receipts, each in
+// message order. The result is only reported to the senders, and is not stored.
 func (m *CursorMove) receipts(t *txn, c *conversation, old, now cursorRow) []Asked {
 	if c.head.lastReceiptSeq == 0 || c.head.members > receiptMembers || c.isTopic() {
 		return nil
@@ -31,7 +31,7 @@ func (m *CursorMove) receipts(t *txn, c *conversation, old, now cursorRow) []Ask
 	return append(delivered, read...)
 }
 
-// passed returns the newest messages in (after, upto] that requested a receipt.
+// receiptRequests returns the newest messages in (after, upto] that requested a receipt.
 func (m *CursorMove) passed(t *txn, c *conversation, after, upto wire.Seq) []Asked {
 	if upto = min(upto, c.head.lastReceiptSeq); upto <= after {
 		return nil

@@ -9,10 +9,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A login lasts from a device's sign-in until its sign-out, and can span any number of sessions. Its number is the time
-// at which the device's previous login ended, plus one. Sessions, session tokens and push tokens carry that number. The
-// end times of a user's logins strictly increase. So one comparison shows whether a login has ended, regardless of the
-// clocks of nodes and apps. And one command revokes all sessions and tokens of a login, whichever slots store them.
+// A login lasts from a device's sign-in until its sign-out, and can span any number of sessions (connections). Each
+// login has a number: the time at which the device's previous login ended, plus one. Sessions, session tokens and push
+// tokens carry that number.
+//
+// The end times of a user's logins strictly increase. So a login has ended exactly if its number is not greater than
+// the device's last end time, regardless of the clocks of nodes and apps. This also lets one command revoke all
+// sessions and tokens of a login, whichever slots store them.
 
 // LoginEnd is how a device's last login ended.
 type LoginEnd struct {
@@ -31,7 +34,7 @@ type DeviceInfo struct {
 	Name     string
 	Platform string
 	Agent    string
-	Tag      string
+	Tag      string // a label such as "mobile"; a user can have one session with each tag
 	PushID   string // the installation id or push token that a LeanCloud SDK has sent
 }
 
@@ -46,12 +49,12 @@ type Device struct {
 
 	SignedIn  bool
 	Since     int64 // when the login began, in milliseconds
-	LastLogin int64 // a reconnect updates it once a day
+	LastLogin int64 // the last sign-in, in milliseconds; reconnects update it once a day
 	End       LoginEnd
 
-	// Token is the fingerprint of the access token that signed the device in. Revoked is the fingerprint from its
-	// previous login. Comparing times alone would miss a token that was issued in the second of the sign-out, or by a
-	// clock that runs ahead.
+	// Token is the fingerprint of the access token that signed the device in. Revoked is the fingerprint of the token
+	// from its previous login. Comparing times alone would miss a token that was issued in the same second as the
+	// sign-out, or by a clock that runs ahead.
 	Token, Revoked uint64
 }
 
@@ -59,7 +62,8 @@ func (d *Device) fields(f *fieldCodec) {
 	f.values(&d.DeviceInfo, &d.SignedIn, &d.Since, &d.LastLogin, &d.End, &d.Token, &d.Revoked)
 }
 
-// signOut ends the device's login. With revoke, access tokens issued earlier no longer sign it in.
+// signOut ends the device's login. If revoke is true, access tokens that were issued earlier can no longer sign the
+// device in.
 func (d *Device) signOut(at int64, reason wire.EndReason, revoke bool) {
 	d.SignedIn, d.End.At, d.End.Reason = false, at, reason
 	if revoke {
@@ -69,18 +73,18 @@ func (d *Device) signOut(at int64, reason wire.EndReason, revoke bool) {
 
 // Devices holds a user's devices, and all state needed to check whether one of their logins has ended.
 type Devices struct {
-	All []Device `json:",omitempty"` // oldest login first
-	// Unlisted applies to devices that are not in All, and to sessions without a device.
+	All []Device `json:",omitempty"` // the listed devices, oldest login first
+	// Unlisted is the last login end for all devices that are not in the field All, and for sessions without a device.
 	Unlisted LoginEnd `json:",omitzero"`
 	// ActiveAt is when the user was last counted among a day's active users, in milliseconds.
 	ActiveAt int64 `json:",omitempty"`
-	// Forgotten is the latest end of a login whose device was dropped from All, in milliseconds. Any unlisted device
-	// could be the dropped one. So an unlisted device cannot use a push token or a back-end login from before this
-	// time.
+	// Forgotten is the latest login end among the devices that were evicted from the list, in milliseconds. Any
+	// unlisted device could be an evicted one. So an unlisted device cannot use a push token, or a login to the app's
+	// back end, from before this time.
 	Forgotten int64 `json:",omitempty"`
 
-	// These are stored in the user's head.
-	ValidAfter int64 `json:"-"`
+	// These are stored in the user's main row, the [userHead].
+	ValidAfter int64 `json:"-"` // milliseconds: all devices were signed out at this time
 	Banned     bool  `json:"-"`
 }
 
@@ -101,8 +105,8 @@ func ReadDevices(in *bin.Reader) Devices {
 	return d
 }
 
-// loadDevices reads a user's devices. Kicking all devices changes only the user's head, so this function applies the
-// kick to each device.
+// loadDevices reads a user's devices. Signing out all devices (a kick) changes only ValidAfter in the [userHead], so
+// this function applies the kick to each device.
 func loadDevices(r kernel.Reader, s kernel.Scope, head *userHead) Devices {
 	d := Devices{ValidAfter: head.ValidAfter, Banned: head.bannedAt(r.Now())}
 	loadRow(r, s.Key(nil, tableDevices), &d)
@@ -136,8 +140,8 @@ func (d *Devices) Find(name string) *Device {
 	return nil
 }
 
-// Named returns the name of the device that matches one of a LeanCloud installation's ids, or "". It prefers a device
-// that is signed in.
+// Named returns the name of the device whose name or PushID is one of the ids, or "". The ids are those of a LeanCloud
+// installation. It prefers a device that is signed in.
 func (d *Devices) Named(ids ...string) (name string) {
 	for i := range d.All {
 		one := &d.All[i]
@@ -151,6 +155,7 @@ func (d *Devices) Named(ids ...string) (name string) {
 	return name
 }
 
+// lastEnd returns how the last login of the named device ended.
 func (d *Devices) lastEnd(name string) LoginEnd {
 	end := d.Unlisted
 	if one := d.Find(name); one != nil {

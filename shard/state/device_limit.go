@@ -29,19 +29,19 @@ func (d *Devices) ensure(name string, now int64) *Device {
 	return &d.All[len(d.All)-1]
 }
 
-// dropCost ranks what is lost when a device's record is dropped. The cheapest record is dropped first.
+// dropCost ranks what is lost when a device's record is dropped from a full list. The cheapest record is dropped first.
 type dropCost int
 
 const (
 	costNothing       dropCost = iota
-	costPushBlock              // the record blocks a push token
-	costListing                // the device is signed in
-	costLastPushBlock          // like costPushBlock, while signed-in devices fill more than half of the list
+	costPushBlock              // the device is signed out, and its record stops pushes to its token
+	costListing                // the device is signed in, and would vanish from the user's device list
+	costLastPushBlock          // like costPushBlock, but more than half of the listed devices are signed in
 	costRevocation             // the record revokes an access token that has not expired
 )
 
-// dropOne evicts the oldest of the cheapest records. That record's restrictions then apply to all unlisted devices,
-// because refusing too much is safer than accepting a revoked token or notifying a stolen phone.
+// dropOne evicts the oldest of the cheapest records. That record's restrictions then apply to all devices that have no
+// record. Refusing too much is safer than accepting a revoked token or notifying a stolen phone.
 func (d *Devices) dropOne(now int64) {
 	signedIn := 0
 	for i := range d.All {
@@ -82,14 +82,14 @@ func (d *Devices) dropOne(now int64) {
 	d.All = slices.Delete(d.All, drop, drop+1)
 }
 
-// isPageLoad reports whether the device is LeanCloud's web SDK, which is a new device on each page load and has no push
-// token. A native client is recognized by having signed in with an access token.
+// isLeanCloudWebSDK reports whether the device is LeanCloud's web SDK, which is a new device on each page load and has
+// no push token. Quorate's own web clients differ in that they sign in with an access token.
 func (d *Device) isPageLoad() bool {
 	return d.Platform == "web" && d.PushID == "" && d.Token == 0 && d.Revoked == 0
 }
 
-// enforceLimit signs out the oldest devices for which counts is true, until only limit of them are signed in. A limit
-// of 0 means no limit.
+// enforceLimit limits how many devices are signed in, by signing out the oldest. It considers only the devices for
+// which isCounted returns true. A limit of 0 means no limit.
 func (u *user) enforceLimit(t *txn, d *Devices, limit uint32, counts func(*Device) bool) {
 	seen := uint32(0)
 	for i := len(d.All) - 1; i >= 0 && limit > 0; i-- {

@@ -5,9 +5,10 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// redateLogins moves the user's future-dated revocations to the present, because otherwise no new token could sign them
-// in. Login numbers do not change, so logins that have ended stay ended. The caller must not write back a [Devices]
-// that it read before this call.
+// redateLogins repairs revocation times that a wrong clock has set in the future, by moving them to the present.
+// Otherwise every new access token would count as revoked, and the user could not sign in. Login numbers (see
+// device.go) do not change, so logins that have ended stay ended. The caller must not write back a [Devices] that it
+// read before this call.
 func (u *user) redateLogins(t *txn) {
 	if !t.AtLevel(kernel.RewindLevel) || mutant.On(mutant.RevokedForAYear) { // a planted bug, see package mutant
 		return

@@ -9,8 +9,10 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// SignInDevice records a device's login, and signs out the oldest devices that exceed the limits.
-// It also counts the user as active on that day. Without a device's name it does only that.
+// SignInDevice records a device's login, and signs out the oldest devices that exceed the limits. A login lasts from a
+// sign-in until the sign-out, and has a number: see device.go.
+//
+// The command also counts the user as active on that day. If the device has no name, it does nothing else.
 type SignInDevice struct {
 	DeviceInfo
 
@@ -65,14 +67,15 @@ func (c *SignInDevice) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Timestamp: t.Stamp, Existed: !begins}
 }
 
-// SignOutDevice ends the login of a device, or with Others those of all other devices.
+// SignOutDevice ends the login of a device. If the field Others is set, it ends the logins of all the user's other
+// devices instead.
 type SignOutDevice struct {
 	User   wire.UserID
 	Device string
 	Others bool
 
-	// Login is set for the logout of a LeanCloud SDK. The command then ends only this login, and leaves the app's
-	// signatures valid.
+	// Login is a login number, and is set when a LeanCloud SDK logs out. The command then ends only this login. It does
+	// not revoke the sign-in signatures that the app's back end has issued.
 	Login int64
 }
 
@@ -115,8 +118,9 @@ func (c *SignOutDevice) apply(t *txn, h *kernel.Header) kernel.Result {
 	return u.closeSessions(t, e)
 }
 
-// tracksLogins reports whether commands that predate format level 11 also end logins. A devices row proves that all
-// nodes have reached that level, even if the leader that proposed this entry had not seen it yet.
+// tracksLogins reports whether older commands, such as [Kick], must also end logins. Format level 11 added logins. If
+// the user has a devices row, all nodes have reached that level, even if the leader that proposed this entry had not
+// seen it yet.
 func (u *user) tracksLogins(t *txn) bool {
 	return t.AtLevel(11) || t.Get(u.scope.Key(nil, tableDevices)) != nil
 }
@@ -128,8 +132,8 @@ func (u *user) writeDevices(t *txn, d *Devices) {
 	t.Put(u.scope.Key(nil, tableDevices), encodeRow(d))
 }
 
-// EndReason returns why an [EntryKicked] ends logins.
+// EndReason returns why the logins ended, for an entry of the kind [EntryKicked].
 func (e *Entry) EndReason() wire.EndReason { return cmp.Or(wire.EndReason(e.Login), wire.EndKicked) }
 
-// KeptDevice returns the device that an [EntryKicked] for all devices leaves signed in, if any.
+// KeptDevice returns the device that stays signed in when an [EntryKicked] signs out all others, or "".
 func (e *Entry) KeptDevice() string { return e.Tag }

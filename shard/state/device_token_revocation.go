@@ -5,7 +5,7 @@ import "github.com/quorate/quorate/wire"
 // Credential is what a client signs in with. Fields that are zero are not checked.
 type Credential struct {
 	Device   string
-	Login    int64
+	Login    int64  // the number of the device's login: see device.go
 	IssuedAt int64  // when the access token or signature was issued, in milliseconds
 	Token    uint64 // the fingerprint of the access token
 	LoggedIn int64  // when the user logged in to the app's back end, in milliseconds
@@ -21,8 +21,8 @@ func (d *Devices) Revokes(c Credential) wire.EndReason {
 	case before(c.IssuedAt, end.ValidAfter), before(c.LoggedIn, end.ValidAfter):
 		return end.revokedFor()
 	case before(c.LoggedIn, d.Forgotten) && (own == nil || own.Token != 0 && own.Token != c.Token):
-		// A back-end login can outlive the evicted record of its sign-out, even if a later sign-in has created a new
-		// record.
+		// The device may have been signed out, and its record evicted since. The login to the back end can be older
+		// than that sign-out. This holds even if a later sign-in has created a new record for the device.
 		return wire.EndSignedOut
 	}
 	if c.Token == 0 || own != nil && own.SignedIn && own.Token == c.Token {
@@ -36,7 +36,8 @@ func (d *Devices) Revokes(c Credential) wire.EndReason {
 	return wire.NotEnded
 }
 
-// revokedFor returns the reason to report for an access token that this sign-out, or an earlier one, has revoked.
+// revokedFor returns the reason to report for a revoked access token. That is the reason of this login end, unless an
+// earlier sign-out revoked the token.
 func (e LoginEnd) revokedFor() wire.EndReason {
 	if e.ValidAfter != e.At {
 		return wire.EndSignedOut
@@ -44,8 +45,8 @@ func (e LoginEnd) revokedFor() wire.EndReason {
 	return e.Reason
 }
 
-// Reaches reports whether notifications may be sent to a push token. The token was registered for the named device,
-// during login (0 if unknown), at the time registered, in milliseconds.
+// Reaches reports whether notifications may be sent to a push token. The parameters describe the token's registration:
+// the device's name, its login number (0 if unknown), and the time in milliseconds.
 func (d *Devices) Reaches(name string, login, registered int64) bool {
 	switch one := d.Find(name); {
 	case d.Banned, one == nil && d.Forgotten != 0 && registered <= d.Forgotten:

@@ -13,9 +13,8 @@ import (
 // pairChars is the number of hex digits in a direct chat's id.
 const pairChars = 40
 
-// PairOf returns the id of the direct chat of two users:
-//
-//	| ~ | beginning of the SHA-256 of | lower id | 0 | higher id | in hex (40 bytes) |
+// PairOf returns the id of the direct chat of two users. The id is "~" followed by the first 40 hex digits of a
+// SHA-256. The hash covers the lower user id, a zero byte, and the higher user id.
 func PairOf(a, b wire.UserID) wire.ConversationID {
 	sum := sha256.Sum256([]byte(min(a, b) + "\x00" + max(a, b)))
 	return wire.ConversationID(reservedMark + hex.EncodeToString(sum[:pairChars/2]))
@@ -32,16 +31,17 @@ type PairRules uint8
 // The rules.
 const (
 	PairFriendsOnly PairRules = 1 << iota // only mutual friends can write to each other
-	PairTellBlocked                       // a blocked sender gets a refusal; otherwise only they see their messages
+	PairTellBlocked                       // a blocked sender gets a refusal; without it, the send succeeds but only the sender sees the message
 	pairRulesEnd
 )
 
-// DirectChatCommand is a command that has carried the app's rules since it was introduced.
+// DirectChatCommand is a command whose encoding has always included the app's [PairRules].
 type DirectChatCommand interface{ SetPairRules(PairRules) }
 
 var _ = []DirectChatCommand{(*SetDisappearing)(nil), (*Vote)(nil), (*Schedule)(nil), (*SendScheduled)(nil)}
 
-// appendIfSet appends the rules unless they are zero. It is for commands that gained them at format level 11.
+// appendIfSet appends the rules unless they are zero. It is for older commands, whose encoding gained the rules at
+// format level 11.
 func (r *PairRules) appendIfSet(b []byte) []byte {
 	if *r == 0 {
 		return b
@@ -76,7 +76,7 @@ func (c *OpenPair) fields(f *fieldCodec) {
 	enumField(f, &c.Rules, pairRulesEnd)
 }
 
-// checkTwo refuses a command unless it names two different users, and its actor is the first user or the app.
+// checkUserPair refuses a command unless it names two different users, and its actor is the first user or the app.
 func checkTwo(h *kernel.Header, user, other wire.UserID) kernel.Result {
 	switch {
 	case user == "" || other == "" || user == other:
@@ -94,7 +94,7 @@ func (c *OpenPair) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	conv := t.conversation(t.Scope)
 	existed := conv.live(t.Stamp) == kernel.None
-	if !existed || conv.head.members < 2 { // one of them was erased
+	if !existed || conv.head.members < 2 { // a chat with fewer than two members has lost one to an erasure
 		var r kernel.Result
 		if conv, r = c.create(t, conv); r.Refusal != kernel.None {
 			return r
@@ -154,6 +154,7 @@ func (c *OpenPair) initConversation(t *txn, conv *conversation) *conversation {
 	return conv
 }
 
+// refusePair refuses a change of members if the conversation is a direct chat.
 func refusePair(c *conversation) kernel.Result {
 	if IsPair(c.id()) {
 		return kernel.Refuse(kernel.Forbidden, "nobody joins or leaves a pair: delete the chat, or block the user")
@@ -167,7 +168,7 @@ const erasedPeerLevel = 22
 // hasErasedPeer reports whether this is a direct chat that has lost a member, which only an erasure causes.
 func (c *conversation) hasErasedPeer() bool { return c.head.members < 2 && IsPair(c.id()) }
 
-// refuseSpeech returns the result, with an explanation, for a refusal from [conversation.maySpeak].
+// refuseSending turns a refusal from [conversation.maySpeak] into a result with an explanation.
 func (c *conversation) refuseSpeech(t *txn, r kernel.Refusal) kernel.Result {
 	if r == kernel.Forbidden && c.hasErasedPeer() && t.AtLevel(erasedPeerLevel) {
 		return kernel.Refuse(r, erasedPeerText)

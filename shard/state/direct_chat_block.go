@@ -5,8 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// directChatRefusal refuses an actor who may not write to the other user of a direct chat, because of a block or
-// because they are not friends. If silent is set, the refusal must be hidden from the actor.
+// directChatRefusal returns a refusal if the actor may not write to the other user of a direct chat, because of a block
+// or because they are not friends. If the result silent is true, the refusal must be hidden from the actor.
 func directChatRefusal(r kernel.Reader, s kernel.Scope, actor wire.UserID, rules PairRules) (_ kernel.Refusal, silent bool) {
 	if actor == "" || !IsPair(wire.ConversationID(s.Root)) {
 		return kernel.None, false
@@ -32,8 +32,8 @@ func refuseDirectChat(r kernel.Refusal) kernel.Result {
 	return kernel.Refuse(r, "only friends write to each other")
 }
 
-// Estranged returns a refusal if a member may not write to a direct chat, because of a block or because the users are
-// not friends. If silent is set, the refusal must be hidden from the member.
+// Estranged returns a refusal as its error if a member may not write to a direct chat, because of a block or because
+// the users are not friends. If the result silent is true, the refusal must be hidden from the member.
 func (s People) Estranged(r Reader, rules PairRules) (silent bool, err error) {
 	if !IsPair(r.Conversation) {
 		return false, nil
@@ -45,16 +45,18 @@ func (s People) Estranged(r Reader, rules PairRules) (silent bool, err error) {
 	return silent, err
 }
 
-// maxDroppedScan bounds the dropped messages that one cursor move steps back over.
+// maxDroppedScan bounds the dropped messages that one cursor move steps back over. A dropped message is one that only
+// its sender sees, because the recipient blocks them.
 const maxDroppedScan = 1000
 
-// beforeDropped lowers the target of a user's cursor until it is not on a message that was dropped because they block
-// its sender. The sender would otherwise see that message as read. After maxDroppedScan such messages it returns the
-// original target, so that earlier messages can still be marked as read.
+// beforeDropped adjusts a move of the user's read or delivery cursor, so that the cursor does not stop on a dropped
+// message from the other user. That sender would otherwise see the message as read. It returns the nearest earlier
+// position that is safe, but does not step back past the cursor's old position. After maxDroppedScan dropped messages
+// it returns the original target, so that earlier messages can still be marked as read.
 func (c *conversation) beforeDropped(t *txn, user wire.UserID, from, to wire.Seq) wire.Seq {
 	seq := min(to, c.head.seq)
 	for range maxDroppedScan {
-		if seq <= from || c.head.journal.has(seq) { // dropped messages are targeted, and the journal has no targeted messages
+		if seq <= from || c.head.journal.has(seq) { // a message in the [journal] is visible to all members, so it was not dropped
 			return seq
 		}
 		if m := loadMessage(t, c.scope, seq); m == nil || !m.Is(TraitDropped) || m.From == user {

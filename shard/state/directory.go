@@ -7,9 +7,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The directory is the set of an app's conversations with [FeatureListed]. Each has a marker row in its own slot,
-// written by the command that changes the policy. A search reads the markers of all shards. An index in one slot would
-// be cheaper to page through, but could still show a name after it was changed, unlisted or erased.
+// The directory is the searchable set of an app's public conversations: those with [FeatureListed]. Each has a marker
+// row in its own slot, written by the command that changes the policy. A search reads the markers of all shards. An
+// index in one slot would be cheaper to page through. But it could still show a conversation's name after the
+// conversation was renamed, unlisted or erased.
 
 // updateDirectory writes or deletes the marker to match the policy.
 func (c *conversation) updateDirectory(t *txn, wasListed bool) {

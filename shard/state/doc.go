@@ -1,6 +1,6 @@
-// Package state is a shard's deterministic chat state machine. It stores conversations and users, and each has a log
-// through which clients receive its changes. It is built on package kernel, which defines Raft entries, commands and
-// rows.
+// Package state is a shard's deterministic chat state machine. It stores conversations and users. Each conversation and
+// each user has a log, through which clients receive its changes. The package is built on package kernel, which defines
+// Raft entries, commands and rows.
 //
 //   - conversation*.go, member*.go, message*.go, policy*.go, direct_chat.go: conversations;
 //   - user*.go, chat*.go, cursor*.go, session*.go, unread*.go: users and their chat lists;
@@ -13,10 +13,10 @@
 // # Invariants
 //
 //   - A conversation's sequence numbers are 1, 2, 3 … without gaps. So are a log's offsets, except for those that it
-//     skips after an accepted loss: see accept_loss_offsets.go.
+//     skips after an operator has accepted a loss of data: see accept_loss_offsets.go.
 //   - Message timestamps never decrease as sequence numbers increase.
 //   - In a conversation's log, the non-message entries of a later command have a later time. So a client can use the
-//     time of the last one that it has seen as a cursor.
+//     time of the last such entry that it has seen as a cursor.
 //   - Between two non-message entries, offsets and sequence numbers advance together, apart from skipped offsets. So
 //     the message at an offset is found without an index.
 //

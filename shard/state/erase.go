@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Erase removes a user or a conversation from the given rows, if they match [Erasure.Concerns] or [Erasure.Scrubs]. It
-// can create new matching rows, such as the log entry that removes a member. So the caller repeats it until none is
-// left.
+// Erase removes the data of a user or of a conversation from the given rows. It changes only rows that match
+// [Erasure.Concerns] or [Erasure.Scrubs]. It can create new matching rows, such as the log entry that removes a member.
+// So the caller repeats the command until no row matches.
 type Erase struct {
 	User         wire.UserID
 	Conversation wire.ConversationID
@@ -64,23 +64,23 @@ func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// eraseConversationRow destroys a conversation. Once all its members have been notified, it deletes the given row
-// instead.
+// eraseConversationRow advances the erasure of a conversation by one step. The first step destroys the conversation.
+// Once all its members have been notified, later steps delete the given row.
 func eraseConversationRow(c roster, key []byte) {
 	switch {
 	case c.conversation != nil && c.head.flags&headGone == 0:
 		c.destroy(c.t, false) // if this is refused, the next Erase retries it
 	case c.isRetracted(c.t):
-		c.purge(c.t) // also retried by the next Erase
+		c.purge(c.t) // deletes the rows kept for undoing an import; also retried by the next Erase
 	case rowKindOf(kernel.KeyTable(key)).conversation.action == keepTombstone, c.conversation != nil && c.head.members > 0:
 	default:
 		c.t.Discard(key)
 	}
 }
 
-// eraseUser deletes all of a user's own rows in one command, because they refer to each other. It keeps the numbers in
-// the user's head under a hash of the id. Otherwise old tokens would be valid again, a ban would be lifted, and offsets
-// would be reused.
+// eraseUser deletes all of a user's own rows in one command, because they refer to each other. It keeps the numbers
+// from the user's main row, the [userHead], and stores them under a hash of the id. Otherwise old tokens would be valid
+// again, a ban would be lifted, and offsets would be reused.
 func eraseUser(t *txn, s kernel.Scope) {
 	notifyProfileErased(t, s)
 	head := loadUserHead(t, s)
@@ -97,6 +97,7 @@ func eraseUser(t *txn, s kernel.Scope) {
 	}
 }
 
+// erasedHeadKey returns the key under which the [userHead] of an erased user is kept.
 func erasedHeadKey(s kernel.Scope) []byte {
 	sum := sha256.Sum256([]byte(s.Root))
 	s.Root = string(Erased) + hex.EncodeToString(sum[:16])
@@ -129,7 +130,8 @@ func eraseOwnedRow(c roster, user wire.UserID, o *RowOwner, r Row) {
 func eraseMember(c roster, user wire.UserID) {
 	if c.head.flags&headGone == 0 || c.isRetracted(c.t) {
 		c.update(c.t)
-		// Without roles a LeanCloud conversation needs no owner, and a successor could never leave it.
+		// A LeanCloud conversation in which no roles were ever assigned needs no owner. It gets no successor, because
+		// an owner could never leave it.
 		if !c.info.Policy.creatorOwns() || c.head.flags&headRoles != 0 {
 			c.appointSuccessor(user)
 		}
@@ -165,9 +167,9 @@ func (e *Erasure) anonymizeRow(c roster, o *RowOwner, r Row) {
 	}
 }
 
-// anonymizeCreator updates the cached conversation. From format level 11, a group without other members also loses its
-// name and properties. That must be decided now: after this erasure, the creator's text cannot be distinguished from
-// that of a later member or the app.
+// anonymizeCreator replaces the erased creator in the cached conversation. From format level 11, a group without other
+// members also loses its name and properties. That must be decided now. After this erasure, the creator's text cannot
+// be distinguished from text that a later member or the app wrote.
 func anonymizeCreator(c roster, user wire.UserID, _ []byte) {
 	c.info.Creator = Erased
 	if !c.t.AtLevel(11) || !c.isGroupOfOnly(user) {

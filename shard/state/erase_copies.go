@@ -8,9 +8,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// From format level 11, an erasure also scrubs rows that are kept but hold a copy of deleted content. Most rules look
-// for [Erased] or for a missing source, not for the user's id. So every erasure also removes the copies that erasures
-// and retention of older releases left in the app.
+// Some rows are kept by an erasure, but hold a copy of deleted content, such as a quote. From format level 11, an
+// erasure scrubs those rows: it removes the copy.
+//
+// Most rules here do not look for the user's id. They look for the placeholder [Erased], or for an original that no
+// longer exists. So every erasure also removes the copies that older releases left behind in the app, when they erased
+// or trimmed data.
 
 // scrubber finds such copies. The functions for [rowKind.scrub] are its methods.
 type scrubber struct {
@@ -19,8 +22,8 @@ type scrubber struct {
 	rows kernel.Reader
 }
 
-// Scrubs reports whether, from format level 11, [Erase] removes a copy from a row that it does
-// not delete. It reads related rows from r, which must not be in the middle of a scan.
+// Scrubs reports whether [Erase] would keep a row but remove a copy from it, as it does from format level 11. It reads
+// related rows from r, which must not be in the middle of a scan.
 func (e *Erasure) Scrubs(r kernel.Reader, key, value []byte) bool {
 	s := scrubber{e, r}
 	return s.scrubbed(key, value) != nil
@@ -46,7 +49,7 @@ func (e *Erasure) scrub(t *txn, r Row) bool {
 	}
 	t.Put(r.Key, value)
 	if o, _ := OwnerOf(r.Key); o.table == tableMessage {
-		if c := t.conversation(o.conversationScope()); c != nil { // a restore writes the head last
+		if c := t.conversation(o.conversationScope()); c != nil { // during a restore, the conversation may not exist yet
 			c.noteRewritten(t, wire.Seq(kernel.LastNumber(r.Key)))
 			c.dropSearchFilter(t, wire.Seq(kernel.LastNumber(r.Key)))
 			listing{c, t}.invalidate()
@@ -57,7 +60,8 @@ func (e *Erasure) scrub(t *txn, r Row) bool {
 
 func (o *RowOwner) conversationScope() kernel.Scope { return conversationScope(o.App, o.Conversation) }
 
-// namesErased is a cheap precheck: a user's erasure has to decode a value only if it contains [Erased].
+// namesErased reports whether a user is being erased and the value contains [Erased]. It is a cheap precheck that
+// avoids decoding most values.
 func (s *scrubber) namesErased(value []byte) bool {
 	return s.User != "" && bytes.Contains(value, []byte(Erased))
 }
@@ -111,7 +115,8 @@ func (s *scrubber) decisionReason(_ *RowOwner, value []byte) []byte {
 	return encodeRow(&a)
 }
 
-// willMention removes the user from the mentions of another user's will.
+// willMention removes the user from the mentions of another user's will, the message that is sent when their last
+// session is lost.
 func (s *scrubber) willMention(_ *RowOwner, value []byte) []byte {
 	w, err := decodeWillRow(value)
 	if s.User == "" || err != nil || !slices.Contains(w.Mentions, s.User) {
@@ -121,8 +126,11 @@ func (s *scrubber) willMention(_ *RowOwner, value []byte) []byte {
 	return w.encode(nil)
 }
 
-// storedResponse removes an erased user's content from a response that is kept for retries. That content is either the
-// properties of their update, or their message extensions that another user's change conflicted with.
+// storedResponse removes an erased user's content from a command result that is kept for retries. Two kinds of results
+// have such content:
+//
+//   - The result of the user's update of a conversation has the properties that they set.
+//   - The result of another user's change of message extensions has the values that it conflicted with.
 func (s *scrubber) storedResponse(o *RowOwner, value []byte) []byte {
 	if s.User == "" {
 		return nil
@@ -141,7 +149,7 @@ func (s *scrubber) storedResponse(o *RowOwner, value []byte) []byte {
 				data = encodeRow(&conflicts)
 			}
 		}
-	case r.Data[0] == '{' && s.authorIsGone(o, r.Offset): // an import's data are not JSON
+	case r.Data[0] == '{' && s.authorIsGone(o, r.Offset): // an import's result also has Data, but not JSON
 		data = nil
 	}
 	if bytes.Equal(data, r.Data) {

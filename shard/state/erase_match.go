@@ -57,13 +57,15 @@ func (e *Erasure) owns(o *RowOwner, value []byte) bool {
 	return owns != nil && owns(o, value, e.User)
 }
 
-// The functions for [userRule.owns].
+// The functions below are the values of [userRule.owns]. Each reports whether a row of some table belongs to the user.
+// In them, o.rest is the part of the row's key after its conversation or user.
 
 func rootIsUser(o *RowOwner, _ []byte, user wire.UserID) bool { return o.User == user }
 
 func refIsUser(o *RowOwner, _ []byte, user wire.UserID) bool { return o.Ref.User == user }
 
-// noteNamesUser also matches an outbox row that carries the user's id or text to another user.
+// noteNamesUser matches an outbox row that is addressed to the user, or that carries the user's id or text to another
+// user.
 func noteNamesUser(o *RowOwner, value []byte, user wire.UserID) bool {
 	note, err := kernel.NoteIn(value)
 	return o.Ref.User == user || err == nil && note.By == user
@@ -88,12 +90,13 @@ func relationshipHasUser(_ *RowOwner, value []byte, user wire.UserID) bool {
 	return decodeRow(value, &b) == nil && (b.Sides[0].User == user || b.Sides[1].User == user)
 }
 
-// listRowBelongsToUser also matches the contact row that another user keeps about this one.
+// listRowBelongsToUser matches the user's own rows in tableLists, and the contact row that another user keeps about
+// them.
 func listRowBelongsToUser(o *RowOwner, _ []byte, user wire.UserID) bool {
 	return o.User == user || bytes.Equal(o.rest, append([]byte{listContact}, user...))
 }
 
-// An aside is the part of a tableAside row that identifies its message and its user. Such rows hold a message's
+// An aside identifies the message and the user that a row of tableAside belongs to. That table holds a message's
 // reactions, votes, receipts and similar metadata.
 type aside struct {
 	seq   wire.Seq
@@ -155,7 +158,7 @@ func stripErasedContent(e *Entry) *Entry {
 	return e
 }
 
-// userFields are the user ids in a decoded value. There are none if it does not decode.
+// userFields gives access to the user ids in a decoded row. It is empty if the row does not decode.
 type userFields struct {
 	ids    []*wire.UserID
 	encode func() []byte // encodes the value again, including changes made through ids
@@ -171,7 +174,8 @@ func pointersTo(lists ...[]wire.UserID) (ids []*wire.UserID) {
 	return ids
 }
 
-// The functions for [userRule.names].
+// The functions below are the values of [userRule.names]. Each decodes a row of some table, and returns the user ids in
+// it.
 
 func usersInMessage(o *RowOwner, value []byte) userFields {
 	m, err := decodeMessage(o.Conversation, 0, value)

@@ -10,7 +10,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The sections of a user's export. Each is one file in the archive, and is produced by a scan of its own tables.
+// A user's export is an archive of all their personal data. It covers the rows that erasing the user would change, so
+// it is built on [Erasure].
+//
+// The constants are its sections. Each is one file in the archive, and is produced by a scan of its own tables.
 const (
 	sectionProfile       = "profile"
 	sectionLists         = "lists"
@@ -30,13 +33,14 @@ func ExportSections() []string {
 // only for rows that [userRule] neither removes nor anonymizes.
 type exportRule struct {
 	section string
-	// record describes a row that the user's erasure would change. It must leave out secrets and other users' data. It
-	// returns nil if nothing remains.
+	// record converts a row into an export record. It is called for the rows that the user's erasure would change. It
+	// must leave out secrets and other users' data. It returns nil if nothing remains.
 	record func(*exportedRow) record.Record
-	// indirect passes every row to record, because a row of this kind can belong to the user without naming them.
+	// If indirect is set, every row of this kind is converted, because such a row can belong to the user without naming
+	// them.
 	indirect bool
-	// ofOthers also passes other users' rows to record. By default they are skipped, because data that others keep
-	// about the user belongs to those others.
+	// If ofOthers is set, other users' rows are converted too. By default they are skipped, because data that others
+	// keep about the user belongs to those others.
 	ofOthers bool
 	// redundant explains why the row needs no export: another row has the same data.
 	redundant string
@@ -48,14 +52,15 @@ func exported(section string, describe func(*exportedRow) record.Record) exportR
 
 func redundant(why string) exportRule { return exportRule{redundant: why} }
 
-// exportedByNode is the rule for objects. The node exports them, because this package does not know their classes.
+// exportedByNode is the rule for the objects that an app stores (package document). The node exports them, because
+// their schemas are not available in this package.
 func exportedByNode() exportRule { return exportRule{section: sectionAccount} }
 
 // maxExportReads bounds the rows and seeks of one [Erasure.ScanExport].
 const maxExportReads = 20_000
 
-// ScanExport visits the app's rows in [from, end) that may belong to a section of the user's export. It stops when
-// visit returns false, or after maxExportReads. It returns the key at which to resume, or nil at the end. That key
+// ScanExport visits the app's rows in [from, end) that may belong to a section of the user's export. It stops when the
+// callback returns false, or after maxExportReads. It returns the key at which to resume, or nil at the end. That key
 // never belongs to another app.
 func (e *Erasure) ScanExport(r kernel.Reader, section string, from, end []byte, visit func(key, value []byte) bool) (next []byte) {
 	prefixes, reads, stopped := e.exportPrefixes(section), 0, false
@@ -97,8 +102,8 @@ func (e *Erasure) exportPrefixes(section string) (prefixes [][]byte) {
 	return prefixes
 }
 
-// seekPrefix reports whether a key has one of the prefixes after its slot. If not, it returns the next key
-// that would, or nil after the last slot.
+// seekPrefix reports whether a key, without its leading slot, has one of the prefixes. If not, it also returns the next
+// possible key that has one, or nil after the last slot.
 func seekPrefix(key []byte, prefixes [][]byte) (next []byte, wanted bool) {
 	slot, rest := key[:2], key[2:]
 	for _, prefix := range prefixes {
@@ -115,8 +120,8 @@ func seekPrefix(key []byte, prefixes [][]byte) (next []byte, wanted bool) {
 	return nil, false
 }
 
-// Export returns the user's record of a row, or nil if there is none. It reads related rows from r, which must
-// not be in the middle of a scan, and fails r if a row does not decode.
+// Export converts a row into a record of the user's export, or returns nil if there is nothing to export. It reads
+// related rows from r, which must not be in the middle of a scan. If a row does not decode, it records the error in r.
 func (e *Erasure) Export(r kernel.Reader, key, value []byte) record.Record {
 	rule := &rowKindOf(kernel.KeyTable(key)).export
 	if rule.record == nil || !rule.indirect && !e.Concerns(key, value) {
@@ -138,8 +143,8 @@ type exportedRow struct {
 	rows       kernel.Reader
 }
 
-// in returns a record about the row's conversation. For a direct chat it adds the other user, because the chat's id is
-// only a hash.
+// record returns an export record of the given kind that names the row's conversation. For a direct chat it adds the
+// other user, because the chat's id is only a hash.
 func (x *exportedRow) in(kind string, fields ...any) record.Record {
 	r := record.Of(kind, "conversation", x.Conversation)
 	if IsPair(x.Conversation) {
@@ -156,7 +161,7 @@ func (x *exportedRow) read(v encodable) { readRow(x.rows, x.value, v) }
 
 func (x *exportedRow) lastNumber() uint64 { return kernel.LastNumber(x.key) }
 
-// decoded returns the value of a row that has a decoder of its own. A failure fails the export.
+// decoded decodes the row's value with the given function. If that fails, so does the export.
 func decoded[T any](x *exportedRow, decode func([]byte) (T, error)) T {
 	v, err := decode(x.value)
 	if err != nil {

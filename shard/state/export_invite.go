@@ -2,7 +2,8 @@ package state
 
 import "github.com/quorate/quorate/internal/record"
 
-// inviteFields leaves out the key, which is a link's secret.
+// inviteFields decodes an invite for a user's data export, and returns it with the record fields for its times. The
+// fields leave out the row's key, because a link's key is its secret.
 func inviteFields(x *exportedRow) (Invite, record.Record) {
 	var i Invite
 	x.read(&i)

@@ -8,7 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// entryEvents names the kinds of log entries in an export. Others appear with their number.
+// entryEvents has the name under which each kind of log entry appears in a user's data export. Other kinds appear with
+// their number.
 //
 //nolint:gochecknoglobals // a lookup table
 var entryEvents = map[EntryKind]string{
@@ -48,7 +49,7 @@ func eventFields(e *Entry) record.Record {
 	return record.Record{"event", event, "time", record.Time(e.Stamp)}
 }
 
-// exportEntry exports an entry for an action by the user in a conversation, or for an action that targeted them.
+// exportEntry exports an entry of a conversation's log, if the user performed the action or was its target.
 func exportEntry(x *exportedRow) record.Record {
 	e := x.entry()
 	if e == nil {
@@ -110,8 +111,8 @@ func exportUserEntry(x *exportedRow) record.Record {
 	return r.With("users", e.Users, "tag", e.Tag, "device", e.Device, "reason", e.Reason)
 }
 
-// exportPeopleEvent exports an event of the user that is queued for the webhook. It skips other users' events, which
-// could reveal that they block the user.
+// exportPeopleEvent exports an event about the user that is queued for the app's webhook. It skips other users' events,
+// which could reveal that those users block this one.
 func exportPeopleEvent(x *exportedRow) record.Record {
 	var row peopleEventRow
 	x.read(&row)

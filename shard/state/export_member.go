@@ -4,8 +4,8 @@ import (
 	"github.com/quorate/quorate/internal/record"
 )
 
-// The functions for [exportRule.record] of a user's rows in a conversation. They never name the moderators who acted on
-// the user.
+// These functions convert a user's rows in a conversation into records of their data export: see [exportRule.record].
+// They never name the moderators who acted on the user.
 
 func exportCreated(x *exportedRow) record.Record {
 	return x.in("conversation_created", "time", record.Time(decoded(x, decodeInfo).Created))
@@ -75,7 +75,8 @@ func exportLastSent(x *exportedRow) record.Record {
 	return x.in("slow_mode", "last_sent", record.Time(l.Millis))
 }
 
-// exportRelationship exports only the user's side, because the other side would reveal whether they are blocked.
+// exportRelationship exports only the user's own side of a direct chat's relationship. The other side would reveal
+// whether the user is blocked.
 func exportRelationship(x *exportedRow) record.Record {
 	var b relationship
 	x.read(&b)

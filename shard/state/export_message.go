@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The functions for [exportRule.record] of messages and their related rows. For another user's message they export only
-// the id and the time. None of them reveals that someone blocks the user.
+// These functions convert messages and their related rows into records of a user's data export: see
+// [exportRule.record]. For another user's message they export only the id and the time. None of them reveals that
+// someone blocks the user.
 
 // message loads the message in the row's conversation whose sequence number is at the start of b. It returns nil if the
 // message no longer exists.
@@ -51,7 +52,8 @@ func ownMessageFields(m *Message) record.Record {
 	return r
 }
 
-// carriedFields leaves out the quote, which is another user's text.
+// carriedFields returns the metadata that the sender attached to a message. It leaves out the quote, which is another
+// user's text.
 func carriedFields(c *Carried) record.Record {
 	return record.Record{
 		"reply_to", c.ReplyTo, "thread", c.Thread, "forwarded", c.Traits&TraitForwarded != 0, "custom", record.Bytes(c.Custom),
@@ -72,7 +74,8 @@ func exportScheduled(x *exportedRow) record.Record {
 	return r
 }
 
-// exportMerged leaves out who forwarded the message, and to which conversation.
+// exportMerged exports a copy of the user's message that someone has forwarded in a bundle ([MergedMessage]). It leaves
+// out who forwarded the message, and to which conversation.
 func exportMerged(x *exportedRow) record.Record {
 	var m MergedMessage
 	if x.read(&m); m.From != x.user {
@@ -82,7 +85,8 @@ func exportMerged(x *exportedRow) record.Record {
 		With("custom", record.Bytes(m.Custom), "sender_name", m.Face.Name, "sender_avatar", m.Face.Avatar)
 }
 
-// exportFile leaves out the secret that signs links, and where another user has forwarded the file.
+// exportFile exports a file's metadata. It leaves out the secret that signs the file's links. For a copy that another
+// user has forwarded, it also leaves out the conversation.
 func exportFile(x *exportedRow) record.Record {
 	f := decoded(x, DecodeFile)
 	if f == nil {
@@ -102,8 +106,8 @@ func exportMention(x *exportedRow) record.Record {
 	return x.about("mention", x.key[len(x.key)-8:])
 }
 
-// isMember reports whether the user is in the row's conversation. A private conversation can name any user, and the
-// export must not reveal it to a non-member.
+// isMember reports whether the user is in the row's conversation. A message can mention or target any user, and the
+// export must not reveal a private conversation to a non-member.
 func (x *exportedRow) isMember() bool {
 	_, ok := loadMember(x.rows, x.conversationScope(), x.user)
 	return ok
@@ -113,7 +117,7 @@ func exportHidden(x *exportedRow) record.Record {
 	return x.about("message_deleted_for_you", x.key[len(x.key)-8:])
 }
 
-// about returns a record about the message whose sequence is at the start of b.
+// messageRecord returns a record about the message whose sequence number is at the start of b.
 func (x *exportedRow) about(kind string, b []byte) record.Record {
 	r := x.in(kind, "seq", binary.BigEndian.Uint64(b))
 	if m := x.message(b); m != nil {
@@ -122,7 +126,8 @@ func (x *exportedRow) about(kind string, b []byte) record.Record {
 	return r
 }
 
-// asideExports lists the kinds of rows in tableAside. A kind with nil belongs to no user, or only indexes another row.
+// asideExports has the export function for each kind of row in tableAside, which holds reactions, votes and other
+// metadata of messages. The function is nil for a kind that belongs to no user, or that only indexes another row.
 //
 //nolint:gochecknoglobals // a lookup table
 var asideExports = map[byte]func(*exportedRow) record.Record{

@@ -5,7 +5,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The functions for [exportRule.record] of the rows in a user's slot.
+// These functions convert the rows in a user's own slot into records of their data export: see [exportRule.record].
 
 func exportUser(x *exportedRow) record.Record {
 	h := decoded(x, decodeUserHead)
@@ -25,7 +25,7 @@ func exportProfile(x *exportedRow) record.Record {
 
 func exportOnline(*exportedRow) record.Record { return record.Of("online") }
 
-// exportDevices leaves out the fingerprints of access tokens, and push tokens.
+// exportDevices leaves out push tokens and the fingerprints of access tokens.
 func exportDevices(x *exportedRow) record.Record {
 	var all Devices
 	x.read(&all)
@@ -86,7 +86,8 @@ func blockRecord(blocked bool) record.Record {
 	return record.Of("conversation_block", "lifted", !blocked)
 }
 
-// listExports lists the kinds of rows in tableLists. A kind with nil only repeats data from the chat rows.
+// listExports has the export function for each kind of row in tableLists. The function is nil for a kind that only
+// repeats data from the chat rows.
 //
 //nolint:gochecknoglobals // a lookup table
 var listExports = map[byte]func(x *exportedRow, id string) record.Record{

@@ -9,25 +9,25 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A file's row is stored with its conversation, and names the one message that contains the file. Whether the file is
-// still readable is derived from that message (see [File.orphaned]), so commands that change or remove messages need
-// not update files. Apply cannot delete the content, so the row outlives the message until a node has done that: see
-// [DropFile].
+// A file's content is kept in the file store, outside the shard. Its row is stored with its conversation, and names the
+// one message that contains the file. Whether the file is still readable is derived from that message (see
+// [File.orphaned]), so commands that change or remove messages need not update files. Applying a command cannot delete
+// the content. So the row outlives the message until a node has deleted the content: see [DropFile].
 
 const (
 	// MaxFilesPerMessage is how many uploaded files one message may have.
 	MaxFilesPerMessage = 20
-	// unsentMillis is how long after its upload began a file can be sent.
+	// unsentMillis is the time limit for sending a file in a message, counted from the start of its upload.
 	unsentMillis = dayMillis
 	// A file is stored in at most maxFileParts parts, whose size is a multiple of filePartUnit.
 	maxFileParts, filePartUnit = 128, 1 << 20
 )
 
-// Blob is a part or a thumbnail in the file store.
+// Blob is one object in the file store: a part of a file, or a thumbnail.
 type Blob struct {
 	Name   string // unique in the app
 	Size   int64
-	Sum    []byte // SHA-256, unless it is in a bucket
+	Sum    []byte // SHA-256; not set if the blob is in an object storage bucket
 	Bucket string
 }
 
@@ -59,7 +59,7 @@ func (h *FileHeader) PartSize() int64 {
 type FileMedia struct {
 	Format        string
 	Width, Height uint32
-	Millis        int64
+	Millis        int64       // the duration of audio or video
 	Thumbnails    []Thumbnail // the smallest first
 }
 
@@ -73,8 +73,8 @@ type File struct {
 	FileHeader
 	FileMedia
 	Owner    wire.UserID // empty: the app
-	Secret   string      // signs its links
-	Expires  int64       // when it is orphaned if no message has sent it
+	Secret   string      // the key that signs its download links
+	Expires  int64       // the deadline for sending it in a message, in Unix milliseconds
 	Parts    []Blob
 	Finished bool
 	Seq      wire.Seq // of its message; 0: not sent
@@ -103,7 +103,7 @@ func (v *File) Blobs() []Blob {
 // orphaned reports whether a file's message no longer contains it, or whether it has expired unsent.
 func (v *File) orphaned(r kernel.Reader, c *conversation, id string, now int64) bool {
 	switch {
-	case c == nil: // a restore writes the head last
+	case c == nil: // during a restore, the conversation may not exist yet
 		return v.Dropped
 	case v.Dropped, c.live(now) != kernel.None:
 		return true
@@ -154,7 +154,8 @@ func fileBelongsToUser(_ *RowOwner, value []byte, user wire.UserID) bool {
 	return err == nil && (file.Owner == user || file.Copy.Author == user)
 }
 
-// checkFiles refuses files that the actor cannot put into a message. Seq is 0 for a new message.
+// checkFiles refuses files that the actor cannot put into a message. The parameter seq is the message that is being
+// edited, or 0 for a new message.
 func (c *conversation) checkFiles(t *txn, ids []string, seq wire.Seq) kernel.Result {
 	for _, id := range ids {
 		switch file := loadFile(t, c.scope, id); {
@@ -179,7 +180,8 @@ func (c *conversation) attachFiles(t *txn, ids []string, seq wire.Seq) {
 	}
 }
 
-// appendFileIDs appends the last field of a send or an edit. Without files it is absent, as before level 12.
+// appendFileIDs appends the file ids, which are the last field of a send or edit command. Without files it appends
+// nothing, which is the encoding from before format level 12.
 func appendFileIDs(b []byte, ids []string) []byte {
 	if len(ids) == 0 {
 		return b
@@ -194,8 +196,8 @@ func readFileIDs(in *bin.Reader) []string {
 	return kernel.ReadIDs[string](in, MaxFilesPerMessage)
 }
 
-// MayNameFiles is a cheap precheck for whether a body has elements with uploaded or merged files. It also matches keys
-// in upper case or with escapes, because decoders accept those.
+// MayNameFiles is a cheap precheck for whether a message's JSON body refers to files, with the keys "_upload" or
+// "_merged". It also matches keys in upper case or with escapes, because decoders accept those.
 func MayNameFiles(body []byte) bool {
 	if !wire.MayBeTyped(body) {
 		return false
@@ -222,8 +224,8 @@ func startsWithLetters(b []byte, letters string) bool {
 	return true
 }
 
-// disableFileElements changes the content type of a streamed text that looks like it has file elements, so that it is
-// treated as ordinary text. Those files never passed checkFiles.
+// disableFileElements changes the content type of a streamed message whose text appears to refer to files, so that it
+// is treated as ordinary text. Such references have never passed checkFiles.
 func (m *Message) disableFileElements(t *txn) {
 	if t.AtLevel(notificationsLevel) && wire.IsPlain(ShownType(m.ContentType)) && MayNameFiles(m.Body) {
 		m.ContentType = "text/markdown"

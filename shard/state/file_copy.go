@@ -8,10 +8,10 @@ import (
 
 // FileCopy holds the fields that only the files of a forwarded message have. It needs format level 13.
 type FileCopy struct {
-	Author wire.UserID // who uploaded or merged the original; their erasure removes the copy too
-	Merged bool        // the file's content is rows of [MergedMessage] instead of blobs
-	// Within names the outermost merged file that contains this one. That file's message decides
-	// who can read this one, and for how long.
+	Author wire.UserID // who uploaded or merged the original; erasing that user removes the copy too
+	Merged bool        // it is a merged file: a bundle of forwarded messages, stored as [MergedMessage] rows
+	// Within is the id of the outermost merged file that contains this file, if any. The message that carries that
+	// outer file determines who can read this one, and for how long.
 	Within string
 }
 
@@ -40,7 +40,7 @@ func (v *File) outermost(r kernel.Reader, s kernel.Scope) *File {
 	return nil
 }
 
-// BeginCopy is [BeginUpload] for a file that a node fills from another message.
+// BeginCopy is [BeginUpload] for a file whose content a node copies from another message.
 type BeginCopy struct {
 	BeginUpload
 

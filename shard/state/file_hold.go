@@ -10,14 +10,15 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A hold keeps a file as evidence for a pending report, even after its message is gone. Only the app can read the file
-// then, and an erasure still removes it. A hold on a merged file also covers the files within it.
+// A hold keeps a file as evidence for a pending abuse report, even after the file's message is gone. Only the app can
+// read the file then, and an erasure still removes it. A hold on a merged file (a bundle of forwarded messages) also
+// covers the files within it.
 
 // HoldFiles places or releases one report's holds on the files of a message. It is idempotent.
 type HoldFiles struct {
 	Conversation wire.ConversationID
-	Report       string
-	IDs          []string
+	Report       string   // the report's id
+	IDs          []string // the ids of the files
 	Seq          wire.Seq // the reported message; files of other messages are not held
 	Release      bool
 }
@@ -70,8 +71,8 @@ func (c *conversation) hasHolds(r kernel.Reader) bool {
 	return countRows(r, c.scope.Key(nil, tableHold), 1) > 0
 }
 
-// Evidence is [Files.Get] for the app, and also returns the files that reports hold, even in a
-// conversation that is gone.
+// Evidence is [Files.Get] with the app's permissions. It also returns files that have a hold, even in a conversation
+// that was deleted.
 func (s Files) Evidence(app wire.AppID, in wire.ConversationID, ids []string, now int64) ([]*File, error) {
 	found, refused := s.Get(Reader{App: app, Conversation: in}, ids, now)
 	v, err := s.View()
@@ -104,7 +105,7 @@ type Hold struct {
 	Report string
 }
 
-// EachHeldOrphan visits the holds that keep files from being dropped, until visit returns false.
+// EachHeldOrphan calls visit for each hold on a file that would otherwise be deleted, until visit returns false.
 func (s Files) EachHeldOrphan(now int64, visit func(Hold) bool) error {
 	v, err := s.View()
 	if err != nil {

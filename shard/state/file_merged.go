@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A merged message refers to a [File] whose content is stored as rows instead of blobs, so that a user's erasure can
-// find their messages in it. It is sent, read and dropped like any other file.
+// A merged message forwards several messages as one bundle. It refers to a merged file: a [File] whose content is the
+// copies of those messages. The copies are stored as rows instead of in the file store, so that erasing a user can find
+// their messages among them. A merged file is sent, read and deleted like any other file.
 
 // MaxMerged bounds the messages in a merged file, not counting those in nested merged files.
 const MaxMerged = 300
@@ -18,7 +19,7 @@ const MaxMerged = 300
 type MergedMessage struct {
 	Position    wire.Seq // from 1
 	From        wire.UserID
-	Face        Face
+	Face        Face // the sender's name and avatar
 	Timestamp   int64
 	ContentType string // as clients see it
 	Body        []byte
@@ -77,7 +78,7 @@ func (c *AddMerged) Decode(in *bin.Reader)  { readFields(in, c) }
 func (c *AddMerged) fields(f *fieldCodec) {
 	f.values(&c.FileRef, &c.Finish)
 	listField(f, &c.Messages)
-	// The extended fields of all messages follow, unless none has any.
+	// The extended fields of all messages come last. They are omitted if no message has any.
 	if f.hasTail(slices.ContainsFunc(c.Messages, func(m MergedMessage) bool { return m.isExtended() })) {
 		for i := range c.Messages {
 			c.Messages[i].extendedFields(f)
@@ -107,8 +108,8 @@ func (c *AddMerged) apply(t *txn, _ *kernel.Header) kernel.Result {
 	return kernel.Result{}
 }
 
-// Merged returns a page of a merged file's messages from a position on, and the position of the next page or 0.
-// The app can also read a file that a report holds.
+// Merged returns a page of a merged file's messages, starting at a position. It also returns the position of the next
+// page, or 0. The app can also read a file that is kept as evidence for an abuse report: see [HoldFiles].
 func (s Files) Merged(r Reader, id string, from wire.Seq, limit int) (page []MergedMessage, next wire.Seq, err error) {
 	v, err := s.View()
 	if err != nil {
@@ -128,7 +129,7 @@ func (s Files) Merged(r Reader, id string, from wire.Seq, limit int) (page []Mer
 	}
 	size := 0
 	v.Scan(appendSeq(mergedPrefix(scope, id), from), kernel.PrefixEnd(mergedPrefix(scope, id)), func(key, value []byte) bool {
-		if len(page) == limit || size >= pageBytes/2 { // a frame has each body twice: as it is, and as elements
+		if len(page) == limit || size >= pageBytes/2 { // a response to a client has each body twice: raw, and parsed into elements
 			next = wire.Seq(kernel.LastNumber(key))
 			return false
 		}

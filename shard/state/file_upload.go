@@ -11,8 +11,8 @@ import (
 type BeginUpload struct {
 	FileRef
 	Header FileHeader
-	Secret string
-	Rules  PairRules
+	Secret string    // the key that signs the file's download links
+	Rules  PairRules // the app's settings for direct chats
 }
 
 func (*BeginUpload) Kind() kernel.Kind        { return kindBeginUpload }
@@ -52,7 +52,8 @@ func (c *BeginUpload) begin(t *txn, h *kernel.Header, origin FileCopy) kernel.Re
 	return kernel.Result{Data: encodeRow(file)}
 }
 
-// ownFile returns a file of the actor that is not orphaned, or refuses.
+// ownFile returns a file that the actor has uploaded. It returns a refusal if there is none, if the upload has expired,
+// or if the file's message is gone.
 func ownFile(t *txn, id string) (*conversation, *File, kernel.Result) {
 	conv := t.conversation(t.Scope)
 	if r := conv.live(t.Stamp); r != kernel.None {
@@ -128,14 +129,15 @@ type DropStep uint8
 
 // The steps. Their numbers are durable.
 const (
-	DropIfOrphaned DropStep = iota
-	DropAlways              // for an erasure
-	DropRow                 // deletes the row of a dropped file
+	DropIfOrphaned DropStep = iota // marks the file as dropped if it has expired unsent or lost its message, unless a report holds it
+	DropAlways                     // marks it as dropped in any case; for an erasure
+	DropRow                        // deletes the row of a dropped file
 	dropStepEnd
 )
 
-// DropFile deletes a file in two steps, between which a node removes the content. After the first,
-// Result.Data is the file, or empty if there is nothing to drop.
+// DropFile performs one of the two steps that delete a file. The first step marks the file as dropped, and returns it
+// in Result.Data, which is empty if there is nothing to drop. A node then removes the content from the file store. The
+// second step deletes the file's row.
 type DropFile struct {
 	FileRef
 	Step DropStep

@@ -9,14 +9,15 @@ import (
 )
 
 // ImportConversation imports a conversation from another system, the source, with its original id and times. Only the
-// app may propose it. A conversation that was created here is left unchanged. One that was imported before is updated:
+// app may propose it. A conversation that was created in this cluster is left unchanged. One that was imported before
+// is updated:
 //
-//   - The name and properties come from the side that changed last.
+//   - The name and properties come from the system in which they changed last.
 //   - Users who have joined in the source since the last import are added.
 //   - Users who have left in the source are removed, if an import had added them.
 //
 // One command holds at most 500 members. A longer list is split across commands in the order of ids. Each later command
-// sets After to the last member of the previous one.
+// sets its field After to the last member of the previous one.
 type ImportConversation struct {
 	ID          wire.ConversationID
 	Preset      Preset
@@ -30,12 +31,13 @@ type ImportConversation struct {
 	TTLMillis   int64 // for a temporary conversation: its lifetime from Created
 	Properties  []Property
 	After       wire.UserID   // continues the member list after this id; empty: this is the first command
-	Members     []wire.UserID // at most 500; with More, further members follow in the next command
+	Members     []wire.UserID // at most 500
 	Quiet       []wire.UserID // the members who have muted push notifications
-	More        bool
-	MemberLimit uint32 // a lower bound for the member limit; 0: the preset's limit
+	More        bool          // further members follow in the next command
+	MemberLimit uint32        // a lower bound for the member limit; 0: the preset's limit
 }
 
+// The bits of the encoded byte that says which part of the member list a command has.
 const (
 	importMore = 1 << iota
 	importAfter
@@ -128,7 +130,7 @@ func (c *ImportConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	}})
 }
 
-// Over is the text of the refusal for a conversation whose TTL has expired.
+// Over is the refusal text for the import of a conversation whose TTL has already expired.
 const Over = "its time is over"
 
 // Expires returns when the conversation expires, in milliseconds since 1970, or 0 if it never does.
@@ -224,7 +226,7 @@ func (c *ImportConversation) updateExisting(t *txn, conv *conversation) kernel.R
 		offerMembers(t, conv)
 	}
 	result.Users = members.importMembers(joining, c.Quiet)
-	if c.After != "" { // only the first command advances Updated; later ones date their entries with Patched
+	if c.After != "" { // only the first command advances Info.Updated; later ones advance Info.Patched instead
 		conv.info.Updated, conv.info.Patched = updated, conv.info.Updated
 		conv.writeInfo(t)
 	}
@@ -232,14 +234,14 @@ func (c *ImportConversation) updateExisting(t *txn, conv *conversation) kernel.R
 	return result
 }
 
-// updateInfo updates the conversation's info from the source. joining is the number of members that are about to be
-// added.
+// updateInfo updates the conversation's info from the source. The parameter newer is true if the source's name and
+// properties replace the stored ones. The parameter joining is the number of members that are about to be added.
 func (c *ImportConversation) updateInfo(t *txn, conv *conversation, newer bool, joining int) {
 	if newer {
 		conv.info.Name, conv.info.Properties = c.Name, sortedProperties(c.Properties)
 	}
 	limit := c.MemberLimit
-	if c.More || c.After != "" { // members who have left may be removed only by a later command
+	if c.More || c.After != "" { // leave room for members who have left, because a later command may be the one that removes them
 		limit = max(limit, min(conv.head.members+uint32(joining), maxMemberLimit))
 	}
 	conv.info.Policy.MemberLimit = max(conv.info.Policy.MemberLimit, limit)
@@ -251,8 +253,8 @@ func (c *ImportConversation) updateInfo(t *txn, conv *conversation, newer bool, 
 	}
 }
 
-// diffMembers returns the users who have joined in the source since the last import, and the markers of those who have
-// left.
+// diffMembers returns the users who have joined in the source since the last import. For the users who have left, it
+// returns their markers, the rows that record an earlier import ([importMarker]).
 func (c *ImportConversation) diffMembers(t *txn, conv *conversation) (joining []wire.UserID, left []importMarker) {
 	members := roster{conv, t}
 	inSource := map[wire.UserID]bool{}
@@ -266,7 +268,7 @@ func (c *ImportConversation) diffMembers(t *txn, conv *conversation) (joining []
 	if c.More && len(c.Members) > 0 {
 		upto = slices.Max(c.Members)
 	}
-	if c.Preset == PresetSystem || c.More && upto == "" { // subscribers are imported from a separate list
+	if c.Preset == PresetSystem || c.More && upto == "" { // a system conversation's members are imported from a separate list
 		return joining, nil
 	}
 	return joining, slices.DeleteFunc(members.markers(ImportedMember, c.After, upto), func(one importMarker) bool { return inSource[one.user] })

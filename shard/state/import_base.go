@@ -9,9 +9,10 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ImportOrigin says where something was imported from. It is zero for imports before format level 15.
+// ImportOrigin says where an item was imported from. An import reads the other system, the source, either through its
+// API (a fetch) or from exported files. The origin is zero for imports before format level 15.
 type ImportOrigin struct {
-	App   string `json:",omitempty"` // the source app, if a fetch from it included the item
+	App   string `json:",omitempty"` // the app in the source, if a fetch of that app included the item
 	Loose bool   `json:",omitempty"` // the item is only known from files, so its absence from a fetch proves nothing
 	Seen  int64  `json:",omitempty"` // when it existed in the source, in milliseconds since 1970
 }
@@ -23,16 +24,18 @@ func (o ImportOrigin) With(other ImportOrigin) ImportOrigin {
 	return ImportOrigin{App: cmp.Or(o.App, other.App), Loose: o.Loose && other.Loose, Seen: max(o.Seen, other.Seen)}
 }
 
-// CoveredBy reports whether the item counts as deleted if a complete fetch of the app lacks it.
+// CoveredBy reports whether a complete fetch of the app must include the item. If so, an item that the fetch lacks was
+// deleted in the source.
 func (o ImportOrigin) CoveredBy(app string) bool { return !o.Loose && (o.App == "" || o.App == app) }
 
-// widenedBy reports whether With would change more than Seen. A change of Seen alone is not worth a write.
+// widenedBy reports whether [ImportOrigin.With] would change a field other than Seen. A change of that field alone is
+// not worth a write.
 func (o ImportOrigin) widenedBy(other ImportOrigin) bool {
 	other.Seen = 0
 	return o.With(other) != o
 }
 
-// ImportVersion orders the source's rows for one conversation. Times are milliseconds since 1970.
+// ImportVersion orders the versions of a conversation's row in the source. Times are milliseconds since 1970.
 type ImportVersion struct {
 	Updated int64 // the row's updatedAt; 0: no row is recorded
 	Taken   int64 // when the row was read; 0: not known
@@ -40,16 +43,17 @@ type ImportVersion struct {
 
 func (v *ImportVersion) fields(f *fieldCodec) { f.values(&v.Updated, &v.Taken) }
 
-// ImportBase is a conversation as the source last had it: the base of a three-way merge. The
-// importing node computes it. The base of each set of users is in its markers (import_marker.go).
+// ImportBase is the source's state of a conversation at the last import. It is the base of a three-way merge between
+// the source and this cluster. The importing node computes it. For sets of users, such as the members, the base is
+// stored in one marker row for each user (import_marker.go).
 type ImportBase struct {
 	Origin   ImportOrigin
 	Version  ImportVersion // of Columns
-	Columns  []BaseColumn  // sorted by name
+	Columns  []BaseColumn  // the name and the properties, sorted by name
 	Members  BaseSet
-	Quiet    BaseSet
-	Pending  bool  // the markers are not yet updated to match Members and Quiet
-	Orphaned int64 // when an import found it deleted in the source, but kept it here; 0: never
+	Quiet    BaseSet // the members who have muted notifications
+	Pending  bool    // the markers are not yet updated to match Members and Quiet
+	Orphaned int64   // when an import found it deleted in the source, but kept it in this cluster; 0: never
 }
 
 func (b *ImportBase) fields(f *fieldCodec) {
@@ -57,14 +61,15 @@ func (b *ImportBase) fields(f *fieldCodec) {
 	listField(f, &b.Columns)
 }
 
-// BaseColumn is the base of the name or of a property. The digest of an absent value is 0.
+// BaseColumn is the merge base of one column of the source's row: the conversation's name or one property. The digest
+// of an absent value is 0.
 type BaseColumn struct {
 	Name      string
 	Source    uint64 // digest of the value in the source
-	Conflict  bool   `json:",omitempty"` // both sides have changed it
-	Undecided bool   `json:",omitempty"` // with Conflict: there was no base to show which side changed it
-	Here      uint64 `json:",omitempty"` // with Conflict or Restored: digest of the value that was kept
-	Restored  bool   `json:",omitempty"` // an undo has replaced Source by Here; never with Undecided; needs format level 21
+	Conflict  bool   `json:",omitempty"` // both the source and this cluster have changed it
+	Undecided bool   `json:",omitempty"` // only if Conflict is set: there was no base to show which side changed it
+	Here      uint64 `json:",omitempty"` // only if Conflict or Restored is set: digest of the value that this cluster kept
+	Restored  bool   `json:",omitempty"` // an undo has replaced the source's value with the kept one; excludes Undecided; needs format level 21
 }
 
 func (c *BaseColumn) fields(f *fieldCodec) {
@@ -82,7 +87,7 @@ func (c *BaseColumn) fields(f *fieldCodec) {
 	f.values(&c.Here)
 }
 
-// BaseSet identifies the list of users that a set was last merged with.
+// BaseSet identifies the source's list of users that was last merged into a set, such as the members.
 type BaseSet struct {
 	Version ImportVersion
 	Digest  uint64
@@ -95,7 +100,7 @@ type importRecord struct {
 	Base     ImportBase
 	Revision uint64 // counts the commands that merged rows, to detect concurrent imports
 	Synced   int64  // Info.Updated after the last merge
-	Edited   bool   // it was edited here before the last merge
+	Edited   bool   // it was edited in this cluster before the last merge
 	Trimmed  int64  // the source timestamp of the newest imported message that retention has removed
 }
 

@@ -7,10 +7,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// importedIDFilter is a Bloom filter of imported message ids, with no false negatives for the conversations loaded
-// into it. It lets an import skip the lookup for most new ids. Nearly all messages are imported only once, and looking
-// up a missing row reads every level of the store. The filter is only in memory, and never changes the result of a
-// command.
+// importedIDFilter is a Bloom filter of imported message ids, with no false negatives for the conversations loaded into
+// it. It lets an import skip the lookup for most new ids. That matters because nearly all messages are imported only
+// once, and looking up a missing row reads every level of the store's LSM tree. The filter is only in memory, and never
+// changes the result of a command.
 type importedIDFilter struct {
 	parts      []*kernel.Filter // oldest first; each is twice as large as the previous one
 	generation uint64           // starts at 1, and increases with each reset
@@ -50,7 +50,8 @@ func (g *importedIDFilter) mayHave(h uint64) bool {
 	return false
 }
 
-// indexImported writes the row that maps a message's id to its sequence, for an id that was not generated here.
+// indexImported writes the row that maps a message's id to its sequence number. It is needed for ids that this cluster
+// did not generate.
 func (c *conversation) indexImported(t *txn, m *Message) {
 	t.KeyBuf = c.scope.Name(t.KeyBuf[:0], tableImported, string(m.ID))
 	if c.idFilterGeneration == t.importedIDs.generation {

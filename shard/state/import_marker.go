@@ -8,18 +8,19 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A user's state in the source, such as a membership, a role or a ban, is imported only once, and a marker row records
-// that it was. So later changes made here survive any number of repeated imports.
+// An import copies sets of users, such as a conversation's members, managers or banned users, from another system, the
+// source. Each user is imported into a set only once, and a marker row records that they were. So later changes made in
+// this cluster survive any number of repeated imports.
 
 // importMarker is a decoded marker row.
 type importMarker struct {
 	user  wire.UserID
 	added bool // the import added the user to the set; false if they were already in it
 
-	origin ImportOrigin // the origin of the user's entry in a source list; may be zero
+	origin ImportOrigin // where the import found the user; may be zero
 }
 
-// markerWithOrigin is the version of a marker that has an origin after its first field.
+// markerWithOrigin is the version byte of a marker row that also stores an origin.
 const markerWithOrigin = 2
 
 func (n *importMarker) fields(f *fieldCodec) { f.values(&n.added, &n.origin) }
@@ -50,8 +51,8 @@ func readMarker(r kernel.Reader, user wire.UserID, value []byte) importMarker {
 	return n
 }
 
-// loadMarker returns a user's marker. It also reports whether the marker exists, which means that the user is in the
-// set's merge base.
+// loadMarker returns a user's marker for a set, and reports whether the marker exists. The users with markers are the
+// set's merge base: its state in the source at the last import.
 func (c *conversation) loadMarker(r kernel.Reader, as ImportedAs, user wire.UserID) (importMarker, bool) {
 	value := r.Get(c.markerKey(as, user))
 	if value == nil {

@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// CreateImported creates a conversation as [ImportConversation] does, with its merge base at
-// revision 1. It is refused with Conflict if the id is taken.
+// CreateImported creates a conversation as [ImportConversation] does. It also stores the conversation's first merge
+// base ([ImportBase]), at revision 1. It is refused with Conflict if the id is taken.
 type CreateImported struct {
 	Row  ImportConversation
 	Base ImportBase
@@ -41,20 +41,23 @@ func (c *CreateImported) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// MergeConversation stores the outcome of a three-way merge together with the new base, and advances the revision. It
-// is refused with Conflict if the conversation has changed since the merge read it.
+// MergeConversation stores the outcome of a three-way merge of a conversation's name and properties, which are called
+// its columns. The importing node has merged the values from the source system with those in this cluster. The command
+// also stores the new merge base, and advances the base's revision. It is refused with Conflict if the conversation has
+// changed since the node read it.
 type MergeConversation struct {
 	ID         wire.ConversationID
-	IfRevision uint64 // [MergeState.Revision]
-	IfColumns  uint64 // [MergeState.Columns]
+	IfRevision uint64 // the revision that the node read: [MergeState.Revision]
+	IfColumns  uint64 // the digest of the columns that the node read: [MergeState.Columns]
 	Base       ImportBase
 
-	Updated    int64 // the row's updatedAt; 0: only the base is stored
+	Updated    int64 // when the conversation last changed in the source; 0: only the base is stored
 	Heard      int64 // the time of its last message in the source
 	Name       string
 	Properties []Property
 
-	// Unless Import is 0, Undo is recorded under that import. Both need format level 21.
+	// Import is the id of the running import. Unless it is 0, the overwritten values in Undo are saved under that id,
+	// for [UndoImport]. Both fields need format level 21.
 	Import int64        `json:",omitempty"`
 	Undo   []ColumnUndo `json:",omitempty"`
 }

@@ -6,15 +6,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// MergeBlock is [MergeUsers] for one of the conversations that a user blocks. Result.Count is 1 if
-// the block was added or lifted, and Result.Existed says whether the base had it.
+// MergeBlock imports one user's block of a conversation from another system, the source, or lifts the block if the
+// source no longer has it. It follows the rules of [MergeUsers]. Result.Count is 1 if the block was added or lifted.
+// Result.Existed says whether the source had the block at the previous import.
 type MergeBlock struct {
 	User         wire.UserID
 	Conversation wire.ConversationID
 	Op           MergeOp
 	Origin       ImportOrigin
 
-	Import int64 `json:",omitempty"` // unless 0, [UndoImport] can revert a removal; needs format level 21
+	Import int64 `json:",omitempty"` // the import's id; unless 0, [UndoImport] can revert a removal; needs format level 21
 }
 
 func (*MergeBlock) Kind() kernel.Kind         { return kindMergeBlock }
@@ -30,12 +31,13 @@ func (c *MergeBlock) fields(f *fieldCodec) {
 	}
 }
 
-// blockMarker is the row of [tableImportedBlock].
+// blockMarker records whether the source had a block at the last import. It is the row of [tableImportedBlock].
 type blockMarker struct {
 	InSource bool
 	Origin   ImportOrigin
 
-	// These are set if an import has lifted the block: see [undoRow].
+	// These are set if an import has lifted the block: that import's id, and the deadline for undoing it, in Unix
+	// milliseconds.
 	Import, Until int64
 	Version       uint64 // the version of the [blockRow] after the import lifted the block
 }

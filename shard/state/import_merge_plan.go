@@ -8,11 +8,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// usersPlan lists the changes that a [MergeUsers] makes. Apply and the preview both use it, so they cannot disagree.
+// usersPlan lists the changes that a [MergeUsers] makes to a set of users, such as a conversation's members. Applying
+// the command and previewing an import both use the plan, so they cannot disagree.
 type usersPlan struct {
 	result  kernel.Result
 	change  []wire.UserID  // users to add to the set, or to remove from it
-	markers []importMarker // markers to write, or to delete
+	markers []importMarker // rows that record who was imported; to write, or to delete
 }
 
 func (c *MergeUsers) plan(r kernel.Reader, conv *conversation) *usersPlan {
@@ -22,7 +23,7 @@ func (c *MergeUsers) plan(r kernel.Reader, conv *conversation) *usersPlan {
 	}
 	p.result.Data = bytes.Repeat([]byte{byte(ImportThere)}, len(c.Users))
 	switch {
-	case conv.info.Brought == 0: // it was created here
+	case conv.info.Brought == 0: // it was created in this cluster, so imports leave it alone
 	case c.Op.removes():
 		c.planRemovals(r, conv, p)
 	default:
@@ -82,8 +83,9 @@ func (c *MergeUsers) planAdditions(r kernel.Reader, conv *conversation, p *users
 	}
 }
 
-// hasNoEffect reports whether adding the user to the set would do nothing. That is the case when an owner is imported
-// as a manager, and when the push setting is imported for a member who has left here.
+// hasNoEffect reports whether adding the user to the set would do nothing. There are two such cases. An owner is
+// imported as a manager, or muted notifications are imported for a member who has since left the conversation in this
+// cluster.
 func (c *MergeUsers) hasNoEffect(r kernel.Reader, conv *conversation, user wire.UserID) bool {
 	m, isMember := loadMember(r, conv.scope, user)
 	if c.As == ImportedQuiet && !isMember {
@@ -93,7 +95,8 @@ func (c *MergeUsers) hasNoEffect(r kernel.Reader, conv *conversation, user wire.
 	return c.As == ImportedManager && m.Role == RoleOwner
 }
 
-// refusal returns why a user cannot be added to the set. others is how many users the same command adds before them.
+// refusal returns why a user cannot be added to the set. addedBefore is how many users the same command adds before
+// them.
 func (c *MergeUsers) refusal(r kernel.Reader, conv *conversation, user wire.UserID, others uint32) kernel.Refusal {
 	policy, mutes := &conv.info.Policy, conv.head.mutes+others
 	m, isMember := loadMember(r, conv.scope, user)
@@ -132,8 +135,8 @@ func (c *conversation) banRefusal(role Role, others uint32) kernel.Refusal {
 	}
 }
 
-// inSet reports whether a user is in a set here. Temporary mutes and bans do not count, because imports never create
-// them.
+// inSet reports whether a user is currently in a set in this cluster. Temporary mutes and bans do not count, because
+// imports never create them.
 func (c *conversation) inSet(r kernel.Reader, as ImportedAs, user wire.UserID) bool {
 	m, isMember := loadMember(r, c.scope, user)
 	switch as {
@@ -154,8 +157,9 @@ func (c *conversation) inSet(r kernel.Reader, as ImportedAs, user wire.UserID) b
 	}
 }
 
-// listCovers reports whether a marker's user would appear in a complete list from a source app, if they were still in
-// the set. Such a list omits conversations that the source has deleted, and has members only for service conversations.
+// listCovers reports whether a complete list of the set, fetched from an app in the source system, must include a user
+// who is still in the set. Only then does the user's absence prove a removal. Such a list omits temporary conversations
+// and those that the source has deleted. It has members only for system conversations.
 func (c *conversation) listCovers(base *ImportBase, as ImportedAs, marker ImportOrigin, app string) bool {
 	preset := c.info.Policy.Preset
 	if base.Orphaned != 0 || preset == PresetTemporary || as == ImportedMember && preset != PresetSystem {

@@ -6,37 +6,40 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// MergeOp describes the state of some elements of a set in the source. Its numbers are durable.
+// MergeOp says what an import has found about some elements of a set in the source, the system that is imported from.
+// Its numbers are durable.
 type MergeOp byte
 
 // The operations.
 const (
 	MergeAdd     MergeOp = 0 // the source has them
-	MergeRemove  MergeOp = 1 // a row of the source lacks them
-	MergeRetract MergeOp = 2 // a complete fetch lacks them; applies only to elements that the fetch covers
-	MergeAdopt   MergeOp = 3 // an earlier import had them: only the base changes
+	MergeRemove  MergeOp = 1 // the source's row for the conversation no longer lists them
+	MergeRetract MergeOp = 2 // a complete download of the source lacks them; applies only to elements that it should have included
+	MergeAdopt   MergeOp = 3 // an earlier import had them, so they are only added to the merge base
 	mergeOpEnd   MergeOp = 4
 )
 
 func (op MergeOp) removes() bool { return op == MergeRemove || op == MergeRetract }
 
-// MergeUsers merges a change into one of a conversation's sets of users. It adds only users who are not in the merge
-// base, and removes only users who are. So changes made here are kept.
+// MergeUsers merges a change from the source into one of a conversation's sets of users, such as its members. The set's
+// merge base is the users that the source had at the last import, each recorded by an [importMarker]. The command adds
+// only users who are not in the base, and removes only users who are. So changes made in this cluster are kept.
 //
-// Result.Data has an [Import] for each user. Those in Result.Users were refused and stay out of the base.
+// Result.Data has one outcome byte, an [Import], for each user. The users in Result.Users were refused and stay out of
+// the base.
 type MergeUsers struct {
 	Conversation wire.ConversationID
-	As           ImportedAs
+	As           ImportedAs // which set
 	Op           MergeOp
 	Users        []wire.UserID // at most 500, distinct
 	Since        []int64       // see [ImportUsers.Since]
 	Origin       ImportOrigin
 	Unblocked    []wire.UserID // users who are added although they block the conversation
 
-	IfRevision uint64 // unless 0, the revision must equal it, and is then advanced
-	Last       bool   // with IfRevision: it clears [ImportBase.Pending]
+	IfRevision uint64 // unless 0, the merge base's revision must equal it, and is then advanced
+	Last       bool   // if IfRevision is set: this is the last command, which clears [ImportBase.Pending]
 
-	Import int64 `json:",omitempty"` // unless 0, [UndoImport] can revert removals; needs format level 21
+	Import int64 `json:",omitempty"` // the import's id; unless 0, [UndoImport] can revert removals; needs format level 21
 }
 
 func (*MergeUsers) Kind() kernel.Kind         { return kindMergeUsers }
@@ -117,8 +120,8 @@ func (c *MergeUsers) change(members roster, users []wire.UserID) {
 	})
 }
 
-// withoutEdit runs change so that it does not count as an edit made here. Its log entries get a new time, which is at
-// least stamp, but Info.Updated keeps its value.
+// withoutEdit calls the function change, and keeps later imports from mistaking its effects for an edit made in this
+// cluster. The log entries that it appends get a new time, which is at least stamp, but Info.Updated keeps its value.
 func (c roster) withoutEdit(stamp int64, change func()) {
 	info := &c.info
 	updated := info.Updated
@@ -178,8 +181,8 @@ func (c *MergeUsers) remove(members roster, users []wire.UserID) {
 }
 
 // unmarkMemberships removes members from the merge base before an import removes them from the conversation. Otherwise
-// the loss of their role and settings would look like a change made here, and a later import would not restore them
-// when the members return.
+// the loss of their role and settings would look like a change made in this cluster. A later import would then not
+// restore the role and settings when the members return.
 func (c roster) unmarkMemberships(users []wire.UserID) {
 	for _, u := range users {
 		role := c.t.member(c.scope, u).Role

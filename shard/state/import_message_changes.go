@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// replacedRow is the row of [tableReplaced]. [ReplaceMessage] leaves no trace in the message, so
-// without it an import would restore the old content.
+// replacedRow records that an imported message was changed in this cluster, by [ReplaceMessage] or by an undo. Those
+// changes leave no trace in the message, so without this row the next import would restore the old content. It is
+// stored in [tableReplaced].
 type replacedRow struct {
 	At     int64    // milliseconds since 1970; 0: it was not replaced
 	Undone []uint64 // digests of the contents that [UndoImport] has reverted
@@ -29,6 +30,7 @@ func (c *conversation) changeReplaced(t *txn, m *Message, change func(*replacedR
 	t.Put(key, encodeRow(&row))
 }
 
+// recordReplaced records the time at which a message is replaced, if it was imported. Format level 15 added these rows.
 func (c *conversation) recordReplaced(t *txn, m *Message) {
 	if m.Brought != 0 && t.AtLevel(15) {
 		c.changeReplaced(t, m, func(r *replacedRow) { r.At = t.Stamp })
@@ -49,8 +51,8 @@ func (c *conversation) recordTrimmed(t *txn, trimmed []*Message) {
 	}
 }
 
-// overrides reports whether a change made here takes precedence over a message from the source. The argument here is
-// the stored message, or nil if there is none.
+// hasLocalOverride reports whether a change made in this cluster takes precedence over a message that is being
+// imported. The parameter stored is this cluster's copy of the message, or nil if there is none.
 func (c *conversation) overrides(r kernel.Reader, here *Message, source *ImportedMessage, digest func() uint64) bool {
 	if here == nil {
 		return c.head.floorSeq > 0 && source.Timestamp <= c.importRecord(r).Trimmed

@@ -10,21 +10,21 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ImportMessages imports messages from another system, with their original ids and times. Only the app may propose it.
-// The messages are appended after the existing ones, and do not count as unread. A message that already exists is not
-// added again. But if it was edited or recalled in the source, and has no later change here, it gets the source's
-// content.
+// ImportMessages imports messages from another system, the source, with their original ids and times. Only the app may
+// propose it. The messages are appended after the existing ones, and do not count as unread. A message that already
+// exists is not added again. But if it was edited or recalled in the source, and has no later change in this cluster,
+// it gets the source's content.
 //
 // Result.Data has one byte for each message: its outcome, an [Import].
 type ImportMessages struct {
 	Conversation wire.ConversationID
 	Messages     []ImportedMessage // at most 256, oldest first
 
-	Import      int64 `json:",omitempty"` // unless 0, [UndoImport] can revert changes; needs format level 21
+	Import      int64 `json:",omitempty"` // the import's id; unless 0, [UndoImport] can revert changes; needs format level 21
 	HoldChanges bool  `json:",omitempty"` // report changed messages without updating them; needs format level 21
 
-	// Digests has the [ImportedMessage.Digest] of each message, for [Imports.Overridden], which is called without
-	// bodies. It is not part of the encoded command.
+	// Digests has the [ImportedMessage.Digest] of each message. It is only for the query [Imports.Overridden], which
+	// gets the messages without their bodies. It is not part of the encoded command.
 	Digests []uint64 `json:",omitempty"`
 }
 
@@ -168,7 +168,7 @@ func (c *ImportMessages) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// check refuses an invalid message, and caps its times at now.
+// check refuses an invalid message. It also lowers times that are in the future to the present.
 func (m *ImportedMessage) check(now int64) kernel.Result {
 	switch {
 	case m.ID == "":

@@ -6,17 +6,19 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// RetractConversation deletes a conversation for an import, so that [UndoImport] can revive it.
+// RetractConversation deletes an imported conversation that the source system has deleted. Unlike after
+// [DestroyConversation], [UndoImport] can bring the conversation back. The deletion is called a retraction, and its
+// undo a revival.
 //
-// Its head is marked as gone and its members are notified, as after [DestroyConversation]. But its rows stay in place
-// for [undoMillis], so neither the deletion nor the undo has to copy the history. Meanwhile erasure and retention still
-// change those rows, without log entries. Calls, scheduled messages, uploads and the members' pins and drafts are lost,
-// as in any deletion.
+// The conversation is marked as gone and its members are notified, as in any deletion. But its rows stay in place for
+// [undoMillis], so neither the deletion nor the undo has to copy the history. Meanwhile erasure and retention still
+// change those rows, without log entries. Calls, scheduled messages, uploads and the members' pins and drafts are lost
+// for good.
 type RetractConversation struct {
 	ID     wire.ConversationID
 	If     Known // the precondition
-	Import int64
-	Proven int64 // the time of the fetch that showed it was deleted, in milliseconds since 1970
+	Import int64 // the id of the running import
+	Proven int64 // when the import found it deleted in the source, in milliseconds since 1970
 }
 
 func (*RetractConversation) Kind() kernel.Kind         { return kindRetractConversation }
@@ -30,7 +32,7 @@ func (c *RetractConversation) fields(f *fieldCodec) {
 
 // deletionUndo marks a retracted conversation. After a revival it stays until all members are notified.
 type deletionUndo struct {
-	Proven  int64
+	Proven  int64       // see [RetractConversation.Proven]
 	Offset  wire.Offset // of the [EntryDestroyed]
 	Revived bool
 	Next    wire.UserID // the first member who has yet to be notified; empty: none
@@ -71,7 +73,7 @@ func (c *conversation) isRetracted(r kernel.Reader) bool {
 	return loadRow(r, undoKey(c.scope, UndoDeletion), &row) && !row.Deletion.Revived
 }
 
-// stored is like [conversation.live], but also accepts a retracted conversation.
+// liveOrRetracted is like [conversation.live], but also accepts a retracted conversation.
 func (c *conversation) stored(r kernel.Reader, now int64) kernel.Refusal {
 	if c.isRetracted(r) {
 		return kernel.None
@@ -90,8 +92,8 @@ func (c *conversation) purge(t *txn) kernel.Refusal {
 	return kernel.None
 }
 
-// revive undoes a retraction. Unless inSource is set, it marks the conversation so that later imports do not delete it
-// again.
+// revive undoes a retraction. The parameter inSource is true if the source has the conversation again. Otherwise revive
+// marks the conversation, so that later imports do not delete it again.
 func (c roster) revive(row *undoRow, inSource bool) {
 	t := c.t
 	if !inSource {
@@ -125,7 +127,7 @@ func (c roster) revive(row *undoRow, inSource bool) {
 	offerMembers(t, c.conversation)
 }
 
-// announce notifies the next members of a retraction or revival, and sets a timer if there are more.
+// notifyNextMembers notifies the next batch of members of a retraction or revival, and sets a timer if there are more.
 func (c roster) announce(row *undoRow) {
 	t, key := c.t, undoKey(c.scope, UndoDeletion)
 	users, next := c.membersFrom(row.Deletion.Next)
@@ -145,8 +147,8 @@ func (c roster) announce(row *undoRow) {
 	t.writeUndo(key, row)
 }
 
-// rejoin gives memberships a new offset, because users' slots order membership changes by offset. Nothing else about
-// them changes.
+// rejoin gives the users' memberships a new offset after a revival. A user's slot orders membership changes by offset,
+// and would otherwise ignore them as older than the deletion. Nothing else about the memberships changes.
 func (c roster) rejoin(users []wire.UserID) {
 	if len(users) == 0 {
 		return
@@ -162,7 +164,7 @@ func (c roster) rejoin(users []wire.UserID) {
 	})
 }
 
-// membersFrom returns a batch of members that starts at first, and the first member of the next batch, if any.
+// membersFrom returns a batch of members that starts at the given user, and the first member of the next batch, if any.
 func (c roster) membersFrom(first wire.UserID) (users []wire.UserID, next wire.UserID) {
 	prefix := c.scope.Key(nil, tableMember)
 	for _, key := range keysOf(c.t, c.scope.Name(nil, tableMember, string(first)), kernel.PrefixEnd(prefix), removeBatchSize+1) {
@@ -174,7 +176,7 @@ func (c roster) membersFrom(first wire.UserID) (users []wire.UserID, next wire.U
 	return users, ""
 }
 
-// sweepAnnouncement continues [roster.announce]. A refusal keeps the timer.
+// sweepNotifyMembers handles the timer that continues [roster.notifyNextMembers]. A refusal keeps the timer.
 func sweepAnnouncement(t *txn, key []byte) kernel.Refusal {
 	var row undoRow
 	s, _, err := kernel.SplitKey(key)
@@ -185,7 +187,7 @@ func sweepAnnouncement(t *txn, key []byte) kernel.Refusal {
 	switch r := c.stored(t, t.Stamp); {
 	case r == kernel.Gone: // it was destroyed after its revival
 		return kernel.None
-	case r != kernel.None: // a restore has yet to write the head
+	case r != kernel.None: // during a restore, the conversation may not exist yet
 		return r
 	}
 	if users, _ := c.membersFrom(row.Deletion.Next); outboxFull(t, c.conversation, users) {

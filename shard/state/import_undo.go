@@ -8,18 +8,19 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// UndoImport restores items of one kind that an import has deleted or overwritten in a conversation. Result.Data has an
-// [UndoOutcome] for each key.
+// UndoImport restores items of one kind that an import has deleted or overwritten in a conversation. The import saved
+// each item in an [undoRow]. Result.Data has an [UndoOutcome] for each key.
 //
 // An item that cannot be restored keeps its undo row, because undoing a later import may make it restorable. The node
-// merges columns itself, so for [UndoColumns] the command only deletes the row.
+// restores a conversation's name and properties ([UndoColumns]) with a separate merge, so for that kind the command
+// only deletes the undo row.
 type UndoImport struct {
 	Conversation wire.ConversationID
-	Import       int64
+	Import       int64 // the id of the import to undo
 	What         UndoKind
 	Keys         [][]byte    // keys of [UndoEntry] values; distinct, at most MaxUndone
-	Blocker      wire.UserID // with UndoBlock, instead of Keys
-	InSource     bool        // with UndoDeletion: the source has the conversation again
+	Blocker      wire.UserID // for the kind UndoBlock, instead of Keys: the user whose block is restored
+	InSource     bool        // for the kind UndoDeletion: the system that was imported from has the conversation again
 }
 
 // MaxUndone bounds the items that one command restores.
@@ -34,7 +35,7 @@ const (
 	UndoNotNeeded UndoOutcome = 2 // it is already restored, or has no undo row
 	UndoChanged   UndoOutcome = 3 // it has changed since the import
 	UndoGone      UndoOutcome = 4 // its conversation is deleted
-	UndoFull      UndoOutcome = 5 // its list is full
+	UndoFull      UndoOutcome = 5 // the list of muted, banned or blocked entries is full
 )
 
 func (*UndoImport) Kind() kernel.Kind        { return kindUndoImport }
@@ -73,8 +74,8 @@ func (i *undoItem) seq() wire.Seq {
 	return wire.Seq(binary.BigEndian.Uint64(i.rest))
 }
 
-// outcome returns the result of restoring the item. others is how many items the same command restores before it. Apply
-// and the preview both use this method.
+// outcome returns what restoring the item would result in. restoredBefore is how many items the same command restores
+// before it. Applying the command and previewing an undo both use this method.
 func (i *undoItem) outcome(r kernel.Reader, c *conversation, others int) UndoOutcome {
 	switch {
 	case i.kind == UndoDeletion && !c.isRetracted(r):
@@ -108,7 +109,7 @@ func (c *UndoImport) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Conversation: c.Conversation, Count: uint64(len(items)), Data: outcomes}
 }
 
-// plan returns the items that can be restored, and the outcomes of all.
+// plan returns the items that can be restored, and an outcome for every key.
 func (c *UndoImport) plan(conv roster) (items []*undoItem, outcomes []byte) {
 	seen := map[string]bool{}
 	for _, rest := range c.Keys {
@@ -124,7 +125,8 @@ func (c *UndoImport) plan(conv roster) (items []*undoItem, outcomes []byte) {
 	return items, outcomes
 }
 
-// restore returns false, and changes nothing, if the outbox is full.
+// restore restores the items and deletes their undo rows. It returns false, and changes nothing, if the outbox that
+// notifies the members is full.
 func (c *UndoImport) restore(conv roster, items []*undoItem) bool {
 	t := conv.t
 	switch {

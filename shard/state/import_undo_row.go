@@ -11,16 +11,17 @@ import (
 const undoMillis = 14 * dayMillis
 
 // UndoKind identifies what an import has deleted or overwritten. A value from 1 to 15 means that a user was removed
-// from a set, and equals that set's [ImportedAs]. The numbers are durable, and an undo handles the kinds in their
-// order.
+// from a set, such as the members, and equals that set's [ImportedAs]. The numbers are durable, and an undo handles the
+// kinds in numerical order.
 type UndoKind byte
 
-// The other kinds, each with the rest of its key in [tableUndo]. For a set, the rest is | user |.
+// The kinds other than sets. Each comment shows the rest of the row's key in [tableUndo], and what was lost. For a set,
+// the rest of the key is | user |.
 const (
-	UndoDeletion UndoKind = 0  // nothing
-	UndoColumns  UndoKind = 16 // | import (8 bytes) |
-	UndoMessage  UndoKind = 17 // | seq (8 bytes) | import (8 bytes) |
-	UndoBlock    UndoKind = 18 // it has no such row: see [blockMarker]
+	UndoDeletion UndoKind = 0  // no further key; the whole conversation
+	UndoColumns  UndoKind = 16 // | import (8 bytes) | the name or properties
+	UndoMessage  UndoKind = 17 // | seq (8 bytes) | import (8 bytes) | a message's content
+	UndoBlock    UndoKind = 18 // a user's block of a conversation; recorded in a [blockMarker], not in this table
 )
 
 func (k UndoKind) isSet() bool { return k > UndoDeletion && k < UndoColumns }
@@ -32,7 +33,7 @@ func (k UndoKind) isSet() bool { return k > UndoDeletion && k < UndoColumns }
 // import write such rows, which needs format level 21. Code that reads these rows needs no level check, because it
 // writes nothing if there are none.
 type undoRow struct {
-	Import int64
+	Import int64 // the import's id
 	Until  int64 // when a timer deletes it, in milliseconds since 1970
 
 	// The kind in the key says which of these is set.
@@ -69,17 +70,18 @@ func (t *txn) deleteUndo(key []byte, row *undoRow) {
 	t.Delete(key)
 }
 
-// sweepUndo makes a change of an import final. A refusal keeps the timer.
+// sweepUndo handles the timer that ends the undo period, which makes an import's change final. A refusal keeps the
+// timer.
 func sweepUndo(t *txn, w kernel.Timer) kernel.Refusal {
 	var row undoRow
 	s, rest, err := kernel.SplitKey(w.Row)
 	switch {
-	case err != nil, len(rest) == 0, !loadRow(t, w.Row, &row), row.Until > w.Due: // a later import has its own timer
+	case err != nil, len(rest) == 0, !loadRow(t, w.Row, &row), row.Until > w.Due: // a later import has rewritten the row, and has its own timer
 	case row.Until > t.TrustedTime():
 		return kernel.Conflict
 	case UndoKind(rest[0]) != UndoDeletion:
 		t.Delete(w.Row)
-	case t.conversation(s) == nil: // a restore has yet to write the head
+	case t.conversation(s) == nil: // during a restore, the conversation may not exist yet
 		return kernel.NotFound
 	case t.conversation(s).isRetracted(t):
 		return t.conversation(s).purge(t)
@@ -96,6 +98,7 @@ func usersInUndo(_ *RowOwner, value []byte) userFields {
 	if decodeRow(value, &row) != nil {
 		return userFields{}
 	}
-	// Erased sorts before every id, so the notifications then start again from the first member.
+	// An erasure may replace Deletion.Next, the next member to notify, with [Erased]. That id sorts before all others,
+	// so the notifications then start again from the first member.
 	return userFields{append(pointersTo(row.Message.Mentions), &row.Deletion.Next), func() []byte { return encodeRow(&row) }}
 }

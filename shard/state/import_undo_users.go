@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// userUndo is a user's state before an import last removed them from a set.
+// userUndo is a user's state before an import last removed them from a set, such as a conversation's members or
+// managers. It is kept in an [undoRow], so that the import can be undone.
 type userUndo struct {
 	Member, Cursor []byte  // their rows, if they had them
 	Hidden         seqList // the messages that a removed member had deleted for themselves
@@ -40,8 +41,9 @@ func (c *MergeUsers) removeUndoably(members roster, users []wire.UserID) {
 	}
 }
 
-// overrideUndo keeps an undo from reverting a later change. The set alone cannot reveal such a change: a user who has
-// rejoined and left again looks the same as one whom only the import removed.
+// invalidateUndo records that a user's place in a set has changed since an import removed them, so that an undo does
+// not revert that change. The set alone cannot reveal such a change: a user who has rejoined and left again looks the
+// same as one whom only the import removed.
 func (c roster) overrideUndo(as ImportedAs, user wire.UserID) {
 	if c.info.Brought == 0 {
 		return
@@ -59,6 +61,7 @@ func (i *undoItem) member() Member {
 	return m
 }
 
+// userOutcome is [undoItem.outcome] for a user whom an import has removed from a set.
 func (i *undoItem) userOutcome(r kernel.Reader, c *conversation, others int) UndoOutcome {
 	as, user := ImportedAs(i.kind), i.user()
 	now, isMember := loadMember(r, c.scope, user)
@@ -67,7 +70,7 @@ func (i *undoItem) userOutcome(r kernel.Reader, c *conversation, others int) Und
 		return UndoNotNeeded
 	case i.User.Changed, as == ImportedBlocked && (isMember || c.banned(r, user)):
 		return UndoChanged
-	case (as == ImportedManager || as == ImportedQuiet) && now.Joined != i.member().Joined: // these end with a membership
+	case (as == ImportedManager || as == ImportedQuiet) && now.Joined != i.member().Joined: // the user's membership is a different one now
 		return UndoChanged
 	case as == ImportedMuted && c.info.Policy.Members && !isMember: // the mute applies when they rejoin
 		return UndoRestored
@@ -89,7 +92,8 @@ func usersOfUndo(items []*undoItem) (users []wire.UserID) {
 	return users
 }
 
-// restoreUsers adds users to a set but not to its base, so that the same source does not remove them again.
+// restoreUsers adds users to a set again. It deletes their import markers ([importMarker]), so that they count as added
+// in this cluster, and the next import does not remove them again.
 func (c roster) restoreUsers(as ImportedAs, items []*undoItem) {
 	(&MergeUsers{As: as}).add(c, usersOfUndo(items))
 	for _, item := range items {
@@ -103,14 +107,14 @@ func (c roster) restoreUsers(as ImportedAs, items []*undoItem) {
 	}
 }
 
-// restoreMember gives a member who was just added their former role, settings and cursors.
+// restoreMember restores the former role, settings and cursors of a member who was just added again.
 func (c roster) restoreMember(m *member, item *undoItem) {
 	was := item.member()
 	for _, seq := range item.User.Hidden {
 		c.t.Put(appendSeq(hiddenPrefix(c.scope, m.User), seq), marker())
 	}
 	m.Nickname, m.Joined, m.JoinedSeq, m.Quiet, m.More = was.Nickname, was.Joined, was.JoinedSeq, was.Quiet, was.More
-	c.replaceMuting(m.User, Muting{}, m.more().Muting) // its timer may have fired meanwhile
+	c.replaceMuting(m.User, Muting{}, m.more().Muting) // the timer that ends their notification mute may have fired meanwhile
 	c.t.writeMember(c.scope, m)
 	if was.Role == RoleOwner && m.Role != RoleOwner && c.hasOwnerExcept(m.User) {
 		was.Role = RoleManager

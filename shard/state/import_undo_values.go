@@ -10,18 +10,19 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ColumnUndo is a conversation's name or a property that an import has overwritten or removed.
+// ColumnUndo saves a column that an import has overwritten or removed, so that the import can be undone. A column is a
+// conversation's name or one of its properties.
 type ColumnUndo struct {
 	Name   string
-	Before []byte // JSON
-	Was    uint64 // digest of Before, as in [BaseColumn]
+	Before []byte // the old value, in JSON
+	Was    uint64 // digest of the old value, as in [BaseColumn]
 	Became uint64 // digest of what the import has written
 }
 
 func (c *ColumnUndo) fields(f *fieldCodec) { f.values(&c.Name, &c.Before, &c.Was, &c.Became) }
 
-// recordColumns adds overwritten columns to an import's undo row. If the import overwrites a column twice in a row, the
-// original value is kept.
+// saveColumnUndo adds overwritten columns to an import's undo row. If the import overwrites a column twice with no
+// other change in between, the original value is kept.
 func (c *conversation) recordColumns(t *txn, id int64, columns []ColumnUndo) {
 	key, row := undoKey(c.scope, UndoColumns, uint64(id)), undoRow{Import: id}
 	loadRow(t, key, &row)
@@ -31,7 +32,7 @@ func (c *conversation) recordColumns(t *txn, id int64, columns []ColumnUndo) {
 			row.Columns[i].Became = column.Became
 		case i >= 0:
 			row.Columns[i] = column
-		case len(row.Columns) < 2*maxProperties: // any further columns were added by this import itself
+		case len(row.Columns) < 2*maxProperties: // any columns beyond this limit were added by this import itself
 			row.Columns = append(row.Columns, column)
 		}
 	}
@@ -53,7 +54,7 @@ func (u *messageUndo) fields(f *fieldCodec) {
 	listField(f, &u.Mentions)
 }
 
-// Digest identifies the message's content. Digests are stored.
+// Digest returns a hash of the message's content. Digests are stored, so the function must not change.
 func (m *ImportedMessage) Digest() uint64 { return contentDigest(m.Recalled, m.ContentType, m.Body) }
 
 func (m *Message) contentDigest() uint64 { return contentDigest(m.Recalled, m.ContentType, m.Body) }
@@ -65,7 +66,7 @@ func contentDigest(recalled bool, contentType string, body []byte) uint64 {
 	return xxhash.Sum64(append(bin.AppendString(nil, contentType), body...))
 }
 
-// recordMessage saves the content that an import is about to replace.
+// saveMessageUndo saves the content that an import is about to replace.
 func (c roster) recordMessage(id int64, old *Message, next *ImportedMessage) {
 	if id == 0 || old.contentDigest() == next.Digest() {
 		return
@@ -78,7 +79,7 @@ func (c roster) recordMessage(id int64, old *Message, next *ImportedMessage) {
 	c.t.writeUndo(key, &row)
 }
 
-// dropMessageUndo deletes the former contents of a message that is recalled, deleted or erased here.
+// dropMessageUndo deletes the saved former contents of a message that is recalled, deleted or erased in this cluster.
 func (c *conversation) dropMessageUndo(t *txn, m *Message) {
 	if m.Brought != 0 {
 		deleteAll(t, undoKey(c.scope, UndoMessage, uint64(m.Seq)))
@@ -96,8 +97,8 @@ func (u *messageUndo) outcome(m *Message) UndoOutcome {
 	}
 }
 
-// maxUndoneContents bounds the undone versions of one message that later imports ignore. Beyond it, the oldest is
-// dropped.
+// maxUndoneContents bounds a message's list of undone contents. Later imports ignore a content in that list, so that
+// they do not repeat the change. When the list is full, the oldest digest is dropped.
 const maxUndoneContents = 64
 
 func (c roster) restoreMessage(item *undoItem) {

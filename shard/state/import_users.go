@@ -8,15 +8,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ImportUsers imports a set of users, such as the members or the managers, into an imported conversation. Only the app
-// may propose it. Each user is imported only once, so later changes made here are kept. Refused users are listed in
-// Result.Users, and the next import tries them again.
+// ImportUsers imports a set of users, such as the members or the managers, from another system (the source) into an
+// imported conversation. Only the app may propose it. Each user is imported only once, which an [importMarker] records.
+// So later changes made in this cluster are kept. Refused users are listed in Result.Users, and the next import tries
+// them again.
 type ImportUsers struct {
 	Conversation wire.ConversationID
-	As           ImportedAs
+	As           ImportedAs    // which set
 	Users        []wire.UserID // at most 500
-	// Since is empty, or has one number for each user. For [ImportedMember] it is when they joined, in milliseconds
-	// since 1970. For [ImportedUnread] it is their number of unread messages.
+	// The field Since is empty, or has one number for each user. For [ImportedMember] it is when they joined, in
+	// milliseconds since 1970. For [ImportedUnread] it is their number of unread messages.
 	Since []int64
 }
 

@@ -5,15 +5,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Invite is an invite link or a user's invitation. Both let a user join regardless of the join policy, using the
-// permissions of their creator. Those permissions are checked at the time of use. So the invites of a member who was
-// removed or demoted stop working, for others and for that member.
+// Invite is an invite link, or an invitation for one user. Both let a user join regardless of the join policy, using
+// the permissions of the invite's creator. Those permissions are checked at the time of use. So when a member is
+// removed or demoted, their invites stop working, and they cannot use their own link to return.
 //
 // The conversation's row is authoritative. An invitee's own slot has a row with only the times, which is used to list
 // their invitations.
 type Invite struct {
-	ID      string      // stored in the key: the link's secret, or the invitee
-	By      wire.UserID // empty: the app
+	ID      string      // stored in the key: the link's secret, or the invitee's id
+	By      wire.UserID // the creator; empty: the app
 	Created int64       // milliseconds since 1970
 	Expires int64       // 0: never
 
@@ -22,7 +22,7 @@ type Invite struct {
 	Text     string // for an invitation
 	Declined bool
 
-	Suspended bool // not stored; set if By has lost the permission to admit users
+	Suspended bool // not stored; set if the creator has lost the permission to admit users
 }
 
 func (i *Invite) fields(f *fieldCodec) {
@@ -34,7 +34,7 @@ func (i *Invite) expired(now int64) bool { return i.Expires != 0 && now >= i.Exp
 // maxInvites bounds a conversation's links, and separately its invitations.
 const maxInvites = 1000
 
-// inviteRow is the key of an [Invite]. Its methods keep the row and its expiry timer consistent.
+// inviteKey is the key of an [Invite]. Its methods keep the row and its expiry timer consistent.
 type inviteRow []byte
 
 func inviteAt[S ~string](s kernel.Scope, table byte, id S) inviteRow {
@@ -75,7 +75,8 @@ func sweepInvite(t *txn, key inviteRow) {
 	}
 }
 
-// repairInvite restarts the lifetime of an invite that a wrong clock has dated in the future.
+// repairInvite restarts the lifetime of an invite that a wrong clock has dated in the future. It returns the new
+// deadline of the invite's timer.
 func repairInvite(t *txn, w kernel.Timer) int64 {
 	var i Invite
 	if !loadRow(t, w.Row, &i) || !t.InFuture(i.Created) {
@@ -86,8 +87,9 @@ func repairInvite(t *txn, w kernel.Timer) int64 {
 	return i.Expires
 }
 
-// admits reports whether the links and invitations created by a user, or by the app, are valid. If anyone can join or
-// request to join, the permission to approve requests is enough, because an approver could admit the same users anyway.
+// admits reports whether the links and invitations created by a user, or by the app, are valid. The creator normally
+// needs the permission to invite. If anyone can join or request to join, the permission to approve requests is enough,
+// because an approver could admit the same users anyway.
 func (c *conversation) admits(r kernel.Reader, by wire.UserID) bool {
 	if by == "" {
 		return true
@@ -152,8 +154,8 @@ func (c *conversation) usableInvite(r kernel.Reader, table byte, id string) *Inv
 	return i
 }
 
-// inviteBelongsToUser is the [userRule.owns] of links and invitations. They are erased with their creator, and an
-// invitation also with its invitee.
+// inviteBelongsToUser reports whether erasing the user deletes a link or an invitation: see [userRule.owns]. Both are
+// erased with their creator. An invitation is also erased with its invitee.
 func inviteBelongsToUser(o *RowOwner, value []byte, user wire.UserID) bool {
 	var i Invite
 	return o.table == tableInvitation && keyIsUser(o, value, user) || decodeRow(value, &i) == nil && i.By == user

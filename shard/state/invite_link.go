@@ -12,8 +12,9 @@ const maxLinkMillis = 366 * dayMillis
 // conversation.
 var ErrNoLink = &kernel.RefusedError{Refusal: kernel.NotFound, Text: "the invite link is unknown, expired, revoked or used up: ask for a new one"}
 
-// CreateInviteLink creates an [Invite] that anyone with its secret can use. Result.Data is the secret. Each attempt of
-// a request generates a new secret, so a retry needs the result to learn which one was stored.
+// CreateInviteLink creates an [Invite] that anyone with its secret can use. Result.Data is the secret. The node
+// generates a new secret for each attempt of a request, but only the first is stored. So after a retry, the caller must
+// take the secret from the result.
 type CreateInviteLink struct {
 	Conversation wire.ConversationID
 	Secret       string

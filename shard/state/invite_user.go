@@ -19,7 +19,7 @@ type InviteUsers struct {
 	Millis       int64 // the lifetime
 
 	// Blockers are the users who have blocked the actor. They appear to be invited, so that the block stays private.
-	// But their own slots are not notified, and an invitation from another member is kept.
+	// But they are not notified, and any invitation that they have from another member is kept.
 	Blockers []wire.UserID
 }
 
@@ -79,8 +79,8 @@ func (c *InviteUsers) check(conv roster, users []wire.UserID) kernel.Result {
 	}
 }
 
-// invite stores an invitation. It keeps a pending one instead if that has the same inviter, or if the user blocks the
-// new inviter.
+// invite stores an invitation. It keeps a pending invitation instead if that one has the same inviter, or if the user
+// blocks the new inviter.
 func (c roster) invite(user wire.UserID, i *Invite, blocks bool) {
 	row := inviteAt(c.scope, tableInvitation, user)
 	if old := row.load(c.t); old != nil && !old.Declined && (old.By == i.By || blocks) {
@@ -89,7 +89,7 @@ func (c roster) invite(user wire.UserID, i *Invite, blocks bool) {
 		row.store(c.t, i)
 	}
 	if !blocks {
-		c.notifyInvitee(user, i) // even for a kept invitation, which an earlier block may have hidden
+		c.notifyInvitee(user, i) // even for a kept invitation, because an earlier block may have suppressed its notification
 	}
 }
 
@@ -101,7 +101,8 @@ func (c roster) invitable(user wire.UserID) kernel.Refusal {
 	return kernel.None
 }
 
-// AnswerInvitation accepts or declines the actor's invitation. A member's acceptance changes nothing (Result.Existed).
+// AnswerInvitation accepts or declines the invitation that the actor has received. If the actor accepts but is already
+// a member, nothing changes and Result.Existed is set.
 type AnswerInvitation struct {
 	Conversation wire.ConversationID
 	Accept       bool
@@ -182,8 +183,8 @@ func (c roster) endInvitation(user wire.UserID) {
 	}
 }
 
-// notifyInvitee sends a user's invitation to their slot through the outbox. A nil i means that the invitation has
-// ended.
+// notifyInvitee sends a user's invitation to their own slot through the outbox, the durable queue between slots. If i
+// is nil, the invitation has ended.
 func (c roster) notifyInvitee(user wire.UserID, i *Invite) {
 	n := kernel.OutboxNote{On: i != nil, By: c.t.Header.Actor}
 	if i != nil {

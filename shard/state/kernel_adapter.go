@@ -11,8 +11,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// subjects implements [kernel.Subjects]. It dispatches commands, timers and outbox rows to the code for conversations,
-// users and documents. Only the apply goroutine uses it.
+// subjects implements [kernel.Subjects], the interface through which package kernel calls the chat logic. It dispatches
+// commands, timers and outbox rows to the code for conversations, users and documents. Only the apply goroutine uses
+// it.
 type subjects struct {
 	txn
 	documents *document.Subject
@@ -40,16 +41,17 @@ type txn struct {
 	rewrites      []rewrite          // message changes of the current command that have no log entry yet
 	onInvalidate  func(Invalidation) // may be nil
 
-	noPeopleEvents map[wire.AppID]bool // apps known to have no people events enabled
+	noPeopleEvents map[wire.AppID]bool // apps known to have enabled no webhook events about users (package peopleevent)
 
 	appMessageCache  *runCache // cache for queries of an app's messages in time order
 	appMessagesStale bool      // older messages were added or removed, so that cache must be cleared
 
-	report *report // collects the current entry's changes for [Options.Applied]; nil without that hook
-	sent   *sentMessage
+	report *report      // collects the current entry's changes for [Options.Applied]; nil without that hook
+	sent   *sentMessage // the message that is being sent
 }
 
-// rowCache hides a [kernel.Cache] behind an interface, so that importers do not compile its generic methods again.
+// rowCache hides a [kernel.Cache] behind an interface, so that packages that import this one do not compile its generic
+// methods again.
 type rowCache[V any] interface {
 	Get(key []byte) *V
 	Put(key []byte, v *V)
@@ -137,7 +139,7 @@ func (s *subjects) Apply(c kernel.Command, h *kernel.Header) kernel.Result {
 	}
 }
 
-// Sweep implements [kernel.Subjects].
+// Sweep implements [kernel.Subjects]. It runs a timer that is due.
 //
 //nolint:gocyclo // a flat table
 func (s *subjects) Sweep(w kernel.Timer) kernel.Refusal {
@@ -186,7 +188,7 @@ func (s *subjects) Sweep(w kernel.Timer) kernel.Refusal {
 	return kernel.None
 }
 
-// Take implements [kernel.Subjects].
+// Take implements [kernel.Subjects]. It applies an outbox row that another slot has sent.
 func (s *subjects) Take(o *kernel.OutboxRow) bool {
 	t := &s.txn
 	defer t.logRewrites()
@@ -222,14 +224,14 @@ func (s *subjects) Take(o *kernel.OutboxRow) bool {
 	}
 }
 
-// Begin implements [kernel.Subjects].
+// Begin implements [kernel.Subjects]. It runs before each Raft entry.
 func (s *subjects) Begin() {
 	if s.opts.Applied != nil {
 		s.report = newReport(&s.reports, s.Index, s.Stamp)
 	}
 }
 
-// End implements [kernel.Subjects].
+// End implements [kernel.Subjects]. It runs after each Raft entry.
 func (s *subjects) End() {
 	s.appMessagesStale = s.appMessagesStale || s.Jumps().Index == s.Index // after a clock rewind, new messages fall into cached time ranges
 	if s.report != nil {
@@ -238,7 +240,8 @@ func (s *subjects) End() {
 	}
 }
 
-// Done implements [kernel.Subjects].
+// Done implements [kernel.Subjects]. It runs after a batch of Raft entries, and returns a function that passes their
+// reports to the [Options.Applied] hook.
 func (s *subjects) Done() func() {
 	s.conversations.Rotate()
 	s.members.Rotate()
@@ -260,12 +263,12 @@ func (s *subjects) Done() func() {
 	}
 }
 
-// Forget implements [kernel.Subjects].
+// Forget implements [kernel.Subjects]. It drops all cached state.
 func (s *subjects) Forget() {
 	s.conversations.Clear()
 	s.members.Clear()
 	s.importedIDs.reset()
 	clear(s.noPeopleEvents)
-	s.appMessageCache.clear() // another replica's rows may include messages that the cache lacks
+	s.appMessageCache.clear() // the rows may now come from another replica, with messages that the cache lacks
 	s.report, s.sent, s.done = nil, nil, nil
 }

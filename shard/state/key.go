@@ -8,8 +8,9 @@ import (
 // The table bytes of conversations and users. Package kernel defines the key layout and has its own tables. A table
 // byte is never reused, and each needs a row in [rowTable].
 //
-// The comment on each constant shows the part of the key after the subject, and then what the row holds. "seq, 8" is a
-// field of 8 bytes, and "-" means that the key ends with the subject.
+// A key begins with the slot, the table byte, the app and the root, which is the id of the conversation or user. The
+// comment on each constant shows the rest of the key, and then what the row holds. "-" means that the key ends with the
+// root. "n (1 byte) | user, n" is a length followed by a user id of that length.
 const (
 
 	// Conversations; root is the conversation.
@@ -17,15 +18,15 @@ const (
 	tableInfo         byte = 0x11 // -                        info: policy, name, properties
 	tableMember       byte = 0x12 // | user |                 member
 	tableMessage      byte = 0x13 // | seq (8 bytes) |               message, in its current state
-	tableEntry        byte = 0x14 // | offset (8 bytes) |            log entry other than a message, with the last sequence at that point
-	tableException    byte = 0x15 // | n (1 byte) | user, n | seq (8 bytes) |  E: running sum of the member's unread exceptions
-	tableRecalled     byte = 0x16 // | seq (8 bytes) |               R: a recalled or deleted message that no longer counts as unread
+	tableEntry        byte = 0x14 // | offset (8 bytes) | log entry other than a message, with the last sequence number at that point
+	tableException    byte = 0x15 // | n (1 byte) | user, n | seq (8 bytes) | running sum of corrections to the member's unread count: unread_exception.go
+	tableRecalled     byte = 0x16 // | seq (8 bytes) | a recalled or deleted message that no longer counts as unread
 	tableMention      byte = 0x17 // | n (1 byte) | user, n | seq (8 bytes) |  the message mentions this member
 	tableMentionAll   byte = 0x18 // | seq (8 bytes) |               the message mentions all members
 	tableCursor       byte = 0x19 // | user |                 read and delivered cursors
 	tableBlocked      byte = 0x1a // | user |                 the user has blocked this conversation; copied from the user's slot
-	tableImported     byte = 0x1b // | message id |           sequence of a message with an externally assigned id
-	tableToken        byte = 0x1c // | instance (16 bytes) | n mod 256 (1 byte) |  response for a native idempotency key, after the responses bundled with it
+	tableImported     byte = 0x1b // | message id | sequence number of a message with an externally assigned id
+	tableToken        byte = 0x1c // | instance (16 bytes) | n mod 256 (1 byte) | stored response for a native client's idempotency key; earlier responses may precede it in the row
 	tableBanned       byte = 0x21 // | user |                 the user is banned
 	tableMuted        byte = 0x22 // | user |                 mute of a user who has no member row here
 	tableDeviceCursor byte = 0x23 // | n (1 byte) | user, n | device |  the device's delivery cursor
@@ -38,7 +39,7 @@ const (
 	tableHidden       byte = 0x28 // | n (1 byte) | user, n | seq (8 bytes) |  the member has deleted the message for themselves
 	tableApplicant    byte = 0x29 // | decided (1 byte) | user |    request to join
 	tableOfficer      byte = 0x2a // | user |                 the member is an owner or manager, or has a custom role
-	tableNotes        byte = 0x2b // -                        version of the last outbox note sent to users
+	tableNotes        byte = 0x2b // - version of the last update that was sent to users' slots through the outbox
 	tableDirty        byte = 0x6d // -                        a change is not yet in the members' chat lists: chat_dirty.go
 	tableCall         byte = 0x3e // | ringing (1 byte) | call id | a call: call.go
 	tableBond         byte = 0x2c // -                        relationship in a direct chat: friendship, requests and blocks
@@ -49,11 +50,11 @@ const (
 	tableLastSent     byte = 0x2f // | user |                 when the user last sent a message under slow mode
 	tableStream       byte = 0x38 // | seq (8 bytes) |               progress of a streamed message; with | position (8 bytes) |, a chunk of its text
 	tableSearchFilter byte = 0x66 // | first seq (8 bytes) |         the filter of a block of messages: search_filter.go
-	tableDay          byte = 0x20 // | n (1 byte) | app, n | day since 1970 (4 bytes) | conversation |  first sequence of the day
+	tableDay          byte = 0x20 // | n (1 byte) | app, n | day since 1970 (4 bytes) | conversation | first sequence number of the day
 
-	// Threads and topics; root is the conversation.
-	tableThread        byte = 0x39 // | seq of the last reply (8 bytes) |  the thread's root
-	tableUnreadThread  byte = 0x67 // | n (1 byte) | user, n | root (8 bytes) |  the thread may have unread replies for the user
+	// Threads and topics; root is the conversation. A topic is a conversation inside another one, its community.
+	tableThread        byte = 0x39 // | seq of the last reply (8 bytes) | the thread's first message
+	tableUnreadThread  byte = 0x67 // | n (1 byte) | user, n | seq of the thread's first message (8 bytes) | the thread may have unread replies for the user
 	tableTopic         byte = 0x3a // | topic |                a topic of this community
 	tableTopicSettings byte = 0x3b // | user |                 a member's settings for this topic
 	tableJoinMark      byte = 0x3c // | offset in the community (8 bytes) |  this topic's position when users joined the community
@@ -65,18 +66,18 @@ const (
 	tableUserInvitation byte = 0x58 // | conversation |  the user is invited to the conversation
 
 	// Attributes, counters and the settings of rooms; root is the conversation.
-	tableRoomSettings byte = 0x5b // -  message budget and writers
+	tableRoomSettings byte = 0x5b // - the room's message rate limit, and who may write
 	tableAttribute    byte = 0x5c // | key |
 	tableCounters     byte = 0x5d // -
 
 	// Users; root is the user.
-	tableUser            byte = 0x40 // -                     user head: last offset and floor of the user log, valid-after
+	tableUser            byte = 0x40 // - user head: the bounds of the user's log, and the time before which tokens are revoked
 	tableUserEntry       byte = 0x41 // | offset (8 bytes) |         log entry
 	tableMembership      byte = 0x42 // | conversation |      membership, copied from the conversation's slot, or its tombstone
 	tableUserBlock       byte = 0x43 // | conversation |      the user blocks this conversation
 	tableUserToken       byte = 0x44 // | instance (16 bytes) | n mod 256 (1 byte) |  like tableToken
 	tableUserRandomToken byte = 0x4c // | half of a day (4 bytes) | token |  like tableRandomToken; formerly in 0x45, without the time
-	tableTag             byte = 0x46 // | tag |               the session that holds the tag
+	tableTag             byte = 0x46 // | tag | the session that holds the tag, a label such as "mobile"
 	tableDevices         byte = 0x47 // -                     the user's devices and their logins
 	tableWill            byte = 0x48 // -                     the message to send when the user's last session is lost
 	tableRoom            byte = 0x49 // -                     the chat room that the user is in

@@ -13,8 +13,9 @@ import (
 // EntryKind is the type of a log entry. Its numbers are stored on disk.
 type EntryKind uint8
 
-// The entry kinds. Those from EntryJoined on belong to user logs, the others to conversation logs. Each comment refers
-// to the fields of [Entry].
+// The entry kinds. Those from EntryJoined on belong to user logs, the others to conversation logs. Capitalized words in
+// the comments, such as Users, Until and Expired, are fields of [Entry]. "Expired: X" means that this field is set if X
+// is the case.
 const (
 	entryNone            EntryKind = iota
 	EntryMessage                        // Message was sent; stored as a message row, not as an entry row
@@ -26,7 +27,7 @@ const (
 	EntryCreated                        // the conversation was created
 	EntryUpdated                        // its properties changed; the reader must fetch them
 	EntryDestroyed                      // it was destroyed; Expired: its time to live ended
-	EntryMuted                          // Users (empty: everyone) are muted until Until (0: indefinitely)
+	EntryMuted                          // Users (empty: everyone) are muted; Until is the end time, or 0 for none
 	EntryUnmuted                        // Users (empty: everyone) are unmuted
 	EntryBanned                         // Users are banned; the next entry removes any who were members
 	EntryUnbanned                       // Users are no longer banned
@@ -50,14 +51,14 @@ const (
 	EntryDisappeared                    // the lifetime of Message has ended
 	EntryDisappearingSet                // the lifetime of new messages changed, see [Entry.Lifetime]
 	EntryScheduleFailed                 // private to Users[0]: their scheduled message was refused, see [Entry.ScheduleFailure]
-	EntryTopicActivity   EntryKind = 44 // internal: topics changed or threads were backfilled, so chat lists reload the conversation. See [Entry.topicRange]
+	EntryTopicActivity   EntryKind = 44 // internal: unread topics or threads changed, so chat lists reload the conversation. See [Entry.topicRange]
 	EntryJoined          EntryKind = 64 // user log: the user joined Conversation at ConversationOffset, at time Until
 	EntryLeft            EntryKind = 65 // user log: the user left Conversation at ConversationOffset; Expired: the conversation is gone
-	EntryTagTaken        EntryKind = 66 // user log: Tag belongs to Device with Login
-	EntryKicked          EntryKind = 67 // user log: logins from before Until have ended, see [Entry.EndsLogin]
+	EntryTagTaken        EntryKind = 66 // user log: the session of Device, with the number Login, now holds the session tag Tag
+	EntryKicked          EntryKind = 67 // user log: logins older than the time Until have ended, see [Entry.EndsLogin]
 	EntryBlocked         EntryKind = 68 // user log: the user blocked Conversation
 	EntryUnblocked       EntryKind = 69 // user log: the user unblocked Conversation
-	EntrySettingsChanged EntryKind = 70 // user log: the user changed their own settings; Tag names which
+	EntrySettingsChanged EntryKind = 70 // user log: the user changed their own settings; Tag names the setting
 	EntryRoomEntered     EntryKind = 71 // user log: the user is in Conversation, a chat room, and in no other
 	EntryRoomLeft        EntryKind = 72 // user log: the user left Conversation, a chat room; Expired: their session was lost and did not return in time
 	EntryShutOut         EntryKind = 73 // user log: the user, a non-member, was banned from Conversation at time Until
@@ -98,8 +99,8 @@ type Entry struct {
 	Target  wire.Seq // of an edit or a recall: the message's sequence
 	Users   []wire.UserID
 	Role    Role
-	Until   int64
-	Expired bool   // of EntryDestroyed: its time to live ended. Other kinds reuse it: see logentry_accessors.go
+	Until   int64  // a time in milliseconds; its meaning depends on Kind
+	Expired bool   // a flag; for EntryDestroyed, the time to live ended. Other kinds reuse it: see logentry_accessors.go
 	Changed []byte // of an update: JSON object with the new values of the changed fields; deleted ones are absent
 	Sent    []byte // of an update: UpdateConversation.Sent. See also [Entry.RemovalReason]
 
@@ -114,13 +115,15 @@ type Entry struct {
 	// live. It is not stored, so an entry read from a log has none.
 	Origin kernel.Origin
 
-	// From format level 17, an entry of a change feed may carry the change itself in List and Face. Neither is stored.
+	// From format level 17, an entry of a [ChangeFeed] may carry the change itself. List is a change of the chat list,
+	// and Face is the user's new name and avatar. Neither is stored.
 	List *ListChange `json:",omitempty"`
 	Face *Face       `json:",omitempty"`
 }
 
 const entryRowVersion = 1
 
+// The bits of the flags byte in an entry's row.
 const (
 	entryExpired = 1 << iota
 	entryUserLog
@@ -136,7 +139,7 @@ const (
 //
 //	| conversation | offset there | tag | device | login | reason |
 //
-// and the flag entryChanged, which excludes it, adds
+// The flag entryChanged, which is never set together with entryUserLog, adds
 //
 //	| changed | sent |
 func appendEntryRow(b []byte, e *Entry) []byte {

@@ -1,9 +1,10 @@
 package state
 
-// [Entry.Expired] and [Entry.Login] mean something else in each kind of entry. These methods name
-// the meanings, and return the zero value for an entry of another kind.
+// The meaning of the fields [Entry.Expired] and [Entry.Login] depends on the entry's kind. Each method here reads one
+// of those meanings, and returns the zero value for an entry of another kind.
 
-// EndsPast reports whether an [EntryPolicy] limits members to the messages since they joined.
+// EndsPast reports whether an [EntryPolicy] hides earlier history, so that members can read only the messages since
+// they joined.
 func (e *Entry) EndsPast() bool { return e.Kind == EntryPolicy && e.Expired }
 
 // ReactionRemoved reports whether an [EntryReacted] removes a reaction.
@@ -25,7 +26,7 @@ func (e *Entry) RoomTimedOut() bool { return e.Kind == EntryRoomLeft && e.Expire
 // JoinRefused reports whether an [EntryDecided] refuses the request to join.
 func (e *Entry) JoinRefused() bool { return e.Kind == EntryDecided && e.Expired }
 
-// Relation returns how the user of an [EntryContact] is now related to the log's owner.
+// Relation returns how the other user in an [EntryContact] is now related to the user who owns the log.
 func (e *Entry) Relation() Relation {
 	if e.Kind != EntryContact {
 		return 0

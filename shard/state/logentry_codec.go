@@ -10,9 +10,12 @@ import (
 // EncodeLogEntry appends the encoding in which nodes send log entries to each other. The conversation id, which is
 // empty for a user log, is currently unused.
 //
-//	| offset | length, entry's row | 0 |                             without a message
-//	| offset | length, entry's row | 1 | sequence | message's row |
-//	| offset | length, entry's row | 0 | list change | name and avatar |   of a change feed, if it has either
+// There are three forms. The first is for an entry without a message, and the second for an entry with one. The third
+// is for an entry of a [ChangeFeed] that carries a chat list change, or a user's name and avatar.
+//
+//	| offset | length, entry's row | 0 |
+//	| offset | length, entry's row | 1 | sequence number | message's row |
+//	| offset | length, entry's row | 0 | list change | name and avatar |
 func EncodeLogEntry(b []byte, _ wire.ConversationID, e *Entry) []byte {
 	b = bin.AppendUvarint(b, uint64(e.Offset))
 	b = bin.AppendString(b, appendEntryRow(make([]byte, 0, 64), e))
