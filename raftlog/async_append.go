@@ -15,32 +15,34 @@ import (
 //
 // Raft assumes that an entry is on disk when StoreLogs returns. Returning earlier is safe only because
 // nothing that depends on the assumption leaves Raft before the sync. Callers check with
-// [Eager.Synced], [Eager.Await] or [Eager.AfterSync]. Each rule has a mutant that breaks it:
+// [Eager.Synced], [Eager.Await] or [Eager.AfterSync]. The rules are listed below. Each M number names a planted bug
+// that breaks the rule, to prove that the tests notice (see package mutant).
 //
-//   - A follower acknowledges an append, even a repeated one, only after its sync. Otherwise the leader
-//     counts a disk that lacks the entry (M37).
-//   - No replica applies an entry before its own sync. Otherwise a leader acknowledges with one disk
-//     too few, and a state gets ahead of its log (M38).
-//   - A leader announces commits only as far as it has synced. Otherwise a follower applies an entry
-//     that only one disk has (M39).
-//   - Configurations, barriers and no-ops wait for the disk, because Raft acts on their commit
-//     internally (M40).
+//   - A follower acknowledges an append, even a repeated one, only after its sync. Otherwise the leader would count a
+//     copy that is not on disk toward its quorum (M37).
+//   - No replica applies an entry before its own sync. Otherwise a leader would acknowledge a command that is on fewer
+//     disks than a quorum, and a replica's state could get ahead of its log (M38).
+//   - A leader announces commits only as far as it has synced. Otherwise a follower could apply an entry that only one
+//     disk has (M39).
+//   - Configurations, barriers and no-ops wait for the disk, because Raft acts on their commit internally (M40).
 //   - A sync covers only what was written before it began (M41).
-//   - Votes and truncations are synced in the same write-ahead log, after the entries. Otherwise a vote
-//     depends on a log that a crash can change (M1, M42).
-//   - Unsynced entries can be read, even after they have left the ring of recent entries (M43).
-//   - Heartbeats bypass Raft's main goroutine only while that is inside a write. Otherwise the term can
-//     go back (M44).
+//   - Votes and truncations are synced in the same write-ahead log, after the entries. Otherwise a vote would depend on
+//     a log that a crash can change (M1, M42).
+//   - Unsynced entries can be read, even after they have left the cache of recent entries (M43).
+//   - Heartbeats bypass Raft's main goroutine only during a log write by that goroutine. Otherwise the term could
+//     decrease (M44).
 //
-// A leader that loses power may lack entries that it has sent. It cannot lead that term again, so it
-// never writes different entries under the same index and term. Because the leader holds back apply and
-// the commit index, and not its followers' responses, a single voter is no special case.
+// A leader that loses power may lack entries that it has sent. It cannot lead that term again, so it never writes
+// different entries under the same index and term.
+//
+// A group with a single voter needs no special case. The leader waits for its own sync before it applies an entry or
+// announces a commit, so the rules hold even if there are no followers.
 type Eager struct{ *Group }
 
 // pendingWrite is a batch of entries that the store has accepted but not yet synced.
 type pendingWrite struct {
 	group     *Group
-	first     uint64
+	first     uint64   // the index of the batch's first entry
 	callbacks []func() // run after the sync; guarded by the group's lock
 	synced    chan struct{}
 }
@@ -51,12 +53,12 @@ func (e Eager) StoreLog(log *raft.Log) error { return e.StoreLogs([]*raft.Log{lo
 // StoreLogs implements raft.LogStore. It waits for the sync only if the batch has a configuration, a barrier or a
 // no-op. Raft acts on those internally, so no caller could delay their effect until the sync.
 func (e Eager) StoreLogs(logs []*raft.Log) error {
-	own := slices.ContainsFunc(logs, func(l *raft.Log) bool { return l.Type != raft.LogCommand })
-	if own && !mutant.On(mutant.EagerConfiguration) { // a planted bug, see package mutant
+	hasInternalEntry := slices.ContainsFunc(logs, func(l *raft.Log) bool { return l.Type != raft.LogCommand })
+	if hasInternalEntry && !mutant.On(mutant.EagerConfiguration) { // a planted bug, see package mutant
 		return e.Group.StoreLogs(logs)
 	}
 	return e.store(logs, func(b *pebble.Batch) error {
-		if err := e.stores.watched(OpAppend, func() error { return b.Commit(pebble.NoSync) }); err != nil {
+		if err := e.stores.runWatched(OpAppend, func() error { return b.Commit(pebble.NoSync) }); err != nil {
 			return err
 		}
 		w := &pendingWrite{group: e.Group, first: logs[0].Index, synced: make(chan struct{})}

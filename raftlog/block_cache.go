@@ -6,42 +6,44 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// The cache grows by 1/cacheShare of the amount by which the state exceeds smallStateBytes.
+// The usable cache grows by 1/cacheGrowthDivisor of the amount by which the state store's size exceeds smallStateBytes.
 const (
-	smallStateBytes = 512 << 20
-	cacheShare      = 4
+	smallStateBytes    = 512 << 20
+	cacheGrowthDivisor = 4
 )
 
-// blockCache is Pebble's block cache. While the state is small, part of the capacity is reserved and stays unused.
+// blockCache is Pebble's block cache with an adjustable size. It is created at its maximum size. As long as the state
+// store is small, part of that capacity is reserved, so that Pebble cannot use it.
 type blockCache struct {
 	*pebble.Cache
 
 	growth int64 // the largest reservation, in bytes
 
-	mu      sync.Mutex
-	held    int64
-	release func()
+	mu       sync.Mutex
+	reserved int64  // the current reservation, in bytes
+	release  func() // releases the current reservation
 }
 
 func newBlockCache(o Options) *blockCache {
 	c := &blockCache{Cache: pebble.NewCache(o.cacheSize() + o.CacheGrowthBytes), growth: o.CacheGrowthBytes, release: func() {}}
-	c.fit(0)
+	c.resize(0)
 	return c
 }
 
-func (c *blockCache) fit(stateBytes int64) {
+// resize adjusts the reservation for a state store of the given size.
+func (c *blockCache) resize(stateBytes int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if held := c.growth - min(max(stateBytes-smallStateBytes, 0)/cacheShare, c.growth); held != c.held {
+	if reserved := c.growth - min(max(stateBytes-smallStateBytes, 0)/cacheGrowthDivisor, c.growth); reserved != c.reserved {
 		c.release()
-		c.held, c.release = held, c.Reserve(int(held))
+		c.reserved, c.release = reserved, c.Reserve(int(reserved))
 	}
 }
 
-// FitCache sizes the block cache for the state as it is now: see [Options.CacheGrowthBytes].
-// It must not be called after Close.
+// FitCache resizes the block cache for the current size of the state store: see [Options.CacheGrowthBytes]. It must not
+// be called after Close.
 func (s *Stores) FitCache() {
 	if s.cache.growth > 0 {
-		s.cache.fit(s.state.Metrics().Total().TablesSize)
+		s.cache.resize(s.state.Metrics().Total().TablesSize)
 	}
 }

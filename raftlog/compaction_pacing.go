@@ -8,16 +8,20 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// A compaction of the state rewrites hundreds of megabytes, and the replicas of a shard begin theirs at about the same
-// time. At full speed it takes two cores from the commands, one to merge and one to write. So it runs in time slices,
-// which count as the node's bulk work, and sleeps between them.
+// A compaction of the state store rewrites hundreds of megabytes, and all replicas of a shard begin compacting at about
+// the same time. At full speed, a compaction takes two cores away from client commands: one to merge and one to write.
+// So it runs in time slices, and sleeps between them. The slices are charged to [Stores.Pacer], which limits the CPU
+// share of the node's bulk (background) work.
 //
-// The price is a deeper level 0, which slows cold reads. So the sleeps shrink as level 0 falls behind. They are skipped
-// while a caller, such as an erasure, waits for the compaction.
+// The price is that more tables pile up in level 0, which slows uncached reads. The lag is a score from 0 to maxLag for
+// how far compactions are behind, and the sleeps shrink as it grows. There are no sleeps if a caller, such as an
+// erasure of user data, is waiting for the compaction.
 const (
+	// compactionSlice is how long a compaction runs between two sleeps.
 	compactionSlice = 500 * time.Microsecond
-	// maxSlice caps the work that is charged for one slice. A longer slice was blocked on the disk.
-	maxSlice          = 4 * time.Millisecond
+	// maxSlice caps the work that is charged for one slice. A slice that took longer was waiting for the disk.
+	maxSlice = 4 * time.Millisecond
+	// compactionThreads is the number of cores that one compaction uses.
 	compactionThreads = 2
 	// maxSleep keeps other bulk work from starving a compaction.
 	maxSleep = 32 * time.Millisecond
@@ -47,24 +51,27 @@ type level0 struct {
 	flushes int64 // total since the store was opened
 }
 
-// lag rates from 0 to maxLag how far compactions are behind. Sublevels count only while flushes come quickly.
+// lag returns a score from 0 to maxLag for how far compactions are behind. The field sublevels may overestimate, so its
+// contribution is capped at the number of recent flushes.
 func (l level0) lag(recentFlushes int) int {
 	return min(max(min(l.sublevels-stateL0Depth, recentFlushes), (l.waiting-stateL0Depth)/2, 0), maxLag)
 }
 
 // pacing holds the inputs that decide how long a store's compactions sleep.
 type pacing struct {
+	// reserve charges work to the pacer, and returns how long to sleep.
 	reserve func(work time.Duration) (rest time.Duration)
 	urgent  func() bool // reports whether a caller is waiting for the compactions to finish
 	level0  func() level0
 
 	mu       sync.Mutex
-	measured time.Time
-	flushes  int64   // the flush count at the last measurement
-	recent   float64 // an exponentially decaying count of flushes
+	measured time.Time // when the lag was last measured
+	flushes  int64     // the flush count at the last measurement
+	recent   float64   // an exponentially decaying count of flushes
 	lastLag  int
 }
 
+// lag returns the store's lag. It measures the lag again at most once per lagInterval.
 func (p *pacing) lag(now time.Time) int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -106,7 +113,7 @@ func (s *Stores) compactionIsUrgent(monitor *storeMonitor) bool {
 	}
 }
 
-// pacedCompaction is the handle of one compaction.
+// pacedCompaction is Pebble's handle for one running compaction. It makes the compaction sleep between slices.
 type pacedCompaction struct {
 	pebble.CompactionGrantHandle
 	pacing *pacing
@@ -131,6 +138,8 @@ func (c *pacedCompaction) MeasureCPU(pebble.CompactionGoroutineKind) {
 	}
 }
 
+// nextSlice returns when the compaction may continue. If the current slice is used up, it charges that slice to the
+// pacer and begins a new one.
 func (c *pacedCompaction) nextSlice() time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -18,8 +18,8 @@ const (
 	compactionWrites vfs.DiskWriteCategory = "pebble-compaction"
 	// spaceCheckBytes is how much a compaction writes between two checks of the free disk space.
 	spaceCheckBytes = 1 << 20
-	// After a compaction has run out of disk space, its store starts no other until compactionBackoff has passed or
-	// ampleSpace is free. That is more than an automatic compaction needs.
+	// After a compaction has run out of disk space, its store starts no other compaction until compactionBackoff has
+	// passed or ampleSpace bytes are free. No automatic compaction needs as much as ampleSpace.
 	compactionBackoff = 30 * time.Second
 	ampleSpace        = 4 << 30
 )
@@ -32,12 +32,14 @@ type spaceGuard struct {
 	mu struct {
 		sync.Mutex
 		pausedUntil time.Time // zero while compactions may start
-		waiting     map[context.Context]context.CancelCauseFunc
-		paced       int // how many of the waiting calls came through compactPaced
+		// waiting has a cancel function for each call of compact that is in progress.
+		waiting map[context.Context]context.CancelCauseFunc
+		paced   int // how many of the waiting calls came through compactPaced
 	}
 }
 
-// check returns the error that makes Pebble discard a compaction and plan it again, or nil.
+// check returns nil if there is enough free disk space. Otherwise it pauses compactions, cancels the waiting calls, and
+// returns the error that makes Pebble discard the running compaction and plan it again.
 func (g *spaceGuard) check() error {
 	if g.freeSpace() >= spaceCheckBytes {
 		return nil
@@ -71,7 +73,7 @@ func (g *spaceGuard) hasPacedWaiter() bool {
 	return g.mu.paced > 0
 }
 
-// resume ends the pause if it is time to, and reports whether it did.
+// resume ends the pause if the backoff has passed or ample space is free. It reports whether it ended a pause.
 func (g *spaceGuard) resume() bool {
 	if !g.paused() {
 		return false
@@ -86,7 +88,7 @@ func (g *spaceGuard) resume() bool {
 	return true
 }
 
-// compact compacts a range of keys. It fails with ErrNoRoom where Pebble would retry for ever.
+// compact compacts a range of keys. If disk space runs out, it fails with ErrNoRoom. Pebble alone would retry forever.
 func (g *spaceGuard) compact(ctx context.Context, db *pebble.DB, first, last []byte) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -106,7 +108,7 @@ func (g *spaceGuard) compact(ctx context.Context, db *pebble.DB, first, last []b
 	return err
 }
 
-// compactPaced is like compact, but the compaction is paced as bulk work.
+// compactPaced is like compact, but the compaction is throttled by [Stores.Pacer] to leave CPU time for clients.
 func (g *spaceGuard) compactPaced(ctx context.Context, db *pebble.DB, first, last []byte) error {
 	if g.freeSpace() < spaceCheckBytes { // a compaction begins with a flush, which cannot be cancelled
 		return ErrNoRoom

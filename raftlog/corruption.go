@@ -58,12 +58,12 @@ func Explain(err error, shards map[uint32]KeyRange) error {
 	}
 	named := &DamageError{Path: e.Path, Err: e.Err, keys: e.keys}
 	for shard, rows := range shards {
-		own := []KeyRange{rows}
+		shardRanges := []KeyRange{rows}
 		if filepath.Base(filepath.Dir(e.Path)) == "log" {
 			lower, upper := entryBounds(shard)
-			own = []KeyRange{{lower, upper}, {stableKey(shard, nil), stableKey(shard+1, nil)}}
+			shardRanges = []KeyRange{{lower, upper}, {stableKey(shard, nil), stableKey(shard+1, nil)}}
 		}
-		if slices.ContainsFunc(own, func(r KeyRange) bool {
+		if slices.ContainsFunc(shardRanges, func(r KeyRange) bool {
 			return bytes.Compare(r.Start, e.keys.End) <= 0 && bytes.Compare(e.keys.Start, r.End) < 0
 		}) {
 			named.Shards = append(named.Shards, shard)
@@ -86,7 +86,7 @@ func (s *Stores) Check(ctx context.Context, pace func(size uint64) error) error 
 			return fmt.Errorf("list the tables of a store: %w", err)
 		}
 		for _, t := range slices.Concat(levels...) {
-			path := s.fs.PathJoin(s.fs.PathDir(s.stage), []string{"log", "state"}[i], t.BackingSSTNum.String()+".sst")
+			path := s.fs.PathJoin(s.fs.PathDir(s.stageDir), []string{"log", "state"}[i], t.BackingSSTNum.String()+".sst")
 			f, err := s.fs.Open(path)
 			if err != nil {
 				continue // it was compacted meanwhile
@@ -102,7 +102,7 @@ func (s *Stores) Check(ctx context.Context, pace func(size uint64) error) error 
 	return nil
 }
 
-// readTable reads a table past the block cache, and closes f.
+// readTable opens f as a table, bypassing the block cache, and passes it to the function read. It closes f.
 func readTable(ctx context.Context, s *Stores, f vfs.File, read func(*sstable.Reader) error) error {
 	readable, err := sstable.NewSimpleReadable(f)
 	if err != nil {

@@ -10,14 +10,15 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
+// indexOf returns the Raft index in an entry's key.
 func indexOf(key []byte) uint64 { return binary.BigEndian.Uint64(key[5:]) }
 
 // DeleteRange implements raft.LogStore. Raft calls it for one of three reasons, without saying which: to drop old
 // entries after a snapshot, to drop a suffix that conflicts with a new leader's log, or to clear the log after a
 // snapshot install.
 //
-// Old entries are kept until the flushed state includes them. The deletion of a suffix is synced before DeleteRange
-// returns.
+// Old entries are kept until the shard's state has applied them and has been flushed to disk. The last entry that the
+// flushed state includes is called the floor. The deletion of a suffix is synced before DeleteRange returns.
 func (g *Group) DeleteRange(first, last uint64) error {
 	g.deleting <- struct{}{}
 	defer func() { <-g.deleting }()
@@ -123,7 +124,7 @@ func (g *Group) dropEntries(cut span, b *pebble.Batch, sync bool) error {
 	if sync && !mutant.On(mutant.LazyTruncation) { // a planted bug, see package mutant
 		return g.stores.commit(OpTruncate, b)
 	}
-	return g.stores.watched(OpTruncate, func() error { return b.Commit(pebble.NoSync) })
+	return g.stores.runWatched(OpTruncate, func() error { return b.Commit(pebble.NoSync) })
 }
 
 // attach sets the floor to the position of the flushed state. It is called once, at startup. From then on, the log

@@ -21,10 +21,10 @@ type watchdog struct {
 	mu struct {
 		sync.Mutex
 		now    int
-		tasks  []task // by slot
+		tasks  []task // a task's index in this slice is called its slot
 		free   []int  // slots without a task
 		closed bool
-		idle   chan struct{} // closed when closed and nothing is in flight
+		idle   chan struct{} // closed once close has been called and no operation is in flight
 	}
 }
 
@@ -65,7 +65,7 @@ func (w *watchdog) end(slot int) {
 	defer w.mu.Unlock()
 	w.mu.tasks[slot] = task{}
 	w.mu.free = append(w.mu.free, slot)
-	w.releaseLocked()
+	w.signalIfIdleLocked()
 }
 
 // advance counts a tick, and returns an error if an operation has exceeded its limit.
@@ -89,12 +89,13 @@ func (w *watchdog) close() (idle <-chan struct{}, first bool) {
 	first = !w.mu.closed
 	w.mu.closed = true
 	if first {
-		w.releaseLocked()
+		w.signalIfIdleLocked()
 	}
 	return w.mu.idle, first
 }
 
-func (w *watchdog) releaseLocked() {
+// signalIfIdleLocked closes the idle channel if the watchdog is closed and no operation is in flight.
+func (w *watchdog) signalIfIdleLocked() {
 	if w.mu.closed && len(w.mu.free) == len(w.mu.tasks) {
 		close(w.mu.idle)
 	}

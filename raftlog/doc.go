@@ -1,9 +1,9 @@
 // Package raftlog stores the durable Raft data of all shards of a node.
 //
-// A node has two Pebble stores, which [Open] opens together. The log store is synced. It holds the Raft log and the
-// stable state (term and vote) of every shard, so one sync of its write-ahead log serves all waiting shards. The state
-// store holds the shards' state, and has no write-ahead log. Each batch in it records the last applied index, and after
-// a crash Raft replays the entries after that index.
+// A node has two Pebble stores, which [Open] opens together. Writes to the log store are synced. It holds the Raft log
+// and the stable state (term and vote) of every shard, so one sync of its write-ahead log serves all waiting shards.
+// The state store holds the shards' state, and has no write-ahead log. Each batch in it updates the shard's record, a
+// row with the last applied index. After a crash, Raft replays the entries after that index.
 //
 //   - [Group] is one shard's raft.LogStore and raft.StableStore.
 //   - [Eager] is the same log for a running Raft instance. It syncs commands in the background, and reports how far the
@@ -15,7 +15,7 @@
 //
 // Invariants:
 //
-//   - When a Group's StoreLogs or Set returns, or Install does, the data is on disk.
+//   - When [Group.StoreLogs], a Group's Set method or [Installer.Install] returns, the data is on disk.
 //   - Entries, votes and truncations reach the disk in the order of the calls.
 //   - The log has no gap, and contains every entry that the flushed state lacks. If Raft requests the deletion of such
 //     entries, they are kept until the state is flushed.
@@ -33,8 +33,8 @@
 //
 // # Upgrading Raft or Pebble
 //
-// Each guard against a library's behaviour has a test that fails without it. Check these, and those in
-// the comments of [Stores] and [Snapshots]:
+// The package works around the library behaviours below. Each workaround has a test that fails without it. After an
+// upgrade, check these tests, and also those that the comments of [Stores] and [Snapshots] name:
 //
 //   - Raft writes a vote in two steps: see [Votes] (TestVoteCutBetweenItsValues, TestGuardVotes,
 //     TestBoltVoteIsOneWrite).

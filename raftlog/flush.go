@@ -71,9 +71,10 @@ func (f *flusher) finish() {
 	f.mu.next.lead <- struct{}{}
 }
 
-// flush writes the state store's memtables to disk, and advances the floor of each shard's log.
+// flush writes the state store's memtables to disk. It then records each shard's new flushed position, which allows the
+// Raft log entries before that position to be deleted.
 func (s *Stores) flush() error {
-	if err := s.durably(OpFlush, slowFactor*s.opts.WriteLimit, s.flushState); err != nil {
+	if err := s.runDurable(OpFlush, slowFactor*s.opts.WriteLimit, s.flushState); err != nil {
 		return err
 	}
 	s.counters.flushes.Add(1)

@@ -22,14 +22,13 @@ var errMisuse = errors.New("raftlog: refused")
 
 // Group is one shard's raft log and stable state.
 //
-// Raft appends from one goroutine and may delete old entries from another; any
-// number may read.
+// Raft appends from one goroutine, and may delete old entries from another. Any number of goroutines may read.
 type Group struct {
 	*Votes
 
 	stores  *Stores
 	shard   uint32
-	backlog atomic.Pointer[func() int64]
+	backlog atomic.Pointer[func() int64] // see SetBacklog
 	// deleting serializes DeleteRange, which both Raft and space reclamation call.
 	deleting chan struct{}
 
@@ -63,7 +62,7 @@ var (
 
 func openGroup(s *Stores, shard uint32) (*Group, error) {
 	g := &Group{Votes: GuardVotes(&stable{stores: s, shard: shard}), stores: s, shard: shard, deleting: make(chan struct{}, 1)}
-	err := s.watched(opRead, func() (err error) {
+	err := s.runWatched(opRead, func() (err error) {
 		g.mu.span, err = g.loadSpan()
 		return err
 	})
@@ -89,10 +88,11 @@ func (g *Group) loadSpan() (span, error) {
 	return found, it.Close()
 }
 
-// SetBacklog sets the function that returns how many bytes are committed but not yet applied. While that exceeds
-// Options.BacklogBytes, StoreLogs waits, for at most Options.BacklogWait. A slow disk then delays acknowledgements
-// instead of the next failover. The function must count only committed entries, because the others cannot be applied
-// until StoreLogs returns.
+// SetBacklog sets the function that returns the backlog: how many bytes are committed but not yet applied. If the
+// backlog exceeds Options.BacklogBytes, StoreLogs waits for it to shrink, for at most Options.BacklogWait. A slow disk
+// then delays acknowledgements. Without the wait it would delay the next failover, because a new leader must apply its
+// backlog first. The function must count only committed entries, because the others cannot be applied until StoreLogs
+// returns.
 //
 // StoreLogs polls the function. A signal would add a cost to every apply, and is seldom needed.
 func (g *Group) SetBacklog(bytes func() int64) { g.backlog.Store(&bytes) }
@@ -119,17 +119,17 @@ func (g *Group) LastIndex() (uint64, error) {
 func (g *Group) GetLog(index uint64, log *raft.Log) error {
 	g.mu.Lock()
 	recent := g.mu.recent.get(index, log)
-	there := g.mu.last != 0 && index >= g.mu.first && index <= g.mu.last
+	inLog := g.mu.last != 0 && index >= g.mu.first && index <= g.mu.last
 	g.mu.Unlock()
 	if recent {
 		g.stores.counters.recentHits.Add(1)
 		return nil
 	}
-	if !there || mutant.On(mutant.OnlyInRing) && (Eager{g}).Synced(index) < index { // a planted bug, see package mutant
+	if !inLog || mutant.On(mutant.OnlyInRing) && (Eager{g}).Synced(index) < index { // a planted bug, see package mutant
 		return raft.ErrLogNotFound
 	}
 	g.stores.counters.recentMisses.Add(1)
-	return g.stores.watched(opRead, func() error { return g.load(index, log) })
+	return g.stores.runWatched(opRead, func() error { return g.load(index, log) })
 }
 
 // load reads an entry from the disk. It may have been deleted meanwhile.
@@ -171,8 +171,9 @@ func (g *Group) store(logs []*raft.Log, commit func(*pebble.Batch) error) error 
 	}
 	g.stores.counters.appended(len(logs), bytes)
 
-	// Publish the entries only after the write: an entry that is evicted from the ring must be readable from the store.
-	limit := int(g.stores.recent.Load())
+	// Publish the entries only after the write: an entry that is evicted from the cache must be readable from the
+	// store.
+	limit := int(g.stores.recentLimit.Load())
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.mu.reset = nil

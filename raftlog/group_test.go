@@ -284,7 +284,7 @@ func TestRecentBytes(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, g := range s.allGroups() {
-			if n, limit := g.recentBytes(), int(s.recent.Load()); n > limit || n < limit-2*entryOverhead {
+			if n, limit := g.recentBytes(), int(s.recentLimit.Load()); n > limit || n < limit-2*entryOverhead {
 				t.Errorf("with %d shards, one keeps %d bytes, want about %d", shard+1, n, limit)
 			}
 		}

@@ -25,20 +25,25 @@ import (
 //	|'S'| shard u32| name      |         | as raft set it    |
 //	+---+----------+-----------+         +-------------------+
 //
-// In an entry, form (the format version) and type are single bytes. term and len are uvarints, and len is the length of
-// ext. at is the append time as a varint: nanoseconds since 1970, or 0 for none. data is the rest of the value.
+// The fields of an entry's value are:
+//
+//   - form (the format version) and type: one byte each.
+//   - term: a uvarint.
+//   - at: the append time as a varint, in nanoseconds since 1970, or 0 for none.
+//   - len and ext: the length of Raft's Extensions as a uvarint, and their bytes.
+//   - data: the rest of the value.
 const (
 	formatTag  = 'F'
 	entryTag   = 'L'
 	stableTag  = 'S'
-	ledgerTag  = 'H' // the node defines this row's value: see Stores.Ledger
-	reclaimTag = 'R' // likewise: see Stores.ReclaimNote. Older versions never read this row
+	ledgerTag  = 'H' // the node's inventory of replicas, opaque to this package: see Stores.Ledger
+	reclaimTag = 'R' // also opaque: see Stores.ReclaimNote. Older versions never read this row
 
 	formatVersion = 1
 	entryForm     = 1
 
 	entryKeyBytes  = 1 + 4 + 8
-	entryHeadBytes = 3 + 3*binary.MaxVarintLen64
+	entryHeadBytes = 3 + 3*binary.MaxVarintLen64 // upper bound on the fields before an entry's ext and data
 )
 
 // errEntry is the cause when an entry on the disk cannot be read.

@@ -11,11 +11,11 @@ type Metrics struct {
 	RecentHits    uint64 // entries read from memory
 	RecentMisses  uint64 // entries read from the store
 	RecentBytes   int64  // memory that the cached entries use now
-	BacklogWaits  uint64 // appends that waited for the state to be applied
+	BacklogWaits  uint64 // appends that waited for committed entries to be applied
 	Flushes       uint64 // explicit flushes of the state store
 	FlushesShared uint64 // Flush calls that waited for a shared flush
 	Installs      uint64 // snapshots installed
-	Stalls        uint64 // write stalls that lasted for StallLimit
+	Stalls        uint64 // write stalls that lasted for Options.StallLimit
 	LogBytes      uint64 // disk space that the log store uses now
 }
 

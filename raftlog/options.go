@@ -13,10 +13,10 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// DiskOp names a kind of durable work, as Options.Disk and the watchdog see it.
+// DiskOp names a kind of disk operation. It is passed to Options.Disk, and appears in errors.
 type DiskOp string
 
-// The kinds of durable work.
+// The kinds of disk operations.
 const (
 	OpAppend   DiskOp = "append entries"
 	OpStable   DiskOp = "write stable state"
@@ -67,28 +67,27 @@ type Options struct {
 	// CacheBytes is the size of the block cache that both stores share. It excludes their memtables. Default 64 MiB.
 	CacheBytes int64
 
-	// CacheGrowthBytes is how much the cache may grow beyond CacheBytes. It grows by a quarter of the amount by which
-	// the state exceeded 512 MiB at the last [Stores.FitCache]. Default 0.
+	// CacheGrowthBytes is how much the cache may grow beyond CacheBytes. Each call of [Stores.FitCache] measures the
+	// state store, and sets the growth to a quarter of the store's size above 512 MiB. Default 0.
 	CacheGrowthBytes int64
 
-	// MemTableBytes is the size of a memtable of the state store; the log's is a
-	// quarter of it. Up to four are kept while the disk is behind,
-	// and then writes stall. Default 20 MiB.
+	// MemTableBytes is the size of a memtable of the state store. The log store's memtables are a quarter as large. If
+	// flushes fall behind, a store keeps up to four memtables, and then writes stall. Default 20 MiB.
 	MemTableBytes int
 
-	// Compactions bounds the compactions that both stores run at once. Each
-	// store may always run one, whatever the other does. Default 2.
+	// Compactions limits the total number of concurrent compactions in both stores. Each store may always run one, even
+	// if that exceeds the limit. Default 2.
 	Compactions int
 
 	// Room returns how many more bytes compactions may write to the disk. A compaction that runs out of space is
 	// discarded, and retried later. Default: no limit.
 	Room func() uint64
 
-	// Processors is the number of CPUs that the node may use. [Stores.Pacer] gives bulk work a share of them. Default:
-	// GOMAXPROCS.
+	// Processors is the number of CPUs that the node may use. [Stores.Pacer] limits background work, such as
+	// compactions, to a share of them. Default: GOMAXPROCS.
 	Processors int
 
-	// StateProperties are collected for the blocks of the state store. Default: none.
+	// StateProperties creates the block property collectors of the state store. Default: none.
 	StateProperties []func() pebble.BlockPropertyCollector
 
 	// ReadOnly opens existing stores without changing them. Every write fails.
@@ -159,7 +158,7 @@ func (o Options) withDefaults() Options {
 // cacheSize returns the cache size to configure in Pebble, which charges memtables against its cache. Each store has
 // two memtables: the active one, and one that is being flushed or kept for reuse.
 func (o Options) cacheSize() int64 {
-	return o.CacheBytes + 2*int64(o.MemTableBytes+o.MemTableBytes/logShare)
+	return o.CacheBytes + 2*int64(o.MemTableBytes+o.MemTableBytes/logMemTableDivisor)
 }
 
 func setDefault[T ~int | ~int64](field *T, value T) {

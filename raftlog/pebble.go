@@ -15,8 +15,8 @@ import (
 // has been upgraded to a newer format.
 const pebbleFormat = pebble.FormatValueSeparation
 
-// logShare is how many times smaller the log's memtable is than the state's.
-const logShare = 4
+// logMemTableDivisor is the size of the state store's memtable divided by that of the log store's.
+const logMemTableDivisor = 4
 
 // logOptions returns the options of the log store. Its rows are short-lived and are usually read from memory, so they
 // are not compressed.
@@ -27,7 +27,7 @@ func (s *Stores) logOptions(fs vfs.FS) *pebble.Options {
 	o.L0CompactionThreshold = 128
 	o.L0StopWritesThreshold = 1024
 	// Nothing is replaced in this memtable, so a larger one saves no writing.
-	o.MemTableSize /= logShare
+	o.MemTableSize /= logMemTableDivisor
 	for i := range o.TargetFileSizes {
 		o.TargetFileSizes[i] = 16 << 20
 		o.Levels[i].BlockSize = 64 << 10
@@ -40,9 +40,8 @@ func (s *Stores) logOptions(fs vfs.FS) *pebble.Options {
 	return o
 }
 
-// stateOptions are those of the state store. An ingest must not be queued in
-// memory: without a write-ahead log that queue is lost in a crash, after the
-// install was acknowledged.
+// stateOptions returns the options of the state store. They forbid Pebble to queue ingested tables in memory. Without a
+// write-ahead log, a crash would lose that queue, and with it a snapshot install that was already acknowledged.
 func (s *Stores) stateOptions(fs vfs.FS) *pebble.Options {
 	o := s.commonOptions(newTableFS(fs, false), &s.stateMonitor, s.statePacing())
 	o.DisableWAL = true
@@ -57,9 +56,10 @@ func (s *Stores) stateOptions(fs vfs.FS) *pebble.Options {
 	for i := range o.Levels {
 		// A compaction reads and writes block by block, so small blocks mean many system calls.
 		o.Levels[i].BlockSize = 16 << 10
-		// A large row gets a block of its own. Else each read of a small neighbour decompresses it.
+		// A large row gets a block of its own. Otherwise each read of a small row in the same block would decompress
+		// it.
 		o.Levels[i].BlockSizeThreshold = 1
-		// Most lookups of idempotency keys find nothing.
+		// Bloom filters pay off, because most lookups of idempotency keys find nothing.
 		o.Levels[i].FilterPolicy = bloom.FilterPolicy(10)
 	}
 	o.EnsureDefaults()
@@ -171,19 +171,19 @@ func catchFatal(work func() error) (err error) {
 	return work()
 }
 
-// stall measures the duration of a store's write stall, in ticks.
+// stall measures the duration of a store's write stall, in ticks of the timer in Stores.run.
 type stall struct {
-	current atomic.Uint64 // odd during a stall
-	seen    uint64        // only Stores.run uses seen and ticks
-	ticks   int
+	transitions atomic.Uint64 // counts the beginnings and ends of stalls, so it is odd during a stall
+	seen        uint64        // the value of transitions at the last tick; only Stores.run uses this field and ticks
+	ticks       int
 }
 
-func (s *stall) begin() { s.current.Add(1) }
-func (s *stall) end()   { s.current.Add(1) }
+func (s *stall) begin() { s.transitions.Add(1) }
+func (s *stall) end()   { s.transitions.Add(1) }
 
 // advance counts a tick and reports whether the stall has just reached limit.
 func (s *stall) advance(limit int) bool {
-	current := s.current.Load()
+	current := s.transitions.Load()
 	if current != s.seen || current%2 == 0 {
 		s.seen, s.ticks = current, 0
 		return false

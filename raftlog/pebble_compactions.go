@@ -6,8 +6,9 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// compactions limits the number of concurrent compactions across the stores of a node. Each store may always run one,
-// so a long compaction of the state never blocks those of the log. The stores share the remaining slots.
+// compactions limits the number of concurrent compactions across the stores of a node. Each running compaction takes
+// one slot. Each store may always run one, so a long compaction of the state store never blocks the log store's
+// compactions. The stores share the remaining slots.
 //
 // Pebble calls it with a store's mutex held. To avoid a deadlock, mu is never held during a call into a store.
 type compactions struct {
@@ -55,8 +56,7 @@ func (s *compactions) wakeAll() {
 	}
 }
 
-// Register implements pebble.CompactionScheduler. Unregister waits for the
-// goroutine it starts.
+// Register implements pebble.CompactionScheduler. It starts grantLoop, which runs until Unregister.
 func (c *compactor) Register(_ int, db pebble.DBForCompaction) {
 	c.db = db
 	c.done.Go(c.grantLoop)
@@ -71,9 +71,9 @@ func (c *compactor) Unregister() {
 	c.done.Wait()
 }
 
-// TrySchedule implements pebble.CompactionScheduler. Pebble does not retry after a refusal, so the refusal is recorded
-// and the next release wakes grantLoop. This also covers a slot that grantLoop held only briefly, to check for waiting
-// compactions.
+// TrySchedule implements pebble.CompactionScheduler. Pebble does not retry after a refusal, so the refusal is recorded,
+// and the next release of a slot wakes grantLoop. That also works if the slot was taken by a grantLoop, which holds one
+// briefly to check for waiting compactions.
 func (c *compactor) TrySchedule() (bool, pebble.CompactionGrantHandle) {
 	if !c.acquire(true) {
 		return false, nil

@@ -38,13 +38,14 @@ func (r *recyclingFS) ReuseForWrite(oldname, newname string, category vfs.DiskWr
 // Unwrap implements vfs.FS.
 func (r *recyclingFS) Unwrap() vfs.FS { return r.FS }
 
-// recycledLogs exceeds the number of log files that Pebble keeps for recycling.
+// recycledLogs is how many times Purge starts a new write-ahead log. It exceeds the number of files that Pebble keeps
+// for recycling, so all of those files are deleted.
 const recycledLogs = 8
 
 // Purge rewrites both stores, so that no file still contains data that was deleted or replaced before the call. It
 // blocks until the rewrite is complete, and must return before Close is called.
 func (s *Stores) Purge(ctx context.Context) error {
-	for !s.fs.off.CompareAndSwap(false, true) { // one at a time
+	for !s.fs.off.CompareAndSwap(false, true) { // only one Purge runs at a time
 		if err := clock.Sleep(ctx, time.Second); err != nil {
 			return err
 		}
@@ -56,16 +57,17 @@ func (s *Stores) Purge(ctx context.Context) error {
 		}
 	}
 	for monitor, db := range map[*storeMonitor]*pebble.DB{&s.logMonitor: s.log, &s.stateMonitor: s.state} {
-		// Pebble would move a table that overlaps no other, instead of rewriting it, and its tombstones would keep the
-		// deleted keys. After the first pass, all tables are in the bottom level. The second pass rewrites them,
-		// because they overlap the tombstones of two unused keys at the ends of the key range.
+		// Compact twice. If a table overlaps no other, Pebble moves it down without rewriting it, so its tombstones
+		// still contain the deleted keys. After the first pass, all tables are in the bottom level. Each pass also
+		// deletes two unused keys, one at each end of the key range. The table with those two tombstones overlaps all
+		// others, so the second pass has to rewrite them all.
 		first, last := []byte{0}, []byte{0xff, 0xff, 0xff, 0xff}
 		for range 2 {
 			if err := cmp.Or(db.Delete(first, pebble.NoSync), db.Delete(last, pebble.NoSync), monitor.space.compact(ctx, db, first, last)); err != nil {
 				return fmt.Errorf("compact the stores: %w", err)
 			}
 		}
-		if err := awaitDeletion(ctx, db, s.fs, s.fs.PathJoin(s.fs.PathDir(s.stage), monitor.name)); err != nil {
+		if err := awaitDeletion(ctx, db, s.fs, s.fs.PathJoin(s.fs.PathDir(s.stageDir), monitor.name)); err != nil {
 			return err
 		}
 	}

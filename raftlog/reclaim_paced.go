@@ -6,23 +6,24 @@ import (
 )
 
 const (
-	// compactedAtOnce is how much of the state's last level is rewritten at once. Close waits for one piece.
-	compactedAtOnce = 256 << 20
-	// A piece is skipped if no more than 1/pieceShare of it is deleted data.
-	pieceShare = 100
+	// The state store is compacted in pieces, each a range of keys. maxPieceBytes limits how much of the bottom level
+	// one piece covers. It also bounds the delay of a shutdown, which waits for the current piece.
+	maxPieceBytes = 256 << 20
+	// A piece is skipped if no more than 1/minDeletedDivisor of it is deleted data.
+	minDeletedDivisor = 100
 )
 
-// CompactState rewrites the parts of the state store that hold deleted rows. Unlike
-// [Stores.ReclaimState], it is paced as bulk work. It must return before Close is called.
+// CompactState rewrites the parts of the state store that hold deleted rows. Unlike [Stores.ReclaimState], it is
+// throttled by [Stores.Pacer]. It must return before Close is called.
 func (s *Stores) CompactState(ctx context.Context) error {
 	levels, err := s.state.SSTables()
 	if err != nil {
 		return fmt.Errorf("list the tables of the state store: %w", err)
 	}
 	first := []byte{0}
-	for _, last := range pieceEnds(levels[len(levels)-1], min(compactedAtOnce, s.opts.Room()/4)) {
+	for _, last := range pieceEnds(levels[len(levels)-1], min(maxPieceBytes, s.opts.Room()/4)) {
 		usage, err := s.usageOf(ctx, first, last)
-		if err == nil && usage.Deleted > usage.Disk/pieceShare {
+		if err == nil && usage.Deleted > usage.Disk/minDeletedDivisor {
 			err = s.stateMonitor.space.compactPaced(ctx, s.state, first, last)
 		}
 		if err != nil {
@@ -33,8 +34,8 @@ func (s *Stores) CompactState(ctx context.Context) error {
 	return nil
 }
 
-// CompactLog rewrites the log store without its deleted entries. Unlike [Stores.Reclaim], it is
-// paced as bulk work. It must return before Close is called.
+// CompactLog rewrites the log store without its deleted entries. Unlike [Stores.Reclaim], it is throttled by
+// [Stores.Pacer]. It must return before Close is called.
 func (s *Stores) CompactLog(ctx context.Context) error {
 	live, _, err := s.LogUsage(nil)
 	if err != nil {

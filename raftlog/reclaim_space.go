@@ -12,8 +12,9 @@ import (
 const minReclaimBytes = 16 << 20
 
 // Reclaim compacts the log store to free the disk space of deleted entries. Without it, their tables remain until
-// enough new tables trigger a compaction, which never happens while a full disk rejects writes. The compaction rewrites
-// the live entries, so Reclaim does nothing if those exceed room bytes. It must return before Close is called.
+// enough new tables trigger a compaction, which never happens while a full disk rejects writes. The parameter room is
+// the available disk space in bytes. The compaction rewrites the live entries, so Reclaim does nothing if they need
+// more than that. It must return before Close is called.
 func (s *Stores) Reclaim(ctx context.Context, room uint64) error {
 	live, deleted, err := s.LogUsage(nil)
 	if err != nil {
@@ -29,9 +30,10 @@ func (s *Stores) Reclaim(ctx context.Context, room uint64) error {
 	return nil
 }
 
-// LogUsage estimates the disk space of the live and the deleted entries in the log store. For a shard in from, the
-// entries before the given index count as deleted. So do truncated entries, and the entries of removed replicas.
-func (s *Stores) LogUsage(from map[uint32]uint64) (live, deleted uint64, _ error) {
+// LogUsage estimates the disk space of the live and the deleted entries in the log store. Truncated entries and the
+// entries of removed replicas count as deleted. The optional map firstKept gives an index for a shard, and that shard's
+// entries before the index count as deleted too.
+func (s *Stores) LogUsage(firstKept map[uint32]uint64) (live, deleted uint64, _ error) {
 	all, err := s.log.EstimateDiskUsage([]byte{0}, []byte{0xff})
 	if err != nil {
 		return 0, 0, fmt.Errorf("measure the log store: %w", err)
@@ -44,7 +46,7 @@ func (s *Stores) LogUsage(from map[uint32]uint64) (live, deleted uint64, _ error
 		_, upper := entryBounds(g.shard)
 		// The estimate for a range includes a whole block of each table, even if the range is empty. With many shards,
 		// that would hide all deleted entries. Subtracting two estimates cancels those blocks out.
-		start, errStart := s.log.EstimateDiskUsage([]byte{0}, entryKey(g.shard, max(first, from[g.shard])-1))
+		start, errStart := s.log.EstimateDiskUsage([]byte{0}, entryKey(g.shard, max(first, firstKept[g.shard])-1))
 		end, errEnd := s.log.EstimateDiskUsage([]byte{0}, upper)
 		if err := errors.Join(errStart, errEnd); err != nil {
 			return 0, 0, fmt.Errorf("measure the entries that are kept: %w", err)
@@ -60,9 +62,9 @@ func (s *Stores) CanFlush() bool {
 	return s.opts.Room() > 0 && int(s.state.Metrics().Levels[0].Sublevels) < s.stateOpts.L0CompactionThreshold
 }
 
-// ReclaimState compacts the state store to free the disk space of deleted rows, if that is estimated at minBytes or
-// more. Pebble measures deletions shortly after their flush, so the newest count only in a later call. It must return
-// before Close is called.
+// ReclaimState compacts the state store to free the disk space of deleted rows, if that space is estimated at minBytes
+// or more. Pebble measures deletions shortly after they are flushed, so only a later call sees the newest deletions. It
+// must return before Close is called.
 func (s *Stores) ReclaimState(ctx context.Context, minBytes uint64) error {
 	m := s.state.Metrics()
 	if s.CanFlush() {
@@ -93,7 +95,8 @@ func (s *Stores) ReclaimState(ctx context.Context, minBytes uint64) error {
 	return nil
 }
 
-// pieceEnds returns ascending keys that cut a level into pieces of about the given size. The last is above all keys.
+// pieceEnds returns ascending keys that cut a level into pieces of about the given size. The last key sorts after every
+// row.
 func pieceEnds(level []pebble.SSTableInfo, size uint64) (ends [][]byte) {
 	var sum uint64
 	for i := range level {

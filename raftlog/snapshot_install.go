@@ -20,7 +20,7 @@ func (r *received) Install() error {
 			return err
 		}
 	}
-	if err := s.durably(OpInstall, slowFactor*s.opts.WriteLimit, r.ingest); err != nil {
+	if err := s.runDurable(OpInstall, slowFactor*s.opts.WriteLimit, r.ingest); err != nil {
 		return err
 	}
 	s.counters.installs.Add(1)

@@ -11,9 +11,9 @@ import (
 // errSinkClosed is returned by a sink after Close or Cancel.
 var errSinkClosed = errors.New("raftlog: the snapshot sink is closed")
 
-// sink is a raft.SnapshotSink. If nothing is written to it, it is a snapshot of
-// our own state, and closing it flushes the state. Otherwise it receives a
-// snapshot from the leader, and closing it makes that ready to be installed.
+// sink is a raft.SnapshotSink, which Raft uses for two purposes. If nothing is written to it, Raft is taking a snapshot
+// of this replica's own state, and Close flushes that state to disk. Otherwise the sink receives a snapshot from the
+// leader. It then stages the rows in temporary tables, and Close makes them ready to be installed.
 //
 // Raft uses a sink from one goroutine.
 type sink struct {
@@ -99,7 +99,7 @@ func (p *Snapshots) flush(index uint64) error {
 		if err := p.stores.Flush(); err != nil {
 			return err
 		}
-		storeMax(&p.maxSeenDurable, applied.Index) // an iterator may briefly see neither this record nor its successor: see readMeta
+		storeMax(&p.maxSeenDurable, applied.Index) // so that readMeta retries if it briefly sees an older index
 		if onDisk, err = p.durable(); err != nil {
 			return err
 		}
@@ -107,8 +107,8 @@ func (p *Snapshots) flush(index uint64) error {
 	return p.checkFlushedCovers(index, onDisk)
 }
 
-// checkNewer returns ErrStale unless index is beyond the state. Raft installs any snapshot that a leader sends, which
-// could roll the state back.
+// checkNewer returns ErrStale unless index is above the state's last applied index. Raft installs any snapshot that a
+// leader sends, which could roll the state back.
 func (p *Snapshots) checkNewer(index uint64) error {
 	if p.stores.opts.faults.staleInstall {
 		return nil

@@ -66,10 +66,11 @@ func (st *stage) row(key, value []byte) error {
 	return nil
 }
 
-// checkRecord verifies that the state's record has the index and term that the leader announced. Raft relies on the
-// announcement and the state machine on the record, so they must agree.
+// checkRecord verifies the snapshot's first row. That row is the state's record, which holds the index and term of the
+// last applied entry. The leader has also announced an index and a term in its request. Raft relies on the
+// announcement, and the state machine relies on the record, so they must agree.
 func (st *stage) checkRecord(key, value []byte) error {
-	meta, ok, err := st.snapshots.meta(key, value)
+	meta, ok, err := st.snapshots.decodeMeta(key, value)
 	if err != nil {
 		return fmt.Errorf("read the record of the state: %w", err)
 	}
@@ -81,7 +82,7 @@ func (st *stage) checkRecord(key, value []byte) error {
 
 func (st *stage) openTable() error {
 	s := st.snapshots.stores
-	path := s.fs.PathJoin(s.stage, fmt.Sprintf("%s-%d.sst", st.name, len(st.files)))
+	path := s.fs.PathJoin(s.stageDir, fmt.Sprintf("%s-%d.sst", st.name, len(st.files)))
 	file, err := s.stateOpts.FS.Create(path, vfs.WriteCategoryUnspecified)
 	if err != nil {
 		return fmt.Errorf("make staged table: %w", err)

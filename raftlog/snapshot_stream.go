@@ -23,8 +23,9 @@ import (
 //	| length u32 | sum u64 | kind | length - 1 bytes |
 //	+------------+---------+------+------------------+
 //
-// length is the size of kind and the bytes after it, and sum is the xxHash of the same bytes. The stream has one head
-// frame, then blocks of rows in key order, then one end frame. Fixed-size numbers are big-endian; n is a uvarint.
+// The field length is the size of kind and the bytes after it, and sum is the xxHash of the same bytes. The stream has
+// one head (header) frame, then blocks of rows in key order, then one end frame. Fixed-size numbers are big-endian.
+// Below, n marks a uvarint, and (n, bytes) is a byte string with its length in front.
 //
 //	'H'  version, index n, term n, start and end of the range (n, bytes each)
 //	'B'  rows: key (n, bytes), value (n, bytes)
@@ -128,14 +129,14 @@ func (e *encoder) finish(start int) (sum uint64) {
 
 // liveStream encodes a shard's current rows as a snapshot, one block at a time, as Read needs them.
 type liveStream struct {
-	rows    *pebble.Iterator // on the first row; nil when closed
+	rows    *pebble.Iterator // positioned at the next row to encode; nil after Close
 	encoder *encoder
 	taken   int    // bytes of encoder.out that Read has returned
-	paced   uint64 // rows that the pacer has counted
+	paced   uint64 // rows that have been charged to the pacer
 	ended   bool
-	pacer   *throttle.Limiter
-	sent    *atomic.Uint64 // total bytes of the blocks that were read completely
-	release func(whole bool)
+	pacer   *throttle.Limiter // limits the rate of the stream
+	sent    *atomic.Uint64    // total bytes of the blocks that were read completely
+	release func(complete bool)  // called by Close; complete means that the end frame was encoded
 }
 
 // Read implements io.Reader.

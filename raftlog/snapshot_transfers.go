@@ -6,10 +6,11 @@ import (
 	"time"
 )
 
-// transfer is an outgoing snapshot. Its receiver needs the entries after it. If they were truncated
-// meanwhile, it would need another snapshot, and a large and busy shard could never move.
+// transfer tracks an outgoing snapshot. After the install, the receiver needs the log entries that come after the
+// snapshot. If the leader truncated them meanwhile, the receiver would need another snapshot, and a large and busy
+// shard could never move to another node.
 type transfer struct {
-	index   uint64
+	index   uint64        // the snapshot's last log index
 	sent    atomic.Uint64 // bytes
 	began   time.Time
 	expires time.Time // zero while the snapshot is being sent
@@ -25,14 +26,15 @@ func (p *Snapshots) beginTransfer(index uint64) *transfer {
 
 // endTransfer sets when t expires. After a complete transfer, the receiver gets twice the transfer's duration to catch
 // up. An incomplete transfer expires at once.
-func (p *Snapshots) endTransfer(t *transfer, whole bool) {
+func (p *Snapshots) endTransfer(t *transfer, complete bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if t.expires = time.Now(); whole {
+	if t.expires = time.Now(); complete {
 		t.expires = t.expires.Add(2 * time.Since(t.began))
 	}
 }
 
+// transfersLocked drops the expired transfers, and returns the others.
 func (p *Snapshots) transfersLocked() []*transfer {
 	p.mu.transfers = slices.DeleteFunc(p.mu.transfers, func(t *transfer) bool { return !t.expires.IsZero() && !time.Now().Before(t.expires) })
 	return p.mu.transfers

@@ -37,12 +37,12 @@ type Meta struct {
 	Configuration      raft.Configuration
 }
 
-// MetaReader decodes the record of a shard's state, which is the first row of its range. It returns false if the row is
-// not such a record, for example while the state is still empty.
+// MetaReader decodes the record of a shard's state. The record is the first row of the shard's key range, and holds its
+// [Meta]. MetaReader returns false if the row is not such a record, for example while the state is still empty.
 type MetaReader func(key, value []byte) (Meta, bool, error)
 
-// Installer is implemented by the reader of a received snapshot, under any raft.ReadCloserWrapper. FSM.Restore calls
-// Install instead of reading.
+// Installer is implemented by the reader of a received snapshot. Raft may wrap that reader in a raft.ReadCloserWrapper.
+// FSM.Restore must unwrap it, and call Install instead of reading.
 type Installer interface {
 	// Install replaces the shard's state with the snapshot. The change is atomic, and on disk when Install returns. If
 	// the snapshot is not newer than the state, Install changes nothing and returns ErrStale.
@@ -56,7 +56,7 @@ type Installer interface {
 // term and the Raft configuration. List reports that record. Taking a snapshot means flushing the
 // state, which the sink does when it is closed, so an FSM's Persist has nothing to do.
 //
-// A follower that needs more than the log still has gets the whole range:
+// If a follower needs entries that the leader's log no longer has, it gets the whole key range:
 //
 //  1. Open streams the record and the rows through one iterator. A Pebble snapshot would not do,
 //     because an install empties open snapshots but not iterators (TestStreamWhileInstalled,
@@ -74,14 +74,14 @@ type Installer interface {
 // afterwards: see [Snapshots.OldestTransfer]. An erasure, a full disk or a receiver that is too slow
 // ends that early.
 type Snapshots struct {
-	stores *Stores
-	group  *Group
-	shard  uint32
-	bounds KeyRange
-	meta   MetaReader
+	stores     *Stores
+	group      *Group
+	shard      uint32
+	bounds     KeyRange
+	decodeMeta MetaReader
 
 	removed                 atomic.Bool   // the shard was removed: its rows are deleted, or belong to another shard
-	maxSeen, maxSeenDurable atomic.Uint64 // the highest record index seen, in the newest view and in the durable view
+	maxSeen, maxSeenDurable atomic.Uint64 // the highest applied index read so far, in each [view]
 
 	mu struct {
 		sync.Mutex
@@ -102,7 +102,7 @@ func (s *Stores) Snapshots(shard uint32, bounds KeyRange, meta MetaReader) (*Sna
 	if err != nil {
 		return nil, err
 	}
-	p := &Snapshots{stores: s, group: group, shard: shard, bounds: bounds, meta: meta}
+	p := &Snapshots{stores: s, group: group, shard: shard, bounds: bounds, decodeMeta: meta}
 	p.mu.staged = map[string]*stage{}
 
 	at, _, err := p.readMeta(onlyDurable)
@@ -217,7 +217,7 @@ const (
 )
 
 func (p *Snapshots) readRecord(v view) (meta Meta, ok bool, err error) {
-	err = p.stores.watched(opRead, func() error {
+	err = p.stores.runWatched(opRead, func() error {
 		it, err := p.newIter(v)
 		if err != nil {
 			return fmt.Errorf("read the record of shard %d: %w", p.shard, err)
@@ -228,7 +228,8 @@ func (p *Snapshots) readRecord(v view) (meta Meta, ok bool, err error) {
 	return meta, ok, err
 }
 
-// durable returns the position of the flushed state, and advances the log's floor to it.
+// durable returns the position of the flushed state. It also passes that position to the Raft log, which may then
+// delete the entries before it.
 func (p *Snapshots) durable() (Meta, error) {
 	meta, _, err := p.readMeta(onlyDurable)
 	if err == nil {
@@ -246,23 +247,23 @@ func (p *Snapshots) firstRow(it *pebble.Iterator) (Meta, bool, error) {
 	if err != nil {
 		return Meta{}, false, err
 	}
-	meta, ok, err := p.meta(it.Key(), value)
+	meta, ok, err := p.decodeMeta(it.Key(), value)
 	if err != nil {
 		return Meta{}, false, fmt.Errorf("read the record of shard %d: %w", p.shard, err)
 	}
 	return meta, ok && meta.Index > 0, nil
 }
 
-// openLive reads the record and the rows through one iterator: an install
-// empties even a Pebble snapshot that is already open, but not an iterator.
+// openLive returns a stream of the current state. It reads the record and the rows through one iterator. A concurrent
+// install would empty an open Pebble snapshot, but does not affect an iterator.
 func (p *Snapshots) openLive() (*raft.SnapshotMeta, io.ReadCloser, error) {
-	slot, err := p.stores.watch.begin(opRead, 0)
+	slot, err := p.stores.watchdog.begin(opRead, 0)
 	if err != nil {
 		return nil, nil, err
 	}
 	it, err := p.newIter(newest)
 	if err != nil {
-		p.stores.watch.end(slot)
+		p.stores.watchdog.end(slot)
 		return nil, nil, p.stores.failure.fail(fmt.Errorf("stream shard %d: %w", p.shard, err))
 	}
 	meta, ok, err := p.firstRow(it)
@@ -271,7 +272,7 @@ func (p *Snapshots) openLive() (*raft.SnapshotMeta, io.ReadCloser, error) {
 	}
 	if err != nil {
 		err = errors.Join(err, it.Close())
-		p.stores.watch.end(slot)
+		p.stores.watchdog.end(slot)
 		return nil, nil, err
 	}
 	sending := p.beginTransfer(meta.Index)
@@ -280,16 +281,16 @@ func (p *Snapshots) openLive() (*raft.SnapshotMeta, io.ReadCloser, error) {
 		encoder: newEncoder(streamHead{Index: meta.Index, Term: meta.Term, Range: p.bounds}),
 		pacer:   p.stores.pacer,
 		sent:    &sending.sent,
-		release: func(whole bool) {
-			p.endTransfer(sending, whole)
-			p.stores.watch.end(slot)
+		release: func(complete bool) {
+			p.endTransfer(sending, complete)
+			p.stores.watchdog.end(slot)
 		},
 	}
 	return snapshotMeta(liveID, meta), stream, nil
 }
 
-// checkFlushedCovers verifies that the flushed state can serve as the snapshot at index. Between the two there may only
-// be entries that raft never passes to the FSM, such as no-ops.
+// checkFlushedCovers verifies that the flushed state can serve as the snapshot at index. If the flushed state is behind
+// index, the entries in between must be ones that raft never passes to the FSM, such as no-ops.
 func (p *Snapshots) checkFlushedCovers(index uint64, flushed Meta) error {
 	for i := flushed.Index + 1; i <= index; i++ {
 		var l raft.Log

@@ -18,7 +18,8 @@ type writeBuffer [bufferBytes]byte
 // tableFS buffers the writes of a store's tables. Pebble writes block by block. Each such write costs the kernel a
 // journal entry and small page allocations, and those allocations would take a ninth of a busy machine's CPU time.
 //
-// The log's tables also bypass the page cache. The state's do not, because recent rows are read often.
+// Writes of the log store's tables also bypass the page cache. Those of the state store do not, because its recent rows
+// are read often.
 type tableFS struct {
 	vfs.FS
 

@@ -29,7 +29,7 @@ func (s *stable) Get(key []byte) ([]byte, error) { return s.stores.get(stableKey
 
 // get returns a row of the log store, or nil.
 func (s *Stores) get(key []byte) (value []byte, err error) {
-	err = s.watched(opRead, func() error {
+	err = s.runWatched(opRead, func() error {
 		found, closer, err := s.log.Get(key)
 		if errors.Is(err, pebble.ErrNotFound) {
 			return nil

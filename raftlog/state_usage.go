@@ -18,13 +18,14 @@ import (
 )
 
 const (
-	// usageSamples gives a standard error of at most 3% of the store's size.
+	// usageSamples is the number of rows to sample. It gives a standard error of at most 3% of the store's size.
 	usageSamples = 256
 	// minSampleStride is the least number of bytes that one sample stands for.
 	minSampleStride = 128 << 10
-	// sampleWork is the bulk work that is charged for one sample.
+	// sampleWork is the CPU time that each sample charges to [Stores.Pacer], which throttles background work.
 	sampleWork = 200 * time.Microsecond
-	// sampleBuffers hold the blocks that an iterator uses at once: two of the index, and data before and after decompression.
+	// sampleBuffers is the size of the buffer pool. An iterator holds several blocks at once: two index blocks, and a
+	// data block before and after decompression.
 	sampleBuffers = 5
 )
 
@@ -44,8 +45,9 @@ func (s *Stores) StateUsage(ctx context.Context) (StateUsage, error) {
 	return s.usageOf(ctx, []byte{0}, aboveAllKeys())
 }
 
+// usageOf is like StateUsage, but covers only the keys from first to last.
 func (s *Stores) usageOf(ctx context.Context, first, last []byte) (_ StateUsage, err error) {
-	current, err := s.state.NewIter(nil) // it also keeps the tables from being deleted
+	current, err := s.state.NewIter(nil) // the open iterator also keeps the tables from being deleted
 	if err != nil {
 		return StateUsage{}, err
 	}
@@ -71,7 +73,7 @@ func (s *Stores) usageOf(ctx context.Context, first, last []byte) (_ StateUsage,
 		if unsampled += t.ApproximateSpanBytes; unsampled < p.stride {
 			continue
 		}
-		path := s.fs.PathJoin(s.fs.PathDir(s.stage), s.stateMonitor.name, t.BackingSSTNum.String()+".sst")
+		path := s.fs.PathJoin(s.fs.PathDir(s.stageDir), s.stateMonitor.name, t.BackingSSTNum.String()+".sst")
 		f, err := s.fs.Open(path)
 		if err == nil {
 			err = readTable(ctx, s, f, func(r *sstable.Reader) error { return p.sampleTable(ctx, r, t, unsampled/p.stride) })
@@ -86,7 +88,7 @@ func (s *Stores) usageOf(ctx context.Context, first, last []byte) (_ StateUsage,
 
 // sampler picks rows with a probability in proportion to their size on the disk.
 type sampler struct {
-	current     *pebble.Iterator
+	current     *pebble.Iterator // reads the current value of a sampled row
 	first, last []byte
 	pace        func(context.Context, time.Duration) error
 	random      *rand.Rand
@@ -95,12 +97,13 @@ type sampler struct {
 	buffers     block.BufferPool
 }
 
-// dataBlock holds the keys in (after, last].
+// dataBlock describes one data block of a table. Its keys are in the range (after, last].
 type dataBlock struct {
 	after, last []byte
 	size        uint64
 }
 
+// sampleTable adds the given number of samples from one table to the estimate.
 func (p *sampler) sampleTable(ctx context.Context, r *sstable.Reader, t *pebble.SSTableInfo, samples uint64) error {
 	properties, err := r.ReadPropertiesBlock(ctx, nil)
 	if err != nil {
@@ -137,8 +140,9 @@ func (p *sampler) sampleTable(ctx context.Context, r *sstable.Reader, t *pebble.
 	return errors.Join(err, rows.Close())
 }
 
-// sampleBlock counts one row of a block. Tombstones and replaced rows are neither deleted nor live:
-// every busy store has many, and its ordinary compactions remove them.
+// sampleBlock picks one random row of a block, and adds it to the estimate as live or deleted. The parameter expansion
+// is the table's compression ratio. Tombstones and overwritten rows are not added at all: every busy store has many,
+// and its ordinary compactions remove them.
 func (p *sampler) sampleBlock(rows sstable.Iterator, b dataBlock, expansion float64) error {
 	var key, value []byte
 	seen, isRow := 0, false
@@ -169,7 +173,8 @@ func (p *sampler) sampleBlock(rows sstable.Iterator, b dataBlock, expansion floa
 	return err
 }
 
-// dataBlocks reads the index of a table, which is columnar at [pebbleFormat].
+// dataBlocks lists the data blocks of a table by reading its index. It supports only the columnar index layout, which
+// [pebbleFormat] uses.
 func dataBlocks(ctx context.Context, r *sstable.Reader) (blocks []dataBlock, _ error) {
 	layout, err := r.Layout()
 	if err != nil || !layout.Format.BlockColumnar() {

@@ -30,30 +30,33 @@ const slowFactor = 6
 //
 // # The log store
 //
-// The log store holds every shard's entries and votes, so one sync of its write-ahead log serves all
-// shards that are waiting. With 64 shards that append one entry each, that is 15 times the rate of a
-// bolt file for each shard. A plain write-ahead log for each shard wins only with few shards and large
-// batches, where it is 1.2 to 3 times cheaper.
+// The log store holds every shard's entries and votes, so one sync of its write-ahead log serves all shards that are
+// waiting. With 64 shards that append one entry each, the throughput is 15 times that of a separate BoltDB file for
+// each shard. A plain write-ahead log for each shard is better only with few shards and large batches, where it is 1.2
+// to 3 times cheaper.
 //
 // Commands go into Pebble unsynced, and one goroutine syncs them: see [Eager]. Unlike a queue in front
 // of Pebble, this lets Raft read them at once, and keeps them in order with votes and truncations.
 //
 // # The state store
 //
-// The state store holds the rows, and has no write-ahead log. The Raft log already is one, and a second
-// would write each change twice only to shorten the replay after a crash. The log must therefore keep
-// every entry that the flushed state has not reached. Raft's own requests are no guide to that: it
-// counts no-ops as applied, although they never reach the state, and so may ask to delete the entry
-// that a restart needs. A write-ahead log would pay off if replays took longer than a failover.
+// The state store holds the shards' rows, and has no write-ahead log. The Raft log already serves that purpose. A
+// second log would write each change twice, only to shorten the replay after a crash. It would pay off if replays took
+// longer than a failover.
+//
+// The Raft log must therefore keep every entry that the flushed state does not include yet. Raft's requests to delete
+// entries cannot be trusted for this. Raft counts no-ops as applied, although they never reach the state, so it may
+// request the deletion of an entry that a restart needs.
 //
 // # Sizes
 //
-//   - Small memtables keep three busy nodes below 600 MB together. The log's is the smaller one,
-//     because nothing in it is overwritten and a start must replay it.
-//   - The cache of recent entries is small too. At 64 MiB it took 120 MB of heap with 16 shards, and
-//     sends were no faster. A larger one helps only if followers often lag beyond it.
-//   - Level 0 of the state is compacted after 12 flushes. Compared with 6, that saves 15 % of the CPU
-//     time of a send, and costs 6 to 28 % of the history pages a second right after heavy writing.
+//   - Small memtables keep three busy nodes below 600 MB together. The log store has the smaller memtable, because
+//     nothing in it is overwritten, and because it must be replayed at startup.
+//   - The cache of recent entries is small too. At 64 MiB it took 120 MB of heap with 16 shards, and sending messages
+//     was no faster. A larger one helps only if followers often lag beyond it.
+//   - Level 0 of the state store is compacted after 12 flushes. Compared with 6 flushes, that saves 15 % of the CPU
+//     time of sending a message. In exchange, the throughput of message history reads is 6 to 28 % lower right after
+//     heavy writing.
 //
 // # Failures
 //
@@ -62,10 +65,10 @@ const slowFactor = 6
 // better: a leader with a hung disk keeps sending heartbeats, and is never voted out (TestHungDisk,
 // TestWatchdog).
 type Stores struct {
-	opts    Options
-	fs      *recyclingFS
-	stage   string // the directory for incoming snapshots
-	created bool
+	opts     Options
+	fs       *recyclingFS
+	stageDir string // the directory for incoming snapshots
+	created  bool   // Open found no stores, and created them
 
 	log, state               *pebble.DB
 	stateOpts                *pebble.Options
@@ -74,9 +77,9 @@ type Stores struct {
 	compactions              *compactions
 	pacer                    *throttle.Limiter
 
-	failure *fatalState
-	watch   *watchdog
-	shared  struct { // flushes and syncs that concurrent callers share
+	failure  *fatalState
+	watchdog *watchdog
+	shared   struct { // flushes and syncs that concurrent callers share
 		flusher flusher
 		syncer  syncer
 	}
@@ -91,7 +94,7 @@ type Stores struct {
 		groups    map[uint32]*Group
 		snapshots map[uint32]*Snapshots
 	}
-	recent atomic.Int64 // the current limit of each shard's entry cache, in bytes
+	recentLimit atomic.Int64 // the current limit of each shard's entry cache, in bytes
 }
 
 // Open opens the stores in dir/log and dir/state, and creates them if they do not exist. If Open creates dir, it also
@@ -105,17 +108,17 @@ func Open(dir string, fs vfs.FS, opts Options) (*Stores, error) {
 	s := &Stores{
 		opts:        opts,
 		fs:          &recyclingFS{FS: fs},
-		stage:       fs.PathJoin(dir, "stage"),
+		stageDir:    fs.PathJoin(dir, "stage"),
 		cache:       newBlockCache(opts),
 		compactions: newCompactions(opts.Compactions),
 		failure:     newFatalState(opts.Fatal),
-		watch:       newWatchdog(max(tick, time.Millisecond)),
+		watchdog:    newWatchdog(max(tick, time.Millisecond)),
 		errs:        make(chan error, 1),
 		closing:     make(chan struct{}),
 		closed:      make(chan struct{}),
 	}
 	s.mu.groups, s.mu.snapshots = map[uint32]*Group{}, map[uint32]*Snapshots{}
-	s.recent.Store(int64(opts.RecentBytes))
+	s.recentLimit.Store(int64(opts.RecentBytes))
 	s.pacer = throttle.NewLimiter(opts.Processors, s.counters.appends.Load)
 	s.shared.syncer.wake = make(chan struct{}, 1)
 	s.logMonitor.init("log", s)
@@ -192,18 +195,18 @@ func (s *Stores) checkFormat(stateDir string) error {
 
 // clearStage creates the stage directory, and deletes the staged files of an earlier process.
 func (s *Stores) clearStage() error {
-	if err := s.fs.MkdirAll(s.stage, 0o755); err != nil {
-		return fmt.Errorf("make %s: %w", s.stage, err)
+	if err := s.fs.MkdirAll(s.stageDir, 0o755); err != nil {
+		return fmt.Errorf("make %s: %w", s.stageDir, err)
 	}
-	names, err := s.fs.List(s.stage)
+	names, err := s.fs.List(s.stageDir)
 	if err != nil {
-		return fmt.Errorf("list %s: %w", s.stage, err)
+		return fmt.Errorf("list %s: %w", s.stageDir, err)
 	}
 	for _, name := range names {
 		if !strings.HasPrefix(name, stagePrefix) {
 			continue
 		}
-		if err := s.fs.Remove(s.fs.PathJoin(s.stage, name)); err != nil {
+		if err := s.fs.Remove(s.fs.PathJoin(s.stageDir, name)); err != nil {
 			return fmt.Errorf("delete old snapshot: %w", err)
 		}
 	}
@@ -214,7 +217,8 @@ func (s *Stores) clearStage() error {
 // disk in commit order, at the next [Stores.Flush] or automatic flush. Callers must stop using the store before Close.
 func (s *Stores) State() *pebble.DB { return s.state }
 
-// Pacer limits the node's bulk work while its logs are appended to. Outgoing snapshots use it too.
+// Pacer returns the limiter that throttles the node's bulk (background) work while Raft entries are being appended.
+// Outgoing snapshots use it too.
 func (s *Stores) Pacer() *throttle.Limiter { return s.pacer }
 
 // Group returns a shard's raft log and stable state; there is one for each
@@ -235,10 +239,10 @@ func (s *Stores) Group(shard uint32) (*Group, error) {
 	if g == nil {
 		g, s.mu.groups[shard] = opened, opened
 	}
-	s.recent.Store(int64(min(s.opts.RecentBytes, s.opts.RecentTotalBytes/len(s.mu.groups))))
+	s.recentLimit.Store(int64(min(s.opts.RecentBytes, s.opts.RecentTotalBytes/len(s.mu.groups))))
 	s.mu.Unlock()
 	for _, g := range s.allGroups() {
-		g.trimRecent(int(s.recent.Load()))
+		g.trimRecent(int(s.recentLimit.Load()))
 	}
 	return g, nil
 }
@@ -255,7 +259,7 @@ func (s *Stores) Err() error { return s.failure.err() }
 // Close waits for the operations in flight, flushes the state and closes both stores. The Raft instances, state
 // machines and snapshot readers must be closed first.
 func (s *Stores) Close() error {
-	idle, first := s.watch.close()
+	idle, first := s.watchdog.close()
 	if !first {
 		return ErrClosed
 	}
@@ -287,9 +291,9 @@ func (s *Stores) flushBeforeClose() error {
 // run monitors the stores until they are closed. It handles timeouts, Pebble's background errors and write stalls, and
 // resumes paused compactions.
 func (s *Stores) run() {
-	ticker := time.NewTicker(s.watch.tick)
+	ticker := time.NewTicker(s.watchdog.tick)
 	defer ticker.Stop()
-	limit := s.watch.ticks(s.opts.StallLimit)
+	limit := s.watchdog.ticks(s.opts.StallLimit)
 	for {
 		select {
 		case <-s.closed:
@@ -300,7 +304,7 @@ func (s *Stores) run() {
 			if log, state := s.logMonitor.space.resume(), s.stateMonitor.space.resume(); log || state {
 				s.compactions.wakeAll()
 			}
-			if err := s.watch.advance(); err != nil {
+			if err := s.watchdog.advance(); err != nil {
 				_ = s.failure.fail(err)
 			}
 			logStalled, stateStalled := s.logMonitor.stall.advance(limit), s.stateMonitor.stall.advance(limit)
@@ -313,22 +317,22 @@ func (s *Stores) run() {
 	}
 }
 
-// commit writes a batch to the log store; it is on the disk when it returns.
+// commit writes a batch to the log store, and returns once the batch is on disk.
 func (s *Stores) commit(op DiskOp, b *pebble.Batch) error {
 	defer s.counters.syncTime.since(time.Now())
-	return s.durably(op, s.opts.WriteLimit, func() error { return b.Commit(s.opts.faults.sync()) })
+	return s.runDurable(op, s.opts.WriteLimit, func() error { return b.Commit(s.opts.faults.sync()) })
 }
 
-// durably runs a durable operation under the watchdog, with the given time limit. Any error is fatal.
-func (s *Stores) durably(op DiskOp, limit time.Duration, work func() error) error {
+// runDurable runs a disk write under the watchdog, which enforces the given time limit. Any error is fatal.
+func (s *Stores) runDurable(op DiskOp, limit time.Duration, work func() error) error {
 	if err := s.failure.err(); err != nil {
 		return err
 	}
-	slot, err := s.watch.begin(op, limit)
+	slot, err := s.watchdog.begin(op, limit)
 	if err != nil {
 		return err
 	}
-	defer s.watch.end(slot)
+	defer s.watchdog.end(slot)
 	s.opts.Disk(op)
 	if err := catchFatal(work); err != nil {
 		return s.failure.fail(fmt.Errorf("%s: %w", op, err))
@@ -337,17 +341,17 @@ func (s *Stores) durably(op DiskOp, limit time.Duration, work func() error) erro
 	return s.failure.err() // the operation fails if the watchdog has fired meanwhile
 }
 
-// watched runs an operation under the watchdog, so that Close waits for it. Any error is fatal unless isExpectedError
-// accepts it.
-func (s *Stores) watched(op DiskOp, work func() error) error {
+// runWatched runs an operation under the watchdog, so that Close waits for it. Any error is fatal unless
+// isExpectedError accepts it.
+func (s *Stores) runWatched(op DiskOp, work func() error) error {
 	if err := s.failure.err(); err != nil {
 		return err
 	}
-	slot, err := s.watch.begin(op, s.opts.WriteLimit)
+	slot, err := s.watchdog.begin(op, s.opts.WriteLimit)
 	if err != nil {
 		return err
 	}
-	defer s.watch.end(slot)
+	defer s.watchdog.end(slot)
 	err = catchFatal(work)
 	if err != nil && !isExpectedError(err) {
 		return s.failure.fail(err)

@@ -30,5 +30,5 @@ func (s *Stores) SyncTime() (uint64, time.Duration) {
 // Sync appends an empty record to the log store, and waits until that is on the disk.
 func (s *Stores) Sync() error {
 	defer s.counters.syncTime.since(time.Now())
-	return s.durably(OpAppend, s.opts.WriteLimit, func() error { return s.log.LogData(nil, s.opts.faults.sync()) })
+	return s.runDurable(OpAppend, s.opts.WriteLimit, func() error { return s.log.LogData(nil, s.opts.faults.sync()) })
 }

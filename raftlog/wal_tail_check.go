@@ -23,10 +23,10 @@ import (
 //
 //	| checksum (4 bytes) | length (2 bytes) | type (1 byte) | log number (4 bytes) | synced offset (8 bytes) | payload |
 const (
-	chunkBlock            = 32 << 10
-	manifestHead, walHead = 7, 19
-	firstChunk            = 2 // types up to this one begin a record of a manifest
-	syncChunk             = 9 // types from this one on have a synced offset; only a store's first log uses lower ones
+	chunkBlock            = 32 << 10 // the size of a block, in bytes
+	manifestHead, walHead = 7, 19    // the size of a chunk's header in a manifest and in a write-ahead log
+	firstChunk            = 2        // in a manifest, chunk types up to this one begin a record
+	syncChunk             = 9        // chunk types from this one on have a synced offset; only a store's first log has lower ones
 )
 
 // Ends returns the paths of the files that Pebble appends to: both manifests and the newest write-ahead log.
@@ -50,6 +50,7 @@ func logNumber(name string) uint64 {
 	return number
 }
 
+// checkTails returns a [*DamageError] if synced data is corrupt in one of the files that [Ends] lists.
 func checkTails(fs vfs.FS, dir string) error {
 	for _, path := range Ends(fs, dir) {
 		f, err := fs.Open(path)
@@ -57,7 +58,7 @@ func checkTails(fs vfs.FS, dir string) error {
 			continue
 		}
 		r := chunkReader{log: uint32(logNumber(fs.PathBase(path))), bad: -1}
-		damaged := r.damaged(f)
+		damaged := r.isCorrupt(f)
 		if _ = f.Close(); damaged {
 			return &DamageError{Path: path, Err: fmt.Errorf("what was synced at byte %d has changed", r.bad)}
 		}
@@ -65,13 +66,15 @@ func checkTails(fs vfs.FS, dir string) error {
 	return nil
 }
 
+// chunkReader scans the chunks of one manifest or write-ahead log.
 type chunkReader struct {
 	log    uint32   // the log number, or 0 for a manifest
 	bad    int      // the offset of the first bad chunk, or -1
 	synced []uint64 // the distinct synced offsets in the good chunks after it
 }
 
-func (r *chunkReader) damaged(f io.Reader) bool {
+// isCorrupt reports whether the file has a bad chunk that had already been synced.
+func (r *chunkReader) isCorrupt(f io.Reader) bool {
 	head, block := walHead, make([]byte, chunkBlock)
 	if r.log == 0 {
 		head = manifestHead
@@ -80,7 +83,7 @@ func (r *chunkReader) damaged(f io.Reader) bool {
 		size, err := io.ReadFull(f, block)
 		for at := 0; at+head <= size; {
 			chunk := block[at:min(size, at+head+int(binary.LittleEndian.Uint16(block[at+4:])))]
-			good := r.good(chunk)
+			good := r.isGood(chunk)
 			if good && r.bad >= 0 && r.provesSynced(chunk) {
 				return true
 			}
@@ -98,17 +101,22 @@ func (r *chunkReader) damaged(f io.Reader) bool {
 	}
 }
 
-func (r *chunkReader) good(chunk []byte) bool {
+// isGood reports whether a chunk has a valid checksum. In a write-ahead log, the chunk must also have a synced offset
+// and this log's number.
+func (r *chunkReader) isGood(chunk []byte) bool {
 	sum := bits.RotateLeft32(crc32.Checksum(chunk[6:], crc32.MakeTable(crc32.Castagnoli)), -15) + 0xa282ead8
 	return sum == binary.LittleEndian.Uint32(chunk) && (r.log == 0 || chunk[6] >= syncChunk && r.log == binary.LittleEndian.Uint32(chunk[7:]))
 }
 
 // provesSynced reports whether a good chunk was written after the bad one had been synced.
 //
-// In a manifest, each record is synced before the next is written, so any later record is proof. In a log, a synced
-// offset beyond the bad chunk is proof. That offset is too low once a block has filled up, but it still grows with each
-// sync. So three distinct offsets are proof too: two syncs finished after the bad chunk was written, and the second of
-// them also began after it.
+// In a manifest, each record is synced before the next is written, so any later record is proof. In a write-ahead log,
+// each chunk states how far the file had been synced when the chunk was written. A synced offset beyond the bad chunk
+// is proof.
+//
+// Once a block has filled up, Pebble writes synced offsets that are too low. They still grow with each sync, so three
+// distinct offsets after the bad chunk are proof too. They show that two syncs finished after the bad chunk was
+// written, so the second sync must have begun after that write.
 func (r *chunkReader) provesSynced(chunk []byte) bool {
 	if r.log == 0 {
 		return chunk[6] <= firstChunk

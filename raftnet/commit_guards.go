@@ -48,8 +48,8 @@ func isOld(m *raft.InstallSnapshotRequest, applied uint64) bool {
 	return m.LastLogIndex <= applied && !mutant.On(mutant.AcceptOldSnapshot) // a planted bug, see package mutant
 }
 
-// asHeartbeat converts the request for an old snapshot into a heartbeat. Raft then compares terms, follows the leader
-// and records the contact, but installs nothing.
+// asHeartbeat converts the request to install an old snapshot into a heartbeat. Raft then compares terms, recognizes
+// the sender as its leader and records the contact, but installs nothing.
 func asHeartbeat(m *raft.InstallSnapshotRequest) *raft.AppendEntriesRequest {
 	return &raft.AppendEntriesRequest{RPCHeader: m.RPCHeader, Term: m.Term}
 }

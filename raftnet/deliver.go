@@ -17,7 +17,7 @@ func (t *Transport) deliver(from wire.NodeID, frame []byte) {
 		k, id, err = parseHead(frame)
 	}
 	if err == nil && k < kindAppendResponse && generation != t.opts.Generation {
-		t.counters.wrongGeneration.Add(1) // the request is for an earlier or later generation of this replica
+		t.counters.wrongGeneration.Add(1) // the request is for another incarnation of this node's store; see [Server]
 		return
 	}
 	if err == nil {
@@ -29,8 +29,9 @@ func (t *Transport) deliver(from wire.NodeID, frame []byte) {
 	}
 }
 
+// dispatch decodes the body of a frame, and passes it to the handler for its kind.
 func (t *Transport) dispatch(from wire.NodeID, k kind, id uint64, body []byte) error {
-	s := sender{addr: []byte(from)}
+	s := requestDecoder{addr: []byte(from)}
 	switch k {
 	case kindHeartbeat:
 		m, urgent, err := s.heartbeat(body)

@@ -13,19 +13,23 @@ import (
 
 var errUncommitted = errors.New("raftnet: a server is told that it has no vote once that is committed")
 
-// maxDemotionDelay bounds how long a demotion is withheld. By then, a leader that cannot commit has stepped down. The
-// exception is a leader that needs this very server, because a later entry has made it a voter again.
+// maxDemotionDelay bounds how long a demotion is withheld. After that time, a leader that cannot commit has normally
+// stepped down. But a later entry may have made the demoted server a voter again. The leader may then need that server
+// to commit, so it must send the entry after all.
 const maxDemotionDelay = 3 * time.Second
 
-// demotions withholds the entry that demotes a server from that server, until the entry is committed. Otherwise the
-// leader could die while only the demoted server has the entry. That server would deny its vote to all others, whose
-// logs are shorter, and would never start an election itself.
+// demotions delays the replication of a configuration entry to a server that the entry demotes to a non-voter. That
+// server gets the entry only once it is committed. Otherwise the leader could die while only the demoted server has the
+// entry. That server would deny its vote to all others, whose logs are shorter, and would never start an election
+// itself.
 type demotions struct {
 	mu          sync.Mutex
-	term, index uint64 // of the last withheld entry
-	since       time.Time
+	term, index uint64    // of the last withheld entry
+	since       time.Time // when that entry was first withheld
 }
 
+// withholds reports whether an append must not be sent to the given server yet, because it contains that server's
+// uncommitted demotion.
 func (d *demotions) withholds(to wire.NodeID, args *raft.AppendEntriesRequest) bool {
 	i := slices.IndexFunc(args.Entries, func(e *raft.Log) bool {
 		return e.Type == raft.LogConfiguration && e.Index > args.LeaderCommitIndex &&

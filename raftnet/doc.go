@@ -45,6 +45,7 @@
 //     TestLeaderLostAfterAMoveThatOneMissed.
 //   - demotions, and the leadership transfer before a leader is demoted: TestDemotionWaitsForItsCommit,
 //     TestMetaLeaderKeepsItsVote.
-//   - A snapshot's announcement takes the only install slot only after it has been queued. Otherwise a dropped
-//     announcement would hold the slot forever: TestInstallIsAnnouncedAgain.
+//   - A node receives a limited number of snapshots at once (see [Limiter]). A snapshot counts against that limit only
+//     if its first frame has been queued for raft. Otherwise a dropped frame would block further installs forever:
+//     TestInstallIsAnnouncedAgain.
 package raftnet

@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// The body of an append:
+// An append is raft's AppendEntries request. The body of its frame is:
 //
 //	| header | term | previous index | previous term | commit index | count | entries |
 //
@@ -56,7 +56,8 @@ func appendSize(m *raft.AppendEntriesRequest) int {
 	return n
 }
 
-func appendAppend(b []byte, m *raft.AppendEntriesRequest) ([]byte, error) {
+// encodeAppend appends the encoded body of m to b.
+func encodeAppend(b []byte, m *raft.AppendEntriesRequest) ([]byte, error) {
 	b = appendHeader(b, m.RPCHeader)
 	b = bin.AppendUvarint(b, m.Term)
 	b = bin.AppendUvarint(b, m.PrevLogEntry)
@@ -82,7 +83,7 @@ func appendAppend(b []byte, m *raft.AppendEntriesRequest) ([]byte, error) {
 
 // append decodes an append. The result does not refer to body, because raft keeps the entries. All entries share one
 // copy of the bytes and one slice.
-func (s sender) append(body []byte) (*raft.AppendEntriesRequest, error) {
+func (s requestDecoder) append(body []byte) (*raft.AppendEntriesRequest, error) {
 	r := bin.NewReader(body)
 	m := &raft.AppendEntriesRequest{RPCHeader: s.header(r)}
 	m.Term, m.PrevLogEntry, m.PrevLogTerm, m.LeaderCommitIndex = r.Uvarint(), r.Uvarint(), r.Uvarint(), r.Uvarint()

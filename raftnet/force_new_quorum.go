@@ -16,8 +16,9 @@ type Stores struct {
 	Snapshots raft.SnapshotStore
 }
 
-// LeftBehind returns the group's servers on the lost nodes, provided that self is the only voter without them. It
-// returns nil if another voter survives, or if self is not a voter. Call it before raft starts.
+// LeftBehind checks whether self is the only surviving voter of its group after the given nodes were lost. If so, it
+// returns the group's servers on those nodes. It returns nil if another voter survives, or if self is not a voter. Call
+// it before raft starts.
 func LeftBehind(stores Stores, self Server, lost []wire.NodeID) ([]Server, error) {
 	config, _, err := newestConfiguration(stores.Log, stores.Snapshots)
 	if err != nil {

@@ -16,15 +16,15 @@ import (
 //
 // The sender of a request chooses the id, and the response repeats it.
 //
-// A request to a node that has lost a disk has version 2. It ends with the generation of the store that it is meant
-// for:
+// A node's store has a generation, which starts at 1 and grows when the node loses its disk (see [Server]). A request
+// to a generation above 1 has version 2, and ends with that generation:
 //
 //	| 2 | kind (1 byte) | id (8 bytes) | body | generation (4 bytes) |
 const (
-	version          = 1
-	versionAddressed = 2
-	headBytes        = 10
-	generationBytes  = 4
+	version               = 1
+	versionWithGeneration = 2
+	headBytes             = 10 // the size of the header: version, kind and id
+	generationBytes       = 4
 )
 
 // kind is the type of a frame. Kinds are part of the protocol: add at the end, never renumber.
@@ -69,13 +69,13 @@ func addGeneration(frame []byte, generation uint32) []byte {
 	if generation == 1 {
 		return frame
 	}
-	frame[0] = versionAddressed
+	frame[0] = versionWithGeneration
 	return binary.BigEndian.AppendUint32(frame, generation)
 }
 
 // splitGeneration returns the generation that a frame is meant for, and the frame without that suffix.
 func splitGeneration(frame []byte) (generation uint32, plain []byte, err error) {
-	if len(frame) == 0 || frame[0] != versionAddressed {
+	if len(frame) == 0 || frame[0] != versionWithGeneration {
 		return 1, frame, nil
 	}
 	end := len(frame) - generationBytes
@@ -93,16 +93,16 @@ func parseHead(frame []byte) (k kind, id uint64, err error) {
 	switch {
 	case len(frame) < headBytes:
 		return 0, 0, fmt.Errorf("%w: %d bytes", errFrame, len(frame))
-	case frame[0] != version && frame[0] != versionAddressed:
-		return 0, 0, fmt.Errorf("%w: version %d, want %d or %d", errFrame, frame[0], version, versionAddressed)
+	case frame[0] != version && frame[0] != versionWithGeneration:
+		return 0, 0, fmt.Errorf("%w: version %d, want %d or %d", errFrame, frame[0], version, versionWithGeneration)
 	case frame[1] == 0 || kind(frame[1]) >= kindEnd:
 		return 0, 0, fmt.Errorf("%w: kind %d", errFrame, frame[1])
 	}
 	return kind(frame[1]), binary.BigEndian.Uint64(frame[2:]), nil
 }
 
-// sender decodes the requests of one node. The network has identified that node.
-type sender struct {
+// requestDecoder decodes the requests that come from one node. The network has already identified that node.
+type requestDecoder struct {
 	addr []byte // shared by all decoded requests; must not be modified
 }
 
@@ -118,7 +118,7 @@ func appendHeader(b []byte, h raft.RPCHeader) []byte {
 	return bin.AppendString(b, h.ID)
 }
 
-func (s sender) header(r *bin.Reader) raft.RPCHeader {
+func (s requestDecoder) header(r *bin.Reader) raft.RPCHeader {
 	h := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersion(r.Byte()), ID: s.addr, Addr: s.addr}
 	if id := r.String(); id != "" {
 		if len(id) > maxServerID {
@@ -143,14 +143,14 @@ func appendHeartbeat(b []byte, m *raft.AppendEntriesRequest, urgent bool) []byte
 	return bin.AppendBool(b, urgent)
 }
 
-func (s sender) heartbeat(body []byte) (m *raft.AppendEntriesRequest, urgent bool, err error) {
+func (s requestDecoder) heartbeat(body []byte) (m *raft.AppendEntriesRequest, urgent bool, err error) {
 	r := bin.NewReader(body)
 	m = &raft.AppendEntriesRequest{RPCHeader: s.header(r), Term: r.Uvarint()}
 	urgent = r.Bool()
 	return m, urgent, r.Close()
 }
 
-// Vote: | header | term | last index | last term | by transfer (1 byte) |.
+// Vote: | header | term | last index | last term | leadership transfer (1 byte) |.
 
 func appendVote(b []byte, m *raft.RequestVoteRequest) []byte {
 	b = appendHeader(b, m.RPCHeader)
@@ -160,7 +160,7 @@ func appendVote(b []byte, m *raft.RequestVoteRequest) []byte {
 	return bin.AppendBool(b, m.LeadershipTransfer)
 }
 
-func (s sender) vote(body []byte) (*raft.RequestVoteRequest, error) {
+func (s requestDecoder) vote(body []byte) (*raft.RequestVoteRequest, error) {
 	r := bin.NewReader(body)
 	m := &raft.RequestVoteRequest{RPCHeader: s.header(r)}
 	m.Term, m.LastLogIndex, m.LastLogTerm, m.LeadershipTransfer = r.Uvarint(), r.Uvarint(), r.Uvarint(), r.Bool()
@@ -176,7 +176,7 @@ func appendPreVote(b []byte, m *raft.RequestPreVoteRequest) []byte {
 	return bin.AppendUvarint(b, m.LastLogTerm)
 }
 
-func (s sender) preVote(body []byte) (*raft.RequestPreVoteRequest, error) {
+func (s requestDecoder) preVote(body []byte) (*raft.RequestPreVoteRequest, error) {
 	r := bin.NewReader(body)
 	m := &raft.RequestPreVoteRequest{RPCHeader: s.header(r)}
 	m.Term, m.LastLogIndex, m.LastLogTerm = r.Uvarint(), r.Uvarint(), r.Uvarint()
@@ -189,7 +189,7 @@ func appendTimeoutNow(b []byte, m *raft.TimeoutNowRequest) []byte {
 	return appendHeader(b, m.RPCHeader)
 }
 
-func (s sender) timeoutNow(body []byte) (*raft.TimeoutNowRequest, error) {
+func (s requestDecoder) timeoutNow(body []byte) (*raft.TimeoutNowRequest, error) {
 	r := bin.NewReader(body)
 	m := &raft.TimeoutNowRequest{RPCHeader: s.header(r)}
 	return m, r.Close()
@@ -209,7 +209,7 @@ func appendInstall(b []byte, m *raft.InstallSnapshotRequest) []byte {
 	return bin.AppendString(b, m.Configuration)
 }
 
-func (s sender) install(body []byte) (*raft.InstallSnapshotRequest, error) {
+func (s requestDecoder) install(body []byte) (*raft.InstallSnapshotRequest, error) {
 	r := bin.NewReader(body)
 	m := &raft.InstallSnapshotRequest{RPCHeader: s.header(r)}
 	v := r.Uvarint()
@@ -232,7 +232,8 @@ func isConfiguration(b []byte) (ok bool) {
 	return true
 }
 
-// Response to a heartbeat or append: | term | last index | flags (1 byte) |, flags: 1 success, 2 no back-off.
+// Response to a heartbeat or append: | term | last index | flags (1 byte) |. Flag 1 is Success, and 2 is
+// NoRetryBackoff.
 
 func appendAppendResponse(b []byte, m *raft.AppendEntriesResponse) []byte {
 	b = bin.AppendUvarint(b, m.Term)

@@ -23,7 +23,7 @@ func goldenFrames(t testing.TB) []struct {
 	other := raft.RPCHeader{ProtocolVersion: 3, ID: []byte("n1/2"), Addr: []byte("n1")}
 	second := []byte(Server{"n1", 2}.name())
 	conf := raft.EncodeConfiguration(raft.Configuration{Servers: []raft.Server{{ID: "n1", Address: "n1"}}})
-	app, err := appendAppend(appendHead(nil, kindAppend, 2), &raft.AppendEntriesRequest{
+	app, err := encodeAppend(appendHead(nil, kindAppend, 2), &raft.AppendEntriesRequest{
 		RPCHeader: other, Term: 300, PrevLogEntry: 1000, PrevLogTerm: 299, LeaderCommitIndex: 999,
 		Entries: []*raft.Log{
 			{Index: 1001, Term: 300, Type: raft.LogNoop},
@@ -105,7 +105,7 @@ func recodePlain(frame []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	s, body, b := sender{addr: []byte("n1")}, frame[headBytes:], appendHead(nil, k, id)
+	s, body, b := requestDecoder{addr: []byte("n1")}, frame[headBytes:], appendHead(nil, k, id)
 	switch k {
 	case kindHeartbeat:
 		m, urgent, err := s.heartbeat(body)
@@ -115,7 +115,7 @@ func recodePlain(frame []byte) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		return appendAppend(b, m)
+		return encodeAppend(b, m)
 	case kindVote:
 		m, err := s.vote(body)
 		return finish(err, func() []byte { return appendVote(b, m) })
@@ -196,10 +196,10 @@ func BenchmarkAppend(b *testing.B) {
 	for i := range 4 {
 		m.Entries = append(m.Entries, &raft.Log{Index: 1001 + uint64(i), Term: 3, Data: make([]byte, 4096), AppendedAt: time.Unix(1, 0)})
 	}
-	s := sender{addr: []byte("n1")}
+	s := requestDecoder{addr: []byte("n1")}
 	b.ReportAllocs()
 	for b.Loop() {
-		frame, err := appendAppend(appendHead(make([]byte, 0, appendSize(m)), kindAppend, 1), m)
+		frame, err := encodeAppend(appendHead(make([]byte, 0, appendSize(m)), kindAppend, 1), m)
 		if err != nil {
 			b.Fatal(err)
 		}

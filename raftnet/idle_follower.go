@@ -14,17 +14,21 @@ const IdleHeartbeat = 5 * time.Second
 
 // A non-voter never starts an election, so it needs heartbeats only to learn who the leader is. Raft also repeats its
 // commit index to each follower every CommitTimeout. With many non-voters, both kinds of message would load the leader.
+// So [Options.Idle] can mark a non-voter as idle. An idle follower gets fewer heartbeats, and no repeats of the commit
+// index.
 //
-// A follower that has restarted has lost the leader and the commit index, and has a new connection. So only
-// acknowledgements on its current connection count.
+// A follower that has restarted no longer has the leader's identity or the commit index, and needs both again. It also
+// has a new connection. So a message is delayed or skipped only if the follower has acknowledged an earlier one on its
+// current connection.
 
 // heartbeatAcks maps each follower whose last heartbeat succeeded to the time when that heartbeat was sent.
 type heartbeatAcks struct{ sent sync.Map }
 
-// idleSince reports whether a follower is idle, and has stayed connected since it acknowledged a request sent at acked.
-func (t *Transport) idleSince(to wire.NodeID, acked time.Time) bool {
+// idleSince reports whether a follower is idle, and its current connection was made before ackedSent. That is the time
+// at which the last acknowledged request was sent.
+func (t *Transport) idleSince(to wire.NodeID, ackedSent time.Time) bool {
 	connected, idle := t.opts.Idle(ServerOf(to))
-	return idle && acked.After(connected)
+	return idle && ackedSent.After(connected)
 }
 
 // paceHeartbeat delays a heartbeat to an idle follower, and then sends it. A delay is always safe. A fabricated
@@ -62,7 +66,7 @@ func (p *pipeline) isRedundant(args *raft.AppendEntriesRequest) bool {
 	return !pending && last.commit == args.LeaderCommitIndex && last.index == args.PrevLogEntry && p.t.idleSince(p.to, last.sent)
 }
 
-// ackedAppend is the last append of a pipeline, if it has succeeded.
+// ackedAppend describes the last completed append of a pipeline. It is zero if that append has failed.
 type ackedAppend struct {
 	sent          time.Time
 	index, commit uint64

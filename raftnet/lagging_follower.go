@@ -6,30 +6,32 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// A busy leader's spare follower is one that the quorum does not need: entries commit without it. The leader pauses
-// between appends to that follower, and so sends it fewer, larger ones. That saves both of them most of their round
-// trips.
+// A busy leader may treat one follower as spare. That is a follower which the quorum does not need, because entries
+// commit without it. The leader pauses between appends to the spare follower, and so sends it fewer, larger appends.
+// That saves most of the round trips between the two nodes.
 //
 // To raft this looks like a slow link, so it affects only latency. If the follower is needed after all, commands wait
 // for up to two pauses, and so does a leadership transfer. Large appends are not delayed, because Raft sends the
 // entries that do not fit into one append only with the next entry, or after CommitTimeout.
 
 const (
-	// sparePause is the length of one pause. Pauses end at multiples of it, so a pause can be up to 50% shorter or
-	// longer.
+	// sparePause is the nominal length of one pause. The end of a pause is rounded to a multiple of it, so a pause can
+	// be up to 50% shorter or longer.
 	sparePause = 16 * time.Millisecond
-	// sparePauses is the maximum number of consecutive pauses. They also stop once that many entries are waiting.
+	// sparePauses is the maximum number of consecutive pauses. Pausing also stops once this number of entries is
+	// waiting to be sent.
 	sparePauses = 6
 	// spareTime is the longest time that a follower stays spare. By then another follower may be the slower one.
 	spareTime = time.Second
-	// spareEntries is half of what raft puts into an append at most.
+	// An append with more than spareEntries entries is large. This is half of raft's limit for one append.
 	spareEntries = 32
 )
 
-// spareState is used only by the raft goroutine that sends a pipeline's appends.
+// spareState is a pipeline's state while its follower is spare. Only the raft goroutine that sends the pipeline's
+// appends uses it.
 type spareState struct {
 	until time.Time // when the follower stops being spare; zero if it is not spare
-	heavy bool      // an append was large, so there are no more pauses in this period
+	heavy bool      // an append was large, so there are no more pauses until the follower stops being spare
 }
 
 // offerSpare makes this follower the spare one if the append that it has just acknowledged was committed while in
@@ -66,8 +68,8 @@ func (p *pipeline) pause(args *raft.AppendEntriesRequest) {
 
 // pauseWhileSpare pauses, and reports whether entries beyond this append were committed without this follower.
 //
-// At a moderate rate, only one entry accumulates in one pause. So more pauses follow a small append, unless an entry
-// stays uncommitted for a whole pause, or two pauses pass without a new entry.
+// At a moderate rate, only one entry accumulates in one pause. So after a small append it pauses several times. It
+// stops early if an entry stays uncommitted for a whole pause, or if two pauses pass without a new entry.
 func (p *pipeline) pauseWhileSpare(args *raft.AppendEntriesRequest) bool {
 	opts, sent := &p.t.opts, lastIndexOf(args)
 	if opts.LastIndex == nil || appendSize(args) > opts.MaxAppendBytes/16 {

@@ -43,8 +43,8 @@ func (l *link) shut() bool {
 	return first
 }
 
-// send passes a frame to the network. The destination is a server's address for a request, and a node's ID for a
-// response.
+// send passes a frame to the network. For a request, the destination is a raft server address, which includes a
+// generation (see [Server]). For a response, it is a plain node ID.
 func (l *link) send(to wire.NodeID, frame []byte, u Urgency) error {
 	server := ServerOf(to)
 	err := l.net.Send(server.Node, l.shard, addGeneration(frame, server.Generation), u)

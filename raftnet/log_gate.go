@@ -12,14 +12,14 @@ import (
 // Gate connects a replica's log with its transport. It tracks whether raft's main goroutine is inside a write, and
 // which last index raft has cached for the log.
 //
-// It lets the transport respond to heartbeats while that goroutine writes the log or receives a snapshot. Otherwise a
-// slow disk would cause needless elections, and a leader would step down while its only reachable follower receives a
-// snapshot.
+// The gate is open while that goroutine writes the log or receives a snapshot. During that time, the transport responds
+// to heartbeats without waiting for the goroutine. Otherwise a slow disk would cause needless elections, and a leader
+// would step down while its only reachable follower receives a snapshot.
 //
 // raft 1.8.0 offers a heartbeat handler that may be called at any time. The handler runs the same function as the main
-// goroutine, without a lock. So both can write a term at once: the main goroutine as a candidate or for a newer leader,
-// and the handler for an older heartbeat. The last write wins, so the term can decrease, and the replica can then lead
-// in a term that already had a leader.
+// goroutine, without a lock, so both can write the term at once. For example, the main goroutine writes a new term when
+// it starts an election, and the handler writes the older term of a heartbeat. The last write wins, so the term can
+// decrease. The replica can then lead in a term that already had a leader.
 //
 // The handler is therefore called only while the main goroutine is in code that cannot change the term. It is also
 // called only for the term that raft has already accepted, so it writes nothing.
@@ -70,8 +70,8 @@ func (g *Gate) Log(log raft.LogStore) (raft.LogStore, error) {
 	return gatedLog{log, g}, nil
 }
 
-// lastIndexIsStale reports whether raft's cached last index refers to entries after an installed snapshot that the log
-// no longer has.
+// lastIndexIsStale reports whether raft's cached last index is wrong after the install of a snapshot with the given
+// index. That is the case if the cached index is beyond both the snapshot and the real end of the log.
 func (g *Gate) lastIndexIsStale(installed uint64) bool {
 	if g == nil || g.log == nil || g.last.Load() <= installed {
 		return false
@@ -87,15 +87,17 @@ func (g *Gate) lastIndexIsStale(installed uint64) bool {
 // then fails to find the earlier entries, rejects every append, and judges candidates by an entry that no longer
 // exists.
 //
-// An append that conflicts with an entry makes raft delete from that entry on, and cache the append's last entry. So
-// during the callback, the log reports an entry with term 0 at the snapshot's index, to force a conflict. The resulting
-// deletion and write are skipped, because the log is already cleared and the state includes that entry.
+// The fix uses raft's handling of conflicts. If an append conflicts with a stored entry, raft deletes the log from that
+// entry on, and caches the append's last entry. So during the callback, the log reports an entry with term 0 at the
+// snapshot's index, to force a conflict. The resulting deletion and write are skipped, because the log is already
+// cleared and the state includes that entry.
 func (g *Gate) resetLastIndex(installed uint64, sendAppend func()) {
 	g.resetIndex.Store(installed)
 	defer g.resetIndex.Store(0)
 	sendAppend()
 }
 
+// gatedLog is the wrapper that [Gate.Log] returns.
 type gatedLog struct {
 	raft.LogStore
 

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// Options tune a Transport. The zero value is ready to use, but without the
-// guards: a production replica sets Applied, Members and Gate.
+// Options tune a Transport. The zero value is ready to use, but it disables the workarounds for bugs in raft. A
+// production replica enables them by setting Applied, Members and Gate.
 type Options struct {
 	// Applied returns the index of the last entry that this replica has applied. It is never below the last snapshot,
 	// and never decreases. It is called for each request from a leader, so it must be cheap. If nil, nothing prevents a
@@ -27,23 +27,24 @@ type Options struct {
 	// nil, heartbeats wait in the queue, and a replica whose log was cleared rejects all appends.
 	Gate *Gate
 
-	// Disk must be set if the log does not wait for its syncs.
+	// Disk reports how far the log is synced. It must be set if the log store returns from a write before the sync.
 	Disk Disk
 
 	// Space keeps a follower from filling its disk. If nil, a follower writes everything that it receives.
 	Space Space
 
-	// Busy reports whether appends follow each other closely. While they do, one follower that the quorum does not need
-	// gets its entries slightly later, in larger batches. It requires Applied. If nil, no follower is delayed.
+	// Busy reports whether this node is sending appends at a high rate. During that time, one follower that the quorum
+	// does not need gets its entries slightly later, in larger batches. Busy requires Applied. If nil, no follower is
+	// delayed.
 	Busy func() bool
 
-	// LastIndex returns the last index of this replica's log. If it is set, the delayed follower waits longer while few
-	// entries arrive and they commit without it.
+	// LastIndex returns the last index of this replica's log. If it is set, the follower that Busy delays may be
+	// delayed longer. That happens if few entries arrive, and they commit without that follower.
 	LastIndex func() uint64
 
-	// Idle reports whether a follower is idle, and when its current connection was made. An idle follower gets a
-	// heartbeat only every [IdleHeartbeat], and no repeats of the commit index. A voter must never be idle. If nil, no
-	// follower is idle.
+	// Idle reports whether a follower should be treated as idle, and when its current connection was made. An idle
+	// follower gets a heartbeat only every [IdleHeartbeat], and no repeats of the commit index. A voter must never be
+	// idle. If nil, no follower is idle.
 	Idle func(follower Server) (connected time.Time, idle bool)
 
 	// Installs bounds how many snapshots this node receives at once. The node's transports share it. Default: a limit
@@ -51,8 +52,8 @@ type Options struct {
 	Installs *Limiter
 
 	// Round is how long a response is accepted after its request was first sent. It must be below raft's
-	// HeartbeatTimeout and ElectionTimeout. Heartbeats, votes and TimeoutNow fail after one round. An append is retried
-	// with a new ID. Default 900 ms.
+	// HeartbeatTimeout and ElectionTimeout. Heartbeats, votes and TimeoutNow fail after that time. An append is instead
+	// retried with a new request ID. Default 900 ms.
 	Round time.Duration
 
 	// Timeout is how long an append is retransmitted before the failure is reported to raft. It is long, because raft

@@ -9,19 +9,19 @@ import (
 
 // request is an outgoing request that awaits its response.
 type request struct {
-	to       wire.NodeID // a server's address; add reduces it to the node's ID
-	response kind        // the expected kind; kindError is accepted too
+	to       wire.NodeID // a raft server address; pending.add replaces it with the node's ID
+	response kind        // the expected kind of response; kindError is accepted too
 
 	// decode decodes the response, and done reports the result. Several goroutines may try to complete a request. Only
-	// the one that removes it from the table calls these.
+	// the one that removes it from the [pending] table calls these two functions.
 	decode func(body []byte) error
 	done   func(error)
 
 	// onProgress receives the progress reports of a snapshot. It is nil for other requests.
 	onProgress func(taken, arrived uint64)
 
-	// repeat retransmits the request immediately. It is nil unless [Transport.Hurry] applies to the request.
-	repeat func(id uint64)
+	// retransmit sends the request again immediately. It is nil unless [Transport.Hurry] applies to the request.
+	retransmit func(id uint64)
 }
 
 // pending is the table of requests that await a response.
@@ -88,7 +88,8 @@ func (p *pending) takeForResponse(id uint64, from wire.NodeID, k kind) *request 
 	return r
 }
 
-// get returns the request with that ID and destination, without removing it.
+// get returns the request with the given ID without removing it. It returns nil unless the request was sent to the
+// given node.
 func (p *pending) get(id uint64, from wire.NodeID) *request {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -105,7 +106,7 @@ func (p *pending) hurried() map[uint64]*request {
 	defer p.mu.Unlock()
 	found := map[uint64]*request{}
 	for id, r := range p.mu.byID {
-		if r.repeat != nil {
+		if r.retransmit != nil {
 			found[id] = r
 		}
 	}

@@ -46,7 +46,7 @@ type appendFuture struct {
 	// Guarded by the pipeline's lock:
 	id    uint64
 	sent  time.Time // the latest transmission
-	round time.Time // when the current ID was assigned
+	round time.Time // when the current ID was assigned; an ID is replaced after Options.Round
 }
 
 var _ raft.AppendPipeline = (*pipeline)(nil)
@@ -65,8 +65,9 @@ func (t *Transport) AppendEntriesPipeline(_ raft.ServerID, target raft.ServerAdd
 // Consumer returns the channel of completed appends.
 func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.done }
 
-// AppendEntries sends an append. It blocks while too many are in flight, and during the pauses of a spare follower. It
-// may truncate args.Entries to the entries that it sends.
+// AppendEntries sends an append. It blocks if too many are in flight. It also pauses if the quorum does not need this
+// follower, to send it larger batches (see lagging_follower.go). It may truncate args.Entries to the entries that it
+// sends.
 func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
 	if p.t.demoted.withholds(p.to, args) {
 		return nil, errUncommitted
@@ -126,15 +127,15 @@ func (p *pipeline) register(f *appendFuture) (uint64, error) {
 	if !p.mu.armed {
 		p.mu.armed = true
 		if p.mu.timer == nil {
-			p.mu.timer = time.AfterFunc(p.repeatAfter(), p.repeat)
+			p.mu.timer = time.AfterFunc(p.retransmitInterval(), p.retransmit)
 		} else {
-			p.mu.timer.Reset(p.repeatAfter())
+			p.mu.timer.Reset(p.retransmitInterval())
 		}
 	}
 	return id, nil
 }
 
-func (p *pipeline) repeatAfter() time.Duration { return p.t.opts.Round / 3 }
+func (p *pipeline) retransmitInterval() time.Duration { return p.t.opts.Round / 3 }
 
 // complete passes an append to raft once its response has arrived.
 func (p *pipeline) complete(f *appendFuture, err error) {
@@ -162,8 +163,8 @@ func (p *pipeline) complete(f *appendFuture, err error) {
 	<-p.slots
 }
 
-// repeat retransmits the overdue appends. It runs on the timer's goroutine.
-func (p *pipeline) repeat() {
+// retransmit sends the overdue appends again. It runs on the timer's goroutine.
+func (p *pipeline) retransmit() {
 	now := time.Now()
 	p.mu.Lock()
 	if p.mu.ended || len(p.mu.flying) == 0 {
@@ -177,7 +178,7 @@ func (p *pipeline) repeat() {
 		return
 	}
 	again := p.overdueLocked(now)
-	p.mu.timer.Reset(p.repeatAfter())
+	p.mu.timer.Reset(p.retransmitInterval())
 	p.mu.Unlock()
 	for _, f := range again {
 		p.t.counters.repeated.Add(1)
@@ -189,7 +190,7 @@ func (p *pipeline) repeat() {
 func (p *pipeline) overdueLocked(now time.Time) []appendFuture {
 	var again []appendFuture
 	for _, f := range p.mu.flying {
-		if now.Sub(f.sent) < p.repeatAfter()/2 {
+		if now.Sub(f.sent) < p.retransmitInterval()/2 {
 			continue
 		}
 		if now.Sub(f.round) >= p.t.opts.Round {

@@ -14,7 +14,7 @@ type Change struct {
 	Server Server
 }
 
-// Step is what a change does.
+// Step is the kind of a Change.
 type Step uint8
 
 // The steps.
@@ -31,28 +31,29 @@ func (s Step) String() string {
 	return [...]string{"nothing", "remove", "admit", "promote", "demote"}[min(s, Demote)]
 }
 
-// Toward returns the next change that moves a group's members toward want. Each change is safe at any time and can be
-// repeated, so the leader may change between any two. These are the steps for a node n3 that has lost its disk, and
-// returns as generation 2:
+// Toward returns the next change that moves a group from its current members toward the desired ones. Each change is
+// safe at any time and can be repeated, so a new leader can take over between any two changes. These are the steps for
+// a node n3 that has lost its disk, and returns with a store of generation 2 (see [Server]). Parentheses mark a
+// non-voter:
 //
 //	{n1 n2 n3}  Remove  {n1 n2}  Admit  {n1 n2 (n3·2)}  Promote  {n1 n2 n3·2}
 //
-// ready reports whether a server is reachable and has caught up. Only a ready server is promoted. A voter is demoted
-// only while a majority of the other voters is ready.
-func Toward(members, want []Member, ready func(Server) bool) Change {
+// The function ready reports whether a server is reachable and has caught up. Only a ready server is promoted. A voter
+// is demoted only if a majority of the other voters is ready.
+func Toward(members, desired []Member, ready func(Server) bool) Change {
 	for _, m := range members {
-		i := slices.IndexFunc(want, func(w Member) bool { return w.Node == m.Node })
+		i := slices.IndexFunc(desired, func(w Member) bool { return w.Node == m.Node })
 		switch {
-		case i >= 0 && m.Generation > want[i].Generation:
-			return Change{} // want is out of date
-		case i >= 0 && m.Generation < want[i].Generation, i < 0 && !m.Voter:
+		case i >= 0 && m.Generation > desired[i].Generation:
+			return Change{} // the desired list is out of date
+		case i >= 0 && m.Generation < desired[i].Generation, i < 0 && !m.Voter:
 			return Change{Remove, m.Server}
 		}
 	}
-	if c := grow(members, want, ready); c.Do != Nothing {
+	if c := grow(members, desired, ready); c.Do != Nothing {
 		return c
 	}
-	for _, m := range Surplus(members, want) {
+	for _, m := range Surplus(members, desired) {
 		if canDemote(members, m, ready) {
 			return Change{Demote, m.Server}
 		}
@@ -61,8 +62,8 @@ func Toward(members, want []Member, ready func(Server) bool) Change {
 }
 
 // grow returns the next admission or promotion.
-func grow(members, want []Member, ready func(Server) bool) Change {
-	for _, w := range want {
+func grow(members, desired []Member, ready func(Server) bool) Change {
+	for _, w := range desired {
 		switch i := slices.IndexFunc(members, func(m Member) bool { return m.Server == w.Server }); {
 		case i < 0:
 			return Change{Admit, w.Server}
@@ -73,15 +74,16 @@ func grow(members, want []Member, ready func(Server) bool) Change {
 	return Change{}
 }
 
-// Surplus returns the voters that want does not list as voters.
-func Surplus(members, want []Member) []Member {
-	return slices.DeleteFunc(slices.Clone(members), func(m Member) bool { return !m.Voter || slices.Contains(want, m) })
+// Surplus returns the current voters that are not voters in the desired list.
+func Surplus(members, desired []Member) []Member {
+	return slices.DeleteFunc(slices.Clone(members), func(m Member) bool { return !m.Voter || slices.Contains(desired, m) })
 }
 
-func canDemote(members []Member, one Member, ready func(Server) bool) bool {
+// canDemote reports whether a majority of the voters other than the candidate is ready.
+func canDemote(members []Member, candidate Member, ready func(Server) bool) bool {
 	voters, readyVoters := 0, 0
 	for _, m := range members {
-		if m.Voter && m != one {
+		if m.Voter && m != candidate {
 			voters++
 			if ready(m.Server) {
 				readyVoters++

@@ -47,12 +47,12 @@ func newServer(l *link) *server {
 	return &server{link: l, consumer: make(chan raft.RPC), queue: make(chan incoming, l.opts.MaxQueued)}
 }
 
-// enqueue offers a request to raft's queue if err, its decoding error, is nil. It returns err.
-func (s *server) enqueue(q incoming, err error) error {
-	if err == nil {
+// enqueue queues a decoded request for raft, unless decodeErr is set. It returns decodeErr.
+func (s *server) enqueue(q incoming, decodeErr error) error {
+	if decodeErr == nil {
 		s.offer(q)
 	}
-	return err
+	return decodeErr
 }
 
 // offer queues a request for raft, or drops it if the queue is full. It reports whether the request was queued.

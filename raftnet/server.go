@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Server is a raft server: a node together with one generation of its store. A node that has lost its disk rejoins as a
-// different server, so the group does not rely on the votes and acknowledgements that were lost with the disk.
+// Server is a raft server: a node together with one generation of its store. The generation grows when a node loses its
+// disk. The node then rejoins as a different server, so the group does not rely on the votes and acknowledgements that
+// were lost with the disk.
 type Server struct {
 	Node       wire.NodeID
 	Generation uint32 // of the store; 1 is the node's first

@@ -57,14 +57,15 @@ type incomingSnapshot struct {
 
 	// Used only by the goroutine that calls Read:
 	begun  bool
-	rest   []byte
-	size   int64
-	taking bool // a chunk is being read
+	rest   []byte // the unread part of the current chunk
+	size   int64  // bytes received so far
+	taking bool   // a chunk is being read
 	err    error
 }
 
-// beginInstall handles the announcement of a snapshot. If there is no free install slot or no disk space, it sends no
-// response, and the sender repeats the announcement.
+// beginInstall handles the announcement of a snapshot, which is the first frame of a transfer. Each transfer takes one
+// slot of Options.Installs. If there is no free slot or no disk space, it sends no response, and the sender repeats the
+// announcement.
 func (s *server) beginInstall(from wire.NodeID, id uint64, m *raft.InstallSnapshotRequest) {
 	a := &incomingSnapshot{
 		s: s, from: from, id: id, req: m,
@@ -177,7 +178,8 @@ func (a *incomingSnapshot) finish(response raft.RPCResponse) {
 // cancel ends the stream, so that raft's next read fails.
 func (a *incomingSnapshot) cancel() { a.stop.Do(func() { close(a.stopped) }) }
 
-// put stores a chunk from the network if it is within the window. It then passes all consecutive chunks to raft.
+// put stores a chunk from the network if it is within the window, the range of chunks that raft will consume next. It
+// then passes all consecutive chunks to raft.
 func (a *incomingSnapshot) put(c chunk) {
 	if c.state == chunkAbort {
 		a.cancel()
@@ -212,7 +214,7 @@ func (a *incomingSnapshot) report() {
 // has read everything.
 //
 // When raft begins to read, it has accepted the leader's term, and it does not change the term until it responds. So
-// the gate is open for heartbeats during that time.
+// during that time the [Gate] is open, which lets heartbeats bypass raft's main goroutine.
 func (a *incomingSnapshot) Read(p []byte) (int, error) {
 	if !a.begun {
 		a.begun = true

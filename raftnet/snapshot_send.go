@@ -12,9 +12,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A snapshot is sent as an announcement, which the receiver must accept, and then as numbered chunks. At most window
-// chunks may be sent but not yet consumed by the receiver's raft. After a loss, the sender retransmits from the first
-// missing chunk. The last chunk is marked, so the sender does not need the size in advance.
+// A snapshot is sent as an announcement, which the receiver must accept, and then as numbered chunks. The constant
+// window limits the number of chunks that have been sent but not yet consumed by the receiver's raft. After a loss, the
+// sender retransmits from the first missing chunk. The last chunk is marked, so the sender does not need the size in
+// advance.
 const (
 	chunkBytes = 64 << 10
 	window     = 8
@@ -28,9 +29,9 @@ type outgoingSnapshot struct {
 	args *raft.InstallSnapshotRequest
 	data io.Reader
 
-	result   chan error
-	moved    chan struct{} // capacity 1; signals a progress report
-	progress struct {
+	result     chan error
+	progressed chan struct{} // capacity 1; signals a progress report
+	progress   struct {
 		sync.Mutex
 		taken   uint64    // the next chunk that the receiver's raft will consume; 0 until the announcement is accepted
 		arrived uint64    // the first chunk that the receiver lacks
@@ -55,8 +56,8 @@ func (t *Transport) InstallSnapshot(_ raft.ServerID, target raft.ServerAddress, 
 	t.sawTerm(args.Term)
 	d := &outgoingSnapshot{
 		t: t, to: wire.NodeID(target), args: args, data: data,
-		result: make(chan error, 1), // buffered, so that completing the request never blocks
-		moved:  make(chan struct{}, 1),
+		result:     make(chan error, 1), // buffered, so that completing the request never blocks
+		progressed: make(chan struct{}, 1),
 	}
 	d.progress.heard = time.Now()
 	d.progress.moved = d.progress.heard
@@ -97,13 +98,13 @@ func (d *outgoingSnapshot) recordProgress(taken, arrived uint64) {
 	d.progress.arrived = max(d.progress.arrived, arrived)
 	d.progress.Unlock()
 	select {
-	case d.moved <- struct{}{}:
+	case d.progressed <- struct{}{}:
 	default:
 	}
 }
 
-// taken returns the next chunk that the receiver's raft will consume.
-func (d *outgoingSnapshot) taken() uint64 {
+// nextToConsume returns the number of the next chunk that the receiver's raft will consume.
+func (d *outgoingSnapshot) nextToConsume() uint64 {
 	d.progress.Lock()
 	defer d.progress.Unlock()
 	return d.progress.taken
@@ -122,9 +123,9 @@ func (d *outgoingSnapshot) run() error {
 		case err := <-d.result:
 			d.result <- err
 			return errResponded
-		case <-d.moved:
+		case <-d.progressed:
 		case now := <-tick.C:
-			if err := d.repeat(now); err != nil {
+			if err := d.retransmit(now); err != nil {
 				return err
 			}
 		}
@@ -137,7 +138,7 @@ func (d *outgoingSnapshot) announce() {
 
 // advance sends as many new chunks as the window allows.
 func (d *outgoingSnapshot) advance() error {
-	taken := d.taken()
+	taken := d.nextToConsume()
 	for taken > 0 && !d.ended && d.sent+1 < taken+window {
 		d.sent++
 		k := &d.kept[d.sent%window]
@@ -157,9 +158,9 @@ func (d *outgoingSnapshot) advance() error {
 	return nil
 }
 
-// repeat retransmits the announcement or the chunks that seem to be lost. If nothing is missing but the receiver is
+// retransmit resends the announcement or the chunks that seem to be lost. If nothing is missing but the receiver is
 // silent, it sends a duplicate chunk to trigger a progress report.
-func (d *outgoingSnapshot) repeat(now time.Time) error {
+func (d *outgoingSnapshot) retransmit(now time.Time) error {
 	d.progress.Lock()
 	taken, arrived := d.progress.taken, d.progress.arrived
 	silent, stuck := now.Sub(d.progress.heard), now.Sub(d.progress.moved)

@@ -22,15 +22,15 @@ var ErrNoAnswer = errors.New("raftnet: no answer")
 // ErrStale is returned when a request is abandoned because a newer term has begun.
 var ErrStale = errors.New("raftnet: term is over")
 
-// Transport is one shard's raft.Transport. It sends the outgoing requests, and its server handles the incoming ones. A
-// server's address consists of a node ID, which the network resolves, and the generation of the node's store; see
+// Transport is one shard's raft.Transport. It sends the outgoing requests itself, and passes incoming ones to the field
+// server. A raft address consists of a node ID, which the network resolves, and the generation of the node's store; see
 // [Server].
 type Transport struct {
 	*link
 	server  *server
 	pending pending
-	hurry   atomic.Int64             // the number of waiting strong reads and leadership transfers
-	spare   atomic.Pointer[pipeline] // of the spare follower
+	hurry   atomic.Int64             // the number of waiting linearizable reads and leadership transfers
+	spare   atomic.Pointer[pipeline] // the pipeline whose appends are delayed, if any; see lagging_follower.go
 	demoted demotions
 	acks    heartbeatAcks
 }
@@ -69,15 +69,16 @@ func (t *Transport) Pause() { t.pending.close(ErrClosed) }
 // Resume undoes Pause, unless the transport was closed.
 func (t *Transport) Resume() { t.pending.reopen(t.closed) }
 
-// Hurry adds n to the count of waiting strong reads and leadership transfers. While the count is positive, heartbeats
-// and their responses are not delayed, and the spare follower's pauses are not extended.
+// Hurry adds n to the number of waiting linearizable reads and leadership transfers. As long as that number is
+// positive, heartbeats and their responses are not delayed for batching. The follower whose appends are delayed (see
+// [Options.Busy]) then waits for only one pause at a time.
 func (t *Transport) Hurry(n int) {
 	after := t.hurry.Add(int64(n))
 	if after <= 0 || after-int64(n) > 0 {
 		return
 	}
 	for id, r := range t.pending.hurried() {
-		r.repeat(id)
+		r.retransmit(id)
 	}
 }
 
@@ -104,7 +105,7 @@ func (t *Transport) EncodePeer(_ raft.ServerID, addr raft.ServerAddress) []byte 
 // DecodePeer returns the bytes as an address.
 func (t *Transport) DecodePeer(b []byte) raft.ServerAddress { return raft.ServerAddress(b) }
 
-// SetHeartbeatHandler sets what is called with heartbeats, on the network's goroutine.
+// SetHeartbeatHandler sets raft's handler for heartbeats. The handler is called on the network's goroutine.
 func (t *Transport) SetHeartbeatHandler(handler func(raft.RPC)) { t.server.heartbeats.set(handler) }
 
 // AppendEntries sends an append or a heartbeat, and waits for the response. It may truncate args.Entries to the entries
@@ -118,7 +119,7 @@ func (t *Transport) AppendEntries(_ raft.ServerID, target raft.ServerAddress, ar
 		return t.paceHeartbeat(wire.NodeID(target), args.Term, func() (bool, error) {
 			err := t.call(&call{
 				to: wire.NodeID(target), response: kindAppendResponse, decode: decode,
-				repeat: t.opts.Round / 6, timeout: t.opts.Round, hurried: true,
+				interval: t.opts.Round / 6, timeout: t.opts.Round, hurried: true,
 				send: func(id uint64) error { return t.sendHeartbeat(wire.NodeID(target), id, args, t.hurry.Load() > 0) },
 			})
 			return err == nil && resp.Success, err
@@ -131,7 +132,7 @@ func (t *Transport) AppendEntries(_ raft.ServerID, target raft.ServerAddress, ar
 	}
 	return t.call(&call{
 		to: wire.NodeID(target), response: kindAppendResponse, decode: decode,
-		repeat: t.opts.Round / 3, timeout: t.opts.Timeout, term: args.Term,
+		interval: t.opts.Round / 3, timeout: t.opts.Timeout, term: args.Term,
 		send: func(id uint64) error { return t.sendAppend(wire.NodeID(target), id, args) },
 	})
 }
@@ -143,7 +144,7 @@ func (t *Transport) ConfirmTerm(follower raft.ServerID, term uint64) bool {
 	args := raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: self, Addr: self}, Term: term}
 	var resp raft.AppendEntriesResponse
 	err := t.call(&call{
-		to: to, response: kindAppendResponse, repeat: t.opts.Round / 6, // timeout is 0, so the call fails instead of retransmitting
+		to: to, response: kindAppendResponse, interval: t.opts.Round / 6, // timeout is 0, so the call fails instead of retransmitting
 		decode: func(body []byte) error { return t.decodeAppendResponse(body, &resp) },
 		send:   func(id uint64) error { return t.sendHeartbeat(to, id, &args, true) },
 	})
@@ -162,7 +163,7 @@ func (t *Transport) sendHeartbeat(to wire.NodeID, id uint64, args *raft.AppendEn
 func (t *Transport) sendAppend(to wire.NodeID, id uint64, args *raft.AppendEntriesRequest) error {
 	buffer := frames.Get().(*[]byte)
 	defer frames.Put(buffer)
-	b, err := appendAppend(appendHead(slices.Grow((*buffer)[:0], appendSize(args)), kindAppend, id), args)
+	b, err := encodeAppend(appendHead(slices.Grow((*buffer)[:0], appendSize(args)), kindAppend, id), args)
 	if err != nil {
 		return err
 	}
@@ -191,7 +192,7 @@ func (t *Transport) RequestVote(_ raft.ServerID, target raft.ServerAddress, args
 		repeat = t.opts.Round / 100
 	}
 	return t.call(&call{
-		to: wire.NodeID(target), response: kindVoteResponse, repeat: repeat, timeout: t.opts.Round,
+		to: wire.NodeID(target), response: kindVoteResponse, interval: repeat, timeout: t.opts.Round,
 		decode: func(body []byte) (err error) {
 			*resp = raft.RequestVoteResponse{}
 			resp.Term, resp.Granted, err = decodeYesNo(body)
@@ -208,7 +209,7 @@ func (t *Transport) RequestPreVote(_ raft.ServerID, target raft.ServerAddress, a
 	resp *raft.RequestPreVoteResponse,
 ) error {
 	return t.call(&call{
-		to: wire.NodeID(target), response: kindPreVoteResponse, repeat: t.opts.Round / 3, timeout: t.opts.Round,
+		to: wire.NodeID(target), response: kindPreVoteResponse, interval: t.opts.Round / 3, timeout: t.opts.Round,
 		decode: func(body []byte) (err error) {
 			*resp = raft.RequestPreVoteResponse{}
 			resp.Term, resp.Granted, err = decodeYesNo(body)
@@ -226,7 +227,7 @@ func (t *Transport) TimeoutNow(_ raft.ServerID, target raft.ServerAddress, args 
 	resp *raft.TimeoutNowResponse,
 ) error {
 	return t.call(&call{
-		to: wire.NodeID(target), response: kindTimeoutNowResponse, repeat: t.opts.Round, timeout: t.opts.Round,
+		to: wire.NodeID(target), response: kindTimeoutNowResponse, interval: t.opts.Round, timeout: t.opts.Round,
 		decode: func([]byte) error { *resp = raft.TimeoutNowResponse{}; return nil },
 		send: func(id uint64) error {
 			return t.send(wire.NodeID(target), appendTimeoutNow(appendHead(nil, kindTimeoutNow, id), args), Now)
@@ -240,10 +241,10 @@ type call struct {
 	response kind
 	decode   func(body []byte) error
 	send     func(id uint64) error
-	repeat   time.Duration // the interval between retransmissions
+	interval time.Duration // the interval between retransmissions
 	timeout  time.Duration
 	term     uint64 // if not 0, the call is abandoned once a newer term begins
-	hurried  bool   // retransmit immediately when strong reads begin to wait
+	hurried  bool   // retransmit immediately when [Transport.Hurry] reports a waiting caller
 }
 
 // call retransmits a request until the response arrives or the call is overdue. A send error counts as a lost frame,
@@ -252,7 +253,7 @@ func (t *Transport) call(c *call) error {
 	done := make(chan error, 1) // buffered, so that completing the request never blocks
 	r := &request{to: c.to, response: c.response, decode: c.decode, done: func(err error) { done <- err }}
 	if c.hurried {
-		r.repeat = func(id uint64) { _ = c.send(id) }
+		r.retransmit = func(id uint64) { _ = c.send(id) }
 	}
 	id, ok := t.pending.add(r)
 	if !ok {
@@ -265,7 +266,7 @@ func (t *Transport) call(c *call) error {
 
 	start := time.Now()
 	round := start
-	timer := time.NewTimer(c.repeat)
+	timer := time.NewTimer(c.interval)
 	defer timer.Stop()
 	for {
 		select {
@@ -287,7 +288,7 @@ func (t *Transport) call(c *call) error {
 		}
 		t.counters.repeated.Add(1)
 		_ = c.send(id)
-		timer.Reset(c.repeat)
+		timer.Reset(c.interval)
 	}
 }
 

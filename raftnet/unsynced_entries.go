@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// Disk is a log whose entries raft can read before they are synced. The transport ensures that no other node relies on
-// them until then.
+// Disk reports the sync progress of a log whose entries raft can read before they are synced. The transport ensures
+// that no other node relies on an entry before its sync.
 type Disk interface {
 	// Synced returns the highest index, at most the given one, up to which all entries are on disk.
 	Synced(index uint64) uint64
