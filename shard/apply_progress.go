@@ -11,15 +11,16 @@ import (
 // entryOverhead is the approximate size in bytes of a Raft log entry without its data.
 const entryOverhead = 32
 
-// progress tracks the applied index, which readers wait for. It also counts log bytes for the snapshot policy, and
-// keeps the checkpoints of the hash chain.
+// progress tracks a replica's applied index, which readers wait for. It also counts the bytes of applied entries, to
+// signal when a snapshot is due. Finally, it keeps the recent [Checkpoint] values, which replicas compare to detect
+// divergence.
 type progress struct {
-	applied atomic.Uint64 // index of the last entry that the machine applied
+	applied atomic.Uint64 // index of the last entry that the state machine applied
 	busy    atomic.Int64  // total time spent in apply, in nanoseconds
 
 	mu struct {
 		sync.Mutex
-		moved       chan struct{} // closed at the next advance; nil while nobody waits
+		moved       chan struct{} // closed when the applied index next grows; nil if nobody waits
 		logBytes    int64         // log bytes applied since the last snapshot
 		meanBytes   float64       // moving average of the entry size
 		checkpoints ring
@@ -33,20 +34,20 @@ func newProgress(snapshotBytes int64) *progress {
 	return &progress{snapshotBytes: snapshotBytes, snapshotDue: make(chan struct{}, 1)}
 }
 
-// enterBlock records a checkpoint at the start of the block that contains index. It does so only for the first entry
-// that is applied in that block.
+// enterBlock is called before the entry at index is applied. A block is a range of checkpointEvery log indexes. If the
+// entry is the first to be applied in its block, enterBlock records a checkpoint for the start of the block.
 func (p *progress) enterBlock(index uint64, record func() kernel.Record) {
 	if blockOf(index) == blockOf(p.applied.Load()) {
 		return
 	}
 	at := record()
-	border := blockOf(index) * checkpointEvery
-	if at.Applied == 0 || at.Applied > border {
+	boundary := blockOf(index) * checkpointEvery
+	if at.Applied == 0 || at.Applied > boundary {
 		return
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.mu.checkpoints.add(Checkpoint{Index: border, Chain: at.Chain})
+	p.mu.checkpoints.add(Checkpoint{Index: boundary, Chain: at.Chain})
 }
 
 // advance records that all entries up to index are applied.
@@ -125,7 +126,7 @@ func (p *progress) snapshotTaken(covered int64) {
 // wait returns once the index is applied.
 func (p *progress) wait(ctx context.Context, index uint64) error {
 	for {
-		moved := p.watch(index)
+		moved := p.nextAdvance(index)
 		if moved == nil {
 			return nil
 		}
@@ -137,9 +138,9 @@ func (p *progress) wait(ctx context.Context, index uint64) error {
 	}
 }
 
-// watch returns nil if the index is applied, else a channel that is closed at
-// the next advance.
-func (p *progress) watch(index uint64) <-chan struct{} {
+// nextAdvance returns nil if the index is applied. Otherwise it returns a channel that is closed when the applied index
+// next grows.
+func (p *progress) nextAdvance(index uint64) <-chan struct{} {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.applied.Load() >= index {
@@ -158,7 +159,7 @@ func (p *progress) checkpoints() []Checkpoint {
 	return p.mu.checkpoints.list()
 }
 
-// recheck signals again that a snapshot is due, if it is.
+// recheck repeats the signal on snapshotDue if a snapshot is still due.
 func (p *progress) recheck() {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -3,23 +3,26 @@ package shard
 import "time"
 
 const (
-	// backgroundDelay is how long a background command waits for an entry before it starts a round.
+	// backgroundDelay is how long a background command waits to share a Raft entry with other commands. After that, it
+	// is proposed on its own.
 	backgroundDelay = 100 * time.Millisecond
 
-	// Queue keys with this prefix mark background commands. Forwarded commands carry their key, so
-	// the prefix must not change. A node that does not know it proposes them at once.
-	backgroundPrefix = 0xb6c0_17d3_5e9a_0000
-	backgroundJobs   = 0xffff
+	// Queue keys with this prefix mark background commands. A command that is forwarded to another node carries its
+	// key, so the prefix must not change. An older node that does not recognize the prefix proposes the command at
+	// once.
+	backgroundPrefix  = 0xb6c0_17d3_5e9a_0000
+	backgroundJobMask = 0xffff // masks the bits of a key that hold the hash of the job's name
 )
 
-// BackgroundKey returns the key for [Replica.Submit] of a job's commands that no user waits for.
-// Such a command joins the shard's next entry. It starts a Raft round only after 100 ms, or when
+// BackgroundKey returns the queue key that a job passes to [Replica.Submit] for commands that no user waits for. Such a
+// background command is added to the shard's next Raft entry. It causes an entry of its own only after 100 ms, or when
 // the waiting commands fill an entry. It keeps its position among the other commands.
 //
-// Background commands include outbox acknowledgements, cleanups, lazy read and delivery cursors, and the cursor of a
-// webhook that has caught up. They do not count toward overload or the latency metric. In exchange, a failover may
-// repeat another 100 ms of events, and on an idle shard the next event or timer may be 100 ms late.
-func BackgroundKey(job string) uint64 { return backgroundPrefix | KeyOf("", job)&backgroundJobs }
+// Examples are cleanups, acknowledgements of changes sent between shards (the outbox), non-urgent updates of read and
+// delivery cursors, and updates of the cursor of a webhook that has caught up. Background commands do not count toward
+// overload or the latency metric. The delay has two costs. After a failover, up to 100 ms more of the events may be
+// delivered again. And on an idle shard, the next event or timer may be 100 ms late.
+func BackgroundKey(job string) uint64 { return backgroundPrefix | KeyOf("", job)&backgroundJobMask }
 
 // IsBackground reports whether a key is from [BackgroundKey].
-func IsBackground(key uint64) bool { return key&^backgroundJobs == backgroundPrefix }
+func IsBackground(key uint64) bool { return key&^backgroundJobMask == backgroundPrefix }

@@ -14,8 +14,8 @@ import (
 // different rows.
 type Difference struct {
 	Others []wire.NodeID `json:"others"` // nodes whose replicas differ from this one
-	// After is the last log index at which the replica is known to have matched one of the others, or 0 if there is
-	// none. At is the first index at which it is known to differ.
+	// The field After is the last log index at which the replica is known to have matched one of the others, or 0 if
+	// there is none. The field At is the first index at which it is known to differ.
 	After uint64 `json:"after"`
 	At    uint64 `json:"at"`
 	// Tie means that equally many replicas agree and disagree, so no majority decides which is correct.
@@ -42,7 +42,7 @@ const differenceKey = "OutOfService"
 
 const differenceVersion = 1
 
-// storedDifference is the stored form of a Difference.
+// storedDifference is the JSON value under differenceKey: a Difference with a format version.
 type storedDifference struct {
 	Version int `json:"v"`
 	Difference

@@ -10,9 +10,11 @@
 //     its shard and of the node's other shards.
 //   - fsm.go: the raft.FSM. It passes entries to the state machine, and depends on neither the replica nor the content
 //     of commands.
-//   - leadership.go, leader_transfer.go: leader tracking, a new leader's barrier, and leadership transfer.
-//   - linearizable_read.go, leader_confirmation.go: strong reads. All waiting reads share one leadership confirmation.
-//     Only heartbeats and entries sent after the reads began count toward it.
+//   - leadership.go, leader_transfer.go: leader tracking, leadership transfer, and the Raft barrier with which a new
+//     leader waits until all earlier entries are applied.
+//   - linearizable_read.go, leader_confirmation.go: strong (linearizable) reads. All waiting reads share one
+//     confirmation that this replica is still the leader. Only heartbeats and entries sent after the reads began count
+//     toward it.
 //   - snapshot_log_compaction.go: when the Raft log is truncated, based on its size in bytes.
 //   - hash_checkpoints.go, scrub.go: detection of diverged replicas and of disk corruption.
 //
@@ -26,15 +28,15 @@
 //   - A Raft error is never assumed to mean "not applied". A command that Raft accepted but returned no result for
 //     fails with [ErrUncertain].
 //   - A strong read sees every command that any leader acknowledged before the read began.
-//   - The timestamps of one leader's entries never decrease. From [kernel.RewindLevel] on, apply enforces the order
-//     instead of the proposer.
+//   - The timestamps of one leader's entries never decrease. Below the format level [kernel.RewindLevel], the proposer
+//     enforces that order. From that level on, the state machine enforces it when it applies an entry.
 //   - No entry is applied before it is on this node's disk.
 //   - The Raft log is truncated only up to the index at which the state is durable.
 //   - An error from the stores or the state machine goes to Options.Fatal. After that, the replica applies nothing.
 //
 // # Upgrading Raft
 //
-// Each guard against the library's behaviour has a test that fails without it:
+// The package works around the library behaviours below. Each workaround has a test that fails without it:
 //
 //   - VerifyLeader counts responses to old heartbeats: see observedTransport
 //     (TestStrongReadIsNeverStale).

@@ -11,9 +11,8 @@ import (
 // the queue, or one conversation's share of it, is full. It was not proposed.
 var ErrOverloaded = errors.New("shard: too many commands are waiting")
 
-// ErrUncertain is the outcome of a command that was handed to raft but whose
-// fate is unknown: it may yet be applied. Only a command that is harmless when
-// repeated may be proposed again.
+// ErrUncertain is the outcome of a command that was passed to Raft, but whose result is unknown: it may still be
+// applied. Only a command that is harmless when repeated may be proposed again.
 var ErrUncertain = errors.New("shard: outcome unknown")
 
 // ErrClosed is returned by calls on a closed replica. A command that gets it was not proposed.

@@ -15,7 +15,7 @@ type Outcome struct {
 
 // call is a submitted command with its completion callback.
 type call struct {
-	key      uint64
+	key      uint64 // identifies the command's conversation or user; see [KeyOf]
 	cmd      []byte
 	done     func(Outcome)
 	priority priority
@@ -27,16 +27,16 @@ type usage struct{ calls, bytes int }
 // queue holds commands until they are packed into an entry. Its limits cover both waiting and in-flight commands, so a
 // slow disk or a slow apply cannot make the backlog grow without bound. It is not safe for concurrent use.
 type queue struct {
-	maxCalls, maxBytes int
-	packCalls          int
-	packBytes          int
-	commandBytes       int
+	maxCalls, maxBytes int // limits of the whole queue
+	packCalls          int // limit of one entry, in commands
+	packBytes          int // limit of one entry, in bytes
+	commandBytes       int // limit of one command, in bytes
 
 	waiting      []call // the live elements start at head
 	head         int
 	waitingBytes int
 	demand       demand    // counts the waiting calls by priority
-	due          time.Time // when waiting background commands start a round of their own
+	due          time.Time // when waiting background commands stop waiting for others; see [BackgroundKey]
 	pending      usage     // waiting and in flight
 	byKey        map[uint64]usage
 }
@@ -49,8 +49,8 @@ func newQueue(o Options) *queue {
 	}
 }
 
-// keyFraction is the part of the queue that one key may hold: a quarter.
-const keyFraction = 4
+// keyLimitDivisor limits the commands with the same key to a quarter of the queue.
+const keyLimitDivisor = 4
 
 // push adds a call, or returns ErrTooLarge or ErrOverloaded. A key's first pending command is exempt from the per-key
 // limit, so that a tight limit cannot starve a key.
@@ -63,7 +63,7 @@ func (q *queue) push(c call) error {
 		return ErrOverloaded
 	}
 	used := q.byKey[c.key]
-	if used.calls > 0 && (used.calls+1 > q.maxCalls/keyFraction || used.bytes+size > q.maxBytes/keyFraction) {
+	if used.calls > 0 && (used.calls+1 > q.maxCalls/keyLimitDivisor || used.bytes+size > q.maxBytes/keyLimitDivisor) {
 		return ErrOverloaded
 	}
 	q.byKey[c.key] = usage{used.calls + 1, used.bytes + size}
@@ -78,13 +78,13 @@ func (q *queue) push(c call) error {
 	return nil
 }
 
-// len returns how many calls wait.
+// len returns the number of waiting calls.
 func (q *queue) len() int { return len(q.waiting) - q.head }
 
 // full reports whether the waiting calls fill an entry.
 func (q *queue) full() bool { return q.len() >= q.packCalls || q.waitingBytes >= q.packBytes }
 
-// delay returns how much longer the waiting calls may wait before they start their own round.
+// delay returns how much longer the waiting calls may wait before they are proposed. Only background commands wait.
 func (q *queue) delay() time.Duration {
 	if q.demand.total() > 0 || q.full() {
 		return 0

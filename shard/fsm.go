@@ -19,11 +19,11 @@ type Machine interface {
 	// Apply applies committed entries in order. It returns one slice for each entry, with one result for each command.
 	// The slice is nil for an entry that was already applied. An error means that this replica must stop.
 	Apply(entries []kernel.LogEntry) ([][]kernel.Result, error)
-	// Record returns the state's position in the log.
+	// Record returns the state's position in the Raft log.
 	Record() kernel.Record
 	// Settle writes all buffered rows of applied entries to the store.
 	Settle() error
-	// Reload reads the record again after the rows were replaced.
+	// Reload reads that position from the store again, after a snapshot has replaced the rows.
 	Reload() error
 }
 
@@ -41,11 +41,11 @@ var errStopped = errors.New("shard: the state machine has stopped")
 type fsm struct {
 	machine  Machine
 	progress *progress
-	await    func(index uint64) error // see Stores
+	await    func(index uint64) error // waits until the log is synced up to index; see Stores.Await
 	fatal    func(error)
 
-	entries   []kernel.LogEntry // scratch
-	responses []any             // scratch: Raft consumes them before its next call
+	entries   []kernel.LogEntry // reused between batches
+	responses []any             // reused too: Raft consumes them before its next call
 	stopped   bool              // set permanently on failure, so that apply never skips an entry
 }
 
@@ -54,8 +54,8 @@ var _ raft.BatchingFSM = (*fsm)(nil)
 // ApplyBatch implements raft.BatchingFSM. The response for an entry is its
 // []kernel.Result, or an error once the machine has failed.
 //
-// The batch is split at checkpoint boundaries, so that all replicas record the chain at the same indexes, however their
-// entries are batched.
+// The batch is split at [Checkpoint] boundaries. All replicas then record the running hash of their writes at the same
+// indexes, however their entries are batched.
 func (f *fsm) ApplyBatch(logs []*raft.Log) []any {
 	clear(f.responses)
 	f.responses = slices.Grow(f.responses[:0], len(logs))[:len(logs)]
@@ -72,6 +72,7 @@ func (f *fsm) ApplyBatch(logs []*raft.Log) []any {
 	return responses
 }
 
+// applyBlock applies entries that are all between the same two checkpoints, and fills in their responses.
 func (f *fsm) applyBlock(logs []*raft.Log, responses []any) {
 	bytes := 0
 	f.entries = f.entries[:0]

@@ -7,18 +7,19 @@ import (
 )
 
 // Beat is a node's group commit: the shards that the node leads propose at the same moment. Their appends then share
-// one write to each follower and one sync on each disk, which is most of what a Raft round costs. Each such moment
-// begins a cycle, which ends when all its rounds have completed.
+// one network write to each follower and one sync on each disk. Those are most of the cost of a round, which is the
+// replication of one Raft entry. Each such moment begins a cycle, which ends when all its rounds have completed.
 //
 //   - At low load there are no cycles, and nothing waits.
-//   - At moderate load and above, commands from low-rate sessions wait for the next cycle, which begins 12 to 25 ms
-//     after the previous one. Any other command in the same queue flushes them at once.
-//   - At high load the other commands wait too, so that the senders of the previous cycle can send again. The wait ends
-//     when as many commands are queued as that cycle had, or after 1.5 times its duration.
+//   - At moderate load and above, paced commands wait for the next cycle, which begins 12 to 25 ms after the previous
+//     one. A command is paced if its client session sends at a low rate. If a prompt command enters the same queue, the
+//     paced ones are proposed with it.
+//   - At high load prompt commands wait too, so that the senders of the previous cycle have time to send their next
+//     commands. The wait ends when as many commands are queued as that cycle had, or after 1.5 times its duration.
 //
-// A command's priority decides only when an entry is proposed. The entry takes all waiting commands in
-// their order, and a full entry never waits. Commands that name no session, such as those of the server
-// API, sign-ins and outbox deliveries, are prompt. Those with a [BackgroundKey] wait at any load.
+// Commands from high-rate sessions are prompt. So are commands without a session, such as server API calls, sign-ins
+// and deliveries between shards. Commands with a [BackgroundKey] wait at any load. These priorities decide only when an
+// entry is proposed. The entry takes all waiting commands in their order, and a full entry never waits.
 //
 // Each node has its own cycles. Synchronising them across nodes is slower, because the CPUs idle while
 // all disks sync.
@@ -43,8 +44,8 @@ type Beat struct {
 const (
 	// burstAllowance is how many commands may arrive at once before a rateThreshold is exceeded.
 	burstAllowance = 32
-	// moderateFraction is the high rate divided by the moderate one.
-	moderateFraction = 8
+	// moderateRateDivisor is the command rate of high load divided by that of moderate load.
+	moderateRateDivisor = 8
 	// Paced commands wait until minInterval after the start of the previous cycle, plus intervalPerCommand for each
 	// command in that cycle.
 	minInterval        = 12 * time.Millisecond
@@ -60,7 +61,7 @@ type priority uint8
 
 const (
 	priorityPrompt     priority = iota // its sender may be waiting to send the next one
-	priorityPaced                      // see sessionRates
+	priorityPaced                      // its session sends at a low rate; see sessionRates
 	priorityBackground                 // see BackgroundKey
 )
 
@@ -81,8 +82,8 @@ func (d *demand) add(p priority, n int) {
 
 // rateThreshold is a leaky bucket that detects a rate above one command per gap.
 type rateThreshold struct {
-	gap     time.Duration
-	drained time.Time
+	gap     time.Duration // the time in which one command leaks out
+	drained time.Time     // when the bucket will be empty
 }
 
 func (r *rateThreshold) add(now time.Time, commands int) {
@@ -94,21 +95,21 @@ func (r *rateThreshold) exceeded(now time.Time) bool {
 	return r.drained.Sub(now) >= burstAllowance*r.gap
 }
 
-// participant is one proposer's state in the group commit. Beat.mu guards it.
+// participant is the group commit's state for one shard's proposer. Beat.mu guards it.
 type participant struct {
 	wake   func() // must not block
-	waits  bool
+	waits  bool   // it is in Beat.mu.waiting
 	queued demand // its commands, while it waits
 	cycle  uint64 // the cycle that woke it; cleared when it proposes
 }
 
-// NewBeat returns a node's group commit. The load counts as high above calm commands per second, and as moderate above
-// an eighth of that rate.
-func NewBeat(calm int) *Beat {
+// NewBeat returns a node's group commit. The load is high above highRate commands per second, and moderate above an
+// eighth of that rate.
+func NewBeat(highRate int) *Beat {
 	b := new(Beat)
 	b.sessions.epoch = time.Now()
-	b.mu.high.gap = time.Second / time.Duration(calm)
-	b.mu.moderate.gap = moderateFraction * b.mu.high.gap
+	b.mu.high.gap = time.Second / time.Duration(highRate)
+	b.mu.moderate.gap = moderateRateDivisor * b.mu.high.gap
 	return b
 }
 
@@ -125,7 +126,7 @@ func (b *Beat) classify(key uint64, command []byte) priority {
 	switch {
 	case IsBackground(key):
 		return priorityBackground
-	case b != nil && b.sessions.slow(command):
+	case b != nil && b.sessions.isLowRate(command):
 		return priorityPaced
 	}
 	return priorityPrompt
@@ -158,13 +159,14 @@ func (b *Beat) join(p *participant, d demand, urgent bool) (cycle uint64, ok boo
 	return cycle, true
 }
 
-// pacesLocked reports whether the commands in d must wait for a full interval.
+// pacesLocked reports whether the commands in d must wait for the interval between cycles. They must if none of them is
+// prompt and the load is at least moderate.
 func (b *Beat) pacesLocked(d demand, now time.Time) bool {
 	return d.prompt == 0 && b.mu.moderate.exceeded(now)
 }
 
-// grow counts one more command for a participant that is waiting after join.
-func (b *Beat) grow(p *participant, prio priority) {
+// addCommand counts one more command for a participant that is waiting after join.
+func (b *Beat) addCommand(p *participant, prio priority) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if !p.waits {
@@ -174,7 +176,7 @@ func (b *Beat) grow(p *participant, prio priority) {
 	b.mu.queued.add(prio, 1)
 	switch {
 	case prio == priorityPrompt && p.queued.prompt == 1:
-		p.wake() // it joins again, for a shorter wait or none
+		p.wake() // it calls join again, and then waits less or not at all
 	case b.mu.queued.prompt > 0 && b.refilledLocked():
 		b.scheduleLocked(time.Now())
 	}
@@ -224,7 +226,7 @@ func (b *Beat) finishRound(cycle uint64) {
 	b.scheduleLocked(now)
 }
 
-// commitsWithin reports whether the participant waits for a cycle that should end within limit.
+// commitsWithin reports whether the participant is waiting for a cycle, and that cycle is expected to end within limit.
 func (b *Beat) commitsWithin(p *participant, limit time.Duration) bool {
 	if b == nil {
 		return false
@@ -253,7 +255,7 @@ func (b *Beat) scheduleLocked(now time.Time) {
 	switch delay := b.delayLocked(now); {
 	case len(b.mu.waiting) == 0:
 	case delay > 0 && b.mu.timer == nil:
-		b.mu.timer = time.AfterFunc(delay, b.due)
+		b.mu.timer = time.AfterFunc(delay, b.onTimer)
 	case delay > 0:
 		b.mu.timer.Reset(delay)
 	default:
@@ -268,7 +270,7 @@ func (b *Beat) scheduleLocked(now time.Time) {
 	}
 }
 
-func (b *Beat) due() {
+func (b *Beat) onTimer() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.scheduleLocked(time.Now())

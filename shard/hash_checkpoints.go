@@ -2,8 +2,8 @@ package shard
 
 import "slices"
 
-// Checkpoint is the value of the hash chain over all writes up to a log index. All replicas of a shard must have the
-// same chain at the same index.
+// Checkpoint is the value of a replica's hash chain at a Raft log index. The chain is a running hash of all writes up
+// to that index. All replicas of a shard must have the same chain at the same index.
 type Checkpoint struct {
 	Index uint64
 	Chain uint64

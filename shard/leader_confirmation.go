@@ -8,8 +8,9 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// observedTransport wraps Raft's transport. It records which nodes confirmed this leader's term in response to a
-// request that was sent after a given moment.
+// observedTransport wraps Raft's transport, to prove for linearizable reads that this replica is still the leader. Each
+// attempt to prove that is a numbered round. A node confirms a round if it responds in this leader's term to a request
+// that was sent after the round began.
 //
 // Raft's VerifyLeader is not enough: it counts any success that arrives after the call, even the response to a much
 // older request. After a process pause or during a leadership transfer, such a response may predate a new leader's
@@ -91,7 +92,8 @@ func (t *observedTransport) begin() uint64 {
 	return t.round.Add(1)
 }
 
-// fastest returns the voters that first confirmed the newest round, as many as a leader needs.
+// fastest returns the voters that confirmed the newest round first. It returns at most as many as the leader needs,
+// besides itself, for a quorum.
 func (t *observedTransport) fastest(voters []raft.ServerID) (ids []raft.ServerID) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -10,9 +10,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// TransferLeadership transfers leadership to the given node, or to the most up-to-date follower if to is empty.
-// Commands submitted during the transfer wait, and then fail with a [NotLeaderError] that names the new leader. None is
-// lost. On success this replica is no longer the leader, but the new leader may not be the requested node.
+// TransferLeadership transfers leadership to the given node. If that ID is empty, it picks the most up-to-date
+// follower. Commands submitted during the transfer wait, and then fail with a [NotLeaderError] that names the new
+// leader. No command is lost. On success this replica is no longer the leader, but the new leader might not be the
+// requested node.
 func (r *Replica) TransferLeadership(ctx context.Context, to wire.NodeID) error {
 	if err := r.checkLeader(); err != nil {
 		return err
@@ -36,18 +37,19 @@ func (r *Replica) transfer(to wire.NodeID) error {
 		return ErrClosed
 	}
 	defer r.group.leave()
-	successor, err := successorAt(instance, to)
+	successor, err := voterOnNode(instance, to)
 	if err != nil {
 		return err
 	}
 	failed := &r.group.transport.transfers
-	// An idle leader appends at least once per election timeout.
+	// If an earlier transfer to this voter has failed, wait until replication to it resumes. One election timeout is
+	// enough, because even an idle leader sends an append within that time.
 	if !failed.await(r.ctx, successor.ID, r.opts.ElectionTimeout) {
 		return fmt.Errorf("transfer leadership of shard %d to %q: replication to it has stalled since the last attempt", r.place.Shard, to)
 	}
 	r.proposer.hold()
 	defer r.proposer.release()
-	if r.hurry != nil { // the successor may be the follower whose appends are delayed
+	if r.hurry != nil { // the transport may be delaying appends to the successor, to batch them
 		r.hurry.Hurry(1)
 		defer r.hurry.Hurry(-1)
 	}

@@ -8,8 +8,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// failedTransfers holds back a leadership transfer to a voter whose replication has stalled since
-// the previous one failed.
+// failedTransfers tracks the voters to which a leadership transfer has failed. Another transfer to such a voter must
+// wait until replication to that voter makes progress again.
 //
 // A transfer that times out leaves a request in a channel of capacity 1, which the voter's replication goroutine reads.
 // The next transfer blocks on that channel without a timeout, and Raft refuses all commands meanwhile. If the goroutine
@@ -39,7 +39,7 @@ func (f *failedTransfers) resume(id raft.ServerID) {
 	}
 }
 
-// await reports whether a transfer to the voter may start, and waits up to limit for that.
+// await waits up to limit until a transfer to the voter may start, and reports whether it may.
 func (f *failedTransfers) await(ctx context.Context, id raft.ServerID, limit time.Duration) bool {
 	f.mu.Lock()
 	resumed := f.stalled[id]

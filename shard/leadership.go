@@ -26,7 +26,7 @@ type leaderState struct {
 	mu struct {
 		sync.Mutex
 		now     Leadership
-		barrier uint64        // index of this term's barrier, once Ready
+		barrier uint64        // log index of this term's Raft barrier, once Ready; see passBarrier
 		changed chan struct{} // closed at the next change; nil while nobody waits
 	}
 }
@@ -119,8 +119,8 @@ func (r *Replica) checkLeader() error {
 	return notLeader(r)
 }
 
-// refreshLeadership reads the leader, term and role from Raft, and reports changes to Options.LeaderChanged. On a new
-// leader it starts the barrier. Only the watch goroutine calls it.
+// refreshLeadership reads the leader, term and role from Raft, and reports changes to Options.LeaderChanged. If this
+// replica has just become the leader, it starts passBarrier. Only the goroutine that runs Replica.watch calls it.
 func (r *Replica) refreshLeadership() {
 	instance := r.group.raft()
 	var now Leadership
@@ -164,7 +164,7 @@ func (r *Replica) passBarrier(term uint64) {
 		index, err := r.group.barrier()
 		if err == nil {
 			r.lead.ready(term, index)
-			r.group.notify() // the watch goroutine calls Options.LeaderChanged
+			r.group.notify() // makes Replica.watch call Options.LeaderChanged
 			return
 		}
 		if now := r.Leadership(); !now.Leads || now.Term != term || errors.Is(err, raft.ErrNotLeader) {

@@ -11,13 +11,14 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// readResult is the result of a strong read.
+// readResult is the result of a strong (linearizable) read: see [Replica.StrongRead].
 type readResult struct {
 	index uint64
 	err   error
 }
 
-// reads are the strong reads that wait for the next round.
+// reads holds the strong reads that wait for the next round. A round confirms once, for all waiting reads, that this
+// replica is still the leader.
 type reads struct {
 	limit int
 	mu    struct {
@@ -27,12 +28,12 @@ type reads struct {
 	}
 	wake chan struct{} // cap 1
 
-	// nearest are the followers that confirmed the last round within probeTimeout. It belongs to the
-	// goroutine that runs the rounds.
+	// nearest lists the followers that confirmed the last round first, within probeTimeout. Only the goroutine that
+	// runs the rounds uses it.
 	nearest []raft.ServerID
 }
 
-func (q *reads) add(answer chan readResult) error {
+func (q *reads) add(result chan readResult) error {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	switch {
@@ -41,7 +42,7 @@ func (q *reads) add(answer chan readResult) error {
 	case len(q.mu.waiting) >= q.limit:
 		return ErrOverloaded
 	}
-	q.mu.waiting = append(q.mu.waiting, answer)
+	q.mu.waiting = append(q.mu.waiting, result)
 	select {
 	case q.wake <- struct{}{}:
 	default:
@@ -65,12 +66,12 @@ func (r *Replica) StrongRead(ctx context.Context) (uint64, error) {
 	if err := r.checkLeader(); err != nil {
 		return 0, err
 	}
-	answer := make(chan readResult, 1)
-	if err := r.reads.add(answer); err != nil {
+	result := make(chan readResult, 1)
+	if err := r.reads.add(result); err != nil {
 		return 0, err
 	}
 	select {
-	case a := <-answer:
+	case a := <-result:
 		return a.index, a.err
 	case <-ctx.Done():
 		return 0, ctx.Err()
@@ -110,8 +111,9 @@ func (r *Replica) readRound(ctx context.Context) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
-	// A barrier, like Raft's no-op, advances the commit index but never reaches the state machine. Neither kind of
-	// entry follows this term's barrier.
+	// Raft's barriers and no-ops advance the commit index, but never reach the state machine. So waiting for the index
+	// of such an entry could block. None of them comes after this term's barrier, so it is safe to wait for any later
+	// index.
 	if commit > barrier {
 		if err := r.progress.wait(ctx, commit); err != nil {
 			return 0, closedIfDone(err)
@@ -121,8 +123,8 @@ func (r *Replica) readRound(ctx context.Context) (uint64, error) {
 	return min(commit, r.progress.applied.Load()), nil
 }
 
-// awaitReady returns the term and its barrier once this replica is ready to
-// lead, or an error when it does not lead.
+// awaitReady waits until this replica, as the leader, has applied all entries of earlier terms. It returns the term,
+// and the index of the Raft barrier that proved it. It returns an error if this replica is not the leader.
 func (r *Replica) awaitReady(ctx context.Context) (term, barrier uint64, err error) {
 	for {
 		_, changed := r.lead.watch()
@@ -142,14 +144,14 @@ func (r *Replica) awaitReady(ctx context.Context) (term, barrier uint64, err err
 }
 
 const (
-	// Reads wait for the next entry only if it is expected to commit within entryWait. They give up after twice that
-	// time.
+	// A committed entry also confirms leadership. Reads wait for the next entry only if it is expected to commit within
+	// entryWait. They give up after twice that time.
 	entryWait = 5 * time.Millisecond
 	// probeTimeout is how long reads wait for the nearest followers before they try all followers.
 	probeTimeout = 5 * time.Millisecond
-	// reverify is how long a round waits for fresh confirmations before it calls VerifyLeader again. VerifyLeader may
-	// have succeeded on responses to older requests.
-	reverify = 20 * time.Millisecond
+	// reverifyInterval is how long a round waits for fresh confirmations before it calls VerifyLeader again.
+	// VerifyLeader may have succeeded on responses to older requests.
+	reverifyInterval = 20 * time.Millisecond
 )
 
 // confirmLead returns the commit index at a moment when this replica was certainly the leader in term. The proof is a
@@ -197,7 +199,8 @@ func (r *Replica) awaitNextEntry(ctx context.Context, instance *raft.Raft) bool 
 	return r.progress.wait(ctx, next) == nil
 }
 
-// probeNearest sends heartbeats to just enough followers, and reports whether the round is confirmed.
+// probeNearest sends heartbeats only to the followers in reads.nearest, which are just enough for a quorum. It reports
+// whether the round is confirmed.
 func (r *Replica) probeNearest(ctx context.Context, term, round uint64) bool {
 	if r.prober == nil || len(r.reads.nearest) == 0 {
 		return false
@@ -223,7 +226,7 @@ func (r *Replica) heartbeatAll(ctx context.Context, instance *raft.Raft, term, r
 		if err := instance.VerifyLeader().Error(); err != nil || instance.CurrentTerm() != term {
 			return notLeader(r)
 		}
-		if r.awaitQuorum(ctx, term, round, reverify) {
+		if r.awaitQuorum(ctx, term, round, reverifyInterval) {
 			if time.Since(began) >= probeTimeout {
 				r.reads.nearest = nil
 			}

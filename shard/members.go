@@ -20,7 +20,7 @@ func (r *Replica) Membership() Membership { return Membership{r} }
 // Members returns the group's members in this replica's latest configuration, which may not be committed yet.
 func (m Membership) Members() ([]raftnet.Member, error) { return raftnet.Members(m.r.group.raft()) }
 
-// Committed reports whether members matches the last applied configuration.
+// Committed reports whether the given members are exactly those of the last applied configuration.
 func (m Membership) Committed(members []raftnet.Member) bool {
 	applied := m.r.machine.Record().Configuration
 	return len(applied) > 0 && slices.Equal(raftnet.MembersOf(raft.DecodeConfiguration(applied)), members)
@@ -53,9 +53,9 @@ func (m Membership) Change(ctx context.Context, c raftnet.Change) error {
 	}
 }
 
-// successorAt returns the node's voting server in the group. Raft would also accept a nonvoter as the target of a
-// transfer, which would leave the group without a leader.
-func successorAt(r *raft.Raft, node wire.NodeID) (raft.Server, error) {
+// voterOnNode returns the node's voting server in the group, as the target of a leadership transfer. Raft would also
+// accept a nonvoter as the target, which would leave the group without a leader.
+func voterOnNode(r *raft.Raft, node wire.NodeID) (raft.Server, error) {
 	if node == "" {
 		return raft.Server{}, nil
 	}

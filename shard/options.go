@@ -15,18 +15,19 @@ type Options struct {
 	// Clock provides the timestamps of the entries that this replica proposes. Default: the system clock.
 	Clock clock.Wall
 
-	// ClockReady reports whether Clock may stamp entries. It is called for each entry. While it
-	// returns false, commands are not proposed and fail with ErrOverloaded. Default: always.
+	// ClockReady reports whether Clock is reliable enough to timestamp entries. It is called for each entry. If it
+	// returns false, commands are not proposed and fail with ErrOverloaded. Default: always true.
 	ClockReady func() bool
 
-	// MaxPending and MaxPendingBytes limit the number and total size of the commands that have no outcome yet. One key
-	// may use a quarter of each. Beyond a limit, a command fails at once with ErrOverloaded, so that a slow disk causes
-	// errors at the edge instead of memory growth. Default 8192 and 8 MiB.
+	// MaxPending and MaxPendingBytes limit the number and total size of the commands that have no outcome yet. The
+	// commands of one conversation or user (see [KeyOf]) may use a quarter of each. Beyond a limit, a command fails at
+	// once with ErrOverloaded, so that a slow disk causes errors for clients instead of memory growth. Default 8192 and
+	// 8 MiB.
 	MaxPending      int
 	MaxPendingBytes int
 
-	// PackCommands and PackBytes limit one entry. A command larger than PackBytes gets an entry of its own. Default
-	// 256, which is also the state machine's maximum, and 128 KiB.
+	// PackCommands and PackBytes limit the commands that are packed into one Raft entry. A command larger than
+	// PackBytes gets an entry of its own. Default 256 and 128 KiB. The state machine accepts no more than 256.
 	PackCommands int
 	PackBytes    int
 
@@ -34,20 +35,21 @@ type Options struct {
 	// largest stored object and its envelope.
 	CommandBytes int
 
-	// Beat is the group commit that the replicas of a node share. Under load it combines many small rounds into fewer
-	// large ones. Default: none, so each replica proposes as soon as it can.
+	// Beat is the group commit that the replicas of a node share. Under load it combines many small Raft entries into
+	// fewer large ones. Default: none, so each replica proposes as soon as it can.
 	Beat *Beat
 
-	// Bundles reports whether all replicas can decode the output of [kernel.Bundled]. It is called for each entry.
-	// Default: false.
+	// Bundles reports whether all replicas support entries whose commands share stored rows: see [kernel.Bundled]. It
+	// is called for each entry. Default: false.
 	Bundles func() bool
 
-	// Level returns the format level that all replicas have reached. It is called for each entry,
-	// which is marked with it: see [kernel.AppendEntryAt]. Default: entries are not marked.
+	// Level returns the format level (the version of the stored formats) that all replicas have reached. It is called
+	// for each entry, and the entry is marked with the result: see [kernel.AppendEntryAt]. Default: entries are not
+	// marked.
 	Level func() uint32
 
-	// MaxReads is how many strong reads may wait at once; beyond it they fail
-	// with ErrOverloaded. Default 16384.
+	// MaxReads is how many calls of [Replica.StrongRead] may wait at once. Further calls fail with ErrOverloaded.
+	// Default 16384.
 	MaxReads int
 
 	// SnapshotBytes is how many bytes of Raft log are written between two snapshots. Each snapshot truncates the log.
@@ -70,15 +72,15 @@ type Options struct {
 	// Full reports whether the disk is too full for more commands. It is called for each command. Default: never.
 	Full func() bool
 
-	// AdmitWhenFull reports whether a command is proposed in spite of Full. Default: none is.
+	// AdmitWhenFull reports whether a command may be proposed even though Full returns true. Default: no command may.
 	AdmitWhenFull func(command []byte) bool
 
 	// Fatal is called with an error after which this replica must not continue: its stores failed, or it cannot decode
 	// an entry that a newer version wrote. Fatal is expected to stop the process. Default: panic.
 	Fatal func(error)
 
-	// Scrubs runs the scrubs of this replica's state; see [OpenScrubber]. Close
-	// does not close it. Default: none.
+	// Scrubs reads this replica's state back from disk to check it; see [OpenScrubber]. [Replica.Close] does not close
+	// it. Default: none.
 	Scrubs *Scrubber
 
 	// Logger receives the replica's log messages, including Raft's warnings. Default: nothing is logged.

@@ -16,29 +16,29 @@ import (
 // maxInFlight limits how many entries a leader has in Raft at once. The second entry is proposed only when it is full.
 const maxInFlight = 2
 
-// proposer appends commands to the Raft log. With three replicas, a Raft round costs four messages and three syncs
-// however few commands it has, so the proposer makes as few rounds as it can:
+// proposer appends commands to the Raft log. A round is the replication of one entry. With three replicas, it costs
+// four messages and three syncs however few commands the entry has, so the proposer makes as few rounds as it can:
 //
-//  1. Commands wait in a bounded queue, of which one key may take a quarter.
-//  2. When [Beat] allows a round, the run goroutine packs the waiting commands into one entry, by
-//     default up to 256 or 128 KiB. It gives the entry a timestamp, which is the only clock that apply
-//     has.
+//  1. Commands wait in a bounded queue. One conversation or user may fill at most a quarter of it.
+//  2. When the group commit ([Beat]) allows a round, the run goroutine packs the waiting commands into one entry, by
+//     default up to 256 commands or 128 KiB. It gives the entry a timestamp, which is the state machine's only source
+//     of time.
 //  3. That entry is in flight while the next one fills. A second is proposed only when it is full.
 //  4. The deliverResults goroutine reports the results, in log order.
 //
 // Followers learn of a commit from the next append, which an idle leader sends within a second.
 type proposer struct {
 	shard        wire.ShardID
-	enter        func() (raftApplier, bool) // false while raft is being stopped
+	enter        func() (raftApplier, bool) // keeps Raft running until leave; false while Raft is being stopped
 	leave        func()                     // called once for each enter, after Raft has responded
 	checkLeader  func() error               // returns an error unless this replica is the leader
 	lastStamp    func() int64               // timestamp of the last applied entry
 	clock        clock.Wall
-	ready        func() bool // whether clock may stamp entries
-	stuck        func()      // called when a transfer has blocked Raft for longer than stuckTimeout
+	ready        func() bool // see Options.ClockReady
+	stuck        func()      // called when a leadership transfer has blocked Raft for longer than stuckTimeout
 	stuckTimeout time.Duration
-	bundles      func() bool
-	level        func() uint32
+	bundles      func() bool   // see Options.Bundles
+	level        func() uint32 // see Options.Level
 	groupCommit  *Beat
 	participant  participant
 
@@ -46,7 +46,7 @@ type proposer struct {
 		sync.Mutex
 		queue    *queue
 		inFlight int
-		held     int  // while above 0, nothing is proposed
+		held     int  // calls of hold without a release; nothing is proposed while above 0
 		delayed  bool // the proposing goroutine waits for the group commit
 		closed   bool // new commands are rejected
 	}
@@ -55,8 +55,8 @@ type proposer struct {
 	free    chan *batch   // batches for reuse
 
 	timer      *time.Timer // wakes the proposing goroutine when background commands are due
-	stamp      int64       // last timestamp proposed below level 16; owned by run
-	transferAt time.Time   // when a transfer began to block Raft; owned by deliverResults
+	stamp      int64       // last timestamp proposed below kernel.RewindLevel; owned by run
+	transferAt time.Time   // when a leadership transfer began to block Raft; owned by deliverResults
 	counters   counters
 }
 
@@ -106,7 +106,7 @@ func (p *proposer) submit(c call) error {
 		return err
 	}
 	if p.mu.delayed {
-		p.groupCommit.grow(&p.participant, c.priority)
+		p.groupCommit.addCommand(&p.participant, c.priority)
 	}
 	// Wake the proposing goroutine only if it can act, not for every call.
 	free := p.mu.inFlight == 0 && !p.mu.delayed || p.mu.inFlight < maxInFlight && p.mu.queue.full()
@@ -125,8 +125,8 @@ func (p *proposer) signal() {
 	}
 }
 
-// hold stops proposing until release: commands wait in the queue, to be
-// proposed or refused after that.
+// hold stops proposing until release is called. Meanwhile commands wait in the queue. Afterwards they are proposed, or
+// refused if this replica is no longer the leader.
 func (p *proposer) hold() {
 	p.mu.Lock()
 	p.mu.held++
@@ -256,9 +256,10 @@ func (p *proposer) propose(b *batch) {
 	p.batches <- b
 }
 
-// nextStamp returns the timestamp of a new entry. At format levels that allow a [kernel.Rewind], it uses only the
-// clock. Carrying over a previous entry's timestamp would undo a rewind that is in flight, and apply keeps timestamps
-// in order anyway.
+// nextStamp returns the timestamp of a new entry. At older format levels, it never returns less than the previous
+// entry's timestamp. From [kernel.RewindLevel] on, a [kernel.Rewind] command can set the shard's time back, so
+// nextStamp uses only the clock. Reusing a previous timestamp would undo a rewind that is in flight, and the state
+// machine keeps timestamps in order anyway.
 func (p *proposer) nextStamp(level uint32) int64 {
 	if level >= kernel.RewindLevel {
 		return p.clock.Millis()
@@ -343,8 +344,9 @@ func (p *proposer) outcome(b *batch) ([]kernel.Result, error) {
 	return nil, ErrUncertain
 }
 
-// rejection returns the error for an entry that Raft did not accept. An entry that raced with the start of a transfer
-// is redirected, like the commands queued behind it. Otherwise those commands would overtake it.
+// rejection returns the error for an entry that Raft did not accept. If the entry raced with the start of a leadership
+// transfer, its commands get a NotLeaderError, like the commands queued behind them. Otherwise those later commands
+// would reach the new leader first.
 func (p *proposer) rejection() error {
 	p.mu.Lock()
 	held := p.mu.held > 0

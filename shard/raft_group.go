@@ -34,7 +34,7 @@ func (p Place) server() raftnet.Server { return raftnet.Server{Node: p.Node, Gen
 type Stores struct {
 	Log    raft.LogStore
 	Stable raft.StableStore
-	// Await returns once the log is on the disk up to an index. It must be set if Log does not wait for its syncs.
+	// Await returns once the log is on disk up to an index. It must be set if Log returns from a write before the sync.
 	Await func(index uint64) error
 
 	// Snapshots stores no separate copy of the data: the live state is the snapshot. Closing an empty sink makes all
@@ -56,8 +56,8 @@ type group struct {
 	current atomic.Pointer[raft.Raft]
 	mu      struct {
 		sync.Mutex
-		inside   int
-		draining bool
+		inside   int           // callers between enter and leave
+		draining bool          // the instance is being stopped, so enter fails
 		empty    chan struct{} // closed when the last caller leaves while draining
 	}
 }
@@ -216,8 +216,9 @@ func raftConfig(self raftnet.Server, o Options) raft.Config {
 	c.LocalID = self.ID()
 	c.HeartbeatTimeout = o.ElectionTimeout
 	c.ElectionTimeout = o.ElectionTimeout
-	// No read relies on the lease, and no successor is elected sooner. With a shorter one, a node
-	// that is briefly short of CPU gives up its shards, and the failover adds to the overload.
+	// Use the longest lease that Raft allows. That is safe, because no read relies on the lease, and a shorter one
+	// would not get a successor elected sooner. With a shorter lease, a node that is briefly short of CPU would step
+	// down as leader, and the failover would add to the overload.
 	c.LeaderLeaseTimeout = o.ElectionTimeout
 	// This timeout causes most of the idle traffic. It only serves to send followers the last commit index when writes
 	// stop.
@@ -237,7 +238,7 @@ func raftConfig(self raftnet.Server, o Options) raft.Config {
 	// A removed leader continues as a follower that never stands for election, so that pending futures complete. The
 	// node closes it later.
 	c.ShutdownOnRemove = false
-	// Hangs or loses the configuration in raft 1.8.0.
+	// In raft 1.8.0, this option can hang or lose the configuration.
 	c.RestoreCommittedLogs = false
 	c.Logger = raftnet.Logger(o.Logger)
 	return *c

@@ -11,7 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Position is the Raft log position of a shard's state, as stored in its first row.
+// Position is the Raft log position of a shard's state. It is stored in the shard's first row, which is called its
+// record.
 type Position struct {
 	Index, Term        uint64 // of the last applied entry
 	ConfigurationIndex uint64

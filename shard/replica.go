@@ -35,7 +35,7 @@ type Replica struct {
 	ctx      context.Context //nolint:containedctx // the replica's own lifetime, ended by Close
 	cancel   context.CancelFunc
 	stuck    chan struct{} // cap 1: a stuck leadership transfer is blocking Raft
-	reported Leadership    // last value passed to Options.LeaderChanged; owned by watch
+	reported Leadership    // last value passed to Options.LeaderChanged; owned by the watch method
 	workers  sync.WaitGroup
 	starting struct {
 		sync.Mutex
@@ -47,8 +47,8 @@ type Replica struct {
 // of callers that wait for heartbeats. While that number is positive, no heartbeat is delayed.
 type hurrier interface{ Hurry(delta int) }
 
-// prober is a transport that can send a heartbeat to one follower; Raft sends them only to all.
-// ConfirmTerm reports whether the follower answered in the term.
+// prober is a transport that can send a heartbeat to a single follower. Raft itself can only send heartbeats to all
+// followers. ConfirmTerm reports whether the follower responded in the given term.
 type prober interface {
 	ConfirmTerm(follower raft.ServerID, term uint64) bool
 }
@@ -136,10 +136,10 @@ func (r *Replica) start() error {
 // Raft. It does not transfer leadership.
 func (r *Replica) Close() error {
 	r.starting.Lock()
-	again := r.starting.closed
+	alreadyClosed := r.starting.closed
 	r.starting.closed = true
 	r.starting.Unlock()
-	if again {
+	if alreadyClosed {
 		return ErrClosed
 	}
 	r.proposer.close()
@@ -148,7 +148,8 @@ func (r *Replica) Close() error {
 	if err := r.group.stop(); err != nil {
 		return fmt.Errorf("close a replica of shard %d: %w", r.place.Shard, err)
 	}
-	// The stores flush when they are closed, so settling now leaves less to replay at the next start.
+	// Write the state machine's buffered rows now. The stores flush them when they close, which leaves less to replay
+	// at the next start.
 	if err := r.machine.Settle(); err != nil {
 		return fmt.Errorf("settle the state of shard %d: %w", r.place.Shard, err)
 	}
@@ -195,7 +196,8 @@ func (r *Replica) watch() {
 	}
 }
 
-// restart replaces a raft instance that will refuse commands for ever.
+// restart replaces a Raft instance that a stuck leadership transfer has blocked. Such an instance would refuse commands
+// forever.
 func (r *Replica) restart() {
 	r.logger.Warn("raft is restarted", "reason", "a leadership transfer does not end")
 	r.counters.restarts.Add(1)
@@ -211,7 +213,7 @@ func (r *Replica) fatal(err error) {
 	r.opts.Fatal(fmt.Errorf("shard %d: %w", r.place.Shard, err))
 }
 
-// KeyOf returns the key of a conversation or a user for Submit.
+// KeyOf returns the queue key for [Replica.Submit]. The parameter root is the ID of a conversation or a user.
 func KeyOf(app wire.AppID, root string) uint64 {
 	var d xxhash.Digest
 	d.Reset()
@@ -242,10 +244,10 @@ func (r *Replica) Submit(key uint64, cmd []byte, done func(Outcome)) {
 // Propose proposes a command and waits for its result. If ctx ends first the
 // command may yet be applied, and the error is ErrUncertain.
 func (r *Replica) Propose(ctx context.Context, key uint64, cmd []byte) (kernel.Result, error) {
-	answer := make(chan Outcome, 1)
-	r.Submit(key, cmd, func(o Outcome) { answer <- o })
+	outcome := make(chan Outcome, 1)
+	r.Submit(key, cmd, func(o Outcome) { outcome <- o })
 	select {
-	case o := <-answer:
+	case o := <-outcome:
 		return o.Result, o.Err
 	case <-ctx.Done():
 		return kernel.Result{}, errors.Join(ErrUncertain, ctx.Err())

@@ -14,12 +14,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ScrubResult is the result of reading a slot range back from one replica's disk. Replicas that scrubbed at the same
-// index must have the same hash.
+// ScrubResult is the result of a scrub, which reads the rows of a slot range back from one replica's disk and hashes
+// them. Replicas that scrubbed at the same log index must have the same hash.
 type ScrubResult struct {
 	ID    uint64
 	Slots wire.SlotRange
-	Index uint64 // index of the Scrub command; the hash covers the rows right after it
+	Index uint64 // log index of the Scrub command; the hash covers the state at that index
 	Hash  uint64
 	Err   error // why there is no hash, such as corruption that the store detected
 }
@@ -32,8 +32,8 @@ type ScrubOptions struct {
 	// BytesPerSecond limits the read rate, so that a scrub does not starve foreground I/O. Default 8 MB.
 	BytesPerSecond int
 
-	// Waiting is how many scrubs may be queued. Each one pins files of the store. Beyond the limit, a new scrub is
-	// skipped. Default 256.
+	// Waiting is how many scrubs may be queued. Each one keeps the store from deleting the files that it will read.
+	// Beyond the limit, a new scrub is skipped. Default 256.
 	Waiting int
 
 	// Kept is how many of the newest results are retained. Default 4096.
@@ -51,7 +51,7 @@ type Scrubber struct {
 	cancel  context.CancelFunc
 	wake    chan struct{} // cap 1
 	stopped chan struct{}
-	read    atomic.Uint64
+	read    atomic.Uint64 // bytes read so far
 	mu      struct {
 		sync.Mutex
 		closed  bool

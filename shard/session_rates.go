@@ -9,25 +9,27 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// A session is slow if it sends at most one command per slowSessionGap, with bursts of up to slowSessionBurst.
+// A client session is low-rate if it sends at most one command per slowSessionGap, with bursts of up to
+// slowSessionBurst commands.
 const (
 	slowSessionGap   = 200 * time.Millisecond
 	slowSessionBurst = 4
 )
 
-// sessionRates distinguishes human users from programs by their command rate. A person does not notice a delay of a few
-// milliseconds, but a program that waits for each response would lose most of its throughput. The node's total rate
-// cannot show the difference: one such program looks like thousands of people.
+// sessionRates distinguishes human users from programs by their command rate, so that the group commit ([Beat]) can
+// delay the commands of people to batch them. A person does not notice a delay of a few milliseconds, but a program
+// that waits for each response would lose most of its throughput. The node's total rate cannot show the difference: one
+// such program looks like thousands of people.
 //
-// Sessions share a fixed number of leaky buckets, and concurrent updates may be lost. A mistake
-// costs one Raft round or one delay.
+// Sessions share a fixed number of leaky buckets, and concurrent updates may be lost. A misclassified command costs
+// only one extra Raft entry, or one needless delay.
 type sessionRates struct {
 	epoch   time.Time
 	drained [8192]atomic.Int64 // when a bucket is empty, in nanoseconds since epoch
 }
 
-// slow counts a command, and reports whether it is from a session that sends few of them.
-func (r *sessionRates) slow(command []byte) bool {
+// isLowRate counts a command, and reports whether it comes from a low-rate session.
+func (r *sessionRates) isLowRate(command []byte) bool {
 	node, session := kernel.CommandSession(command)
 	if session == 0 {
 		return false

@@ -16,11 +16,11 @@ const snapshotRetry = 30 * time.Second
 // Options.SnapshotBytes of log. This method is for tests and operators.
 func (r *Replica) Snapshot(ctx context.Context) error { return r.Forget(ctx, 0) }
 
-// Forget is like Snapshot, but also drops the log entries below index before, even if lagging followers need them. The
-// entry at that index must already be applied.
-func (r *Replica) Forget(ctx context.Context, before uint64) error {
+// Forget is like Snapshot, but also drops the log entries below keepFrom, even if lagging followers need them. The
+// entry at keepFrom must already be applied.
+func (r *Replica) Forget(ctx context.Context, keepFrom uint64) error {
 	done := make(chan error, 1)
-	if !r.spawn(func() { done <- r.takeSnapshot(before) }) {
+	if !r.spawn(func() { done <- r.takeSnapshot(keepFrom) }) {
 		return ErrClosed
 	}
 	select {
@@ -31,18 +31,19 @@ func (r *Replica) Forget(ctx context.Context, before uint64) error {
 	}
 }
 
-// TruncateLog deletes the log entries below index before, which must be applied. It deletes only entries that the
-// durable state covers. [Replica.Forget] counts back from the end of a growing log and so may delete later entries too.
-// TruncateLog never does.
-func TruncateLog(r *Replica, before uint64) error {
+// TruncateLog deletes the log entries below keepFrom, which must already be applied. It deletes only entries that the
+// durable state includes. Unlike [Replica.Forget], it never deletes an entry at or after keepFrom. Forget may do so if
+// the log grows meanwhile, because Raft keeps a number of entries counted from the end.
+func TruncateLog(r *Replica, keepFrom uint64) error {
 	if _, ok := r.group.enter(); !ok {
 		return ErrClosed
 	}
 	defer r.group.leave()
-	return r.group.stores.Log.DeleteRange(0, max(before, 1)-1)
+	return r.group.stores.Log.DeleteRange(0, max(keepFrom, 1)-1)
 }
 
-func (r *Replica) takeSnapshot(before uint64) error {
+// takeSnapshot takes a snapshot and truncates the log. If keepFrom is not 0, no entry below it is kept for followers.
+func (r *Replica) takeSnapshot(keepFrom uint64) error {
 	instance, ok := r.group.enter()
 	if !ok {
 		return ErrClosed
@@ -61,8 +62,8 @@ func (r *Replica) takeSnapshot(before uint64) error {
 	if index := r.oldestTransfer(instance.LastIndex()); index > 0 {
 		config.TrailingLogs = max(config.TrailingLogs, instance.LastIndex()-min(index, instance.LastIndex())+1+transferMargin)
 	}
-	if before > 0 {
-		config.TrailingLogs = min(config.TrailingLogs, instance.LastIndex()-before+1)
+	if keepFrom > 0 {
+		config.TrailingLogs = min(config.TrailingLogs, instance.LastIndex()-keepFrom+1)
 	}
 	if err := instance.ReloadConfig(config); err != nil {
 		return fmt.Errorf("set how much of the raft log stays: %w", err)

@@ -19,16 +19,16 @@ type Status struct {
 	Node        wire.NodeID
 	Leadership  Leadership
 	Role        string // leader, follower, candidate or shutdown
-	LastIndex   uint64 // of the raft log
+	LastIndex   uint64 // the last index of the Raft log
 	CommitIndex uint64
-	Applied     uint64 // last applied index; Raft's internal entries are not applied and may follow it
-	Chain       uint64 // hash over the writes up to Applied
-	Stamp       int64  // of the last applied entry, milliseconds since 1970
+	Applied     uint64 // last applied index; later entries may be Raft's own, which are never applied
+	Chain       uint64 // running hash of the writes up to Applied
+	Stamp       int64  // timestamp of the last applied entry, in milliseconds since 1970
 	Voters      []wire.NodeID
 	Nonvoters   []wire.NodeID
 	Votes       bool // this replica is a voter; after a lost disk, false until it has caught up
 	Checkpoints []Checkpoint
-	Scrubs      []ScrubResult
+	Scrubs      []ScrubResult // results of the latest checks of the data on disk
 	Metrics     Metrics
 }
 
@@ -36,7 +36,7 @@ type Status struct {
 type Metrics struct {
 	Entries      uint64 // proposed
 	Commands     uint64 // in those entries
-	Refused      uint64 // commands refused because the queue or a key's share of it was full
+	Refused      uint64 // commands refused because the queue, or one conversation's or user's share, was full
 	Uncertain    uint64 // entries whose outcome is unknown
 	Snapshots    uint64
 	Restarts     uint64        // Raft restarts caused by a stuck leadership transfer
@@ -105,8 +105,8 @@ func (r *Replica) Metrics() Metrics {
 // Applied returns the index of the last entry that this replica's state holds.
 func (r *Replica) Applied() uint64 { return r.progress.applied.Load() }
 
-// Backlog estimates how many bytes of the Raft log are committed but not yet applied. Uncommitted entries do not count:
-// a backlog throttles log writes, and those entries may need such a write to commit.
+// Backlog estimates how many bytes of the Raft log are committed but not yet applied. A large backlog throttles log
+// writes. So uncommitted entries are not included, because they may need such a write in order to commit.
 func (r *Replica) Backlog() int64 {
 	commit, applied := r.group.raft().CommitIndex(), r.Applied()
 	if commit <= applied {

@@ -28,26 +28,28 @@ func readCaller(r *bin.Reader) Asker {
 	return Asker{App: r.Bool(), User: kernel.ReadID[wire.UserID](r), Roles: kernel.ReadIDs[string](r, maxRoles)}
 }
 
-// ColumnACL is the column that says who may read and write an object:
+// ColumnACL names the column (top-level field) of a stored object that says who may read and write the object:
 //
 //	{"*": {"read": true}, "ID OF A USER": {"read": true, "write": true}, "role:NAME": {"write": true}}
 //
 // A caller who is not listed may neither read nor write. Without the column, everyone may do both.
 const ColumnACL = "ACL"
 
-// Allows reports whether the object's ACL lets the caller write it or, if write is false, read it.
-func (d *Document) Allows(by *Asker, write bool) bool {
+// Allows reports whether the object's ACL gives the caller access: write access if the parameter write is true, and
+// read access otherwise.
+func (d *Document) Allows(caller *Asker, write bool) bool {
 	text := d.Column(ColumnACL)
-	if by.App || text == nil {
+	if caller.App || text == nil {
 		return true
 	}
 	permission := "read"
 	if write {
 		permission = "write"
 	}
-	// The ACL may be large, so scan it instead of decoding it. jsonop has encoded it, so it has no duplicate keys.
+	// The ACL may be large, so scan it instead of decoding it. It has no duplicate keys, because package jsonop encoded
+	// it.
 	for principal, rights := range jsontext.Members(text) {
-		if by.matches(principal) && grants(rights, permission) {
+		if caller.matches(principal) && grants(rights, permission) {
 			return true
 		}
 	}

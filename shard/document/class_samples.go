@@ -7,11 +7,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxSamples limits how many documents of one class are sampled.
+// maxSamples limits how many documents of one class are sampled. A class is a named collection of documents.
 const maxSamples = 1000
 
 // Samples calls f with sample documents from every class that an app has in the shard, until f returns false. For each
-// class it takes one document per slot, up to 1,000. Its cost grows with the number of slots, not of documents.
+// class it takes one document from each slot (hash bucket), up to 1,000 in all. Its cost grows with the number of
+// slots, not of documents.
 func (q Queries) Samples(app wire.AppID, f func(class string, d *Document) bool) error {
 	v, err := q.source.View()
 	if err != nil {
@@ -23,8 +24,8 @@ func (q Queries) Samples(app wire.AppID, f func(class string, d *Document) bool)
 		if key == nil {
 			break
 		}
-		if own := appPrefix(kernel.KeySlot(key), app); !bytes.HasPrefix(key, own) {
-			from = nextAppPrefix(key, own, app)
+		if slotPrefix := appPrefix(kernel.KeySlot(key), app); !bytes.HasPrefix(key, slotPrefix) {
+			from = nextAppPrefix(key, slotPrefix, app)
 			continue
 		}
 		s, id, err := kernel.SplitKey(key)
@@ -54,11 +55,11 @@ func appPrefix(slot wire.Slot, app wire.AppID) []byte {
 }
 
 // nextAppPrefix returns the next position at which the app may have documents, after a key that belongs to another app.
-// own is the app's prefix in that key's slot. It returns nil after the last slot.
-func nextAppPrefix(key, own []byte, app wire.AppID) []byte {
+// The parameter slotPrefix is the app's prefix in that key's slot. It returns nil after the last slot.
+func nextAppPrefix(key, slotPrefix []byte, app wire.AppID) []byte {
 	switch slot := kernel.KeySlot(key); {
-	case bytes.Compare(key, own) < 0:
-		return own
+	case bytes.Compare(key, slotPrefix) < 0:
+		return slotPrefix
 	case slot == wire.Slots-1:
 		return nil
 	default:

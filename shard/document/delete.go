@@ -5,9 +5,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Delete removes an object.
+// Delete is the command that removes an object. It also frees the object's unique values for other objects.
 type Delete struct {
-	Class, ID string
+	Class, ID string // the object's class (collection) and its ID
 	By        Asker
 	If        uint64 // delete only if the object has this version; 0 means any
 }
@@ -46,6 +46,6 @@ func (c *Delete) apply(s *Subject, h *kernel.Header) kernel.Result {
 	if s.tracksDeletion(old.Secrets) {
 		s.Put(key.tombstone(), Tombstone{}.encode())
 	}
-	s.changed(key)
+	s.onChange(key)
 	return kernel.Result{Timestamp: s.Stamp}
 }

@@ -1,26 +1,29 @@
-// Package document stores the objects of an app's custom classes. Each object is a document of named JSON values, and
-// hashes to its own slot. The package builds on the kernel, and is independent of conversations and users.
+// Package document stores the objects of an app's custom classes. A class is a named collection, like a table. Each
+// object is a document of named JSON values, called columns. It is stored in the slot (hash bucket) that its class and
+// ID hash to. The package builds on package kernel, and is independent of conversations and users.
 //
 //   - save.go, delete.go: the commands that change an object. They enforce its ACL column and any expected version.
 //   - unique_values.go: values that must be unique within a class.
 //   - tombstone.go: tombstones, which keep an import from restoring a deleted object.
 //   - size_limits.go: the size limits of an object.
-//   - hook_event_queue.go, hook_event_settle.go: each object's queue of events for its app's after-hooks.
+//   - hook_event_queue.go, hook_event_settle.go: each object's queue of events for after-hooks, the calls to the app's
+//     server after a save or a deletion.
 //   - document.go, key.go: the storage format.
 //   - query.go: reads, which may run on any goroutine while commands are applied.
 //
 // # Unique values
 //
-// Each unique value has an entry in its own slot, which names the object that holds it. An object acquires a value with
-// three separate commands:
+// Each unique value has an entry: a row in the slot that the value hashes to, which names the object that holds the
+// value. That slot may be in another shard than the object. So an object acquires a value with three separate commands:
 //
 //  1. [Save] is refused, and returns the values that need a claim.
 //  2. [Claim] writes a new random claim number into the value's entry.
 //  3. [Save] is repeated with the claim numbers, which the object's row then lists.
 //
-// A caller that finds the value taken sends [Renounce] to the holder, to check whether the holder lists the claim
-// number. If it does not, the number becomes void for that object, and the caller can replace the claim. An object that
-// drops a value, or is deleted, also voids the number, and frees the entry through the outbox.
+// A caller that finds the value taken sends [Renounce] to the holding object, to check whether that object's row lists
+// the claim number. If it does not, Renounce voids the number, which means that the object can never list it. The
+// caller can then replace the claim. An object that drops a value, or is deleted, also voids the number. It frees the
+// entry through the outbox, the shard's queue of changes for other slots.
 //
 // No two objects have the same value, because an object lists a number only while the entry has it. The entry is
 // reassigned or freed only after the object's own slot has voided the number, and that happens only if the row does not

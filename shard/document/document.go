@@ -12,31 +12,32 @@ import (
 
 // The limits of one object.
 const (
-	MaxBytes   = 128 << 10 // columns and secrets, including their names, for a [Save] without Large
+	MaxBytes   = 128 << 10 // total of columns and secrets, with their names, unless [Save.Large] is set
 	maxColumns = 1000
 	maxName    = 128 // bytes of a column's name
 	maxDepth   = 64  // nesting depth of lists and objects
-	maxUnique  = 64  // unique values
+	maxUnique  = 64  // values that must be unique within the class
 )
 
-// Column is a named JSON value.
+// Column is one field of a document: a name with a JSON value.
 type Column struct {
 	Name  string
 	Value []byte
 }
 
-// Document is an object of a class.
+// Document is a stored object. It belongs to a class, which is a named collection like a table.
 type Document struct {
 	ID               string
 	Created, Updated int64    // milliseconds since 1970
 	Version          uint64   // grows with each change
 	Columns          []Column // sorted by name
-	Secrets          []Column // sorted by name; visible only to the app itself
+	Secrets          []Column // hidden fields, sorted by name; visible only to the app itself
 
 	claims []heldClaim // sorted by path
 }
 
-// heldClaim is a claim that an object lists. The unique value at path has an entry with this claim number.
+// heldClaim records that a document holds a unique value. The path locates the value in the document, and the number
+// identifies the [Claim] that reserved it.
 type heldClaim struct {
 	path   string
 	number uint64
@@ -44,7 +45,7 @@ type heldClaim struct {
 
 const rowVersion = 1
 
-// append appends the durable form; the id is in the key.
+// append appends the value of the document's row to b. The ID is in the row's key.
 //
 //	| version (1 byte) | created | updated | version | n | n x ( name | value ) | m | m x ( name | value ) | k | k x ( path | number, 8 ) |
 func (d *Document) append(b []byte) []byte {
@@ -100,9 +101,9 @@ func (d *Document) Column(name string) []byte {
 	return nil
 }
 
-// IndexKeyPrefix marks a secret as a key of a unique index, since format level 15. No column name begins with it. Such
-// a name can be used as a path in [Save.Unique], and the unique text is then the secret's value. Nodes derive these
-// secrets themselves, so a save may set them for any caller.
+// IndexKeyPrefix begins the name of a secret that holds the document's key in a unique index. It exists since format
+// level 15, and no column name begins with it. [Save.Unique] may list such a name as a path, and the secret's value
+// must then be unique. The server computes these secrets itself, so a save may set them on behalf of any caller.
 const IndexKeyPrefix = "$"
 
 // IsIndexKey reports whether a path, or the name of a secret, is a key of a unique index.
@@ -127,6 +128,7 @@ func (d *Document) text(path string) string {
 	return text
 }
 
+// claim returns the claim for the unique value at a path, or nil.
 func (d *Document) claim(path string) *heldClaim {
 	i, ok := slices.BinarySearchFunc(d.claims, path, func(c heldClaim, path string) int { return strings.Compare(c.path, path) })
 	if !ok {
@@ -135,8 +137,8 @@ func (d *Document) claim(path string) *heldClaim {
 	return &d.claims[i]
 }
 
-// lists reports whether the document lists a claim number.
-func (d *Document) lists(number uint64) bool {
+// hasClaim reports whether the document holds the claim with this number. d may be nil.
+func (d *Document) hasClaim(number uint64) bool {
 	return d != nil && slices.ContainsFunc(d.claims, func(c heldClaim) bool { return c.number == number })
 }
 

@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Events returns an object's oldest queued events. It stops after [MaxSettled] events, or once their total size reaches
-// maxBytes.
+// Events returns the oldest events that an object has queued for the app's hooks: see [Event]. It stops after
+// [MaxSettled] events, or once their total size reaches maxBytes.
 func (q Queries) Events(key Key, maxBytes int) ([]*Event, error) {
 	v, err := q.source.View()
 	if err != nil {
@@ -36,21 +36,21 @@ func (q Queries) Queues(app wire.AppID, f func(Key) bool) error {
 	})
 }
 
-// Letters calls f for each dead letter of an app, until f returns false. The objects' columns are left out. To resume,
-// pass a cursor that f received as after. A nil cursor starts at the beginning. The cursor is valid only until f
-// returns.
-func (q Queries) Letters(app wire.AppID, after []byte, f func(cursor []byte, e *Event) bool) error {
-	return q.eachRow(app, tableDeadLetter, after, func(row, value []byte) (bool, error) {
+// Letters calls f for each dead letter (undeliverable event) of an app, until f returns false. The objects' columns are
+// left out. The scan begins after the cursor startAfter, or at the beginning if that is nil. f receives the cursor of
+// each dead letter, which is valid only until f returns.
+func (q Queries) Letters(app wire.AppID, startAfter []byte, f func(cursor []byte, e *Event) bool) error {
+	return q.eachRow(app, tableDeadLetter, startAfter, func(row, value []byte) (bool, error) {
 		e, err := decodeEvent(row, value, false)
 		return err == nil && f(row, e), err
 	})
 }
 
-// eachRow calls f for an app's rows of a table, in all slots of the shard. If after is set, it must be a key of that
-// table, and the scan starts after it.
-func (q Queries) eachRow(app wire.AppID, table byte, after []byte, f func(key, value []byte) (bool, error)) error {
-	if len(after) > 0 && (len(after) < len(kernel.AppendTable(nil, 0, table)) || kernel.KeyTable(after) != table) {
-		return wire.Errorf(wire.CodeInvalid, "", "the cursor %x is not from this list", after)
+// eachRow calls f for an app's rows of a table, in all slots of the shard. If startAfter is set, it must be a key of
+// that table, and the scan begins with the next key.
+func (q Queries) eachRow(app wire.AppID, table byte, startAfter []byte, f func(key, value []byte) (bool, error)) error {
+	if len(startAfter) > 0 && (len(startAfter) < len(kernel.AppendTable(nil, 0, table)) || kernel.KeyTable(startAfter) != table) {
+		return wire.Errorf(wire.CodeInvalid, "", "the cursor %x is not from this list", startAfter)
 	}
 	v, err := q.source.View()
 	if err != nil {
@@ -58,8 +58,8 @@ func (q Queries) eachRow(app wire.AppID, table byte, after []byte, f func(key, v
 	}
 	prefix := func(slot wire.Slot) []byte { return kernel.AppendShort(kernel.AppendTable(nil, slot, table), app) }
 	from := prefix(q.source.Slots().First)
-	if bytes.Compare(after, from) > 0 {
-		from = append(bytes.Clone(after), 0)
+	if bytes.Compare(startAfter, from) > 0 {
+		from = append(bytes.Clone(startAfter), 0)
 	}
 	for more := true; more; {
 		key, value := v.NextInTable(from)

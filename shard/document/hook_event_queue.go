@@ -9,12 +9,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// The tables of hook events, since format level 10. Their root is the object's [Key.Root], so events share the object's
-// slot and follow it through splits and merges.
+// The tables of hook events, since format level 10. A hook event notifies the app's server that an object was saved or
+// deleted. The keys contain the object's [Key.Root], so events are in the object's slot, and move with it when shards
+// split or merge.
 const (
-	tableQueue      byte = 0x35 // the head of an object's queue; absent while the queue is empty
+	tableQueue      byte = 0x35 // the summary row of an object's queue; absent if the queue is empty
 	tableEvent      byte = 0x36 // | number (8 bytes) | a queued event
-	tableDeadLetter byte = 0x37 // | number (8 bytes) | a dead letter
+	tableDeadLetter byte = 0x37 // | number (8 bytes) | a dead letter: an event whose delivery was abandoned
 )
 
 // MaxQueueBytes limits the size of one object's queued events. Once it is reached, a write that would add an event is
@@ -61,7 +62,7 @@ type Event struct {
 
 const eventVersion = 1
 
-// encode returns the durable form; the number is in the key.
+// encode returns the value of the event's row. The event's number is in the row's key.
 //
 //	| version (1 byte) | class | id | since | tries | reason | hook | user | address | n | n x key | the document's row |
 func (e *Event) encode() []byte {
@@ -102,8 +103,8 @@ func EventInRow(key, value []byte) (Key, *Event) {
 	return Key{App: scope.App, Class: e.Class, ID: e.Object.ID}, e
 }
 
-// ObjectInEventRow returns the object of the event in a row that [EventInRow] accepts, with its
-// columns, or nil if it does not decode.
+// ObjectInEventRow decodes an event's object, including its columns. The row must be one that [EventInRow] accepts. It
+// returns nil if the row is malformed.
 func ObjectInEventRow(key, value []byte) *Document {
 	e, err := decodeEvent(key, value, true)
 	if err != nil {
@@ -112,14 +113,14 @@ func ObjectInEventRow(key, value []byte) *Document {
 	return e.Object
 }
 
-// queue is the head row of one object's event queue.
+// queue is the summary row of one object's event queue. The events have rows of their own.
 type queue struct {
 	key   Key
 	last  uint64 // the number of the newest event
 	bytes uint64 // total size of the events' rows
 }
 
-// append appends the durable form.
+// append appends the value of the summary row to b.
 //
 //	| version (1 byte) | class | id | last (8 bytes) | bytes |
 func (q *queue) append(b []byte) []byte {
@@ -156,13 +157,13 @@ func (s *Subject) putQueue(q *queue) {
 	}
 }
 
-// enqueue appends an event to its object's queue. Event numbers derive from the entry's timestamp, so a late
+// enqueue appends an event to its object's queue. Event numbers derive from the Raft entry's timestamp, so a late
 // acknowledgement cannot match a new event after the queue was emptied and recreated.
 func (s *Subject) enqueue(q *queue, e *Event) {
 	scope := q.key.scope()
 	q.last = max(s.version(nil), q.last+1)
-	letters := scope.Key(nil, tableDeadLetter)
-	s.ScanBack(letters, kernel.PrefixEnd(letters), func(key, _ []byte) bool {
+	deadLetterPrefix := scope.Key(nil, tableDeadLetter)
+	s.ScanBack(deadLetterPrefix, kernel.PrefixEnd(deadLetterPrefix), func(key, _ []byte) bool {
 		q.last = max(q.last, kernel.LastNumber(key)+1)
 		return false
 	})
@@ -180,8 +181,8 @@ func (s *Subject) wake(key Key) {
 	}
 }
 
-// Notify saves or deletes an object and, if that succeeds, queues a hook event for it. Its result is that of Write. It
-// needs format level 10.
+// Notify is a command that saves or deletes an object and, if that succeeds, queues a hook event for it. Its result is
+// that of the command in the field Write. It needs format level 10.
 type Notify struct {
 	Notice
 
@@ -254,8 +255,8 @@ func (c *Notify) apply(s *Subject, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// Changed returns the columns that an object would have after the changes. If they would be refused, the result gives
-// the reason.
+// Changed returns the columns that an object would have after the changes. If the changes would be refused, the result
+// gives the reason.
 func Changed(columns []Column, changes []Change) ([]Column, kernel.Result) {
 	d := &Document{Columns: columns}
 	result := (&Save{Changes: changes, Large: true}).change(d)

@@ -8,7 +8,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Outcome selects what [Settle] does with events. Its values are stored on disk and must not change.
+// Outcome selects what [Settle] does with hook events (see [Event]). An event is either queued for delivery to the
+// app's server, or is a dead letter, whose delivery was abandoned. The values are stored on disk and must not change.
 type Outcome uint8
 
 // The outcomes.
@@ -26,8 +27,8 @@ const (
 // MaxSettled limits the number of events in one [Settle].
 const MaxSettled = 100
 
-// Settle applies an [Outcome] to events of one object. Unknown numbers are skipped, so it is safe to repeat.
-// Result.Count is the number of events found. It needs format level 10.
+// Settle is a command that applies an [Outcome] to the events of one object with the given Numbers. Unknown numbers are
+// skipped, so it is safe to repeat. Result.Count is the number of events found. It needs format level 10.
 type Settle struct {
 	Class, ID string
 	Outcome   Outcome

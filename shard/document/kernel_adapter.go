@@ -11,23 +11,23 @@ const (
 	KindNotify   kernel.Kind = 68
 	KindSettle   kernel.Kind = 69
 
-	KindSaveLarge kernel.Kind = 71 // a [Save] with Large
+	KindSaveLarge kernel.Kind = 71 // a [Save] whose field Large is set
 )
 
-// Subject applies changes to documents. A shard's state calls it for the commands, timers and outbox rows that concern
-// documents.
+// Subject is the part of a shard's state machine that changes documents. The state machine calls it for the commands
+// and timers that concern documents, and for outbox rows, which are changes that other slots have sent.
 type Subject struct {
 	*kernel.Txn
 
-	// Queued is called when an event is queued for an object. Hurried is called when the app requests an immediate
-	// retry of an object's events. Either may be nil.
+	// Queued is called when an [Event] is queued for delivery to the app's server. Hurried is called when the app
+	// requests an immediate retry of an object's events. Either may be nil.
 	Queued, Hurried func(Key)
 
-	changed func(Key)
+	onChange func(Key)
 }
 
-// New returns a Subject that writes through t. It calls changed for each document that is saved or deleted.
-func New(t *kernel.Txn, changed func(Key)) *Subject { return &Subject{Txn: t, changed: changed} }
+// New returns a Subject that writes through t. It calls onChange for each document that is saved or deleted.
+func New(t *kernel.Txn, onChange func(Key)) *Subject { return &Subject{Txn: t, onChange: onChange} }
 
 // Command is a command about a document.
 type Command interface {
@@ -39,7 +39,8 @@ type Command interface {
 // Apply executes or refuses a command, and returns its result.
 func (s *Subject) Apply(c Command, h *kernel.Header) kernel.Result { return c.apply(s, h) }
 
-// Sweep runs a document timer. It ignores timers of other kinds.
+// Sweep handles an expired timer by deleting the row of a void claim (see [Renounce]). It ignores timers of other
+// kinds.
 func (s *Subject) Sweep(w kernel.Timer) {
 	if w.Kind == timerVoid {
 		s.Delete(w.Row)
@@ -47,9 +48,9 @@ func (s *Subject) Sweep(w kernel.Timer) {
 }
 
 // Take applies a row from another slot's outbox, and reports whether it changed anything.
-func (s *Subject) Take(o *kernel.OutboxRow) bool { return takeFreed(s, o) }
+func (s *Subject) Take(o *kernel.OutboxRow) bool { return applyFreed(s, o) }
 
-// version returns the next version of a document. Versions derive from the entry's time and index, so they are not
+// version returns the next version of a document. Versions derive from the Raft entry's time and index, so they are not
 // reused even if the document is deleted and created again.
 func (s *Subject) version(old *Document) uint64 {
 	const perMilli = 1 << 10 // distinct versions per millisecond

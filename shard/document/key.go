@@ -11,21 +11,23 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// The tables of documents. Package kernel describes the key layout. The root is the class in tableDocument, and
-// [Key.Root] or [Value.Root] in the other tables.
+// The tables of documents. Package kernel describes the key layout: each key has a slot, a table, an app and a root,
+// which names the row's owner. In tableDocument the root is the class (the document's collection). In the other tables
+// it is [Key.Root] or [Value.Root]. Each comment below shows the rest of the key, and then the value.
 const (
 	tableDocument    byte = 0x30 // | id |                        the document
 	tableValue       byte = 0x31 // the holder of a unique value
-	tableVoid        byte = 0x32 // | number (8 bytes) | a void claim, which the document must never list
-	tableToken       byte = 0x33 // | instance (16 bytes) | n mod 256 (1 byte) | result for a native idempotency key
+	tableVoid        byte = 0x32 // | number (8 bytes) | marks a [Claim] as void: the document must never use it
+	tableToken       byte = 0x33 // | instance (16 bytes) | n mod 256 (1 byte) | result of a client instance's nth command
 	tableRandomToken byte = 0x34 // | half day (4 bytes) | token | result for a random idempotency key
 )
 
 // timerVoid deletes the row of a void claim once it is no longer needed.
 const timerVoid kernel.TimerKind = 9
 
-// OutboxFreed notifies a value's entry that a claim is void. In the outbox row, Conversation holds the document's root,
-// User holds the value's root, and Version holds the claim number.
+// OutboxFreed is the kind of outbox row that frees a unique value after a document has given up its claim. The outbox
+// carries the row to the value's slot. Its fields are reused: Conversation holds the document's root, User holds the
+// value's root, and Version holds the claim number.
 const OutboxFreed kernel.OutboxKind = 6
 
 // Answers returns the tables that store command results for retries.
@@ -33,7 +35,7 @@ func Answers() kernel.Answers {
 	return kernel.Answers{Native: tableToken, Random: tableRandomToken}
 }
 
-// SetTableHints sets the hints of this package's tables.
+// SetTableHints declares the access patterns of this package's tables: see [kernel.TableHint].
 func SetTableHints(hints *kernel.TableHints) {
 	for _, table := range []byte{tableDocument, tableQueue, tableDeadLetter} {
 		hints[table] = kernel.TableHint{Listed: true}
@@ -65,14 +67,14 @@ type Value struct {
 	Class, Path, Text string
 }
 
-// Root returns the hash that determines the slot of the value's entry.
+// Root returns the hash that determines the slot of the value's row in tableValue.
 func (v Value) Root() string { return digest('v', v.Class, v.Path, v.Text) }
 
 func valueRow(app wire.AppID, root string) []byte {
 	return kernel.ScopeOf(app, root).Key(nil, tableValue)
 }
 
-// digest is the SHA-256 of some texts, each with its length.
+// digest returns the SHA-256 hash of the kind byte and the length-prefixed texts.
 func digest(kind byte, texts ...string) string {
 	b := []byte{kind}
 	for _, s := range texts {
@@ -87,7 +89,7 @@ func classPrefix(slot wire.Slot, app wire.AppID, class string) []byte {
 	return kernel.Scope{Slot: slot, App: app, Root: class}.Key(nil, tableDocument)
 }
 
-// idOf reads the id in the key of a document.
+// idOf returns the document ID in a row's key, given the key prefix of its class.
 func idOf(key, prefix []byte) string { return string(bytes.TrimPrefix(key, prefix)) }
 
 // KeyOfRow returns the Key of the document stored under a row key. It returns false if the row is not a document.

@@ -5,13 +5,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Queries reads documents. Each query sees the rows of one applied index. It is safe for concurrent use.
+// Queries reads documents. Each query sees a consistent snapshot of the shard. It is safe for concurrent use.
 type Queries struct{ source *kernel.Source }
 
 // NewQueries returns the queries of a shard.
 func NewQueries(source *kernel.Source) Queries { return Queries{source} }
 
-// Get returns the documents of a class with the given IDs. The element for a missing document is nil.
+// Get returns the documents with the given IDs from a class (collection). The element for a missing document is nil.
 func (q Queries) Get(app wire.AppID, class string, ids []string) ([]*Document, error) {
 	v, err := q.source.View()
 	if err != nil {
@@ -39,8 +39,9 @@ func (q Queries) EachOf(app wire.AppID, class string, ids []string, f func(*Docu
 	return v.Close()
 }
 
-// Holder returns the ID of the object that has claimed a value, or "" if there is none. value is the [Value.Root]. The
-// claim may be abandoned: only the object's row shows whether it has the value.
+// Holder returns the ID of the object that has reserved a unique value with a [Claim], or "" if there is none. The
+// parameter value is the hash that [Value.Root] returns. The object may never have been saved with the value, so only
+// the object's row shows whether it really has it.
 func (q Queries) Holder(app wire.AppID, value string) (string, error) {
 	v, err := q.source.View()
 	if err != nil {

@@ -26,23 +26,26 @@ const (
 // Save creates or changes an object atomically. Result.Data is the saved object, for [Decode]. The result of a retry
 // has no Data.
 //
-// Save is refused with Conflict if the object's version differs from If. It is also refused with Conflict if the object
-// would have unique values without a claim. Result.Data then lists those values, for [DecodeUnclaimed].
+// Save is refused with Conflict if the field If is set and differs from the object's version. It is also refused with
+// Conflict if the object would have unique values that no [Claim] has reserved for it. Result.Data then lists those
+// values, for [DecodeUnclaimed].
 type Save struct {
 	Class, ID string
 	By        Asker
 	Mode      Mode
 	Changes   []Change // applied in order
-	Secrets   []Column // each replaces a whole secret, or removes it if null; app only, except for index keys
-	Unique    []string // paths whose strings must be unique within the class
-	Claims    []Claimed
-	If        uint64 // save only if the object has this version; 0 means any
+	// Secrets are hidden fields. Each element replaces a whole secret, or removes it if its value is null. Only the app
+	// itself may set them, except for index keys (see [IndexKeyPrefix]).
+	Secrets []Column
+	Unique  []string  // paths whose strings must be unique within the class
+	Claims  []Claimed // the claims that reserve new unique values for this object
+	If      uint64    // save only if the object has this version; 0 means any
 
 	Created, Updated int64 // original times of an imported object, in ms since 1970; 0 means now; app only
 
-	// Large requires format level 10 on all nodes. With it, the object may have up to [MaxObjectBytes], and the node
-	// may set the times of a new object for any caller. Result.Count then reports how many [Parts] of stored columns
-	// were decoded.
+	// Large enables the rules that format level 10 added, so all nodes must have reached that level. The object may
+	// then have up to [MaxObjectBytes], and the server may set Created and Updated of a new object on behalf of any
+	// caller. Result.Count then estimates how many stored JSON values the save had to decode: see [Parts].
 	Large bool
 }
 
@@ -51,7 +54,7 @@ var (
 	_ optional.Brief[kernel.Result] = (*Save)(nil)
 )
 
-// Change is one operation.
+// Change is one update operation on a column, which is a top-level field of the object.
 type Change struct {
 	Path  string // a column, or a nested key in it: "column.key.key"
 	Op    jsonop.Op
@@ -154,7 +157,7 @@ func (c *Save) apply(s *Subject, h *kernel.Header) kernel.Result {
 	if r := c.checkPreconditions(old); r.Refusal != kernel.None {
 		return r
 	}
-	if s.revives(key, c) {
+	if s.reimportsDeleted(key, c) {
 		return kernel.Refuse(kernel.Exists, "the object was imported before, and has been deleted")
 	}
 	d := &Document{ID: c.ID, Created: s.Stamp}
@@ -168,7 +171,7 @@ func (c *Save) apply(s *Subject, h *kernel.Header) kernel.Result {
 		return changed
 	}
 	lost, unclaimed := s.updateClaims(key, c, old, d)
-	if len(d.claims)+len(unclaimed) > maxUnique { // the decoders of the row and the result would reject more
+	if len(d.claims)+len(unclaimed) > maxUnique { // neither the row nor the result could be decoded with more
 		return kernel.Refuse(kernel.Limit, "an object has at most 64 values that no other one may have")
 	}
 	if len(unclaimed) > 0 {
@@ -184,7 +187,7 @@ func (c *Save) apply(s *Subject, h *kernel.Header) kernel.Result {
 	d.Version = s.version(old)
 	s.ValBuf = d.append(s.ValBuf[:0])
 	s.Put(key.row(), s.ValBuf)
-	s.changed(key)
+	s.onChange(key)
 	return kernel.Result{Existed: old != nil, Timestamp: d.Updated, Count: changed.Count, Data: slices.Clone(s.ValBuf)}
 }
 
@@ -214,11 +217,11 @@ func (c *Save) privileged() bool {
 
 // checkWrite refuses a change if the object does not exist, if the caller may not write it, or if its version differs
 // from the expected one. Version 0 matches any version.
-func (d *Document) checkWrite(by *Asker, version uint64) kernel.Result {
+func (d *Document) checkWrite(caller *Asker, version uint64) kernel.Result {
 	switch {
-	case d == nil, !d.Allows(by, true) && !d.Allows(by, false): // hide the object from a caller without any access
+	case d == nil, !d.Allows(caller, true) && !d.Allows(caller, false): // hide the object from a caller without any access
 		return kernel.Refuse(kernel.NotFound, "")
-	case !d.Allows(by, true):
+	case !d.Allows(caller, true):
 		return kernel.Refuse(kernel.Forbidden, "the object's ACL does not let you change it")
 	case version != 0 && version != d.Version && !mutant.On(mutant.StaleCondition): // a planted bug, see package mutant
 		return kernel.Refuse(kernel.Conflict, "the object has changed meanwhile")
@@ -234,7 +237,7 @@ func (c *Save) change(d *Document) (result kernel.Result) {
 		defer func() { result.Count = e.decoded }()
 	}
 	for i := range c.Changes {
-		if r := e.do(&c.Changes[i]); r.Refusal != kernel.None {
+		if r := e.apply(&c.Changes[i]); r.Refusal != kernel.None {
 			return r
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// put sets a column, or removes it if there is no value.
+// put sets the named column (a field of an object) in a sorted list, or removes it if value is nil.
 func put(columns []Column, name string, value []byte) []Column {
 	i, found := find(columns, name)
 	switch {
@@ -27,12 +27,14 @@ type edit struct {
 	columns []Column
 	docs    map[string]any // decoded values of the changed columns; absent{} for a missing one
 	order   []string       // their names, in order of first change
-	decoded uint64         // number of [Parts] decoded from stored columns
+	decoded uint64         // estimate of how many stored JSON values were decoded; see [Parts]
 }
 
+// absent stands for the value of a column that does not exist.
 type absent struct{}
 
-func (e *edit) do(c *Change) kernel.Result {
+// apply applies one operation, or returns a refusal.
+func (e *edit) apply(c *Change) kernel.Result {
 	keys := strings.Split(c.Path, ".")
 	name := keys[0]
 	if slices.Contains(keys, "") || len(c.Path) > 4*maxName || len(name) > maxName || len(keys) > maxDepth || reserved(name) {
@@ -65,17 +67,17 @@ func (e *edit) do(c *Change) kernel.Result {
 	return kernel.Result{}
 }
 
-// stored returns the decoded value of a column. If inside is false, the operation does not need the contents of a list
-// or an object: it either replaces the value or refuses it as not a number. An empty list is then returned in its
-// place, to save decoding.
-func (e *edit) stored(name string, inside bool) any {
+// stored returns the decoded value of a column. If needsContents is false, the operation does not look inside a list or
+// an object: it either replaces the value or refuses it as not a number. To save decoding, stored then returns an empty
+// list in place of any list or object.
+func (e *edit) stored(name string, needsContents bool) any {
 	i, ok := find(e.columns, name)
 	if !ok {
 		return absent{}
 	}
 	text := e.columns[i].Value
 	if text[0] == '[' || text[0] == '{' {
-		if !inside {
+		if !needsContents {
 			return []any{}
 		}
 		e.decoded += Parts(text)

@@ -7,13 +7,14 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// The size limits of a [Save] with Large. Sizes are those of names and stored values together.
+// The size limits of a [Save] whose field Large is set. Each size includes both names and values.
 const (
-	// MaxObjectBytes bounds the columns of an object.
+	// MaxObjectBytes bounds the total size of an object's columns (its visible fields).
 	MaxObjectBytes = 1 << 20
-	// MaxSecretBytes bounds its secrets. An import keeps 8 bytes there for each member of a relation.
+	// MaxSecretBytes bounds the total size of an object's secrets (its hidden fields). An import stores 8 bytes there
+	// for each object that a many-to-many relation refers to.
 	MaxSecretBytes = 384 << 10
-	// MaxSaveBytes bounds [Save.Size]: the largest object, and the framing of its changes.
+	// MaxSaveBytes bounds [Save.Size]. It allows for the largest object, plus the encoding overhead of the changes.
 	MaxSaveBytes = MaxObjectBytes + MaxSecretBytes + 32<<10
 
 	// maxSmallSave bounds the size of a save without Large. Earlier releases accept commands of up to 192 KiB.
@@ -43,14 +44,14 @@ func (c *Save) CheckSize() kernel.Result {
 	}
 }
 
-// Preview returns the refusal that the changes would get on an object with these columns and
-// secrets, each sorted by name. It checks neither rights nor unique values.
+// Preview is a dry run of the save on an object with the given columns and secrets, each sorted by name. It returns the
+// refusal, if there is one. It checks neither permissions nor unique values.
 func (c *Save) Preview(columns, secrets []Column) kernel.Result {
 	return c.change(&Document{Columns: columns, Secrets: secrets})
 }
 
-// checkObject refuses an object that is too large. Without Large, it uses the limits and the message of format level 4,
-// so that old logs replay identically.
+// checkObject refuses an object that is too large. If Large is not set, it keeps the original limits and error message
+// of format level 4, so that old Raft logs replay identically.
 func (c *Save) checkObject(d *Document) kernel.Result {
 	columns, secrets := sizeOf(d.Columns), sizeOf(d.Secrets)
 	tooMany := len(d.Columns) > maxColumns || len(d.Secrets) > maxColumns
@@ -77,7 +78,8 @@ func sizeOf(columns []Column) (size int) {
 	return size
 }
 
-// Parts estimates how many values and containers a JSON text has. An object counts twice.
+// Parts estimates how many values and containers a JSON text has, as a measure of the cost of decoding it. A JSON
+// object is counted twice.
 func Parts(text []byte) uint64 {
 	return uint64(bytes.Count(text, []byte(",")) + 2*bytes.Count(text, []byte("{")))
 }

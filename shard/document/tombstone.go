@@ -5,8 +5,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// SecretProvenance is the secret that marks an imported object. Deleting such an object leaves a
-// [Tombstone], and while there is one, no save can create the object with this secret.
+// SecretProvenance names the secret (hidden field) that marks an object as imported from another system. Deleting such
+// an object leaves a [Tombstone]. As long as the tombstone exists, a save that sets this secret cannot create the
+// object again, so a repeated import does not restore it.
 const SecretProvenance = "provenance"
 
 // KindSetTombstone is the kind of [SetTombstone].
@@ -14,13 +15,13 @@ const KindSetTombstone kernel.Kind = 180
 
 const (
 	tableTombstone byte   = 0x3d // value: | version (1 byte) | proven |
-	tombstoneLevel uint32 = 15
+	tombstoneLevel uint32 = 15   // the format level that added tombstones
 )
 
 // Tombstone records that an imported object was deleted. Its key is a hash, so it does not reveal the object's ID.
 type Tombstone struct {
-	// Proven is the time of the fetch that showed the deletion in the source, in milliseconds since
-	// 1970. It is 0 if the object was deleted here.
+	// Proven is when an import found that the object had been deleted in the source system, in milliseconds since 1970.
+	// It is 0 if the object was deleted in this cluster.
 	Proven int64 `json:"proven,omitempty"`
 }
 
@@ -44,14 +45,14 @@ func (q Queries) Tombstone(key Key) (*Tombstone, error) {
 	return t, v.Close()
 }
 
-// tracksDeletion reports whether an object with these secrets has a tombstone once it is deleted.
+// tracksDeletion reports whether deleting an object with these secrets leaves a tombstone.
 func (s *Subject) tracksDeletion(secrets []Column) bool {
 	_, imported := find(secrets, SecretProvenance)
 	return imported && s.AtLevel(tombstoneLevel)
 }
 
-// revives reports whether a save would import an object again that was deleted.
-func (s *Subject) revives(key Key, c *Save) bool {
+// reimportsDeleted reports whether a save would import an object that has a tombstone.
+func (s *Subject) reimportsDeleted(key Key, c *Save) bool {
 	return c.Mode == Create && s.tracksDeletion(c.Secrets) && s.Get(key.tombstone()) != nil
 }
 

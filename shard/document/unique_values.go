@@ -10,16 +10,17 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Claim reserves a unique value for an object, if the value is free. Result.ClaimNumber is the number that the [Save]
-// must list. It is Number, or the existing number if the object already holds the value.
+// Claim is a command that reserves a unique value for an object, if the value is free. A random number identifies each
+// claim. Result.ClaimNumber is the number that the following [Save] must pass in its Claims. It equals the field
+// Number, unless the object already holds the value under an earlier number.
 //
 // If another object holds the value, Claim is refused with Exists. Result.Data is then the holder's ID,
 // Result.ClaimNumber is its claim number, and Result.Count is the age of its claim in milliseconds.
 type Claim struct {
-	Value   string // its [Value.Root]
+	Value   string // the [Value.Root] of the unique value
 	ID      string // the claiming object
 	Number  uint64 // random, and not 0
-	Instead uint64 // a claim to replace, whose number its object has voided
+	Instead uint64 // the number of an existing claim to replace; [Renounce] must have voided it
 }
 
 // Kind implements kernel.Command.
@@ -60,7 +61,7 @@ func (c *Claim) apply(s *Subject, h *kernel.Header) kernel.Result {
 	}
 }
 
-// entry records which object holds a unique value.
+// entry is the row that records which object holds a unique value. It is stored in the value's slot.
 //
 //	| version (1 byte) | id | number (8 bytes) | since |
 type entry struct {
@@ -94,11 +95,11 @@ func loadEntry(r kernel.Reader, key []byte) entry {
 	return e
 }
 
-// Renounce checks whether an object lists a claim. If so, Result.Existed is set. If not, Renounce voids the claim, so
-// that the object can never list it.
+// Renounce is a command that checks whether an object was saved with a claim. If so, Result.Existed is set. If not,
+// Renounce voids the claim, which means that no later save of the object can use it.
 type Renounce struct {
 	Class, ID string
-	Value     string // its [Value.Root]
+	Value     string // the [Value.Root] of the unique value
 	Number    uint64
 }
 
@@ -121,7 +122,7 @@ func (c *Renounce) Decode(in *bin.Reader) {
 
 func (c *Renounce) apply(s *Subject, h *kernel.Header) kernel.Result {
 	key := Key{App: h.App, Class: c.Class, ID: c.ID}
-	if load(s, key).lists(c.Number) || mutant.On(mutant.ClaimForEver) { // a planted bug, see package mutant
+	if load(s, key).hasClaim(c.Number) || mutant.On(mutant.ClaimForEver) { // a planted bug, see package mutant
 		return kernel.Result{Existed: true}
 	}
 	free := []freedClaim{{c.Value, c.Number}}
@@ -189,7 +190,8 @@ func (c *Save) claimed(path, text string) uint64 {
 // retry of a save that uses the number.
 const voidMillis = 24 * 60 * 60 * 1000
 
-// voidClaims ensures that the object can never list the given claims, and frees their entries through the outbox.
+// voidClaims ensures that the object can never use the given claims. It also frees their values through the outbox, the
+// shard's queue of changes for other slots.
 func (s *Subject) voidClaims(key Key, free []freedClaim) {
 	for _, f := range free {
 		row := key.voidRow(f.number)
@@ -215,8 +217,9 @@ func (s *Subject) outboxFull(key Key, free []freedClaim) bool {
 	})
 }
 
-// takeFreed frees a value, if its entry still has the number.
-func takeFreed(s *Subject, o *kernel.OutboxRow) bool {
+// applyFreed applies an [OutboxFreed] row. It frees the value if the value's entry still has the voided claim number,
+// and reports whether it did.
+func applyFreed(s *Subject, o *kernel.OutboxRow) bool {
 	key := valueRow(o.App, string(o.User))
 	if e := loadEntry(s, key); e.number != o.Version || e.number == 0 {
 		return false

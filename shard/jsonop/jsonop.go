@@ -12,7 +12,8 @@ import (
 // Op is an update operation. Its values are stored on disk: add new ones at the end, and never renumber.
 type Op uint8
 
-// The operations. The zero value is none.
+// The operations. The target is what the path refers to, and the value is the operation's argument. 0 is not a valid
+// operation.
 const (
 	Set       Op = 1 // replaces the target with the value
 	Delete    Op = 2 // removes the target
@@ -32,9 +33,10 @@ var (
 	ErrOp    = errors.New("jsonop: no such operation")
 )
 
-// Apply applies an operation at a path of keys inside old, and returns the new value. present says whether old exists,
-// and exists says whether the new value does. Missing objects on the path are created, unless they would stay empty.
-// Values have the types that [Decode] returns. old may be changed in place.
+// Apply applies an operation at a path of keys inside the JSON value old, and returns the new value. Either value may
+// be missing: the parameter present is false if old is missing, and the result exists is false if the new value is.
+// Missing objects on the path are created, unless they would stay empty. Values have the types that [Decode] returns.
+// Apply may modify old in place.
 func Apply(old any, present bool, path []string, op Op, value any) (changed any, exists bool, err error) {
 	if len(path) == 0 {
 		return applyHere(old, present, op, value)

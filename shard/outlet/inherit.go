@@ -9,12 +9,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Bounds returns the key range that holds a shard's delivery state for all sinks.
+// Bounds returns the key range that holds a shard's event delivery state for all sinks (destinations such as webhooks).
 func Bounds(slots wire.SlotRange) (start, end []byte) {
 	return kernel.AppendTable(nil, slots.First, tableCursor), kernel.AppendTable(nil, slots.First, tableDeadLetter+1)
 }
 
-// Parent is a sealed shard.
+// Parent is a shard that is being split or merged. It is sealed, so it accepts no more commands.
 type Parent struct {
 	Slots wire.SlotRange
 	Rows  kernel.Reader
@@ -44,7 +44,7 @@ func Inherit(child wire.SlotRange, parents []Parent, put func(key, value []byte)
 	}
 	for _, key := range slices.Sorted(maps.Keys(cursors)) {
 		p := cursors[key]
-		// The slots of a parent that had no cursor for the sink take the time of the adjacent parent.
+		// A parent may have had no cursor for this sink. Extend the first and last parts to cover that parent's slots.
 		p.Parts[0].Slots.First, p.Parts[len(p.Parts)-1].Slots.Last = child.First, child.Last
 		put([]byte(key), p.encode())
 	}
@@ -68,8 +68,8 @@ func (p *Place) mergeParent(parent *Place, slots, child wire.SlotRange) *Place {
 	return p
 }
 
-// countIfOwned counts a retry queue entry or a dead letter if it belongs to the given slots, and reports whether it
-// does.
+// countIfOwned reports whether a retry queue entry or a dead letter belongs to the given slots. If so, it increments
+// the matching counter of the cursor p.
 func (p *Place) countIfOwned(table byte, sink kernel.Scope, id []byte, slots wire.SlotRange) bool {
 	count := &p.Late
 	if table == tableDeadLetter {

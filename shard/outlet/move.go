@@ -17,7 +17,7 @@ const (
 	KindDecide kernel.Kind = 73
 )
 
-// Command is a command that changes a sink's delivery state.
+// Command is a command that changes the delivery state of a sink, which is a destination for events, such as a webhook.
 type Command interface {
 	kernel.Command
 	// Apply executes or refuses the command, and returns its result.
@@ -26,22 +26,22 @@ type Command interface {
 	Of() string
 }
 
-// Move records the deliveries to one of an app's sinks since the last move. It advances the cursor, and updates the
-// retry queue and the dead letters.
+// Move is a command that records which events were delivered to one of an app's sinks since the previous Move. It
+// advances the sink's cursor ([Place]), and updates the retry queue and the dead letters.
 type Move struct {
 	Shard wire.Slot // the shard's first slot
 	Name  string    // the sink's name
 	After uint64    // expected [Place.Moves]; a mismatch is refused with Conflict
 
-	Upto    uint64 // new cursor position; 0 leaves it unchanged
-	Time    int64
-	Edge    []Reached
+	Upto    uint64                // the new [Place.Upto]; 0 leaves it unchanged
+	Time    int64                 // the new [Place.Time], if Upto advances
+	Edge    []Reached             // the new [Place.Edge], if Upto advances
 	Late    []Late                // conversations to add to the retry queue, or to update there
 	Told    []wire.ConversationID // conversations to remove from the retry queue
 	Letters []Letter              // new dead letters, and those whose redelivery failed
 	Arrived []LetterID            // dead letters that were redelivered
 
-	End bool // deletes the sink's state; repeat while Result.More is set
+	End bool // deletes the sink's state; repeat the command until Result.More is false
 
 	Types peopleevent.Set `json:",omitempty"` // replaces [Place.Types] unless it is 0. It needs format level 22
 }
@@ -79,7 +79,7 @@ func (c *Move) Decode(in *bin.Reader) {
 		Shard: kernel.ReadSlot(in), Name: kernel.ReadID[string](in), After: in.Uvarint(),
 		Upto: in.Uvarint(), Time: int64(in.Uvarint()), Edge: readEdge(in), End: in.Bool(),
 		Late:    kernel.ReadMany(in, func(in *bin.Reader) Late { return readLate(in, kernel.ReadID[wire.ConversationID](in)) }),
-		Told:    kernel.ReadIDs[wire.ConversationID](in, maxMoved),
+		Told:    kernel.ReadIDs[wire.ConversationID](in, maxPerCommand),
 		Letters: kernel.ReadMany(in, func(in *bin.Reader) Letter { return readLetter(in, readLetterID(in)) }),
 		Arrived: kernel.ReadMany(in, readLetterID),
 	}
@@ -98,7 +98,7 @@ func appendLetterIDs(b []byte, ids []LetterID) []byte {
 
 // Apply implements Command.
 func (c *Move) Apply(t *kernel.Txn, h *kernel.Header) kernel.Result {
-	if r := check(t, c.Shard, c.Name); r.Refusal != kernel.None {
+	if r := checkTarget(t, c.Shard, c.Name); r.Refusal != kernel.None {
 		return r
 	}
 	key := cursorKey(c.Shard, h.App, c.Name)
@@ -106,21 +106,21 @@ func (c *Move) Apply(t *kernel.Txn, h *kernel.Header) kernel.Result {
 	if p.Moves != c.After {
 		return kernel.Refuse(kernel.Conflict, "somebody else has moved the place")
 	}
-	late, letters := sinkPrefix(c.Shard, tableRetry, h.App, c.Name), sinkPrefix(c.Shard, tableDeadLetter, h.App, c.Name)
+	retryPrefix, letterPrefix := sinkPrefix(c.Shard, tableRetry, h.App, c.Name), sinkPrefix(c.Shard, tableDeadLetter, h.App, c.Name)
 	if c.End {
-		return deleteSink(t, key, late, letters)
+		return deleteSink(t, key, retryPrefix, letterPrefix)
 	}
 	for _, id := range c.Told {
-		remove(t, append(slices.Clip(late), id...), &p.Late)
+		remove(t, append(slices.Clip(retryPrefix), id...), &p.Late)
 	}
 	for i := range c.Late {
-		put(t, append(slices.Clip(late), c.Late[i].Conversation...), c.Late[i].append([]byte{1}), &p.Late)
+		put(t, append(slices.Clip(retryPrefix), c.Late[i].Conversation...), c.Late[i].append([]byte{1}), &p.Late)
 	}
 	for _, id := range c.Arrived {
-		remove(t, id.key(letters), &p.Letters)
+		remove(t, id.key(letterPrefix), &p.Letters)
 	}
 	for i := range c.Letters {
-		put(t, c.Letters[i].key(letters), c.Letters[i].append([]byte{1}), &p.Letters)
+		put(t, c.Letters[i].key(letterPrefix), c.Letters[i].append([]byte{1}), &p.Letters)
 	}
 	if c.Upto > p.Upto {
 		p.Upto, p.Time, p.Edge, p.Parts = c.Upto, c.Time, c.Edge, nil
@@ -130,7 +130,8 @@ func (c *Move) Apply(t *kernel.Txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{}
 }
 
-func check(t *kernel.Txn, shard wire.Slot, name string) kernel.Result {
+// checkTarget refuses a command that is meant for another shard, or that has an invalid sink name.
+func checkTarget(t *kernel.Txn, shard wire.Slot, name string) kernel.Result {
 	switch {
 	case shard != t.Slots().First:
 		return kernel.Refuse(kernel.Moved, "the slot is another shard's")
@@ -141,7 +142,7 @@ func check(t *kernel.Txn, shard wire.Slot, name string) kernel.Result {
 	}
 }
 
-// put writes a row, and counts it if it was not there.
+// put writes a row, and increments *count if the row is new.
 func put(t *kernel.Txn, key, value []byte, count *uint32) {
 	if t.Get(key) == nil {
 		*count++
@@ -163,21 +164,21 @@ func deleteSink(t *kernel.Txn, cursor []byte, prefixes ...[]byte) kernel.Result 
 	for _, prefix := range prefixes {
 		t.Scan(prefix, kernel.PrefixEnd(prefix), func(key, _ []byte) bool {
 			rows = append(rows, bytes.Clone(key))
-			return len(rows) < maxMoved
+			return len(rows) < maxPerCommand
 		})
 	}
 	for _, row := range rows {
 		t.Delete(row)
 	}
-	if len(rows) >= maxMoved {
+	if len(rows) >= maxPerCommand {
 		return kernel.Result{More: true}
 	}
 	t.Delete(cursor)
 	return kernel.Result{}
 }
 
-// Decide applies an operator's decision to dead letters: drop them or redeliver them. It also triggers an immediate
-// retry of the retry queue, even if Letters is empty.
+// Decide is a command that applies an operator's decision to dead letters: drop them or redeliver them. It also
+// triggers an immediate delivery attempt for the conversations in the retry queue, even if Letters is empty.
 type Decide struct {
 	Shard   wire.Slot // the shard's first slot
 	Name    string    // the sink's name
@@ -210,7 +211,7 @@ func (c *Decide) Decode(in *bin.Reader) {
 
 // Apply implements Command. Result.Count is the number of dead letters found.
 func (c *Decide) Apply(t *kernel.Txn, h *kernel.Header) kernel.Result {
-	if r := check(t, c.Shard, c.Name); r.Refusal != kernel.None {
+	if r := checkTarget(t, c.Shard, c.Name); r.Refusal != kernel.None {
 		return r
 	}
 	key, letters := cursorKey(c.Shard, h.App, c.Name), sinkPrefix(c.Shard, tableDeadLetter, h.App, c.Name)

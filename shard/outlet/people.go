@@ -8,14 +8,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// PeopleTypes returns the types of events about people that the shard records for an app.
+// PeopleTypes returns which types of user events (see package peopleevent) the shard records for an app.
 func PeopleTypes(t *kernel.Txn, app wire.AppID) peopleevent.Set {
 	return loadCursor(t, cursorKey(t.Slots().First, app, peopleevent.SinkName)).Types
 }
 
-// PeopleDelivered returns which events in a slot's log are no longer needed for delivery. An event qualifies if its
-// offset is in one of the ranges (after, upto], and it was recorded by a Raft entry up to index. If the sink does not
-// exist, all events qualify.
+// PeopleDelivered returns which user events are no longer needed for delivery to the app. Each slot has its own log of
+// these events. An event is no longer needed if both conditions hold:
+//
+//   - Its offset in that log is in one of the returned ranges. A range excludes its first offset and includes its
+//     second.
+//   - The Raft entry that recorded it is at or before the returned index.
+//
+// If the app has no sink (delivery destination) for user events, no event is needed.
 func PeopleDelivered(t *kernel.Txn, app wire.AppID, slot wire.Slot) (ranges [][2]wire.Offset, index uint64) {
 	const sink = peopleevent.SinkName
 	shard, id := t.Slots().First, peopleevent.LogID(slot)

@@ -5,7 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Queries reads delivery state. Each query sees the rows of one applied index. It is safe for concurrent use.
+// Queries reads the delivery state of sinks, which are destinations for events, such as webhooks. Each query sees a
+// consistent snapshot of the shard. It is safe for concurrent use.
 type Queries struct{ source *kernel.Source }
 
 // NewQueries returns the queries of a shard.
@@ -29,12 +30,13 @@ func (q Queries) Late(app wire.AppID, name string) ([]Late, error) {
 	})
 }
 
-// Letters returns up to limit dead letters that follow after, ordered by conversation and offset.
-func (q Queries) Letters(app wire.AppID, name string, after LetterID, limit int) ([]Letter, error) {
+// Letters returns up to limit dead letters of a sink, ordered by conversation and offset. The list begins after the ID
+// startAfter, or at the beginning if that ID is zero.
+func (q Queries) Letters(app wire.AppID, name string, startAfter LetterID, limit int) ([]Letter, error) {
 	prefix := sinkPrefix(q.source.Slots().First, tableDeadLetter, app, name)
 	from := prefix
-	if after.Conversation != "" {
-		from = append(after.key(prefix), 0)
+	if startAfter.Conversation != "" {
+		from = append(startAfter.key(prefix), 0)
 	}
 	return list(q, prefix, from, limit, func(key, value []byte) (Letter, error) {
 		id, err := letterID(key)
@@ -45,14 +47,14 @@ func (q Queries) Letters(app wire.AppID, name string, after LetterID, limit int)
 	})
 }
 
-// list decodes up to limit rows with a prefix, starting at from.
-func list[T any](q Queries, prefix, from []byte, limit int, read func(key, value []byte) (T, error)) ([]T, error) {
+// list decodes up to limit rows whose keys have a prefix. It begins at the key start.
+func list[T any](q Queries, prefix, start []byte, limit int, read func(key, value []byte) (T, error)) ([]T, error) {
 	v, err := q.source.View()
 	if err != nil {
 		return nil, err
 	}
 	var all []T
-	v.Scan(from, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
+	v.Scan(start, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
 		one, err := read(key[len(prefix):], value)
 		if err != nil {
 			v.Fail(err)

@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// The tables of event delivery. Package kernel describes the key layout.
+// The tables of event delivery. A sink is a destination for events, such as a webhook. Package kernel describes how
+// keys begin. Each comment shows the rest of the key, and then the value. "app, n" means an app ID of n bytes.
 const (
 	tableCursor     byte = 0x50 // | n (1 byte) | app, n | sink | the cursor
 	tableRetry      byte = 0x51 // | n (1 byte) | app, n | m (1 byte) | sink, m | conversation | a retry queue entry
@@ -21,18 +22,19 @@ const (
 type Place struct {
 	Upto    uint64 // Raft index of the last delivered entry
 	Time    int64  // timestamp of that entry, in milliseconds since 1970
-	Moves   uint64 // number of moves so far; 0 if the sink is new to this shard
+	Moves   uint64 // number of [Move] commands so far; 0 if the sink is new to this shard
 	Late    uint32 // number of conversations in the retry queue
 	Letters uint32 // number of dead letters
 
-	// Edge lists the delivered offsets of up to MaxEdge conversations that have events at exactly Time. It is needed
-	// because that millisecond may also contain undelivered events.
+	// Edge lists the delivered offsets of up to MaxEdge conversations that have events in the same millisecond as the
+	// field Time. It is needed because that millisecond may also contain undelivered events.
 	Edge []Reached
-	// Parts holds a separate Time for each parent of a merged shard, until the cursor next advances.
+	// Parts is set after a split or merge, until the cursor next advances. It holds a separate Time for the slots of
+	// each parent shard.
 	Parts []Part
 
-	// Types is the set of event types that the shard records for the sink [peopleevent.SinkName]. It is 0 for other
-	// sinks.
+	// Types is the set of user event types that the shard records for the sink [peopleevent.SinkName]. It is 0 for
+	// other sinks.
 	Types peopleevent.Set `json:",omitempty"`
 }
 
@@ -56,8 +58,8 @@ type Reached struct {
 	Offset       wire.Offset
 }
 
-// Late is a retry queue entry: a conversation that lags behind the cursor. Its events after the offset After have not
-// been delivered.
+// Late is a retry queue entry: a conversation that lags behind the cursor. The field After is its last delivered
+// offset.
 type Late struct {
 	Conversation wire.ConversationID
 	After        wire.Offset
@@ -87,14 +89,14 @@ type Trouble struct {
 
 // Limits for one sink in one shard.
 const (
-	MaxLate    = 10_000
-	MaxLetters = 10_000
+	MaxLate    = 10_000 // conversations in the retry queue
+	MaxLetters = 10_000 // dead letters
 
-	maxMoved = 1000 // limits each list of conversations or dead letters in one command
-	maxName  = 64
+	maxPerCommand = 1000 // limits each list of conversations or dead letters in one command
+	maxName       = 64   // bytes of a sink's name
 	// MaxEdge bounds Place.Edge.
 	MaxEdge   = 100
-	maxReason = 500
+	maxReason = 500 // bytes of Trouble.Reason
 )
 
 func cursorKey(slot wire.Slot, app wire.AppID, name string) []byte {
@@ -226,7 +228,7 @@ func (l LetterID) key(prefix []byte) []byte {
 	return binary.BigEndian.AppendUint64(kernel.AppendShort(slices.Clip(prefix), l.Conversation), uint64(l.Upto))
 }
 
-// letterID reads what key appended.
+// letterID decodes the part of a row's key that [LetterID.key] appended.
 func letterID(b []byte) (LetterID, error) {
 	in := bin.NewReader(b)
 	id := LetterID{Conversation: wire.ConversationID(in.Take(int(in.Byte()))), Upto: wire.Offset(in.Uint64())}

@@ -19,7 +19,7 @@ import (
 type State struct {
 	*state.State
 
-	// Level is the format level that entries are marked with. Open sets it to the newest.
+	// Level is the format level (the version of the stored formats) that new entries use. Open sets it to the newest.
 	Level uint32
 
 	index uint64 // index of the last entry
@@ -42,8 +42,8 @@ func Open(t testing.TB, opts state.Options) *State {
 	return &State{State: st, Level: kernel.MaxLevel}
 }
 
-// Do applies a command as the next entry. The stamp is in milliseconds since 1970.
-// A refusal is in the result.
+// Do applies a command as the next Raft entry. The stamp is the entry's time, in milliseconds since 1970. If the
+// command is refused, Result.Refusal says why, and the error is nil.
 func (s *State) Do(stamp int64, h kernel.Header, c kernel.Command) (kernel.Result, error) {
 	return s.DoEncoded(stamp, kernel.EncodeCommand(nil, h, c))
 }
