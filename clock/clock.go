@@ -1,8 +1,8 @@
 // Package clock is the one place where the wall clock is read.
 //
-// Timeouts, tickers and deadlines use package time directly. They are monotonic, and a synctest bubble makes them
-// virtual. Times that a user sees or a log stores come from a [Wall], so that a test can make one node's clock jump
-// without moving its timers.
+// Timeouts, tickers and deadlines use package time directly. They are monotonic, and testing/synctest can run them in
+// virtual time. Times that are shown to a user or stored come from a [Wall], so that a test can make one node's clock
+// jump without moving its timers.
 package clock
 
 import "time"
@@ -20,8 +20,8 @@ func System() time.Time { return time.Now() }
 // Millis returns the wall time in milliseconds since 1970.
 func (w Wall) Millis() int64 { return w().UnixMilli() }
 
-// OrEpoch returns the trusted time. While the time is in doubt, it returns the first millisecond
-// of 1970, at which nothing has expired.
+// OrEpoch returns the wall time if it is reliable. Otherwise it returns the first millisecond of 1970, so that no data
+// appears to have expired.
 func (t Trusted) OrEpoch() time.Time {
 	if now, ok := t(); ok {
 		return now

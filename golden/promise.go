@@ -9,10 +9,11 @@ import (
 	"testing"
 )
 
-// Promise checks backward compatibility. testdata/NAME.promised lists what earlier releases offered to programs,
-// scripts and configurations, and each of its lines must still be in has. New items are allowed. The flag -rewrite adds
-// them to the file: use it for each release. Lines are never removed.
-func Promise(t testing.TB, name string, has []string) {
+// Promise checks backward compatibility. The file testdata/NAME.promised lists, one per line, the items that earlier
+// releases offered to programs, scripts and configurations. The parameter current lists the items that this version
+// offers, and must include every line of the file. New items are allowed. The flag -rewrite adds them to the file: use
+// it for each release. Lines are never removed.
+func Promise(t testing.TB, name string, current []string) {
 	t.Helper()
 	path := filepath.Join("testdata", name+".promised")
 	text, err := os.ReadFile(path)
@@ -21,7 +22,7 @@ func Promise(t testing.TB, name string, has []string) {
 	}
 	promised := strings.Split(strings.TrimSpace(string(text)), "\n")
 	if flag.Lookup("rewrite").Value.String() == "true" {
-		promised = slices.DeleteFunc(append(promised, has...), func(line string) bool { return line == "" })
+		promised = slices.DeleteFunc(append(promised, current...), func(line string) bool { return line == "" })
 		slices.Sort(promised)
 		promised = slices.Compact(promised)
 		if err := os.WriteFile(path, []byte(strings.Join(promised, "\n")+"\n"), 0o600); err != nil {
@@ -29,7 +30,7 @@ func Promise(t testing.TB, name string, has []string) {
 		}
 	}
 	for _, line := range promised {
-		if !slices.Contains(has, line) {
+		if !slices.Contains(current, line) {
 			t.Errorf("a release had this, and programs may use it: %q; keep it, beside what takes its place", line)
 		}
 	}

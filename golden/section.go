@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// Section is File for the part of a Markdown page between the lines "<!-- NAME -->" and
-// "<!-- /NAME -->". Several tests can so generate the tables of one page.
+// Section is like [File], but compares only the part of a Markdown page between the lines "<!-- NAME -->" and "<!--
+// /NAME -->". This lets several tests each generate one table of the same page.
 func Section(t testing.TB, path, name, got string) {
 	t.Helper()
 	page, err := os.ReadFile(path)

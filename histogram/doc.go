@@ -4,6 +4,6 @@
 // snapshot of it. Snapshots can be added, subtracted and encoded as JSON. So a benchmark can fetch each node's counts
 // before and after a run, and combine them.
 //
-// A bucket's width is at most 1/64 of its values, from a nanosecond to 18 minutes. So a percentile is at most 1.6 %
-// above the true value, and never below it.
+// The buckets cover durations from a nanosecond to 18 minutes. A bucket's width is at most 1/64 of the durations in it.
+// So a reported percentile is at most 1.6 % above the true value, and never below it.
 package histogram

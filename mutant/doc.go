@@ -8,9 +8,9 @@
 //		write = pebble.NoSync
 //	}
 //
-// Releases are built without the build tag mutants. On then always returns false, and the compiler removes the
-// condition and its branch. With the tag, the environment variable QUORATE_MUTANT selects one mutant for the process,
-// by number or by name:
+// Releases are built without the build tag "mutants". The function [On] then always returns false, and the compiler
+// removes the condition and its branch. With the tag, the environment variable QUORATE_MUTANT selects one mutant for
+// the process, by number or by name:
 //
 //	QUORATE_MUTANT=M1 go test -tags mutants ./raftlog
 //

@@ -5,7 +5,13 @@ import "strconv"
 // Mutant is a planted bug. Its value is its number: mutant 1 is called M1.
 type Mutant uint8
 
-// The mutants.
+// The mutants. Each comment describes the bug, in the terms of docs/reference/glossary.md. In addition:
+//
+//   - "apply" is the step in which a shard's state machine executes a committed command.
+//   - An "install" replaces a replica's state with a Raft snapshot.
+//   - A "stamp" is the timestamp of a Raft entry, and a "rewind" sets a shard's time back after a clock error.
+//   - The time is "in doubt" when the cluster does not trust its clocks.
+//   - A "sweep" deletes expired data, and a "prune" deletes old backups.
 const (
 	None Mutant = 0
 
@@ -18,7 +24,7 @@ const (
 	NoBarrier             Mutant = 7  // a new leader responds before it has applied the entries of earlier terms
 	TwoWriteVote          Mutant = 8  // a vote's term and candidate are written one after the other, as raft does
 	AcceptOldSnapshot     Mutant = 9  // a snapshot older than the state is installed
-	SeparateIndex         Mutant = 10 // the applied index is written in a batch of its own, with the next rows
+	SeparateIndex         Mutant = 10 // the applied index is not written with its entry's rows, but in a later batch
 	CursorGoesBack        Mutant = 11 // a cursor is stored even if it is below its current value
 	CheckAtEdgeOnly       Mutant = 12 // only the edge checks that the sender is a member; apply does not
 	RecallLeavesMessage   Mutant = 13 // a recall is announced, but the message's row in the history is not replaced
@@ -30,19 +36,19 @@ const (
 	OldSeat               Mutant = 20 // a recreated replica reuses its old raft server ID
 	CommitUnmatched       Mutant = 21 // a follower commits entries that the append did not compare
 	StaleCaches           Mutant = 22 // an install leaves apply's caches as they were
-	LateInterest          Mutant = 23 // a hub reads the state before it registers its subscription
-	NoCatchUp             Mutant = 24 // an edge does not catch up after it has lost its stream
-	AckBeforeDelivery     Mutant = 25 // the outbox deletes a row before the target slot has accepted it
+	LateInterest          Mutant = 23 // a node reads a log's state before it subscribes to the log's changes
+	NoCatchUp             Mutant = 24 // an edge does not catch up after it has lost its stream of changes
+	AckBeforeDelivery     Mutant = 25 // a change for another slot leaves the outbox before that slot has accepted it
 	EarlyFollower         Mutant = 26 // a follower serves a read although it has not reached the read's offset
 	FreshRetry            Mutant = 27 // a client retries a command with a new idempotency key
 	OwnUnique             Mutant = 28 // a unique conversation is created without a check for an existing one
 	LostDiskVotes         Mutant = 29 // a node that has lost its disk votes at once, under its old server ID
 	OldCopyVotes          Mutant = 30 // a node runs with an old copy of its disk
 	RobbedClaim           Mutant = 31 // a claimed unique value is taken over without a check with its holder
-	VoidForgotten         Mutant = 32 // an object accepts a claim that it has declared void
+	VoidForgotten         Mutant = 32 // an object uses a claim on a unique value after it has declared the claim void
 	StaleCondition        Mutant = 33 // a save's condition is checked at the edge, and not when it is applied
 	ClaimForEver          Mutant = 34 // an object reports that it holds a unique value that it has only claimed
-	NotedBeforeTold       Mutant = 35 // a sink's cursor advances before the event is delivered
+	NotedBeforeTold       Mutant = 35 // a delivery cursor advances before the event is delivered
 	LonelyFile            Mutant = 36 // a file counts as stored when one node has it
 	AnswerBeforeSync      Mutant = 37 // a follower responds to an append before its sync
 	ApplyBeforeSync       Mutant = 38 // a replica applies entries that its own disk lacks
@@ -50,11 +56,11 @@ const (
 	EagerConfiguration    Mutant = 40 // configurations, barriers and no-ops do not wait for the sync
 	LateRider             Mutant = 41 // what is written during a sync counts as synced
 	LazyTruncation        Mutant = 42 // the end of a log is deleted without a sync
-	OnlyInRing            Mutant = 43 // unsynced entries are not found once they have left the ring
+	OnlyInRing            Mutant = 43 // unsynced entries are not found once they have left the entry cache
 	OpenGate              Mutant = 44 // heartbeats still bypass raft's main goroutine after a write has returned
-	UnseenBundle          Mutant = 45 // a command misses rows that earlier sends in its entry have bundled but not yet written
-	BundleAtFirst         Mutant = 46 // bundled results are stored under the first result's key instead of the last one's
-	UnstirredChat         Mutant = 47 // the members' chat lists are not updated when a cold conversation becomes warm
+	UnseenBundle          Mutant = 45 // a command misses rows that earlier messages in its entry have not yet written
+	BundleAtFirst         Mutant = 46 // a row with several results is stored under the first one's key, not the last
+	UnstirredChat         Mutant = 47 // the members' chat lists are not updated when their stored unread counts become outdated
 	OneSidedParting       Mutant = 48 // removing a friend does not update the removed user's side
 	OnlineForEver         Mutant = 49 // a new leader does not check which online users have disconnected
 	EarlyHookAck          Mutant = 50 // an event is acknowledged before its after-hook was called
@@ -64,7 +70,7 @@ const (
 	FullDiskAppends       Mutant = 54 // a follower appends commands although its disk is full
 	FullDiskInstalls      Mutant = 55 // a full disk accepts a snapshot
 	ReserveUnused         Mutant = 56 // a full follower refuses deletions that cannot commit without it
-	ReserveUsedUp         Mutant = 57 // deletions may use more than half of the reserve
+	ReserveUsedUp         Mutant = 57 // deletions may use more than half of the reserved disk space
 	DeadVoterHasRoom      Mutant = 58 // a voter that is down counts as having free disk space
 	FullDiskUnreported    Mutant = 59 // a node does not report its full disk to its peers
 	NoEvacuation          Mutant = 60 // replicas stay on a filling disk until it is full
@@ -75,7 +81,7 @@ const (
 	SharedFilePurged      Mutant = 65 // deleting an app removes a file that another app has too
 	EdgeRelays            Mutant = 66 // an edge relays between storage nodes
 	EdgeStoresTable       Mutant = 67 // an edge keeps the apps and their keys on its disk
-	EdgeAsksOneNode       Mutant = 68 // an edge follows the table of one storage node only
+	EdgeAsksOneNode       Mutant = 68 // an edge gets the cluster's metadata from only one storage node
 	EdgeGetsOperator      Mutant = 69 // edges get the operator's keys in spite of the setting
 	DrainKeepsClients     Mutant = 70 // a draining edge does not move its clients
 	DeadEdgesListed       Mutant = 71 // clients are sent to edges although none is running
@@ -90,25 +96,25 @@ const (
 
 	RewindInDoubt     Mutant = 100 // a shard's time is set back while the cluster's time is in doubt
 	StaleRewind       Mutant = 101 // a delayed rewind sets the time back to when it was proposed
-	RewindKeepsFilter Mutant = 102 // after a rewind, the filter hides idempotency keys that count again
-	JumpForgetsKeys   Mutant = 103 // a retry across a jump of the time runs again
-	VersionsRewind    Mutant = 104 // versions go back with the time
+	RewindKeepsFilter Mutant = 102 // after a rewind, the key filter hides idempotency keys that are valid again
+	JumpForgetsKeys   Mutant = 103 // a retried command runs a second time if the clock has jumped in between
+	VersionsRewind    Mutant = 104 // a rewind makes version numbers decrease
 	MessageStaysAhead Mutant = 105 // a message after a future-dated one lacks its real time
 	RevokedForAYear   Mutant = 106 // a future-dated kick keeps revoking new tokens
 	CursorStaysAhead  Mutant = 107 // a future-dated delivery cursor hides later events
 
-	NodeHoldIgnored    Mutant = 120 // a node ignores the instruction to hold an upgrade
-	HeldLevelRises     Mutant = 121 // a late announcement raises a held format level
+	NodeHoldIgnored    Mutant = 120 // a node ignores the instruction to postpone a format upgrade
+	HeldLevelRises     Mutant = 121 // a node's late announcement raises the format level during such a hold
 	LevelGoesBack      Mutant = 122 // a late announcement lowers the format level
 	LateRollbackStarts Mutant = 123 // a node runs in a cluster whose format level it cannot read
 
 	SweepInDoubt       Mutant = 140 // timers delete by age while the time is in doubt
 	FutureShardSwept   Mutant = 141 // below format level 16, a shard that is dated in the future deletes by age
 	SweepByStamp       Mutant = 142 // a sweep deletes by its stamp, not by the trusted time
-	RoomTrimsByStamp   Mutant = 143 // a change in a room trims its log by the stamp
-	AuditTrimsByStamp  Mutant = 144 // the audit log expires by the stamp
-	CollectInDoubt     Mutant = 145 // files are collected while the time is in doubt
-	CollectInRestore   Mutant = 146 // files are collected during a restore
+	RoomTrimsByStamp   Mutant = 143 // a change in a chat room trims its log by the stamp, not by the trusted time
+	AuditTrimsByStamp  Mutant = 144 // the audit log expires by the stamp, not by the trusted time
+	CollectInDoubt     Mutant = 145 // unused files are deleted while the time is in doubt
+	CollectInRestore   Mutant = 146 // unused files are deleted during a restore
 	IdleInDoubt        Mutant = 147 // idle conversations are deleted while the time is in doubt
 	NoSettingGrace     Mutant = 148 // an app's shorter retention takes effect at once
 	NoRetentionGrace   Mutant = 149 // a conversation's shorter retention takes effect at once
@@ -129,8 +135,8 @@ const (
 	ImpairedGetsLeaders  Mutant = 201 // a node with a slow disk or a skewed clock gets its leaderships back
 	SlowDiskIgnoresPeers Mutant = 202 // a disk counts as slow although the others are as slow
 	SlowDiskFlaps        Mutant = 203 // a disk that is slow again and again always recovers in a minute
-	SkewedNodeOrders     Mutant = 204 // a node with a skewed clock orders public certificates
-	AnyRenewalWindow     Mutant = 205 // a renewal window outside the certificate's lifetime is followed
+	SkewedNodeOrders     Mutant = 204 // a node with a skewed clock requests certificates from a public CA
+	AnyRenewalWindow     Mutant = 205 // a CA's renewal window is used although it is outside the certificate's lifetime
 )
 
 // The mutants of the fan-out to chat lists.
@@ -138,7 +144,7 @@ const (
 	NewerMarkCleared    Mutant = 210 // a chat's dirty mark is cleared although it has changed again
 	MarksNotScanned     Mutant = 211 // a new leader ignores the dirty marks of chats
 	UpdatesNotRecovered Mutant = 212 // a new leader trusts chat rows that are about to change
-	LostUpdateIgnored   Mutant = 213 // a watch ignores a stored change whose update it has missed
+	LostUpdateIgnored   Mutant = 213 // a chat list subscription ignores a stored change whose update it has missed
 	InboxEntrySkipped   Mutant = 214 // a message stream skips an inbox entry whose messages it has missed
 )
 

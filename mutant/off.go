@@ -8,5 +8,6 @@ func On(Mutant) bool { return false }
 // Chosen returns the planted bug, or None.
 func Chosen() Mutant { return None }
 
-// Pause lets time pass between two writes. In this build it does nothing.
+// Pause does nothing in this build. With the tag "mutants", it sleeps between two writes, so that a simulated crash can
+// fall between them.
 func Pause() {}

@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// chosen returns the selected mutant, which never changes. The variable is read on first use instead of at init, so
-// that go test records it as an input of its cached results.
+// chosen returns the selected mutant, which never changes. The environment variable is read on first use instead of at
+// init, so that go test records it as an input of its cached results.
 //
 //nolint:gochecknoglobals // process-wide, like the environment
 var chosen = sync.OnceValue(func() Mutant {

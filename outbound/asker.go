@@ -17,12 +17,12 @@ type Asker struct {
 	maxBytes int64
 }
 
-// NewAsker returns a client that connects through dialer, and accepts response bodies of at most maxBytes. idle is the
-// number of idle connections to keep per host.
-func NewAsker(dialer *Dialer, maxBytes int64, idle int) *Asker {
+// NewAsker returns a client that connects through dialer, and accepts response bodies of at most maxBytes. It keeps up
+// to maxIdle idle connections per host.
+func NewAsker(dialer *Dialer, maxBytes int64, maxIdle int) *Asker {
 	return &Asker{maxBytes: maxBytes, client: http.Client{
 		Transport: &http.Transport{
-			DialContext: dialer.DialContext, ForceAttemptHTTP2: true, MaxIdleConnsPerHost: idle, IdleConnTimeout: time.Minute, MaxResponseHeaderBytes: 64 << 10,
+			DialContext: dialer.DialContext, ForceAttemptHTTP2: true, MaxIdleConnsPerHost: maxIdle, IdleConnTimeout: time.Minute, MaxResponseHeaderBytes: 64 << 10,
 		},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}
@@ -34,7 +34,7 @@ func (a *Asker) Post(ctx context.Context, to string, header http.Header, body []
 	return a.do(ctx, http.MethodPost, to, header, body)
 }
 
-// Get is [Asker.Post] for a GET.
+// Get is like [Asker.Post], but sends a GET request without a body.
 func (a *Asker) Get(ctx context.Context, to string, header http.Header) (status int, response []byte, err error) {
 	return a.do(ctx, http.MethodGet, to, header, nil)
 }

@@ -41,7 +41,7 @@ func IsUTF8(r io.Reader) bool {
 	return !errors.Is(err, encoding.ErrInvalidUTF8)
 }
 
-// IsUTF16 reports whether [NewReader] converts a text that begins with these bytes.
+// IsUTF16 reports whether a text that begins with these bytes is UTF-16, as the package-level [NewReader] detects it.
 func IsUTF16(start []byte) bool {
 	if len(start) < 2 {
 		return false

@@ -1,12 +1,13 @@
-// Package virtual runs tests in virtual time: in the bubbles of testing/synctest, on one processor.
+// Package virtual runs tests in virtual time, on one processor. Each test runs in a bubble of testing/synctest, which
+// is a group of goroutines with its own fake clock.
 //
-// All goroutines of a bubble block before each step of its clock. With several processors, much
-// of the CPU time then goes into parking and waking threads. Set the GOMAXPROCS variable
-// to run bubbles on several processors anyway.
+// All goroutines of a bubble block before each step of its clock. With several processors, much of the CPU time then
+// goes into parking and waking threads. Set the environment variable GOMAXPROCS to run bubbles on several processors
+// anyway.
 //
-// With -race, bubbles always run on one processor, to avoid a crash in Go 1.26. A bubble's timer that is already due
-// when it is set fires on the goroutine that sets it. The runtime lets all such goroutines write to one context of the
-// race detector. If two do so at once, the process dies with SIGSEGV or a failed CHECK in ThreadSanitizer.
+// With -race, bubbles always run on one processor, to avoid a crash in Go 1.26. If a goroutine in a bubble sets a timer
+// that is already due, the timer fires on that goroutine. All such goroutines share one context of the race detector.
+// If two write to it at once, the process dies with SIGSEGV or a failed CHECK in ThreadSanitizer.
 //
 // One processor does not hide races. The detector uses happens-before relations instead of actual collisions, and with
 // -race the scheduler runs goroutines in random order.

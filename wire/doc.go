@@ -1,8 +1,9 @@
 // Package wire defines the basic types that cross a connection: IDs, error codes, the error type, and size limits.
 //
-// The frames themselves are protocol buffers, in wire/pb (the schema is wire/quorate.proto). Both transports carry the
-// same bytes: a frame is its length as a uvarint, followed by the protobuf. Raft log records have a separate schema, in
-// shard/state. A frame may change with a negotiated version, but a log record must be readable for years.
+// The frames themselves are protocol buffers, in wire/pb (the schema is wire/quorate.proto). Every client transport
+// carries the same bytes: a frame is its length as a uvarint, followed by the protobuf. Raft log records have a
+// separate schema, in shard/state. A frame may change with a negotiated version, but a log record must be readable for
+// years.
 //
 // Invariants:
 //

@@ -27,10 +27,10 @@ const (
 	CodeGone                        // it was destroyed or has expired; its ID is never reused
 	CodeLimit                       // a size, count or rate limit; if Error.RetryAfter is set, retry after that time
 	CodeStorageFull                 // the disk is nearly full: reads work, but writes fail until space is freed
-	CodeStaleRoute                  // the sender's slot map is outdated: fetch it and retry
-	CodeStartOver                   // the offset is no longer in the log: reload the current state
-	CodeTooOld                      // the retry is older than TokenWindow, so the first attempt's outcome is unknown
-	CodeConflict                    // another device or session holds it
+	CodeStaleRoute                  // the sender's map of slots to shards is outdated: fetch it and retry
+	CodeStartOver                   // the offset is no longer in the conversation's or user's log: reload the current state
+	CodeTooOld                      // the idempotency key is no longer stored (see TokenWindow), so the outcome is unknown
+	CodeConflict                    // the request conflicts with a change or a resource of another device or session
 	CodeMuted                       // the user or the whole conversation is muted
 	CodeClosed                      // the session or the node is closing: connect again, to another node
 	CodeRefused                     // rejected by the app's own server or rules

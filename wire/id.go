@@ -11,17 +11,17 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// AppID names a tenant. Cluster-made ids have 24 characters.
+// AppID names a tenant. IDs that the cluster generates have 24 characters.
 type AppID string
 
 // UserID names a user of an app; the app chooses it.
 type UserID string
 
-// ConversationID names a conversation of an app. Cluster-made ids are 24 hex
-// digits (see [NewConversationID]); imported ones are kept as they are.
+// ConversationID names a conversation of an app. IDs that the cluster generates are 24 hex digits (see
+// [NewConversationID]). Imported IDs are kept as they are.
 type ConversationID string
 
-// NodeID names a node. It outlives the node's address.
+// NodeID names a node. It stays the same when the node's address changes.
 type NodeID string
 
 // ShardID names a raft group. 0 is the meta group.
@@ -45,10 +45,10 @@ const (
 	MaxHelloBytes   = 2 << 10  // of a frame from a client that has not signed in
 	MaxPageBytes    = 1 << 20  // of a frame from a node to a client
 	MaxMembersAdded = 500      // users named in one command
-	MaxTargets      = 100      // recipients of one targeted message
+	MaxTargets      = 100      // recipients of a message that is for only some members
 	MaxPageEntries  = 1000     // entries or messages in one page
-	MaxWatched      = 1000     // users that a session watches, in addition to its friends
-	TokenWindow     = 256      // native idempotency keys remembered per client instance, in each conversation or user
+	MaxWatched      = 1000     // users whose presence a session subscribes to, besides the user's friends
+	TokenWindow     = 256      // how many of a client's latest idempotency keys each conversation or user stores
 )
 
 // ValidID returns an error unless id is 1 to 64 bytes of UTF-8 without control characters.
@@ -76,8 +76,8 @@ type Slot uint16
 // Slots is how many slots there are.
 const Slots = 1 << 16
 
-// SlotOf returns the slot of root, which is a conversation's or a user's ID: the upper 16 bits of xxHash64 over app, a
-// zero byte and root. The function must never change, because stored keys begin with its result.
+// SlotOf returns the slot of a conversation or a user, whose ID is root. The slot is the upper 16 bits of the xxHash64
+// of app, a zero byte and root. The function must never change, because stored keys begin with its result.
 func SlotOf(app AppID, root string) Slot {
 	var d xxhash.Digest
 	d.Reset()
@@ -100,8 +100,8 @@ func (r SlotRange) Len() int { return int(r.Last) - int(r.First) + 1 }
 
 func (r SlotRange) String() string { return fmt.Sprintf("%d-%d", r.First, r.Last) }
 
-// NewConversationID returns an ID of 24 hex digits: 4 bytes of Unix seconds, 2 bytes that are reserved for a cell
-// number and are always 0, and the low 6 bytes of bits.
+// NewConversationID returns an ID of 24 hex digits. They encode 4 bytes of Unix seconds, 2 reserved bytes, and the low
+// 6 bytes of the parameter bits. The reserved bytes are meant for future use, and are always 0.
 func NewConversationID(unixSeconds int64, bits uint64) ConversationID {
 	var b [12]byte
 	binary.BigEndian.PutUint32(b[:], uint32(unixSeconds))

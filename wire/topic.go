@@ -7,7 +7,8 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// The ID of a topic has this form:
+// A topic is a conversation inside a community, which is itself a conversation. The topic's key identifies it within
+// that community. The ID of a topic has this form:
 //
 //	| community | ~t~ | first 10 hex digits of the SHA-256 of the topic's key | 6 hex digits of a nonce |
 //
@@ -22,10 +23,11 @@ const (
 	MaxCommunityIDBytes = MaxIDBytes - topicSuffix
 )
 
-// TopicID returns the id of a community's topic with a key, or "" if the community's id is too long.
+// TopicID returns the ID of the topic with the given key in a community. It returns "" if the community's ID is too
+// long.
 //
-// A topic must be in its community's slot, and [SlotOf] cannot change. So the id ends with the lowest
-// nonce that hashes there. Finding it takes 65,536 hashes on average.
+// A topic must hash to the same slot as its community, and [SlotOf] cannot change. So the ID ends with the lowest nonce
+// that makes the whole ID hash to that slot. Finding it takes 65,536 hashes on average.
 func TopicID(app AppID, community ConversationID, key string) ConversationID {
 	if len(community) > MaxCommunityIDBytes {
 		return ""
@@ -39,7 +41,7 @@ func TopicID(app AppID, community ConversationID, key string) ConversationID {
 			return ConversationID(hashed[len(app)+1:])
 		}
 	}
-	return "" // with a probability of e^-256
+	return "" // no nonce matched, which has a probability of e^-256
 }
 
 // Community returns the community of a topic, or "" if the id is not a topic's.

@@ -29,7 +29,7 @@ func AppendUvarint(b []byte, v uint64) []byte { return binary.AppendUvarint(b, v
 // AppendVarint appends v as a zig-zag varint.
 func AppendVarint(b []byte, v int64) []byte { return binary.AppendVarint(b, v) }
 
-// AppendString appends the length of s and s.
+// AppendString appends the length of s as a uvarint, followed by the bytes of s.
 func AppendString[S ~string | ~[]byte](b []byte, s S) []byte {
 	return append(binary.AppendUvarint(b, uint64(len(s))), s...)
 }
@@ -48,7 +48,7 @@ type Reader struct {
 	err  error
 }
 
-// NewReader returns a Reader of b. Strings and bytes it returns may share b.
+// NewReader returns a Reader of b. The byte slices that the Reader returns share memory with b.
 func NewReader(b []byte) *Reader { return &Reader{rest: b} }
 
 // Reset starts reading b, and clears the error.
@@ -97,8 +97,9 @@ func (r *Reader) Varint() int64 {
 	return v
 }
 
-// failVarint records why a varint of n bytes is invalid. A zero that is padded to two bytes is not a number:
-// it begins a tagged field (internal/tagged) that the decoder does not know.
+// failVarint records why a varint is invalid. n is the length that package binary returned for it. A zero that is
+// padded to two bytes is reserved as a marker: it begins an optional field of a newer format (see internal/tagged),
+// which this decoder does not support.
 func (r *Reader) failVarint(n int) {
 	if n <= 0 {
 		r.Fail(ErrShort)
@@ -169,8 +170,7 @@ func (r *Reader) Uint64() uint64 {
 	return binary.BigEndian.Uint64(b)
 }
 
-// Bytes reads a length and that many bytes, which share the input. It returns
-// nil for none.
+// Bytes reads a length and that many bytes. The result shares memory with the input. It is nil if the length is 0.
 func (r *Reader) Bytes() []byte {
 	n := r.Uvarint()
 	if n > uint64(len(r.rest)) {
@@ -186,7 +186,8 @@ func (r *Reader) Bytes() []byte {
 // String reads a length and that many bytes as a string, which is a copy.
 func (r *Reader) String() string { return string(r.Bytes()) }
 
-// Take reads n bytes, which share the input; nil when there are fewer.
+// Take reads n bytes. The result shares memory with the input. If fewer bytes are left, Take records ErrShort and
+// returns nil.
 func (r *Reader) Take(n int) []byte {
 	if n < 0 || n > len(r.rest) {
 		r.Fail(ErrShort)

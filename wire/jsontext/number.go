@@ -16,8 +16,8 @@ const (
 	maxFloat = "1.7976931348623157e308"
 )
 
-// CheckNumbers returns an error if a valid JSON text has a number that overflows a float64. Most clients would fail to
-// read any list that contains such a number.
+// CheckNumbers returns an error if a valid JSON text has a number that overflows a float64. Most clients could not
+// parse a response that contains such a number.
 func CheckNumbers(text []byte) error {
 	var err error
 	eachNumber(text, func(from, upto int) {
@@ -50,8 +50,8 @@ func Readable(text []byte) []byte {
 	return append(repaired, text[done:]...)
 }
 
-// eachNumber calls f with the byte range of each number in a valid text that could overflow: one that is long or has an
-// exponent.
+// eachNumber scans a valid JSON text for numbers that could overflow, because they are long or have an exponent. It
+// calls f with the byte range of each.
 func eachNumber(text []byte, f func(from, upto int)) {
 	for i := 0; i < len(text); i++ {
 		switch c := text[i]; {
@@ -70,6 +70,7 @@ func eachNumber(text []byte, f func(from, upto int)) {
 	}
 }
 
+// endOfString takes the index of a string's opening quote, and returns the index of its closing quote.
 func endOfString(text []byte, at int) int {
 	for at++; at < len(text) && text[at] != '"'; at++ {
 		if text[at] == '\\' {
