@@ -134,9 +134,9 @@ type liveStream struct {
 	taken   int    // bytes of encoder.out that Read has returned
 	paced   uint64 // rows that have been charged to the pacer
 	ended   bool
-	pacer   *throttle.Limiter // limits the rate of the stream
-	sent    *atomic.Uint64    // total bytes of the blocks that were read completely
-	release func(complete bool)  // called by Close; complete means that the end frame was encoded
+	pacer   *throttle.Limiter   // limits the rate of the stream
+	sent    *atomic.Uint64      // total bytes of the blocks that were read completely
+	release func(complete bool) // called by Close; complete means that the end frame was encoded
 }
 
 // Read implements io.Reader.
