@@ -13,24 +13,29 @@ import (
 //
 //	| version (1 byte) | applied | term | configuration index | chain (8 bytes) | stamp | n | configuration, n |
 //
-// Numbers without a width are uvarints. Version 2 marks a sealed shard, and ends with | sealed |. Version 3 ends with |
-// sealed | [TimeJumps] |, and version 4 adds | [BackfillProgress] | to that.
+// Numbers without a width are uvarints, and n is the length of the configuration. That layout is version 1. Later
+// versions append fields to it:
+//
+//   - Version 2 appends Sealed.
+//   - Version 3 appends Sealed and [TimeJumps].
+//   - Version 4 appends Sealed, [TimeJumps] and [BackfillProgress].
 type Record struct {
 	Applied            uint64 // index of the last applied entry
 	Term               uint64 // term of the last applied entry
-	ConfigurationIndex uint64 // index of the entry that Configuration came with
+	ConfigurationIndex uint64 // index of the entry that set Configuration
 	Configuration      []byte // encoded Raft configuration, opaque here
 	Chain              uint64 // hash over the writes of all entries so far
 	Stamp              int64  // the last entry's time, milliseconds since 1970; only a [Rewind] sets it back
-	Sealed             uint64 // index of the [Seal] entry, after which Chain and Stamp are frozen; 0 if not sealed
+	Sealed             uint64 // index of the entry that froze the shard (see [Seal]), or 0; later entries keep Chain and Stamp
 
 	Jumps    TimeJumps        `json:",omitzero"`
 	Backfill BackfillProgress `json:",omitzero"`
 }
 
+// The versions of the record's encoding. Each is named after the field that it added.
 const recordVersion, recordSealed, recordJumps, recordBackfill = 1, 2, 3, 4
 
-// AppendRecord appends the durable form.
+// AppendRecord appends the encoding of r to b. It uses the oldest version that can represent r.
 func AppendRecord(b []byte, r Record) []byte {
 	version := len(b)
 	b = append(b, recordVersion)

@@ -27,6 +27,7 @@ func (c *Core) Apply(entries []LogEntry) ([][]Result, error) {
 	return results, nil
 }
 
+// applyAll is the part of Apply that runs under the Core's lock. The caller must call notify, if it is not nil.
 func (b *applyBatch) applyAll(entries []LogEntry) (results [][]Result, notify func(), err error) {
 	c := b.c
 	c.mu.Lock()
@@ -43,8 +44,8 @@ func (b *applyBatch) applyAll(entries []LogEntry) (results [][]Result, notify fu
 			return nil, nil, c.fail(fmt.Errorf("apply entry %d of term %d: %w", e.Index, e.Term, err))
 		}
 		c.unsettled.Store(true)
-		if b.t.own.large(c.opts.BatchBytes) || b.pendingScrubs != nil {
-			if err := b.settle(); err != nil {
+		if b.t.buffered.large(c.opts.BatchBytes) || b.pendingScrubs != nil {
+			if err := b.commitAndStartScrubs(); err != nil {
 				return nil, nil, c.fail(err)
 			}
 		}
@@ -57,7 +58,7 @@ func (b *applyBatch) applyAll(entries []LogEntry) (results [][]Result, notify fu
 type applyBatch struct {
 	c             *Core
 	t             *Txn
-	pendingScrubs []*Scrub // scrubs of the last entry, which start after its commit
+	pendingScrubs []*Scrub // the last entry's [Scrub] commands, which start after that entry is written to the store
 	startedScrubs []*Scrub // scrubs to pass to Options.ScrubAt
 }
 
@@ -109,8 +110,8 @@ func (b *applyBatch) entry(e LogEntry) ([]Result, error) {
 	return results, nil
 }
 
-// settle commits the batch, and starts the scrubs that were waiting for the commit.
-func (b *applyBatch) settle() error {
+// commitAndStartScrubs writes the batch to the store, and starts the scrubs that were waiting for that write.
+func (b *applyBatch) commitAndStartScrubs() error {
 	if err := b.c.commit(); err != nil {
 		return err
 	}
@@ -127,7 +128,7 @@ func (b *applyBatch) settle() error {
 	return nil
 }
 
-// end publishes the new record, and returns the callback that notifies listeners.
+// end publishes the shard's new [Record], and returns the callback that notifies listeners.
 func (b *applyBatch) end() (notify func(), err error) {
 	c := b.c
 	b.t.clear()
@@ -135,7 +136,7 @@ func (b *applyBatch) end() (notify func(), err error) {
 		return nil, c.fail(err)
 	}
 	if c.memory.filterReplaced() {
-		if _, err := c.loadKeys(); err != nil {
+		if _, err := c.fillFilter(); err != nil {
 			return nil, c.fail(err)
 		}
 	}
@@ -172,8 +173,8 @@ func (t *Txn) command(h *Header, c Command) Result {
 	result := t.apply(c, h)
 	if result.Refusal == None {
 		kept := result
-		if large, ok := c.(optional.Brief[Result]); ok {
-			kept = large.Remembered(result)
+		if brief, ok := c.(optional.Brief[Result]); ok {
+			kept = brief.Remembered(result)
 		}
 		dedup.store(&kept)
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// backfillLevel is the format level from which shards backfill.
+// backfillLevel is the format level that introduced the [Backfill] command.
 const backfillLevel = 22
 
 // One step of a backfill visits at most backfillSlots slots and about backfillRows rows. Both values affect the result
@@ -17,12 +17,14 @@ const (
 	backfillRows  = 400
 )
 
-// Backfill takes one step of a pass over the shard, in which the [Backfiller] indexes rows that were
-// written before their index existed. It is harmless to repeat. Result.More says that the pass has not finished.
+// Backfill is a command that takes one step of a pass over the shard's rows. During the pass, the [Backfiller] indexes
+// rows that were written before their index existed. The command is harmless to repeat. Result.More is true if the pass
+// has not finished.
 //
-// A shard needs one pass after an upgrade, and none if its first entry has format level 22. The progress is in the
-// shard's record, so it survives failovers and snapshots, and the children of a split or merge continue it. Old rows
-// that arrive later, as in a restore, extend the pass or start another: see [Txn.BackfillSlot].
+// A shard needs one pass after an upgrade. A shard whose first entry has format level 22 or later needs none. The
+// progress is in the shard's [Record], so it survives failovers and snapshots, and the children of a split or merge
+// continue the pass. Old rows can also arrive later, for example in a restore. They extend the pass or start another:
+// see [Txn.BackfillSlot].
 type Backfill struct {
 	Slot wire.Slot // any slot of the shard
 }
@@ -32,7 +34,7 @@ func (c *Backfill) Subject() Subject       { return Subject{Slots: true, Slot: c
 func (c *Backfill) Append(b []byte) []byte { return bin.AppendUvarint(b, uint64(c.Slot)) }
 func (c *Backfill) Decode(in *bin.Reader)  { c.Slot = ReadSlot(in) }
 
-// Backfiller is implemented by [Subjects] that have work for a [Backfill].
+// Backfiller is implemented by domain logic ([Subjects]) that has work for a [Backfill].
 type Backfiller interface {
 	// RowBackfills returns the backfill function for each table. The functions must be idempotent, because a row may be
 	// visited again.
@@ -41,16 +43,16 @@ type Backfiller interface {
 
 func (*Backfill) apply(t *Txn) Result {
 	subjects, ok := t.core.subjects.(Backfiller)
-	if !ok || !t.AtLevel(backfillLevel) { // a new leader may learn the level late
+	if !ok || !t.AtLevel(backfillLevel) { // a new leader may not yet mark its entries with the cluster's level
 		return Result{}
 	}
 	p := &t.core.record.Backfill
 	if p.Level < backfillLevel {
-		*p = BackfillProgress{Level: backfillLevel, Cursor: firstCursor, Last: t.rng.Last}
+		*p = BackfillProgress{Level: backfillLevel, Cursor: firstCursor, Last: t.slotRange.Last}
 	}
 	if p.Cursor != "" {
 		step := repairStep{repairs: subjects.RowBackfills(), slots: backfillSlots, rows: backfillRows}
-		p.Cursor = string(step.run(t, []byte(p.Cursor), min(p.Last, t.rng.Last)))
+		p.Cursor = string(step.run(t, []byte(p.Cursor), min(p.Last, t.slotRange.Last)))
 	}
 	if p.Cursor == "" {
 		p.Last = 0
@@ -66,7 +68,8 @@ func (t *Txn) BackfillSlot(slot wire.Slot) {
 	}
 }
 
-// noteNewShard records that a shard which begins with this entry has nothing to backfill.
+// noteNewShard records that the shard has nothing to backfill, if the current entry is its first and has reached
+// backfillLevel.
 func (t *Txn) noteNewShard() {
 	if r := &t.core.record; r.Stamp == 0 && t.AtLevel(backfillLevel) {
 		r.Backfill.Level = backfillLevel
@@ -82,12 +85,12 @@ func (r Record) NeedsBackfill() bool {
 //
 //	| level | n | cursor, n | last |
 type BackfillProgress struct {
-	Level  uint32    // the rows outside the pass have the indexes of this format level; 0: no pass has begun
-	Cursor string    // the key at which the pass continues; empty: it has finished
-	Last   wire.Slot // where the pass ends
+	Level  uint32    // the format level whose indexes the pass builds; 0: no pass has begun
+	Cursor string    // the key at which the pass continues; empty: the pass has finished
+	Last   wire.Slot // the last slot of the pass
 }
 
-// include extends the pass to the rows from a key to the end of a slot.
+// include extends the pass so that it also covers the rows between the given key and the end of the given slot.
 func (p *BackfillProgress) include(from string, last wire.Slot) {
 	p.Cursor, p.Last = cmp.Or(min(p.Cursor, from), p.Cursor, from), max(p.Last, last)
 }

@@ -15,23 +15,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// batch is apply's read-write view of the rows: the store, overlaid with the writes since the last commit. Every write
-// is added to the hash chain.
+// batch is the read-write view of the rows that [Core.Apply] uses: the store, overlaid with the writes since the last
+// commit. Every write is added to the hash chain, a running hash by which replicas detect that they have diverged.
 type batch struct {
-	store  store
-	rng    wire.SlotRange
-	own    overlay
-	memory *rowMemory
-	queues *pending
-	it     iterator // reads the store as it was before the batch; opened by the first scan
-	point  iterator // a separate iterator for Get, which needs different bounds
-	err    error
-	chain  xxhash.Digest
-	record []byte // scratch
-	cached []byte // scratch
+	store     store
+	slotRange wire.SlotRange // the slots that the shard owns
+	buffered  overlay        // the writes since the last commit
+	memory    *rowMemory     // caches and filters, which are checked before the store
+	queues    *pending       // the in-memory index of timers and outbox rows
+	it        iterator       // reads the store as it was before the batch; opened by the first scan
+	point     iterator       // a separate iterator for Get, which needs different bounds
+	err       error
+	chain     xxhash.Digest
+	record    []byte // scratch: the encoded [Record]
+	cached    []byte // scratch: a value copied from the cache
 
 	reads, writes  uint64 // rows read and written since the last entry ended
-	rangeDeletions int    // counted since flushRangeDeletions last reached its limit
+	rangeDeletions int    // range deletions since the count last reached maxRangeDeletions
 }
 
 // begin starts the hash chain of an entry. The chain's link is
@@ -56,7 +56,7 @@ const (
 
 func (b *batch) hashWrite(kind byte, key, value []byte) {
 	if !b.Owns(KeySlot(key)) {
-		b.Fail(fmt.Errorf("bug: a write to slot %d, which is outside of %s", KeySlot(key), b.rng))
+		b.Fail(fmt.Errorf("bug: a write to slot %d, which is outside of %s", KeySlot(key), b.slotRange))
 	}
 	b.writes++
 	var head [9]byte
@@ -71,13 +71,13 @@ func (b *batch) hashWrite(kind byte, key, value []byte) {
 // Put writes a row. It copies key and value.
 func (b *batch) Put(key, value []byte) {
 	b.hashWrite(writeSet, key, value)
-	b.own.put(key, value)
+	b.buffered.put(key, value)
 }
 
 // Delete removes a row, whether it is there or not.
 func (b *batch) Delete(key []byte) {
 	b.hashWrite(writeDelete, key, nil)
-	b.own.delete(key)
+	b.buffered.delete(key)
 }
 
 // DeleteRange removes the rows in [lo, hi). The range must lie within one slot and table.
@@ -86,7 +86,7 @@ func (b *batch) DeleteRange(lo, hi []byte) {
 		b.Fail(errors.New("bug: timers and outbox rows are deleted one by one"))
 	}
 	b.hashWrite(writeDeleteRange, lo, hi)
-	b.own.deleteRange(lo, hi)
+	b.buffered.deleteRange(lo, hi)
 }
 
 // Fail implements [Reader].
@@ -102,10 +102,10 @@ func (b *batch) Failed() error { return b.err }
 // Get implements [Reader].
 func (b *batch) Get(key []byte) []byte {
 	b.reads++
-	if r := b.own.find(key); r != nil {
+	if r := b.buffered.find(key); r != nil {
 		return r.value
 	}
-	if b.err != nil || b.own.rangeDeleted(key) {
+	if b.err != nil || b.buffered.rangeDeleted(key) {
 		return nil
 	}
 	if value, known := b.queues.get(key); known {
@@ -115,7 +115,7 @@ func (b *batch) Get(key []byte) []byte {
 	switch {
 	case value != nil:
 		b.cached = value
-		return b.own.arena.keep(value)
+		return b.buffered.arena.clone(value)
 	case known:
 		return nil
 	case b.memory.hints[KeyTable(key)].Recent:
@@ -129,11 +129,11 @@ func (b *batch) Get(key []byte) []byte {
 	return value
 }
 
-// getNewest reads a row from the store, and stops at the first level that has it.
+// getNewest reads a row from the store. It stops at the first level of Pebble's LSM tree that has the row.
 func (b *batch) getNewest(key []byte) (value []byte) {
 	v, closer, err := dbOf(b.store).Get(key)
 	if err == nil {
-		value, err = b.own.arena.keep(v), closer.Close()
+		value, err = b.buffered.arena.clone(v), closer.Close()
 	}
 	if err != nil && !errors.Is(err, pebble.ErrNotFound) {
 		b.Fail(fmt.Errorf("read a row: %w", err))
@@ -144,7 +144,7 @@ func (b *batch) getNewest(key []byte) (value []byte) {
 
 // seek reads a row from the store.
 func (b *batch) seek(key []byte) []byte {
-	// DB.Get would open a table of every level for each row. An iterator keeps them open.
+	// DB.Get would open an sstable of every level for each row. An iterator keeps the sstables open.
 	if b.point == nil {
 		it, err := dbOf(b.store).NewIter(nil)
 		if err != nil {
@@ -158,14 +158,14 @@ func (b *batch) seek(key []byte) []byte {
 		return nil
 	}
 	if v := b.value(b.point); b.err == nil {
-		return b.own.arena.keep(v)
+		return b.buffered.arena.clone(v)
 	}
 	return nil
 }
 
 // Scan implements [Reader].
 func (b *batch) Scan(lo, hi []byte, f func(key, value []byte) bool) {
-	own := b.own.written(lo, hi)
+	own := b.buffered.written(lo, hi)
 	if len(own) == 0 && b.memory.isEmpty(lo, hi) {
 		return
 	}
@@ -185,7 +185,7 @@ func (b *batch) Scan(lo, hi []byte, f func(key, value []byte) bool) {
 				return
 			}
 		case ok:
-			if !b.own.rangeDeleted(it.Key()) && !f(it.Key(), b.value(it)) {
+			if !b.buffered.rangeDeleted(it.Key()) && !f(it.Key(), b.value(it)) {
 				return
 			}
 			ok = it.Next()
@@ -198,8 +198,8 @@ func (b *batch) Scan(lo, hi []byte, f func(key, value []byte) bool) {
 
 // ScanBack implements [Reader].
 func (b *batch) ScanBack(lo, hi []byte, f func(key, value []byte) bool) {
-	own := b.own.written(lo, hi)
-	if b.err == nil && len(own) == 0 && !b.own.overlapsDeletion(lo, hi) {
+	own := b.buffered.written(lo, hi)
+	if b.err == nil && len(own) == 0 && !b.buffered.overlapsDeletion(lo, hi) {
 		if hi = b.memory.scanBack(lo, hi, f, b.loadTail); hi == nil {
 			return
 		}
@@ -209,7 +209,7 @@ func (b *batch) ScanBack(lo, hi []byte, f func(key, value []byte) bool) {
 	}
 }
 
-// mergeBack calls f for the batch's own rows merged with those of the store, in descending key order.
+// mergeBack calls f for the batch's uncommitted rows merged with the store's rows, in descending key order.
 func (b *batch) mergeBack(own []*overlayRow, it iterator, f func(key, value []byte) bool) {
 	for ok := it.Last(); b.err == nil; {
 		last := len(own) - 1
@@ -224,7 +224,7 @@ func (b *batch) mergeBack(own []*overlayRow, it iterator, f func(key, value []by
 				return
 			}
 		case ok:
-			if !b.own.rangeDeleted(it.Key()) && !f(it.Key(), b.value(it)) {
+			if !b.buffered.rangeDeleted(it.Key()) && !f(it.Key(), b.value(it)) {
 				return
 			}
 			ok = it.Prev()
@@ -237,7 +237,7 @@ func (b *batch) mergeBack(own []*overlayRow, it iterator, f func(key, value []by
 
 // Filled returns, in order, the slots of a range that may contain rows. It must not be called during a scan.
 func (b *batch) Filled(slots wire.SlotRange) []wire.Slot {
-	filled := b.own.slots(slots)
+	filled := b.buffered.slots(slots)
 	it := b.iterator(Bounds(slots))
 	if it == nil {
 		return nil
@@ -288,7 +288,7 @@ func (b *batch) checkIterator(it iterator) {
 	}
 }
 
-// commit writes the record together with the buffered rows, and empties the batch.
+// commit writes the shard's [Record] together with the buffered rows, and empties the batch.
 func (b *batch) commit(key []byte, r Record) error {
 	err := b.err
 	if mutant.On(mutant.SeparateIndex) && len(b.record) > 0 { // a planted bug, see package mutant
@@ -311,16 +311,16 @@ func (b *batch) commit(key []byte, r Record) error {
 // written before a range deletion have already been turned into point deletions.
 func (b *batch) write(recordKey []byte, at *Record) error {
 	// Pebble takes the batch from its pool. If the pooled buffer is too small, it grows to this size in one step.
-	w := dbOf(b.store).NewBatchWithSize(min(1<<bits.Len(uint(b.own.bytes+len(b.record))), maxPooledBatchBytes))
+	w := dbOf(b.store).NewBatchWithSize(min(1<<bits.Len(uint(b.buffered.bytes+len(b.record))), maxPooledBatchBytes))
 	var err error
 	if !mutant.On(mutant.SeparateIndex) { // a planted bug, see package mutant
 		err = w.Set(recordKey, b.record, nil)
 	}
-	for _, c := range b.own.deletedRanges {
+	for _, c := range b.buffered.deletedRanges {
 		b.memory.deleteRange(at.Applied, c.lo, c.hi)
 		err = errors.Join(err, w.DeleteRange(c.lo, c.hi, nil))
 	}
-	for r := range b.own.inOrder {
+	for r := range b.buffered.inOrder {
 		if err != nil {
 			break
 		}
@@ -339,18 +339,21 @@ func (b *batch) write(recordKey []byte, at *Record) error {
 }
 
 const (
-	// maxPooledBatchBytes is the largest batch whose memory Pebble keeps.
+	// maxPooledBatchBytes is the size of the largest batch whose memory Pebble reuses.
 	maxPooledBatchBytes = 1 << 20
 	// maxRangeDeletions is how many range deletions force a memtable flush. After each range deletion, the next read
-	// sorts all those in the memtable again. They are too small to fill the memtable and trigger a flush themselves.
+	// sorts all range deletions in the memtable again. They take too little space to fill the memtable, so they would
+	// not trigger a flush themselves.
 	maxRangeDeletions = 2048
-	// maxFlushDepth is the number of level 0 sublevels at which forced flushes are skipped. They could stall a store
-	// whose compactions are behind.
+	// maxFlushDepth is the number of sublevels in Pebble's level 0 at which forced flushes are skipped. A forced flush
+	// could stall a store whose compactions are behind.
 	maxFlushDepth = 16
 )
 
+// flushRangeDeletions counts the batch's range deletions, and starts a memtable flush once maxRangeDeletions have
+// accumulated.
 func (b *batch) flushRangeDeletions() (err error) {
-	if b.rangeDeletions += len(b.own.deletedRanges); b.rangeDeletions < maxRangeDeletions {
+	if b.rangeDeletions += len(b.buffered.deletedRanges); b.rangeDeletions < maxRangeDeletions {
 		return nil
 	}
 	if b.rangeDeletions = 0; dbOf(b.store).Metrics().Levels[0].Sublevels < maxFlushDepth {
@@ -361,7 +364,7 @@ func (b *batch) flushRangeDeletions() (err error) {
 
 // reset discards the buffered writes.
 func (b *batch) reset() error {
-	b.own.clear()
+	b.buffered.clear()
 	return b.closeIterators()
 }
 
@@ -377,7 +380,7 @@ func (b *batch) closeIterators() (err error) {
 }
 
 // Owns reports whether the slot belongs to this shard.
-func (b *batch) Owns(slot wire.Slot) bool { return b.rng.Contains(slot) }
+func (b *batch) Owns(slot wire.Slot) bool { return b.slotRange.Contains(slot) }
 
 // Slots returns the shard's slots.
-func (b *batch) Slots() wire.SlotRange { return b.rng }
+func (b *batch) Slots() wire.SlotRange { return b.slotRange }

@@ -9,12 +9,14 @@ import (
 	"github.com/cockroachdb/pebble/v2/sstable"
 )
 
-// classProperty names a Pebble block property that lists which classes of rows each sstable block sets, with one byte
-// for each class. Keys begin with their slot, so the few rows of a rare table may be anywhere in a shard. The property
-// lets a shard find them without a seek in every slot. Older releases ignore it.
+// classProperty names a Pebble block property. For each sstable block, the property lists the classes of the rows that
+// the block contains, with one byte for each class. A row's class is its table or, for a timer, its timer kind.
+//
+// Keys begin with their slot, so the few rows of a rarely used table may be anywhere in a shard. The property lets a
+// shard find them without a seek in every slot. Older releases ignore it.
 const classProperty = "quorate.classes.1"
 
-// firstTimerClass is above all tables. Each kind of timer is a class.
+// firstTimerClass is higher than every table's byte. The class of a timer is firstTimerClass plus its kind.
 const firstTimerClass = 0x80
 
 // classOf returns a key's class: its timer kind for a timer, and otherwise its table. Keys that belong to no table get
@@ -30,10 +32,10 @@ func classOf(key []byte) byte {
 	}
 }
 
-// classSet is a set of classes. As a filter, it selects the blocks that set a row of one of them.
+// classSet is a set of classes. As a filter, it selects the blocks that contain a row of one of those classes.
 //
-// Deletions do not count, because the upper levels are full of tombstones of short-lived rows. So a filtered iterator
-// returns every live row of the classes, and possibly deleted ones too.
+// The property ignores tombstones, because the upper levels of the store are full of tombstones of short-lived rows. So
+// a filtered iterator returns every live row of the classes, and possibly deleted rows too.
 type classSet [4]uint64
 
 func (s *classSet) add(class byte)      { s[class/64] |= 1 << (class % 64) }

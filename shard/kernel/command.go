@@ -9,14 +9,14 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A Command is a change to the state, as stored in the Raft log. A command that the [Subjects] do not recognize stops
-// the replica.
+// A Command is a change to a shard's state, as stored in the Raft log. If the domain logic ([Subjects]) does not
+// recognize a command, the replica stops.
 type Command interface {
 	// Kind returns the number of the command's type.
 	Kind() Kind
 	// Subject returns the entity whose rows the command changes.
 	Subject() Subject
-	// Append adds the command's fields.
+	// Append appends the command's encoded fields to b.
 	Append(b []byte) []byte
 	// Decode reads the fields that Append wrote. It reports errors through the reader.
 	Decode(in *bin.Reader)
@@ -30,14 +30,15 @@ func (k Kind) String() string { return fmt.Sprintf("command kind %d", uint64(k))
 // Subject is the entity whose rows a command changes. It determines the command's slot, and where its idempotency key
 // is stored.
 type Subject struct {
-	Root    string      // the name of a conversation, a user …
+	Root    string      // the entity's name, such as a conversation ID or a user ID
 	Answers Answers     // the tables that store the results of its commands
 	Owner   wire.UserID // only this user and the app may send the command; if empty, the command checks access itself
-	Slots   bool        // if Root is empty: the command addresses slots, starting at Slot, and has no idempotency key
-	Slot    wire.Slot
+	Slots   bool        // true, with an empty Root, if the command addresses slots and not an entity; it then has no idempotency key
+	Slot    wire.Slot   // the first slot that such a command addresses
 }
 
-// Answers names the tables in which one kind of subject stores command results, for native and for random tokens.
+// Answers names the two tables in which one kind of subject stores command results. There is one table for each kind of
+// [Token].
 type Answers struct{ Native, Random byte }
 
 // Header is what all commands have in common.
@@ -49,18 +50,18 @@ type Header struct {
 	Age    uint64 // milliseconds since the client first sent the command; 0 on the first attempt
 }
 
-// Origin identifies the request that produced a command, so that its response and its push can be matched to the
-// sender.
+// Origin identifies the request that produced a command. It links the command's response, and the message that is
+// pushed to clients, to the sending session.
 type Origin struct {
 	Node    string
 	Session uint64
 	Request uint64
 }
 
-// Token is an idempotency key, which makes it safe to retry a command. A native token is a client instance and a
-// counter. A random token is a string. The zero value means no key.
+// Token is an idempotency key, which makes it safe to retry a command. There are two kinds. A native token consists of
+// the ID of a client instance and a counter. A random token is a string. The zero value means no key.
 type Token struct {
-	Instance [16]byte // native token: the client instance
+	Instance [16]byte // native token: the ID of the client instance
 	N        uint64   // native token: 1, 2, 3 … counted for each subject
 	Random   string   // random token: 1 to 64 bytes, chosen at random by the client
 }
@@ -77,7 +78,7 @@ const (
 	tokenRandom = 2
 )
 
-// EncodeCommand appends the durable form:
+// EncodeCommand appends the encoding of a command and its header to b:
 //
 //	| version (1 byte) | kind | app | actor | token kind (1 byte) | token | node | session | request | age | fields of the kind
 //

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A Decoder decodes a sequence of commands for apply, with few allocations. The returned header, and any command that
-// the [Subjects] reuse, is valid only until the next call. Repeated IDs are interned.
+// A Decoder decodes a sequence of commands for [Core.Apply], with few allocations. The returned header is valid only
+// until the next call. So is the returned command, if newCommand reuses its commands. Repeated IDs are interned.
 type Decoder struct {
 	newCommand func(Kind) Command
 	in         bin.Reader
@@ -25,7 +25,7 @@ func NewDecoder(newCommand func(Kind) Command) *Decoder {
 	return &Decoder{newCommand: newCommand, names: Names{interned: make([]string, internedNames)}}
 }
 
-// entry is DecodeEntry; the commands are valid until the next entry.
+// entry is like [DecodeEntry], but reuses memory. The commands are valid until the next call of entry.
 func (d *Decoder) entry(b []byte) (stampMillis int64, commands [][]byte, err error) {
 	clear(d.commands)
 	stampMillis, d.commands, err = decodeEntry(&d.in, d.commands[:0], b)
@@ -59,7 +59,7 @@ func (d *Decoder) Command(b []byte) (*Header, Command, error) {
 type Names struct {
 	interned []string // direct-mapped cache, indexed by hash
 
-	None bool // return empty strings, for callers that only validate
+	None bool // if true, Of returns only empty strings; for callers that only validate
 }
 
 // internedNames is the size of a decoder's string cache.

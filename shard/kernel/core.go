@@ -16,28 +16,31 @@ import (
 //
 // Apply buffers its writes in memory. They are committed to the store ("settled") when the buffer is large, or when a
 // [View] is opened. One large batch costs a fraction of many small ones, and writes a frequently changed row only once.
-// Buffering does not reduce durability: the store has no WAL, so after a crash the entries since its last flush are
-// replayed either way.
+// Buffering does not reduce durability. The store has no WAL, so after a crash the Raft entries since its last flush
+// are replayed either way.
 //
 // # Reads
 //
-// A send reads the conversation's head and info and the sender's membership. Chat lists and cursors add reads that
-// mostly find nothing. Each read would search every level of the store, so these in-memory layers are checked first:
+// Sending a message reads three rows: the conversation's counters, its attributes and the sender's membership. Chat
+// lists and read positions add reads that mostly find nothing. Each read would search every level of the store, so
+// these in-memory layers are checked first:
 //
-//   - Each shard caches decoded rows, which apply changes in place.
-//   - The node's [PackedCache] holds small rows and each client's highest command number. A conversation with one
-//     sender takes about 250 bytes plus its journal.
+//   - Each shard caches decoded rows, which Apply changes in place.
+//   - The node's [PackedCache] holds small rows, and the highest counter in each client's idempotency keys. A
+//     conversation with one sender takes about 250 bytes there, plus its journal of recent sends.
 //   - The node's [KeyFilter] rules out keys and prefixes that do not exist.
-//   - Mirrors hold the outbox and the timers that are due soon, which the leader polls for work.
-//   - Key lists hold the keys of tables that leaders read across slots, which saves a seek in each slot.
+//   - Each shard keeps a copy ([mirror]) of its outbox and of the timers that are due soon. The leader polls both for
+//     work.
+//   - Each shard lists the keys of the tables that leaders read across slots ([keyLists]). That saves a seek in each
+//     slot.
 //
 // A [TableHint] says which tables are cached, filtered and listed. Only the last message of each conversation is
 // cached. No layer may change what apply writes. To check that, every second node of the simulator caches almost no
 // decoded rows, and its hash chain must match the others'. BenchmarkColdSend in package state compares the layers.
 //
-// The children of a split inherit all layers except the decoded rows and command numbers. After a restart, a merge or a
-// snapshot, a shard loads from the store. A background job then fills the key filter, and reads use the filter for the
-// slots that are already loaded.
+// The children of a split inherit all layers, except the decoded rows and the clients' counters. After a restart, a
+// merge or a snapshot, a shard loads its layers from the store. A background job then fills the key filter, and reads
+// use the filter for the slots that are already loaded.
 type Core struct {
 	*Source
 
@@ -45,7 +48,7 @@ type Core struct {
 
 	published atomic.Pointer[Record] // the record as of the last applied entry
 	unsettled atomic.Bool            // there are buffered rows that the store does not have yet
-	reloads   atomic.Uint64
+	reloads   atomic.Uint64          // see [Core.Reloads]
 
 	mu       sync.Mutex // guards the fields below; held by Apply and Settle
 	record   Record
@@ -54,25 +57,26 @@ type Core struct {
 	deferrer Deferrer // subjects, if it implements Deferrer; otherwise nil
 
 	memory  rowMemory
-	rings   rowCache[tokenRing]
-	buckets rowCache[tokenBucket]
-	pending pending
-	tokens  tokenFilter
+	rings   rowCache[tokenRing]   // the state of each client instance's counter-based idempotency keys
+	buckets rowCache[tokenBucket] // the buckets of random idempotency keys that already have an expiry timer
+	pending pending               // the index of timers and outbox rows
+	tokens  tokenFilter           // a Bloom filter of the random idempotency keys
 	decoder *Decoder
-	txn     *Txn // empty between two calls of Apply
+	txn     *Txn // holds no entry's state between two calls of Apply
 
-	unloaded *backgroundLoad // remaining background load; nil once timers and tokens are loaded
+	unloaded *backgroundLoad // remaining background load; nil once timers and idempotency keys are loaded
 }
 
 // Options tune a Core. The zero value is ready to use.
 type Options struct {
-	// ScrubAt receives a view of the slots' rows as they are right after a Scrub command. It is called on the goroutine
-	// of Apply and must not block. The Scrub pins the store's files, so it must be closed promptly. Default: scrubs do
-	// nothing.
+	// ScrubAt is called with each [Scrub] command, which can then hash the rows as they were right after the command.
+	// It is called on the goroutine of Apply and must not block. The Scrub pins the store's files, so it must be closed
+	// promptly. Default: scrubs do nothing.
 	ScrubAt func(*Scrub)
 
-	// Tokens limits the two caches for idempotency keys: one of client instances, and one of half-day buckets. Each
-	// holds up to twice this many items between two calls of Apply. Default 4096.
+	// Tokens limits the two caches for idempotency keys. One has an item for each client instance, and the other for
+	// each 12-hour bucket of random keys. Each holds up to twice this many items between two calls of Apply. Default
+	// 4096.
 	Tokens int
 
 	// Packed stores cached rows, and values evicted from the caches of decoded rows. Keys stores the filtered keys. All
@@ -80,7 +84,7 @@ type Options struct {
 	Packed *PackedCache
 	Keys   *KeyFilter
 
-	// Hints says which of the subjects' rows are cached and filtered. Default: none.
+	// Hints says which rows of the domain logic ([Subjects]) are cached and filtered. Default: none.
 	Hints *TableHints
 
 	// BatchBytes is how many bytes are buffered before they are committed to the store, at the next entry boundary.
@@ -94,11 +98,11 @@ type Options struct {
 	// any more entries. Default: none, so the in-memory state is loaded from the store.
 	Parent *Core
 
-	// Answers lists all tables in which subjects store command results.
+	// Answers lists all tables in which the domain logic stores command results for retries.
 	Answers []Answers
 
-	// Cleanups lists the subjects' timer kinds that occur in most slots and that no user waits for. All other kinds are
-	// deadlines. See [Core.DueCleanups].
+	// Cleanups lists the timer kinds of the domain logic that occur in most slots and that no user waits for. Timers of
+	// all other kinds are called deadlines, and take priority. See [Core.DueCleanups].
 	Cleanups []TimerKind
 
 	largeBytes int // from this size a shard is loaded partly in the background; smaller in tests
@@ -124,9 +128,9 @@ type LogEntry struct {
 	Data          []byte // output of AppendEntry; empty for an entry that changes nothing
 }
 
-// Open opens the shard that owns a range of slots in the store. It calls subjects once, with the Txn through which they
-// must write. The caller still owns db.
-func Open(db *pebble.DB, slots wire.SlotRange, opts Options, subjects func(*Txn) Subjects) (*Core, error) {
+// Open opens the shard that owns a range of slots in the store. It calls newSubjects once to create the domain logic,
+// which must write through the Txn that it is given. The caller still owns db.
+func Open(db *pebble.DB, slots wire.SlotRange, opts Options, newSubjects func(*Txn) Subjects) (*Core, error) {
 	parent := opts.Parent
 	opts.Parent = nil // so that it can be collected
 	opts = opts.withDefaults()
@@ -141,10 +145,10 @@ func Open(db *pebble.DB, slots wire.SlotRange, opts Options, subjects func(*Txn)
 	}
 	c.txn = newTxn(c)
 	c.rings = NewTieredCache(opts.Tokens, opts.Packed, Codec[tokenRing]{Pack: packRing, Unpack: unpackRing, Fail: c.txn.Fail})
-	c.subjects = subjects(c.txn)
+	c.subjects = newSubjects(c.txn)
 	c.deferrer, _ = c.subjects.(Deferrer)
 	c.decoder = NewDecoder(c.subjects.New)
-	c.settle, c.peek = c.settled, c.peekBuffered
+	c.settle, c.peek = c.settleForView, c.peekBuffered
 	if err := c.open(parent); err != nil {
 		return nil, err
 	}
@@ -237,8 +241,8 @@ func (c *Core) Settle() error {
 	return nil
 }
 
-// settled calls Settle, and returns a lower bound of the store's applied index.
-func (c *Core) settled() (uint64, error) {
+// settleForView calls Settle, and returns a lower bound of the store's applied index.
+func (c *Core) settleForView() (uint64, error) {
 	applied := c.Record().Applied
 	return applied, c.Settle()
 }

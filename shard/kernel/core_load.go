@@ -15,13 +15,14 @@ func (c *Core) load() error {
 	case err != nil:
 		return fmt.Errorf("list the shard's sstables: %w", err)
 	case large:
-		return c.loadRare()
+		return c.loadUrgent() // only the urgent rows now, and the rest in the background
 	default:
 		return c.loadAll()
 	}
 }
 
-// loadAll visits every slot, which takes seconds in a large shard.
+// loadAll reads the timers, the outbox, the random idempotency keys and the keys of [TableHint.Listed] tables. It
+// visits every slot, which takes seconds in a large shard.
 func (c *Core) loadAll() error {
 	found := newPendingRows()
 	lists := newKeyLists(c.memory.hints)
@@ -66,14 +67,14 @@ func (c *Core) LoadKeys() (more bool, _ error) {
 	case c.unloaded != nil:
 		return true, c.loadNextSlots()
 	case c.memory.filterReplaced():
-		return c.loadKeys()
+		return c.fillFilter()
 	default:
-		return c.loadNextKeys()
+		return c.fillFilterUnlocked()
 	}
 }
 
-// loadNextKeys is loadKeys, but releases the lock while it reads.
-func (c *Core) loadNextKeys() (more bool, _ error) {
+// fillFilterUnlocked is like fillFilter, but releases c.mu during its reads. The caller holds c.mu.
+func (c *Core) fillFilterUnlocked() (more bool, _ error) {
 	it, err := c.memory.unloadedKeys(c.store)
 	if it == nil {
 		return false, err
@@ -91,15 +92,17 @@ func (c *Core) loadNextKeys() (more bool, _ error) {
 	return true, err
 }
 
-func (c *Core) loadKeys() (changed bool, err error) {
+// fillFilter adds the next batch of stored keys to the [KeyFilter]. The caller holds c.mu.
+func (c *Core) fillFilter() (changed bool, err error) {
 	if changed, err = c.memory.load(c.store); changed {
 		c.shareMemory()
 	}
 	return changed, err
 }
 
-// inherit takes over the in-memory state of the shard that this one was split from, so that a split neither pauses its
-// users nor empties the caches. It returns false if the core's record does not derive from that parent alone.
+// inherit takes over the in-memory state of the shard that this one was split from. A split therefore neither pauses
+// the shard's users nor empties the caches. It returns false, and takes nothing, unless this shard is exactly in the
+// state that a split of parent produces.
 func (c *Core) inherit(parent *Core) (bool, error) {
 	parent.mu.Lock()
 	defer parent.mu.Unlock()
@@ -120,8 +123,8 @@ func (c *Core) inherit(parent *Core) (bool, error) {
 	return true, nil
 }
 
-// handOver returns a child shard's rowMemory for some of the slots. Open views of m stop using the cached rows of those
-// slots, because they would not notice the child's writes.
+// handOver returns the rowMemory for a child shard that takes over some of the slots. The parent's open views stop
+// using the cached rows of those slots, because those views would not notice the child's writes.
 func (m *rowMemory) handOver(slots wire.SlotRange) rowMemory {
 	child := *m
 	child.slots, child.lists, child.loading = slots, m.lists.within(slots, m.hints), false

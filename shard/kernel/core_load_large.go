@@ -11,13 +11,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// When a large shard opens, it loads only the few rows that apply and users need at once: its outbox, its key lists and
-// its deadlines. Cleanup timers and idempotency keys are in nearly every slot, and are loaded in the background. Until
-// that finishes, retention is delayed and apply looks up idempotency keys in the store.
+// When a large shard opens, it loads only the few rows that are needed at once:
 //
-// A shard below 16 MiB visits all its slots when it opens. So does a shard with more than a ninth of its data in files
-// from release 0.3.0 or earlier, which lack [classProperty]. Such a shard takes seconds to open, until compactions or a
-// move have replaced those files.
+//   - its outbox;
+//   - the keys of its [TableHint.Listed] tables;
+//   - its deadlines, which are the timers that a user waits for.
+//
+// The other timers (cleanups) and the idempotency keys are in nearly every slot, and are loaded in the background.
+// Until that finishes, expired data is deleted late, and idempotency keys are looked up in the store.
+//
+// A shard below 16 MiB visits all its slots when it opens. A larger shard does the same if more than a ninth of its
+// data is in files that lack [classProperty]. Release 0.3.0 and earlier wrote such files. That shard takes seconds to
+// open, until compactions or a move of the replica have replaced the files.
 const (
 	// maxOpenDeadlines is how many deadlines are read while a shard opens. Others are found in the background.
 	maxOpenDeadlines = 10_000
@@ -39,9 +44,9 @@ func (c *Core) isLarge() (bool, error) {
 	return with >= uint64(c.opts.largeBytes) && without <= with/8, err
 }
 
-// loadRare reads the outbox, the listed keys and the deadlines, and leaves the rest to [Core.LoadKeys].
-func (c *Core) loadRare() error {
-	r := rareRows{found: newPendingRows(), lists: newKeyLists(c.memory.hints)}
+// loadUrgent reads the outbox, the keys of listed tables and the deadlines. It leaves the rest to [Core.LoadKeys].
+func (c *Core) loadUrgent() error {
+	r := urgentRows{found: newPendingRows(), lists: newKeyLists(c.memory.hints)}
 	r.wanted.add(tableOutbox)
 	for table := range r.lists.lists {
 		r.wanted.add(table)
@@ -61,16 +66,16 @@ func (c *Core) loadRare() error {
 	return nil
 }
 
-// rareRows is one pass over the blocks that contain rows of the wanted classes. A class with too many rows is dropped
-// from the pass.
-type rareRows struct {
+// urgentRows is one pass over the sstable blocks that contain rows of the wanted classes. A class is a table or a timer
+// kind: see [classOf]. A class with too many rows is dropped from the pass.
+type urgentRows struct {
 	wanted    classSet
 	found     *pendingRows
 	lists     *keyLists
-	deadlines int
+	deadlines int // how many deadlines the pass has found
 }
 
-func (r *rareRows) read(db *pebble.DB, start, end []byte) error {
+func (r *urgentRows) read(db *pebble.DB, start, end []byte) error {
 	candidates, err := db.NewIter(&pebble.IterOptions{LowerBound: start, UpperBound: end, PointKeyFilters: []pebble.BlockPropertyFilter{&r.wanted}})
 	if err != nil {
 		return err
@@ -95,11 +100,11 @@ func (r *rareRows) read(db *pebble.DB, start, end []byte) error {
 	return errors.Join(err, candidates.Close(), live.Close())
 }
 
-func (r *rareRows) addDeadline(key []byte) {
+func (r *urgentRows) addDeadline(key []byte) {
 	if r.deadlines++; r.deadlines > maxOpenDeadlines {
 		r.wanted.remove(classOf(key))
 	}
-	r.found.list(pendingTimers, KeySlot(key), timerKeyDue(key))
+	r.found.list(pendingDeadlines, KeySlot(key), timerKeyDue(key))
 }
 
 // loadNextSlots reads the first timer and the idempotency keys of each of the next few slots. The caller holds c.mu,

@@ -13,7 +13,7 @@ func TestGatheredIsBounded(t *testing.T) {
 	most := 0
 	for i := range uint64(5000) {
 		p.do(t, Header{Token: Token{N: i + 1}}, &writeNote{Name: fmt.Sprint("n", i), Text: make([]byte, 100)})
-		most = max(most, p.txn.own.bytes)
+		most = max(most, p.txn.buffered.bytes)
 	}
 	if most > 65<<10 || most < 32<<10 {
 		t.Errorf("up to %d bytes were gathered, want about 64 KiB", most)

@@ -1,6 +1,7 @@
 // Package kernel is the foundation of a shard's state machine. It provides rows and transactions, deduplication of
-// retried commands, timers, and an outbox for updates between slots. The meaning of the rows is defined by the
-// [Subjects], such as conversations, users and documents.
+// retried commands, timers, and an outbox for updates between slots. A subject is an entity that owns rows, such as a
+// conversation, a user or a document. The kernel does not interpret those rows: the domain logic does, behind the
+// interface [Subjects].
 //
 // [Core.Apply] takes committed entries in order. An entry is a timestamp and up to 256 commands, and each command gets
 // one [Result]. Apply is deterministic: it reads only its own rows and the entry, so replicas that have applied the
@@ -18,7 +19,8 @@
 //   - row_cache.go: the cache of decoded rows.
 //   - row_memory.go, packed_cache.go, key_filter.go, row_tail.go, table_hint.go: caches and filters that serve reads
 //     without the store.
-//   - idempotency*.go, timer.go, outbox*.go, scrub.go: services for all subjects.
+//   - idempotency*.go, timer.go, outbox*.go, scrub.go: deduplication, timers, the outbox and the comparison of
+//     replicas.
 //   - view.go: reads for queries, from any goroutine while Apply runs. Each view uses one iterator, so it sees the rows
 //     of one applied index, even if a snapshot is installed meanwhile.
 //

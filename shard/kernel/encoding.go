@@ -10,14 +10,14 @@ import (
 // MaxListed bounds the ids in one list of a command, row or result.
 const MaxListed = 1000
 
-// CheckVersion reads the version byte of a durable form.
+// CheckVersion reads the version byte of an encoded value, and fails the reader unless it equals want.
 func CheckVersion(in *bin.Reader, want byte) {
 	if v := in.Byte(); v != want && in.Err() == nil {
 		in.Fail(fmt.Errorf("version %d is not known, want %d", v, want))
 	}
 }
 
-// ReadVersion reads the version byte of a durable form that has several versions. It accepts 1 to newest.
+// ReadVersion reads the version byte of an encoding that has several versions. It accepts 1 to newest.
 func ReadVersion(in *bin.Reader, newest byte) byte {
 	v := in.Byte()
 	if (v == 0 || v > newest) && in.Err() == nil {
@@ -90,21 +90,23 @@ func ReadSlot(in *bin.Reader) wire.Slot {
 	return wire.Slot(v)
 }
 
-// maxPacked limits the rows in one packed command. A packed command is an internal command that names many rows,
-// possibly in several slots. It is refused as a whole unless the shard owns all those slots.
-const maxPacked = 1000
+// maxCommandRows limits how many rows one internal command, such as a [Sweep], may name. The rows may be in several
+// slots. The whole command is refused unless the shard owns all those slots.
+const maxCommandRows = 1000
 
-// ReadMany reads the rows of a packed command, at most maxPacked.
-func ReadMany[T any](in *bin.Reader, one func(*bin.Reader) T) []T { return readManyInto(nil, in, one) }
+// ReadMany reads a command's list of up to maxCommandRows rows. It calls readRow for each.
+func ReadMany[T any](in *bin.Reader, readRow func(*bin.Reader) T) []T {
+	return readManyInto(nil, in, readRow)
+}
 
 // readManyInto is like ReadMany, but reuses the memory of rows, which may be nil.
-func readManyInto[T any](rows []T, in *bin.Reader, one func(*bin.Reader) T) []T {
-	n := in.Count(maxPacked)
+func readManyInto[T any](rows []T, in *bin.Reader, readRow func(*bin.Reader) T) []T {
+	n := in.Count(maxCommandRows)
 	if rows = rows[:0]; cap(rows) == 0 {
 		rows = make([]T, 0, min(n, 64)) // the count is untrusted until the rows have been read
 	}
 	for i := 0; i < n && in.Err() == nil; i++ {
-		rows = append(rows, one(in))
+		rows = append(rows, readRow(in))
 	}
 	return rows
 }

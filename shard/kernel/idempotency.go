@@ -8,8 +8,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// tokenMillis is the lifetime of an idempotency key (a [Token]): 24 h, measured by entry timestamps. For a random token
-// it counts from the command. For a client instance's ring of native tokens it counts from the last command.
+// tokenMillis is the lifetime of an idempotency key (a [Token]): 24 h, measured by the timestamps of Raft entries.
+//
+// There are two kinds of tokens. A random token is a string, and its lifetime starts at its command. A native token is
+// the ID of a client instance plus a counter n. The results for one instance form a ring buffer of 256 rows, called its
+// ring. A ring's lifetime starts again with each command.
 const tokenMillis = 24 * 60 * 60 * 1000
 
 // tokenLife returns tokenMillis, unless a planted bug is enabled.
@@ -20,16 +23,16 @@ func tokenLife() int64 {
 	return tokenMillis
 }
 
-// MaxNativeAge is the age in milliseconds at which a retry with a native token is refused if no result is stored for
-// it, because its ring may have been deleted. The margin to tokenMillis exceeds the time that a command can spend in
-// transit.
+// MaxNativeAge is an age of a command, in milliseconds. A retry with a native token is refused if it is at least this
+// old and has no stored result, because its ring may have been deleted. The value is one hour less than tokenMillis,
+// and a command never spends that long in transit.
 const MaxNativeAge = tokenMillis - 60*60*1000
 
 // tokenRing is the cached state of one client instance's native tokens. It holds the highest n that succeeded. A
 // command with a higher n cannot be a retry, so no row needs to be read for it.
 type tokenRing struct {
 	highest uint64
-	bundle  Bundle
+	bundle  Bundle // the row that collects the instance's results during the current entry
 	first   uint64 // n of the first result in bundle
 }
 
@@ -41,21 +44,21 @@ func unpackRing(_, b []byte) (*tokenRing, error) {
 
 // deduplicator looks up and stores one command's result under its idempotency key.
 //
-// A native token's row is one position in a ring of 256, so the 256th later command overwrites it. A sweep deletes a
-// ring that has not been used for 24 h.
+// A native token's row is at position n modulo 256 of the ring, so the 256th later command overwrites it. The last 256
+// values of n are called the retry window. A timer deletes a ring that has not been used for 24 h.
 //
-// Random tokens are grouped into half-day buckets. Apply ignores a token's row once it has expired, and a sweep deletes
+// Random tokens are grouped into half-day buckets. Apply ignores a token's row once it has expired, and a timer deletes
 // the bucket once all its tokens have expired.
 //
-// Bundled results are stored at the ring position of the last of them. By the time that position is overwritten, all of
-// them are outside the retry window.
+// Several results from one entry may share a row (a [Bundle]). That row is stored at the ring position of its last
+// result. By the time that position is overwritten, all its results are outside the retry window.
 type deduplicator struct {
 	t     *Txn
 	token Token
 	scope Scope
 	ring  *tokenRing
 
-	highestDeferred uint64 // see [Deferrer]
+	highestDeferred uint64 // the instance's highest n whose result is kept outside the ring; see [Deferrer]
 
 	Answers
 }
@@ -208,8 +211,9 @@ func (m *deduplicator) storeRandom(r *Result) {
 	}
 	t.core.buckets.Put(bucket, new(tokenBucket))
 	w := Timer{Due: (halfDay(t.Stamp)+1)*halfDayMillis + tokenLife(), Kind: timerTokens, Row: bucket}
-	// After a rewind, the repair moves rows out of their bucket but leaves its timer. After a restart the filter then
-	// lacks that bucket, so it is trusted only if there was no rewind.
+	// After the shard's time is set back (a [Rewind]), future-dated rows move out of their bucket, but the bucket's
+	// timer stays. After a restart, the Bloom filter of tokens lacks that bucket. So the filter is used here only if
+	// there was no rewind.
 	if t.Jumps().Total == 0 && !t.core.tokens.mayHave(bucket, t.Stamp) || t.Get(w.key()) == nil {
 		t.SetTimer(w.Due, w.Kind, w.Row)
 		t.core.tokens.add(bucket, t.Stamp)
@@ -248,6 +252,7 @@ func (m *deduplicator) store(r *Result) {
 	}
 }
 
+// addToRing stores a result under a native token. For a new ring, it also sets the expiry timer.
 func (m *deduplicator) addToRing(r *Result) {
 	m.storeNative(r)
 	if t := m.t; m.ring.highest == 0 {
@@ -258,10 +263,11 @@ func (m *deduplicator) addToRing(r *Result) {
 	m.ring.highest = max(m.ring.highest, m.token.N)
 }
 
+// storeNative appends a result to the ring's open bundle if it can, and otherwise starts a new row.
 func (m *deduplicator) storeNative(r *Result) {
 	t, n, b := m.t, m.token.N, &m.ring.bundle
-	alone := len(r.Users) > 0 // data erasure looks for users only in a row's first result
-	if b.Open() && !alone && n > m.ring.highest && n-m.ring.first < tokenSpan {
+	needsOwnRow := len(r.Users) > 0 // it needs a new row, because erasing a user checks only a row's first result
+	if b.Open() && !needsOwnRow && n > m.ring.highest && n-m.ring.first < tokenSpan {
 		b.Value = appendLaterResult(b.Value, n, r)
 		if !mutant.On(mutant.BundleAtFirst) { // a planted bug, see package mutant
 			b.Key[len(b.Key)-1] = ringPosition(n)

@@ -2,13 +2,17 @@ package kernel
 
 import "github.com/quorate/quorate/mutant"
 
-// Deferrer is implemented by [Subjects] that save a write by keeping the newest responses to native tokens in a row
-// that the commands write anyway. The deferred responses of a client instance have increasing numbers, all higher than
-// those in its ring.
+// Deferrer is implemented by domain logic ([Subjects]) that stores the responses for retries itself.
+//
+// A native [Token] is an idempotency key that consists of a client instance and a number. The kernel normally stores
+// its response in the instance's ring, a circular buffer of rows. A Deferrer saves that write: it keeps the newest
+// responses in a row that the commands write anyway. Such responses are called deferred. The deferred responses of an
+// instance have increasing numbers, all higher than those in its ring.
 type Deferrer interface {
-	// Deferred looks a token up among a subject's deferred responses. table is the subject's [Answers.Native].
+	// Deferred looks a token up among the deferred responses of one subject, such as a conversation. The parameter
+	// table is the subject's [Answers.Native].
 	Deferred(table byte, s Scope, token *Token) Deferred
-	// FlushDeferred passes all deferred responses of a subject to [Txn.StoreResponse], in order, and forgets them.
+	// FlushDeferred passes all deferred responses of a subject to [Txn.StoreResponse], in order, and then drops them.
 	FlushDeferred(s Scope)
 }
 
@@ -21,13 +25,13 @@ type Deferred struct {
 
 // responseState tracks how the current command's response is stored.
 type responseState struct {
-	newest   bool // its token is native, and has its instance's highest number
-	deferred bool
+	newest   bool // the command has a native token with its instance's highest number so far
+	deferred bool // the Deferrer stores the response, so the kernel does not
 }
 
-// DeferResponse reports whether the subject may store the current command's response itself. If it returns true, the
-// subject must store the response, and the command must succeed. It returns true only for a [Bundler] that has its
-// client instance's highest number so far.
+// DeferResponse reports whether the [Deferrer] may store the current command's response itself. If it returns true, the
+// Deferrer must store the response, and the command must succeed. It returns true only if the command is a [Bundler],
+// and its token has the highest number that its client instance has used so far.
 func (t *Txn) DeferResponse() bool {
 	t.response.deferred = t.response.newest && t.bundles.inCommand
 	return t.response.deferred

@@ -25,7 +25,7 @@ const (
 	largePart = 128 << 10 // capacity of the fifth and later parts
 	maxParts  = 24        // some 3 million tokens in 6 MB
 	// maxLoaded limits how many token rows are read when a shard opens. If there are more, the filter is bypassed until
-	// all of them have expired.
+	// all those rows have expired.
 	maxLoaded = 200_000
 )
 
@@ -78,7 +78,8 @@ func (f *tokenFilter) fork() tokenFilter {
 	return child
 }
 
-// addRow adds two keys for a stored row: the token without its bucket number, and the prefix of its half-day bucket.
+// addRow adds a stored token row to the filter. The row's key contains the number of a bucket, which groups the tokens
+// of 12 hours. addRow adds two items: the key without that number, and the key prefix of the whole bucket.
 func (f *tokenFilter) addRow(key, value []byte) error {
 	row, err := decodeTokenRow(value)
 	if err != nil {
@@ -100,7 +101,7 @@ func (f *tokenFilter) addRow(key, value []byte) error {
 type tokenPart struct {
 	*Filter
 
-	newest int64
+	newest int64 // the time of the newest token in this part
 }
 
 func newTokenPart(size int) *tokenPart { return &tokenPart{NewFilter(size), math.MinInt64} }

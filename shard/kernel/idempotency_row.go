@@ -6,11 +6,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// tokenRow is the decoded row of an idempotency key:
+// tokenRow is the decoded row of an idempotency key (a [Token]). It holds the results that retries get:
 //
 //	| version (1 byte) | n, 0 if random | stamp | result | n, result | n, result | ... | 0 |
 //
-// A row with a single result has version 1, and ends after that result.
+// n is the command's number, as counted by its client instance. It is 0 if the key is a random string. stamp is the
+// time of the Raft entry. A row with a single result has version 1, and ends after that result.
 type tokenRow struct {
 	n      uint64
 	stamp  int64
@@ -18,15 +19,15 @@ type tokenRow struct {
 	later  []laterResult // in ascending order of n
 }
 
-// laterResult is the result of a later command from the same client instance and entry.
+// laterResult is the result of a later command from the same client instance, in the same Raft entry.
 type laterResult struct {
 	n      uint64
 	result Result
 }
 
 const (
-	tokenRowVersion    = 1
-	tokenBundleVersion = 2
+	tokenRowVersion    = 1 // one result
+	tokenBundleVersion = 2 // several results
 
 	// tokenSpan is the range of command numbers that one row may cover. A retry therefore reads at most this many rows.
 	tokenSpan = 16

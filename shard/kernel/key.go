@@ -13,18 +13,19 @@ import (
 //
 //	| slot (2 bytes) | table (1 byte) | ... |      numbers are big-endian, so bytes sort as numbers do
 //
-// In most tables the subject follows: its app, and then its name, called the root. Each is prefixed with its length, so
-// that no ID is a prefix of another:
+// In most tables, the subject comes next. A subject is the entity that owns the row, such as a conversation or a user.
+// It is encoded as its app and then its name, which is called the root. Each is prefixed with its length, so that no ID
+// is a prefix of another:
 //
 //	| slot (2 bytes) | table (1 byte) | n (1 byte) | app, n | m (1 byte) | root, m | rest |
 //
 // The comment on each table's constant shows the rest of its keys. Every value begins with its format version. Table
-// bytes are never reused. The subjects' tables are 0x10 to 0x6f.
+// bytes are never reused. The tables 0x10 to 0x6f belong to the domain logic ([Subjects]).
 const (
 	TableRecord byte = 0x00 // only under the shard's first slot: | slot (2 bytes) | 0x00 |
 	tableTimer  byte = 0x70 // | due ms (8 bytes) | kind (1 byte) | key of the row that is due, without its slot |
 	tableOutbox byte = 0x71 // | target slot (2 bytes) | kind (1 byte) | n (1 byte) | app, n | m (1 byte) | conversation, m | user |
-	tableInbox  byte = 0x73 // | n (1 byte) | app, n | kind (1 byte) | m (1 byte) | conversation, m | user |  newest version taken, kept as tombstone
+	tableInbox  byte = 0x73 // | n (1 byte) | app, n | kind (1 byte) | m (1 byte) | conversation, m | user |; see inboxKey
 )
 
 // Scope identifies the subject that a key belongs to.
@@ -121,7 +122,7 @@ func isPrefixEnd(end, prefix []byte) bool {
 	return last >= 0 && len(end) == last+1 && end[last] == prefix[last]+1 && bytes.Equal(end[:last], prefix[:last])
 }
 
-// RecordKey is the key of a shard's record: the first key of its interval.
+// RecordKey returns the key of a shard's [Record], which is the first key of the shard's key range.
 func RecordKey(rng wire.SlotRange) []byte {
 	return AppendTable(nil, rng.First, TableRecord)
 }

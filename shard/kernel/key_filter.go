@@ -7,12 +7,12 @@ import (
 	"unsafe"
 )
 
-// KeyFilter is a Bloom filter of the keys in all shards of a node. Most reads in a chat find nothing: a new client
-// instance has no idempotency keys, and a new member has no cursor. Without the filter, the store would search each of
-// its levels for them. The store's own filters do not help scans.
+// KeyFilter is a Bloom filter of the keys in all shards of a node. Most reads in a chat find nothing: a new client has
+// no stored idempotency keys, and a new member has no read position. Without the filter, the store would search each of
+// its levels for such rows. The store's own Bloom filters do not help scans.
 //
-// It grows by adding larger parts. Keys are never removed, so an overfull filter is replaced by an empty
-// generation, which the shards fill from their rows. It is safe for concurrent use.
+// The filter grows by adding larger parts. Keys are never removed, so an overfull filter is replaced by an empty one,
+// called the next generation. The shards then fill it from their rows. A KeyFilter is safe for concurrent use.
 type KeyFilter struct {
 	maxWords int
 	current  atomic.Pointer[filterGeneration]
@@ -50,21 +50,22 @@ func NewKeyFilter(limit int64) *KeyFilter {
 // Bytes returns the memory that the filter uses.
 func (f *KeyFilter) Bytes() int64 { return 8 * int64(f.current.Load().words) }
 
-// renewed grows or replaces the filter if needed, and returns the current generation. At the size limit, shards stop
-// loading keys once the filter is full. The filter is replaced only when new writes have made it overfull. This avoids
-// endless reloading of data that is too large for it.
-func (f *KeyFilter) renewed() *filterGeneration {
+// growOrReplace grows or replaces the filter if needed, and returns the current generation.
+//
+// Once the filter is full and cannot grow, shards stop loading their stored keys into it. It is replaced only when new
+// writes have made it overfull. This avoids endless reloading of data that is too large for the filter.
+func (f *KeyFilter) growOrReplace() *filterGeneration {
 	g := f.current.Load()
 	switch last := len(g.parts[len(g.parts)-1].words); {
-	case g.has(fullKeys) && f.maxWords-g.words >= last:
+	case g.lastPartHolds(fullKeys) && f.maxWords-g.words >= last:
 		f.current.CompareAndSwap(g, g.with(min(filterGrowth*last, f.maxWords-g.words)))
-	case g.has(overfullKeys):
+	case g.lastPartHolds(overfullKeys):
 		f.current.CompareAndSwap(g, (&filterGeneration{number: g.number + 1}).with(f.maxWords))
 	}
 	return f.current.Load()
 }
 
-// with returns the generation with one more part.
+// with returns a copy of the generation that has one more part, of the given size.
 func (g *filterGeneration) with(words int) *filterGeneration {
 	memory, free := reserve(8 * words)
 	part := &filterWords{words: unsafe.Slice((*atomic.Uint64)(unsafe.Pointer(&memory[0])), words)} // it is aligned, and has no pointers
@@ -72,7 +73,8 @@ func (g *filterGeneration) with(words int) *filterGeneration {
 	return &filterGeneration{number: g.number, parts: append(slices.Clip(g.parts), part), words: g.words + words}
 }
 
-func (g *filterGeneration) has(keysPerWord int) bool {
+// lastPartHolds reports whether the last part holds at least keysPerWord keys for each of its words.
+func (g *filterGeneration) lastPartHolds(keysPerWord int) bool {
 	last := g.parts[len(g.parts)-1]
 	return last.keys.Load() >= int64(keysPerWord*len(last.words))
 }

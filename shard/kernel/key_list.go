@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// keyLists holds all keys of the shard's [TableHint.Listed] tables. A table that outgrows its list is read from the
-// store until the shard is reloaded. Such a table has rows in most slots, so few seeks are wasted.
+// keyLists holds in memory all keys of the shard's [TableHint.Listed] tables, with one list for each table. A list
+// saves a seek in every slot. A table that outgrows maxListBytes is read from the store until the shard is reloaded.
+// Such a table has rows in most slots, so few seeks are wasted.
 type keyLists struct {
 	lists  map[byte]*keyList
 	shared listedKeys // cached snapshot; nil after a list has changed
@@ -110,9 +111,10 @@ func (l *keyLists) snapshot() listedKeys {
 	return l.shared
 }
 
-// isUnlisted reports whether a view's lists prove that a row of a cached table is absent. The key filter cannot prove
-// that for a deleted row, and most dirty marks are deleted rows.
-func (m *rowMemory) isUnlisted(key []byte) bool {
+// listsRuleOut reports whether a view's key lists prove that a row of a cached table is absent. The [KeyFilter] cannot
+// prove that for a deleted row, because it never removes a key. That matters for short-lived rows, such as the marks on
+// changed conversations.
+func (m *rowMemory) listsRuleOut(key []byte) bool {
 	table := KeyTable(key)
 	if hint := m.hints[table]; !hint.Cached || !hint.Listed {
 		return false

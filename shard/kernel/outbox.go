@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// OutboxFull reports whether adding one outbox row for each user would exceed [Options.Waiting]. If so, the command
-// must be refused with Backlogged. o is the template of the rows, and its User field is ignored.
+// OutboxFull reports whether adding one [OutboxRow] for each user would exceed [Options.Waiting]. If so, the command
+// must be refused with Backlogged. The parameter o is the template of the rows, and its User field is ignored.
 func (t *Txn) OutboxFull(o OutboxRef, users []wire.UserID) bool {
 	var adds [targetBlocks]int32
 	limit := t.core.opts.Waiting
@@ -48,7 +48,8 @@ func (t *Txn) Note(o *OutboxRow) {
 	t.Outbox = true
 }
 
-// PendingNote returns the note that [Txn.Note] would replace, or the zero note.
+// PendingNote returns the payload of the outbox row that [Txn.Note] would replace. It returns the zero value if there
+// is no such row.
 func (t *Txn) PendingNote(o *OutboxRef) OutboxNote {
 	value := t.Get(outboxKey(o))
 	if value == nil {
@@ -61,8 +62,8 @@ func (t *Txn) PendingNote(o *OutboxRef) OutboxNote {
 	return note
 }
 
-// AckOutbox deletes delivered rows from the source's outbox, but only if their versions match exactly. Result.Count is
-// the number of rows deleted.
+// AckOutbox is the command that deletes delivered rows from the outbox of the slot that wrote them. It deletes a row
+// only if its version matches exactly. Result.Count is the number of rows deleted.
 type AckOutbox struct {
 	Rows []OutboxRef
 }
@@ -125,14 +126,14 @@ type OutboxBatch struct {
 const maxBatchRows = 500
 
 // OutboxBatches returns about limit undelivered rows, grouped and sorted by target slot. Batches for slots of the same
-// shard can share one [DeliverOutbox]. Targets for which skip returns true are left out. The caller uses this for
-// targets that are unreachable or have a delivery in flight, so that they do not delay the others.
+// shard can share one [DeliverOutbox]. Targets for which skip returns true are left out. The caller skips targets that
+// are unreachable or have a delivery in flight, so that they do not delay the others.
 func (c *Core) OutboxBatches(limit int, skip func(target wire.Slot) bool) ([]OutboxBatch, error) {
 	if err := c.Settle(); err != nil {
 		return nil, err
 	}
 	s := c.pending.search(pendingOutbox, 0, limit, func(key []byte) bool { return skip == nil || !skip(outboxKeyTarget(key)) })
-	rows, err := c.storedOutbox(s, limit, skip) // first, so that a stream of new rows does not starve old ones
+	rows, err := c.storedOutbox(s, limit, skip) // read before the in-memory rows, so that new rows do not starve old ones
 	if err != nil {
 		return nil, err
 	}
@@ -154,7 +155,8 @@ func (c *Core) OutboxBatches(limit int, skip func(target wire.Slot) bool) ([]Out
 	return batches, nil
 }
 
-// storedOutbox reads the outbox rows of a search's slots from the store.
+// storedOutbox reads from the store the outbox rows of s.slots. Those are the slots whose rows may not all be in
+// memory.
 func (c *Core) storedOutbox(s search, limit int, skip func(wire.Slot) bool) (all []OutboxRow, _ error) {
 	if len(s.slots) == 0 {
 		return nil, nil
@@ -167,11 +169,11 @@ func (c *Core) storedOutbox(s search, limit int, skip func(wire.Slot) bool) (all
 		if len(all) >= limit {
 			break
 		}
-		rows, some := outboxOf(v, slot, limit-len(all), skip)
+		rows, hasRows := outboxOf(v, slot, limit-len(all), skip)
 		if v.Failed() != nil {
 			return nil, v.Close()
 		}
-		if all = append(all, rows...); !some {
+		if all = append(all, rows...); !hasRows {
 			c.pending.recordScan(pendingOutbox, slot, s.before[i], never)
 		}
 	}
@@ -184,13 +186,13 @@ func outboxOf(v *View, slot wire.Slot, limit int, skip func(wire.Slot) bool) (ro
 	lo := AppendTable(nil, slot, tableOutbox)
 	end := PrefixEnd(lo)
 	for lo != nil && len(rows) < limit {
-		var at []byte // the target's prefix
+		var targetPrefix []byte // the key prefix of the rows for one target
 		n := 0
 		v.Scan(lo, end, func(key, value []byte) bool {
-			if at == nil {
-				at = slices.Clone(key[:5])
+			if targetPrefix == nil {
+				targetPrefix = slices.Clone(key[:5])
 			}
-			if !bytes.HasPrefix(key, at) || skip != nil && skip(outboxKeyTarget(key)) {
+			if !bytes.HasPrefix(key, targetPrefix) || skip != nil && skip(outboxKeyTarget(key)) {
 				return false
 			}
 			o, err := decodeOutboxRow(key, value)
@@ -201,11 +203,11 @@ func outboxOf(v *View, slot wire.Slot, limit int, skip func(wire.Slot) bool) (ro
 			rows, n = append(rows, o), n+1
 			return len(rows) < limit && n < maxBatchRows
 		})
-		if at == nil {
+		if targetPrefix == nil {
 			break
 		}
 		hasRows = true
-		if lo = PrefixEnd(at); bytes.Compare(lo, end) >= 0 {
+		if lo = PrefixEnd(targetPrefix); bytes.Compare(lo, end) >= 0 {
 			break
 		}
 	}

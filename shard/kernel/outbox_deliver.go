@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DeliverOutbox applies rows from other slots' outboxes at their target. Rows may be reordered, duplicated or late: the
-// newest version wins.
+// DeliverOutbox is the command that applies rows from other slots' outboxes in their target slots; see [OutboxRow].
+// Rows may be reordered, duplicated or late: the newest version wins.
 type DeliverOutbox struct {
 	Rows []OutboxRow
 }
@@ -56,8 +56,8 @@ func (c *DeliverOutbox) apply(t *Txn) Result {
 	return result
 }
 
-// inboxKey returns the key that stores the last applied version of an outbox row. It is used for updates that leave no
-// row of their own:
+// inboxKey returns the key under which the target slot stores the last applied version of an outbox row. It is needed
+// for updates that write no other row in which the version could be stored:
 //
 //	| slot (2 bytes) | table (1 byte) | n (1 byte) | app, n | kind (1 byte) | m (1 byte) | conversation, m | user |
 func inboxKey(o *OutboxRef) []byte {
@@ -72,12 +72,12 @@ func (t *Txn) News(o *OutboxRef) bool {
 	key := inboxKey(o)
 	if b := t.Get(key); b != nil {
 		r := OpenRow(b)
-		taken := r.Uvarint()
+		applied := r.Uvarint()
 		if err := CloseRow(r, "inbox"); err != nil {
 			t.Fail(err)
 			return false
 		}
-		if o.Version <= taken {
+		if o.Version <= applied {
 			return false
 		}
 	}

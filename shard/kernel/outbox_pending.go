@@ -10,9 +10,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Outbox rows are limited for each block of 256 target slots. The limit protects against a target shard that stops
-// accepting deliveries. It cannot be per shard, because slot ownership changes without a command, so apply must not
-// depend on it. A limit per slot would allow far too large a backlog.
+// targetBlocks is the number of blocks of 256 consecutive slots.
+//
+// The number of outbox rows is limited for each block of target slots. The limit protects against a target shard that
+// stops accepting deliveries. It cannot be per shard: the shard that owns a target slot can change without any command
+// in this shard's log, so Apply must not depend on that. A limit per slot would allow far too large a backlog.
 const targetBlocks = wire.Slots / 256
 
 func targetBlock(slot wire.Slot) int { return int(slot) >> 8 }
@@ -20,12 +22,16 @@ func targetBlock(slot wire.Slot) int { return int(slot) >> 8 }
 // never is later than any timer.
 const never = math.MaxInt64
 
-// nearMillis is how soon a timer must be due to be mirrored. It is long enough for the timers of chat lists.
+// nearMillis is how soon a timer must be due to be copied into memory. It is long enough for the timers that update
+// chat lists.
 const nearMillis = 60_000
 
 // pending is the Core's in-memory index of timers and outbox rows, which saves queries from scanning thousands of
-// slots. Every committed row is in a mirror, or its slot is listed or held, or both. The index can be rebuilt from the
-// rows.
+// slots. The index can be rebuilt from the rows. It finds every committed row in at least one of three ways:
+//
+//   - The row is mirrored: a copy of it is in memory.
+//   - The row's slot is listed: a query must read that slot from the store.
+//   - The row's slot is held: it has a due timer that a caller has set aside. See [pending.hold].
 type pending struct {
 	// rows counts outbox rows by target block, including uncommitted ones. Only apply uses it.
 	rows [targetBlocks]int
@@ -33,34 +39,36 @@ type pending struct {
 	allMirrored bool
 	// firstUncommitted is the earliest due time of any uncommitted timer, or never.
 	firstUncommitted atomic.Int64
-	// cleanups marks the timer kinds that are queued separately from the deadlines. It never changes.
+	// cleanups marks the timer kinds that no user waits for, such as retention. All other timers are called deadlines.
+	// The array never changes.
 	cleanups [256]bool
 
 	mu struct {
 		sync.Mutex
 		mirrors [pendingQueues]mirror
 		listed  [pendingQueues]map[wire.Slot]slotEntry
-		held    map[wire.Slot]int64                // slots with timers that hold has set aside, and their earliest due time
+		held    map[wire.Slot]int64                // the held slots, with the earliest due time of their held timers
 		least   [pendingQueues][targetBlocks]int64 // lower bound of the due times in each block's listed slots
 		clock   uint64                             // logical clock, incremented by each change to a slot and by each load
 		cursor  wire.Slot                          // slot at which the next search for cleanups starts
 	}
 }
 
-// The queues. Cleanups have their own, so that no deadline waits behind a backlog of them.
+// The index has three queues: deadlines, outbox rows and cleanups. Cleanups have their own queue, so that no deadline
+// waits behind a backlog of them. pendingQueues is the number of queues.
 const (
-	pendingTimers = iota
+	pendingDeadlines = iota
 	pendingOutbox
 	pendingCleanups
 	pendingQueues
 )
 
-// slotEntry lists a slot that may have rows outside the mirror. earliest is a lower bound of their due times. Apply
-// only lowers it. A query that has scanned the slot raises it, unless change shows that apply has written to the slot
-// since.
+// slotEntry lists a slot that may have rows outside the mirror. Its field earliest is a lower bound of the due times of
+// those rows. Apply only lowers that bound. A query raises it after scanning the slot, unless Apply has written to the
+// slot in the meantime.
 type slotEntry struct {
 	earliest int64
-	change   uint64 // the clock at the slot's last change
+	change   uint64 // the value of pending.mu.clock at the slot's last change
 }
 
 func isPending(key []byte) bool { return KeyTable(key) == tableOutbox || KeyTable(key) == tableTimer }
@@ -75,7 +83,7 @@ func (p *pending) queueOf(key []byte) (queue int, ok bool) {
 	case len(key) > timerKindAt && p.cleanups[key[timerKindAt]]:
 		return pendingCleanups, true
 	default:
-		return pendingTimers, true
+		return pendingDeadlines, true
 	}
 }
 
@@ -119,12 +127,13 @@ func (p *pending) setLocked(queue int, slot wire.Slot, w slotEntry) {
 	p.mu.listed[queue][slot], *least = w, min(*least, w.earliest)
 }
 
-// listLoaded lists a slot by its first timer, whose due time is a lower bound for all its other timers.
-func (p *pending) listLoaded(key []byte, deadlines bool) {
+// listLoaded lists a slot, given the key of its first timer. That timer's due time is a lower bound for all other
+// timers of the slot. The slot is listed for cleanups, and also for deadlines if withDeadlines is true.
+func (p *pending) listLoaded(key []byte, withDeadlines bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.listLocked(pendingCleanups, KeySlot(key), timerKeyDue(key)); deadlines {
-		p.listLocked(pendingTimers, KeySlot(key), timerKeyDue(key))
+	if p.listLocked(pendingCleanups, KeySlot(key), timerKeyDue(key)); withDeadlines {
+		p.listLocked(pendingDeadlines, KeySlot(key), timerKeyDue(key))
 	}
 }
 
@@ -148,13 +157,13 @@ func (p *pending) releaseHeld() {
 
 func (p *pending) releaseHeldLocked() {
 	for slot, due := range p.mu.held {
-		p.listLocked(pendingTimers, slot, due)
+		p.listLocked(pendingDeadlines, slot, due)
 		p.listLocked(pendingCleanups, slot, due)
 	}
 	clear(p.mu.held)
 }
 
-// committed ends a commit.
+// committed updates the index after a batch has been written to the store.
 func (p *pending) committed() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -191,7 +200,8 @@ func (p *pending) get(key []byte) (value []byte, known bool) {
 	return value, value != nil || queue == pendingOutbox && p.allMirrored
 }
 
-// search lists the mirrored rows and the slots in which a query finds timers or outbox rows.
+// search is the result of a lookup in the index. It has the matching mirrored rows, and the slots that the query must
+// still read from the store.
 type search struct {
 	queue    int
 	mirrored []mirrorRow
@@ -199,13 +209,13 @@ type search struct {
 	before   []slotEntry // each slot's entry at the time of the search, for [pending.recordScan]
 }
 
-// search returns, in order, the slots that may have rows due by now. It also returns up to limit mirrored rows that are
-// due and wanted.
-func (p *pending) search(queue int, now int64, limit int, wanted func(key []byte) bool) search {
+// search finds the slots that may have rows due by now, in slot order. It also finds up to limit mirrored rows that are
+// due, and for which isWanted returns true.
+func (p *pending) search(queue int, now int64, limit int, isWanted func(key []byte) bool) search {
 	p.mu.Lock()
 	s := search{queue: queue}
 	p.addDueSlotsLocked(&s, now, wire.SlotRange{Last: wire.Slots - 1}, wire.Slots)
-	return p.addMirroredAndUnlock(s, now, limit, wanted)
+	return p.addMirroredAndUnlock(s, now, limit, isWanted)
 }
 
 // searchCleanups is like search, but for up to limit slots of the cleanup queue. It visits slots round-robin, so that
@@ -225,7 +235,8 @@ func (p *pending) searchCleanups(now int64, limit int) search {
 
 func anyKey([]byte) bool { return true }
 
-// addDueSlotsLocked adds slots of a range until the search has limit of them.
+// addDueSlotsLocked adds to s the listed slots in a range that may have rows due by now. It stops when s has limit
+// slots.
 func (p *pending) addDueSlotsLocked(s *search, now int64, slots wire.SlotRange, limit int) {
 	const blockSlots = wire.Slots / targetBlocks
 	for block := targetBlock(slots.First); block <= targetBlock(slots.Last) && len(s.slots) < limit; block++ {
@@ -247,15 +258,15 @@ func (p *pending) addDueSlotsLocked(s *search, now int64, slots wire.SlotRange, 
 	}
 }
 
-func (p *pending) addMirroredAndUnlock(s search, now int64, limit int, wanted func(key []byte) bool) search {
-	rows := rowsOf(&p.mu.mirrors[s.queue]).Clone() // copy-on-write, so that wanted is called without the lock
+func (p *pending) addMirroredAndUnlock(s search, now int64, limit int, isWanted func(key []byte) bool) search {
+	rows := rowsOf(&p.mu.mirrors[s.queue]).Clone() // copy-on-write, so that isWanted is called without the lock
 	p.mu.Unlock()
 	slots := slices.Sorted(slices.Values(s.slots))
 	rows.Ascend(func(r mirrorRow) bool {
 		if len(s.mirrored) >= limit || dueOf(r.key) > now {
 			return false
 		}
-		if _, listed := slices.BinarySearch(slots, KeySlot(r.key)); !listed && wanted(r.key) {
+		if _, listed := slices.BinarySearch(slots, KeySlot(r.key)); !listed && isWanted(r.key) {
 			s.mirrored = append(s.mirrored, r)
 		}
 		return true
@@ -263,8 +274,8 @@ func (p *pending) addMirroredAndUnlock(s search, now int64, limit int, wanted fu
 	return s
 }
 
-// recordScan records a slot's first due time, or never, after a query has scanned it. It does nothing if the slot has
-// changed since the search.
+// recordScan records the earliest due time in a slot, after a query has scanned the slot. The constant never means that
+// the slot has no rows. recordScan does nothing if the slot has changed since the search.
 func (p *pending) recordScan(queue int, slot wire.Slot, before slotEntry, first int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -293,11 +304,12 @@ func (f *pendingRows) list(queue int, slot wire.Slot, due int64) {
 	}
 }
 
-// add records an outbox row or a slot's first timer, and reports whether it needs the table's next row.
+// add records an outbox row or a slot's first timer. It reports whether the pass should read the next row of the same
+// table and slot.
 func (f *pendingRows) add(key, _ []byte) (more bool, _ error) {
 	if KeyTable(key) == tableTimer {
 		w, err := decodeTimerKey(key)
-		f.list(pendingTimers, KeySlot(key), w.Due)
+		f.list(pendingDeadlines, KeySlot(key), w.Due)
 		f.list(pendingCleanups, KeySlot(key), w.Due)
 		return false, err
 	}
@@ -349,7 +361,7 @@ func (p *pending) reset(found *pendingRows) {
 		}
 	}
 	p.mu.held = map[wire.Slot]int64{}
-	p.mu.mirrors = [pendingQueues]mirror{pendingTimers: newMirror(timerDueAt), pendingOutbox: newMirror(0), pendingCleanups: newMirror(timerDueAt)}
+	p.mu.mirrors = [pendingQueues]mirror{pendingDeadlines: newMirror(timerDueAt), pendingOutbox: newMirror(0), pendingCleanups: newMirror(timerDueAt)}
 	p.allMirrored = p.count() == 0
 	p.firstUncommitted.Store(never)
 }

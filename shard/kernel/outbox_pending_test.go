@@ -73,7 +73,7 @@ func TestLookIsNoNews(t *testing.T) {
 		p.write(Timer{Due: due, Kind: 2, Row: AppendTable(nil, 1, tableNote)}.key(), []byte{1}, -nearMillis)
 	}
 	slots := func(now int64) ([]wire.Slot, []slotEntry) {
-		s := p.search(pendingTimers, now, 1, nil)
+		s := p.search(pendingDeadlines, now, 1, nil)
 		return s.slots, s.before
 	}
 	earliest := func() int64 {
@@ -86,12 +86,12 @@ func TestLookIsNoNews(t *testing.T) {
 	add(100)
 	_, before := slots(100)
 	add(50)
-	p.recordScan(pendingTimers, 1, before[0], never)
+	p.recordScan(pendingDeadlines, 1, before[0], never)
 	if got := earliest(); got != 50 {
 		t.Errorf("after a late look the first timer is at %d, want 50", got)
 	}
 	_, before = slots(100)
-	p.recordScan(pendingTimers, 1, before[0], 70)
+	p.recordScan(pendingDeadlines, 1, before[0], 70)
 	if got := earliest(); got != 70 {
 		t.Errorf("after a look the first timer is at %d, want 70", got)
 	}
@@ -102,7 +102,7 @@ func TestLookIsNoNews(t *testing.T) {
 		t.Fatal(err)
 	}
 	add(80)
-	p.recordScan(pendingTimers, 1, before[0], never)
+	p.recordScan(pendingDeadlines, 1, before[0], never)
 	if got := earliest(); got != 80 {
 		t.Errorf("after a reload and a late look the first timer is at %d, want 80", got)
 	}

@@ -9,24 +9,24 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// OutboxKind is the type of update that an outbox row carries. The subjects define the values, which are stored on
-// disk: add new ones at the end, and never renumber.
+// OutboxKind is the type of update that an [OutboxRow] carries. The domain logic ([Subjects]) defines the values, which
+// are stored on disk: add new ones at the end, and never renumber.
 type OutboxKind uint8
 
 const outboxKindEnd OutboxKind = 17 // one above the highest kind
 
-// toUser reports whether rows of this kind go from the conversation to the user. Otherwise they go from the user to the
-// conversation.
+// toUser reports whether rows of this kind go from the conversation to the user. Only three kinds go from the user to
+// the conversation: state.OutboxBlock (2), state.OutboxWill (3) and state.OutboxCallStop (14).
 func (k OutboxKind) toUser() bool { return k != 2 && k != 3 && k != 14 }
 
-// An OutboxRef identifies one version of an outbox row. A row connects two subjects, usually a conversation and a user.
-// Other kinds of subjects put their names in the same two fields.
+// An OutboxRef identifies one version of an outbox row. A row connects two entities, usually a conversation and a user.
+// Other kinds of entities put their names in the fields Conversation and User too.
 type OutboxRef struct {
 	Kind         OutboxKind
 	App          wire.AppID
 	Conversation wire.ConversationID
 	User         wire.UserID
-	Version      uint64 // grows with each change of the same subject
+	Version      uint64 // grows with each new update under the same key
 }
 
 // Target returns the slot the row is for.
@@ -92,7 +92,7 @@ type NoteMore struct {
 // IsZero reports whether all fields are empty.
 func (m *NoteMore) IsZero() bool { return m.ID == "" && len(m.Mentions) == 0 && !m.MentionAll }
 
-// Append appends the durable form.
+// Append appends the encoding of m to dst.
 func (m *NoteMore) Append(dst []byte) []byte {
 	return bin.AppendBool(AppendIDs(bin.AppendString(dst, m.ID), m.Mentions), m.MentionAll)
 }
@@ -102,10 +102,11 @@ func ReadNoteMore(r *bin.Reader) NoteMore {
 	return NoteMore{ID: ReadID[wire.MessageID](r), Mentions: ReadIDs[wire.UserID](r, MaxListed), MentionAll: r.Bool()}
 }
 
+// The flags in the first byte of an encoded OutboxNote.
 const (
 	noteOn   = 1
 	noteMore = 2 // a NoteMore follows
-	noteEnd  = 4
+	noteEnd  = 4 // the lowest invalid value
 )
 
 func (n *OutboxNote) encode(dst []byte) []byte {
@@ -147,8 +148,8 @@ func readOutboxNote(r *bin.Reader) OutboxNote {
 	return n
 }
 
-// An OutboxRow is an update from one slot to another, such as a membership for a user's list, a block or a will. There
-// are no transactions across slots, so such updates go through a transactional outbox:
+// An OutboxRow is an update from one slot to another. For example, a conversation reports a new membership to the
+// member's slot. There are no transactions across slots, so such updates go through a transactional outbox:
 //
 //  1. The command writes the row under its own slot, in the same batch as its change.
 //  2. The shard's leader proposes it to the target's shard in a [DeliverOutbox].

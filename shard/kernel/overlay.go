@@ -11,24 +11,25 @@ import (
 
 // overlay holds a batch's uncommitted writes.
 //
-// Writes are only appended to a list, because a send reads nothing that is not cached. The first read builds a hash
-// table, because nearly all reads in apply are point reads. Only a scan chains the rows by (slot, table), and it sorts
-// only the rows that it needs. An indexed Pebble batch would sort every write.
+// A write is only appended to a list. Indexes are built on demand, because the most common command, sending a message,
+// reads only from caches. The first read builds a hash table, which serves point reads. The first scan also links the
+// rows of each slot and table into a list, and each scan sorts only the rows that it needs. An indexed Pebble batch
+// would sort every write.
 //
 // One overlay is reused for all batches.
 type overlay struct {
-	table         []uint32       // open-addressing hash table of row numbers plus 1; 0 is free
-	rows          [][]overlayRow // in chunks, so that rows never move
-	count         int            // number of rows
-	hashed        int            // rows added to the hash table or merged into earlier rows
-	tables        [256]bool      // tables that have a row; most reads are for other tables
-	heads         map[uint32]*overlayRow
-	indexed       int        // rows chained in heads, by slot and table, the newest first
-	deletedRanges []keyRange // range deletions in the batch
-	arena         arena      // holds keys and values
-	bytes         int        // total size of all writes
-	sorted        []rowRef   // one for each row, until inOrder
-	spare         []rowRef   // scratch of inOrder
+	table         []uint32               // open-addressing hash table of row numbers plus 1; 0 is free
+	rows          [][]overlayRow         // in chunks, so that rows never move
+	count         int                    // number of rows
+	hashed        int                    // how many rows the method hash has processed
+	tables        [256]bool              // the tables that the batch has written to; most reads are for other tables
+	heads         map[uint32]*overlayRow // the linked list of rows for each slotTable value, newest first
+	indexed       int                    // how many rows have been processed for those lists
+	deletedRanges []keyRange             // range deletions in the batch
+	arena         arena                  // holds keys and values
+	bytes         int                    // total size of all writes
+	sorted        []rowRef               // one reference for each row, in write order until inOrder sorts them
+	spare         []rowRef               // scratch of inOrder
 }
 
 // overlayRow is a row that the batch wrote. A nil value is a deletion.
@@ -90,7 +91,7 @@ func (o *overlay) find(key []byte) *overlayRow {
 // put records a write. It copies key and value.
 func (o *overlay) put(key, value []byte) {
 	o.bytes += len(key) + len(value) + writeBytes
-	o.add(key, o.arena.keep(value))
+	o.add(key, o.arena.clone(value))
 }
 
 // delete records a deletion.
@@ -104,7 +105,7 @@ func (o *overlay) add(key, value []byte) {
 	if o.count == len(o.rows)*overlayChunk {
 		o.rows = append(o.rows, make([]overlayRow, overlayChunk))
 	}
-	*o.at(o.count) = overlayRow{key: o.arena.keep(key), value: value}
+	*o.at(o.count) = overlayRow{key: o.arena.clone(key), value: value}
 	o.sorted = append(o.sorted, rowRef(slotTable(key))<<32|rowRef(o.count))
 	o.tables[KeyTable(key)] = true
 	o.count++
@@ -136,6 +137,7 @@ func (o *overlay) grow() {
 	}
 }
 
+// slotTable returns the first three bytes of a key, its slot and its table, as one number.
 func slotTable(key []byte) uint32 {
 	return uint32(key[0])<<16 | uint32(key[1])<<8 | uint32(key[2])
 }
@@ -209,7 +211,7 @@ func (o *overlay) clear() {
 	o.count, o.hashed, o.indexed, o.bytes = 0, 0, 0, 0
 	if o.arena.clear() {
 		for _, rows := range o.rows {
-			clear(rows) // or they would keep the dropped chunks alive
+			clear(rows) // otherwise the rows would keep the arena's dropped chunks alive
 		}
 	}
 }
@@ -245,8 +247,8 @@ const (
 	trimAfter  = 64 // batches between two trims
 )
 
-// keep copies a value into the arena. The copy is never nil.
-func (a *arena) keep(value []byte) []byte {
+// clone copies a value into the arena. The copy is never nil.
+func (a *arena) clone(value []byte) []byte {
 	if a.used == 0 || len(a.chunks[a.used-1])+len(value) > cap(a.chunks[a.used-1]) {
 		a.next(len(value))
 	}

@@ -8,7 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// rowRef holds a row's slot and table in its upper 32 bits, and its row number in the lower 32.
+// rowRef refers to a row of an [overlay]. Its upper 32 bits hold the row's slot and table. Its lower 32 bits hold the
+// row's position in write order.
 type rowRef uint64
 
 func (p rowRef) row() int        { return int(uint32(p)) }

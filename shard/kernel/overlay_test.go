@@ -8,7 +8,7 @@ func TestArenaKeepsWhatRecentBatchesNeeded(t *testing.T) {
 	batches := func(n, chunks int) {
 		for range n {
 			for range chunks {
-				a.keep(value)
+				a.clone(value)
 			}
 			a.clear()
 		}

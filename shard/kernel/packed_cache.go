@@ -10,13 +10,17 @@ import (
 	"sync"
 )
 
-// PackedCache holds small values for all shards of a node, with about 25 bytes of overhead each. A million
-// conversations fit, so that a send to any of them reads nothing from the store. The cache is bounded in bytes, evicts
-// the oldest values first, and is safe for concurrent use.
+// PackedCache holds small values for all shards of a node, with about 25 bytes of overhead each. The rows of a million
+// conversations fit, so that sending a message to any of them reads nothing from the store. The cache is bounded in
+// bytes, evicts the oldest values first, and is safe for concurrent use.
 //
-// Its memory is outside the Go heap, where the garbage collector would double its cost. Pages are touched only as the
-// cache fills. Until it is nearly full, new values reuse the space of dropped, outgrown and expired ones. Otherwise
-// short-lived rows, such as dirty marks, would eventually fill it even with little live data.
+// The cache is divided into stripes, each with its own lock. A stripe has a circular log of records, and a hash index
+// into that log. The index consists of buckets, and each entry of a bucket is called a way. A way holds a tag, which is
+// part of a key's hash, and the position of the key's record.
+//
+// The memory is outside the Go heap, because on the heap the garbage collector would double its cost. Pages are touched
+// only as the cache fills. Until the cache is nearly full, new values reuse the space of values that were dropped, have
+// expired or have moved. Otherwise short-lived rows would eventually fill the cache, even with little live data.
 type PackedCache struct {
 	stripes [packedStripes]packedStripe
 	expired int64 // the last step of [PackedCache.Expire]; 0: there was none
@@ -27,7 +31,7 @@ const (
 	// maxPackedBytes keeps a few large values from evicting many small ones.
 	maxPackedBytes = 2048
 	minStripeBytes = 1 << 10
-	maxStripeBytes = 1 << 30 // two laps of the log fit in a position
+	maxStripeBytes = 1 << 30 // so that a 32-bit position can count two laps of the log
 
 	// A record of the log is | second half of the key's hash (8 bytes) | length (2 bytes) | unused bytes after it (1 byte) | value |.
 	recordHead = 11
@@ -36,7 +40,8 @@ const (
 	// A hole is a freed record. Holes are listed in size classes that are holeClassBytes wide. An allocation searches
 	// holeClasses classes, starting at its own.
 	holeClassBytes, holeClasses = 8, 12
-	// A bucket of the index is | tag (4 bytes) | ... | position (4 bytes) | ... |. A free way has the tag 0.
+	// A bucket of the index has the tags of its ways (4 bytes each), followed by their positions (4 bytes each). A free
+	// way has the tag 0.
 	bucketWays  = 16
 	bucketBytes = 2 * 4 * bucketWays
 	// bucketLoad is the average number of used ways per bucket at which the index doubles. A key takes the emptier of
@@ -48,8 +53,8 @@ const (
 type packedStripe struct {
 	mu      sync.Mutex
 	log     []byte
-	written uint64 // total bytes over all laps; a record's position is the low 32 bits at its write
-	index   []byte // a power of two of buckets; it grows within its capacity
+	written uint64 // total bytes written over all laps; a record's position is the low 32 bits of this count when it was written
+	index   []byte // the number of buckets is a power of two; the slice grows within its capacity
 	used    int    // ways in use
 
 	// holes has a free list for each size class. A link is a position plus one. The first bytes of a hole link to the
@@ -122,7 +127,7 @@ func (p *PackedCache) put(key keyHash, value []byte) (replaced bool) {
 	return replaced
 }
 
-// offer is put, but it adds a new key only while three quarters of the cache are unused.
+// offer is like put, but it adds a new key only if three quarters of the key's stripe are still unused.
 func (p *PackedCache) offer(key keyHash, value []byte) {
 	s := p.lock(key)
 	defer s.mu.Unlock()
@@ -140,7 +145,7 @@ func (s *packedStripe) replace(w way, record []byte, key keyHash, value []byte) 
 			s.free(w)
 		}
 	case record == nil:
-		s.append(s.vacate(key), key, value, 0)
+		s.append(s.chooseWay(key), key, value, 0)
 	case unused >= 0 && unused <= math.MaxUint8: // the count of unused bytes must fit in one byte
 		writeRecord(record, key, value)
 	default: // reallocate with spare bytes, because it will probably grow again
@@ -149,13 +154,13 @@ func (s *packedStripe) replace(w way, record []byte, key keyHash, value []byte) 
 	}
 }
 
-// fill adds a value for an absent key, if current returns true. current is called under the lock, so a writer that
-// first makes current false and then calls put or drop always wins.
-func (p *PackedCache) fill(key keyHash, value []byte, current func() bool) {
+// fill adds a value for an absent key, if isCurrent returns true. It calls isCurrent under the lock. So fill never
+// leaves a stale value behind, provided that a writer first makes isCurrent false and then calls put or drop.
+func (p *PackedCache) fill(key keyHash, value []byte, isCurrent func() bool) {
 	s := p.lock(key)
 	defer s.mu.Unlock()
-	if _, record := s.find(key); record == nil && s.fits(value) && current() {
-		s.append(s.vacate(key), key, value, 0)
+	if _, record := s.find(key); record == nil && s.fits(value) && isCurrent() {
+		s.append(s.chooseWay(key), key, value, 0)
 	}
 }
 
@@ -175,10 +180,11 @@ func (p *PackedCache) drop(key keyHash) {
 // oldAge is the age from which a value is about to be overwritten.
 func (s *packedStripe) oldAge() int { return len(s.log) / 4 * 3 }
 
-// reusesHoles reports whether no record is old yet. After that, a value in a hole would soon be evicted.
+// reusesHoles reports whether holes may still be reused. That ends when the first record reaches oldAge, because a
+// value that is put in an old hole would soon be evicted.
 func (s *packedStripe) reusesHoles() bool { return s.written <= uint64(s.oldAge()) }
 
-// release makes a way's record a hole. The way must be freed or set next.
+// release turns a way's record into a hole. The caller must then call free or set for that way.
 func (s *packedStripe) release(w way, record []byte) {
 	if !s.reusesHoles() {
 		return
@@ -253,8 +259,9 @@ func (s *packedStripe) find(key keyHash) (way, []byte) {
 	return 0, nil
 }
 
-// vacate returns a way for a new key: a free one in the emptier bucket, or that of the oldest value.
-func (s *packedStripe) vacate(key keyHash) way {
+// chooseWay returns a way for a new key. It is a free way in the emptier of the key's two buckets. If both are full, it
+// is the way of their oldest value.
+func (s *packedStripe) chooseWay(key keyHash) way {
 	if s.used >= len(s.index)/bucketBytes*bucketLoad && len(s.index) < cap(s.index) {
 		s.grow()
 	}
@@ -342,8 +349,8 @@ func writeRecord(record []byte, key keyHash, value []byte) {
 	copy(record[recordHead:], value)
 }
 
-// keyHash replaces a row's key, which is several times as long. The cache compares 101 of its bits, and the seeds are
-// secret, so collisions are far rarer than hardware memory errors.
+// keyHash stands in for a row's key, which is several times as long. The cache compares 101 bits of the hash, and the
+// seeds are secret, so collisions are far rarer than hardware memory errors.
 type keyHash [2]uint64
 
 func (h keyHash) tag() uint32 { return uint32(h[0]>>32) | 1<<31 }

@@ -5,7 +5,8 @@ import (
 	"time"
 )
 
-// A pass over the cache takes eight hours, in steps that hold a stripe's lock only briefly.
+// Expiry makes one pass over the cache every eight hours. The cache is divided into stripes with separate locks, and
+// each step of the pass covers one slice of one stripe, so it holds that lock only briefly.
 const (
 	expirySlices = 64 // steps per stripe
 	expirySteps  = packedStripes * expirySlices
@@ -24,6 +25,8 @@ func (p *PackedCache) Expire(now time.Time) {
 	p.expired = max(due, 0)
 }
 
+// expire visits one slice of the stripe's index. It drops the values that are still marked idle from the previous pass,
+// and marks all others as idle. Using a value clears its mark.
 func (s *packedStripe) expire(slice int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -2,13 +2,14 @@ package kernel
 
 import "errors"
 
-// Peek calls read with the rows of the last applied entry, and returns the reader's error.
+// Peek calls the function read with a [Reader] of the rows as of the last applied entry. It returns that Reader's
+// error.
 //
 // Peek is for the few rows that a leader reads after each entry. A [View] would force a separate commit for every
-// entry, and then search the store for rows that apply has just written. Peek reads the buffered rows instead, as apply
-// does. It blocks Apply, so read must be brief, and must not call back into the shard.
+// entry, and then search the store for rows that Apply has just written. Peek reads the buffered rows instead, as Apply
+// does. Peek blocks Apply, so the function must be brief, and must not call back into the shard.
 //
-// Values are valid only until read returns. Each scan must stay within one slot and table.
+// Values are valid only until the function returns. Each scan must stay within one slot and table.
 func (s *Source) Peek(read func(Reader)) error {
 	if s.peek != nil {
 		if done, err := s.peek(read); done {
@@ -23,9 +24,9 @@ func (s *Source) Peek(read func(Reader)) error {
 	return v.Close()
 }
 
-// peekBuffered runs read on the uncommitted batch. It returns false if the caller must use a view instead, which
-// happens in two cases. When nothing is buffered, a snapshot may be replacing the store's rows. When the shard is
-// sealed, its children may be writing them.
+// peekBuffered calls the function read on the uncommitted batch. It returns false if the caller must use a view
+// instead, which happens in two cases. When nothing is buffered, a snapshot may be replacing the store's rows. When the
+// shard is frozen for a split or merge (see [Seal]), its child shards may be writing those rows.
 func (c *Core) peekBuffered(read func(Reader)) (done bool, _ error) {
 	if !c.unsettled.Load() {
 		return false, nil
@@ -36,9 +37,9 @@ func (c *Core) peekBuffered(read func(Reader)) (done bool, _ error) {
 		return false, nil
 	}
 	b := &c.txn.batch
-	end := b.own.arena.end()
+	end := b.buffered.arena.end()
 	read(peeker{c})
-	b.own.arena.truncate(end)
+	b.buffered.arena.truncate(end)
 	err := errors.Join(b.err, b.closeIterators())
 	b.err = nil // a failed query does not stop apply
 	return true, err

@@ -33,13 +33,13 @@ func TestPeekReadsGatheredRows(t *testing.T) {
 		if settled {
 			p.commitRows(t, func(*Txn) {})
 		}
-		before := p.txn.own.arena.end()
+		before := p.txn.buffered.arena.end()
 		err := p.Peek(func(r Reader) {
 			for range 30 {
 				model.check(t, rng, r, subjects)
 			}
 		})
-		if after := p.txn.own.arena.end(); err != nil || after != before || p.unsettled.Load() == settled {
+		if after := p.txn.buffered.arena.end(); err != nil || after != before || p.unsettled.Load() == settled {
 			t.Fatalf("step %d: error %v, memory from %v to %v, unsettled %v", step, err, before, after, p.unsettled.Load())
 		}
 	}

@@ -18,9 +18,10 @@ const (
 	levelVersion    = 3
 )
 
-// The format levels that an entry can be marked with.
+// A format level is a version of the cluster's durable formats and rules. These constants bound the levels that an
+// entry can be marked with.
 const (
-	firstMarkedLevel = 11
+	firstMarkedLevel = 11 // the level that introduced the mark
 
 	// MaxLevel is the newest level whose rules this build can apply. It equals cluster.FormatLevel.
 	MaxLevel = 22
@@ -66,8 +67,8 @@ func appendEntryBody(b []byte, stampMillis int64, commands [][]byte) []byte {
 	return b
 }
 
-// Bundled marks an entry so that its commands may share rows (see [Bundle]), and returns it. All nodes of the cluster
-// must support format level 7.
+// Bundled marks an entry so that its commands may share rows (see [Bundle]), and returns the entry. All nodes of the
+// cluster must support format level 7, which introduced shared rows.
 func Bundled(entry []byte) []byte {
 	entry[0] = max(entry[0], bundlingVersion)
 	return entry
@@ -78,8 +79,8 @@ func DecodeEntry(b []byte) (stampMillis int64, commands [][]byte, err error) {
 	return decodeEntry(new(bin.Reader), nil, b)
 }
 
-// decodeEntry appends the commands to a slice.
-func decodeEntry(in *bin.Reader, to [][]byte, b []byte) (stampMillis int64, commands [][]byte, err error) {
+// decodeEntry is like DecodeEntry, but reuses the given reader, and appends the commands to dst.
+func decodeEntry(in *bin.Reader, dst [][]byte, b []byte) (stampMillis int64, commands [][]byte, err error) {
 	in.Reset(b)
 	if ReadVersion(in, levelVersion) == levelVersion {
 		if level := in.Byte(); (level < firstMarkedLevel || level > MaxLevel) && in.Err() == nil {
@@ -91,7 +92,7 @@ func decodeEntry(in *bin.Reader, to [][]byte, b []byte) (stampMillis int64, comm
 		in.Fail(fmt.Errorf("%w: stamp %d", bin.ErrRange, stamp))
 	}
 	n := in.Count(MaxCommands)
-	commands = slices.Grow(to, n)
+	commands = slices.Grow(dst, n)
 	for range n {
 		commands = append(commands, in.Bytes())
 	}

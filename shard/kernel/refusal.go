@@ -16,10 +16,10 @@ const (
 	Gone                  // it was destroyed, expired or recalled
 	Limit                 // a limit of the policy or the server is exceeded
 	TooOld                // a retry is older than the idempotency window, so its outcome is unknown
-	Conflict              // another device or session holds it
+	Conflict              // another device or session holds the requested resource
 	Muted                 // the user or the conversation is muted
 	Invalid               // the command is invalid, and a retry cannot succeed
-	StartOver             // the position is not in the log any more, or never was
+	StartOver             // the requested offset is no longer in the conversation's or user's log, or never was
 	Moved                 // the slot belongs to another shard
 	Blocked               // the user does not want to be added
 	Backlogged            // the outbox backlog for a target slot is full; retry later
@@ -31,7 +31,7 @@ const (
 	MutedForNow           // the user is muted temporarily; Muted has no end time
 	BannedUser            // the user is banned from signing in to the app
 	Sealed                // the shard is being split or merged; retry at the child shard
-	TooSoon               // slow mode, for [Result.RetryAfter]; or a room's message budget
+	TooSoon               // slow mode applies (see [Result.RetryAfter]), or a room's message rate limit is reached
 	refusalEnd
 )
 
@@ -47,7 +47,7 @@ func (r Refusal) String() string {
 	return fmt.Sprintf("refusal %d", uint8(r))
 }
 
-// RefusedError is a query's refusal. The rules are the same as for commands.
+// RefusedError is the error with which a query is refused. It uses the same reasons as commands do.
 type RefusedError struct {
 	Refusal Refusal
 	Text    string // human-readable explanation

@@ -15,28 +15,29 @@ type Result struct {
 	Refusal Refusal // None if the command succeeded
 	Text    string  // human-readable explanation of a refusal
 	Again   bool    // the command was a retry, and this is the stored result
-	Existed bool    // for a create: it already existed
+	Existed bool    // for a command that creates something: it already existed
 
 	Conversation wire.ConversationID
 	MessageID    wire.MessageID
 	Seq          wire.Seq
-	Offset       wire.Offset // offset of the log entry that the command added; 0 for none
+	Offset       wire.Offset // offset of the entry that the command added to a conversation's or user's log; 0 for none
 	Timestamp    int64       // time of the message or the change, in milliseconds since 1970
 	Users        []UserResult
-	Login        uint64 // number of the login that took the tag; also [Result.RelationVersion] and [Result.ClaimNumber]
-	Count        uint64 // how many rows the command dealt with; also [Result.ShownTime]
-	More         bool   // a sweep or a trim has more to do
+	Login        uint64 // for a sign-in: its number; other commands reuse the field, see [Result.RelationVersion] and [Result.ClaimNumber]
+	Count        uint64 // how many rows the command processed; also reused, see [Result.ShownTime] and [Result.RetryAfter]
+	More         bool   // a command that works in steps, such as a [Sweep], has more to do
 
-	Conversations []wire.ConversationID // for a unique conversation: the candidates, oldest first
-	Data          []byte                // for an update: the changes, as in Entry.Changed
+	Conversations []wire.ConversationID // for a lookup of the conversation with a given member set: the candidates, oldest first
+	Data          []byte                // a payload that depends on the command, such as the changes made by an update
 }
 
-// RelationVersion returns, for a change to the relationship of two users, the version that their
-// contacts reach once the outbox is delivered. It is 0 if nothing changed.
+// RelationVersion applies to a command that changes the relationship of two users. It returns the version that both
+// users' contact lists reach once the change has been delivered to them. It is 0 if nothing changed.
 func (r *Result) RelationVersion() uint64 { return r.Login }
 
-// ShownTime returns, for a send, the time that the native protocol shows. Count holds how many milliseconds Timestamp
-// is ahead of that time. It is nonzero after an earlier message was stamped by a wrong clock.
+// ShownTime applies to a command that sends a message. It returns the message's time as Quorate's own client protocol
+// shows it. That time is Count milliseconds before Timestamp. Count is nonzero only after a wrong clock gave an earlier
+// message a time in the future.
 func (r *Result) ShownTime() int64 { return r.Timestamp - int64(r.Count) }
 
 // RetryAfter returns how long to wait after the refusal [TooSoon]. It is 0 for any other result.
@@ -47,7 +48,8 @@ func (r *Result) RetryAfter() time.Duration {
 	return time.Duration(r.Count) * time.Millisecond
 }
 
-// ClaimNumber returns, for a claim of a unique value, the number of the claim that holds the value.
+// ClaimNumber applies to a command that reserves a value in a unique index. It returns the number of the reservation
+// that holds the value.
 func (r *Result) ClaimNumber() uint64 { return r.Login }
 
 // UserResult is one user's outcome in a command about several users.
@@ -81,8 +83,9 @@ const (
 	resultEnd
 )
 
-// EncodeResult appends the durable form: | version (1 byte) | bits of the fields that
-// are not zero | those fields |.
+// EncodeResult appends the encoding of r to b:
+//
+//	| version (1 byte) | one bit for each nonzero field | those fields |
 func EncodeResult(b []byte, r Result) []byte {
 	b = append(b, resultVersion)
 	bits := r.bits()

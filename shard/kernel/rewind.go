@@ -6,34 +6,37 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// MaxAheadMillis is how far a time may be ahead before it counts as wrong. A smaller error resolves itself as real time
-// catches up.
+// MaxAheadMillis is how far a time may be ahead of the real time before it is considered wrong. A smaller error
+// resolves itself as real time catches up.
 const MaxAheadMillis = 10_000
 
 // RewindLevel is the format level from which a shard's time can go back.
 const RewindLevel = 16
 
-// Rewind sets back the time of a shard that is more than [MaxAheadMillis] ahead, starting with the next entry. If the
-// shard is not ahead, it performs one step of the repair that follows a rewind. It is safe to repeat. Result.More means
-// that the repair has not finished.
+// Rewind is the command that sets back the time of a shard that is more than [MaxAheadMillis] ahead. The new time
+// applies from the next entry. Stored rows may then hold future times, and need a repair. If the shard is not ahead,
+// the command performs one step of that repair. It is safe to repeat. Result.More is true if the repair has not
+// finished.
 //
 // A shard's time is the highest timestamp of its entries, so a wrong clock can leave it in the future. Its time then
-// stands still, and its timers are late. A leader with a trusted clock corrects this in two stages:
+// stands still, and its timers are late. A leader with a trusted clock corrects this in two stages.
 //
-//  1. When the shard has stayed ahead for 7 s, it proposes a Rewind, which sets the time to
-//     [Rewind.Target].
-//  2. Further Rewinds have the [Repairer] correct the rows in steps, while the shard serves. The cursor
-//     is in the shard's record, so it survives failovers and snapshots. After a split or merge, the
-//     repair starts again.
+// The first stage begins when the shard has stayed ahead for 7 s. The leader proposes a Rewind, which sets the time to
+// [Rewind.Target].
 //
-// Versions keep growing across a rewind, because they use [Txn.Monotonic]. Idempotency keys stay valid
-// for at least 24 hours more. Event delivery that catches up from an earlier cursor starts at the time
-// of the rewind, and may repeat events.
+// In the second stage, the leader proposes further Rewinds. Each makes the [Repairer] correct some rows, and the shard
+// keeps serving requests. The position of the repair is in the shard's [Record], so it survives failovers and
+// snapshots. After a split or merge, the repair starts again.
 //
-// A point-in-time restore to a time after the rewind includes all entries before it. A time between the
-// jump and the rewind restores the shard as it was at the jump. The meta group needs no rewind, because
-// each command brings its own time. A restore gives a future-dated change of an app the time of the
-// next change.
+// Version numbers keep growing across a rewind, because they use [Txn.Monotonic]. Idempotency keys stay valid for at
+// least 24 hours more. If event delivery has to catch up from a position before the rewind, it resumes from the time of
+// the rewind, and may repeat events.
+//
+// A point-in-time restore to a time after the rewind includes all entries before the rewind. A restore to a time
+// between the clock's jump and the rewind gives the shard as it was at the jump.
+//
+// The Raft group for the cluster's metadata needs no rewind, because each of its commands carries its own time. If a
+// change to an app is dated in the future, a restore treats it as made at the time of the next change.
 type Rewind struct {
 	Slot wire.Slot // any slot of the shard
 	Now  int64     // the trusted time, in milliseconds since 1970
@@ -70,8 +73,9 @@ func (c *Rewind) apply(t *Txn) Result {
 	jumps := &t.core.record.Jumps
 	if jumps.Repairing() {
 		step := repairStep{repairs: t.rowRepairs(), slots: repairSlots, rows: repairRows}
-		jumps.Cursor = string(step.run(t, []byte(jumps.Cursor), t.rng.Last))
-		// The filter has expired keys based on the wrong time. Their rows are valid again, so bypass it.
+		jumps.Cursor = string(step.run(t, []byte(jumps.Cursor), t.slotRange.Last))
+		// The Bloom filter of idempotency keys has dropped keys because of the wrong time. Their rows are valid again,
+		// so bypass the filter until they expire.
 		if !mutant.On(mutant.RewindKeepsFilter) { // a planted bug, see package mutant
 			t.core.tokens.completeFrom = max(t.core.tokens.completeFrom, t.Stamp+tokenMillis)
 		}
@@ -88,7 +92,7 @@ func (t *Txn) InFuture(millis int64) bool {
 // Jumps returns the shard's record of time jumps.
 func (t *Txn) Jumps() TimeJumps { return t.core.record.Jumps }
 
-// Monotonic returns a count of milliseconds that never goes back, for versions. It equals the stamp
+// Monotonic returns a count of milliseconds that never goes back, for use in version numbers. It equals [Txn.Stamp]
 // until the first rewind.
 func (t *Txn) Monotonic() uint64 {
 	if mutant.On(mutant.VersionsRewind) { // a planted bug, see package mutant

@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// One step of a repair visits at most repairSlots slots and about repairRows rows. Both values affect the result of
-// apply, so they must be the same on all replicas.
+// After a [Rewind] sets a shard's time back, a repair corrects the rows that hold future times. One step of the repair
+// visits at most repairSlots slots and about repairRows rows. Both values affect the stored rows, so they must be the
+// same on all replicas.
 const (
 	repairSlots = 256
 	repairRows  = 1000
@@ -18,7 +19,7 @@ const (
 // RowRepair corrects one row, after a [Rewind] or in a [Backfill]. It returns how many other rows it has visited.
 type RowRepair func(key, value []byte) int
 
-// Repairer is implemented by [Subjects] whose rows need a repair after a [Rewind].
+// Repairer is implemented by domain logic ([Subjects]) whose rows need a repair after a [Rewind].
 type Repairer interface {
 	// RowRepairs returns a new map with the repair function of each table that has one.
 	RowRepairs() map[byte]RowRepair
@@ -28,21 +29,20 @@ type Repairer interface {
 
 // repairStep is a bounded part of a pass over some tables of the shard.
 type repairStep struct {
-	repairs map[byte]RowRepair
-	slots   wire.Slot
-	rows    int
+	repairs map[byte]RowRepair // the repair function of each table
+	slots   wire.Slot          // the most slots to visit
+	rows    int                // about how many rows to visit
 }
 
-// run visits rows starting at cursor, and returns the next cursor. It returns nil once it has finished the slot given
-// by end.
-func (s repairStep) run(t *Txn, cursor []byte, end wire.Slot) []byte {
+// run visits rows starting at cursor, and returns the next cursor. It returns nil once it has finished lastSlot.
+func (s repairStep) run(t *Txn, cursor []byte, lastSlot wire.Slot) []byte {
 	repairs, budget := s.repairs, s.rows
 	tables := slices.Sorted(maps.Keys(repairs))
-	first := max(KeySlot(cursor), t.rng.First)
-	if first > end {
+	first := max(KeySlot(cursor), t.slotRange.First)
+	if first > lastSlot {
 		return nil
 	}
-	last := first + min(s.slots-1, end-first)
+	last := first + min(s.slots-1, lastSlot-first)
 	for _, slot := range t.Filled(wire.SlotRange{First: first, Last: last}) {
 		for _, table := range tables {
 			for _, key := range t.keysFrom(AppendTable(nil, slot, table), cursor, budget) {
@@ -55,7 +55,7 @@ func (s repairStep) run(t *Txn, cursor []byte, end wire.Slot) []byte {
 			}
 		}
 	}
-	if last == end {
+	if last == lastSlot {
 		return nil
 	}
 	return AppendTable(nil, last+1, 0)
@@ -98,7 +98,8 @@ func (t *Txn) repairTimer(subjects Repairer, key []byte) int {
 	return 1
 }
 
-// repairRandomToken stores a future-dated response again, so that it is found for the next 24 h.
+// repairRandomToken repairs the row of a random idempotency key that is dated in the future. It stores the response
+// again under the current time, so that retries find it for the next 24 h.
 func (t *Txn) repairRandomToken(key, value []byte) int {
 	row, err := decodeTokenRow(value)
 	if err != nil || row.stamp <= t.Stamp {

@@ -5,15 +5,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Bundle is a row that several commands of one entry append to, and that is written only once. This pays off because
-// the store's cost per row is far higher than its cost per byte.
+// Bundle is a row that several commands of one Raft entry append to, and that is written only once. This pays off
+// because the store's cost per row is far higher than its cost per byte.
 //
-// An open bundle is invisible to reads, so only a [Bundler] may open one. A slot's bundles are written before any other
-// kind of command runs in that slot, and at the end of the entry.
+// A bundle is open until it is written. An open bundle is invisible to reads, so only a [Bundler] may open one. A
+// slot's bundles are written before any other kind of command runs in that slot, and at the end of the entry.
 //
-// The sends of one entry thus write one row of unread exceptions for each sender, and one row of
-// responses for every 16 command numbers of a client. Bundled responses are stored at the ring position
-// of the last of them, so none is overwritten while it can still be retried.
+// For example, the messages that a user sends in one entry share the row that excludes them from that user's unread
+// count. The stored responses for a client's retries also share rows, up to 16 in each: see [deduplicator].
 type Bundle struct{ Key, Value []byte }
 
 // Open reports whether the row is still unwritten and can be appended to.
@@ -67,8 +66,8 @@ func (t *Txn) prepareBundles(c Command, slot wire.Slot, several bool) {
 	}
 }
 
-// WriteBundlesOf writes the open bundles of a slot. A command must call it before it reads from a slot other than its
-// subject's.
+// WriteBundlesOf writes the open bundles of a slot. A command must call it before it reads from a slot other than the
+// one that it addresses.
 func (t *Txn) WriteBundlesOf(slot wire.Slot) {
 	for _, b := range t.bundles.opened {
 		if b.Open() && KeySlot(b.Key) == slot {

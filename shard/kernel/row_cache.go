@@ -18,7 +18,8 @@ type Cache[V any] struct {
 	scratch []byte
 }
 
-// rowCache hides a [Cache], so that importers do not compile its methods again.
+// rowCache is an interface over [Cache]. It hides the generic type, so that packages which import this one do not
+// compile its methods again.
 type rowCache[V any] interface {
 	Get(key []byte) *V
 	Put(key []byte, v *V)
@@ -31,7 +32,7 @@ type rowCache[V any] interface {
 type Codec[V any] struct {
 	// Pack appends a value, or returns nil for one that is not worth keeping.
 	Pack func(b []byte, v *V) []byte
-	// Unpack reads what Pack wrote. The value must share nothing with either argument.
+	// Unpack reads what Pack wrote. The returned value must not alias key or b.
 	Unpack func(key, b []byte) (*V, error)
 	// Fail is called if Unpack fails, which is a bug.
 	Fail func(error)
@@ -40,7 +41,7 @@ type Codec[V any] struct {
 // NewCache returns a cache that starts a new generation once the current one exceeds limit values.
 func NewCache[V any](limit int) *Cache[V] { return NewTieredCache(limit, nil, Codec[V]{}) }
 
-// NewTieredCache is [NewCache] with a second tier, which may be nil.
+// NewTieredCache is like [NewCache], but evicted values move to the cache packed, unless that is nil.
 func NewTieredCache[V any](limit int, packed *PackedCache, codec Codec[V]) *Cache[V] {
 	c := &Cache[V]{limit: limit, packed: packed, codec: codec}
 	c.Clear()

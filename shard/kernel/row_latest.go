@@ -6,15 +6,16 @@ import (
 	"slices"
 )
 
-// A [TableHint.Latest] table has one cached row for each subject, so the cache does not grow with the table. That row
-// is the last one written or, if there is none, the first one read. It is encoded as:
+// A [TableHint.Latest] table has one cached row for each subject, such as a conversation, so the cache does not grow
+// with the table. The cached row is the last one written. If no written row is cached, it is the first one read. The
+// cached value holds the key's suffix, which is the part after the subject:
 //
-//	| n (1 byte) | key after the subject, n | value |
+//	| length of the suffix (1 byte) | suffix | value |
 //
 // A row larger than maxLatestBytes is not cached.
 const maxLatestBytes = 512
 
-// appendLatest appends a row's cached form. It returns nil if the row cannot be cached.
+// appendLatest appends a row to b, in the encoding above. It returns nil if the row cannot be cached.
 func appendLatest(b, suffix, value []byte) []byte {
 	if len(value) == 0 || len(suffix) > math.MaxUint8 || 1+len(suffix)+len(value) > maxLatestBytes {
 		return nil
@@ -22,7 +23,7 @@ func appendLatest(b, suffix, value []byte) []byte {
 	return append(AppendShort(b, string(suffix)), value...)
 }
 
-// latest appends a row's value to dst, if it is the cached one of its subject.
+// latest appends a row's value to dst, if that row is the one that is cached for its subject.
 func (m *rowMemory) latest(dst, key []byte) (value []byte, known bool) {
 	subject := FilterSubject.of(key)
 	if subject == nil {
@@ -48,8 +49,8 @@ func (m *rowMemory) fillLatest(key, value []byte) {
 	}
 }
 
-// writeLatest caches a row that is being committed. The row may never be read, so it must not displace the rows that
-// apply needs.
+// writeLatest caches a row that is being committed. The row may never be read, so a subject that is not cached yet is
+// added only if the cache has plenty of free space.
 func (m *rowMemory) writeLatest(applied uint64, key, value []byte) {
 	subject, v := FilterSubject.of(key), m.slotVersion(key)
 	if subject == nil || v == nil {

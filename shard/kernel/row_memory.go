@@ -12,29 +12,30 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// rowMemory serves reads without the store. It uses the node's [PackedCache], to which each commit is written through,
-// and the node's [KeyFilter].
+// rowMemory serves a shard's reads without the store. It uses two structures that all shards of the node share. The
+// [PackedCache] holds rows, and each commit writes through to it. The [KeyFilter] is a Bloom filter that rules out
+// absent keys.
 //
-// A rowMemory value describes the store after one commit. It stays valid for a [View] of that commit during later
-// commits, because the filter only gains keys, and a cached row is used only if its slot has not been written since.
-// Only apply changes a rowMemory. Views get a copy, and add the rows that they read to the shared cache.
+// A rowMemory value describes the store after one commit. A [View] of that commit can keep using the value after later
+// commits, for two reasons. The filter only gains keys, and a cached row is used only if its slot has not been written
+// since. Only Apply changes a rowMemory. Views get a copy, and add the rows that they read to the shared cache.
 type rowMemory struct {
-	applied, chain uint64 // identify the commit
+	applied, chain uint64 // the commit's [Record.Applied] and [Record.Chain], which identify it
 
 	hints  *TableHints
 	slots  wire.SlotRange
 	hasher keyHasher // replacing it makes all earlier cache entries unreachable
 
-	packed   *PackedCache // nil: no rows are cached
-	versions []slotVersion
+	packed   *PackedCache  // nil: no rows are cached
+	versions []slotVersion // one for each slot
 
 	filter     *KeyFilter // nil: there is none
-	generation uint64     // the filter generation that holds this shard's keys
-	loaded     []byte     // all keys below this one are in that generation; nil: all are
+	generation uint64     // which of the filter's successive rebuilds holds this shard's keys
+	loaded     []byte     // the stored keys below this one have been added to the filter; nil: all have
 	loading    bool       // a load step is running, and will miss keys that are written meanwhile
 
-	lists  *keyLists  // only for apply
-	listed listedKeys // only for views
+	lists  *keyLists  // the keys of [TableHint.Listed] tables; only for Apply
+	listed listedKeys // a snapshot of those keys; only for views
 }
 
 // slotVersion lets a reader check that a slot's cached rows still match the reader's commit.
@@ -63,7 +64,7 @@ func (m *rowMemory) slotVersion(key []byte) *slotVersion {
 	return &m.versions[KeySlot(key)-m.slots.First]
 }
 
-// version is slotVersion for a row that is cached under its own key.
+// version is like slotVersion, but returns nil unless the row is [TableHint.Cached].
 func (m *rowMemory) version(key []byte) *slotVersion {
 	if !m.hints.of(key).Cached {
 		return nil
@@ -77,8 +78,9 @@ func (m *rowMemory) cacheKey(key []byte, v *slotVersion) keyHash {
 	return h
 }
 
-// cached appends what is cached under a key, unless its slot was written after the memory's commit. The
-// version is read last, because a commit stores it before it changes the cache.
+// cached appends the value that is cached under a key to dst. It returns false if there is none, or if the key's slot
+// was written after the commit that m describes. It reads the slot's version last, because a commit stores the version
+// before it changes the cache.
 func (m *rowMemory) cached(dst, key []byte, v *slotVersion) ([]byte, bool) {
 	if v == nil {
 		return nil, false
@@ -111,7 +113,8 @@ func (m *rowMemory) get(dst, key []byte) (value []byte, known bool) {
 	}
 }
 
-// groupOf returns the [FilterPart] that all keys in [lo, hi) share, or nil.
+// groupOf returns the group that contains all keys in [lo, hi), or nil. A group is a key prefix that the filter tracks:
+// see [FilterPart].
 func (m *rowMemory) groupOf(lo, hi []byte) []byte {
 	if len(lo) < 3 {
 		return nil
@@ -122,8 +125,9 @@ func (m *rowMemory) groupOf(lo, hi []byte) []byte {
 // isEmpty reports whether the range [lo, hi) is known to have no rows.
 func (m *rowMemory) isEmpty(lo, hi []byte) bool { return m.lacks(m.groupOf(lo, hi)) }
 
-// scanBack scans [lo, hi) backwards as far as the cached tail reaches. It returns the upper bound of the range that
-// remains to be scanned, or nil if the scan is complete. It calls load if the tail is not cached.
+// scanBack scans [lo, hi) backwards through the group's [tail], which is a cached copy of its last few rows. It returns
+// the upper bound of the range that remains to be scanned, or nil if the scan is complete. It calls load if the tail is
+// not cached.
 func (m *rowMemory) scanBack(lo, hi []byte, f func(key, value []byte) bool, load func(group []byte) tail) []byte {
 	group := m.groupOf(lo, hi)
 	if m.lacks(group) {
@@ -142,7 +146,7 @@ func (m *rowMemory) scanBack(lo, hi []byte, f func(key, value []byte) bool, load
 	return tail(t).scanBack(group, lo, hi, f)
 }
 
-// lacks reports whether the filter proves that no key has the given [FilterPart].
+// lacks reports whether the filter proves that no key has the given prefix, which must come from [FilterPart.of].
 func (m *rowMemory) lacks(part []byte) bool {
 	if part == nil || m.filter == nil || !m.slots.Contains(KeySlot(part)) || m.loaded != nil && KeySlot(part) >= KeySlot(m.loaded) {
 		return false
@@ -151,8 +155,8 @@ func (m *rowMemory) lacks(part []byte) bool {
 	return g.number == m.generation && !g.mayHave(maphash.Bytes(m.hasher[0], part))
 }
 
-// cacheRead caches a row that was read from the store, unless its slot was written after the memory's commit. A nil
-// value means that the row is absent.
+// cacheRead caches a row that was read from the store, unless its slot was written after the commit that m describes. A
+// nil value means that the row is absent.
 func (m *rowMemory) cacheRead(key, value []byte) {
 	// An empty cached value stands for an absent row, so an empty row is never cached.
 	if v := m.version(key); v != nil && (value == nil || len(value) > 0) {
@@ -194,14 +198,15 @@ func (m *rowMemory) write(applied uint64, key, value []byte) {
 	}
 }
 
-// filterNeeds reports whether a written row has to be entered into the filter now.
+// filterNeeds reports whether the key of a written row must be added to the filter now. The parameter existed is true
+// if the row or its group is known to be in the store already.
 func (m *rowMemory) filterNeeds(slot wire.Slot, existed bool) bool {
 	switch {
 	case m.filter == nil:
 		return false
 	case m.loaded == nil || slot < KeySlot(m.loaded):
 		return !existed
-	default: // the group's other rows may be deleted before they are loaded
+	default: // the slot is not loaded yet; add the key if a load step could miss it
 		return m.loading || slot == KeySlot(m.loaded)
 	}
 }
@@ -210,7 +215,7 @@ func (m *rowMemory) filterNeeds(slot wire.Slot, existed bool) bool {
 func (m *rowMemory) deleteRange(applied uint64, lo, hi []byte) {
 	m.lists.deleteRange(lo, hi)
 	switch hint, v := m.hints[KeyTable(lo)], m.slotVersion(lo); {
-	case hint.Latest && FilterSubject.shared(lo, hi) != nil: // the slot's other rows stay
+	case hint.Latest && FilterSubject.shared(lo, hi) != nil: // the range is within one subject, so the slot's other cached rows stay valid
 		m.writeLatest(applied, lo, nil)
 	case v != nil && (hint.Cached || hint.Tail || hint.Latest):
 		v.applied.Store(applied)
@@ -224,8 +229,8 @@ func (m *rowMemory) addKey(part []byte) {
 	}
 }
 
-// The filter is loaded in steps, so that opening a shard does not wait for it. A step reads loadRows
-// rows, and a seek counts as seekRows.
+// The filter is loaded in steps, so that opening a shard does not wait for it. A step reads up to loadRows rows. Each
+// seek uses up as much of that budget as seekRows rows.
 const (
 	loadRows = 2048
 	seekRows = 16
@@ -233,7 +238,7 @@ const (
 
 // filterReplaced grows the filter if needed, and reports whether the shard must load its keys into it again.
 func (m *rowMemory) filterReplaced() bool {
-	return m.filter != nil && m.filter.renewed().number != m.generation
+	return m.filter != nil && m.filter.growOrReplace().number != m.generation
 }
 
 // load enters the next keys of the store into the filter, and reports whether it changed anything.
@@ -241,7 +246,7 @@ func (m *rowMemory) load(s store) (changed bool, _ error) {
 	if m.filter == nil {
 		return false, nil
 	}
-	g := m.filter.renewed()
+	g := m.filter.growOrReplace()
 	if g.number != m.generation {
 		m.generation, m.loaded, changed = g.number, RecordKey(m.slots), true
 	}
@@ -258,7 +263,7 @@ func (m *rowMemory) load(s store) (changed bool, _ error) {
 
 // unloadedKeys returns an iterator for [rowMemory.loadFrom], or nil if no keys are to be loaded.
 func (m *rowMemory) unloadedKeys(s store) (iterator, error) {
-	if m.filter == nil || m.loaded == nil || m.filter.current.Load().has(fullKeys) {
+	if m.filter == nil || m.loaded == nil || m.filter.current.Load().lastPartHolds(fullKeys) {
 		return nil, nil
 	}
 	_, end := Bounds(m.slots)
@@ -279,8 +284,9 @@ func (m *rowMemory) loadFrom(it iterator) (next []byte, _ error) {
 	return next, nil
 }
 
+// addKeys adds one step's keys from the iterator to the filter. It returns the first key that it has not added, or nil.
 func (m *rowMemory) addKeys(it iterator) (next []byte) {
-	var last []byte // the part that was entered last
+	var last []byte // the prefix that was added last
 	repeats := 0
 	for left, ok := loadRows, it.First(); ok; left-- {
 		key := it.Key()

@@ -290,11 +290,11 @@ func TestKeyFilterGrows(t *testing.T) {
 	const limit = 8 * firstFilterWords * 3
 	f, rng := NewKeyFilter(limit), rand.New(rand.NewPCG(1, 2))
 	first := rng.Uint64()
-	f.renewed().add(first)
+	f.growOrReplace().add(first)
 	for range 3 * firstFilterWords * fullKeys {
-		f.renewed().add(rng.Uint64())
+		f.growOrReplace().add(rng.Uint64())
 	}
-	g, passed := f.renewed(), 0
+	g, passed := f.growOrReplace(), 0
 	for range 10_000 {
 		if g.mayHave(rng.Uint64()) {
 			passed++
@@ -304,9 +304,9 @@ func TestKeyFilterGrows(t *testing.T) {
 		t.Errorf("generation %d has %d bytes, and passes %d of 10,000 absent keys", g.number, f.Bytes(), passed)
 	}
 	for range 2 * firstFilterWords * fullKeys {
-		f.renewed().add(rng.Uint64())
+		f.growOrReplace().add(rng.Uint64())
 	}
-	if g = f.renewed(); g.number != 2 || f.Bytes() != limit || g.mayHave(first) {
+	if g = f.growOrReplace(); g.number != 2 || f.Bytes() != limit || g.mayHave(first) {
 		t.Errorf("generation %d has %d bytes", g.number, f.Bytes())
 	}
 }

@@ -11,9 +11,9 @@ import (
 type Owner struct {
 	App wire.AppID
 	Row []byte    // the key itself, or for a timer the key of its row; nil for outbox and inbox rows
-	Ref OutboxRef // set for outbox and inbox rows
+	Ref OutboxRef // set for outbox rows, and for inbox rows, which record what a slot has received from an outbox
 
-	Timer, Outbox bool // the row is a timer or an outbox row, and so triggers an action
+	Timer, Outbox bool // the row is a timer or an outbox row, so restoring it triggers an action
 }
 
 // OwnerOf parses a row's key. It returns false if the key is malformed or belongs to no app.
@@ -74,7 +74,8 @@ func (t *Txn) Discard(key []byte) {
 	t.Delete(key)
 }
 
-// AnswerIn returns the first result in the row of an idempotency key. Only the first result can name users.
+// AnswerIn returns the first command result that is stored in the row of an idempotency key. A row can hold several
+// results, but only the first can contain user IDs.
 func AnswerIn(value []byte) (Result, error) {
 	row, err := decodeTokenRow(value)
 	return row.result, err

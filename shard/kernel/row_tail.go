@@ -6,24 +6,24 @@ import (
 	"slices"
 )
 
-// tail holds the last few rows of a group, which is the set of keys that share a [FilterPart]. It is cached as one
-// value:
+// tail holds the last few rows of a group. A group is the set of keys that share a prefix: see [FilterPart]. The tail
+// is cached as one value, in which each key is shortened to its suffix after that prefix:
 //
-//	| whole (1 byte) | n (1 byte) | key after the group, n | m (1 byte) | value, m | ... |
+//	| whole (1 byte) | n (1 byte) | suffix, n bytes | m (1 byte) | value, m bytes | ... |
 //
-// The rows are in key order, with no gaps up to the end of the group. If whole is set, the tail contains the entire
-// group.
+// The rows are in key order, with no gaps up to the end of the group. If the first byte is 1, the tail is "whole": it
+// contains the entire group.
 type tail []byte
 
-// maxTailBytes fits about 20 unread exceptions, or 4 memberships.
+// maxTailBytes fits about 20 of the small rows that adjust unread counts, or 4 membership rows.
 const maxTailBytes = 240
 
 // tailLimits returns how large a group's tail may be, and how many of its rows are read from the store at once.
 func (m *rowMemory) tailLimits(group []byte) (size, rows int) {
-	if m.hints.of(group).Filter == FilterKind { // a page of an index, such as 50 chats of a list
+	if m.hints.of(group).Filter == FilterKind { // enough for one page of an index, such as 50 chats of a user's chat list
 		return maxPackedBytes, 64
 	}
-	return maxTailBytes, 4 // few rows, because each may be in a different block
+	return maxTailBytes, 4 // few rows, because each may be in a different sstable block
 }
 
 func (t tail) whole() bool { return t[0] == 1 }
@@ -35,8 +35,8 @@ func (t tail) row(at int) (suffix, value []byte, next int) {
 	return t[at+1 : end], t[end+1 : next], next
 }
 
-// with sets a row in place. A nil value deletes the row. It returns nil if the tail ends up empty and not whole,
-// because it then holds no information.
+// with sets a row in place, and returns the tail. A nil value deletes the row. It returns nil if the tail ends up empty
+// and not whole, because such a tail holds no information.
 func (t tail) with(suffix, value []byte, limit int) tail {
 	at, end := 1, 1
 	for ; at < len(t); at = end {
@@ -100,7 +100,7 @@ func (t tail) scanBack(group, lo, hi []byte, f func(key, value []byte) bool) []b
 }
 
 // writeTail updates a group's tail for a row that is being committed. It must be called before the key is added to the
-// filter. It reports whether the group is known to have had rows before.
+// [KeyFilter]. It reports whether the group is known to have had rows before.
 func (m *rowMemory) writeTail(v *slotVersion, group, key, value []byte) (existed bool) {
 	var scratch [maxPackedBytes + 2 + maxTailBytes]byte
 	at := m.cacheKey(group, v)
@@ -142,8 +142,8 @@ func (v *View) loadTail(group []byte) tail {
 	return t
 }
 
-// readTail reads a tail through an iterator of the group, and caches it unless its slot was written after
-// the memory's commit.
+// readTail reads a tail through an iterator over the group. It caches the tail, unless the group's slot was written
+// after the commit that m describes.
 func (m *rowMemory) readTail(it iterator, group []byte) (tail, error) {
 	limit, maxRows := m.tailLimits(group)
 	t, ok := tail{0}, it.Last()

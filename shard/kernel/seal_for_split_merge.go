@@ -27,7 +27,7 @@ func (c *Seal) Append(b []byte) []byte {
 func (c *Seal) Decode(in *bin.Reader) { c.Slots.First, c.Slots.Last = ReadSlot(in), ReadSlot(in) }
 
 func (c *Seal) apply(t *Txn) Result {
-	if c.Slots != t.rng {
+	if c.Slots != t.slotRange {
 		return Refuse(Moved, "the slots are not this shard's")
 	}
 	t.core.record.Sealed = cmp.Or(t.core.record.Sealed, t.Index)
@@ -37,9 +37,9 @@ func (c *Seal) apply(t *Txn) Result {
 // HeirTerm is the Raft term at which the child of a split or merge starts.
 const HeirTerm = 1
 
-// Heir returns the initial record of a child shard, which starts from the rows of its sealed parents as if from a
-// snapshot. Its index and time continue from the highest of its parents. Its chain derives from theirs, so a divergence
-// between replicas of a parent remains detectable.
+// Heir returns the initial [Record] of a child shard. The child starts from the rows of its sealed parents, as if from
+// a snapshot. Its Raft index and its time continue from the highest among its parents. Its hash chain starts from the
+// parents' chains, so a divergence between replicas of a parent remains detectable.
 func Heir(configuration []byte, parents ...Record) Record {
 	r := Record{Term: HeirTerm, Configuration: configuration, Jumps: inheritJumps(parents), Backfill: inheritBackfill(parents)}
 	var chains []byte

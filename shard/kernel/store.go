@@ -4,10 +4,11 @@ import "github.com/cockroachdb/pebble/v2"
 
 // store holds a *pebble.DB without naming its type.
 //
-// The compiler instantiates the methods of every generic type that it can reach from an imported
-// type, through fields and method signatures, exported or not. Every command reaches [Txn], so one
-// Pebble or btree type there makes some seventy packages compile those libraries' generic code
-// again. Only functions may name such types here. TestStorageStaysBehindItsOwners checks that.
+// The reason is build time. When a package imports a type, the compiler follows its fields and method signatures,
+// exported or not, and instantiates the methods of every generic type that it finds. Every package that defines a
+// command imports [Txn]. So one Pebble or btree type in Txn would make some seventy packages compile those libraries'
+// generic code again. In this package, only plain functions may have such types in their signatures.
+// TestStorageStaysBehindItsOwners checks that.
 //
 // An interface with methods would also hide the type, but it would move options and callbacks to the heap.
 type store struct{ db any }

@@ -7,23 +7,25 @@ import (
 
 // TableHint describes the access pattern of a table. It affects only which reads reach the store, never their results.
 type TableHint struct {
-	// Cached rows are small and read again and again. They are kept in the [PackedCache].
+	// Cached is for small rows that are read again and again. They are kept in the [PackedCache].
 	Cached bool
-	// Recent rows are mostly read soon after they were written. A point read stops at the newest level that has one.
+	// Recent is for rows that are mostly read soon after they were written. A point read then stops at the newest level
+	// of the store that has the row.
 	Recent bool
 	// Filter is the part of each key that is entered into the [KeyFilter].
 	Filter FilterPart
 	// Tail is for a table that is scanned backwards for a few small rows. The [PackedCache] keeps the last rows of each
-	// group of keys that share a Filter part. It cannot be combined with Cached.
+	// group of keys that share the prefix chosen by Filter. It cannot be combined with Cached.
 	Tail bool
 	// Listed is for a table that is read across all slots and often has few rows. Its keys are kept in
 	// memory for [View.NextInTable].
 	Listed bool
-	// Latest keeps the last written row of each subject in the [PackedCache]. It cannot be combined with Cached or
-	// Tail.
+	// Latest keeps the last written row of each subject, such as a conversation, in the [PackedCache]. It cannot be
+	// combined with Cached or Tail.
 	Latest bool
-	// Kinds is for a cached and filtered table whose keys have a row kind byte after the root. A kind's hint replaces
-	// the table's hint if it has [FilterKind].
+	// Kinds is for a cached and filtered table that holds several kinds of rows. In its keys, the byte after the
+	// subject's name gives the kind. Kinds has a hint for each value of that byte. Such a hint replaces the table's
+	// hint if its Filter is [FilterKind].
 	Kinds *TableHints
 }
 
@@ -34,17 +36,17 @@ func (h *TableHint) alsoFiltersKey() bool { return h.Filter == FilterKind && h.C
 // scan that stays within one such prefix.
 type FilterPart uint8
 
-// The parts.
+// The prefixes. A key begins with its slot, its table, its app and the name of its subject.
 const (
 	FilterNone    FilterPart = iota
 	FilterKey                // the whole key; for point reads only
-	FilterSubject            // up to the root
-	FilterName               // up to the id after the root, as in [Scope.NameNumber]
-	FilterKind               // up to the byte after the root; for Cached rows, also the whole key
-	filterRing               // up to the client instance after the root
+	FilterSubject            // up to and including the subject's name
+	FilterName               // also the ID after the name, as in [Scope.NameNumber]
+	FilterKind               // also the byte after the name; for Cached rows, the whole key is added as well
+	filterRing               // also the client instance after the name, in the row of an idempotency key
 )
 
-// of returns this prefix of a key, or nil if the key is too short.
+// of returns the prefix of key that p selects, or nil if the key is too short.
 func (p FilterPart) of(key []byte) []byte {
 	const instanceBytes = len(Token{}.Instance)
 	var ids, fixed int
@@ -106,7 +108,7 @@ func (h *TableHints) withKernelTables(answers []Answers) *TableHints {
 	for _, a := range answers {
 		all[a.Native] = TableHint{Filter: filterRing}
 	}
-	all[tableOutbox] = TableHint{Recent: true, Filter: FilterKey} // for a backlog that exceeds the mirror
+	all[tableOutbox] = TableHint{Recent: true, Filter: FilterKey} // for a backlog that is too large for its in-memory copy
 	all[tableTimer] = TableHint{Recent: true}
 	return &all
 }

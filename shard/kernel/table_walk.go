@@ -10,8 +10,10 @@ import (
 )
 
 // walkTables calls visit for the rows of the given tables in the given slot ranges, which must be ascending. If visit
-// returns false, the rest of that table in that slot is skipped. In a large store, each slot costs one block read per
-// level, so all tables are read in one pass. Empty slots cost nothing.
+// returns false, the rest of that table in that slot is skipped.
+//
+// In a large store, visiting a slot costs one block read for each level of the store. walkTables therefore reads all
+// tables in one pass. Empty slots cost nothing.
 func walkTables(db pebble.Reader, ranges []wire.SlotRange, tables []byte, visit func(key, value []byte) (bool, error)) error {
 	it, err := db.NewIter(nil)
 	if err != nil {

@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// TimeJumps records the rewinds and forward leaps of a shard's time, in its [Record]. It is zero below [RewindLevel].
-// Times are in milliseconds since 1970.
+// TimeJumps is the part of a shard's [Record] that tracks jumps of the shard's time. A [Rewind] sets the time back,
+// after which a repair corrects the stored rows. A leap is a step forward of more than leapMillis. TimeJumps is zero
+// below the format level [RewindLevel]. Times are in milliseconds since 1970.
 //
 //	| total | index | from | to | leap | n | cursor, n |
 type TimeJumps struct {
@@ -15,13 +16,13 @@ type TimeJumps struct {
 	Index  uint64 // the entry with the last rewind; 0 after a merge
 	From   int64  // the time before the last rewind
 	To     int64  // the time after the last rewind; for several rewinds within a day, the earliest
-	Leap   int64  // the time after the last step forward of more than leapMillis; 0 after a rewind
+	Leap   int64  // the time after the last leap; 0 after a rewind
 	Cursor string // the key at which the repair continues; empty: it has finished
 }
 
 const (
-	// leapMillis is the age by which every random idempotency key has been swept. A longer step between two entries
-	// that leaves keys behind must be a clock jump or an outage.
+	// leapMillis is the age by which every random idempotency key has normally been deleted. If two consecutive entries
+	// are further apart and such keys remain, the clock has jumped or the shard was down.
 	leapMillis = tokenMillis + halfDayMillis
 	// afterLeapMillis is how long the keys from before a leap still deduplicate retries.
 	afterLeapMillis = 60 * 60 * 1000
@@ -38,6 +39,7 @@ func (j TimeJumps) agesUnreliable(now int64) bool {
 	return j.Repairing() || j.Leap != 0 && now < j.Leap+afterLeapMillis
 }
 
+// rewound returns the value after a rewind by the entry with the given index. The repair starts from the beginning.
 func (j TimeJumps) rewound(index uint64, from, to int64) TimeJumps {
 	next := TimeJumps{Total: j.Total + from - to, Index: index, From: from, To: to, Cursor: firstCursor}
 	if j.To != 0 && to < j.To+2*halfDayMillis {
@@ -77,7 +79,7 @@ func readTimeJumps(in *bin.Reader) TimeJumps {
 	return j
 }
 
-// noteLeap records that the entry is far later than the one before it.
+// noteLeap records a leap, if the current entry is more than leapMillis later than the one before it.
 func (t *Txn) noteLeap() {
 	if r := &t.core.record; t.AtLevel(RewindLevel) && r.Sealed == 0 && r.Stamp != 0 && t.Stamp > r.Stamp+leapMillis {
 		r.Jumps.Leap = t.Stamp

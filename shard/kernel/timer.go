@@ -14,11 +14,12 @@ import (
 // TimerKind identifies what a timer does. Its values are stored on disk and must not change.
 type TimerKind byte
 
-// The kernel's own timer kinds. The subjects define the others.
+// The kernel's own timer kinds, which expire idempotency keys ([Token]). The domain logic ([Subjects]) defines the
+// others.
 const (
-	timerTokenRing TimerKind = 6  // expires a client instance's native tokens; see sweepTokenRing
-	timerTokens    TimerKind = 8  // expires a half-day bucket of random tokens; replaces kind 1, which was per token
-	timerKindEnd   TimerKind = 25 // one above the highest kind, including those of the subjects
+	timerTokenRing TimerKind = 6  // expires the counter-based keys of one client instance; see sweepTokenRing
+	timerTokens    TimerKind = 8  // expires 12 hours' worth of random keys; replaces kind 1, which expired one key
+	timerKindEnd   TimerKind = 25 // one above the highest kind, including those of the domain logic
 )
 
 const timerRowVersion = 1
@@ -30,12 +31,13 @@ const maxTimerKeyBytes = 256
 //
 //	| slot (2 bytes) | table (1 byte) | due (8 bytes) | kind (1 byte) | key of the row without its slot |
 //
-// Timers are rows because apply has no clock. The leader finds those that are due, and proposes a
-// [Sweep] that names them.
+// Timers are rows because Apply may not read a clock. The leader finds the timers that are due, and proposes a [Sweep]
+// that names them.
 //
-// Timers for retention and for idempotency keys are cleanups, and all others are deadlines. The leader queues the two
-// separately, and [Sweep.Budget] bounds the cleanups, so no deadline waits behind a backlog of cleanups. A sweep with
-// only cleanups is a background command, unless it is part of a backlog or of a multistep deletion.
+// Timers for retention and for idempotency keys are called cleanups, and all others are called deadlines. The leader
+// queues the two separately, and [Sweep.Budget] bounds the work for cleanups, so no deadline waits behind a backlog of
+// cleanups. A sweep that has only cleanups is proposed as a background command. The exceptions are sweeps that work off
+// a backlog or continue a multistep deletion.
 type Timer struct {
 	Due  int64 // milliseconds
 	Kind TimerKind
@@ -93,8 +95,7 @@ func readTimer(in *bin.Reader) Timer {
 	return w
 }
 
-// SetTimer writes a timer's row under the slot of the row it is about. The key
-// is the whole key of that row, slot included.
+// SetTimer sets a timer for the row with the given key, which must include the slot. The timer is stored in that slot.
 func (t *Txn) SetTimer(due int64, kind TimerKind, key []byte) {
 	w := Timer{Due: due, Kind: kind, Row: key}
 	t.Put(w.key(), []byte{timerRowVersion})
@@ -110,7 +111,7 @@ func (t *Txn) ClearTimer(due int64, kind TimerKind, key []byte) {
 }
 
 // Pass returns a no-op command that only advances a shard's time. That time comes from the last entry, so it stands
-// still on an idle shard. slot may be any slot of the shard.
+// still on an idle shard. The argument may be any slot of the shard.
 func Pass(slot wire.Slot) Command {
 	return &Sweep{Timers: []Timer{{Due: 1, Kind: timerTokens, Row: AppendTable(nil, slot, TableRecord)}}} // there is no such timer
 }
@@ -119,8 +120,8 @@ func Pass(slot wire.Slot) Command {
 // Result.Count is the number of timers that ran.
 type Sweep struct {
 	Timers []Timer
-	// Trusted is a time in milliseconds that has certainly passed. It bounds what is deleted by age,
-	// whatever the entry's stamp says. It needs format level 16; with 0, the stamp alone counts.
+	// Trusted is a time in milliseconds that has certainly passed. Data is deleted by age only up to this time, even if
+	// the entry's timestamp is later. If it is 0, only the entry's timestamp is used. It needs format level 16.
 	Trusted int64 `json:",omitempty"`
 	// Budget limits the work for cleanup timers: see [Txn.Spend]. Timers beyond the budget stay due, and Result.More
 	// reports that it was used up. It needs format level 20. 0 means no limit.
@@ -176,7 +177,7 @@ type sweepState struct {
 	budget, spent time.Duration
 }
 
-// TrustedTime returns the time by which a sweep may delete old data: see [Sweep.Trusted].
+// TrustedTime returns the time that a sweep must treat as the present when it deletes data by age: see [Sweep.Trusted].
 func (t *Txn) TrustedTime() int64 {
 	if t.sweep.trusted == 0 || mutant.On(mutant.SweepByStamp) {
 		return t.Stamp

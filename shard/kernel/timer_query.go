@@ -2,34 +2,35 @@ package kernel
 
 import "github.com/quorate/quorate/wire"
 
-// DueTimers returns at most limit timers that are due: deadlines and then cleanups, each oldest
-// first within a slot. Give them to [Sweep].
+// DueTimers returns at most limit timers that are due, for a [Sweep]. Deadlines, which are timers that a user waits
+// for, come first. Cleanups, such as retention, come after them. Within a slot, the oldest timer of each sort comes
+// first.
 func (c *Core) DueTimers(now int64, limit int) ([]Timer, error) {
 	return c.DueTimersExcept(now, limit, nil)
 }
 
-// DueTimersExcept is like [Core.DueTimers], but omits the timers for which hold returns true. They do not count against
-// the limit, and are set aside until the next call with a nil hold.
-func (c *Core) DueTimersExcept(now int64, limit int, hold func(Timer) bool) ([]Timer, error) {
-	deadlines, err := c.DueDeadlines(now, limit, hold)
+// DueTimersExcept is like [Core.DueTimers], but omits the timers for which shouldHold returns true. Those timers do not
+// count against the limit. They are set aside until the next call in which shouldHold is nil.
+func (c *Core) DueTimersExcept(now int64, limit int, shouldHold func(Timer) bool) ([]Timer, error) {
+	deadlines, err := c.DueDeadlines(now, limit, shouldHold)
 	if err != nil {
 		return nil, err
 	}
-	cleanups, err := c.dueIn(pendingCleanups, now, limit-len(deadlines), hold)
+	cleanups, err := c.dueIn(pendingCleanups, now, limit-len(deadlines), shouldHold)
 	return append(deadlines, cleanups...), err
 }
 
-// DueDeadlines is [Core.DueTimersExcept] without the cleanups. hold may be nil.
-func (c *Core) DueDeadlines(now int64, limit int, hold func(Timer) bool) ([]Timer, error) {
-	if hold == nil {
+// DueDeadlines is like [Core.DueTimersExcept], but returns no cleanups. shouldHold may be nil.
+func (c *Core) DueDeadlines(now int64, limit int, shouldHold func(Timer) bool) ([]Timer, error) {
+	if shouldHold == nil {
 		c.pending.releaseHeld()
 	}
-	return c.dueIn(pendingTimers, now, limit, hold)
+	return c.dueIn(pendingDeadlines, now, limit, shouldHold)
 }
 
-// DueCleanups returns at most limit due timers of [Options.Cleanups] and of idempotency keys, and reports whether there
-// may be more. Its cost does not grow with the backlog. In a large shard, timers from before Open appear gradually as
-// [Core.LoadKeys] proceeds.
+// DueCleanups returns at most limit cleanups that are due, and reports whether there may be more. These are the timers
+// of the kinds in [Options.Cleanups], and those that expire idempotency keys. The cost of a call does not grow with the
+// backlog. In a large shard, timers that were set before Open appear gradually, as [Core.LoadKeys] finds them.
 func (c *Core) DueCleanups(now int64, limit int) (due []Timer, more bool, err error) {
 	if err := c.settleTimers(pendingCleanups, now); err != nil {
 		return nil, false, err
@@ -39,9 +40,10 @@ func (c *Core) DueCleanups(now int64, limit int) (due []Timer, more bool, err er
 	return due, len(due) == limit || len(s.slots) == limit, err
 }
 
-func (c *Core) dueIn(queue int, now int64, limit int, hold func(Timer) bool) ([]Timer, error) {
+// dueIn returns the due timers of one queue, which is pendingDeadlines or pendingCleanups.
+func (c *Core) dueIn(queue int, now int64, limit int, shouldHold func(Timer) bool) ([]Timer, error) {
 	wanted := func(key []byte) bool {
-		if w, err := decodeTimerKey(key); err != nil || hold == nil || !hold(w) { // the caller reports the error
+		if w, err := decodeTimerKey(key); err != nil || shouldHold == nil || !shouldHold(w) { // the caller reports the error
 			return true
 		}
 		c.pending.hold(key)
@@ -53,8 +55,9 @@ func (c *Core) dueIn(queue int, now int64, limit int, hold func(Timer) bool) ([]
 	return c.timersOf(c.pending.search(queue, now, limit, wanted), now, limit, wanted)
 }
 
-// settleTimers commits the batch only if it may have set or deleted a due timer. Each new client instance sets a timer
-// for the next day, and a commit for each of those would make batches small.
+// settleTimers commits the buffered rows to the store, but only if they may set or delete a due timer. Most new timers
+// are not due soon: for example, each new client sets one for the next day. A commit for each of those would make
+// batches small.
 func (c *Core) settleTimers(queue int, now int64) error {
 	if c.pending.firstUncommitted.Load() <= now || c.pending.hasMirrored(queue, now) {
 		return c.Settle()
@@ -63,7 +66,7 @@ func (c *Core) settleTimers(queue int, now int64) error {
 }
 
 func (c *Core) timersOf(s search, now int64, limit int, wanted func(key []byte) bool) ([]Timer, error) {
-	due, err := c.storedTimers(s, now, limit, wanted) // first, so that a stream of new timers does not starve old ones
+	due, err := c.storedTimers(s, now, limit, wanted) // read before the in-memory timers, so that new timers do not starve old ones
 	if err != nil {
 		return nil, err
 	}
@@ -77,7 +80,8 @@ func (c *Core) timersOf(s search, now int64, limit int, wanted func(key []byte) 
 	return due, nil
 }
 
-// storedTimers reads the due timers of a search's slots from the store.
+// storedTimers reads from the store the due timers of s.slots. Those are the slots whose timers may not all be in
+// memory.
 func (c *Core) storedTimers(s search, now int64, limit int, wanted func(key []byte) bool) ([]Timer, error) {
 	if len(s.slots) == 0 {
 		return nil, nil
@@ -99,7 +103,7 @@ func (c *Core) storedTimers(s search, now int64, limit int, wanted func(key []by
 	return scan.due, v.Close()
 }
 
-// timerScan collects the wanted timers of one queue that are due.
+// timerScan collects the due timers of one queue for which wanted returns true.
 type timerScan struct {
 	queues *pending
 	queue  int
@@ -110,11 +114,12 @@ type timerScan struct {
 	due []Timer
 }
 
-// maxPassedTimers limits how many future timers of the other queue a scan skips in one slot.
+// maxPassedTimers limits how many timers a scan skips in one slot because they belong to the other queue and are not
+// due yet. Both queues share one table.
 const maxPassedTimers = 64
 
-// slot scans a slot. It returns a lower bound of the due times of the queue's timers in that slot, or never if there
-// are none.
+// slot scans a slot. It returns a lower bound of the due times of the queue's timers in that slot. If there are none,
+// it returns the constant never.
 func (s *timerScan) slot(v *View, slot wire.Slot) (first int64) {
 	first = never
 	passed, prefix := 0, AppendTable(nil, slot, tableTimer)

@@ -1,7 +1,7 @@
 package kernel
 
-// Txn is apply's read-write transaction. It holds the uncommitted rows of one or more entries, and the state of the
-// current entry and command.
+// Txn is the read-write transaction of [Core.Apply]. It holds the uncommitted rows of one or more Raft entries, and the
+// state of the current entry and command.
 type Txn struct {
 	batch
 	core    *Core
@@ -10,8 +10,8 @@ type Txn struct {
 	level   uint32 // the entry's format level, or 0 if it has none
 	sweep   sweepState
 
-	proposed   int64 // the leader's time in the entry, which Stamp may exceed
-	finalStamp int64 // the shard's time after the entry: Stamp, unless it has a [Rewind]
+	proposed   int64 // the time that the leader wrote in the entry; Stamp is later if an earlier entry had a later time
+	finalStamp int64 // the shard's time after the entry; it equals Stamp unless the entry has a [Rewind]
 
 	// State of the current entry.
 	Index  uint64
@@ -21,7 +21,7 @@ type Txn struct {
 
 	// State of the current command.
 	Header   *Header
-	Scope    Scope // the subject whose rows it changes
+	Scope    Scope // the entity, such as a conversation, whose rows it changes
 	response responseState
 
 	// Scratch buffers for code that writes a row.
@@ -33,7 +33,7 @@ type Txn struct {
 type DirtyRow interface{ Write(t *Txn) }
 
 func newTxn(c *Core) *Txn {
-	return &Txn{core: c, batch: batch{store: c.store, rng: c.slots, own: newOverlay(), memory: &c.memory, queues: &c.pending}}
+	return &Txn{core: c, batch: batch{store: c.store, slotRange: c.slots, buffered: newOverlay(), memory: &c.memory, queues: &c.pending}}
 }
 
 // beginEntry starts an entry.
@@ -43,7 +43,8 @@ func (t *Txn) beginEntry(index uint64, stamp int64) {
 	t.Timers, t.Outbox = false, false
 }
 
-// endEntry writes the open bundles and dirty rows, and returns the new value of the hash chain.
+// endEntry writes the rows that the entry has changed only in memory: see [Bundle] and [DirtyRow]. It returns the new
+// value of [Record.Chain].
 func (t *Txn) endEntry() uint64 {
 	t.writeBundles()
 	t.flushDirty()
@@ -68,14 +69,14 @@ func (t *Txn) flushDirty() {
 // Every change to the behavior of an existing command must be guarded by it, so that replicas of an older release, and
 // replays of an older log, produce the same rows.
 //
-// A new leader may learn the level late. So an unmarked entry can follow marked ones, and can
-// hold a command of the new level.
+// A new leader may learn the cluster's level late. So an entry without a level can come after entries that have one,
+// and it can contain a command that the new level introduced.
 func (t *Txn) AtLevel(level uint32) bool { return t.level >= level }
 
 // Now implements [Reader].
 func (t *Txn) Now() int64 { return t.Stamp }
 
-// commit writes the record and ends the batch. The txn is empty after it.
+// commit writes the buffered rows and the shard's [Record] to the store. The transaction is empty afterwards.
 func (t *Txn) commit(r Record) error {
 	if err := t.batch.commit(t.core.recordKey, r); err != nil {
 		return err

@@ -180,7 +180,7 @@ func TestBatchLargerThanKept(t *testing.T) {
 	}
 	for round, rows := range []int{10, 3 * keptRows, 10, 2 * keptRows, 10} {
 		txn.beginEntry(uint64(round+1), 1000)
-		if txn.own.find(key(1)) != nil {
+		if txn.buffered.find(key(1)) != nil {
 			t.Fatalf("round %d begins with rows", round)
 		}
 		for i := range rows {

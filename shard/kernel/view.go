@@ -19,8 +19,8 @@ type Reader interface {
 	// until the batch is committed, so decoded values must not alias it.
 	Get(key []byte) []byte
 	// Scan calls f for the rows in [lo, hi) in order, until f returns false. Key and value are valid only during the
-	// call. f must not write. Whether the scan saw such a write would depend on batch boundaries, which differ between
-	// replicas.
+	// call. f must not write. Whether the scan saw such a write would depend on when the buffered rows were last
+	// committed, which differs between replicas.
 	Scan(lo, hi []byte, f func(key, value []byte) bool)
 	// ScanBack is like Scan, in descending order.
 	ScanBack(lo, hi []byte, f func(key, value []byte) bool)
@@ -40,7 +40,7 @@ type Source struct {
 	recordKey  []byte
 	settle     func() (applied uint64, err error) // commits the buffered rows to the store
 	peek       func(func(Reader)) (bool, error)   // see [Core.peekBuffered]; nil if the shard is not open
-	shared     atomic.Pointer[rowMemory]          // describes the last commit; nil if the shard is not open
+	shared     atomic.Pointer[rowMemory]          // the caches as of the last commit; nil if the shard is not open
 
 	rowsRead, rowsWritten atomic.Uint64
 }
@@ -58,19 +58,20 @@ func ViewOf(db *pebble.DB, slots wire.SlotRange) (*View, error) {
 // Slots returns the shard's slots.
 func (s *Source) Slots() wire.SlotRange { return s.slots }
 
-// RowCounts returns how many rows apply and queries have read, and apply has written or deleted. A row
-// that is looked up in the store counts twice, and one that a cache of decoded rows has does not count.
+// RowCounts returns how many rows were read, by Apply and by queries, and how many were written or deleted. A row that
+// is looked up in the store is counted twice. A row that is found in a cache of decoded rows is not counted.
 func (s *Source) RowCounts() (read, written uint64) { return s.rowsRead.Load(), s.rowsWritten.Load() }
 
-// End returns the first key after the shard's.
+// End returns the first key after the shard's key range.
 func (s *Source) End() []byte { return s.end }
 
 // View is a consistent read of the rows as they were when it was opened. It uses one Pebble iterator rather than a
-// Pebble snapshot. An iterator pins its files, whereas an excise also removes data from open snapshots.
+// Pebble snapshot. The reason is Pebble's excise operation, which replaces a key range: it removes data from open
+// snapshots, but an iterator pins its files.
 type View struct {
 	source *Source
 	it     iterator
-	seeks  bool       // see [View.rows]
+	seeks  bool       // the iterator has been switched to point keys; see [View.rows]
 	lo, hi []byte     // the iterator's bounds: the shard
 	memory *rowMemory // nil if no rowMemory matches the view's record
 	record Record
@@ -80,15 +81,16 @@ type View struct {
 	err    error
 }
 
-// Pace makes the view call wait before each seek, and fail if wait returns an error. It is meant for a pass over a
-// whole shard, so the view also stops caching the rows that it reads.
+// Pace makes the view call the given function before each seek. If the function returns an error, the view fails. Pace
+// is meant for throttling a pass over a whole shard, so the view also stops caching the rows that it reads.
 func (v *View) Pace(wait func() error) { v.pace = wait }
 
-// View opens a view of the whole shard. The caller must close it. The view's record matches its rows.
+// View opens a view of the whole shard. The caller must close it. The view's [Record] matches its rows.
 //
-// A new iterator may be older than the last commit. Pebble can flush a memtable that contains a batch which is not yet
-// visible, and drop the rows that the batch replaces. Until the batch becomes visible, an iterator sees neither
-// version. Every batch writes the record, so View detects this case from an outdated record, and retries.
+// A new iterator can miss the last commit. A committed batch becomes visible slightly after it enters the memtable. In
+// that interval, Pebble can flush the memtable and drop the rows that the batch replaces. An iterator then sees neither
+// the old nor the new version of those rows. Every batch writes the shard's Record, so View detects this case from an
+// outdated Record, and retries.
 func (s *Source) View() (*View, error) {
 	applied, err := s.settle()
 	for try := 0; err == nil && try < maxViewAttempts; try++ {
@@ -112,9 +114,9 @@ const (
 	viewRetryDelay  = time.Millisecond
 )
 
-// open creates a view and finds its record. Every level of the store has a version of the record. An iterator would
-// read them all, while a point read stops at the first. So open uses a point read, and accepts its result if the record
-// is the same before and after the iterator was created.
+// open creates a view and reads the shard's [Record]. Every level of the store has a version of the Record. An iterator
+// would read them all, whereas a point read stops at the first. So open uses a point read, and accepts its result if
+// the Record is the same before and after the iterator was created.
 func (s *Source) open() (*View, error) {
 	before := s.shared.Load()
 	it, err := dbOf(s.store).NewIter(&pebble.IterOptions{LowerBound: s.start, UpperBound: s.end, KeyTypes: pebble.IterKeyTypeRangesOnly})
@@ -140,9 +142,9 @@ func (s *Source) open() (*View, error) {
 	return v, nil
 }
 
-// rows returns the iterator, ready to seek. Until the first call, the iterator covers only range keys, of which the
-// store has none. That pins the same data, and saves about 1 KiB per store level if the view is served entirely from
-// memory.
+// rows returns the iterator, ready to seek. Until the first call, the iterator is set to Pebble's range keys only, and
+// the store has no range keys. Such an iterator pins the same data as a normal one. It saves about 1 KiB for each level
+// of the store, if the view is served entirely from memory.
 func (v *View) rows() iterator {
 	if v.pace != nil {
 		v.Fail(v.pace())
@@ -217,7 +219,7 @@ func (v *View) Get(key []byte) []byte {
 		if value, known := v.memory.get(nil, key); known {
 			return value
 		}
-		if v.memory.isUnlisted(key) {
+		if v.memory.listsRuleOut(key) {
 			return nil
 		}
 		if value, ok := v.getNewest(key); ok {
@@ -257,7 +259,7 @@ func (v *View) getNewest(key []byte) (value []byte, ok bool) {
 		v.Fail(fmt.Errorf("read a row: %w", err))
 		return nil, true
 	}
-	after, err := s.storedRecord() // a commit or an install reaches the store before the shared memory
+	after, err := s.storedRecord() // read it again, because a commit or a snapshot install changes the store before s.shared
 	return value, err == nil && v.memory.describes(&after)
 }
 
