@@ -7,7 +7,7 @@ import (
 )
 
 const (
-	// acmeLevel is the format level with certificates from an ACME CA.
+	// acmeLevel is the format level that introduced certificates from an ACME CA.
 	acmeLevel = 14
 	// MaxDomains is the maximum number of domains with an ACME certificate.
 	MaxDomains = 200
@@ -25,7 +25,7 @@ type ACMEAccount struct {
 	Email     string `json:"email,omitempty"`
 	Roots     string `json:"roots,omitempty"` // PEM that verifies the directory's server; empty: the system's roots
 	Challenge string `json:"challenge,omitempty"`
-	Key       Secret `json:"key,omitempty"` // PEM; never sent to edges
+	Key       Secret `json:"key,omitempty"` // the account's private key, as PEM; never sent to edge nodes
 }
 
 // Domain is a DNS name with its own certificate, so a failed order for one name does not block the others.
@@ -48,7 +48,7 @@ type DomainOrder struct {
 	Next     int64  `json:"next,omitempty"`     // no attempt starts before this time, in Unix milliseconds
 	Attempts int    `json:"attempts,omitempty"` // started since the last success
 	Error    string `json:"error,omitempty"`    // why the last attempt failed
-	// RateLimited is true if the CA set Next. An operator then cannot retry earlier.
+	// RateLimited is true if the field Next comes from the CA's rate limit. An operator then cannot retry earlier.
 	RateLimited bool `json:"rate_limited,omitempty"`
 	// Token and Response belong to the pending challenge. Response is the HTTP body for http-01, and a certificate with
 	// its key for tls-alpn-01.
@@ -56,7 +56,7 @@ type DomainOrder struct {
 	Response Secret `json:"response,omitempty"`
 }
 
-// ACMEAccount returns the cluster's account. On an edge, only Challenge is set.
+// ACMEAccount returns the cluster's account. On an edge node, which only serves clients, only Challenge is set.
 func (t *Table) ACMEAccount() ACMEAccount { return t.rec.ACME }
 
 // Domains returns the names with certificates from the ACME CA, in the order in which they were added.
@@ -77,14 +77,15 @@ func (t *Table) findDomain(name string) int {
 
 // ClientAddresses returns the addresses to advertise to TLS clients for a node.
 //
-// Clients reject a node whose host name has no public certificate. So once any domain has a certificate, such a node is
-// replaced by another node of the same role that has one, or else by a domain that has one. The replacement is never an
-// edge that serves fewer apps. A proxy URL is returned unchanged.
+// Clients reject a node whose host name has no public certificate. So once any domain has a certificate, a node without
+// one is advertised under a substitute address. The first choice is another node that has a certificate and the same
+// role (storage or edge). The second choice is a domain that has a certificate. The substitute is never an edge that
+// serves fewer apps. The address of a node behind a proxy is a URL, and is returned unchanged.
 func (t *Table) ClientAddresses(n *Node) Addresses {
 	if !slices.ContainsFunc(t.rec.Domains, func(d Domain) bool { return d.issued() }) || t.certified(n) || strings.Contains(n.Addresses.HTTP, "://") {
 		return n.Addresses
 	}
-	own, _ := t.Edge(n.ID) // a storage node has no scope
+	own, _ := t.Edge(n.ID) // for a storage node, the scope is nil, which means all apps
 	others := t.rec.Nodes
 	if t.IsEdge(n.ID) {
 		others = nil
@@ -99,7 +100,7 @@ func (t *Table) ClientAddresses(n *Node) Addresses {
 			return others[i].Addresses
 		}
 	}
-	first := slices.IndexFunc(t.rec.Domains, func(d Domain) bool { return d.issued() && t.nameCovers(d.Name, own.Scope) })
+	first := slices.IndexFunc(t.rec.Domains, func(d Domain) bool { return d.issued() && t.mayRedirectTo(d.Name, own.Scope) })
 	if first < 0 {
 		return n.Addresses
 	}
@@ -111,11 +112,12 @@ func (t *Table) ClientAddresses(n *Node) Addresses {
 	return Addresses{HTTP: address, QUIC: address}
 }
 
+// certified reports whether the host name in a node's HTTP address has an ACME certificate.
 func (t *Table) certified(n *Node) bool {
 	d := t.Domain(n.Addresses.HTTP)
 	return d != nil && d.issued()
 }
 
-// issued reports whether the domain has a certificate. It does not test Pair alone, because a keyless edge receives
-// Pair only for its own domains.
+// issued reports whether the domain has a certificate. It does not test the field Pair alone, because an edge node that
+// runs without keys receives Pair only for its own domains.
 func (d *Domain) issued() bool { return d.Certificate != DomainCertificate{} }

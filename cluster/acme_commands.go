@@ -53,7 +53,7 @@ func (c ConfigureACME) apply(t *Table) Result {
 		switch d := &domains[i]; {
 		case account.Directory != t.rec.ACME.Directory:
 			d.Version, d.Order = d.Version+1, DomainOrder{}
-		case c.makesDue(d):
+		case c.forcesOrder(d):
 			d.Version, d.Order = d.Version+1, DomainOrder{Attempts: d.Order.Attempts}
 		}
 	}
@@ -79,7 +79,8 @@ func (c ConfigureACME) accountAfter(old ACMEAccount) ACMEAccount {
 	return c.Account
 }
 
-func (c ConfigureACME) makesDue(d *Domain) bool {
+// forcesOrder reports whether the command requests an immediate order for an existing domain.
+func (c ConfigureACME) forcesOrder(d *Domain) bool {
 	return !d.Order.RateLimited && (slices.Contains(c.Renew, d.Name) || d.Order.Error != "" && slices.Contains(c.Add, d.Name))
 }
 

@@ -9,16 +9,16 @@ import (
 )
 
 // Wish is an admin operation on nodes or shards. The caller repeats the request until the operation is done. Any node
-// can serve each request, because all state of the operation is in the table.
+// can serve each request, because all state of the operation is in the cluster's replicated metadata, the [Table].
 type Wish struct {
 	Do     Work        `json:"do"`
-	Node   wire.NodeID `json:"node,omitempty"` // the node to drain or remove; for a move, the source node
-	To     wire.NodeID `json:"to,omitempty"`   // the destination of the replicas
-	Shards []Life      `json:"shards,omitempty"`
+	Node   wire.NodeID `json:"node,omitempty"`   // the node to drain or remove; for a move, the source node
+	To     wire.NodeID `json:"to,omitempty"`     // the destination of the replicas
+	Shards []Life      `json:"shards,omitempty"` // the shard to move or split, or the two shards to merge
 
 	Fewer  bool `json:"fewer,omitempty"`  // allow shards to end up with fewer replicas
 	Cancel bool `json:"cancel,omitempty"` // cancel a drain, a move or rebalancing
-	Again  bool `json:"again,omitempty"`  // the operation already began; do not restart it if it was cancelled since
+	Again  bool `json:"again,omitempty"`  // this repeats an operation that has begun; do not restart it if it was cancelled since
 }
 
 // Work is the kind of an admin operation.
@@ -78,7 +78,7 @@ func (w Wish) Next(world World) (Progress, error) {
 // adminOperation computes the next step of a [Wish].
 type adminOperation struct {
 	Wish
-	a *planner
+	planner *planner
 }
 
 // proposing returns a Progress with commands for the caller to propose.
@@ -91,8 +91,9 @@ func waiting(format string, args ...any) (Progress, error) {
 	return Progress{Begun: true, Doing: fmt.Sprintf(format, args...)}, nil
 }
 
+// drain returns the next step of draining or removing a node.
 func (g adminOperation) drain() (Progress, error) {
-	n, _ := g.a.Table.Node(g.Node)
+	n, _ := g.planner.Table.Node(g.Node)
 	draining := n.State == NodeDraining
 	switch {
 	case n.State == NodeRemoved && g.Do != Remove:
@@ -117,10 +118,10 @@ func (g adminOperation) checkDrain() error {
 	if g.To == g.Node {
 		return fmt.Errorf("node %s cannot replace itself: if it has lost its disk, start it with --disk-lost, or let a new node join", g.To)
 	}
-	if g.To != "" && !g.a.acceptsReplicas(g.To) {
+	if g.To != "" && !g.planner.acceptsReplicas(g.To) {
 		return g.unfitTargetError()
 	}
-	if others := g.a.Table.rec.countOtherNodes(g.Node); others < g.nodesNeeded() {
+	if others := g.planner.Table.rec.countOtherNodes(g.Node); others < g.nodesNeeded() {
 		advice := "let another node join first, or drain or remove it with --fewer-replicas"
 		if g.To != "" {
 			advice = "let a new node join, and name that one with --with"
@@ -130,13 +131,13 @@ func (g adminOperation) checkDrain() error {
 	return nil
 }
 
-// nodesNeeded returns how many other nodes must remain. It considers all shards, not only this node's, because the
-// shards of another draining node may need to move to this one.
+// nodesNeeded returns how many nodes must remain besides the one that is drained. It considers all shards, not only the
+// shards on that node. Another node may be draining too, and its shards may need that node as a destination.
 func (g adminOperation) nodesNeeded() (copies int) {
 	if g.Fewer {
 		return 0
 	}
-	for s := range g.a.shards() {
+	for s := range g.planner.shards() {
 		copies = max(copies, len(s.Placement.goal()))
 	}
 	return copies
@@ -148,20 +149,20 @@ func (g adminOperation) unfitTargetError() error {
 
 // drainProgress returns the progress of a node that is already draining.
 func (g adminOperation) drainProgress() (Progress, error) {
-	if left := g.a.Table.rec.shardsOf(g.Node); len(left) > 0 {
+	if left := g.planner.Table.rec.shardsOf(g.Node); len(left) > 0 {
 		return g.moveProgress(left)
 	}
-	for _, n := range g.a.Table.rec.nodesIn(NodeJoined) {
+	for _, n := range g.planner.Table.rec.nodesIn(NodeJoined) {
 		switch {
-		case !g.a.Nodes[n.ID].LacksFiles:
-		case g.a.Nodes[g.Node].Up:
+		case !g.planner.Nodes[n.ID].LacksFiles:
+		case g.planner.Nodes[g.Node].Up:
 			return waiting("node %s copies files", n.ID)
 		case !g.Fewer:
 			return waiting("node %s copies files; \"node remove --fewer-replicas\" gives up those that only node %s has", n.ID, g.Node)
 		}
 	}
 	switch {
-	case len(g.a.MetaVoters) == 0 || slices.Contains(g.a.MetaVoters, g.Node):
+	case len(g.planner.MetaVoters) == 0 || slices.Contains(g.planner.MetaVoters, g.Node):
 		return waiting("node %s is handing over its vote in the meta group", g.Node)
 	case g.Do == Remove:
 		return proposing(SetNodeState{Node: g.Node, From: NodeDraining, To: NodeRemoved})
@@ -173,16 +174,16 @@ func (g adminOperation) drainProgress() (Progress, error) {
 func (g adminOperation) moveProgress(shards []Shard) (Progress, error) {
 	p := Progress{Begun: true, Left: len(shards), Doing: "waiting for a node that is up and has room"}
 	for _, s := range slices.Backward(shards) {
-		view := g.a.Shards[s.ID]
+		view := g.planner.Shards[s.ID]
 		p.Bytes += view.Bytes
 		switch behind := without(s.Placement.Target, view.CaughtUp...); {
 		case view.Leader == "":
 			p.Doing = fmt.Sprintf("shard %d has no leader", s.ID)
-		case len(behind) > 0 && !g.a.Nodes[behind[0]].Up:
+		case len(behind) > 0 && !g.planner.Nodes[behind[0]].Up:
 			p.Doing = fmt.Sprintf("shard %d waits for node %s, which is down", s.ID, behind[0])
 		case len(behind) > 0:
 			p.Doing = fmt.Sprintf("shard %d is being copied to node %s", s.ID, behind[0])
-		case s.Placement.isMoving() || !slices.Equal(g.a.target(&s), s.Placement.Voters):
+		case s.Placement.isMoving() || !slices.Equal(g.planner.target(&s), s.Placement.Voters):
 			p.Doing = fmt.Sprintf("shard %d is changing its voters", s.ID)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 // shardOperation returns the next step of a move, a split or a merge.
 func (g adminOperation) shardOperation() (Progress, error) {
 	var shards []Shard
-	for s := range g.a.shards() {
+	for s := range g.planner.shards() {
 		if slices.Contains(g.Shards, s.Life()) {
 			shards = append(shards, *s)
 		}
@@ -25,9 +25,9 @@ func (g adminOperation) shardOperation() (Progress, error) {
 	case g.Do == Move:
 		return g.move(&shards[0])
 	case g.Do == Split:
-		return g.reshape(halve(g.a.Table, &shards[0]), shards)
+		return g.reshape(halve(g.planner.Table, &shards[0]), shards)
 	default:
-		return g.reshape(Reshape{Epoch: g.a.Table.Epoch(), Parents: []wire.ShardID{shards[0].ID, shards[1].ID}}, shards)
+		return g.reshape(Reshape{Epoch: g.planner.Table.Epoch(), Parents: []wire.ShardID{shards[0].ID, shards[1].ID}}, shards)
 	}
 }
 
@@ -35,12 +35,12 @@ func (g adminOperation) shardOperation() (Progress, error) {
 // child shards.
 func (g adminOperation) findChildren() (Progress, error) {
 	var heirs []wire.ShardID
-	for s := range g.a.shards() {
+	for s := range g.planner.shards() {
 		if s.Origin == nil || len(s.Origin.Parents) != len(g.Shards) ||
 			slices.ContainsFunc(g.Shards, func(l Life) bool { return !slices.Contains(s.Origin.Parents, l) }) {
 			continue
 		}
-		if heirs = append(heirs, s.ID); g.a.Shards[s.ID].Leader == "" {
+		if heirs = append(heirs, s.ID); g.planner.Shards[s.ID].Leader == "" {
 			return waiting("shard %d is electing a leader", s.ID)
 		}
 	}
@@ -50,18 +50,19 @@ func (g adminOperation) findChildren() (Progress, error) {
 	return Progress{Done: true, Heirs: heirs}, nil
 }
 
-// reshape moves the parent shards onto the same nodes, and then proposes the [Reshape] that seals them.
+// reshape moves the shards of a split or merge onto the same nodes, and then proposes the [Reshape] command that starts
+// it.
 func (g adminOperation) reshape(c Reshape, parents []Shard) (Progress, error) {
-	if err := c.check(g.a.Table.Shards()); err != nil {
+	if err := c.check(g.planner.Table.Shards()); err != nil {
 		return Progress{}, err
 	}
 	first, last := &parents[0], &parents[len(parents)-1]
-	switch now := Reshaping(g.a.Table); {
+	switch now := Reshaping(g.planner.Table); {
 	case now != nil:
 		return waiting("shard %d is sealed", now.Parents[0])
 	case first.Placement.isMoving() || last.Placement.isMoving():
 		return g.moveProgress(parents)
-	case !g.a.steady(first) || !g.a.steady(last):
+	case !g.planner.steady(first) || !g.planner.steady(last):
 		return waiting("waiting until all replicas are up and have caught up")
 	case !slices.Equal(first.Placement.Voters, last.Placement.Voters):
 		return proposing(
@@ -71,7 +72,7 @@ func (g adminOperation) reshape(c Reshape, parents []Shard) (Progress, error) {
 	return proposing(c)
 }
 
-// move moves a replica of the shard to node To, and then makes that node the leader.
+// move moves a replica of the shard to the node g.To, and then makes that node the leader.
 func (g adminOperation) move(s *Shard) (Progress, error) {
 	p := &s.Placement
 	switch {
@@ -81,7 +82,7 @@ func (g adminOperation) move(s *Shard) (Progress, error) {
 		progress, err := g.moveProgress([]Shard{*s})
 		progress.Begun = slices.Contains(p.Target, g.To)
 		return progress, err
-	case !g.a.acceptsReplicas(g.To):
+	case !g.planner.acceptsReplicas(g.To):
 		return Progress{}, g.unfitTargetError()
 	case !p.Holds(g.To):
 		return g.beginMove(s)
@@ -89,25 +90,27 @@ func (g adminOperation) move(s *Shard) (Progress, error) {
 		return Progress{}, fmt.Errorf("node %s has a replica of shard %d already", g.To, s.ID)
 	case p.Preferred != g.To || !p.Pinned:
 		return proposing(s.updatePlacement(func(p *Placement) { p.Preferred, p.Pinned = g.To, true }))
-	case g.a.Nodes[g.To].SlowDisk || g.a.Nodes[g.To].ClockSkewed:
+	case g.planner.Nodes[g.To].SlowDisk || g.planner.Nodes[g.To].ClockSkewed:
 		return waiting("node %s has a slow disk or a wrong clock, and leads the shard once it has recovered", g.To)
-	case g.a.Shards[s.ID].Leader != g.To:
+	case g.planner.Shards[s.ID].Leader != g.To:
 		return waiting("transferring leadership to node %s", g.To)
 	}
 	return Progress{Done: true}, nil
 }
 
+// beginMove sets the shard's target voters. If the operator named no source node, it gives up the replica whose removal
+// leaves the best spread over zones. On a tie, it picks the node with the most replicas.
 func (g adminOperation) beginMove(s *Shard) (Progress, error) {
 	if g.Again {
 		return Progress{}, errCancelled
 	}
-	if !g.a.fits(s, g.To) {
-		return Progress{}, fmt.Errorf("node %s has no room for the %d MiB of shard %d: free some space, or choose another node", g.To, g.a.footprint(s)>>20, s.ID)
+	if !g.planner.fits(s, g.To) {
+		return Progress{}, fmt.Errorf("node %s has no room for the %d MiB of shard %d: free some space, or choose another node", g.To, g.planner.footprint(s)>>20, s.ID)
 	}
 	voters := s.Placement.Voters
 	after := func(from wire.NodeID) []wire.NodeID { return with(without(voters, from), g.To) }
-	from := cmp.Or(g.Node, slices.MaxFunc(g.a.mostReplicasFirst(voters), func(x, y wire.NodeID) int {
-		return g.a.sameZonePairs(after(y)) - g.a.sameZonePairs(after(x))
+	from := cmp.Or(g.Node, slices.MaxFunc(g.planner.mostReplicasFirst(voters), func(x, y wire.NodeID) int {
+		return g.planner.sameZonePairs(after(y)) - g.planner.sameZonePairs(after(x))
 	}))
 	if !slices.Contains(voters, from) {
 		return Progress{}, fmt.Errorf("node %s has no replica of shard %d: it is on %v", from, s.ID, voters)
@@ -122,7 +125,7 @@ func (g adminOperation) cancelMove(s *Shard) (Progress, error) {
 	switch {
 	case !p.isMoving():
 		return Progress{Done: true}, nil
-	case !slices.Equal(g.a.target(&Shard{ID: s.ID, Placement: Placement{Voters: p.Voters}}), p.Voters):
+	case !slices.Equal(g.planner.target(&Shard{ID: s.ID, Placement: Placement{Voters: p.Voters}}), p.Voters):
 		return Progress{}, fmt.Errorf("shard %d has to move: it lacks a replica, or has one on a node that is draining or lost", s.ID)
 	case len(p.Voters) == len(p.Target) && !slices.Equal(p.Voters, p.Target):
 		return proposing(s.updatePlacement(func(p *Placement) { p.Target, p.Pinned = p.Voters, true }))

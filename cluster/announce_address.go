@@ -2,8 +2,8 @@ package cluster
 
 import "github.com/quorate/quorate/wire"
 
-// Announce updates a node's addresses, its zone and the newest format level that it supports. Unlike [PutNode], it
-// keeps the fields that other commands set, such as the node's state.
+// Announce is the command that updates a node's addresses, its zone and the newest format level that it supports.
+// Unlike [PutNode], it keeps the fields that other commands set, such as the node's state.
 type Announce struct {
 	Node      wire.NodeID `json:"node"`
 	Addresses Addresses   `json:"addresses"`

@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// SettingOperator is the cluster setting that holds the id of the operator app.
+// SettingOperator is the cluster setting that holds the id of the operator app. That app's master key also administers
+// the cluster.
 const SettingOperator = "operator.app"
 
 const restorePrefix = "restore."
@@ -54,7 +55,7 @@ func (t *Table) Deleting(id wire.AppID) bool {
 	return closed.Deleting
 }
 
-// An appCommand deletes or restores an app. It may be proposed only if [KnowsOperations] is true.
+// An appCommand deletes or restores an app. It may be proposed only once every node supports it: see [KnowsOperations].
 type appCommand interface {
 	lifecycleCommand
 	app() wire.AppID
@@ -62,8 +63,8 @@ type appCommand interface {
 
 var _ = []appCommand{DeleteApp{}, CloseApp{}, ReleaseApp{}, RestoreApp{}}
 
-// DeleteApp drops an app's keys and settings, and reserves its id until [ReleaseApp]. The app may
-// be half restored.
+// DeleteApp drops an app's keys and settings, and reserves its id until [ReleaseApp]. It also accepts an app whose
+// restore has not finished.
 type DeleteApp struct {
 	App wire.AppID `json:"app"`
 }
@@ -155,7 +156,7 @@ func (c RestoreApp) apply(t *Table) Result {
 		return refuse(RefusedInvalid, "%v", err)
 	}
 	switch _, open := t.App(id); {
-	case open: // a retry, or only a conversation was restored
+	case open: // a retry, or the restore was of one conversation and did not close the app
 	case t.Deleting(id) || t.Setting(RestoreSetting(id)) == "":
 		return refuse(RefusedConflict, "app %q is not being restored", id)
 	case !t.hasAppID(id) && t.appCount() >= MaxApps:
@@ -175,16 +176,17 @@ func (t *Table) hasAppID(id wire.AppID) bool {
 	return open || closed
 }
 
-// dropApp removes an app from the open and closed lists. It copies both, because older tables share them.
+// dropApp removes an app from the lists of open and closed apps. It copies both lists, because earlier [Table] values
+// share them.
 func (t *Table) dropApp(id wire.AppID) {
 	t.rec.Apps = copyWithout(t.rec.Apps, func(a App) bool { return a.ID == id })
 	t.rec.Closed = copyWithout(t.rec.Closed, func(c ClosedApp) bool { return c.App.ID == id })
 }
 
-// copyWithout returns a copy of all without the elements that match drop. An empty result is nil, to match a decoded
-// snapshot.
-func copyWithout[E any](all []E, drop func(E) bool) []E {
-	if left := slices.DeleteFunc(slices.Clone(all), drop); len(left) > 0 {
+// copyWithout returns a copy of a slice without the elements for which shouldDrop returns true. An empty result is nil,
+// so that it equals the slice that is decoded from a snapshot.
+func copyWithout[E any](all []E, shouldDrop func(E) bool) []E {
+	if left := slices.DeleteFunc(slices.Clone(all), shouldDrop); len(left) > 0 {
 		return left
 	}
 	return nil

@@ -11,15 +11,17 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// AppState is the state, other than the apps themselves, that app and setting commands depend on. A backup saves it so
-// that the next backup's [AppChange] list can be replayed on top of it.
+// AppState holds the settings and the closed apps from a [Table]. Commands about apps and settings depend on this
+// state, in addition to the apps themselves. A backup saves it, so that the [AppChange] list of the next backup can be
+// replayed on top of it.
 type AppState struct {
 	Index    uint64            `json:"index"` // the table's index
 	Settings map[string]string `json:"settings,omitempty"`
 	Closed   []ClosedApp       `json:"closed,omitempty"`
 }
 
-// AppChange is a command about an app or a setting, from the meta group's log.
+// AppChange is a command about an app or a setting. It comes from the log of the meta group, the Raft group for the
+// cluster's metadata.
 type AppChange struct {
 	Index   uint64          `json:"index"`
 	Time    time.Time       `json:"time"` // by the leader's clock
@@ -40,8 +42,8 @@ func (s *AppState) Policy() map[string]string {
 	return settings
 }
 
-// isPolicySetting reports whether key is a policy setting. It excludes the upgrade hold, which a restored cluster must
-// not inherit.
+// isPolicySetting reports whether key is a setting that operators can change: see [Policy]. It excludes
+// [SettingUpgradeHold], which a restored cluster must not inherit.
 func isPolicySetting(key string) bool {
 	return key != SettingUpgradeHold && CheckPolicy(key, "") == nil
 }
@@ -61,8 +63,8 @@ func isAppChange(c Command) bool {
 	}
 }
 
-// AppChanges returns the changes in the applied entries (after, upto]. The complete result is false if this node's log
-// no longer has all those entries, or if the changes exceed maxBytes.
+// AppChanges returns the changes in the applied log entries whose indexes are in the range (after, upto]. The result
+// named complete is false if this node's log no longer has all those entries, or if the changes exceed maxBytes.
 func (m *Meta) AppChanges(after, upto uint64, maxBytes int) (changes []AppChange, complete bool, _ error) {
 	const overhead = 100 // the JSON around a command
 	for i := after; i < upto; i++ {

@@ -41,7 +41,8 @@ func ParseKeyID(text string) (KeyID, error) {
 	return KeyID(id), nil
 }
 
-// ID returns the key's id. The id is derived from the secret, so keys that predate ids have one too.
+// ID returns the key's id. The id is derived from the secret, so keys that were created before ids existed have one
+// too.
 func (s Secret) ID() KeyID {
 	sum := sha256.Sum256([]byte("quorate key id 1\x00" + s))
 	return KeyID(max(1, binary.BigEndian.Uint32(sum[:])))
@@ -62,7 +63,8 @@ func (a *App) Keys() []AppKey {
 	}, a.OlderKeys, a.SigningKeys)
 }
 
-// hasRotatedKeys reports whether the app uses key fields that [recordFirst] cannot represent.
+// hasRotatedKeys reports whether a key of the app was ever rotated or added. The first version of the snapshot format
+// ([recordFirst]) cannot represent such an app.
 func (a *App) hasRotatedKeys() bool {
 	return a.KeySince != 0 || a.MasterKeySince != 0 || len(a.OlderKeys) > 0 || len(a.SigningKeys) > 0
 }
@@ -76,7 +78,7 @@ func (a *App) currentKey(master bool) (secret *Secret, since *int64) {
 }
 
 func (a *App) checkKeys() error {
-	count := map[AppKey]int{} // by kind
+	count := map[AppKey]int{} // the number of keys of each kind; the map's keys have only Master and Signing set
 	ids := map[KeyID]bool{}
 	keys := a.Keys()
 	for i, k := range keys {
@@ -113,8 +115,8 @@ type WithdrawAppKey struct {
 func (RenewAppKey) kind() string    { return "renew_app_key" }
 func (WithdrawAppKey) kind() string { return "withdraw_app_key" }
 
-// isKeyCommand reports whether c rotates or revokes a key. These commands need [storesLevel]; an older node would stop
-// on them.
+// isKeyCommand reports whether c rotates or revokes a key. These commands need the format level [storesLevel]. An older
+// node cannot apply them, and would exit.
 func isKeyCommand(c Command) bool {
 	switch c.(type) {
 	case RenewAppKey, WithdrawAppKey:

@@ -16,7 +16,8 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// Stores are where a Meta keeps its raft log, its votes and its snapshots.
+// Stores are where a [Meta] keeps its raft log, its votes and its snapshots. A Meta is a replica of the meta group, the
+// raft group for the cluster's metadata.
 type Stores struct {
 	Log       raft.LogStore
 	Stable    raft.StableStore
@@ -55,7 +56,7 @@ func (o BoltOptions) withDefaults() BoltOptions {
 // are in a directory next to it:
 //
 //	dir/raft.db          log and votes
-//	dir/snapshots/<id>/  meta.json and state.bin, the record as JSON
+//	dir/snapshots/<id>/  meta.json, and state.bin with the cluster's metadata as JSON
 type Bolt struct {
 	store     *raftboltdb.BoltStore
 	snapshots raft.SnapshotStore
@@ -64,7 +65,7 @@ type Bolt struct {
 }
 
 // OpenBolt opens or creates the meta group's stores in dir. It makes dir accessible only to its owner, because the
-// record holds the apps' keys. Close the stores after closing the Meta.
+// metadata includes the apps' keys. Close the stores after closing the Meta.
 //
 // A corrupt snapshot or log entry is logged and dropped if the other files contain the same state. Any other corruption
 // returns a [*raftlog.DamageError].

@@ -31,8 +31,8 @@ type Bootstrap struct {
 	// Apps are the initial apps, complete with ids and keys; see [NewApp].
 	Apps []App
 
-	// Stores are the stores of the initial nodes. A node that has not started yet has a store without an id, and claims
-	// it later.
+	// Stores identify the data directories of the initial nodes. A node that has not started yet has a [Store] without
+	// an id. It sets the id later, with [ClaimStore].
 	Stores []Store
 
 	// Settings are the cluster's first settings.
@@ -107,7 +107,7 @@ func (b *Bootstrap) Command() (Init, error) {
 	}, nil
 }
 
-// configuration returns the meta group's first raft configuration.
+// configuration returns the first raft configuration of the meta group, which holds the cluster's metadata.
 func (b *Bootstrap) configuration() raft.Configuration {
 	full := b.withDefaults()
 	voters := metaVoters(full.Nodes)

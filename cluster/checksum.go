@@ -62,9 +62,9 @@ func (s checksumLog) GetLog(index uint64, l *raft.Log) error {
 	return nil
 }
 
-// check verifies all entries. Entries up to the index covered are in a snapshot, so they may be missing or corrupt. It
-// returns the index of the last such corrupt entry, or 0 if there is none.
-func (s checksumLog) check(covered uint64) (lastCorrupt uint64, err error) {
+// check verifies all entries. Entries up to snapshotIndex are also in a snapshot, so they may be missing or corrupt. It
+// returns the index of the last corrupt entry among those, or 0 if there is none.
+func (s checksumLog) check(snapshotIndex uint64) (lastCorrupt uint64, err error) {
 	first, err := s.FirstIndex()
 	if err != nil {
 		return 0, err
@@ -73,10 +73,10 @@ func (s checksumLog) check(covered uint64) (lastCorrupt uint64, err error) {
 	if err != nil {
 		return 0, err
 	}
-	for i := max(min(first, covered+1), 1); i <= last; i++ {
+	for i := max(min(first, snapshotIndex+1), 1); i <= last; i++ {
 		switch err := s.GetLog(i, new(raft.Log)); {
 		case err == nil:
-		case i > covered, errors.Is(err, errMisplaced):
+		case i > snapshotIndex, errors.Is(err, errMisplaced):
 			return 0, err
 		case !errors.Is(err, raft.ErrLogNotFound):
 			lastCorrupt = i
@@ -137,8 +137,8 @@ func checkSnapshotMeta(dir string) error {
 	return nil
 }
 
-// checkSnapshot verifies both checksums of a snapshot, and returns its metadata. Unlike raft's store, it writes
-// nothing.
+// checkSnapshot verifies the checksums of a snapshot's meta.json and state.bin, and returns its metadata. Unlike raft's
+// snapshot store, it writes nothing.
 func checkSnapshot(dir string) (raft.SnapshotMeta, error) {
 	var meta struct {
 		raft.SnapshotMeta
@@ -189,8 +189,8 @@ func asDamage(path string, err error) error {
 	return &raftlog.DamageError{Path: path, Err: err}
 }
 
-// guardBolt runs work on a bolt file and passes its error through asDamage. Bolt panics or faults on corrupt pages, so
-// guardBolt turns both into errors.
+// guardBolt calls a function that uses the bolt file at path, and passes the function's error through asDamage. On
+// corrupt pages, bolt panics or causes a memory fault. guardBolt turns both into errors.
 func guardBolt(path string, work func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {

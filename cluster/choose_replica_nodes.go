@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxMetaVoters limits the meta group's voters. Five tolerate two failures, and each additional voter slows down every
-// change.
+// maxMetaVoters limits the voters of the meta group, the raft group for the cluster's metadata. Five tolerate two
+// failures, and each additional voter slows down every change.
 const maxMetaVoters = 5
 
 // initialShards divides the slots into the given number of shards, and places the replicas of each. Replicas and
@@ -37,7 +37,7 @@ func initialShards(nodes []Node, shards, replicas int) []Shard {
 }
 
 // choose picks count nodes, or all nodes if there are fewer. It prefers the least used zone, then the node with the
-// fewest replicas, then the lowest id.
+// fewest replicas, then the lowest id. The map held has the number of replicas on each node.
 func choose(nodes []Node, count int, held map[wire.NodeID]int) []wire.NodeID {
 	zones := make(map[string]int)
 	var chosen []wire.NodeID
@@ -57,6 +57,8 @@ func choose(nodes []Node, count int, held map[wire.NodeID]int) []wire.NodeID {
 	return chosen
 }
 
+// better reports whether node a is a better choice than node b. The map zones has the number of replicas already chosen
+// in each zone.
 func better(a, b *Node, zones map[string]int, held map[wire.NodeID]int) bool {
 	if d := zones[a.Zone] - zones[b.Zone]; d != 0 {
 		return d < 0
@@ -81,8 +83,10 @@ func (a *planner) acceptsReplicas(id wire.NodeID) bool {
 	return n.State == NodeJoined && a.Nodes[id].Up && !a.Nodes[id].Full
 }
 
-// chooseNeeded returns a node for a replica that the shard must have: successor if the replica fits there, or else the
-// best other node. It uses a nearly full disk as a last resort, because a missing replica or zone is the greater risk.
+// chooseNeeded returns a node for a replica that the shard must have. The shard's remaining replicas are on the nodes
+// in others. The first choice is successor, the node that an operator named as the replacement, if the replica fits
+// there. Otherwise it returns the best other node. It uses a nearly full disk as a last resort, because a missing
+// replica or zone is the greater risk.
 func (a *planner) chooseNeeded(s *Shard, others []wire.NodeID, successor wire.NodeID) (wire.NodeID, bool) {
 	if a.fits(s, successor) && !slices.Contains(others, successor) {
 		return successor, true
@@ -94,13 +98,14 @@ func (a *planner) chooseNeeded(s *Shard, others []wire.NodeID, successor wire.No
 	return best, found
 }
 
-// choose returns the best node for a new replica of a shard whose other replicas are on others. Among the nodes that
-// pass fits, it prefers the zone with the fewest of those replicas, then the node with the fewest replicas overall.
-func (a *planner) choose(s *Shard, others []wire.NodeID, fits func(*Shard, wire.NodeID) bool) (wire.NodeID, bool) {
+// choose returns the best node for a new replica of a shard. The shard's remaining replicas are on the nodes in others.
+// It considers only nodes for which hasSpace returns true. It prefers the zone with the fewest of the shard's replicas,
+// then the node with the fewest replicas overall.
+func (a *planner) choose(s *Shard, others []wire.NodeID, hasSpace func(*Shard, wire.NodeID) bool) (wire.NodeID, bool) {
 	zones := a.zones(others)
 	var best *Node
 	for _, n := range a.Table.Nodes() {
-		if fits(s, n.ID) && !slices.Contains(others, n.ID) && (best == nil || better(&n, best, zones, a.held)) {
+		if hasSpace(s, n.ID) && !slices.Contains(others, n.ID) && (best == nil || better(&n, best, zones, a.held)) {
 			best = &n
 		}
 	}
@@ -128,8 +133,8 @@ func (a *planner) sameZonePairs(nodes []wire.NodeID) (pairs int) {
 	return pairs
 }
 
-// MetaVoters returns the nodes that should vote in the meta group. A lost node remains a voter only while no other node
-// can replace it.
+// MetaVoters returns the nodes that should vote in the meta group. A node that has been down for long ([NodeLost])
+// remains a voter only as long as no other node can replace it.
 func (t *Table) MetaVoters() []wire.NodeID {
 	joined, lost := t.rec.nodesIn(NodeJoined), t.rec.nodesIn(NodeLost)
 	count := len(metaVoters(slices.Concat(joined, lost)))

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A Command is a change to the meta group's record, as stored in the raft log. The set of commands is closed: a new
-// kind needs a new format level.
+// A Command is a change to the cluster's metadata (the [Table]), as stored in the raft log. The set of commands is
+// closed: a new kind needs a new format level.
 type Command interface {
 	kind() string
 }
@@ -139,8 +139,9 @@ func decodeBody(kind string, body []byte) (Command, error) {
 	}
 }
 
-// A lifecycleCommand is a command of [lifecycleLevel] or later, such as a join or a split. It has its own apply method,
-// and may be proposed only if [KnowsLife] is true.
+// A lifecycleCommand is a command that was introduced with the format level [lifecycleLevel] or later, such as a join
+// or a split. It has its own apply method. It may be proposed only once every node has reached that level: see
+// [KnowsLife].
 type lifecycleCommand interface {
 	Command
 	// apply modifies t, which is not published yet. Older tables share t's slices, so apply must replace them rather

@@ -1,21 +1,22 @@
 package cluster
 
-// DiskSpace describes a node's disk, in bytes. A node of an older version reports a Reserve of 0. Its disk is assumed
-// to have enough space until the node reports it full.
+// DiskSpace describes a node's disk, in bytes. A node that runs an older version reports a Reserve of 0. Its disk is
+// assumed to have enough space until the node reports it full.
 type DiskSpace struct {
 	Free, Size uint64
 	// Reserve is the free space below which the disk is full.
 	Reserve uint64
 }
 
-// Margin is the step between the free-space thresholds above the reserve. It equals the reserve, capped at one eighth
-// of the space outside the reserve.
+// Margin returns the unit in which free-space thresholds above the reserve are measured. For example, Filling uses the
+// reserve plus 1.5 margins. The margin equals the reserve, but is at most one eighth of the space outside the reserve.
 func (d DiskSpace) Margin() uint64 { return min(d.Reserve, (d.Size-min(d.Size, d.Reserve))/8) }
 
 // Filling reports whether replicas should move off the disk. By default that is below 12.5% free.
 func (d DiskSpace) Filling() bool { return d.Free < d.Reserve+d.Margin()*3/2 }
 
-// Exhausted reports whether half of the reserve is used. The rest is kept for flushes and elections.
+// Exhausted reports whether half of the reserve is used. The other half is kept for flushes of the store and for Raft
+// elections.
 func (d DiskSpace) Exhausted() bool { return d.Free < d.Reserve/2 }
 
 // fits reports whether the disk can store this many more bytes without becoming full.

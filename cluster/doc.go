@@ -2,9 +2,10 @@
 //
 // It has three loosely coupled parts:
 //
-//   - [Meta] is this node's replica of the meta group, raft group 0. Its log is the source of truth for nodes, the slot
-//     map, placements, apps and settings. Up to five nodes vote and all others are nonvoters, so every storage node has
-//     the whole record locally. Change it with a [Command], and read it as a [Table].
+//   - [Meta] is this node's replica of the meta group, raft group 0. The group's log is the source of truth for nodes,
+//     apps, settings, the map from slots to shards, and each shard's placement (the nodes that hold its replicas). Up
+//     to five nodes vote and all others are nonvoters, so every storage node has all metadata locally. Change the
+//     metadata with a [Command], and read it as a [Table].
 //   - [Arrange] and [Plan] compute the next placement changes and leadership transfers. They are pure functions of the
 //     table and the nodes' reports. The leader of the meta group executes their results.
 //   - [Gossip] reports which nodes are alive, and their addresses. It is only a hint for discovery, and is never

@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxRemovedEdges limits the list of removed edges. Their ids are kept so that their certificates are still rejected.
+// maxRemovedEdges limits the list of removed edge nodes. Their ids are kept so that their certificates are still
+// rejected.
 const maxRemovedEdges = 100_000
 
 // Edge is a node that serves clients and stores nothing. Edges are not in [Table.Nodes], so no placement, quorum or
@@ -20,9 +21,10 @@ type Edge struct {
 	// Host is the name or address that the edge joined with. Its client-facing certificates are issued only for this
 	// host.
 	Host string `json:"host"`
-	// JoinID is the Store field of the edge's [Join]. It identifies a retry of that command.
+	// JoinID is a copy of [Join.Store], the ID that the edge sent when it joined. A Join with the same ID is a retry.
 	JoinID string `json:"join_id,omitempty"`
-	// Scope is copied from the edge's join token. It may be nil, and must not be modified.
+	// Scope limits the apps and domains that the edge serves. It is copied from the edge's join token. It may be nil,
+	// and must not be modified.
 	Scope *EdgeScope `json:"scope,omitempty"`
 }
 
@@ -49,7 +51,7 @@ func (t *Table) IsEdge(id wire.NodeID) bool {
 	return ok || t.EdgeRemoved(id)
 }
 
-// NodeOrEdge returns a node of either role.
+// NodeOrEdge returns the storage node or the edge with the given id.
 func (t *Table) NodeOrEdge(id wire.NodeID) (Node, bool) {
 	if e, ok := t.Edge(id); ok {
 		return e.Node, true
@@ -105,7 +107,8 @@ type SetEdgeState struct {
 func (AnnounceEdge) kind() string { return "announce_edge" }
 func (SetEdgeState) kind() string { return "set_edge_state" }
 
-// isEdgeCommand reports whether c would stop a node whose version does not support edges.
+// isEdgeCommand reports whether c is about edges. A node whose version does not support edges cannot apply such a
+// command, and would exit.
 func isEdgeCommand(c Command) bool {
 	switch c := c.(type) {
 	case AnnounceEdge, SetEdgeState:
@@ -150,9 +153,9 @@ func (c SetEdgeState) apply(t *Table) Result {
 	return t.putEdge(&e)
 }
 
-// NextForEdge is [Wish.Next] for an operation on an edge. The moving argument is the number of clients that the edge
-// still has to redirect. A removal does not wait for them, because it must also work on a compromised edge.
-func (w Wish) NextForEdge(t *Table, moving int) (Progress, error) {
+// NextForEdge is like [Wish.Next], for draining or removing an edge. clientsLeft is the number of clients that the edge
+// still has to redirect. A removal does not wait for those clients, because it must also work on a compromised edge.
+func (w Wish) NextForEdge(t *Table, clientsLeft int) (Progress, error) {
 	e, exists := t.Edge(w.Node)
 	switch {
 	case w.To != "" || !slices.Contains([]Work{Drain, Remove}, w.Do):
@@ -169,7 +172,7 @@ func (w Wish) NextForEdge(t *Table, moving int) (Progress, error) {
 		return Progress{}, errCancelled
 	case e.State != NodeDraining:
 		return proposing(SetEdgeState{Node: e.ID, To: NodeDraining})
-	case moving > 0:
+	case clientsLeft > 0:
 		return waiting("edge %s is moving its clients to other nodes", e.ID)
 	}
 	return Progress{Done: true}, nil

@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The cluster settings of edges without keys.
+// The cluster settings for keyless edges. An edge is a node that serves clients and stores nothing. A keyless edge does
+// not receive the apps' keys, and passes its clients on to the storage nodes.
 const (
 	// SettingEdgesKeys says whether edges get the apps' keys.
 	SettingEdgesKeys = "edges.keys"
@@ -36,16 +37,17 @@ func (t *Table) EdgeServes(id wire.NodeID, app wire.AppID) bool {
 	return ok && t.EdgesServe(app) && (e.Scope.allApps() || slices.Contains(e.Scope.Apps, app))
 }
 
-// Covers reports whether an edge with this scope serves all apps of another. Nil is the widest scope.
+// Covers reports whether an edge with scope s serves every app that an edge with the other scope serves. A nil scope
+// allows all apps.
 func (s *EdgeScope) Covers(other *EdgeScope) bool {
 	return s.allApps() || !other.allApps() && !slices.ContainsFunc(other.Apps, func(app wire.AppID) bool { return !slices.Contains(s.Apps, app) })
 }
 
 func (s *EdgeScope) allApps() bool { return s == nil || len(s.Apps) == 0 }
 
-// nameCovers reports whether the clients of an edge with this scope may be redirected to a domain name. They may if the
-// scope lists the name, or if every edge that uses the name serves all of the scope's apps.
-func (t *Table) nameCovers(name string, scope *EdgeScope) bool {
+// mayRedirectTo reports whether the clients of an edge with the given scope may be redirected to a domain name. They
+// may if the scope lists the name, or if every edge that uses the name serves all of the scope's apps.
+func (t *Table) mayRedirectTo(name string, scope *EdgeScope) bool {
 	if scope != nil && slices.Contains(scope.Domains, name) {
 		return true
 	}
@@ -80,8 +82,8 @@ func parseDomains(text string) (names []string, _ error) {
 	return names, nil
 }
 
-// isKeylessCommand reports whether c configures keyless edges. Such a command must wait until every node can enforce
-// it.
+// isKeylessCommand reports whether c configures keyless edges. Such a command may be proposed only once every node can
+// enforce the restrictions.
 func isKeylessCommand(c Command) bool {
 	switch c := c.(type) {
 	case Invite:
@@ -93,7 +95,8 @@ func isKeylessCommand(c Command) bool {
 	}
 }
 
-// IsKeylessSetting reports whether a cluster setting needs [KnowsKeyless].
+// IsKeylessSetting reports whether a cluster setting configures keyless edges. It may be set only if [KnowsKeyless] is
+// true.
 func IsKeylessSetting(name string) bool {
 	return name == SettingEdgesKeys || name == SettingEdgesDomains
 }

@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// SettingEdgesOperator is the cluster setting that says whether edges serve the operator's app.
+// SettingEdgesOperator is the cluster setting that says whether edges serve the operator app, whose master key
+// administers the cluster. An edge is a node that serves clients and stores nothing.
 const SettingEdgesOperator = "edges.operator_app"
 
 // EdgesServe reports whether edges may serve an app. If so, edges with keys receive the app's keys.
@@ -17,9 +18,9 @@ func (t *Table) EdgesServe(app wire.AppID) bool {
 	return t.Setting(SettingEdgesOperator) != "off" || string(app) != t.Setting(SettingOperator)
 }
 
-// EncodeForEdge encodes the part of the table that an edge with keys may see: nodes, shards, public certificates and
-// the apps that edges serve. It omits the cluster's settings (which include the gossip key), the ACME account and all
-// join data.
+// EncodeForEdge encodes the part of the table that an edge with keys may see: nodes, shards, the certificates for
+// clients, and the apps that edges serve. It omits the cluster's settings (which include the gossip key), the ACME
+// account and all join data.
 func (t *Table) EncodeForEdge() ([]byte, error) {
 	view := t.edgeView()
 	view.Domains = t.rec.Domains
@@ -28,8 +29,9 @@ func (t *Table) EncodeForEdge() ([]byte, error) {
 	return encodeRecord(view)
 }
 
-// EncodeFor encodes the part of the table that the given edge may see. A keyless edge receives no apps. For domains
-// that are not its own, it receives only the name and the certificate's expiry.
+// EncodeFor encodes the part of the table that the given edge may see. An edge that runs without keys (see
+// [Table.Keyless]) receives no apps. For domains that are not its own, it receives only the name and the certificate's
+// expiry.
 func (t *Table) EncodeFor(id wire.NodeID) ([]byte, error) {
 	e, ok := t.Edge(id)
 	if !ok {
@@ -52,8 +54,8 @@ func (t *Table) EncodeFor(id wire.NodeID) ([]byte, error) {
 	return encodeRecord(view)
 }
 
-// edgeView returns the part of the record that every edge may see. It is an allowlist, so new fields are excluded by
-// default.
+// edgeView returns the part of the table's contents that every edge may see. It copies an explicit list of fields, so
+// new fields are excluded by default.
 func (t *Table) edgeView() *record {
 	r := &t.rec
 	view := record{

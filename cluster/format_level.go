@@ -10,12 +10,17 @@ import (
 )
 
 // safeguardsLevel is the format level that allows setting a shard's time back, and undoing a shortened retention.
+//
+// A format level is a version of the cluster's durable formats and commands. A feature is used only once every node
+// supports its level, because an older node exits when it has to apply a command that it does not support. The Knows
+// functions in this file check for that. docs/design/formats.md lists what each level added.
 const safeguardsLevel = 16
 
 // KnowsSafeguards reports whether every node has reached format level 16.
 func KnowsSafeguards(t *Table) bool { return Knows(t, safeguardsLevel) }
 
-// fanOutLevel is the format level with the fan-out of chat updates, and with compact sends.
+// fanOutLevel is the format level that added pushing changes of a conversation to its members' chat lists. It also lets
+// a sent message write fewer rows.
 const fanOutLevel = 17
 
 // KnowsFanOut reports whether every node has reached format level 17.
@@ -33,13 +38,15 @@ const keylessLevel = 19
 // KnowsKeyless reports whether every node has reached format level 19.
 func KnowsKeyless(t *Table) bool { return Knows(t, keylessLevel) }
 
-// largeShardsLevel is the format level with stored search filters, and with a budget for sweeps.
+// largeShardsLevel is the format level that added stored filters for search, and a limit on the work that one command
+// spends on expired timers.
 const largeShardsLevel = 20
 
 // KnowsLargeShards reports whether every node has reached format level 20.
 func KnowsLargeShards(t *Table) bool { return Knows(t, largeShardsLevel) }
 
-// mergeLevel is the format level with three-way imports, unique indexes and auto-increment columns.
+// mergeLevel is the format level that added imports that merge with changed data. It also added unique indexes and
+// auto-increment columns for objects.
 const mergeLevel = 15
 
 // KnowsMerge reports whether every node has reached format level 15.
@@ -51,8 +58,8 @@ const operationsLevel = 12
 // KnowsOperations reports whether every node has reached format level 12.
 func KnowsOperations(t *Table) bool { return Knows(t, operationsLevel) }
 
-// rulesLevel is the format level at which log entries carry their level. It also has the stricter
-// chat rules, complete erasure, devices and limits.
+// rulesLevel is the format level from which a shard's Raft entries are marked with their level. It also added stricter
+// chat rules, the complete erasure of a user's data, and users' devices and limits.
 const rulesLevel = 11
 
 // KnowsRules reports whether every node has reached format level 11.
@@ -87,7 +94,7 @@ const objectsLevel = 10
 // does not would stop at the command that saves one.
 func KnowsLargeObjects(t *Table) bool { return Knows(t, objectsLevel) }
 
-// KnowsObjectEvents reports whether every node can store the events for the after-hooks of objects.
+// KnowsObjectEvents reports whether every node can store the events for hooks that run after an object has changed.
 func KnowsObjectEvents(t *Table) bool { return Knows(t, objectsLevel) }
 
 // FormatLevel is the newest format level that this build reads and writes. The cluster's level is the newest that all
@@ -96,13 +103,13 @@ const FormatLevel = 22
 
 // The format levels that introduced these features:
 //
-//   - storesLevel: store identities.
+//   - storesLevel: IDs for the nodes' data directories.
 //   - importsLevel: imported conversations and messages.
 //   - documentsLevel: objects of app-defined classes.
 //   - outletsLevel: event sinks and imported unread counts.
 //   - lifecycleLevel: adding and removing nodes and shards.
-//   - bundlesLevel: sends that share rows.
-//   - chatsLevel: chat lists and people.
+//   - bundlesLevel: rows that several messages in one Raft entry share.
+//   - chatsLevel: chat lists, and users' profiles and relationships.
 const (
 	storesLevel    = 2
 	importsLevel   = 3
@@ -113,15 +120,13 @@ const (
 	chatsLevel     = 8
 )
 
-// KnowsImports reports whether every node supports imported data. An older node would stop on it.
+// KnowsImports reports whether every node supports imported data.
 func KnowsImports(t *Table) bool { return allSupport(t, importsLevel, "") }
 
-// KnowsDocuments reports whether every node supports commands for objects of app-defined classes. An older node would
-// stop on them.
+// KnowsDocuments reports whether every node supports commands for objects of app-defined classes.
 func KnowsDocuments(t *Table) bool { return allSupport(t, documentsLevel, "") }
 
-// KnowsOutlets reports whether every node supports the commands that track event delivery to sinks. An older node would
-// stop on them.
+// KnowsOutlets reports whether every node supports the commands that track event delivery to sinks.
 func KnowsOutlets(t *Table) bool { return allSupport(t, outletsLevel, "") }
 
 // KnowsUnread reports whether every node supports imported unread counts. An older node would refuse a command that the
@@ -131,12 +136,11 @@ func KnowsUnread(t *Table) bool { return allSupport(t, outletsLevel, "") }
 // KnowsLife reports whether every node supports joins, moves, splits, restores and erasures.
 func KnowsLife(t *Table) bool { return allSupport(t, lifecycleLevel, "") }
 
-// KnowsBundles reports whether every node supports log entries whose sends share rows. An older node would stop on
-// them.
+// KnowsBundles reports whether every node supports Raft entries in which several messages share rows.
 func KnowsBundles(t *Table) bool { return Knows(t, bundlesLevel) }
 
-// KnowsChats reports whether every node supports conversation policies, structured message content, chat lists, people
-// and presence. An older node would stop on them.
+// KnowsChats reports whether every node supports conversation policies, structured message content, chat lists, users'
+// profiles and relationships, and presence.
 func KnowsChats(t *Table) bool { return Knows(t, chatsLevel) }
 
 // Knows reports whether every node supports a format level.
@@ -145,8 +149,10 @@ func Knows(t *Table, level uint32) bool { return allSupport(t, level, "") }
 // ErrOldNodes means that a feature needs a format level that the cluster has not reached.
 var ErrOldNodes = errors.New("this needs a newer format level: " + release.UpgradeAdvice)
 
-func allSupport(t *Table, level uint32, except wire.NodeID) bool {
+// allSupport reports whether all storage nodes and edges support a format level. It ignores removed nodes, and the
+// storage node ignoredNode.
+func allSupport(t *Table, level uint32, ignoredNode wire.NodeID) bool {
 	return t.Ready() && !slices.ContainsFunc(t.rec.Nodes, func(n Node) bool {
-		return n.ID != except && n.State != NodeRemoved && n.FormatMax < level
+		return n.ID != ignoredNode && n.State != NodeRemoved && n.FormatMax < level
 	}) && !slices.ContainsFunc(t.rec.Edges, func(e Edge) bool { return e.FormatMax < level })
 }

@@ -12,7 +12,8 @@ import (
 // errRewind means that a snapshot is older than the applied state.
 var errRewind = errors.New("the snapshot is older than the record")
 
-// fsm is the meta group's raft state machine. It publishes each new table, and calls fatal if it cannot apply an entry.
+// fsm is the state machine of the meta group, the raft group for the cluster's metadata. It publishes each new [Table],
+// and calls fatal if it cannot apply an entry.
 type fsm struct {
 	tables *tableHolder
 	fatal  func(error)

@@ -10,7 +10,7 @@ import (
 
 // Gossip reports which nodes are alive, and their addresses. It is only a hint: it may be stale, and any node with the
 // gossip key can impersonate another. Use it to discover nodes and to notice changes sooner. A node's permissions come
-// from its certificate and from the meta group.
+// from its certificate and from the meta group, the raft group for the cluster's metadata.
 type Gossip interface {
 	// Members returns the nodes believed to be alive, including this one, sorted by id.
 	Members() []Presence

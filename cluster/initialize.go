@@ -11,8 +11,9 @@ import (
 // initRetryDelay is how long a leader waits before it retries a failed Init.
 const initRetryDelay = time.Second
 
-// runMaintenance is the meta group's background loop on this node. It logs leadership changes, initializes the cluster
-// if this node is its first leader, and writes a snapshot shortly after each change.
+// runMaintenance is this node's background loop for the meta group, the raft group for the cluster's metadata. It logs
+// leadership changes, initializes the cluster if this node is its first leader, and writes a snapshot shortly after
+// each change.
 func (m *Meta) runMaintenance(ctx context.Context, boot *Bootstrap) {
 	logger := m.opts.Logger
 	var initAgain, snapshot <-chan time.Time

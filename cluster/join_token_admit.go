@@ -9,13 +9,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Ticket is the stored form of a join token, which lets one node join. The token's secret never appears in the log or
-// in a snapshot.
+// Ticket is what the cluster stores about a join token, which lets one node join. The token's secret never appears in
+// the raft log or in a snapshot.
 type Ticket struct {
 	Hash  string      `json:"hash"`           // SHA-256 of the secret, in hexadecimal
 	Until int64       `json:"until"`          // expiry, in Unix milliseconds
 	Node  wire.NodeID `json:"node,omitempty"` // the node that used the token; empty if unused
-	Edge  bool        `json:"edge,omitempty"` // it admits only an edge
+	Edge  bool        `json:"edge,omitempty"` // the token admits only an [Edge], a node that stores no data
 
 	Scope *EdgeScope `json:"scope,omitempty"` // the edge's restrictions; may be nil
 }
@@ -52,16 +52,17 @@ func (t *Table) Ticket(hash string) (Ticket, bool) {
 	return t.rec.Tickets[i], true
 }
 
-// JoinedGeneration is the generation of a joining node's first store. Generation 1 is for the cluster's initial nodes.
+// JoinedGeneration is the [Store.Generation] of a joining node's first data directory. Generation 1 is for the
+// cluster's initial nodes.
 const JoinedGeneration = 2
 
 // Join consumes a join token, adds a node, and records the node's id in the [Ticket]. The response can be lost, so the
-// node may retry with the same store until it starts serving.
+// node may retry with the same value in Store until it starts serving.
 type Join struct {
-	Hash  string `json:"hash"`
-	Now   int64  `json:"now"`
-	Node  Node   `json:"node"` // if it has no id, it gets the next free one: n1, n2 … (edges: e1, e2 …)
-	Store string `json:"store"`
+	Hash  string `json:"hash"`  // the token's [Ticket.Hash]
+	Now   int64  `json:"now"`   // the proposer's clock, in Unix milliseconds
+	Node  Node   `json:"node"`  // if it has no id, it gets the next free one: n1, n2 … (edges: e1, e2 …)
+	Store string `json:"store"` // the id of the node's data directory; for an edge, an id of the attempt to join
 	// Lost is true if the node is an existing member that lost its data directory. The command then only consumes the
 	// token.
 	Lost bool `json:"lost,omitempty"`
@@ -106,6 +107,7 @@ func (c Join) isRetry(t *Table, id wire.NodeID) bool {
 	return s.ID == c.Store && n.State == NodeJoining
 }
 
+// add applies a Join whose token is for a storage node.
 func (c Join) add(t *Table) Result {
 	n := c.Node
 	if c.Lost {
@@ -129,6 +131,7 @@ func (c Join) add(t *Table) Result {
 	return Result{}
 }
 
+// freeName returns the first unused node id that consists of prefix and a number greater than the given one.
 func (t *Table) freeName(prefix string, after int) wire.NodeID {
 	for number := after + 1; ; number++ {
 		id := wire.NodeID(fmt.Sprintf("%s%d", prefix, number))
@@ -140,8 +143,8 @@ func (t *Table) freeName(prefix string, after int) wire.NodeID {
 
 var errOldProgram = errors.New("this program is older than the cluster's: upgrade it")
 
-// checkNewNode rejects an id that any node has ever had, and a node whose format level is below that of every storage
-// node.
+// checkNewNode rejects an id that any node has ever had. It also rejects a node that supports a lower format level than
+// the cluster's oldest storage node.
 func (t *Table) checkNewNode(n *Node) error {
 	if t.IsEdge(n.ID) {
 		return fmt.Errorf("there is an edge %s, or was: choose another name", n.ID)
@@ -160,7 +163,8 @@ func (r *record) nodesIn(states ...NodeState) []Node {
 	return slices.DeleteFunc(slices.Clone(r.Nodes), func(n Node) bool { return !slices.Contains(states, n.State) })
 }
 
-// countOtherNodes counts the joined and lost nodes other than id. These hold replicas or may receive some.
+// countOtherNodes counts the nodes in the states [NodeJoined] and [NodeLost], except the given one. Such nodes hold
+// replicas or may receive some.
 func (r *record) countOtherNodes(id wire.NodeID) int {
 	return len(slices.DeleteFunc(r.nodesIn(NodeJoined, NodeLost), func(n Node) bool { return n.ID == id }))
 }

@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// leaderMemory is how long after the last contact a nonvoter still assumes that the leader is unchanged. Raft clears
-// the leader after 1 to 2 seconds, but a nonvoter receives heartbeats less often than that.
+// leaderMemory is how long a nonvoter assumes that the leader is unchanged, counted from its last contact with the
+// leader. Raft itself forgets the leader after 1 to 2 seconds without contact. That is too soon for a nonvoter, which
+// receives heartbeats less often.
 const leaderMemory = raftnet.IdleHeartbeat + 2*time.Second
 
 // rememberLeaders registers an observer that stores the last known leader in m.lastLeader.
@@ -27,7 +28,9 @@ func (m *Meta) rememberLeaders() {
 	}
 }
 
-// Leader returns the meta group's leader as seen by this node, or "" if it is unknown.
+// Leader returns the leader of the meta group, the raft group for the cluster's metadata, as seen by this node. It
+// returns "" if the leader is unknown. If raft has forgotten the leader, a nonvoter returns the last known one,
+// provided that it is still connected to that node.
 func (m *Meta) Leader() wire.NodeID {
 	if _, id := m.raft.LeaderWithID(); id != "" {
 		return raftnet.ServerOf(id).Node

@@ -1,7 +1,7 @@
 package cluster
 
-// Limits of the record. A command that would exceed one is refused. They bound each node's memory use and the size of a
-// snapshot.
+// Limits of the cluster's metadata (the [Table]). A command that would exceed one is refused. They bound each node's
+// memory use and the size of a snapshot.
 const (
 	MaxNodes        = 1000
 	MaxShards       = 4096
@@ -9,5 +9,5 @@ const (
 	MaxSettings     = 1000
 	MaxSettingBytes = 4 << 10  // for a setting's key plus value, and for all settings of one app
 	MaxCommandBytes = 2 << 20  // for an encoded command; Init is the largest
-	maxRecordBytes  = 64 << 20 // for an encoded record
+	maxRecordBytes  = 64 << 20 // for the whole encoded metadata
 )

@@ -14,9 +14,9 @@ type refreshResult struct {
 	err   error
 }
 
-// Refresh returns once this node's table contains everything that was committed before the call. Call it before
+// Refresh returns once this node's [Table] contains everything that was committed before the call. Call it before
 // rejecting a request for something that the table lacks, such as an unknown app. The leader answers all waiting calls
-// with one quorum check, and needs no log write beyond one barrier per term.
+// with one quorum check. It writes to the raft log only once per term, for a barrier.
 func (m *Meta) Refresh(ctx context.Context) error {
 	res, err := m.atLeader(ctx,
 		func() (Result, error) { return m.refreshHere(ctx) },
@@ -76,9 +76,9 @@ func (m *Meta) runRefresher(ctx context.Context) {
 	}
 }
 
-// readIndex returns an index that covers every acknowledged command. A leader applies a command before acknowledging
-// it, so its own table's index is enough, given two checks. A barrier, once per term, ensures that it has applied the
-// commits of earlier leaders. VerifyLeader ensures that it is still the leader.
+// readIndex returns a log index that covers every acknowledged command. A leader applies a command before acknowledging
+// it, so the index of its own table is enough, provided that two checks pass. A barrier, once per term, ensures that
+// this node has applied the commits of earlier leaders. VerifyLeader ensures that this node is still the leader.
 func (m *Meta) readIndex(barrierTerm *uint64) (uint64, error) {
 	term := m.raft.CurrentTerm()
 	if term != *barrierTerm {

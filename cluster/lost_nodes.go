@@ -2,8 +2,8 @@ package cluster
 
 import "slices"
 
-// nodeStateChanges returns commands that mark joining or lost nodes as joined once they are up, and mark nodes as lost
-// after [Policy.LostAfter].
+// nodeStateChanges returns the commands that update the nodes' states. A joining or lost node becomes [NodeJoined] once
+// it is up. A joined node becomes [NodeLost] once it has been down for [Policy.LostAfter].
 func (a *planner) nodeStateChanges() (commands []Command) {
 	for _, n := range a.Table.Nodes() {
 		switch view := a.Nodes[n.ID]; {

@@ -203,8 +203,8 @@ func (m *Memberlist) Close() error {
 	m.once.Do(func() {
 		m.stop()
 		m.work.Wait()
-		if left := m.list.Leave(announceTimeout); left != nil {
-			m.opts.Logger.Debug("left gossip without a goodbye", "error", left)
+		if leaveErr := m.list.Leave(announceTimeout); leaveErr != nil {
+			m.opts.Logger.Debug("left gossip without a goodbye", "error", leaveErr)
 		}
 		err = m.list.Shutdown()
 	})
@@ -236,8 +236,8 @@ func (m *Memberlist) runJoin(ctx context.Context) {
 	}
 }
 
-// missingSeeds returns the seeds that are not the address of any member. It reads the roster, because memberlist
-// modifies its own nodes concurrently.
+// missingSeeds returns the seeds that are not the address of any member. It reads m.roster, this package's own copy of
+// the members, because the memberlist library modifies its list of nodes concurrently.
 func (m *Memberlist) missingSeeds() []string {
 	seen := map[string]bool{m.Address(): true}
 	for _, p := range m.roster.members() {

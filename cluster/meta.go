@@ -53,12 +53,13 @@ type Forward func(ctx context.Context, to wire.NodeID, body []byte) ([]byte, err
 type Links struct {
 	Raft    raft.Transport // its addresses are node ids
 	Forward Forward
-	// Connected reports whether a node can be reached. It must be set if the leader spaces out its
+	// Connected reports whether a node can be reached. It must be set if the leader sends idle followers fewer
 	// heartbeats; see [raftnet.Options.Idle].
 	Connected func(wire.NodeID) bool
 }
 
-// Meta is this node's replica of the meta group. It is safe for concurrent use.
+// Meta is this node's replica of the meta group, the raft group that holds the cluster's metadata. The current metadata
+// is available as a [Table]. A Meta is safe for concurrent use.
 type Meta struct {
 	self      wire.NodeID
 	raft      *raft.Raft
@@ -141,8 +142,9 @@ func raftConfig(self wire.NodeID, opts Options) *raft.Config {
 	return c
 }
 
-// clearable makes raft delete the whole old log after it installs a snapshot. Otherwise an entry that conflicts with
-// the snapshot can remain, and the leader resends the snapshot in a tight loop.
+// clearable wraps a log store so that raft deletes the whole old log after it installs a snapshot. Raft does that only
+// for a store that reports itself as monotonic. Otherwise an entry that conflicts with the snapshot can remain, and the
+// leader resends the snapshot in a tight loop.
 func clearable(log raft.LogStore) raft.LogStore {
 	if m, ok := log.(raft.MonotonicLogStore); ok && m.IsMonotonic() {
 		return log
@@ -175,9 +177,9 @@ func bootstrapRaft(conf *raft.Config, stores Stores, t raft.Transport, boot *Boo
 	return nil
 }
 
-// finishBootstrap completes a bootstrap that crashed between raft's two writes, the term and the configuration. Raft
-// would treat the term alone as existing state, so a cluster whose nodes all crashed there would never start. The entry
-// is identical on all nodes, so it is safe to write it late.
+// finishBootstrap completes a bootstrap that crashed between raft's two writes, the term and the configuration entry.
+// Raft would treat the term alone as existing state, so a cluster whose nodes all crashed there would never start. The
+// configuration entry is identical on all nodes, so it is safe to write it late.
 func finishBootstrap(stores Stores, boot *Bootstrap) error {
 	last, err := stores.Log.LastIndex()
 	if err != nil {
@@ -230,7 +232,7 @@ func (m *Meta) WaitReady(ctx context.Context) error {
 	return m.tables.wait(ctx, m.closed, (*Table).Ready)
 }
 
-// WaitFor returns once ok is true for the table, or ctx is done.
+// WaitFor returns once the given function returns true for the table, or ctx is done.
 func (m *Meta) WaitFor(ctx context.Context, ok func(*Table) bool) error {
 	return m.tables.wait(ctx, m.closed, ok)
 }
@@ -260,11 +262,11 @@ func (m *Meta) Resign() error {
 	return nil
 }
 
-// HandOver transfers leadership to a voter, whose applied index the caller passes. Unlike [Meta.Resign], it is safe on
-// a node that keeps running. It fails if another HandOver is in progress.
+// HandOver transfers leadership to a voter. The parameter applied is the last index that this voter has applied. Unlike
+// [Meta.Resign], HandOver is safe on a node that keeps running. It fails if another HandOver is in progress.
 //
-// Raft can hang in a transfer to a voter that lacks the entries from the previous attempt, and then refuses all
-// commands. HandOver therefore rejects such a voter.
+// Raft can hang in a transfer if the voter lacks entries that were in the log at the end of the previous transfer
+// attempt. It then refuses all commands. HandOver therefore rejects such a voter.
 func (m *Meta) HandOver(to raftnet.Server, applied uint64) error {
 	if m.transferring.Swap(true) {
 		return fmt.Errorf("hand over the meta group: %w", raft.ErrLeadershipTransferInProgress)
@@ -297,7 +299,7 @@ type Status struct {
 	Digest    string // the table's hash; equal on all nodes with the same Table index
 	Voters    []wire.NodeID
 	Nonvoters []wire.NodeID
-	Votes     bool // this node is a voter, with its current store
+	Votes     bool // this node is a voter, under the identity of its current data directory
 }
 
 // Status returns the current status.

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// mayMove reports whether the concurrency limits allow a shard to start moving to target. The shard's leader sends the
-// data, so its load counts too.
+// mayMove reports whether the concurrency limits allow a shard to start moving to the voters in target. The shard's
+// leader sends the data, so the limit for each node also applies to the leader.
 func (a *planner) mayMove(s *Shard, target []wire.NodeID) bool {
 	busy := func(id wire.NodeID) bool { return a.copies[id] >= movesPerNode }
 	return a.moving < baseMoves || !busy(a.Shards[s.ID].Leader) && !slices.ContainsFunc(without(target, s.Placement.Voters...), busy)
@@ -25,7 +25,8 @@ func (a *planner) move(s *Shard, target []wire.NodeID) Command {
 	return s.updatePlacement(func(p *Placement) { p.Target = target })
 }
 
-// countReplicas adds a shard to the planner's per-node totals, assuming that goal will be its voters.
+// countReplicas adds a shard to the planner's per-node totals. It assumes that the nodes in goal will be the shard's
+// voters.
 func (a *planner) countReplicas(s *Shard, goal []wire.NodeID) {
 	p := &s.Placement
 	for _, id := range goal {
@@ -36,7 +37,7 @@ func (a *planner) countReplicas(s *Shard, goal []wire.NodeID) {
 				a.copies[leader]++
 				a.copies[id]++
 			}
-		} else if a.Nodes[id].LacksFiles { // a node copies the files after it becomes a voter
+		} else if a.Nodes[id].LacksFiles { // a node copies a shard's uploaded files after it becomes a voter
 			a.incoming[id] += a.Shards[s.ID].FileBytes
 		}
 	}
@@ -46,7 +47,7 @@ func (a *planner) countReplicas(s *Shard, goal []wire.NodeID) {
 }
 
 // target returns the voters that a shard should have. A node that is down keeps its replica until another node can take
-// it. Only draining or a lower replicas setting reduces the number of replicas.
+// it. The number of replicas falls only when a node is drained, or when [SettingReplicas] is lowered.
 func (a *planner) target(s *Shard) []wire.NodeID {
 	p, kept := &s.Placement, a.trim(s)
 	target := kept
@@ -102,7 +103,8 @@ func (a *planner) advance(s *Shard, view ShardView) Command {
 }
 
 // changeVoter promotes or demotes one replica. It promotes the new replica before it demotes the old one, even if the
-// old one is down. The new replica has caught up, and a group of two voters would not survive a lost disk.
+// old one is down. Promoting first is safe, because the new replica has caught up. Demoting first would leave a group
+// of two voters, which would not survive a lost disk.
 func (a *planner) changeVoter(s *Shard, view ShardView) Command {
 	p := &s.Placement
 	healthy := func(id wire.NodeID) bool { return a.Nodes[id].Up && !a.Nodes[id].Full }
@@ -112,8 +114,9 @@ func (a *planner) changeVoter(s *Shard, view ShardView) Command {
 	}
 	if len(p.Voters) > len(p.Target) {
 		id := slices.Concat(without(leaving, view.Ready...), leaving)[0]
-		// Count only replicas that report being voters. If one died before its promotion, the demotion would leave only
-		// two voters. A voter that lags because its disk is full must not block the move, since it will be moved next.
+		// Count only the replicas that report being voters. If the new replica died before its promotion took effect,
+		// the demotion would leave only two voters. A voter that lags because its disk is full is counted anyway. It
+		// must not block this move, because it will be moved next.
 		behind := len(without(filterNodes(without(p.Voters, leaving...), a.full), view.Ready...))
 		if rest := len(without(view.Ready, id)); rest+behind >= len(p.Target) && rest > (len(p.Voters)-1)/2 {
 			return s.updatePlacement(func(p *Placement) { p.demote(id) })

@@ -6,12 +6,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// SetNodeState changes a node's state, if it is currently From. A node can be removed only if it has no replicas.
+// SetNodeState is the command that changes a node's state. It is refused unless the current state equals the field
+// From. A node can be removed only if it has no replicas.
 type SetNodeState struct {
 	Node   wire.NodeID `json:"node"`
 	From   NodeState   `json:"from"`
 	To     NodeState   `json:"to"`
-	Heir   wire.NodeID `json:"heir,omitempty"`
+	Heir   wire.NodeID `json:"heir,omitempty"`   // for a drain: the node that should receive the replicas
 	Others int         `json:"others,omitempty"` // the minimum number of other nodes that must remain to hold replicas
 }
 

@@ -10,16 +10,17 @@ import (
 // MaxOperatorKeys bounds the operator keys that have not expired.
 const MaxOperatorKeys = 1000
 
-// maxLinksPerKey bounds the sign-in links of one operator key, so that a read-only one cannot use up MaxOperatorKeys.
+// maxLinksPerKey bounds the sign-in links that one operator key can have. Each link is stored as an operator key of its
+// own. Without this limit, even a read-only key could create links until MaxOperatorKeys is reached.
 const maxLinksPerKey = 10
 
-// linksLevel is the format level with the keys of sign-in links.
+// linksLevel is the format level that introduced sign-in links.
 const linksLevel = 18
 
-// moderatorsLevel is the format level with moderators' keys.
+// moderatorsLevel is the format level that introduced keys for moderators: see [OperatorKey.Moderates].
 const moderatorsLevel = 22
 
-// auditLevel is the format level with operator keys and the audit log.
+// auditLevel is the format level that introduced operator keys and the audit log.
 const auditLevel = 14
 
 // KnowsAudit reports whether every node can store operator keys and the audit log.
@@ -83,6 +84,7 @@ func (RevokeOperatorKey) kind() string { return "revoke_operator_key" }
 func (c AddOperatorKey) level() uint32  { return c.Key.level() }
 func (RevokeOperatorKey) level() uint32 { return auditLevel }
 
+// level returns the format level that every node needs before the key can be stored.
 func (k OperatorKey) level() uint32 {
 	if k.Moderates != "" {
 		return moderatorsLevel

@@ -7,9 +7,10 @@ import (
 	"time"
 )
 
-// Options tune a Meta. The zero value is ready to use.
+// Options tune a [Meta], this node's replica of the cluster's metadata. The zero value is ready to use.
 type Options struct {
-	// Generation is the generation of the node's store; see [Store]. Default 1.
+	// Generation is the generation of the node's data directory, which rises each time the node loses its disk; see
+	// [Store]. Default 1.
 	Generation uint32
 
 	// MaxPending is how many proposals, and how many calls of Refresh, may wait
@@ -18,11 +19,12 @@ type Options struct {
 	MaxPending int
 
 	// SnapshotDelay is the delay between a change and the snapshot that includes it. Changes within the delay share one
-	// snapshot. The snapshot lets a restarted node load the table before it finds a leader. Default 1s.
+	// snapshot. The snapshot lets a restarted node load the metadata before it finds a leader. Default 1s.
 	SnapshotDelay time.Duration
 
 	// TrailingLogs is how many entries raft keeps after a snapshot, for followers that were offline. Default 10240,
-	// minimum 64. If it were less than a follower's uncommitted entries, raft would resend the same snapshot forever.
+	// minimum 64. The minimum exists because raft resends the same snapshot forever to a follower that has more
+	// uncommitted entries than this.
 	TrailingLogs uint64
 
 	// Fatal is called when this replica cannot decode a committed entry. It must end the process; if it returns, the

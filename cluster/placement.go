@@ -18,7 +18,8 @@ type Placement struct {
 	Preferred wire.NodeID   `json:"preferred,omitempty"` // the voter that should lead when it is healthy
 
 	// Seats holds the placement version at which each node got its replica. A node without an entry has had its replica
-	// since bootstrap. A node that gets a replica again has a new raft server id, as it does after losing its disk.
+	// since bootstrap. The value is part of the replica's raft server id. So a node that gets a replica for the second
+	// time has a new id, as it does after losing its disk.
 	Seats map[wire.NodeID]uint32 `json:"seats,omitempty"`
 	// Target lists the voters that the current move will end with, sorted.
 	Target []wire.NodeID `json:"target,omitempty"`
@@ -33,16 +34,18 @@ func (p *Placement) Holds(node wire.NodeID) bool {
 
 func (p *Placement) votes(node wire.NodeID) bool { return slices.Contains(p.Voters, node) }
 
-// storeBits is the number of low bits in a raft server's generation that hold the store's generation.
+// A raft server's generation combines two numbers: the [Placement.Seats] entry in the high bits, and the generation of
+// the node's data directory ([Store]) in the low bits. storeBits is the number of those low bits.
 const storeBits = 10
 
-// Server returns the raft identity of a node's replica on the store with the given generation. The [Placement.Seats]
-// entry and the store generation only increase, so a new, empty replica never reuses the identity of an earlier one.
+// Server returns the raft identity of a node's replica. The parameter store is the generation of the node's data
+// directory. That generation and the [Placement.Seats] entry only increase, so a new, empty replica never reuses the
+// identity of an earlier one.
 func (p *Placement) Server(node wire.NodeID, store uint32) raftnet.Server {
 	return raftnet.Server{Node: node, Generation: p.Seats[node]<<storeBits + store}
 }
 
-// StoreOf returns the generation of the store that a server is on.
+// StoreOf returns the generation of the data directory that a raft server is on.
 func StoreOf(s raftnet.Server) uint32 { return s.Generation % (1 << storeBits) }
 
 // Members returns the desired members of a shard's raft group. The id may also be wire.MetaShard.
@@ -62,6 +65,7 @@ func (t *Table) Members(id wire.ShardID) []raftnet.Member {
 	return all
 }
 
+// hasMoved reports whether the placement uses any of the fields that were added for moving replicas.
 func (p *Placement) hasMoved() bool { return len(p.Seats) > 0 || len(p.Target) > 0 || p.Pinned }
 
 // isMoving reports whether a move is in progress.
@@ -93,6 +97,7 @@ func (p *Placement) resetReplica(node wire.NodeID) {
 	p.Seats[node] = uint32(p.Version)
 }
 
+// admit gives a node a new, empty replica as a nonvoter.
 func (p *Placement) admit(node wire.NodeID) {
 	p.Nonvoters = with(p.Nonvoters, node)
 	if !mutant.On(mutant.OldSeat) { // a planted bug, see package mutant
@@ -111,6 +116,7 @@ func (p *Placement) demote(node wire.NodeID) {
 	}
 }
 
+// release removes a nonvoter from the placement. Its node may then delete the replica.
 func (p *Placement) release(node wire.NodeID) {
 	p.Nonvoters = without(p.Nonvoters, node)
 	delete(p.Seats, node)

@@ -13,7 +13,7 @@ import (
 type Policy struct {
 	Balance       bool          // spread replicas and leaders evenly, and split shards when nodes join
 	LostAfter     time.Duration // rebuild a node's replicas elsewhere after this much downtime; 0: never
-	ScrubEvery    time.Duration // 0: never
+	ScrubEvery    time.Duration // how often all data is read back and the replicas are compared; 0: never
 	SplitMiB      uint64        // split a shard larger than this; 0: never
 	SplitCommands uint64        // split a shard with more commands per second than this; 0: never
 	SplitBusy     uint64        // split a shard that spends more than this percentage of time in apply; 0: never
@@ -26,11 +26,13 @@ type PolicySetting struct {
 	Value string `json:"value"`
 	Help  string `json:"help"`
 
-	into any
+	into any // pointer to the variable that receives the parsed value
 }
 
 const settingBalance = "balance"
 
+// settings returns all policy settings with their default values. Parsing a setting stores its value in p, if p has a
+// field for it.
 func (p *Policy) settings() []PolicySetting {
 	return []PolicySetting{
 		{settingBalance, "on", "Keep replicas and leaders evenly spread, and split shards when nodes join.", &p.Balance},
@@ -73,6 +75,7 @@ func CheckPolicy(name, value string) error {
 	return fmt.Errorf("%q is not a cluster setting: the settings are %s", name, strings.Join(names, ", "))
 }
 
+// read parses a value of the setting, and stores it through s.into.
 func (s PolicySetting) read(value string) (err error) {
 	switch into := s.into.(type) {
 	case *bool:
@@ -83,7 +86,7 @@ func (s PolicySetting) read(value string) (err error) {
 		if *into, err = time.ParseDuration(value); err != nil || *into != 0 && *into < time.Second {
 			return fmt.Errorf("%s is %q, expected a duration such as %s, or 0", s.Name, value, s.Value)
 		}
-	case *int: // more replicas than the meta group has voters would tolerate no further failure
+	case *int: // the replica count; more than maxMetaVoters would not help, because the metadata tolerates only two failures
 		if *into, err = strconv.Atoi(value); err != nil || !slices.Contains([]int{DefaultReplicas, maxMetaVoters}, *into) {
 			return fmt.Errorf("%s is %q, expected %d or %d", s.Name, value, DefaultReplicas, maxMetaVoters)
 		}

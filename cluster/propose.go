@@ -13,7 +13,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A forwarded request consists of a version, a request type and, for a proposal, the encoded command:
+// Only the leader of the meta group, the raft group for the cluster's metadata, can commit a command. Other nodes
+// forward their requests to it. A forwarded request consists of a version, a request type and, for a proposal, the
+// encoded command:
 //
 //	| 1 | 'p' | command |      answered by a Result
 //	| 1 | 'r' |                answered by a Result with the leader's index
@@ -102,18 +104,18 @@ func ProposeTo(ctx context.Context, nodes []wire.NodeID, forward Forward, c Comm
 	}
 }
 
-// atLeader calls local if this node is the leader, and otherwise forwards body to the leader. It retries while
-// retryable returns true for the error, for example while there is no leader.
+// atLeader runs a request on the leader. If this node is the leader, it calls runLocally. Otherwise it forwards body to
+// the leader. It retries as long as isRetryable returns true for the error, for example during an election.
 func (m *Meta) atLeader(
-	ctx context.Context, local func() (Result, error), body []byte, retryable func(error) bool,
+	ctx context.Context, runLocally func() (Result, error), body []byte, isRetryable func(error) bool,
 ) (Result, error) {
 	for {
-		res, err := m.tryLeader(ctx, local, body)
-		if err == nil || !retryable(err) {
+		res, err := m.tryLeader(ctx, runLocally, body)
+		if err == nil || !isRetryable(err) {
 			return res, err
 		}
-		if lost := failfast.Meta(ctx); lost != nil {
-			return Result{}, fmt.Errorf("%w: %w", err, lost)
+		if quorumErr := failfast.Meta(ctx); quorumErr != nil {
+			return Result{}, fmt.Errorf("%w: %w", err, quorumErr)
 		}
 		select {
 		case <-time.After(retryDelay):
@@ -125,9 +127,9 @@ func (m *Meta) atLeader(
 	}
 }
 
-func (m *Meta) tryLeader(ctx context.Context, local func() (Result, error), body []byte) (Result, error) {
+func (m *Meta) tryLeader(ctx context.Context, runLocally func() (Result, error), body []byte) (Result, error) {
 	if m.IsLeader() {
-		return local()
+		return runLocally()
 	}
 	leader := m.Leader()
 	if leader == "" || leader == m.self || m.links.Forward == nil {
@@ -223,7 +225,7 @@ func (m *Meta) runProposer(ctx context.Context) {
 				res, err = m.commit(p.data)
 				p.done <- outcome{res, err}
 				if err == nil {
-					m.publish()
+					m.announceCommit()
 				}
 			}
 		}
@@ -251,9 +253,10 @@ func (m *Meta) commit(data []byte) (Result, error) {
 	}
 }
 
-// publish appends a barrier so that followers learn of the last commit immediately. Otherwise they learn of it with the
-// next entry or after half a second, and commands for a shard that is being split would stall that long.
-func (m *Meta) publish() {
+// announceCommit appends a barrier entry, so that followers learn of the last commit immediately. Otherwise they learn
+// of it with the next entry or after half a second. Commands for a shard that is being split would stall that long. It
+// does nothing in a cluster that has never used joins, moves or splits.
+func (m *Meta) announceCommit() {
 	if m.Table().rec.usesLifecycleFields() {
 		_ = m.raft.Barrier(enqueueTimeout).Error() // on failure, followers only learn of the commit later
 	}

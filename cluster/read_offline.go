@@ -12,8 +12,8 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// ReadTable reads a stopped node's table from the directory that was passed to OpenBolt. It writes nothing. The last
-// changes in the table may be uncommitted.
+// ReadTable reads a stopped node's copy of the cluster's metadata from the directory that was passed to OpenBolt. It
+// writes nothing. The last changes in the table may be uncommitted.
 func ReadTable(dir string) (t *Table, err error) {
 	defer func() {
 		if damage := recover(); damage != nil { // bolt panics on corrupt data
@@ -61,7 +61,7 @@ func TableIn(stores Stores) (*Table, error) {
 	return replay(newTable(rec), stores.Log, covered)
 }
 
-// replay applies the log's commands after an index.
+// replay applies to t the commands in the raft log whose index is above the given one, and returns the resulting table.
 func replay(t *Table, log raft.LogStore, after uint64) (*Table, error) {
 	first, err := log.FirstIndex()
 	if err != nil {

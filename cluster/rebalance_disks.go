@@ -17,8 +17,8 @@ func (a *planner) footprint(s *Shard) uint64 {
 	return view.Bytes + min(view.Bytes, maxLogBytes) + view.FileBytes
 }
 
-// fits reports whether a node can store a replica of s, in addition to its incoming replicas, without its disk becoming
-// full.
+// fits reports whether a node can store a replica of s without its disk becoming full. It includes the replicas that
+// are already moving to the node.
 func (a *planner) fits(s *Shard, id wire.NodeID) bool {
 	return a.acceptsReplicas(id) && a.Nodes[id].Disk.fits(a.incoming[id]+a.footprint(s))
 }
@@ -31,8 +31,8 @@ func (a *planner) fitsEasily(s *Shard, id wire.NodeID) bool {
 	return a.acceptsReplicas(id) && a.Nodes[id].Disk.fitsEasily(a.incoming[id]+a.footprint(s))
 }
 
-// fitsTightly is like fitsEasily with half the margin. The destination may end up nearly full, which is better than
-// leaving the replica on a full disk.
+// fitsTightly is like fitsEasily, but requires only half as much spare space. The destination may end up nearly full,
+// which is better than leaving the replica on a full disk.
 func (a *planner) fitsTightly(s *Shard, id wire.NodeID) bool {
 	disk := a.Nodes[id].Disk
 	return a.acceptsReplicas(id) && disk.fits(a.incoming[id]+a.footprint(s)+disk.Margin())
@@ -40,6 +40,7 @@ func (a *planner) fitsTightly(s *Shard, id wire.NodeID) bool {
 
 func (a *planner) full(id wire.NodeID) bool { return a.Nodes[id].Full }
 
+// filling reports whether a node's disk is full or nearly full.
 func (a *planner) filling(id wire.NodeID) bool { return a.full(id) || a.Nodes[id].Disk.Filling() }
 
 // copiesFiles reports whether a node lacks uploaded files and has the disk space to copy them.
@@ -47,9 +48,9 @@ func (a *planner) copiesFiles(id wire.NodeID) bool {
 	return a.Nodes[id].LacksFiles && !a.filling(id)
 }
 
-// onlyFileHolder returns the only voter that has all uploaded files, or "" if there is no such voter or the shard has
-// just one voter. That voter must keep its replica, because a node deletes a departed shard's files without checking
-// for other copies.
+// onlyFileHolder returns the only voter that has all uploaded files. It returns "" if no voter or several voters have
+// them, or if the shard has just one voter. The returned voter must keep its replica: a node that loses a replica
+// deletes the shard's files without checking for other copies.
 func (a *planner) onlyFileHolder(voters []wire.NodeID) wire.NodeID {
 	holders := filterNodes(voters, func(id wire.NodeID) bool { return !a.Nodes[id].LacksFiles })
 	if len(holders) != 1 || len(voters) == 1 {
@@ -69,13 +70,15 @@ func (a *planner) evacuate() (commands []Command) {
 	return commands
 }
 
-// evacuationTarget returns the shard's voters with one that is low on disk space replaced, or nil.
+// evacuationTarget returns new voters for the shard, in which one node that is low on disk space is replaced by another
+// node. It returns nil if no such move is needed or possible.
 func (a *planner) evacuationTarget(s *Shard) []wire.NodeID {
 	p, view := &s.Placement, a.Shards[s.ID]
 	if view.Leader == "" || p.isMoving() || Reshaping(a.Table).Ends(s.ID) || slices.ContainsFunc(p.Voters, a.copiesFiles) {
 		return nil
 	}
-	// A replica on a full disk is unusable, so move it even if that worsens the zone spread or the shard is pinned.
+	// A replica on a full disk is unusable. So move it even if that worsens the spread over zones, or an operator has
+	// pinned the placement.
 	if full := a.mostReplicasFirst(filterNodes(p.Voters, a.full)); len(full) > 0 {
 		behindFirst := slices.Concat(without(full, view.Ready...), full)
 		for _, keepZones := range []bool{true, false} {
@@ -93,8 +96,9 @@ func (a *planner) evacuationTarget(s *Shard) []wire.NodeID {
 	return a.replaceOne(s, a.mostReplicasFirst(filterNodes(p.Voters, sheds)), true, a.fitsEasily)
 }
 
-// replaceOne returns the shard's voters with one candidate replaced by a node that passes hasSpace. It uses the first
-// candidate that can be replaced, and returns nil if there is none.
+// replaceOne returns new voters for the shard, in which one of the candidates is replaced by a node for which hasSpace
+// returns true. If keepZones is true, the spread over zones must not get worse. It replaces the first candidate for
+// which that is possible, and returns nil if there is none.
 func (a *planner) replaceOne(s *Shard, candidates []wire.NodeID, keepZones bool, hasSpace func(*Shard, wire.NodeID) bool) []wire.NodeID {
 	voters := s.Placement.Voters
 	if holder := a.onlyFileHolder(voters); slices.Contains(candidates, holder) {

@@ -72,7 +72,8 @@ func Plan(w World) []Step {
 	return steps
 }
 
-// readyWithSpace returns the ready voters of a shard whose disks are not full.
+// readyWithSpace returns the ready voters of a shard whose disks are not full. A voter is ready if it is up and has
+// nearly all of the leader's log.
 func (w World) readyWithSpace(s *Shard) []wire.NodeID {
 	return filterNodes(w.Shards[s.ID].Ready, func(id wire.NodeID) bool { return !w.Nodes[id].Full })
 }
@@ -95,8 +96,9 @@ func leastLed(s *Shard, ready []wire.NodeID, led map[wire.NodeID]int) (wire.Node
 	return best, best != ""
 }
 
-// balanceLeaders assigns a preferred leader to each shard that has none. Once all have one, it shifts one preference
-// away from a node that has at least two more than another node.
+// balanceLeaders assigns a preferred leader to each shard that has none. Once all shards have one, it evens out the
+// counts. If a node is the preferred leader of at least two more shards than another node, it moves one preference away
+// from the first node.
 func (a *planner) balanceLeaders() (commands []Command) {
 	led := a.Table.rec.preferredLeaderCounts()
 	for s := range a.shards() {
@@ -123,9 +125,10 @@ func (a *planner) balanceLeaders() (commands []Command) {
 	return commands
 }
 
-// shiftLeadership returns commands that shift one preferred leadership from a node to a node with at least two fewer.
-// The two nodes need not share a shard, so it uses a breadth-first search to find the shortest chain of shards between
-// them.
+// shiftLeadership returns commands that make the given node the preferred leader of one shard fewer. The node that
+// gains a shard must have at least two fewer than the given node. The two nodes need not share a shard. So
+// shiftLeadership searches breadth-first for the shortest chain of nodes between them, in which each node passes one
+// shard to the next.
 func (a *planner) shiftLeadership(from wire.NodeID, led map[wire.NodeID]int) []Command {
 	paths := map[wire.NodeID][]Command{from: nil}
 	for queue := []wire.NodeID{from}; len(queue) > 0; queue = queue[1:] {

@@ -7,21 +7,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Up to baseMoves shards may always move at once. A further move starts only if each of its nodes sends or receives
-// fewer than movesPerNode copies. A large cluster thus rebuilds faster, with no extra load per node.
+// Up to baseMoves shards may always move at once. A further move starts only if each node that it involves is sending
+// or receiving fewer than movesPerNode replicas. A large cluster thus rebuilds faster, with no extra load per node.
 const baseMoves, movesPerNode = 4, 2
 
-// Arrange returns the commands that the meta group's leader should propose next. It is a pure function, and returns
-// nothing if the cluster is in the desired state. Each command names the version that it replaces, so stale commands
-// from a deposed leader are harmless.
+// Arrange returns the commands that should be proposed next to repair and balance the cluster. The leader of the meta
+// group, the Raft group for the cluster's metadata, proposes them. Arrange is a pure function, and returns nothing if
+// the cluster is in the desired state. Each command names the version that it replaces, so stale commands from a
+// deposed leader are harmless.
 //
-// The table is the desired state. Moving a replica takes four placement versions. Each waits until the shard's leader
-// has reconfigured Raft for the previous one:
+// The [Table] holds the desired state, with a [Placement] for each shard. Moving a replica takes four changes to the
+// placement. Each change waits until the shard's leader has reconfigured Raft for the previous one:
 //
 //  1. Add the new replica without a vote.
 //  2. Promote it.
 //  3. Demote the old replica.
-//  4. Release it.
+//  4. Remove the old replica.
 //
 // The new voter is added first even when it replaces a dead one, because a group of two would not survive a lost disk.
 // A node that gets a replica for the second time has a new Raft identity, so Raft never relies on the votes or entries
@@ -61,8 +62,8 @@ type planner struct {
 	World
 	policy Policy
 	held   map[wire.NodeID]int // replicas per node after the current and planned moves
-	moving int
-	copies map[wire.NodeID]int // copies that each node sends or receives for those moves
+	moving int                 // the number of current and planned moves
+	copies map[wire.NodeID]int // replicas that each node sends or receives in those moves
 
 	incoming map[wire.NodeID]uint64 // bytes that those moves add to each node
 	shedding map[wire.NodeID]bool   // nodes that lose a replica in one of those moves
@@ -108,7 +109,7 @@ type NodeView struct {
 	Disk       DiskSpace
 	Freeing    bool // it has just deleted a replica, whose space may not show in Disk yet
 
-	// A node with either of these should not lead.
+	// A node that has a slow disk or a skewed clock should not lead.
 	SlowDisk, ClockSkewed bool
 }
 
@@ -117,8 +118,8 @@ type ShardView struct {
 	Leader wire.NodeID   // empty while there is none
 	Ready  []wire.NodeID // voters that are alive and have nearly all of the leader's log
 
-	// Follows is the placement version that the shard's leader has applied to raft. No node outside that version's
-	// voters is a voter or is being promoted.
+	// Follows is the version of the [Placement] to which the shard's leader has reconfigured Raft. Only the voters of
+	// that version can be Raft voters, or be in the process of becoming one.
 	Follows  uint64
 	CaughtUp []wire.NodeID // like Ready, but includes nonvoters
 	Wrong    []wire.NodeID // replicas that have diverged from the majority

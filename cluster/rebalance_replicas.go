@@ -60,7 +60,7 @@ func (a *planner) rebalanceTarget(s *Shard) []wire.NodeID {
 		rest := without(p.Voters, from)
 		to, ok := a.choose(s, rest, a.fitsEasily)
 		target := with(rest, to)
-		if more := a.sameZonePairs(p.Voters) - a.sameZonePairs(target); ok && (more > 0 || more == 0 && a.held[from] >= a.held[to]+2) {
+		if zoneGain := a.sameZonePairs(p.Voters) - a.sameZonePairs(target); ok && (zoneGain > 0 || zoneGain == 0 && a.held[from] >= a.held[to]+2) {
 			return target
 		}
 	}

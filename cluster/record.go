@@ -11,13 +11,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The versions of the record's format. A record is written in the oldest version that can represent its content, so
-// that older builds can read it whenever possible. All versions are readable. When you add a field, add a version here
-// and a case to minVersion.
+// The versions of the format of [record], the cluster's metadata. A record is written in the oldest version that can
+// represent its content, so that older builds can read it whenever possible. All versions are readable. When you add a
+// field, add a version here and a case to minVersion.
 const (
 	recordFirst     = 1
 	recordKeys      = 2  // apps have several keys, with creation times
-	recordStores    = 3  // nodes have stores with an identity
+	recordStores    = 3  // nodes' data directories have ids
 	recordLifecycle = 4  // nodes join, replicas move, shards are split and merged
 	recordSigning   = 5  // apps have signing keys
 	recordClosed    = 6  // apps are being deleted, or filled from a backup
@@ -30,8 +30,8 @@ const (
 	recordVersion   = recordRoles
 )
 
-// record is the meta group's whole state, as stored in a snapshot. Its slices have a fixed order, so equal records
-// encode to equal bytes.
+// record is the whole state of the meta group, the raft group for the cluster's metadata, as stored in a snapshot. Its
+// slices have a fixed order, so equal records encode to equal bytes.
 type record struct {
 	Version     int               `json:"v"`
 	Index       uint64            `json:"index"` // log index of the last applied command; 0 before the first
@@ -44,7 +44,7 @@ type record struct {
 	Settings    map[string]string `json:"settings,omitempty"`
 	Stores      []Store           `json:"stores,omitempty"` // by node
 
-	Tickets    []Ticket     `json:"tickets,omitempty"`     // oldest first
+	Tickets    []Ticket     `json:"tickets,omitempty"`     // join tokens, oldest first
 	Reshape    *Reshape     `json:"reshape,omitempty"`     // the split or merge that is under way
 	LastShard  wire.ShardID `json:"last_shard,omitempty"`  // the highest shard id ever used; 0 before the first split or merge
 	WantShards int          `json:"want_shards,omitempty"` // the desired minimum number of shards; set when a node joins

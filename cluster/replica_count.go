@@ -7,13 +7,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// SettingReplicas is the setting for [Policy.Replicas]. Change it only if [KnowsOperations] is true, because the
-// planner of an older version ignores it.
+// SettingReplicas is the setting for [Policy.Replicas]. Change it only once every node supports it (see
+// [KnowsOperations]), because the planner of an older version ignores it.
 const SettingReplicas = "replicas"
 
-// extend adds nodes to target until it has want nodes, or no other node can take a replica.
-func (a *planner) extend(s *Shard, target []wire.NodeID, want int) []wire.NodeID {
-	for len(target) < want {
+// extend adds nodes to the voters in target until there are wantCount of them, or no other node can take a replica.
+func (a *planner) extend(s *Shard, target []wire.NodeID, wantCount int) []wire.NodeID {
+	for len(target) < wantCount {
 		next, ok := a.chooseNeeded(s, target, "")
 		if !ok {
 			break
@@ -23,9 +23,9 @@ func (a *planner) extend(s *Shard, target []wire.NodeID, want int) []wire.NodeID
 	return target
 }
 
-// trim returns the shard's goal, reduced to the configured number of replicas. It keeps the surplus replicas while a
-// voter is copying files, since they may hold the only other copies. If [SettingReplicas] is unset, the shard keeps the
-// number from [Bootstrap.Replicas].
+// trim returns the voters that the shard has or is moving to, reduced to the configured number of replicas. It keeps
+// the surplus replicas as long as a voter is copying uploaded files, because they may hold the only other copies of
+// those files. If [SettingReplicas] is unset, the shard keeps the number from [Bootstrap.Replicas].
 func (a *planner) trim(s *Shard) []wire.NodeID {
 	target := s.Placement.goal()
 	if a.Table.Setting(SettingReplicas) == "" || slices.ContainsFunc(filterNodes(target, s.Placement.votes), a.copiesFiles) {

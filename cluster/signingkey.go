@@ -2,10 +2,10 @@ package cluster
 
 import "slices"
 
-// signingLevel is the format level that introduced signing keys.
+// signingLevel is the format level that introduced signing keys, which sign users' access tokens.
 const signingLevel = 9
 
-// addsSigningKey reports whether a command would stop a node below [signingLevel].
+// addsSigningKey reports whether a command adds a signing key. A node below [signingLevel] cannot apply such a command.
 func addsSigningKey(c Command) bool {
 	renew, ok := c.(RenewAppKey)
 	return ok && renew.Key.Signing

@@ -38,9 +38,9 @@ func surveySnapshots(dir string) (s snapshotSurvey, err error) {
 		}
 		path := filepath.Join(dir, one.Name())
 		meta, err := checkSnapshot(path)
-		switch damage, is := errors.AsType[*raftlog.DamageError](err); {
+		switch damage, isDamage := errors.AsType[*raftlog.DamageError](err); {
 		case errors.Is(err, os.ErrNotExist): // a crash interrupted its deletion
-		case is:
+		case isDamage:
 			s.corrupt = append(s.corrupt, corruptSnapshot{path, damage})
 		case err != nil:
 			return s, fmt.Errorf("read a snapshot of the meta group: %w", err)
@@ -51,8 +51,9 @@ func surveySnapshots(dir string) (s snapshotSurvey, err error) {
 	return s, nil
 }
 
-// checkRecoverable returns the error of a corrupt snapshot whose state cannot be rebuilt from the newest intact
-// snapshot and the log. Dropping such a snapshot would lose entries that this node has acknowledged.
+// checkRecoverable checks that the state in each corrupt snapshot can be rebuilt from the newest intact snapshot and
+// the raft log. If it cannot, checkRecoverable returns that snapshot's error. Dropping the snapshot would then lose
+// entries that this node has acknowledged.
 func (s snapshotSurvey) checkRecoverable(log raft.LogStore) error {
 	for _, one := range s.corrupt {
 		term, index, ok := snapshotEnd(one.dir)
@@ -76,8 +77,8 @@ func logCovers(log raft.LogStore, after, index, term uint64) bool {
 	return l.Term == term
 }
 
-// salvage checks the log in the file at path. It drops corrupt snapshots and entries whose state the remaining data
-// also contains. If there is any other corruption, it returns an error and drops nothing.
+// salvage checks the raft log in the file at path. It drops a corrupt snapshot or log entry if the intact data contains
+// the same state. If there is any other corruption, it returns an error and drops nothing.
 func salvage(log checksumLog, path string, snaps snapshotSurvey, logger *slog.Logger) error {
 	var lastCorrupt uint64
 	var unrecoverable error

@@ -54,8 +54,9 @@ func openSnapshots(dir string, logger *slog.Logger) (raft.SnapshotStore, error) 
 
 func syncDir(dir string) error { return raftlog.SyncDir(vfs.Default, dir) }
 
-// snapshots wraps a snapshot store, and rejects a snapshot that is not a valid record or is older than the newest
-// stored one. The record is small, so each snapshot is buffered in memory and then written at once.
+// snapshots wraps a snapshot store. It rejects a snapshot that does not decode as valid cluster metadata (a [record]),
+// or that is older than the newest stored one. The metadata is small, so each snapshot is buffered in memory and then
+// written at once.
 type snapshots struct {
 	raft.SnapshotStore
 	writeSlot chan struct{}                     // semaphore of capacity 1, held while a snapshot is being stored
@@ -81,14 +82,15 @@ func guardSnapshots(store raft.SnapshotStore) (*snapshots, error) {
 func (s *snapshots) Create(
 	version raft.SnapshotVersion, index, term uint64, c raft.Configuration, cIndex uint64, t raft.Transport,
 ) (raft.SnapshotSink, error) {
-	if err := s.admit(index); err != nil {
+	if err := s.checkNotOlder(index); err != nil {
 		return nil, err
 	}
 	meta := raft.SnapshotMeta{Version: version, Index: index, Term: term, Configuration: c, ConfigurationIndex: cIndex}
 	return &snapshotSink{store: s, meta: meta, transport: t}, nil
 }
 
-func (s *snapshots) admit(index uint64) error {
+// checkNotOlder returns an error if a snapshot with the given index is older than the newest stored one.
+func (s *snapshots) checkNotOlder(index uint64) error {
 	if have := s.newest.Load().Index; index < have {
 		return fmt.Errorf("store a snapshot of the meta group at index %d, having one at %d: %w", index, have, errOldSnapshot)
 	}
@@ -99,7 +101,7 @@ func (s *snapshots) admit(index uint64) error {
 func (s *snapshots) store(meta raft.SnapshotMeta, t raft.Transport, data []byte) (string, error) {
 	s.writeSlot <- struct{}{}
 	defer func() { <-s.writeSlot }()
-	if err := s.admit(meta.Index); err != nil {
+	if err := s.checkNotOlder(meta.Index); err != nil {
 		return "", err // a newer snapshot was stored while this one was being buffered
 	}
 	sink, err := s.SnapshotStore.Create(meta.Version, meta.Index, meta.Term, meta.Configuration, meta.ConfigurationIndex, t)

@@ -7,15 +7,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Reshape starts to split a shard, or to merge two. A raft group's slots never change. Instead, the parent shards are
-// sealed, and new child groups on the same nodes take over their rows. This takes two commands:
+// Reshape is the command that starts to split a shard, or to merge two. A raft group's slots never change. Instead, the
+// parent shards are sealed, which means that they accept no more writes. New child groups on the same nodes then take
+// over their rows. This takes two commands:
 //
 //   - Reshape freezes the parents' placements. Their leaders then seal them.
-//   - [Succeed] gives the slots to the children, once a majority has the sealed rows on disk.
+//   - [Succeed] gives the slots to the children, once a majority of the parents' voters have the sealed rows on disk.
 //
 // Only one split or merge runs at a time, and it cannot be cancelled.
 type Reshape struct {
-	Epoch   uint64         `json:"epoch"`        // must match the current epoch of the slot map
+	Epoch   uint64         `json:"epoch"`        // must match [Table.Epoch], the version of the map from slots to shards
 	Parents []wire.ShardID `json:"parents"`      // one shard to split, or two adjacent shards to merge, in slot order
 	At      wire.Slot      `json:"at,omitempty"` // for a split: the first slot of the second child
 }
@@ -24,14 +25,14 @@ type Reshape struct {
 type Origin struct {
 	Since    uint64                 `json:"since"`    // the first epoch in which the shard existed
 	Parents  []Life                 `json:"parents"`  // in the order of their slots
-	Founders map[wire.NodeID]uint32 `json:"founders"` // the generations of its initial raft servers
+	Founders map[wire.NodeID]uint32 `json:"founders"` // the [raftnet.Server] generation of each of its initial voters
 }
 
 // Life identifies one incarnation of a shard's raft group. The shard id alone is not unique, because the first child of
 // a split or merge reuses its parent's id.
 type Life struct {
 	Shard wire.ShardID `json:"shard"`
-	Since uint64       `json:"since,omitempty"`
+	Since uint64       `json:"since,omitempty"` // see [Origin.Since]; 0 for a shard created at bootstrap
 }
 
 // Life returns the identity of the shard's current raft group.
@@ -93,10 +94,12 @@ func halve(t *Table, s *Shard) Reshape {
 	return Reshape{Epoch: t.Epoch(), Parents: []wire.ShardID{s.ID}, At: s.First + (s.Last-s.First)/2 + 1}
 }
 
-// Succeed completes the [Reshape] of an epoch, and replaces the parent shards with their children.
+// Succeed is the command that completes the [Reshape] with the same Epoch. It replaces the parent shards with their
+// children.
 type Succeed struct {
 	Epoch uint64 `json:"epoch"`
-	// Sealed maps each node that has all parents sealed on disk to the generation of its store.
+	// Sealed has an entry for each node that has all parents sealed on disk. The value is the generation of that node's
+	// data directory ([Store]).
 	Sealed map[wire.NodeID]uint32 `json:"sealed"`
 }
 

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Store is the meta group's record of a node's data directory. A node that lost its disk returns with a new store of
-// the next generation. Raft treats it as a new server, but it keeps its node id.
+// Store identifies a node's data directory in the cluster's metadata. A node that lost its disk returns with a new
+// store of the next generation. Raft treats that node as a new server, but the node keeps its id.
 type Store struct {
 	Node       wire.NodeID `json:"node"`
 	ID         string      `json:"store,omitempty"` // random and fixed; empty until a store of this generation is claimed
@@ -31,8 +31,8 @@ type LoseStore struct {
 	Generation uint32      `json:"generation"`
 }
 
-// Survive forces the meta group to continue with this node as its only member; see [raftnet.Survive]. It also records
-// the stores of the lost servers as lost.
+// Survive forces the meta group, the raft group for the cluster's metadata, to continue with this node as its only
+// member; see [raftnet.Survive]. It also adds a [LoseStore] command for each of the lost servers.
 func Survive(stores Stores, self raftnet.Server, lost []raftnet.Server) error {
 	var commands [][]byte
 	for _, s := range lost {
@@ -45,8 +45,8 @@ func Survive(stores Stores, self raftnet.Server, lost []raftnet.Server) error {
 	return raftnet.Survive(raftnet.Stores(stores), self, commands...)
 }
 
-// Store returns a node's store. It returns false for a node that predates store identities and has not claimed its
-// store yet.
+// Store returns a node's store. It returns false for a node that was added before stores had ids, and has not claimed
+// its store yet.
 func (t *Table) Store(node wire.NodeID) (Store, bool) {
 	i, ok := findStore(t.rec.Stores, node)
 	if !ok {
@@ -55,9 +55,11 @@ func (t *Table) Store(node wire.NodeID) (Store, bool) {
 	return t.rec.Stores[i], true
 }
 
-// KnowsStores reports whether every node supports store commands. An older node would stop on them. It skips the node
-// except, which is about to announce its support.
-func (t *Table) KnowsStores(except wire.NodeID) bool { return allSupport(t, storesLevel, except) }
+// KnowsStores reports whether every node supports [ClaimStore] and [LoseStore]. An older node cannot apply them, and
+// would exit. The check skips ignoredNode, which is a node that is about to announce its support.
+func (t *Table) KnowsStores(ignoredNode wire.NodeID) bool {
+	return allSupport(t, storesLevel, ignoredNode)
+}
 
 func (t *Table) claimStore(s Store) Result {
 	if !t.Ready() {
@@ -93,7 +95,7 @@ func (t *Table) loseStore(c LoseStore) Result {
 		return refuse(RefusedConflict, "node %q has a store of generation %d, not %d", c.Node, have.Generation, c.Generation)
 	case c.Generation == have.Generation:
 		t.rec.Stores = put(t.rec.Stores, i, known, Store{Node: c.Node, Generation: c.Generation + 1})
-		// Only a version that supports stores can bring the node back, so raise its level now.
+		// Only a version that supports stores can bring the node back, so raise the node's recorded format level now.
 		if n, _ := t.Node(c.Node); n.FormatMax < storesLevel {
 			n.FormatMax = storesLevel
 			return t.putNode(n)

@@ -9,8 +9,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Table is the meta group's state at one log index. It is immutable. The slices and maps that it returns are shared,
-// and must not be modified. The zero value is a cluster that is not set up yet.
+// Table is the cluster's metadata at one index of the raft log: its nodes, shards, apps and settings. It is immutable.
+// The slices and maps that it returns are shared, and must not be modified. The zero value is a cluster that is not set
+// up yet.
 type Table struct {
 	rec    record
 	shards map[wire.ShardID]int // index into rec.Shards
@@ -27,7 +28,7 @@ func newTable(r *record) *Table {
 // Route identifies the shard that owns a slot.
 type Route struct {
 	Shard     wire.ShardID
-	Epoch     uint64        // version of the slot map that the route came from
+	Epoch     uint64        // version of the slot map (which shard owns each slot) that the route came from
 	Voters    []wire.NodeID // shared, not to be changed
 	Preferred wire.NodeID   // a first guess at the leader
 	Since     uint64        // the epoch since which the shard has owned its current slots
@@ -45,7 +46,7 @@ func (t *Table) Index() uint64 { return t.rec.Index }
 // ClusterID returns the cluster's id, or "" before it is set up.
 func (t *Table) ClusterID() string { return t.rec.ClusterID }
 
-// FormatLevel returns the level at which the cluster was created. [Table.Level] is the current one.
+// FormatLevel returns the format level at which the cluster was created. [Table.Level] returns the current one.
 func (t *Table) FormatLevel() uint32 { return t.rec.FormatLevel }
 
 // Epoch returns the version of the slot map.

@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 )
 
-// tableHolder holds the current table, and notifies waiters when it is replaced.
+// tableHolder holds the current [Table], and notifies waiters when it is replaced.
 type tableHolder struct {
 	table atomic.Pointer[Table]
 
@@ -39,16 +39,17 @@ func (b *tableHolder) changed() <-chan struct{} {
 	return b.mu.changed
 }
 
-// wait returns when the table satisfies ok, ctx is done, or the closed channel is closed.
-func (b *tableHolder) wait(ctx context.Context, closed <-chan struct{}, ok func(*Table) bool) error {
+// wait blocks until isReady returns true for the table. It returns an error if ctx is done first, or if the channel
+// shutdown is closed first.
+func (b *tableHolder) wait(ctx context.Context, shutdown <-chan struct{}, isReady func(*Table) bool) error {
 	for {
 		changed := b.changed()
-		if ok(b.table.Load()) {
+		if isReady(b.table.Load()) {
 			return nil
 		}
 		select {
 		case <-changed:
-		case <-closed:
+		case <-shutdown:
 			return ErrClosed
 		case <-ctx.Done():
 			return ctx.Err()

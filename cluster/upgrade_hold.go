@@ -7,7 +7,8 @@ import (
 )
 
 // SettingUpgradeHold is the setting that keeps the cluster at its format level, so that an upgrade can be rolled back.
-// While it is on, storage nodes announce the cluster's level instead of their own. The hold therefore also works on
+// The cluster's level is the lowest level that any node has announced. As long as the setting is on, storage nodes
+// announce the cluster's current level instead of the newest one that they support. The hold therefore also works on
 // releases that predate this setting.
 const SettingUpgradeHold = "upgrade.hold"
 
@@ -15,10 +16,10 @@ const SettingUpgradeHold = "upgrade.hold"
 func UpgradeHeld(t *Table) bool { return t.Setting(SettingUpgradeHold) == "on" }
 
 // guardLevel refuses a command that would lower the cluster's format level, or raise it during a hold. The sender may
-// have built the command from a stale table.
+// have built the command from a stale [Table].
 //
-// Apply cannot do this check, because replicas on older releases would skip it and diverge. The leader's proposer can,
-// because it commits one command at a time.
+// The state machine cannot do this check when it applies the command, because replicas on older releases would skip the
+// check and diverge. The leader's proposer goroutine can do it safely, because it commits one command at a time.
 func (m *Meta) guardLevel(ctx context.Context, data []byte) (Result, error) {
 	c, err := decodeCommand(data)
 	if err != nil {

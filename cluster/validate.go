@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// These checks are part of apply, so all replicas must accept and reject the same input. Changing a check needs a new
-// format level.
+// These checks run when a raft command is applied, so all replicas must accept and reject the same input. Changing a
+// check needs a new format level.
 
 func checkNodes(nodes []Node) error {
 	if len(nodes) == 0 || len(nodes) > MaxNodes {

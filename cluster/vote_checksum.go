@@ -28,7 +28,8 @@ type checksumStable struct {
 	raft.StableStore
 }
 
-// sumMark cannot occur in a value without a checksum, because no term is that high and names are UTF-8.
+// sumMark separates a value from its checksum. It cannot occur in a value without a checksum, because no term is that
+// high and the candidates' names are UTF-8.
 const sumMark = "\xff\xff\xff\xff\xff\xff\xff\xff"
 
 func withSum(value []byte) []byte {
