@@ -27,8 +27,8 @@ const (
 
 // A certificate needs one of these roles for connections between nodes.
 const (
-	RoleNode = "node"      // a storage node
-	RoleEdge = "edge-node" // an edge node, which has fewer privileges
+	RoleNode = "node"      // a storage node, which holds replicas
+	RoleEdge = "edge-node" // an edge node, which only serves clients and has fewer privileges
 )
 
 // ErrIdentity means that a certificate has the wrong identity: it belongs to another cluster or node, or lacks the
@@ -117,8 +117,8 @@ func PoolOf(certs ...*x509.Certificate) *x509.CertPool {
 	return pool
 }
 
-// IssueNode issues the certificate that a node presents to other nodes. It always includes RoleNode in the roles. A
-// life of 0 means 90 days.
+// IssueNode issues the certificate that a node presents to other nodes. It always includes RoleNode in the roles. The
+// parameter life is the certificate's lifetime; 0 means 90 days.
 func (ca *CA) IssueNode(id wire.NodeID, roles []string, life time.Duration) (*KeyPair, error) {
 	if !slices.Contains(roles, RoleNode) {
 		roles = append([]string{RoleNode}, roles...)
@@ -126,12 +126,13 @@ func (ca *CA) IssueNode(id wire.NodeID, roles []string, life time.Duration) (*Ke
 	return ca.issuePeer(id, roles, life)
 }
 
-// IssueEdge is [CA.IssueNode] for an edge node. The certificate has only the role RoleEdge, so
-// releases without edges refuse it.
+// IssueEdge is like [CA.IssueNode], but for an edge node. The certificate has only the role RoleEdge, so older releases
+// that do not support edge nodes refuse it.
 func (ca *CA) IssueEdge(id wire.NodeID, life time.Duration) (*KeyPair, error) {
 	return ca.issuePeer(id, []string{RoleEdge}, life)
 }
 
+// issuePeer issues a certificate for both ends of a connection between nodes.
 func (ca *CA) issuePeer(id wire.NodeID, roles []string, life time.Duration) (*KeyPair, error) {
 	if err := wire.ValidID(string(id)); err != nil {
 		return nil, fmt.Errorf("issue a node's certificate: id %w", err)
@@ -164,6 +165,7 @@ func (ca *CA) IssueServer(hosts []string, life time.Duration) (*KeyPair, error) 
 	return ca.issueLeaf(template, life)
 }
 
+// issueLeaf completes the template and signs it with the CA's key. A lifetime of 0 means 90 days.
 func (ca *CA) issueLeaf(template *x509.Certificate, life time.Duration) (*KeyPair, error) {
 	if life == 0 {
 		life = nodeLife
@@ -189,11 +191,11 @@ func issue(template *x509.Certificate, parent *KeyPair, wall clock.Wall) (*KeyPa
 		return nil, fmt.Errorf("make a serial number: %w", err)
 	}
 	template.NotBefore = wall().Add(-backdate)
-	signer, signed := crypto.Signer(key), template
+	signer, issuerCert := crypto.Signer(key), template
 	if parent != nil {
-		signer, signed = parent.Key, parent.Leaf
+		signer, issuerCert = parent.Key, parent.Leaf
 	}
-	der, err := x509.CreateCertificate(rand.Reader, template, signed, key.Public(), signer)
+	der, err := x509.CreateCertificate(rand.Reader, template, issuerCert, key.Public(), signer)
 	if err != nil {
 		return nil, fmt.Errorf("sign: %w", err)
 	}

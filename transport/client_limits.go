@@ -13,13 +13,14 @@ type Proxies interface {
 	IsProxy(remote string) bool
 }
 
-// EdgeOptions tune an Edge. The zero value is ready to use.
+// EdgeOptions tune an [Edge], which accepts the connections of clients. The zero value is ready to use.
 type EdgeOptions struct {
 	// MaxConns bounds all connections. More are refused. Default 100,000.
 	MaxConns int
 
-	// MaxPending bounds the connections that have not signed in, including handshakes. More are refused. Above half of
-	// this limit, QUIC clients must pass address validation first. Default 4,096.
+	// MaxPending bounds the pending connections, which are those that have not signed in yet, including handshakes.
+	// Further connections are refused. Above half of this limit, QUIC clients must pass address validation first.
+	// Default 4,096.
 	MaxPending int
 
 	// MaxPendingPerPrefix bounds the pending connections from one IPv4 address or IPv6 /64. More are refused. Default
@@ -29,8 +30,8 @@ type EdgeOptions struct {
 	// Proxies are exempt from MaxPendingPerPrefix. Default: none.
 	Proxies Proxies
 
-	// SignInTimeout bounds the time from the first byte to SignedIn. After it, reads fail with a deadline error.
-	// Default 10s.
+	// SignInTimeout bounds the time from a connection's first byte to the call of [ClientConn.SignedIn]. After this
+	// time, reads fail with a deadline error. Default 10s.
 	SignInTimeout time.Duration
 
 	// HelloBytes bounds each frame before sign-in, and SignInBytes bounds their total size. Beyond either, reads fail
@@ -40,12 +41,12 @@ type EdgeOptions struct {
 	// FrameBytes bounds each frame after sign-in. Default wire.MaxFrameBytes.
 	FrameBytes int
 
-	// HandshakeRate is how many QUIC handshakes per second may start from unvalidated addresses. Beyond it, clients are
-	// sent a Retry first. Default 500 per processor.
+	// HandshakeRate is how many QUIC handshakes per second may start from unvalidated addresses. Beyond this rate, a
+	// client must first prove its address by answering a QUIC Retry packet. Default 500 per processor.
 	HandshakeRate int
 
-	// WebTransport serves browsers on the port of ListenQUIC. Default: they are
-	// refused in the handshake.
+	// WebTransport serves browsers on the UDP port of [Edge.ListenQUIC]. If it is nil, browsers are refused in the
+	// handshake.
 	WebTransport WebTransportServer
 
 	// Logger receives the edge's log messages. Default: nothing is logged.

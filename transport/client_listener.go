@@ -18,33 +18,34 @@ import (
 type ClientConn interface {
 	Conn
 
-	// SignedIn marks the client as authenticated. It clears the deadlines, raises the frame limit to
-	// EdgeOptions.FrameBytes, and releases the connection's pending slot. Call it from the reading goroutine.
+	// SignedIn marks the client as authenticated. It clears the deadlines and raises the frame limit to
+	// EdgeOptions.FrameBytes. The connection no longer counts against EdgeOptions.MaxPending. Call SignedIn from the
+	// reading goroutine.
 	SignedIn()
 
 	// Kind returns the transport's name for logs and metrics: "quic", "webtransport", "websocket" or "memory".
 	Kind() string
 
-	// Continue keeps the connection open after the serving function returns, and runs f in a new goroutine to serve it.
-	// Only the serving function may call it. Use it to drop a stack that has grown large, which an idle goroutine would
-	// otherwise keep.
+	// Continue keeps the connection open after the serve function (see [NewEdge]) returns, and runs f in a new
+	// goroutine to serve the connection. Only the serve function may call Continue. Use it to free a goroutine stack
+	// that has grown large, because an idle goroutine keeps its stack.
 	Continue(f func())
 }
 
 // Edge accepts client connections on all transports. It counts them, limits their resource use before sign-in, and
 // passes each to one serve function.
 type Edge struct {
-	serve       func(ClientConn)
-	opts        EdgeOptions
-	pending     *pendingLimit
-	pendingHTTP *pendingLimit // limits HTTP connections that have not upgraded to WebSocket
-	rate        *rate.Limiter
-	stats       edgeStats
-	running     sync.WaitGroup
-	mu          struct {
+	serve         func(ClientConn)
+	opts          EdgeOptions
+	pending       *pendingLimit // limits the connections that have not signed in
+	pendingHTTP   *pendingLimit // limits HTTP connections that have not upgraded to WebSocket
+	handshakeRate *rate.Limiter // limits QUIC handshakes from unvalidated addresses
+	stats         edgeStats
+	running       sync.WaitGroup
+	mu            struct {
 		sync.Mutex
 		closed   bool
-		conns    map[uint64]goAwayCloser // by number
+		conns    map[uint64]goAwayCloser // the open connections, by the number that [Edge.add] assigned
 		number   uint64                  // the last number assigned
 		stops    []func()                // each stops a listener from accepting
 		cleanups []func()                // each frees a listener's resources, after all connections have ended
@@ -73,9 +74,9 @@ func NewEdge(serve func(ClientConn), opts EdgeOptions) *Edge {
 	opts = opts.withDefaults()
 	e := &Edge{
 		serve: serve, opts: opts,
-		pending:     newPendingLimit(opts.MaxPending, opts.MaxPendingPerPrefix),
-		pendingHTTP: newPendingLimit(opts.MaxPending, opts.MaxPendingPerPrefix),
-		rate:        rate.NewLimiter(rate.Limit(opts.HandshakeRate), opts.HandshakeRate),
+		pending:       newPendingLimit(opts.MaxPending, opts.MaxPendingPerPrefix),
+		pendingHTTP:   newPendingLimit(opts.MaxPending, opts.MaxPendingPerPrefix),
+		handshakeRate: rate.NewLimiter(rate.Limit(opts.HandshakeRate), opts.HandshakeRate),
 	}
 	e.pending.proxies, e.pendingHTTP.proxies = opts.Proxies, opts.Proxies
 	e.mu.conns = make(map[uint64]goAwayCloser)
@@ -93,24 +94,25 @@ func (e *Edge) Metrics() EdgeMetrics {
 	}
 }
 
-// acquireSlot reserves a pending slot for a new connection, and counts and logs a refusal.
+// acquireSlot counts a new connection against the limits on connections that have not signed in. If a limit is reached,
+// it records the refusal in the metrics and the log, and returns an error.
 func (e *Edge) acquireSlot(remote string) (*pendingSlot, error) {
-	t, err := e.pending.acquire(remote)
+	slot, err := e.pending.acquire(remote)
 	if err != nil {
 		e.stats.refused.Add(1)
 		e.opts.Logger.Debug("client refused", "remote", remote, "error", err)
 	}
-	return t, err
+	return slot, err
 }
 
-// run serves one connection on this goroutine, which the edge waits for.
-func (e *Edge) run(base Conn, kind string, t *pendingSlot) {
-	conn := &clientConn{Conn: base, kind: kind, edge: e, slot: t, signInDeadline: time.Now().Add(e.opts.SignInTimeout)}
+// run serves one connection on the calling goroutine. The caller must be a goroutine that [Edge.Close] waits for.
+func (e *Edge) run(base Conn, kind string, slot *pendingSlot) {
+	conn := &clientConn{Conn: base, kind: kind, edge: e, slot: slot, signInDeadline: time.Now().Add(e.opts.SignInTimeout)}
 	number, err := e.add(conn)
 	if err != nil {
 		e.stats.refused.Add(1)
 		_ = base.Close(refusalCode(err), "")
-		t.release()
+		slot.release()
 		return
 	}
 	conn.number = number
@@ -205,13 +207,13 @@ func (e *Edge) Serve(l NodeListener) error {
 			if err != nil {
 				return
 			}
-			t, err := e.acquireSlot(conn.RemoteAddr())
+			slot, err := e.acquireSlot(conn.RemoteAddr())
 			if err != nil {
 				_ = conn.Close(CloseOverloaded, "too many connections")
 				continue
 			}
-			if e.start(func() { e.run(conn, "memory", t) }) != nil {
-				t.release()
+			if e.start(func() { e.run(conn, "memory", slot) }) != nil {
+				slot.release()
 				_ = conn.Close(CloseGoingAway, "")
 			}
 		}
@@ -244,14 +246,14 @@ func (e *Edge) Close() error {
 // clientConn is a Conn under the limits of an Edge.
 type clientConn struct {
 	Conn
-	kind           string
-	edge           *Edge
-	number         uint64
-	slot           *pendingSlot // nil after sign-in; owned by the serving goroutine
-	signInDeadline time.Time    // the sign-in deadline
-	spent          int          // bytes read before the sign-in
-	next           func()       // set by Continue; owned by the serving goroutine
-	signedIn       atomic.Bool
+	kind              string
+	edge              *Edge
+	number            uint64
+	slot              *pendingSlot // its share of the limit on pending connections; nil after sign-in; owned by the serving goroutine
+	signInDeadline    time.Time
+	bytesBeforeSignIn int    // bytes read before the sign-in
+	next              func() // set by Continue; owned by the serving goroutine
+	signedIn          atomic.Bool
 }
 
 func (c *clientConn) goAway() { _ = c.Close(CloseGoingAway, "the node stops") }
@@ -265,9 +267,9 @@ func (c *clientConn) ReadFrame() ([]byte, error) {
 	if err != nil || c.signedIn.Load() {
 		return frame, err
 	}
-	c.spent += len(frame)
-	if c.spent > c.edge.opts.SignInBytes {
-		return nil, fmt.Errorf("%w: %d bytes before the sign-in, expected at most %d", ErrFrameTooLarge, c.spent, c.edge.opts.SignInBytes)
+	c.bytesBeforeSignIn += len(frame)
+	if c.bytesBeforeSignIn > c.edge.opts.SignInBytes {
+		return nil, fmt.Errorf("%w: %d bytes before the sign-in, expected at most %d", ErrFrameTooLarge, c.bytesBeforeSignIn, c.edge.opts.SignInBytes)
 	}
 	return frame, nil
 }
@@ -290,7 +292,7 @@ func (c *clientConn) SignedIn() {
 		return
 	}
 	c.slot.signIn()
-	c.slot = nil // free its memory, since sessions are numerous and long-lived
+	c.slot = nil // free the slot's memory, since sessions are numerous and long-lived
 	c.Conn.SetReadLimit(c.edge.opts.FrameBytes)
 	_ = c.Conn.SetReadDeadline(time.Time{})
 	_ = c.SetWriteDeadline(time.Time{})

@@ -6,9 +6,9 @@ import (
 	"errors"
 )
 
-// ServerTLS returns the TLS configuration for client-facing QUIC and HTTPS listeners. It calls current for each
-// handshake, so the certificate can be renewed without a restart. HTTPS allows TLS 1.2 for Android 9 and older. QUIC
-// always uses TLS 1.3.
+// ServerTLS returns the TLS configuration for client-facing QUIC and HTTPS listeners. Each handshake gets its
+// certificate from the function current, so the certificate can be renewed without a restart. HTTPS allows TLS 1.2 for
+// Android 9 and older. QUIC always uses TLS 1.3.
 func ServerTLS(current func() *KeyPair) *tls.Config {
 	return &tls.Config{
 		MinVersion:                  tls.VersionTLS12,

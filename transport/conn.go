@@ -75,7 +75,7 @@ const CloseLinger = time.Second
 // called.
 const DefaultReadLimit = wire.MaxPageBytes
 
-// MaxReasonBytes is how much of a reason given to Close reaches the other side.
+// MaxReasonBytes is the longest close reason that is sent to the peer. [Conn.Close] truncates a longer one.
 const MaxReasonBytes = 120
 
 // ErrClosed is returned by reads and writes after Close on this side.

@@ -20,15 +20,17 @@
 //
 //   - A length is checked against the read limit before anything is allocated for it. Buffers grow with the bytes
 //     received, not with the announced length.
-//   - One WriteFrames call is one write for each 64 KiB, regardless of the number of frames.
+//   - WriteFrames makes one write for each 64 KiB of data, regardless of the number of frames.
 //   - Close sends its code after all earlier writes, and takes at most [CloseLinger].
 //   - Each Close waits for the goroutines that its object started.
 //
 // # Costs
 //
-// A write system call costs about 7 µs, and each frame in it 0.1 to 0.6 µs, which is why WriteFrames
-// takes many. An idle client holds no read buffer: it waits in a one-byte Peek, or in the WebSocket
-// library's 512 bytes, and takes a buffer from a pool when data arrives. It does hold a goroutine.
-// Beyond 50,000 idle connections a poller may be worth its saving of 4 KB each, and kernel TLS or
-// io_uring in package net would change these trade-offs too.
+// A write system call costs about 7 µs, and each frame in it adds 0.1 to 0.6 µs. That is why WriteFrames takes many
+// frames at once.
+//
+// An idle client connection holds no pooled read buffer. On QUIC it waits in a one-byte Peek, and on WebSocket it waits
+// with the library's own 512-byte buffer. It takes a buffer from the pool when data arrives. Each idle connection does
+// hold a goroutine. An event poller would save those 4 KB per connection, which may be worthwhile beyond 50,000 idle
+// connections. These trade-offs would also change if package net gained kernel TLS or io_uring.
 package transport

@@ -15,8 +15,8 @@ const (
 	// idle connection returns its buffer to the pool.
 	pooledBufferBytes = 8 << 10
 
-	// retainedBufferBytes is the largest read buffer that an idle connection may keep, if it is between nodes or on the
-	// client's side. Such connections are few and carry a lot of traffic.
+	// retainedBufferBytes is the largest read buffer that an idle connection may keep. It applies only to connections
+	// between nodes and to the client's end of a connection. Such connections are few and carry a lot of traffic.
 	retainedBufferBytes = 256 << 10
 
 	// maxWrite bounds the size of one write. A larger frame is written by itself.
@@ -29,7 +29,8 @@ const (
 // errBoundary is returned by a source at the end of a WebSocket message. A frame must not span this boundary.
 var errBoundary = errors.New("transport: end of message")
 
-// errEndRecord reports a length of 0 on a transport where that starts the end record; see tlsConn.
+// errEndRecord reports a frame length of 0 on a connection between nodes. There, a 0 starts the end record, which
+// carries the peer's close code and reason; see [tlsConn].
 var errEndRecord = errors.New("transport: end record")
 
 // source is a stream of bytes that frames are read from.
@@ -49,7 +50,7 @@ type frameReader struct {
 	keepBytes      int          // a grown buffer up to this size is kept while idle
 	buf            []byte
 	r, w           int
-	err            error  // the first error; sticky
+	err            error  // the first error, which all later calls of next return too
 	tail           []byte // the buffered bytes after the 0 of an end record
 }
 
@@ -71,8 +72,8 @@ func (f *frameReader) next() ([]byte, error) {
 	return nil, f.err
 }
 
-// parse removes and returns the next frame in the buffer. If the frame is incomplete, it returns how many bytes,
-// counted from r, it needs to continue.
+// parse removes and returns the next frame in the buffer. If the frame is incomplete, parse returns no frame. The
+// result need is then the number of unread bytes that the buffer must hold before parsing can continue.
 func (f *frameReader) parse() (need int, frame []byte, err error) {
 	unread := f.buf[f.r:f.w]
 	length, n := binary.Uvarint(unread)
@@ -98,8 +99,8 @@ func (f *frameReader) parse() (need int, frame []byte, err error) {
 	return 0, unread[n:whole:whole], nil
 }
 
-// fill reads once into the buffer, working toward need bytes from r on. The buffer grows only with the bytes received,
-// never with the announced length, and at most doubles at a time.
+// fill reads from the source once. The parameter need is the number of unread bytes that the buffer must eventually
+// hold. The buffer grows only with the bytes received, never with the announced length, and at most doubles at a time.
 func (f *frameReader) fill(need int) error {
 	if f.r == f.w {
 		f.release()
@@ -128,8 +129,8 @@ func (f *frameReader) fill(need int) error {
 	return err
 }
 
-// compactOrGrow moves the unread bytes to the start of the buffer. It also grows the buffer if need exceeds it and it
-// is more than half full.
+// compactOrGrow moves the unread bytes to the start of the buffer. It also grows the buffer if the buffer is smaller
+// than need bytes and more than half full.
 func (f *frameReader) compactOrGrow(need int) {
 	unread := f.w - f.r
 	into := f.buf

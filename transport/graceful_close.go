@@ -13,7 +13,8 @@ import (
 // the write side, and then reads until the peer has done the same. Closing a socket with unread bytes would make the
 // kernel discard the outgoing data too.
 //
-// Only the holder of readLock reads the socket: the reader while it is in a read, and otherwise Close.
+// Only the holder of readLock reads the socket. The connection's reading goroutine holds the lock during each read.
+// Close acquires it to drain the socket.
 type closeState struct {
 	closed    atomic.Bool                // Close was called
 	readDone  atomic.Bool                // the socket has nothing more to read
@@ -74,8 +75,8 @@ func (t *timedMutex) unlock() {
 	}
 }
 
-// read calls the given read function on behalf of the connection's reader, while holding readLock.
-func (e *closeState) read(p []byte, read func([]byte) (int, error)) (int, error) {
+// read calls readSocket while holding readLock. The connection's reading goroutine uses it for every read.
+func (e *closeState) read(p []byte, readSocket func([]byte) (int, error)) (int, error) {
 	if !e.readLock.tryLock() {
 		return 0, ErrClosed // Close holds the lock
 	}
@@ -83,7 +84,7 @@ func (e *closeState) read(p []byte, read func([]byte) (int, error)) (int, error)
 	if e.closed.Load() {
 		return 0, ErrClosed
 	}
-	n, err := read(p)
+	n, err := readSocket(p)
 	if err != nil && !errors.Is(err, errBoundary) && !errors.Is(err, ErrMalformed) {
 		e.readDone.Store(true)
 	}
@@ -92,7 +93,7 @@ func (e *closeState) read(p []byte, read func([]byte) (int, error)) (int, error)
 
 // drain discards input until the socket ends or the deadline passes. The caller must have set the same deadline on the
 // socket. It never releases readLock.
-func (e *closeState) drain(until time.Time, read func([]byte) (int, error)) {
+func (e *closeState) drain(until time.Time, readSocket func([]byte) (int, error)) {
 	timer := time.NewTimer(time.Until(until))
 	defer timer.Stop()
 	if !e.readLock.lockOrTimeout(timer.C, nil) || e.readDone.Load() {
@@ -100,7 +101,7 @@ func (e *closeState) drain(until time.Time, read func([]byte) (int, error)) {
 	}
 	var scrap [512]byte
 	for {
-		if _, err := read(scrap[:]); err != nil && !errors.Is(err, errBoundary) {
+		if _, err := readSocket(scrap[:]); err != nil && !errors.Is(err, errBoundary) {
 			return
 		}
 	}

@@ -12,8 +12,9 @@ import (
 	"slices"
 )
 
-// joinProtocol is the ALPN name with which a machine without a certificate sends one join request to a node's peer
-// port. The machine authenticates the cluster by its CA fingerprint before it sends anything.
+// joinProtocol is the ALPN name for a join request. A new machine, which has no certificate yet, sends this request to
+// the port on which a node accepts other nodes. Before it sends anything, the machine authenticates the cluster by the
+// fingerprint of the cluster's CA.
 const joinProtocol = "quorate-join/1"
 
 // Size limits of the join request and its response.
@@ -28,12 +29,12 @@ func (ca *CA) Fingerprint() Fingerprint { return sha256.Sum256(ca.pair.Leaf.Raw)
 // joinHandlers holds what a node needs to serve join requests.
 type joinHandlers struct {
 	ca        *x509.Certificate
-	withToken JoinHandler
-	secrets   map[*JoinSecret]JoinHandler
+	withToken JoinHandler                 // handles requests that carry a join token, a secret that admits one new node
+	secrets   map[*JoinSecret]JoinHandler // each handles the requests that its shared secret has authenticated
 }
 
-// Receive starts passing join requests to handle.
-func (c *Credentials) Receive(ca *CA, handle func(ctx context.Context, remote string, question []byte) []byte) {
+// Receive makes the node serve join requests. The function handle returns the response to each request.
+func (c *Credentials) Receive(ca *CA, handle func(ctx context.Context, remote string, request []byte) []byte) {
 	c.ReceiveWithSecrets(ca, handle, nil)
 }
 
@@ -63,8 +64,9 @@ func (h JoinHandler) serve(ctx context.Context, conn *tls.Conn) {
 	}
 }
 
-// AskToJoin sends a join request to the node at addr and returns the response. The node's CA must have the fingerprint
-// want. The request function builds the request from this machine's local address on the connection.
+// AskToJoin sends a join request to the node at addr and returns the response. The parameter want is the fingerprint
+// that the node's CA must have. The function request builds the request body; it is given this machine's local IP
+// address on the connection.
 func AskToJoin(ctx context.Context, addr string, want Fingerprint, request func(local string) ([]byte, error)) ([]byte, error) {
 	return sendJoinRequest(ctx, addr, &tls.Config{
 		MinVersion: tls.VersionTLS13, NextProtos: []string{joinProtocol},
@@ -96,12 +98,13 @@ func sendJoinRequest(ctx context.Context, addr string, config *tls.Config, reque
 	return io.ReadAll(io.LimitReader(conn, maxJoinResponseBytes))
 }
 
+// verify checks that the server is a storage node of the cluster whose CA has the fingerprint f.
 func (f Fingerprint) verify(state tls.ConnectionState) error {
 	chain := state.PeerCertificates
 	if len(chain) != 2 || sha256.Sum256(chain[1].Raw) != f {
 		return fmt.Errorf("%w: it is of another cluster than the token", ErrIdentity)
 	}
-	if id, _ := identityOf(chain[0]); id.IsEdge() { // an edge must not see the join token
+	if id, _ := identityOf(chain[0]); id.IsEdge() { // an edge node is less trusted, and must not see the join token
 		return fmt.Errorf("%w: it is an edge node", ErrIdentity)
 	}
 	// Only node certificates have the client authentication usage.

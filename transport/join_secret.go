@@ -55,8 +55,8 @@ func (s *JoinSecret) Ask(ctx context.Context, addr string, request func(local st
 	return sendJoinRequest(ctx, addr, s.config, request)
 }
 
-// Serve handles the requests of [JoinSecret.Ask] on a machine that is not a node yet. It closes the
-// listener, and returns when ctx is done or the listener fails.
+// Serve handles requests sent with [JoinSecret.Ask], on a machine that is not a node yet. It runs until ctx is done or
+// the listener fails, and then closes the listener.
 func (s *JoinSecret) Serve(ctx context.Context, l net.Listener, handle JoinHandler) error {
 	var handlers sync.WaitGroup
 	defer handlers.Wait()
@@ -78,8 +78,8 @@ func (s *JoinSecret) Serve(ctx context.Context, l net.Listener, handle JoinHandl
 	}
 }
 
-// ReceiveWithSecrets is like [Credentials.Receive]. In addition, it passes a request that is authenticated by one of
-// the secrets to that secret's handler.
+// ReceiveWithSecrets makes the node serve join requests, like [Credentials.Receive]. If a secret in withSecret
+// authenticates a request, the request goes to that secret's handler. All other requests go to withToken.
 func (c *Credentials) ReceiveWithSecrets(ca *CA, withToken JoinHandler, withSecret map[*JoinSecret]JoinHandler) {
 	c.joinHandlers.Store(&joinHandlers{ca.pair.Leaf, withToken, withSecret})
 }

@@ -140,20 +140,20 @@ func ParseAuthorities(text []byte) ([]*x509.Certificate, error) {
 		return nil, fmt.Errorf("read a CA certificate: %w", err)
 	}
 	var all []*x509.Certificate
-	bad := errors.New("no certificate in it")
+	lastErr := errors.New("no certificate in it")
 	for _, block := range blocks {
 		if block.Type != pemCertificate {
 			continue
 		}
 		c, err := x509.ParseCertificate(block.Bytes)
 		if err != nil {
-			bad = err
+			lastErr = err
 			continue
 		}
 		all = append(all, c)
 	}
 	if len(all) == 0 {
-		return nil, fmt.Errorf("read a CA certificate: %w", bad)
+		return nil, fmt.Errorf("read a CA certificate: %w", lastErr)
 	}
 	return all, nil
 }
@@ -234,8 +234,8 @@ func (p *KeyPair) certificate() *tls.Certificate {
 	return cert
 }
 
-// Secret derives 32 bytes from the private key for one purpose. The result is stable across restarts, and reveals
-// nothing about the key or the secrets for other purposes.
+// Secret derives 32 bytes from the private key for one purpose. The result is stable across restarts. It reveals
+// nothing about the key, or about the secrets derived for other purposes.
 func (p *KeyPair) Secret(purpose string) ([32]byte, error) {
 	var secret [32]byte
 	key, err := x509.MarshalPKCS8PrivateKey(p.Key)

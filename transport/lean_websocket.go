@@ -19,9 +19,9 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// The LeanMessage subprotocols that current clients use. The base64 variants use text messages, for clients without
-// binary support. With a last digit of 1, the client receives the messages that it missed. With 3, it receives only
-// their count.
+// The WebSocket subprotocols that current clients of LeanMessage, LeanCloud's chat protocol, use. The base64 variants
+// use text messages, for clients without binary support. If the name ends in 1, the client receives the messages that
+// it missed while offline. If it ends in 3, the client receives only their count.
 const (
 	LeanProtobuf1 = "lc.protobuf2.1"
 	LeanProtobuf3 = "lc.protobuf2.3"
@@ -29,8 +29,9 @@ const (
 	LeanBase643   = "lc.proto2base64.3"
 )
 
-// leanFamilies maps each subprotocol prefix to whether it uses text messages. The commands of the older families are a
-// subset of the current ones.
+// leanFamilies lists the supported subprotocol families. A family is a subprotocol's name without its last digit. The
+// value is true if the family uses text messages. The commands of the older families are a subset of those of the
+// current families.
 //
 //nolint:gochecknoglobals // a lookup table
 var leanFamilies = map[string]bool{"lc.protobuf2.": false, "lc.protobuf.": false, "lc.proto2base64.": true, "lc.protobase64.": true}
@@ -87,21 +88,21 @@ type LeanSocket struct {
 	remote      string // the client's address; differs from the socket's behind a proxy
 	origin      string // the Origin header; empty if the client is not a web page
 	edge        *Edge
-	slot        *pendingSlot // released at sign-in
+	slot        *pendingSlot // counts the socket against the limit on connections that have not signed in
 	closeState  closeState
 	idleTimeout atomic.Int64 // nanoseconds; 0: the read deadline is fixed
 	signedIn    atomic.Bool
 
 	// Owned by the reading goroutine.
-	last   *[]byte   // pooled buffer that holds the last message read
-	fault  error     // the protocol error in that message, if any
-	ponged time.Time // when the last ping was answered
+	lastMessage *[]byte   // pooled buffer that holds the last message read
+	protocolErr error     // the protocol error in that message, if any
+	lastPong    time.Time // when the last ping was answered
 
-	write    sync.Mutex // held while writing to the socket
-	deadline atomic.Int64
-	pong     atomic.Pointer[[]byte]        // pending pong; the holder of the write lock sends it
-	ping     atomic.Bool                   // a ping is pending; sent the same way
-	alive    atomic.Pointer[chan struct{}] // if not nil, closed when anything arrives from the client
+	write         sync.Mutex                    // held while writing to the socket
+	writeDeadline atomic.Int64                  // the write deadline in Unix nanoseconds; 0: none
+	pong          atomic.Pointer[[]byte]        // pending pong; the holder of the write lock sends it
+	ping          atomic.Bool                   // a ping is pending; sent the same way
+	alive         atomic.Pointer[chan struct{}] // if not nil, closed when anything arrives from the client
 }
 
 //nolint:gochecknoglobals // shared by all sockets of the process, which is their point
@@ -110,8 +111,8 @@ var (
 	leanWrites = sync.Pool{New: func() any { return new(make([]byte, 0, leanWriteBytes)) }}
 )
 
-func newLeanSocket(e *Edge, raw *websocket.Conn, subprotocol string, t *pendingSlot) *LeanSocket {
-	s := &LeanSocket{raw: raw, subprotocol: subprotocol, edge: e, slot: t}
+func newLeanSocket(e *Edge, raw *websocket.Conn, subprotocol string, slot *pendingSlot) *LeanSocket {
+	s := &LeanSocket{raw: raw, subprotocol: subprotocol, edge: e, slot: slot}
 	s.isText, _ = leanFamily(subprotocol)
 	raw.SetPingHandler(s.answerPing)
 	raw.SetPongHandler(func(string) error {
@@ -131,7 +132,8 @@ func (s *LeanSocket) Origin() string { return s.origin }
 // RemoteAddr returns the client's address, for display.
 func (s *LeanSocket) RemoteAddr() string { return s.remote }
 
-// SignedIn marks the client as authenticated. It raises the message size limit and releases the socket's pending slot.
+// SignedIn marks the client as authenticated. It raises the message size limit. The socket no longer counts against
+// [EdgeOptions.MaxPending].
 func (s *LeanSocket) SignedIn() {
 	s.signedIn.Store(true)
 	s.slot.release()
@@ -148,28 +150,29 @@ func (s *LeanSocket) limit() int {
 // ReadMessage returns the next decoded message, which is valid until the next call. It returns ErrFrameTooLarge or
 // ErrMalformed if the client violates the protocol. Other errors are the same as for [Conn].
 func (s *LeanSocket) ReadMessage() ([]byte, error) {
-	if s.last != nil {
-		if cap(*s.last) <= 4*LeanHelloBytes {
-			leanReads.Put(s.last)
+	if s.lastMessage != nil {
+		if cap(*s.lastMessage) <= 4*LeanHelloBytes {
+			leanReads.Put(s.lastMessage)
 		}
-		s.last = nil
+		s.lastMessage = nil
 	}
 	if err := s.extendDeadline(); err != nil {
 		return nil, s.closeState.connError("read", err)
 	}
 	_, err := s.closeState.read(nil, s.readMessage)
 	switch {
-	case s.fault != nil:
-		return nil, s.fault
+	case s.protocolErr != nil:
+		return nil, s.protocolErr
 	case errors.Is(err, errBoundary):
-		return *s.last, nil
+		return *s.lastMessage, nil
 	default:
 		return nil, s.closeState.connError("read", err)
 	}
 }
 
-// readMessage reads a whole message into s.last, and returns errBoundary. It reports an invalid message through s.fault
-// instead of a read error. Close then still drains the socket, so the client receives the close reason.
+// readMessage reads a whole message into s.lastMessage, and returns errBoundary to signal success. It reports an
+// invalid message through s.protocolErr and not as a read error. After a read error Close would not drain the socket,
+// and the client might not receive the close reason.
 func (s *LeanSocket) readMessage([]byte) (int, error) {
 	kind, msg, err := s.raw.NextReader()
 	if err != nil {
@@ -181,33 +184,33 @@ func (s *LeanSocket) readMessage([]byte) (int, error) {
 		limit, want = base64.StdEncoding.EncodedLen(limit), websocket.TextMessage
 	}
 	if kind != want {
-		s.fault = fmt.Errorf("%w: a message of the other kind", ErrMalformed)
+		s.protocolErr = fmt.Errorf("%w: a message of the other kind", ErrMalformed)
 		return 0, errBoundary
 	}
-	s.last = leanReads.Get().(*[]byte)
-	into := bytes.NewBuffer((*s.last)[:0])
+	s.lastMessage = leanReads.Get().(*[]byte)
+	into := bytes.NewBuffer((*s.lastMessage)[:0])
 	if _, err := into.ReadFrom(io.LimitReader(msg, int64(limit)+1)); err != nil {
 		return 0, s.closeState.translate(err)
 	}
-	*s.last = into.Bytes()
+	*s.lastMessage = into.Bytes()
 	if into.Len() > limit {
-		s.fault = fmt.Errorf("%w: expected at most %d bytes", ErrFrameTooLarge, s.limit())
+		s.protocolErr = fmt.Errorf("%w: expected at most %d bytes", ErrFrameTooLarge, s.limit())
 	} else if s.isText {
 		s.decode()
 	}
 	return 0, errBoundary
 }
 
-// decode decodes the base64 message in s.last.
+// decode decodes the base64 message in s.lastMessage.
 func (s *LeanSocket) decode() {
-	decoded, err := base64.StdEncoding.AppendDecode(nil, *s.last)
+	decoded, err := base64.StdEncoding.AppendDecode(nil, *s.lastMessage)
 	switch {
 	case err != nil:
-		s.fault = fmt.Errorf("%w: %w", ErrMalformed, err)
+		s.protocolErr = fmt.Errorf("%w: %w", ErrMalformed, err)
 	case len(decoded) > s.limit():
-		s.fault = fmt.Errorf("%w: expected at most %d bytes", ErrFrameTooLarge, s.limit())
+		s.protocolErr = fmt.Errorf("%w: expected at most %d bytes", ErrFrameTooLarge, s.limit())
 	default:
-		*s.last = decoded
+		*s.lastMessage = decoded
 	}
 }
 
@@ -269,10 +272,10 @@ func (s *LeanSocket) extendDeadline() error {
 // SetWriteDeadline sets the deadline for future writes. The zero time means no deadline.
 func (s *LeanSocket) SetWriteDeadline(t time.Time) error {
 	if t.IsZero() {
-		s.deadline.Store(0)
+		s.writeDeadline.Store(0)
 		return nil
 	}
-	s.deadline.Store(t.UnixNano())
+	s.writeDeadline.Store(t.UnixNano())
 	return nil
 }
 
@@ -290,7 +293,7 @@ func (s *LeanSocket) WriteMessages(messages []LeanMessage) error {
 
 func (s *LeanSocket) writeLocked(messages []LeanMessage) error {
 	var until time.Time
-	if nanos := s.deadline.Load(); nanos != 0 {
+	if nanos := s.writeDeadline.Load(); nanos != 0 {
 		until = time.Unix(0, nanos)
 	}
 	if s.closeState.closed.Load() {
@@ -342,18 +345,18 @@ func appendFrameHeader(b []byte, first byte, size int) []byte {
 	}
 }
 
-// answerPing runs on the reading goroutine. If the write lock is held, it leaves the pong to the holder instead of
-// waiting.
+// answerPing queues a pong. It runs on the reading goroutine, so it does not wait for the write lock. If another
+// goroutine holds that lock, that goroutine sends the pong.
 func (s *LeanSocket) answerPing(data string) error {
 	s.notifyAlive()
 	if err := s.extendDeadline(); err != nil {
 		return err
 	}
 	now := time.Now()
-	if now.Sub(s.ponged) < pongGap {
+	if now.Sub(s.lastPong) < pongGap {
 		return nil
 	}
-	s.ponged = now
+	s.lastPong = now
 	frame := append(appendFrameHeader(nil, framePong, len(data)), data...)
 	s.pong.Store(&frame)
 	if s.write.TryLock() {
@@ -429,8 +432,9 @@ func WantsLean(r *http.Request) bool {
 	return websocket.IsWebSocketUpgrade(r) && (slices.ContainsFunc(websocket.Subprotocols(r), isLean) || isLean(r.URL.Query().Get("subprotocol")))
 }
 
-// leanSubprotocol chooses the subprotocol. The echo result is true if it was offered in a header, because the response
-// must then repeat it. If the client offers none, the default is LeanProtobuf3.
+// leanSubprotocol chooses the subprotocol. If the client offers none, the default is LeanProtobuf3. The second result
+// is true if the client made its offer in a header and not in the URL. The response must then name the chosen
+// subprotocol.
 func leanSubprotocol(r *http.Request) (chosen string, echo bool, err error) {
 	offered := websocket.Subprotocols(r)
 	if len(offered) == 0 {
@@ -483,7 +487,7 @@ func (h *leanHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
 	}
-	t, err := h.edge.acquireSlot(r.RemoteAddr)
+	slot, err := h.edge.acquireSlot(r.RemoteAddr)
 	if err != nil {
 		w.Header().Set("Retry-After", "10")
 		http.Error(w, "too many connections", http.StatusServiceUnavailable)
@@ -495,19 +499,19 @@ func (h *leanHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	raw, err := h.upgrader.Upgrade(w, r, header)
 	if err != nil {
-		t.release() // Upgrade has already sent the error response
+		slot.release() // Upgrade has already sent the error response
 		return
 	}
-	s := newLeanSocket(h.edge, raw, subprotocol, t)
+	s := newLeanSocket(h.edge, raw, subprotocol, slot)
 	s.remote, s.origin = r.RemoteAddr, r.Header.Get("Origin")
 	// Use a new goroutine to free the HTTP request's memory, as wsHandler does.
 	if h.edge.start(func() { h.edge.runLean(s, h.serve) }) != nil {
-		t.release()
+		slot.release()
 		_ = raw.Close()
 	}
 }
 
-// runLean serves one socket on this goroutine, which the edge waits for.
+// runLean serves one socket on the calling goroutine. The caller must be a goroutine that [Edge.Close] waits for.
 func (e *Edge) runLean(s *LeanSocket, serve func(*LeanSocket)) {
 	defer s.slot.release()
 	number, err := e.add(s)

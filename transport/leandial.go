@@ -12,8 +12,8 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// LeanClient is the client side of a LeanMessage WebSocket, for tests and benchmarks. One goroutine reads and one
-// writes.
+// LeanClient is the client side of a WebSocket that uses LeanMessage, LeanCloud's chat protocol. It is for tests and
+// benchmarks. One goroutine reads and one writes.
 type LeanClient struct {
 	raw  *websocket.Conn
 	wire *gatheringConn
@@ -69,19 +69,19 @@ func (c *LeanClient) WriteMessages(messages [][]byte) error {
 // Close closes the connection without a close frame, so the server sees a lost connection.
 func (c *LeanClient) Close() error { return c.raw.Close() }
 
-// gatheringConn buffers the writes between gather and flush.
+// gatheringConn buffers all writes from a call of its method gather until the next call of flush.
 type gatheringConn struct {
 	net.Conn
 
-	mu      sync.Mutex
-	holding bool
-	held    []byte
+	mu        sync.Mutex
+	gathering bool
+	buffered  []byte
 }
 
 func (c *gatheringConn) Write(b []byte) (int, error) {
 	c.mu.Lock()
-	if c.holding {
-		c.held = append(c.held, b...)
+	if c.gathering {
+		c.buffered = append(c.buffered, b...)
 		c.mu.Unlock()
 		return len(b), nil
 	}
@@ -92,13 +92,13 @@ func (c *gatheringConn) Write(b []byte) (int, error) {
 func (c *gatheringConn) gather() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.holding = true
+	c.gathering = true
 }
 
 func (c *gatheringConn) flush() error {
 	c.mu.Lock()
-	held := c.held
-	c.holding, c.held = false, nil
+	held := c.buffered
+	c.gathering, c.buffered = false, nil
 	c.mu.Unlock()
 	_, err := c.Conn.Write(held)
 	return err

@@ -27,12 +27,13 @@ type Credentials struct {
 
 	seen struct {
 		sync.Mutex
-		byNode map[wire.NodeID]*x509.Certificate
+		byNode map[wire.NodeID]*x509.Certificate // the last certificate that each node presented
 	}
 }
 
-// NewCredentials returns the credentials of the node that pair identifies. If allow is not nil, it is called for each
-// otherwise valid certificate and may reject it, for example by a deny list. It must not block.
+// NewCredentials returns the credentials of the node whose certificate is in pair. The optional function allow is
+// called for each peer certificate that has passed all other checks. It may reject the certificate, for example by a
+// deny list, and must not block.
 func NewCredentials(pool *x509.CertPool, pair *KeyPair, wall clock.Wall, allow func(*x509.Certificate, Identity) error) (*Credentials, error) {
 	id, err := identityOf(pair.Leaf)
 	if err != nil {
@@ -70,12 +71,12 @@ func (c *Credentials) Renew(pair *KeyPair) error {
 	return nil
 }
 
-// config returns the TLS configuration for either end of a connection. The peer must be the node want, or any node if
-// want is empty.
+// config returns the TLS configuration for either end of a connection. The peer must have the id wantNode. If wantNode
+// is empty, any node is accepted.
 //
 // A node is identified by its certificate, not by its host name. So crypto/tls's built-in verification is disabled, and
 // verify checks the chain and the identity instead.
-func (c *Credentials) config(want wire.NodeID) *tls.Config {
+func (c *Credentials) config(wantNode wire.NodeID) *tls.Config {
 	own := func() *tls.Certificate { return c.pair.Load().certificate() }
 	return &tls.Config{
 		MinVersion:           tls.VersionTLS13,
@@ -86,17 +87,17 @@ func (c *Credentials) config(want wire.NodeID) *tls.Config {
 		GetConfigForClient:   c.configForJoin,
 		ClientAuth:           tls.RequireAnyClientCert,
 		InsecureSkipVerify:   true, // verify checks the chain and the identity instead
-		VerifyConnection:     func(state tls.ConnectionState) error { return c.verify(state, want) },
+		VerifyConnection:     func(state tls.ConnectionState) error { return c.verify(state, wantNode) },
 		// A resumed session would not present its certificate again.
 		SessionTicketsDisabled: true,
-		// Otherwise each burst begins with writes of 1.4 KB.
+		// With dynamic sizing, each burst of traffic would begin with small TLS records, in writes of 1.4 KB.
 		DynamicRecordSizingDisabled: true,
 	}
 }
 
-// verify checks the peer's certificate. It must be signed by a trusted CA, be unexpired, belong to this cluster and
-// have a node role. If want is set, it must name that node.
-func (c *Credentials) verify(state tls.ConnectionState, want wire.NodeID) error {
+// verify checks the peer's certificate. The certificate must be signed by a trusted CA, be unexpired, belong to this
+// cluster and have a node role. If wantNode is set, the certificate must name that node.
+func (c *Credentials) verify(state tls.ConnectionState, wantNode wire.NodeID) error {
 	if len(state.PeerCertificates) == 0 {
 		return fmt.Errorf("%w: there is none", ErrIdentity)
 	}
@@ -104,8 +105,8 @@ func (c *Credentials) verify(state tls.ConnectionState, want wire.NodeID) error 
 		return fmt.Errorf("%w: it does not speak %s", ErrIdentity, alpn.Node)
 	}
 	cert := state.PeerCertificates[0]
-	// Accept a certificate that is not valid yet. It means that a clock is or was wrong, and the nodes must connect to
-	// find out which.
+	// Accept a certificate whose validity period has not started. Such a certificate means that one node's clock is or
+	// was wrong. The nodes must be able to connect in order to find the wrong clock.
 	at := c.wall()
 	if at.Before(cert.NotBefore) {
 		at = cert.NotBefore
@@ -121,8 +122,8 @@ func (c *Credentials) verify(state tls.ConnectionState, want wire.NodeID) error 
 		return fmt.Errorf("%w: of cluster %q, expected %q", ErrIdentity, id.Cluster, c.cluster)
 	case !slices.Contains(id.Roles, RoleNode) && !id.IsEdge():
 		return fmt.Errorf("%w: without the role %q", ErrIdentity, RoleNode)
-	case want != "" && id.Node != want:
-		return fmt.Errorf("%w: of node %q, expected %q", ErrIdentity, id.Node, want)
+	case wantNode != "" && id.Node != wantNode:
+		return fmt.Errorf("%w: of node %q, expected %q", ErrIdentity, id.Node, wantNode)
 	case c.allow != nil:
 		if err := c.allow(cert, id); err != nil {
 			return err
@@ -136,11 +137,11 @@ func (c *Credentials) verify(state tls.ConnectionState, want wire.NodeID) error 
 // certificate has only expired, it names the node, since the CA's signature still proves the identity.
 func (c *Credentials) explain(chain []*x509.Certificate, err error) error {
 	leaf := chain[0]
-	id, bad := identityOf(leaf)
-	if bad == nil && id.Cluster != c.cluster {
+	id, identityErr := identityOf(leaf)
+	if identityErr == nil && id.Cluster != c.cluster {
 		return fmt.Errorf("%w: of cluster %.64q, expected %q: %w", ErrIdentity, id.Cluster, c.cluster, err)
 	}
-	if bad == nil && c.wall().After(leaf.NotAfter) && c.verifyChain(chain, leaf.NotAfter) == nil {
+	if identityErr == nil && c.wall().After(leaf.NotAfter) && c.verifyChain(chain, leaf.NotAfter) == nil {
 		c.recordSeen(id, leaf)
 		return fmt.Errorf("the certificate of node %s has ended on %s: %w", id.Node, leaf.NotAfter.Format(time.DateOnly), err)
 	}
@@ -190,14 +191,14 @@ func (c *Credentials) Check() error {
 		at = pair.Leaf.NotAfter
 	}
 	err := c.verifyChain(append([]*x509.Certificate{pair.Leaf}, pair.Chain...), at)
-	if late, ok := errors.AsType[x509.CertificateInvalidError](err); ok && late.Reason == x509.Expired {
+	if invalid, ok := errors.AsType[x509.CertificateInvalidError](err); ok && invalid.Reason == x509.Expired {
 		return nil // the CA certificate has expired
 	}
 	return err
 }
 
 // Distrust reports whether a connection between nodes failed because either side rejected the other's certificate.
-// Unlike a node that is down, this does not resolve by itself.
+// Unlike an outage, such a failure does not go away by itself.
 func Distrust(err error) bool {
 	return isAlert(err) || errors.Is(err, ErrIdentity) || errors.As(err, new(x509.UnknownAuthorityError)) || errors.As(err, new(x509.CertificateInvalidError))
 }

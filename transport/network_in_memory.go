@@ -29,11 +29,11 @@ type link struct{ from, to string }
 // linkState holds a link's fault state and connections.
 type linkState struct {
 	cut   bool
-	conns []*pipeConn // dialed by the link's source, oldest first, so faults apply in a deterministic order
+	conns []*pipeConn // the connections dialed by the link's source; oldest first, so faults apply in a deterministic order
 }
 
-// NewNetwork returns a network without faults. If delay is not nil, it returns the latency of each write, and must not
-// block. Frames on one connection stay in order.
+// NewNetwork returns a network without faults. The optional function delay returns the latency of each write, and must
+// not block. Frames on one connection stay in order.
 func NewNetwork(delay func(from, to string) time.Duration) *Network {
 	n := &Network{}
 	n.mu.listeners = make(map[string]*memoryListener)
@@ -60,8 +60,8 @@ func (n *Network) Listen(addr string) (NodeListener, error) {
 	return l, nil
 }
 
-// Dial connects from one address to the listener at another. The accepted connection's Peer returns from. Dial returns
-// immediately, because latency applies only to data.
+// Dial connects from one address to the listener at another. On the accepted connection, Peer returns the dialing
+// address. Dial returns immediately, because latency applies only to data.
 func (n *Network) Dial(_ context.Context, from, to string) (Conn, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -100,7 +100,7 @@ func (n *Network) rememberLocked(from, to string, conn *pipeConn) {
 	state.conns = append(slices.DeleteFunc(state.conns, (*pipeConn).ended), conn)
 }
 
-// Dialer returns a dialer for the node from. The dialer connects by address, and does not check the remote node's id.
+// Dialer returns a dialer for the given node. The dialer connects by address, and does not check the remote node's id.
 func (n *Network) Dialer(from wire.NodeID) *MemoryDialer {
 	return &MemoryDialer{network: n, from: string(from)}
 }

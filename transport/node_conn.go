@@ -18,7 +18,7 @@ import (
 type tlsConn struct {
 	raw        *tls.Conn
 	peer       wire.NodeID
-	edge       bool
+	edge       bool // the peer is an edge node, which only serves clients
 	reader     frameReader
 	closeState closeState
 }

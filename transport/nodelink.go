@@ -35,8 +35,8 @@ func NewNodeDialer(credentials *Credentials) *NodeDialer {
 	return &NodeDialer{credentials: credentials}
 }
 
-// Dial connects to the node at addr. It returns ErrIdentity if a different node answers. In TLS 1.3, the peer's
-// rejection of this node's certificate shows only on the first read.
+// Dial connects to the node at addr. It returns ErrIdentity if a different node answers. If the peer rejects this
+// node's certificate, Dial still succeeds: in TLS 1.3, that error appears only on the first read.
 func (d *NodeDialer) Dial(ctx context.Context, node wire.NodeID, addr string) (Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
 	defer cancel()
@@ -123,6 +123,8 @@ func (l *nodeListener) backOff(err error) bool {
 	}
 }
 
+// handshake runs the TLS handshake of an accepted connection. It then serves a join request itself, or passes a node's
+// connection to Accept.
 func (l *nodeListener) handshake(ctx context.Context, raw net.Conn) {
 	ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
 	defer cancel()
@@ -149,6 +151,7 @@ func (l *nodeListener) handshake(ctx context.Context, raw net.Conn) {
 	}
 }
 
+// logRefusal logs a failed handshake. It skips probes (see [alpn.Probe]), whose handshakes are expected to fail.
 func (l *nodeListener) logRefusal(conn *tls.Conn, err error) {
 	if conn.ConnectionState().NegotiatedProtocol == alpn.Probe {
 		return

@@ -5,23 +5,23 @@ import (
 	"sync/atomic"
 )
 
-// LimitSockets returns a listener that allows at most limit open connections, including hijacked ones. It closes
-// further connections immediately, and calls full for each. The limit preserves file descriptors for the stores,
-// because a store that cannot open a file ends the process.
-func LimitSockets(l net.Listener, limit int, full func()) net.Listener {
-	return NewSocketLimit(limit, full).Apply(l)
+// LimitSockets returns a listener that allows at most limit open connections, including those hijacked from an HTTP
+// server. The listener closes further connections immediately, and calls onRefused for each. The limit preserves file
+// descriptors for the node's databases, because a database that cannot open a file ends the process.
+func LimitSockets(l net.Listener, limit int, onRefused func()) net.Listener {
+	return NewSocketLimit(limit, onRefused).Apply(l)
 }
 
-// SocketLimit is [LimitSockets] for several listeners together.
+// SocketLimit is one limit on open connections that several listeners share; see [LimitSockets].
 type SocketLimit struct {
-	limit int64
-	full  func()
-	open  atomic.Int64
+	limit     int64
+	onRefused func()
+	open      atomic.Int64
 }
 
-// NewSocketLimit allows up to limit connections, and calls full for each one that it refuses.
-func NewSocketLimit(limit int, full func()) *SocketLimit {
-	return &SocketLimit{limit: int64(limit), full: full}
+// NewSocketLimit allows up to limit connections, and calls onRefused for each one that it refuses.
+func NewSocketLimit(limit int, onRefused func()) *SocketLimit {
+	return &SocketLimit{limit: int64(limit), onRefused: onRefused}
 }
 
 // Open returns the number of open connections.
@@ -46,11 +46,11 @@ func (l *limitedListener) Accept() (net.Conn, error) {
 			if tcp, ok := conn.(*net.TCPConn); ok {
 				return &countedConn{TCPConn: tcp, open: &l.open}, nil
 			}
-			return conn, nil // only tests use other connection types; their slots are never freed
+			return conn, nil // only tests use other connection types, which stay counted after they close
 		}
 		l.open.Add(-1)
 		_ = conn.Close()
-		l.full()
+		l.onRefused()
 	}
 }
 

@@ -9,11 +9,11 @@ import (
 	"github.com/quorate/quorate/internal/bom"
 )
 
-// readPEM returns the PEM blocks in text. It tolerates what editors and pasting add: indented lines, and byte-order
-// marks, even between concatenated files. It returns an error for a corrupt block.
+// readPEM returns the PEM blocks in text. It tolerates the indentation and byte-order marks that editors and pasting
+// add, even a mark between two concatenated files. It returns an error for a corrupt block.
 //
-// The standard library's decoder silently skips all such blocks. A missing CA would then be noticed only when a node is
-// refused.
+// The standard library's decoder silently skips a block that is indented, follows a byte-order mark or is corrupt. A
+// skipped CA certificate would be noticed only when a node is refused.
 func readPEM(text []byte) ([]*pem.Block, error) {
 	var blocks []*pem.Block
 	var current []byte // the block so far

@@ -33,7 +33,7 @@ type pendingSlot struct {
 	prefix   netip.Prefix
 	released atomic.Bool
 
-	onSignIn func() // may be nil; owned by the serving goroutine
+	onSignIn func() // optional; called when the client signs in; owned by the goroutine that serves the connection
 }
 
 // acquire reserves a slot for a connection from remote. It returns ErrRefused if a limit is reached.

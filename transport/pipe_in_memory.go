@@ -18,7 +18,7 @@ func Pipe() (Conn, Conn) {
 	return newPipe("pipe", "pipe", nil)
 }
 
-// newPipe creates a pipe between two addresses. If delay is not nil, it returns the latency of each batch.
+// newPipe creates a pipe between two addresses. The optional function delay returns the latency of each write.
 func newPipe(addrA, addrB string, delay func(from, to string) time.Duration) (*pipeConn, *pipeConn) {
 	ab, ba := newHalf(), newHalf()
 	a := &pipeConn{in: ba, out: ab, local: addrA, remote: addrB, delay: delay}
@@ -54,7 +54,7 @@ type half struct {
 	wakeWriter chan struct{} // signaled when the writer should check the state again
 }
 
-// batch is what one WriteFrames sent.
+// batch holds the frames of one WriteFrames call.
 type batch struct {
 	frames [][]byte
 	bytes  int
@@ -89,8 +89,8 @@ func (c *pipeConn) ReadFrame() ([]byte, error) {
 	}
 }
 
-// take returns the next delivered frame or an error. If it has neither, it returns the time until which to wait; zero
-// means indefinitely.
+// take returns the next frame whose delivery time has come, or an error. If there is neither, it returns the time until
+// which the reader should wait. The zero time means no timeout.
 func (h *half) take(now time.Time) ([]byte, time.Time, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -183,7 +183,7 @@ func copyBatch(frames [][]byte) (batch, error) {
 	return b, nil
 }
 
-// put queues the batch. If the queue is full, it returns the deadline for waiting instead.
+// put queues the batch. If the queue is full, it queues nothing, and returns the time until which the writer may wait.
 func (h *half) put(b batch, now time.Time) (wait time.Time, done bool, err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -203,16 +203,17 @@ func (h *half) put(b batch, now time.Time) (wait time.Time, done bool, err error
 	return time.Time{}, true, nil
 }
 
-// end sets the error that the reader gets after the queued frames, and the error that the writer gets immediately. The
-// first error for each side is kept, except that a local Close overrides the reader's.
-func (h *half) end(reader, writer error) {
+// end closes this direction. The reader gets readErr after the queued frames, and the writer gets writeErr immediately.
+// Each side keeps the first error that was set. The exception is a Close on the reader's own side, which replaces the
+// reader's error.
+func (h *half) end(readErr, writeErr error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.mu.readErr == nil || isLocal(reader) {
-		h.mu.readErr = reader
+	if h.mu.readErr == nil || isLocal(readErr) {
+		h.mu.readErr = readErr
 	}
 	if h.mu.writeErr == nil {
-		h.mu.writeErr = writer
+		h.mu.writeErr = writeErr
 	}
 	notify(h.wakeReader)
 	notify(h.wakeWriter)
@@ -245,7 +246,7 @@ func (c *pipeConn) Close(code CloseCode, reason string) error {
 	closeErr := &CloseError{Code: code, Reason: cutReason(reason)}
 	c.out.end(closeErr, ErrClosed)
 	if c.out.isHeld() {
-		c.in.end(ErrClosed, nil) // the link is cut, so the peer learns of the close only after Heal
+		c.in.end(ErrClosed, nil) // [Network.Cut] has suspended delivery, so the peer sees the close only after [Network.Heal]
 		return nil
 	}
 	c.in.end(ErrClosed, closeErr)

@@ -26,8 +26,9 @@ const (
 	quicIdle      = 30 * time.Second
 	quicKeepAlive = 10 * time.Second
 
-	// quicConnIDBytes is the length of connection ids. A restarted node sends no stateless reset for packets of 42
-	// bytes or less. With this length, even a client's smallest packet that carries a frame is longer than that.
+	// quicConnIDBytes is the length of connection ids. A restarted node answers the packets of its old connections with
+	// a stateless reset, but only if a packet is longer than 42 bytes. Ids of this length make every client packet that
+	// carries a frame long enough.
 	quicConnIDBytes = 18
 
 	// The node's receive windows. They start at two frames of the largest size, and grow only after the client has
@@ -47,18 +48,17 @@ const (
 //
 // It uses neither datagrams nor 0-RTT.
 //
-// QUIC costs more CPU time and memory than WebSocket. Each packet passes three goroutines of quic-go,
-// acknowledgements are handled in user space, and an idle session's heap is nearly all inside quic-go
-// and crypto/tls. A reply that takes over 25 ms is preceded by a packet that only acknowledges, and
-// quic-go has no setting for that delay. The socket options for batching, ECN, GSO and MTU discovery
-// make no measurable difference.
+// QUIC costs more CPU time and memory than WebSocket. Each packet passes through three goroutines of quic-go, and
+// acknowledgements are handled in user space. Nearly all the memory of an idle session is inside quic-go and
+// crypto/tls. If a reply takes over 25 ms, quic-go first sends a separate acknowledgement packet, and it has no setting
+// for that delay. The socket options for batching, ECN, GSO and MTU discovery make no measurable difference.
 type quicConn struct {
 	raw        QUICSession
 	stream     QUICStream
 	reader     frameReader
 	closeState closeState
 	writeLock  timedMutex // held while writing the stream; never released after the stream is closed
-	peeked     [1]byte    // a local variable would escape and be allocated on each read
+	peeked     [1]byte    // the buffer for peek; a local variable would escape and be allocated on each read
 }
 
 func newQUICConn(raw QUICSession, stream QUICStream, keepBytes int) *quicConn {
@@ -120,7 +120,7 @@ func (c *quicConn) finish(until time.Time) bool {
 }
 
 func (c *quicConn) WriteFrames(frames [][]byte) error {
-	if !c.writeLock.tryLock() { // finish has closed the stream
+	if !c.writeLock.tryLock() { // the method finish has closed the stream and kept the lock
 		return c.connError("write", ErrLost)
 	}
 	defer c.writeLock.unlock()
@@ -183,23 +183,23 @@ func (c *quicConn) Close(code CloseCode, reason string) error {
 type slotKey struct{}
 
 func slotOf(raw *quic.Conn) *pendingSlot {
-	t, _ := raw.Context().Value(slotKey{}).(*pendingSlot)
-	return t
+	slot, _ := raw.Context().Value(slotKey{}).(*pendingSlot)
+	return slot
 }
 
-// ListenQUIC accepts clients on packets in the background. Closing the edge also closes packets. Build tlsConf with
-// [ServerTLS].
+// ListenQUIC accepts clients on the UDP socket in the background. Closing the [Edge] also closes the socket. Build
+// tlsConf with [ServerTLS].
 //
-// The stateless reset key, which tells clients that their connections did not survive a restart, derives from identity
-// and node. The node id is included because nodes may share a certificate, and must not be able to reset each other's
-// connections.
-func (e *Edge) ListenQUIC(packets net.PacketConn, tlsConf *tls.Config, identity *KeyPair, node wire.NodeID) error {
+// A restarted node sends stateless resets, so that clients notice that their connections are gone. The key for those
+// resets is derived from the private key in the parameter identity, and from the node id. The node id is included
+// because nodes may share a certificate, and must not be able to reset each other's connections.
+func (e *Edge) ListenQUIC(socket net.PacketConn, tlsConf *tls.Config, identity *KeyPair, node wire.NodeID) error {
 	reset, tokens, err := quicSecrets(identity, node)
 	if err != nil {
 		return err
 	}
 	transport := &quic.Transport{
-		Conn:                packets,
+		Conn:                socket,
 		ConnectionIDLength:  quicConnIDBytes,
 		StatelessResetKey:   (*quic.StatelessResetKey)(&reset),
 		TokenGeneratorKey:   (*quic.TokenGeneratorKey)(&tokens),
@@ -219,7 +219,7 @@ func (e *Edge) ListenQUIC(packets net.PacketConn, tlsConf *tls.Config, identity 
 	end := func() {
 		_ = listener.Close()
 		_ = transport.Close()
-		_ = packets.Close()
+		_ = socket.Close()
 	}
 	if err := e.listen(func(ctx context.Context) { e.acceptQUIC(ctx, listener) }, end); err != nil {
 		end()
@@ -248,14 +248,15 @@ func (e *Edge) quicConfig() *quic.Config {
 	}
 }
 
-// admitQUIC reserves a pending slot for a new handshake.
+// admitQUIC counts a new handshake against the limits on connections that have not signed in. It stores the
+// connection's [pendingSlot] in the returned context.
 func (e *Edge) admitQUIC(ctx context.Context, info *quic.ClientInfo) (context.Context, error) {
-	t, err := e.acquireSlot(info.RemoteAddr.String())
+	slot, err := e.acquireSlot(info.RemoteAddr.String())
 	if err != nil {
 		return nil, err
 	}
-	context.AfterFunc(ctx, t.release)
-	return context.WithValue(ctx, slotKey{}, t), nil
+	context.AfterFunc(ctx, slot.release)
+	return context.WithValue(ctx, slotKey{}, slot), nil
 }
 
 func (e *Edge) acceptQUIC(ctx context.Context, listener *quic.Listener) {
@@ -301,8 +302,8 @@ func (e *Edge) acceptStream(ctx context.Context, raw *quic.Conn) (*quic.Stream, 
 
 // QUICDialer dials nodes as a client. All its connections share one socket.
 type QUICDialer struct {
-	// transport is a *quic.Transport. With that type in the field, every importer of the client would compile quic-go's
-	// generic code again.
+	// transport is always a *quic.Transport. If the field had that type, every package that imports the Go client would
+	// compile quic-go's generic code again.
 	transport io.Closer
 	packets   net.PacketConn
 	tlsConf   *tls.Config

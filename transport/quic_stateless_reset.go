@@ -2,11 +2,11 @@ package transport
 
 import "github.com/quorate/quorate/wire"
 
-// quicSecrets returns the keys for stateless resets and for address validation tokens.
+// quicSecrets returns the keys for QUIC's stateless resets and for its address validation tokens.
 //
-// Both derive from the node's id and the private key of its client-facing certificate, so they survive
-// a restart. If that certificate is renewed with a new key, older connections notice the next restart
-// only after quicIdle.
+// Both keys are derived from the node's id and the private key of its client-facing certificate, so they survive a
+// restart. Renewing that certificate with a new private key changes them at the next restart. Clients that were
+// connected before that restart then get no valid reset, and notice it only after the idle timeout, quicIdle.
 func quicSecrets(identity *KeyPair, node wire.NodeID) (reset, tokens [32]byte, err error) {
 	if reset, err = identity.Secret("quic stateless reset of " + string(node)); err != nil {
 		return reset, tokens, err

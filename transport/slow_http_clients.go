@@ -26,7 +26,7 @@ func (p *deadlineHandler) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 		p.next.ServeHTTP(rw, r)
 		return
 	}
-	deadlines := http.NewResponseController(rw) // the server clears them after the response
+	deadlines := http.NewResponseController(rw) // the server clears the deadlines after the response
 	if r.ContentLength != 0 {
 		_ = deadlines.SetReadDeadline(time.Now().Add(bodyTimeout))
 		r.Body = &deadlineBody{r.Body, deadlines}
@@ -72,9 +72,12 @@ func (w *deadlineWriter) WriteHeader(code int) {
 // Unwrap is for http.ResponseController.
 func (w *deadlineWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// GuardHTTP hardens an HTTP server against untrusted clients. Call it before the server starts. It applies the edge's
-// pending-connection limits, and bounds the header's size and the time to read the header, read the body and write the
-// response. It does not bound a request's total time, because a scrub takes minutes.
+// GuardHTTP hardens an HTTP server against untrusted clients. Call it before the server starts.
+//
+// It limits the number of HTTP connections by [EdgeOptions.MaxPending] and [EdgeOptions.MaxPendingPerPrefix], and it
+// limits the size of a header. It sets timeouts for reading the header, reading the body and writing the response. It
+// does not limit a request's total time, because an admin request such as a scrub (a check of all stored data) takes
+// minutes.
 func (e *Edge) GuardHTTP(server *http.Server) {
 	server.Handler = &deadlineHandler{server.Handler}
 	server.ReadHeaderTimeout = e.opts.SignInTimeout

@@ -32,8 +32,8 @@ const (
 	// pongGap is the minimum time between two pongs. Pings that arrive sooner are ignored.
 	pongGap = 250 * time.Millisecond
 
-	// pongWait is the write timeout of a pong. It matches a session's write timeout, because an interrupted write ends
-	// the connection.
+	// pongWait is the write timeout of a pong. It is as long as the write timeout for a client's other messages,
+	// because any write that times out ends the connection.
 	pongWait = 10 * time.Second
 )
 
@@ -45,7 +45,7 @@ type wsConn struct {
 	closeState closeState
 	msg        io.Reader // the message being read; nil between messages
 	nonEmpty   bool      // at least one byte of msg has been read
-	pong       time.Time // when the last ping was answered
+	lastPong   time.Time // when the last ping was answered
 	write      struct {
 		sync.Mutex
 		deadline time.Time
@@ -64,13 +64,13 @@ func newWSConn(raw *websocket.Conn, keepBytes int) *wsConn {
 // answerPing runs on the reading goroutine.
 func (c *wsConn) answerPing(data string) error {
 	now := time.Now()
-	if now.Sub(c.pong) < pongGap {
+	if now.Sub(c.lastPong) < pongGap {
 		return nil
 	}
-	c.pong = now
+	c.lastPong = now
 	err := c.raw.WriteControl(websocket.PongMessage, []byte(data), now.Add(pongWait))
-	if late, ok := errors.AsType[net.Error](err); ok && late.Timeout() {
-		return nil // the write that blocked the pong will time out and report it
+	if netErr, ok := errors.AsType[net.Error](err); ok && netErr.Timeout() {
+		return nil // another write blocked the pong; that write will time out and report the error
 	}
 	if errors.Is(err, websocket.ErrCloseSent) {
 		return nil
@@ -286,7 +286,7 @@ func (h *wsHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "expected the subprotocol "+Subprotocol, http.StatusBadRequest)
 		return
 	}
-	t, err := h.edge.acquireSlot(r.RemoteAddr)
+	slot, err := h.edge.acquireSlot(r.RemoteAddr)
 	if err != nil {
 		w.Header().Set("Retry-After", "10")
 		http.Error(w, "too many connections", http.StatusServiceUnavailable)
@@ -294,14 +294,14 @@ func (h *wsHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	raw, err := h.upgrader.Upgrade(w, r, nil)
 	if err != nil {
-		t.release() // Upgrade has already sent the error response
+		slot.release() // Upgrade has already sent the error response
 		return
 	}
 	conn := newWSConn(raw, 0)
 	conn.remote = r.RemoteAddr
 	// Use a new goroutine. This one holds net/http's memory for the request, which the connection no longer needs.
-	if h.edge.start(func() { h.edge.run(conn, "websocket", t) }) != nil {
-		t.release()
+	if h.edge.start(func() { h.edge.run(conn, "websocket", slot) }) != nil {
+		slot.release()
 		_ = raw.Close()
 	}
 }
@@ -369,7 +369,7 @@ func refusal(resp *http.Response, err error) error {
 	return err
 }
 
-// webGuard counts the HTTP connections that have not become WebSockets.
+// webGuard limits the HTTP connections that have not become WebSockets. Each holds a slot of [Edge.pendingHTTP].
 type webGuard struct {
 	edge  *Edge
 	mu    sync.Mutex
@@ -380,22 +380,22 @@ type webGuard struct {
 func (g *webGuard) onConnState(conn net.Conn, state http.ConnState) {
 	switch state {
 	case http.StateNew:
-		t, err := g.edge.pendingHTTP.acquire(conn.RemoteAddr().String())
+		slot, err := g.edge.pendingHTTP.acquire(conn.RemoteAddr().String())
 		if err != nil {
 			g.edge.stats.refused.Add(1)
 			_ = conn.Close()
 			return
 		}
 		g.mu.Lock()
-		g.slots[conn] = t
+		g.slots[conn] = slot
 		g.mu.Unlock()
 	case http.StateHijacked, http.StateClosed:
 		g.mu.Lock()
-		t := g.slots[conn]
+		slot := g.slots[conn]
 		delete(g.slots, conn)
 		g.mu.Unlock()
-		if t != nil {
-			t.release()
+		if slot != nil {
+			slot.release()
 		}
 	case http.StateActive, http.StateIdle:
 	}

@@ -15,22 +15,24 @@ const (
 	http3Protocol = "h3"
 	http3NoError  = 0x100
 
-	// http3Streams allows the CONNECT request and the stream that carries frames.
+	// http3Streams is the limit on bidirectional streams: one for the CONNECT request, and one that carries frames.
 	http3Streams = 2
-	// http3UniStreams allows the control stream, two QPACK streams and one stream of a reserved type.
+	// http3UniStreams is the limit on unidirectional streams: the control stream, two QPACK streams and one stream of a
+	// reserved type.
 	http3UniStreams = 4
 )
 
-// WebTransportServer speaks HTTP/3 for an [Edge]. The node supplies it, so that
-// programs that import the client do not depend on an HTTP/3 library.
+// WebTransportServer implements HTTP/3 for an [Edge]. The node supplies the implementation, so that programs that
+// import the Go client, and with it this package, do not depend on an HTTP/3 library.
 type WebTransportServer interface {
-	// Serve serves a connection until it has ended. It passes the first
-	// bidirectional stream of a session to accept, which does not block.
+	// Serve serves a connection until it has ended. It calls the function accept with each WebTransport session and
+	// that session's first bidirectional stream. That function does not block.
 	Serve(raw *quic.Conn, accept func(QUICSession, QUICStream)) error
 }
 
-// QUICSession is a QUIC connection, or a WebTransport session that behaves like one. After the peer closes it, its
-// context's cause and its stream's errors must be a [*quic.ApplicationError] with a [CloseCode].
+// QUICSession is a QUIC connection, or a WebTransport session that behaves like one. After the peer has closed the
+// session, the cause of its context must be a [*quic.ApplicationError] that carries a [CloseCode]. Its stream must
+// return the same kind of error.
 type QUICSession interface {
 	Context() context.Context
 	RemoteAddr() net.Addr
@@ -47,9 +49,9 @@ type QUICStream interface {
 	SetWriteDeadline(t time.Time) error
 }
 
-// allowHTTP3 adds what WebTransport needs. quic-go fixes a connection's parameters before
-// it knows the ALPN, so native clients get them too. Unused streams take no memory, and all
-// streams share the connection's receive window.
+// allowHTTP3 adds the settings that WebTransport needs. quic-go chooses a connection's parameters before the ALPN
+// protocol is negotiated, so clients of the native protocol get these settings too. That is harmless: unused streams
+// take no memory, and all streams share the connection's receive window.
 func allowHTTP3(tlsConf *tls.Config, conf *quic.Config) {
 	tlsConf.NextProtos = append(tlsConf.NextProtos, http3Protocol)
 	conf.MaxIncomingStreams, conf.MaxIncomingUniStreams = http3Streams, http3UniStreams
@@ -60,9 +62,10 @@ func isHTTP3(raw *quic.Conn) bool {
 	return raw.ConnectionState().TLS.NegotiatedProtocol == http3Protocol
 }
 
-// refuseDatagrams closes a connection that sends a datagram before sign-in. quic-go queues up to 128 datagrams outside
-// the receive window. That is too much memory for an unauthenticated client, though less than a session's window.
-// HTTP/3 consumes them only if the client's settings enable datagrams.
+// refuseDatagrams closes a connection that sends a datagram before sign-in. quic-go queues up to 128 datagrams, which
+// do not count against the receive window. That is too much memory for an unauthenticated client. After sign-in it is
+// acceptable, because it is less than the receive window of a signed-in client. The HTTP/3 server does not reliably
+// empty the queue: it reads datagrams only if the client's settings enable them.
 func (e *Edge) refuseDatagrams(ctx context.Context, raw *quic.Conn) {
 	ctx, cancel := context.WithCancel(ctx)
 	slotOf(raw).onSignIn = cancel
@@ -74,26 +77,27 @@ func (e *Edge) refuseDatagrams(ctx context.Context, raw *quic.Conn) {
 	})
 }
 
-// sessionSlot returns a slot for a WebTransport session that releases the connection's slot only at sign-in. The
-// connection outlives a failed session, and must count as pending until it ends.
+// sessionSlot returns the [pendingSlot] for a WebTransport session. The QUIC connection already holds a slot in the
+// limit on connections that have not signed in. Signing in on the session releases that slot, but a failed session does
+// not. The connection outlives a failed session, and must stay counted until it ends.
 func sessionSlot(conn *pendingSlot) *pendingSlot {
-	t := &pendingSlot{onSignIn: conn.signIn}
-	t.released.Store(true) // it does not count against the limit itself
-	return t
+	slot := &pendingSlot{onSignIn: conn.signIn}
+	slot.released.Store(true) // it does not count against the limit itself
+	return slot
 }
 
-// runWebTransport serves the first session of an HTTP/3 connection. A second one closes
-// the connection, because the limits count connections.
+// runWebTransport serves the first WebTransport session of an HTTP/3 connection. If the client opens a second session,
+// the connection is closed, because the edge's limits count connections and not sessions.
 func (e *Edge) runWebTransport(ctx context.Context, raw *quic.Conn) {
 	hangUp := func() { _ = raw.CloseWithError(http3NoError, "") }
 	defer hangUp()
 	ctx, cancel := context.WithTimeout(ctx, e.opts.SignInTimeout)
 	defer cancel()
-	firstInTime := context.AfterFunc(ctx, hangUp)
-	defer firstInTime()
+	stopTimeout := context.AfterFunc(ctx, hangUp)
+	defer stopTimeout()
 	err := e.opts.WebTransport.Serve(raw, func(session QUICSession, stream QUICStream) {
 		serve := func() { e.run(newQUICConn(session, stream, 0), "webtransport", sessionSlot(slotOf(raw))) }
-		if !firstInTime() || e.start(serve) != nil {
+		if !stopTimeout() || e.start(serve) != nil {
 			hangUp()
 		}
 	})

@@ -8,9 +8,10 @@ import (
 )
 
 const (
-	// MaxWork is the work limit of a request, unless its app has set another.
+	// MaxWork is the work limit of a request, unless its app has set another. One unit of work is about a nanosecond of
+	// processor time.
 	MaxWork = int64(time.Second)
-	// MaxAnswer limits the bytes of objects in one response.
+	// MaxAnswer limits the total size, in bytes, of the objects in one response.
 	MaxAnswer = 25 << 20
 )
 
@@ -26,11 +27,11 @@ var (
 type Budget struct {
 	*totals
 
-	credit atomic.Int64 // unspent work from Grant
+	credit atomic.Int64 // work that [Budget.Grant] has allowed in addition to the limit, and that is not spent yet
 	memory reservation
 }
 
-// totals are shared by a request and its parts.
+// totals holds the work limit, the work done and the size of the response. The requests of a batch share one totals.
 type totals struct{ limit, work, answer atomic.Int64 }
 
 type (
@@ -45,8 +46,9 @@ func Begin(ctx context.Context, pool *Pool) (context.Context, *Budget) {
 	return begin(ctx, all, pool)
 }
 
-// Part gives one request of a batch its budget. It shares the batch's limits on work and response size, and has its own
-// credit and memory. The caller must call [Budget.End].
+// Part gives one request of a batch its budget. The context must carry the budget of the whole batch. The new budget
+// shares the batch's limits on work and response size, but has its own credit (see [Budget.Grant]) and memory. The
+// caller must call [Budget.End].
 func Part(ctx context.Context) (context.Context, *Budget) {
 	whole := Of(ctx)
 	if whole == nil {
@@ -60,8 +62,8 @@ func begin(ctx context.Context, all *totals, pool *Pool) (context.Context, *Budg
 	return context.WithValue(ctx, budgetKey{}, b), b
 }
 
-// Grant adds credit, which pays for later work before the limit does. The credit of a [Part] ends with it, so cheap
-// requests cannot save up for an expensive one.
+// Grant adds credit. Later work is paid from the credit first, and counts against the limit only once the credit is
+// used up. In a batch, unspent credit expires with its request, so cheap requests cannot save up for an expensive one.
 func (b *Budget) Grant(work int64) {
 	if b != nil {
 		b.credit.Add(work)
@@ -121,18 +123,19 @@ func (b *Budget) Answer(bytes int64) error {
 	return nil
 }
 
-// Share returns a context for one of n queries that run at the same time. Each gets a quarter more than
-// an equal share, since shards never hold equal parts of a class. The share is fixed here, so that it
-// does not depend on how many of the others have finished when a query starts.
+// Share returns a context for one of n queries that run at the same time on different shards. It divides the remaining
+// work among them. Each query gets 25% more than an equal share, since data is never spread evenly over the shards. The
+// share is computed now, so that it does not depend on how many of the other queries have finished when one starts.
 func Share(ctx context.Context, n int) context.Context {
 	if n <= 1 || Of(ctx) == nil {
 		return ctx
 	}
-	left := Of(ctx).left()
+	left := Of(ctx).remaining()
 	return context.WithValue(ctx, shareKey{}, (left+left/4)/int64(n))
 }
 
-func (b *Budget) left() int64 { return b.limit.Load() - b.work.Load() + b.credit.Load() }
+// remaining returns the work that is still allowed, including credit.
+func (b *Budget) remaining() int64 { return b.limit.Load() - b.work.Load() + b.credit.Load() }
 
 // Allowance returns how much work a shard may do for a query; 0: unlimited.
 func Allowance(ctx context.Context) int64 {
@@ -140,7 +143,7 @@ func Allowance(ctx context.Context) int64 {
 	if b == nil {
 		return 0
 	}
-	left := b.left()
+	left := b.remaining()
 	if share, shared := ctx.Value(shareKey{}).(int64); shared {
 		left = min(left, share)
 	}

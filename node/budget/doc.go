@@ -1,8 +1,8 @@
 // Package budget limits the total cost of one request, including everything nested in it.
 //
-// A [Budget] is carried in the request's context, and counts work and response size. A [Meter] is the part of it that
-// one shard may use for one query. A [Pool] bounds the memory that all requests of a node hold together.
-// docs/leancloud/limits.md lists the limits.
+// A [Budget] is carried in the request's context, and counts work and response size. A [Meter] counts the work of one
+// query on one shard, against that query's share of the budget. A [Pool] bounds the memory that all requests of a node
+// hold together. docs/leancloud/limits.md lists the limits.
 //
 // Invariants:
 //

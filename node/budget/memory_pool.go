@@ -10,17 +10,18 @@ import (
 )
 
 const (
-	// smallRequest is how many bytes a request may hold without admission.
+	// smallRequest is how many bytes a request may hold and still never wait in [Budget.Admit].
 	smallRequest = 256 << 10
-	// minMemory is the smallest memory size that a pool is sized for.
+	// minMemory is the least memory that NewPool assumes a node to have.
 	minMemory = 1 << 30
 )
 
 // Pool admits large requests based on the bytes that all requests of a node hold. Each counted byte takes about five
 // bytes of process memory for decoding, encoding and garbage collection.
 //
-// Up to the soft limit, all requests run. Above it, large requests run one at a time. They cannot simply wait for free
-// memory: each already holds some, so that could deadlock. Above the hard limit they are refused.
+// As long as the total is within the soft limit, all requests run. Above the soft limit, large requests run one at a
+// time. They cannot simply wait for free memory: each already holds some, so that could deadlock. Above the hard limit,
+// large requests are refused.
 type Pool struct {
 	soft, hard int64
 	held       atomic.Int64
@@ -33,7 +34,8 @@ func NewPool(memory uint64) *Pool {
 	return &Pool{soft: bytes / 32, hard: bytes / 8, permit: make(chan struct{}, 1)}
 }
 
-// PoolOf returns the pool of a host, or nil if it has none.
+// PoolOf returns the pool of the given host, which is usually the node that serves the request. It returns nil if the
+// host does not implement [optional.MemoryHost].
 func PoolOf(host any) *Pool {
 	if h, ok := host.(optional.MemoryHost[Pool]); ok {
 		return h.RequestMemory()
@@ -44,7 +46,7 @@ func PoolOf(host any) *Pool {
 // reservation is the memory that one request holds in a pool.
 type reservation struct {
 	pool    *Pool
-	waiting chan struct{} // held by the one goroutine of the request that waits for the pool's permit
+	waiting chan struct{} // semaphore of size 1, so that only one goroutine of the request waits for the pool's permit
 
 	mu        sync.Mutex
 	held      int64
@@ -52,7 +54,7 @@ type reservation struct {
 	ended     bool // set by End; work that outlives the request is not counted
 }
 
-// Hold counts bytes that the request has in memory.
+// Hold adds bytes to the memory that the request is counted as holding.
 func (b *Budget) Hold(bytes int64) {
 	if b == nil || b.memory.pool == nil {
 		return
@@ -73,7 +75,7 @@ func (b *Budget) Admit(ctx context.Context) error {
 		return nil
 	}
 	r := &b.memory
-	r.waiting <- struct{}{} // needs no select: the holder returns when the request is canceled
+	r.waiting <- struct{}{} // no select on ctx: the goroutine that holds this semaphore returns when the request is canceled
 	defer func() { <-r.waiting }()
 	if r.admitted() {
 		return nil
@@ -86,7 +88,7 @@ func (b *Budget) Admit(ctx context.Context) error {
 	case <-ctx.Done():
 		return fmt.Errorf("%w: %w", ErrBusy, ctx.Err())
 	}
-	if b.Crowded() { // check again: responses finished meanwhile can be much larger than their inputs
+	if b.Crowded() { // check again: other requests have built their responses meanwhile, which can be very large
 		<-r.pool.permit
 		return ErrBusy
 	}
@@ -98,20 +100,21 @@ func (b *Budget) Admit(ctx context.Context) error {
 	return nil
 }
 
-// Crowded reports whether the pool is above its hard limit. Use it instead of Admit for a request that waits for its
-// client or runs long, and so must not block other large requests.
+// Crowded reports whether the pool is above its hard limit. Use it instead of Admit if a request runs for a long time
+// or waits for its client. With Admit, such a request would block all other large requests.
 func (b *Budget) Crowded() bool {
 	return b != nil && b.memory.pool != nil && b.memory.pool.held.Load() > b.memory.pool.hard
 }
 
+// admitted reports whether the request may take more memory without waiting.
 func (r *reservation) admitted() bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.hasPermit || r.held <= smallRequest || r.pool.held.Load() <= r.pool.soft
 }
 
-// Keep releases all of the request's memory except the given bytes of finished responses, and lets the next large
-// request run. A client that reads slowly therefore blocks nobody.
+// Keep releases all of the request's memory except the given number of bytes, which is the size of its finished
+// responses. It also lets the next large request run. A client that reads slowly therefore blocks nobody.
 func (b *Budget) Keep(bytes int64) { b.release(bytes, false) }
 
 // End releases all of the request's memory.

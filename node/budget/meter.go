@@ -1,9 +1,11 @@
 package budget
 
-// Meter counts the work of one query against an allowance. It is not safe for concurrent use.
+// Meter counts the work of one query against a limit, its allowance. One unit of work is about a nanosecond of
+// processor time. A Meter is not safe for concurrent use.
 type Meter struct{ allowance, used int64 }
 
-// NewMeter returns a meter for an [Allowance]; for 0 it returns nil, which has no limit.
+// NewMeter returns a meter for the result of [Allowance]. For an allowance of 0 it returns nil, and a nil meter has no
+// limit.
 func NewMeter(allowance int64) *Meter {
 	if allowance <= 0 {
 		return nil

@@ -2,8 +2,8 @@ package ratelimit
 
 import "time"
 
-// Class is a category of requests with its own budget for each user. Nodes exchange these numbers, so add new classes
-// at the end.
+// Class is a category of requests that has its own rate limit for each user. Nodes exchange the numeric values, so add
+// new classes at the end.
 type Class uint8
 
 // The classes.
@@ -17,8 +17,8 @@ const (
 	Reads                       // queries
 	Background                  // requests that clients send automatically, such as cursors and receipts
 	Refusals                    // requests that a limit has refused
-	SignIns                     // new sessions, also reconnects
-	Searches                    // of messages, friends, groups and members
+	SignIns                     // new sessions, including reconnects
+	Searches                    // searches for messages, friends, groups and members
 	Classes                     // the number of classes
 )
 
@@ -31,7 +31,8 @@ func (c Class) Setting() string {
 	}[c]
 }
 
-// Period returns the time in which a used-up budget recovers completely.
+// Period returns the time that the class's limit refers to. A user who has used up the limit has all of it again after
+// this time.
 func (c Class) Period() time.Duration {
 	switch c {
 	case Conversations, FriendRequests, UploadBytes:

@@ -1,8 +1,9 @@
 // Package ratelimit enforces rate limits: by client address and by app in a [Table], and by user in [Users]. A limit of
-// n allows a burst of n, and recovers evenly over its period.
+// n per period allows a burst of n. The allowance then recovers evenly over the period.
 //
-// A Table's period is an hour. It counts a request against both limits or against neither, so a client that is over its
-// address limit cannot use up the app's. Memory is bounded for each app, and no count is dropped before it has drained.
+// In a Table, the period is an hour. A Table counts a request against both the address limit and the app limit, or
+// against neither. So a client that is over its address limit cannot use up the app's limit. A Table's memory is
+// bounded for each app, and it never forgets usage that still counts against a limit.
 package ratelimit
 
 import (
@@ -27,9 +28,9 @@ const (
 	logEvery   = int64(time.Minute / time.Millisecond)
 )
 
-// Limit is how much is allowed in an hour. Zero means no limit.
+// Limit is the amount that is allowed in an hour, for each client address and for the whole app. Zero means no limit.
 type Limit struct {
-	Name    string `json:"name"` // its settings are Name + ".address" and Name + ".app"
+	Name    string `json:"name"` // the app's settings for this limit are Name + ".address" and Name + ".app"
 	Address int64  `json:"address"`
 	App     int64  `json:"app"`
 }
@@ -37,7 +38,7 @@ type Limit struct {
 // Off reports whether nothing is limited.
 func (l Limit) Off() bool { return l.Address == 0 && l.App == 0 }
 
-// Request is an amount that a client wants to use.
+// Request asks to use an amount of a limit, on behalf of a client.
 type Request struct {
 	Limit   Limit  `json:"limit"`
 	App     string `json:"app"`
@@ -45,13 +46,13 @@ type Request struct {
 	Amount  int64  `json:"amount"`
 }
 
-// ExceededError refuses a request.
+// ExceededError is the refusal of a request that would exceed a limit.
 type ExceededError struct {
 	Setting string        `json:"setting"`
 	Limit   int64         `json:"limit"`
 	After   time.Duration `json:"after"` // time until the request fits; 0: never, because it is larger than the limit
-	// Refused is the number of refusals since the last one that was logged. It is set at most
-	// once a minute for each limit of an app.
+	// Refused is the number of refusals to report in the server's log, counted since the last report. It is above 0 at
+	// most once a minute for each limit of an app.
 	Refused int64 `json:"refused,omitempty"`
 }
 
@@ -69,7 +70,7 @@ func (e *ExceededError) Log(logger *slog.Logger, r Request) {
 	}
 }
 
-// Table holds the counts. It is safe for concurrent use.
+// Table tracks how much of each limit the apps and client addresses have used. It is safe for concurrent use.
 type Table struct {
 	millis func() int64
 
@@ -83,13 +84,13 @@ type countsKey struct{ app, limit string }
 type counts struct {
 	app       bucket
 	addresses map[string]bucket
-	overflow  bucket // shared by the addresses that do not fit
-	swept     int64
+	overflow  bucket // shared by all addresses beyond maxAddresses
+	swept     int64  // when empty buckets were last deleted, in milliseconds
 
 	addressRefusals, appRefusals refusals
 }
 
-// NewTable returns an empty table. Millis returns the Unix time in milliseconds.
+// NewTable returns an empty table. The function millis must return the Unix time in milliseconds.
 func NewTable(millis func() int64) *Table {
 	return &Table{millis: millis, counts: map[countsKey]*counts{}}
 }
@@ -100,8 +101,8 @@ func (t *Table) Take(r Request) *ExceededError { return t.admit(r, true) }
 // Check returns the refusal that Take would return, and counts nothing.
 func (t *Table) Check(r Request) *ExceededError { return t.admit(r, false) }
 
-// Refund returns a failed request's amount to the app's limit. The address keeps its count, which bounds how often one
-// client can fail.
+// Refund returns a failed request's amount to the app's limit. The amount still counts against the address limit, which
+// bounds how often one client can fail.
 func (t *Table) Refund(r Request) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -110,7 +111,8 @@ func (t *Table) Refund(r Request) {
 	}
 }
 
-func (t *Table) admit(r Request, take bool) *ExceededError {
+// admit checks a request against both limits. If it fits and consume is true, admit also counts it.
+func (t *Table) admit(r Request, consume bool) *ExceededError {
 	limit := r.Limit
 	if r.Address == "" {
 		limit.Address = 0
@@ -137,7 +139,7 @@ func (t *Table) admit(r Request, take bool) *ExceededError {
 		refusal.Setting, refusal.Refused = limit.Name+".app", c.appRefusals.record(now)
 		return refusal
 	}
-	if !take {
+	if !consume {
 		return nil
 	}
 	c.app = app
@@ -151,7 +153,7 @@ func (t *Table) admit(r Request, take bool) *ExceededError {
 	return nil
 }
 
-// bucketFor returns the bucket of an address. Tracked is false if that is the shared overflow bucket.
+// bucketFor returns the bucket of an address. The second result is false if that is the shared overflow bucket.
 func (c *counts) bucketFor(address string, now, limit int64) (b bucket, tracked bool) {
 	if now-c.swept >= sweepEvery || now < c.swept {
 		c.swept = now
@@ -166,8 +168,8 @@ func (c *counts) bucketFor(address string, now, limit int64) (b bucket, tracked 
 // bucket is a leaky bucket. Unlike a rate.Limiter it allows refunds and does not store its limit, so raising a limit
 // takes effect at once.
 type bucket struct {
-	level float64
-	at    int64
+	level float64 // the amount in the bucket at the last update
+	at    int64   // the time of the last update, in milliseconds
 }
 
 // drained returns the level at time now, for an hourly limit.

@@ -9,25 +9,27 @@ import (
 )
 
 const (
-	// ShareInterval is how often a node must pass [Users.Outgoing] to the other nodes.
+	// ShareInterval is how often a node must send the result of [Users.Outgoing] to the other nodes.
 	ShareInterval = 40 * time.Millisecond
-	// shareMillis is the assumed upper bound on the time for a use to reach the other nodes.
+	// shareMillis is the assumed upper bound on the time that a report of usage takes to reach the other nodes.
 	shareMillis = 100
 
-	// maxBudgets bounds the budgets in memory. At the bound, a new budget evicts the least used of evictionSample
-	// others, so that users who are at their limit stay tracked.
+	// maxBudgets bounds the number of budgets (see [Budget]) in memory. At the bound, a new budget evicts an old one.
+	// The evicted budget is the least used in a sample of evictionSample budgets, so users who are at their limit stay
+	// tracked.
 	maxBudgets, evictionSample = 1 << 18, 8
-	// maxDebt caps a budget's level, as a multiple of its limit. Other nodes and [Users.Charge] can push the level
-	// above the limit. The user repays the excess by waiting longer.
+	// maxDebt caps a budget's level, as a multiple of its limit. The level is the amount currently used; it drains over
+	// time. Usage on other nodes and [Users.Charge] can push the level above the limit. The user repays the excess by
+	// waiting longer.
 	maxDebt = 2
 
-	// A budget remembers its last maxKeys idempotency keys, for at least keyMillis. Each can be
-	// repeated maxRepeats times for free.
+	// A budget remembers the idempotency keys of its last maxKeys requests, for at least keyMillis. Each of those
+	// requests can be retried maxRepeats times without being counted again.
 	maxKeys, maxRepeats = 64, 3
 	keyMillis           = int64(time.Minute / time.Millisecond)
 )
 
-// Budget identifies one user's allowance for one class.
+// Budget identifies one user's allowance for one [Class] of requests.
 type Budget struct {
 	App   string `json:"a"`
 	User  string `json:"u"`
@@ -38,32 +40,32 @@ type Budget struct {
 type Use struct {
 	Budget
 
-	Limit  int64    `json:"l"` // per period; above 0
+	Limit  int64    `json:"l"` // the amount allowed per [Class.Period]; above 0
 	Amount int64    `json:"n"`
 	Keys   []uint64 `json:"k,omitempty"` // hashes of idempotency keys
 }
 
 // Verdict is the outcome of [Users.Take]. The zero value accepts.
 type Verdict struct {
-	// Wait is the time until the use fits.
+	// Wait is the time until the amount fits within the limit.
 	Wait time.Duration
-	// Undecided means that the use fits unless the user is also active on other nodes. That is known after Wait, so the
-	// caller should retry then instead of refusing.
+	// Undecided means that the amount fits unless the user is also active on other nodes. Reports from those nodes will
+	// have arrived after Wait, so the caller should retry then instead of refusing the request.
 	Undecided bool
 }
 
 // Users tracks per-user usage across the cluster. It is safe for concurrent use.
 //
-// Each node decides locally, and reports its uses to the others. Until a report has had time to arrive, a node grants
-// only its share of the remaining budget, but at least one use. So a limit can be exceeded by about one use per node,
-// which the user repays.
+// Each node decides locally, and reports its usage to the others. Until a report has had time to arrive, a node grants
+// only its share of the remaining budget, but always at least one request. So a limit can be exceeded by about one
+// request per node. The user repays the excess by waiting longer.
 type Users struct {
 	millis func() int64
 
 	mu       sync.Mutex
 	budgets  map[Budget]*usage
-	outgoing map[Budget]Use
-	swept    int64
+	outgoing map[Budget]Use // usage that is not reported to the other nodes yet
+	swept    int64          // when drained budgets were last deleted
 }
 
 // usage is the state of one budget.
@@ -71,11 +73,11 @@ type usage struct {
 	bucket
 
 	limit    int64
-	recent   float64 // taken on this node since recentAt, and perhaps unknown to the others
+	recent   float64 // the amount taken on this node since recentAt, which other nodes may not have been sent yet
 	recentAt int64
 	keys     []acceptedKey // oldest first
-	keyAt    int64
-	nodes    []string // see [Users.Join]
+	keyAt    int64         // when the newest key was added
+	nodes    []string      // the nodes that subscribe to this budget; see [Users.Join]
 }
 
 type acceptedKey struct {
@@ -83,12 +85,12 @@ type acceptedKey struct {
 	repeats uint8
 }
 
-// NewUsers returns an empty Users. Millis returns a monotonic time in milliseconds.
+// NewUsers returns an empty Users. The function millis must return a monotonic time in milliseconds.
 func NewUsers(millis func() int64) *Users {
 	return &Users{millis: millis, budgets: map[Budget]*usage{}, outgoing: map[Budget]Use{}}
 }
 
-// Take counts a use if it fits. Nodes is the size of the cluster.
+// Take charges use.Amount to the budget, if it fits. The parameter nodes is the number of nodes in the cluster.
 func (t *Users) Take(use Use, nodes int) Verdict {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -110,7 +112,7 @@ func (t *Users) Take(use Use, nodes int) Verdict {
 	return Verdict{}
 }
 
-// Check returns the time until a use fits, and counts nothing.
+// Check returns the time until use.Amount fits the budget, and charges nothing.
 func (t *Users) Check(use Use) time.Duration {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -126,8 +128,7 @@ func (t *Users) Refund(use Use) {
 	t.shareLocked(use)
 }
 
-// Charge counts a use on this node only, even if it does not fit. It returns how long the
-// budget stays overdrawn.
+// Charge charges use.Amount on this node only, even if it does not fit. It returns how long the budget stays overdrawn.
 func (t *Users) Charge(use Use) time.Duration {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -136,8 +137,9 @@ func (t *Users) Charge(use Use) time.Duration {
 	return u.wait(use.Class, 0)
 }
 
-// Join subscribes nodes to a budget's usage until the budget has drained. It returns the earlier subscribers, the new
-// ones, and the budget's level, rounded up.
+// Join records that the given nodes need reports of a budget's usage. They stay subscribed until the budget has
+// drained. Join returns the nodes that were already subscribed, the nodes that it has added, and the budget's level,
+// rounded up.
 func (t *Users) Join(use Use, nodes ...string) (before, added []string, level int64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -151,7 +153,7 @@ func (t *Users) Join(use Use, nodes ...string) (before, added []string, level in
 	return before, added, int64(math.Ceil(u.level))
 }
 
-// Raise raises a budget's level to at least use.Amount, on this node only.
+// Raise sets a budget's level to use.Amount if the level is lower, on this node only.
 func (t *Users) Raise(use Use) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -174,7 +176,7 @@ func (t *Users) Repeat(b Budget, key uint64) bool {
 	return false
 }
 
-// Outgoing returns the uses since the last call, which the other nodes must [Users.Charge].
+// Outgoing returns this node's usage since the last call. The other nodes must pass each item to [Users.Charge].
 func (t *Users) Outgoing() []Use {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -190,6 +192,7 @@ func (t *Users) Len() int {
 	return len(t.budgets)
 }
 
+// shareLocked adds a use to the next result of Outgoing.
 func (t *Users) shareLocked(use Use) {
 	before, known := t.outgoing[use.Budget]
 	if !known && len(t.outgoing) >= maxBudgets {
@@ -220,7 +223,7 @@ func (t *Users) usageLocked(use Use, now int64) *usage {
 	if u.level == 0 {
 		u.nodes = nil
 	}
-	if u.limit != use.Limit { // a lower limit does not turn earlier uses into a debt
+	if u.limit != use.Limit { // lowering the limit must not leave the budget overdrawn
 		u.limit, u.level = use.Limit, min(u.level, float64(use.Limit))
 	}
 	return u
@@ -240,6 +243,7 @@ func (t *Users) evictLocked(now int64) {
 	delete(t.budgets, victim)
 }
 
+// perMilli returns the amount by which the budget drains each millisecond.
 func (u *usage) perMilli(c Class) float64 {
 	return float64(u.limit) / float64(c.Period().Milliseconds())
 }

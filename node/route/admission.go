@@ -13,8 +13,8 @@ const (
 	admissionWindow = 100 * time.Millisecond
 	// queueDelay is how long commands may wait, beyond the latency of an idle shard.
 	queueDelay = 50 * time.Millisecond
-	// congestionLinger is how long the limit stays in force after a queue was last seen. It is needed because the limit
-	// itself hides the queue.
+	// congestionLinger is how long the limit on pending commands stays in force after a queue was last seen at the
+	// shard. The limit must linger, because enforcing it makes the queue disappear.
 	congestionLinger = 3 * time.Second
 	// No command is refused while this node has fewer than minNodePending commands pending in total, or fewer than
 	// minShardPending at the shard. Lower limits would shrink batches and cost throughput.
@@ -24,25 +24,25 @@ const (
 
 // admission limits the commands that this node has pending at one shard.
 //
-// A burst is not limited. But when even the fastest command of a window has waited for queueDelay, the
-// queue is standing, and more commands only add latency. The limit is then what the shard completes in
-// its idle latency plus queueDelay (Little's law).
+// A short burst of commands is not limited. But if even the fastest command of a measurement window has waited for
+// queueDelay, the shard has a persistent queue, and more commands only add latency. The limit is then the shard's
+// throughput multiplied by the sum of its idle latency and queueDelay (Little's law).
 type admission struct {
 	pending atomic.Int64
 	limit   atomic.Int64
-	until   atomic.Int64 // the limit holds before this time, in nanoseconds since 1970
+	until   atomic.Int64 // the limit applies until this time, in nanoseconds since 1970
 
 	mu        sync.Mutex
 	began     time.Time     // start of the current window
 	completed int           // commands completed in the window
 	fastest   time.Duration // lowest latency in the window
-	busy      bool          // pending exceeded minShardPending during the window
+	busy      bool          // more than minShardPending commands were pending during the window
 	idle      time.Duration // the latency without a queue
-	rate      float64       // commands a second, smoothed
+	rate      float64       // the throughput in commands per second, smoothed
 }
 
-// Overloaded reports whether a new command to a slot's shard would only wait in a queue. Callers that
-// can ask their client to retry should refuse it.
+// Overloaded reports whether a new command to a slot's shard would only wait in a queue. If so, the caller should
+// refuse the command, provided that its client can retry later.
 func (r *Router) Overloaded(slot wire.Slot) bool {
 	if r.pending.Load() < minNodePending {
 		return false
@@ -58,7 +58,7 @@ func (r *Router) Overloaded(slot wire.Slot) bool {
 // Overloads returns how often [Router.Overloaded] has reported true.
 func (r *Router) Overloads() uint64 { return r.overloads.Load() }
 
-// admissionOf returns nil while the slot map is unknown.
+// admissionOf returns the limiter of a slot's shard. It returns nil if this node has no map from slots to shards yet.
 func (r *Router) admissionOf(slot wire.Slot) *admission {
 	route, ok := r.routes(slot)
 	if !ok {
@@ -92,17 +92,17 @@ func (a *admission) complete(now time.Time, took time.Duration) {
 	}
 	if a.fastest < a.idle {
 		a.idle = a.fastest
-	} else if !a.busy { // the leader may have moved farther away
+	} else if !a.busy { // without load, a higher latency means that the leader may have moved farther away
 		a.idle += (a.fastest - a.idle) / 16
 	}
-	// The estimate rises quickly and falls slowly, because a disk stall does not predict the next window.
+	// The throughput estimate rises quickly and falls slowly, because a disk stall does not predict the next window.
 	rate, weight := float64(a.completed)/length.Seconds(), 0.1
 	if rate > a.rate {
 		weight = 0.5
 	}
 	a.rate += weight * (rate - a.rate)
 	a.limit.Store(max(int64(a.rate*(a.idle+queueDelay).Seconds()), minShardPending))
-	if standing := a.busy && a.fastest > a.idle+queueDelay; standing || a.full(now) {
+	if hasPersistentQueue := a.busy && a.fastest > a.idle+queueDelay; hasPersistentQueue || a.full(now) {
 		a.until.Store(now.Add(congestionLinger).UnixNano())
 	}
 	a.began, a.completed, a.busy = now, 0, false

@@ -26,15 +26,15 @@ type Replica interface {
 	Leader() (node wire.NodeID, term uint64)
 }
 
-// Caller makes RPCs to other nodes. The mux implements it.
+// Caller makes RPCs to other nodes. *mux.Mux implements it.
 type Caller interface {
 	// CallAsync starts an RPC and returns without waiting. It calls done once.
 	CallAsync(to wire.NodeID, method uint8, body []byte, done func(answer []byte, err error))
 	Call(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error)
 }
 
-// Execute answers a query from the state of this node's replica of a shard. The result enough is false if the replica
-// has not yet applied the query's minimum offset. Once ctx is done, the caller no longer needs the response.
+// Execute answers a query from the state of this node's replica of a shard. The second result is false if the replica
+// has not yet applied the log up to [Query.AtLeast]. Once ctx is done, the caller no longer needs the response.
 type Execute func(ctx context.Context, s wire.ShardID, q Query) (response []byte, enough bool, err error)
 
 // Options tune a Router. The zero value is ready to use.
@@ -70,7 +70,7 @@ type Router struct {
 	closed  atomic.Bool
 	pending atomic.Int64  // commands without an outcome
 	ended   chan struct{} // wakes Close when pending may have reached 0
-	lanes   lanes
+	lanes   lanes         // keeps each sender's commands in order
 
 	admissions sync.Map // wire.ShardID to *admission
 	overloads  atomic.Uint64
@@ -78,7 +78,8 @@ type Router struct {
 	commands, queries histogram.Histogram // latencies
 }
 
-// Took holds the latencies of the commands and queries that started on this node. Background commands are excluded.
+// Took holds the latencies of the commands and queries that started on this node. Background commands (see
+// [shard.IsBackground]) are excluded.
 type Took struct{ Commands, Queries histogram.Counts }
 
 // Took returns the latencies recorded since the router was created.
@@ -87,11 +88,12 @@ func (r *Router) Took() Took { return Took{r.commands.Counts(), r.queries.Counts
 // Pending returns how many commands have no outcome yet.
 func (r *Router) Pending() int64 { return r.pending.Load() }
 
-// Routes returns the route to a slot's shard from this node's slot map, or false if the map is not known yet. It is
-// typically [cluster.Table.Route] of the newest table.
+// Routes returns the route to the shard that owns a slot, or false if this node has no slot map yet. It is typically
+// the method [cluster.Table.Route] of the newest cluster metadata.
 type Routes func(wire.Slot) (cluster.Route, bool)
 
-// New returns a router for the node self. The function local returns the node's own replica of a shard, or nil.
+// New returns a router for the node with the id self. The function local returns the node's own replica of a shard, or
+// nil.
 func New(self wire.NodeID, routes Routes, local func(wire.ShardID) Replica, calls Caller, execute Execute, opts Options) *Router { //nolint:revive // five collaborators, each a different one
 	return &Router{self: self, routes: routes, local: local, calls: calls, execute: execute, opts: opts.withDefaults(), ended: make(chan struct{}, 1)}
 }
@@ -107,7 +109,7 @@ func (r *Router) Close() {
 // Command is a command on its way to its shard's leader.
 type Command struct {
 	Slot     wire.Slot
-	Key      uint64 // fairness key in the leader's queue, from shard.KeyOf or shard.BackgroundKey
+	Key      uint64 // the leader's queue is shared fairly among keys; from shard.KeyOf or shard.BackgroundKey
 	Encoded  []byte // from state.EncodeCommand; must not be changed after Submit
 	Deadline time.Time
 	// Done is called once, from any goroutine, and must not block. The error
@@ -167,21 +169,21 @@ type pendingCommand struct {
 	Command
 
 	router    *Router
-	admission *admission // of the first shard tried; nil for a background command, or if the slot map was unknown
+	admission *admission // the first shard's limit on pending commands; nil for a background command, or without a slot map
 	began     time.Time
 	node      wire.NodeID // destination of the current attempt
 	stale     bool        // an attempt hit a shard that was split, merged or moved
 	retries   int
 	redirects int
 
-	lane    *lane  // nil without a sender
+	lane    *lane  // the queue that keeps the sender's commands in order; nil without a sender
 	arrival uint64 // its sequence number in the lane
-	held    bool   // it has waited in a held lane
+	held    bool   // it has waited for an earlier command of its lane, or for its own retry
 }
 
 func (t *pendingCommand) expired() bool { return !time.Now().Before(t.Deadline) }
 
-// start makes an attempt on behalf of the command's lane. If the target is empty, it tries the likely leader.
+// start sends the command when its [lane] releases it. If the target is empty, it tries the likely leader.
 func (t *pendingCommand) start(to target) {
 	switch {
 	case t.held && (t.router.closed.Load() || t.expired()):
@@ -193,7 +195,7 @@ func (t *pendingCommand) start(to target) {
 	}
 }
 
-// attempt sends the command to the given node, or to the likely leader if to is empty.
+// attempt sends the command to the given node. If that node ID is empty, it picks the likely leader.
 func (t *pendingCommand) attempt(to wire.NodeID) {
 	r := t.router
 	route, ok := r.routes(t.Slot)
@@ -208,6 +210,7 @@ func (t *pendingCommand) attempt(to wire.NodeID) {
 	t.send(route, to)
 }
 
+// send submits the command to the local replica, or sends it to another node. The result goes to handleOutcome.
 func (t *pendingCommand) send(route cluster.Route, to wire.NodeID) {
 	r := t.router
 	t.node = to
@@ -218,22 +221,22 @@ func (t *pendingCommand) send(route cluster.Route, to wire.NodeID) {
 			t.retry(wire.Errorf(wire.CodeStaleRoute, "", "the shard is starting"))
 			return
 		}
-		replica.Submit(t.Key, t.Encoded, func(o shard.Outcome) { t.outcome(route.Shard, o.Result, clientError(o.Err)) })
+		replica.Submit(t.Key, t.Encoded, func(o shard.Outcome) { t.handleOutcome(route.Shard, o.Result, clientError(o.Err)) })
 		return
 	}
 	p := proposal{shard: route.Shard, epoch: route.Epoch, slot: t.Slot, key: t.Key, command: t.Encoded}
 	r.calls.CallAsync(to, MethodPropose, p.encode(), func(answer []byte, err error) {
 		if err != nil {
-			t.outcome(route.Shard, kernel.Result{}, clientError(err))
+			t.handleOutcome(route.Shard, kernel.Result{}, clientError(err))
 			return
 		}
 		result, err := decodeOutcome(answer)
-		t.outcome(route.Shard, result, clientError(err))
+		t.handleOutcome(route.Shard, result, clientError(err))
 	})
 }
 
-// outcome handles the result of an attempt: it completes the command or retries it.
-func (t *pendingCommand) outcome(s wire.ShardID, result kernel.Result, err *wire.Error) {
+// handleOutcome handles the result of an attempt: it completes the command or retries it.
+func (t *pendingCommand) handleOutcome(s wire.ShardID, result kernel.Result, err *wire.Error) {
 	if result.Refusal == kernel.Sealed {
 		err = wire.Errorf(wire.CodeStaleRoute, "", "%s", result.Text)
 	}
@@ -277,7 +280,8 @@ func (t *pendingCommand) followRedirect(to wire.NodeID) {
 	time.AfterFunc(redirect.Delay(t.redirects-1), func() { t.attempt(to) })
 }
 
-// retryDelay returns the delay that follows n earlier ones, before jitter. It doubles at most eight times.
+// retryDelay returns the backoff before the next retry, without jitter, after n earlier retries. The backoff doubles at
+// most eight times.
 func (o Options) retryDelay(n int) time.Duration {
 	return backoff.Policy{First: o.FirstPause, Max: o.MaxPause}.Delay(min(n, 8))
 }
@@ -301,7 +305,8 @@ func (t *pendingCommand) retry(cause *wire.Error) {
 	time.AfterFunc(pause, func() { t.attempt("") })
 }
 
-func (r *Router) done() {
+// commandEnded decrements the count of pending commands, and wakes Close after the last one.
+func (r *Router) commandEnded() {
 	if r.pending.Add(-1) > 0 || !r.closed.Load() {
 		return
 	}
@@ -311,8 +316,9 @@ func (r *Router) done() {
 	}
 }
 
+// end records the command's final outcome and calls its Done function.
 func (t *pendingCommand) end(result kernel.Result, err *wire.Error) {
-	defer t.router.done()
+	defer t.router.commandEnded()
 	now := time.Now()
 	defer t.router.lanes.remove(t, err == nil, now) // after Done, so that outcomes keep their order too
 	if !shard.IsBackground(t.Key) {
@@ -366,7 +372,8 @@ func (r *Router) guess(route cluster.Route, retries int) wire.NodeID {
 	return route.Voters[retries%len(route.Voters)]
 }
 
-// linked returns false only if the [Caller] reports that it has no connection to the node.
+// linked reports whether a node may be reachable. It returns false only if the [Caller] reports that it has no
+// connection to the node.
 func (r *Router) linked(node wire.NodeID) bool {
 	links, ok := r.calls.(optional.Links[wire.NodeID])
 	return !ok || node == r.self || links.Linked(node)
@@ -388,16 +395,16 @@ func (r *Router) Elected(slot wire.Slot, leader wire.NodeID) {
 	}
 }
 
-// Redirected updates the leader hint of shard s from an error that the node tried has returned. It returns the node to
-// try instead. It returns false if the error is not a redirect, or names no other leader.
-func (r *Router) Redirected(s wire.ShardID, tried wire.NodeID, err error) (wire.NodeID, bool) {
+// Redirected updates the cached leader of shard s after triedNode has returned err. It returns the node to try instead.
+// It returns false if the error is not a redirect, or names no other leader.
+func (r *Router) Redirected(s wire.ShardID, triedNode wire.NodeID, err error) (wire.NodeID, bool) {
 	e, ok := errors.AsType[*wire.Error](err)
 	if !ok || e.Code != wire.CodeNotLeader {
 		return "", false
 	}
-	if e.Leader == "" || e.Leader == tried {
+	if e.Leader == "" || e.Leader == triedNode {
 		r.hints.Delete(s)
-		r.lagging.Store(s, tried)
+		r.lagging.Store(s, triedNode)
 		return "", false
 	}
 	r.hints.Store(s, e.Leader)

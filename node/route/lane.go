@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// target is the destination of an attempt.
+// target is the destination of one attempt to send a command.
 type target struct {
 	route cluster.Route
 	node  wire.NodeID
@@ -24,16 +24,17 @@ type laneKey struct {
 
 // lane holds the pending commands of one sender to one conversation or user.
 //
-// They are pipelined to one target, which keeps their order. When one of them needs a retry, the lane is held: it waits
-// for the other attempts, and then retries its oldest command alone. Once a target accepts that command, the rest are
-// sent there too. Independent retries would reorder the commands at every leader change.
+// Normally the commands are pipelined to one target, which keeps their order. When one of them needs a retry, the lane
+// is held, meaning that it stops pipelining. It waits for the other attempts to finish, and then retries its oldest
+// command alone. Once a target accepts that command, the rest are sent there too. Independent retries would reorder the
+// commands at every leader change.
 type lane struct {
 	key          laneKey
 	target       target
-	arrivals     uint64
+	arrivals     uint64            // the number of commands that have entered the lane
 	active       int               // commands in an attempt or in a backoff
 	waiting      []*pendingCommand // the others, oldest first
-	held         bool              // a command starts only when none is active
+	held         bool              // pipelining is off: a command starts only when no other is active
 	starting     bool              // a goroutine is in [lanes.start]
 	lastProgress time.Time         // time of the last acceptance or retry, or of the first arrival
 	expiry       *time.Timer       // fires at the deadline of the oldest waiting command; nil until one has waited
@@ -156,11 +157,12 @@ func (ls *lanes) remove(t *pendingCommand, accepted bool, now time.Time) {
 	ls.deactivateLocked(l)
 }
 
+// deactivateLocked counts one command as no longer active. It then starts the next commands, or deletes an empty lane.
 func (ls *lanes) deactivateLocked(l *lane) {
 	l.active--
 	switch {
 	case l.mayStart():
-		go ls.start(l) // must not run in the callback of a replica or the mux; [Router.Close] waits for the commands
+		go ls.start(l) // a new goroutine, because the caller may be in a callback of a replica or an RPC; [Router.Close] waits for the commands
 	case l.active == 0 && ls.byKey[l.key] == l:
 		delete(ls.byKey, l.key)
 	}

@@ -12,20 +12,21 @@ import (
 )
 
 // The RPC methods between nodes. The numbers are part of the wire format: add new ones at the end, and never renumber.
+// An edge node is a node that only serves clients, and holds no replicas.
 const (
 	MethodPropose     uint8 = 1  // a command for a shard's leader
 	MethodQuery       uint8 = 2  // a query for a replica
-	MethodMeta        uint8 = 3  // a command for the meta group's leader
+	MethodMeta        uint8 = 3  // a command for the leader of the Raft group that holds the cluster's metadata
 	MethodStatus      uint8 = 4  // a node's status
-	MethodScrubs      uint8 = 5  // the scrub results of a node's replicas
-	MethodTail        uint8 = 6  // a stream: an edge tails a shard's logs
+	MethodScrubs      uint8 = 5  // the results of the last data integrity checks (scrubs) of a node's replicas
+	MethodTail        uint8 = 6  // a stream: a node subscribes to new entries in a shard's logs
 	MethodSignal      uint8 = 7  // a transient message for a shard's leader
 	MethodLost        uint8 = 8  // a session ended without a logout
 	MethodReady       uint8 = 9  // which shards a node leads
-	MethodStore       uint8 = 10 // what a node has recorded about the caller's store
+	MethodStore       uint8 = 10 // what a node has recorded about the caller's data store
 	MethodIsThere     uint8 = 11 // check whether a session's client is still connected
 	MethodFile        uint8 = 12 // a stream: upload or download a file's content
-	MethodSeal        uint8 = 13 // seal the parents of a split or merge
+	MethodSeal        uint8 = 13 // freeze the shards that a split or merge replaces
 	MethodCopy        uint8 = 14 // a stream: the rows of a shard, for a backup
 	MethodErase       uint8 = 15 // a stream: erase a user or a conversation from a shard's rows
 	MethodPurge       uint8 = 16 // a stream: remove all traces of deleted data from the disk
@@ -36,28 +37,30 @@ const (
 	MethodLimits      uint8 = 21 // how much of their limits users and apps have used
 	MethodDeleteApp   uint8 = 22 // a stream: one step of deleting an app's rows and files
 	MethodDiskChanged uint8 = 23 // the caller's disk has become full, or has space again
-	MethodEdgeHello   uint8 = 24 // an edge starts, and announces its addresses
-	MethodEdgeTable   uint8 = 25 // an edge requests a newer table
-	MethodEdgeCerts   uint8 = 26 // an edge requests new certificates
-	MethodEdgeLoad    uint8 = 27 // an edge reports how many clients it has
+	MethodEdgeHello   uint8 = 24 // an edge node starts, and announces its addresses
+	MethodEdgeTable   uint8 = 25 // an edge node requests newer cluster metadata
+	MethodEdgeCerts   uint8 = 26 // an edge node requests new certificates
+	MethodEdgeLoad    uint8 = 27 // an edge node reports how many clients it has
 	MethodClock       uint8 = 35 // a node's clock status
 	MethodConfirmTime uint8 = 36 // an operator has confirmed the time
 )
 
-// The methods with which the admin API collects reports, from format level 14.
+// The methods with which the admin API collects reports. They need format level 14. The format level is the version of
+// the formats that the whole cluster supports.
 const (
 	MethodActivity    uint8 = 41 // recent rates and latencies
 	MethodBackups     uint8 = 42 // scheduled backups
 	MethodAppSessions uint8 = 43 // the number of an app's sessions
 )
 
-// The methods of the fan-out to chat lists, from format level 17.
+// The methods that deliver changes of conversations to their members' chat lists. They need format level 17.
 const (
 	MethodChatUpdates  uint8 = 44 // updates for users whose slots the node leads
 	MethodChatRecovery uint8 = 45 // a new leader fetches the updates for its slots that are not stored yet
 )
 
-// MethodTunnel is a stream that carries one client connection of a keyless edge. It needs format level 19.
+// MethodTunnel is a stream that forwards one client connection from a keyless edge node, which is not given the
+// cluster's keys, to a storage node. It needs format level 19.
 const MethodTunnel uint8 = 50
 
 // MethodWorkingSet sends or fetches a shard's working set, which is the data that its leader's slow searches have read.
@@ -80,9 +83,9 @@ var errVersion = errors.New("route: unknown message version")
 //	| version 1 | shard | epoch | slot | key (8 bytes) | command |
 type proposal struct {
 	shard   wire.ShardID
-	epoch   uint64
+	epoch   uint64 // the version of the sender's slot map
 	slot    wire.Slot
-	key     uint64 // fairness key in the leader's queue
+	key     uint64 // the leader's queue is shared fairly among keys
 	command []byte
 }
 
@@ -97,7 +100,7 @@ func (p proposal) encode() []byte {
 }
 
 func decodeProposal(b []byte) (proposal, error) {
-	r, err := open(b)
+	r, err := newMessageReader(b)
 	if err != nil {
 		return proposal{}, err
 	}
@@ -114,7 +117,7 @@ type query struct {
 
 	shard   wire.ShardID
 	epoch   uint64
-	strong  bool
+	strong  bool          // the read must be linearizable
 	timeout time.Duration // how long the caller waits, sent as whole milliseconds; 0 if unspecified
 }
 
@@ -133,7 +136,7 @@ func (q query) encode() []byte {
 }
 
 func decodeQuery(b []byte) (query, error) {
-	r, err := openAs(queryVersion, b)
+	r, err := newVersionedReader(queryVersion, b)
 	if err != nil {
 		return query{}, err
 	}
@@ -157,16 +160,17 @@ func encodeOutcome(result kernel.Result) []byte {
 }
 
 func decodeOutcome(b []byte) (kernel.Result, error) {
-	r, err := open(b)
+	r, err := newMessageReader(b)
 	if err != nil {
 		return kernel.Result{}, err
 	}
 	return kernel.DecodeResult(r.Rest())
 }
 
-func open(b []byte) (*bin.Reader, error) { return openAs(messageVersion, b) }
+// newMessageReader checks the version of a proposal or its response, and returns a reader for the rest.
+func newMessageReader(b []byte) (*bin.Reader, error) { return newVersionedReader(messageVersion, b) }
 
-func openAs(version byte, b []byte) (*bin.Reader, error) {
+func newVersionedReader(version byte, b []byte) (*bin.Reader, error) {
 	r := bin.NewReader(b)
 	if v := r.Byte(); v != version {
 		return nil, fmt.Errorf("%w: %d", errVersion, v)
@@ -190,8 +194,8 @@ func readSlot(r *bin.Reader) wire.Slot {
 	return wire.Slot(v)
 }
 
-// The RPCs for reclaiming disk space. An older node refuses them, and its shards then keep their logs.
+// The RPCs for reclaiming disk space. An older node refuses them, and its shards then keep their Raft logs.
 const (
 	MethodReclaim      uint8 = 56 // a stream: free the space of deleted data
-	MethodKnownBackups uint8 = 57 // which backups need log entries
+	MethodKnownBackups uint8 = 57 // which backups still need Raft log entries
 )

@@ -19,13 +19,14 @@ type Query struct {
 	App     wire.AppID
 	User    wire.UserID
 	Request []byte      // the encoded request
-	AtLeast wire.Offset // the replica must have applied the log up to this offset; 0 means a strong read
+	AtLeast wire.Offset // the replica must have applied the conversation's or user's log up to this offset; 0: a linearizable read
 
 	// Typed, if set, is used instead of Request. [Execute] receives it unchanged. It is encoded only if the query goes
 	// to another node.
 	Typed TypedRequest
-	// Span covers the slots of a request that names several. If they are not all in one shard, the query fails at once
-	// with [wire.CodeStaleRoute]. Span is not sent to other nodes, which check the epoch instead.
+	// Span is the range of slots that the request reads, if it reads several. If they are not all in one shard, the
+	// query fails at once with [wire.CodeStaleRoute]. Span is not sent to other nodes, which check the epoch (version)
+	// of the sender's slot map instead.
 	Span wire.SlotRange
 }
 
@@ -36,12 +37,12 @@ type TypedRequest interface {
 
 var errSplit = wire.Errorf(wire.CodeStaleRoute, "", "the ids of the query are no longer in one shard")
 
-// Query runs a query on the local replica if that has applied q.AtLeast, and otherwise on the leader. It retries until
-// ctx is done. The error is a *wire.Error.
+// Query runs a query on the local replica if that replica has applied the log up to q.AtLeast. Otherwise it runs the
+// query on the leader. It retries until ctx is done. The error is a *wire.Error.
 func (r *Router) Query(ctx context.Context, q Query) ([]byte, error) {
 	defer func(began time.Time) { r.queries.Record(time.Since(began)) }(time.Now())
 	for retries := 0; ; retries++ {
-		answer, err := r.query(ctx, q, retries)
+		answer, err := r.queryOnce(ctx, q, retries)
 		if err == nil {
 			return answer, nil
 		}
@@ -62,7 +63,8 @@ func (r *Router) Query(ctx context.Context, q Query) ([]byte, error) {
 	}
 }
 
-func (r *Router) query(ctx context.Context, q Query, retries int) ([]byte, *wire.Error) {
+// queryOnce makes one attempt at a query. It follows at most one redirect.
+func (r *Router) queryOnce(ctx context.Context, q Query, retries int) ([]byte, *wire.Error) {
 	route, ok := r.routes(q.Slot)
 	if !ok {
 		return nil, wire.Errorf(wire.CodeUnavailable, "", "the slot map is not known yet")
@@ -74,7 +76,7 @@ func (r *Router) query(ctx context.Context, q Query, retries int) ([]byte, *wire
 		q.AtLeast = 1
 	}
 	if q.AtLeast > 0 && r.local(route.Shard) != nil {
-		if answer, enough, err := r.execute(ctx, route.Shard, q); enough {
+		if answer, caughtUp, err := r.execute(ctx, route.Shard, q); caughtUp {
 			return answer, clientError(err)
 		}
 	}
@@ -90,8 +92,8 @@ func (r *Router) query(ctx context.Context, q Query, retries int) ([]byte, *wire
 	return answer, err
 }
 
-// checkSpan fails unless the route's shard owns all slots of the span in the route's epoch. A replica that has lost
-// slots since then refuses that epoch.
+// checkSpan fails unless the route's shard owns all slots of the span, according to this node's slot map. An outdated
+// map is safe: a replica that has lost slots since then refuses the query.
 func (r *Router) checkSpan(route cluster.Route, span wire.SlotRange) *wire.Error {
 	if span.First == span.Last {
 		return nil
@@ -130,20 +132,20 @@ func (r *Router) answer(ctx context.Context, q query) ([]byte, error) {
 		return nil, refused
 	}
 	if !q.strong {
-		if answer, enough, err := r.execute(ctx, q.shard, q.Query); enough {
+		if answer, caughtUp, err := r.execute(ctx, q.shard, q.Query); caughtUp {
 			return answer, err
 		}
 	}
 	if _, err := replica.StrongRead(ctx); err != nil {
 		return nil, err
 	}
-	answer, enough, err := r.execute(ctx, q.shard, q.Query)
+	answer, caughtUp, err := r.execute(ctx, q.shard, q.Query)
 	if r.local(q.shard) != replica {
 		return nil, wire.Errorf(wire.CodeStaleRoute, "", "the replica of shard %d has ended here", q.shard)
 	}
-	if err == nil && !enough {
-		// The caller's offset is past the end of the leader's log. It is either invalid, or from an earlier incarnation
-		// of the log.
+	if err == nil && !caughtUp {
+		// The caller's offset is past the end of the leader's log. The offset is either invalid, or belongs to an
+		// earlier log with the same ID.
 		return nil, wire.Errorf(wire.CodeStartOver, "", "offset %d is not in the log", q.AtLeast)
 	}
 	return answer, err

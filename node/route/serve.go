@@ -42,19 +42,21 @@ func (r *Router) ServePropose(body []byte, reply func([]byte, error)) {
 	})
 }
 
-// InspectProposal returns the app of the command in the body of a proposal, or "" if it names none,
-// and whether only storage nodes may propose it.
+// InspectProposal inspects a body that is meant for [Router.ServePropose]. It returns the app that the command belongs
+// to, or "" if the command names none. It also reports whether this is a maintenance command, which only storage nodes
+// may propose.
 func InspectProposal(body []byte) (app wire.AppID, maintenance bool) {
 	p, err := decodeProposal(body)
 	if err != nil {
-		return "", false // serving it fails with the same error
+		return "", false // ServePropose will fail with the same error
 	}
 	in := bin.NewReader(p.command)
 	kernel.OpenCommand(in)
 	return wire.AppID(in.String()), state.IsMaintenance(p.command) // the app is the header's first field
 }
 
-// QueryKind returns the first byte of the request in another node's query, or 0.
+// QueryKind returns the type of the request in a body that is meant for [Router.ServeQuery]. The type is the request's
+// first byte. QueryKind returns 0 if the request is empty or the body is malformed.
 func QueryKind(body []byte) byte {
 	if q, err := decodeQuery(body); err == nil && len(q.Request) > 0 {
 		return q.Request[0]

@@ -6,9 +6,9 @@
 //
 // Invariants:
 //
-//   - Before sign-in, a client can make the node hold only one small frame, for ten seconds.
+//   - Before sign-in, a client can make the node hold at most one small frame, for at most ten seconds.
 //   - The send queue is bounded. A response always fits, because requests in flight are limited and the node stops
-//     reading from a client that does not read its responses. A push that does not fit is refused, and the session
-//     catches up once the queue has drained.
+//     reading from a client that does not read its responses. A pushed event that does not fit is dropped. Once the
+//     queue has drained, the session sends the client the range of entries that it has missed.
 //   - A request always runs as the session's user, never as a user named in the request.
 package session

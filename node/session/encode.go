@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// EncodeError converts an error to its form for clients. Anything but a *wire.Error becomes "internal", without its
-// text.
+// EncodeError converts an error to the form that is sent to clients. Any error other than a *wire.Error gets the code
+// wire.CodeInternal, and its text is not sent.
 func EncodeError(err error) *pb.Error {
 	e, ok := errors.AsType[*wire.Error](err)
 	if !ok {
@@ -30,17 +30,17 @@ func encodeResponse(r *pb.Response) []byte {
 	return encode(&pb.ServerFrame{Body: &pb.ServerFrame_Response{Response: r}})
 }
 
-// The tags of a ping in a ClientFrame, of a pong in a ServerFrame, and of the
-// nonce in both.
+// Protobuf field tags: of the ping field in a ClientFrame, of the pong field in a ServerFrame, and of the nonce field
+// in both Ping and Pong.
 const (
 	tagPing  = 3<<3 | 2
 	tagPong  = 5<<3 | 2
 	tagNonce = 1 << 3 // a varint
 )
 
-// pingOf parses a ping in the usual encoding without the protobuf runtime. Most sessions send only pings, so this keeps
-// their goroutine stacks small. A frame that it does not recognise takes the normal decoding path.
-func pingOf(frame []byte) (nonce uint64, ok bool) {
+// parsePing parses a ping in its usual encoding, without the protobuf runtime. Most sessions send only pings, so this
+// keeps their goroutine stacks small. It returns false for any other frame, which the caller must then decode normally.
+func parsePing(frame []byte) (nonce uint64, ok bool) {
 	if len(frame) < 2 || frame[0] != tagPing || int(frame[1]) != len(frame)-2 {
 		return 0, false
 	}

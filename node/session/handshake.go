@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// start signs the client in.
+// start signs the client in, and arranges for the session to close when ctx is done. If the sign-in fails, it closes
+// the session.
 func (s *Session) start(ctx context.Context) error {
 	s.unbind = func() bool { return true }
 	if ctx.Done() != nil {
@@ -29,6 +30,8 @@ func (s *Session) start(ctx context.Context) error {
 	return nil
 }
 
+// signIn reads the client's first frame (the hello), has the backend authenticate it, and queues the reply (the
+// welcome).
 func (s *Session) signIn(ctx context.Context) error {
 	deadline := time.Now().Add(s.opts.HelloTimeout)
 	ctx, cancel := context.WithDeadline(ctx, deadline)

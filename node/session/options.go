@@ -12,19 +12,20 @@ type Options struct {
 	HelloTimeout time.Duration
 	// Heartbeat is how often a client must send something. After three silent intervals the session ends. Default 30s.
 	Heartbeat time.Duration
-	// WriteTimeout is how long one write may wait for a client that does not
-	// read; beyond it the session ends with "slow". Default 10s.
+	// WriteTimeout is how long one write may wait for a client that does not read. After that, the session ends with
+	// transport.CloseSlow. Default 10s.
 	WriteTimeout time.Duration
-	// MaxInFlight limits the requests that await a response. Further ones are refused with "limit". Default 64.
+	// MaxInFlight limits the requests that await a response. Further ones are refused with wire.CodeLimit. Default 64.
 	MaxInFlight int
-	// MaxQueueBytes bounds the pushes that wait to be written. A push that does not fit is dropped, and the session
-	// catches up later. While more than this is unsent, including responses, nothing is read from the client. Default
-	// 256 KiB.
+	// MaxQueueBytes bounds the pushed events that wait to be written. An event that does not fit is dropped, and the
+	// client is notified of the gap later. As long as more bytes than this are unsent, including responses, nothing is
+	// read from the client. Default 256 KiB.
 	MaxQueueBytes int
-	// Renew is the minimum time between two returns of ErrRenew. Serve returns it only after work that grows the
-	// goroutine's stack. Default 0: never.
+	// Renew is the minimum time between two moves of a session to a new goroutine. A move frees a stack that has grown;
+	// see [ErrRenew]. A session moves only after work that grows the stack. The default, 0, means that it never moves.
 	Renew time.Duration
-	// Scheduler is shared by all sessions of a node, which yield to it. Default: the Go scheduler.
+	// Scheduler shares the processors among the sessions of a node. Sessions yield to it as they read and write. If it
+	// is nil, only the Go scheduler is used.
 	Scheduler *admission.Scheduler
 }
 

@@ -17,7 +17,7 @@ func TestPing(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, ok := pingOf(frame); !ok || got != nonce {
+		if got, ok := parsePing(frame); !ok || got != nonce {
 			t.Errorf("ping %d is read as %d, %v", nonce, got, ok)
 		}
 		answer := &pb.ServerFrame{}
@@ -36,12 +36,12 @@ func TestPing(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, ok := pingOf(frame); ok {
+		if _, ok := parsePing(frame); ok {
 			t.Errorf("%v is taken for a ping", other)
 		}
 	}
 	for _, bad := range []string{"", "\x1a", "\x1a\x01", "\x1a\x01\x08", "\x1a\x02\x08\x80", "\x1a\x03\x08\x01\x01", "\x1a\x02\x10\x01"} {
-		if _, ok := pingOf([]byte(bad)); ok {
+		if _, ok := parsePing([]byte(bad)); ok {
 			t.Errorf("%q is taken for a ping", bad)
 		}
 	}

@@ -5,14 +5,17 @@ import (
 	"time"
 )
 
-// maxHolds bounds the holds of a session. Beyond it, commands can overtake a refused one.
+// maxHolds bounds the entries in a [Holds]. Beyond this number, a client's commands can overtake a refused one.
 const maxHolds = 256
 
 // Holds keeps a client's commands in order when a rate limit or overload refuses one of them. Clients send commands
-// without waiting, so a later one could fit the limit before the refused one is retried. A lane is the scope of the
-// client's command numbers: a conversation, or "" for the user.
+// without waiting, so a later command could fit the limit before the refused one is retried. To prevent that, a refusal
+// puts a hold on the command's lane: later commands in that lane are refused too, until the client retries or the hold
+// expires.
 //
-// Only the goroutine that calls Backend.Do may use it. The zero value holds nothing.
+// Clients number their commands. A lane is the scope of those numbers: a conversation, or "" for the user.
+//
+// Only the goroutine that calls Backend.Do may use a Holds. The zero value is ready to use.
 type Holds struct{ lanes map[string]hold }
 
 type hold struct {
@@ -32,7 +35,7 @@ func (h *Holds) HasRoom() bool {
 	return len(h.lanes) < maxHolds
 }
 
-// Hold records that command n of a lane was refused, and holds later commands for wait.
+// Hold records that the command with number n in a lane was refused. It holds the lane for the given duration.
 func (h *Holds) Hold(lane string, n uint64, wait time.Duration) {
 	if h.lanes == nil {
 		h.lanes = map[string]hold{}
@@ -43,8 +46,8 @@ func (h *Holds) Hold(lane string, n uint64, wait time.Duration) {
 	}
 }
 
-// Behind returns how long command n must wait behind a refused one, or 0. A retry ends the
-// hold, because clients retry their oldest command first.
+// Behind returns how long the command with number n must wait for an earlier, refused command, or 0 if it need not
+// wait. If the command is a retry, Behind ends the hold, because clients retry their oldest command first.
 func (h *Holds) Behind(lane string, n uint64) time.Duration {
 	held := h.lanes[lane]
 	wait := time.Until(held.until)
@@ -56,14 +59,15 @@ func (h *Holds) Behind(lane string, n uint64) time.Duration {
 	return wait
 }
 
-// Extend prolongs all holds by pause, a period in which the node did not read from the client.
+// Extend prolongs all holds. The parameter pause is the length of a period in which the node did not read from the
+// client, so that no retry could arrive.
 func (h *Holds) Extend(pause time.Duration) {
 	for lane, held := range h.lanes {
 		h.lanes[lane] = hold{held.highest, held.until.Add(pause)}
 	}
 }
 
-// ExtendHolds is [Holds.Extend] for all holds of the session.
+// ExtendHolds calls [Holds.Extend] on the session's holds for rate limits and for overload.
 func (s *Session) ExtendHolds(pause time.Duration) {
 	s.Holds.Extend(pause)
 	s.Shed.Extend(pause)

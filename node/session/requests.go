@@ -5,7 +5,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-func (s *Session) request(req *pb.Request) {
+// handleRequest passes a request to the backend, or refuses it if too many are in flight.
+func (s *Session) handleRequest(req *pb.Request) {
 	s.q.Lock()
 	full := int(s.inFlight) >= s.opts.MaxInFlight
 	if !full {
@@ -18,13 +19,13 @@ func (s *Session) request(req *pb.Request) {
 		return
 	}
 	if _, ok := req.GetOp().(*pb.Request_CloseSession); ok {
-		s.SignOut(req) // no backend has to implement this
+		s.SignOut(req) // handled here, so that no Backend has to implement it
 		return
 	}
 	s.backend.Do(s, req)
 }
 
-// Idle reports whether every request has a response, and all of them are written.
+// Idle reports whether every request has a response, and the send queue has been written completely.
 func (s *Session) Idle() bool {
 	s.q.Lock()
 	answered := s.inFlight == 0

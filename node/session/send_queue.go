@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Deliver implements tail.Sink.
+// Deliver queues a batch of log entries for the client. It implements tail.Sink.
 func (s *Session) Deliver(b *tail.Batch) bool {
 	if b.Frame == nil {
 		frame, err := protocol.EncodeBatch(b)
@@ -24,25 +24,25 @@ func (s *Session) Deliver(b *tail.Batch) bool {
 	return s.Push(b.Frame, b.Ended)
 }
 
-// DeliverCursor implements tail.Sink.
+// DeliverCursor queues a member's read and delivery positions. It implements tail.Sink.
 func (s *Session) DeliverCursor(c tail.Cursor) bool {
 	frame, err := protocol.EncodeCursor(c)
 	return err != nil || s.Push(frame, false) // a cursor that cannot be encoded counts as delivered
 }
 
-// DeliverTransient implements tail.Sink.
+// DeliverTransient queues a message that is not stored. It implements tail.Sink.
 func (s *Session) DeliverTransient(t *tail.Transient) {
 	if t.Frame == nil {
 		frame, err := protocol.EncodeTransient(t)
 		if err != nil {
-			return // another protocol frontend accepted text that is not UTF-8
+			return // the message came through another protocol, and has text that is not UTF-8
 		}
 		t.Frame = frame
 	}
 	s.Push(t.Frame, false)
 }
 
-// DeliverPiece implements tail.PieceSink.
+// DeliverPiece queues text that was appended to a streaming message. It implements tail.PieceSink.
 func (s *Session) DeliverPiece(p *tail.Piece) {
 	if p.Frame == nil {
 		frame, err := protocol.EncodePiece(&p.Piece)
@@ -54,20 +54,20 @@ func (s *Session) DeliverPiece(p *tail.Piece) {
 	s.Push(p.Frame, false)
 }
 
-// DeliverTally implements tail.TallySink.
+// DeliverTally queues the read count of a message. It implements tail.TallySink.
 func (s *Session) DeliverTally(t state.Tally) {
 	if frame, err := protocol.EncodeReceipt(t); err == nil {
 		s.Push(frame, false)
 	}
 }
 
-// Push queues an encoded event. If the queue is full and always is not set, it returns false, and the session catches
-// up once the queue has drained. A closed session accepts and discards everything. The frame is shared and must not be
-// modified.
-func (s *Session) Push(frame []byte, always bool) bool {
+// Push queues an encoded event. If the queue is full, Push drops the event and returns false, unless ignoreLimit is
+// set. Once the queue has drained, the session then catches up: it notifies the client of the entries that it has
+// missed. A closed session accepts and discards everything. The frame is shared and must not be modified.
+func (s *Session) Push(frame []byte, ignoreLimit bool) bool {
 	s.q.Lock()
 	defer s.q.Unlock()
-	if !always && s.q.FullLocked(len(frame), s.opts.MaxQueueBytes) {
+	if !ignoreLimit && s.q.FullLocked(len(frame), s.opts.MaxQueueBytes) {
 		if mutant.On(mutant.DropWithoutResync) { // a planted bug, see package mutant
 			return true
 		}
@@ -78,21 +78,22 @@ func (s *Session) Push(frame []byte, always bool) bool {
 	return true
 }
 
-// Late implements tail.Sink: the session catches up once its queue has been
-// written.
+// Late makes the session catch up once its queue has been written. It implements tail.Sink.
 func (s *Session) Late() {
 	s.q.Lock()
 	defer s.q.Unlock()
 	s.q.CatchUpLocked()
 }
 
+// queue queues a frame, even if the queue is full.
 func (s *Session) queue(frame []byte) {
 	s.q.Lock()
 	defer s.q.Unlock()
 	s.q.AddLocked(frame, len(frame))
 }
 
-// queueSocket is the socket of a session's send queue. It keeps these methods out of Session's API.
+// queueSocket has the methods through which the send queue uses the session's connection. It is a separate type to keep
+// those methods out of Session's API.
 type queueSocket struct{ session *Session }
 
 func (q queueSocket) Yield() {

@@ -27,34 +27,34 @@ const Version = 1
 // while its goroutine blocks in a read, and most sessions are idle.
 var ErrRenew = errors.New("session: go on in a fresh goroutine")
 
-// Face is the part of a user's profile that their messages show, as of one profile version.
+// Face is the name and avatar that are shown beside a user's messages.
 type Face struct {
 	state.Face
-	Updated int64
+	Updated int64 // the version of the profile that they were read from
 }
 
 // Grant is the result of a successful sign-in.
 type Grant struct {
 	Face     *Face
 	Identity auth.Identity
-	Welcome  *pb.Welcome    // the session fills in its limits
-	Audit    *audit.Session // nil for an ordinary user
-	// NextEntry is the offset in the user's log of the first change that the sign-in has not seen; 0: unknown.
+	Welcome  *pb.Welcome    // the reply to the client; the session fills in the fields for its own limits
+	Audit    *audit.Session // records the session's requests in the audit log; nil for an ordinary user
+	// NextEntry is the offset of the first entry in the user's log that was written after the sign-in read the user's
+	// data. It is 0 if unknown.
 	NextEntry wire.Offset
 }
 
-// Backend is the node as its sessions use it. Only SignIn may block, and Do while it throttles a user for a rate limit
-// or an overload.
+// Backend is the interface through which sessions use their node. SignIn may block. Do may block only to throttle a
+// user, because of a rate limit or an overload. The other methods must not block.
 type Backend interface {
 	// SignIn authenticates the client. The error is a *wire.Error.
 	SignIn(ctx context.Context, hello *pb.Hello) (Grant, error)
-	// Started is called once, after the welcome is queued and before the first
-	// request.
+	// Started is called once, after [Grant.Welcome] is queued and before the first request.
 	Started(s *Session)
 	// Do starts a request, and takes ownership of req. It calls s.Answer exactly once, now or later, from any
 	// goroutine.
 	Do(s *Session, req *pb.Request)
-	// Ended is called once for every session that was started. Clean reports that the client signed out.
+	// Ended is called once for every session that was started. The parameter clean is true if the client signed out.
 	Ended(s *Session, clean bool)
 }
 
@@ -64,35 +64,35 @@ type Session struct {
 	Name     string // identifies the session across the cluster
 	Identity auth.Identity
 	Instance [16]byte             // the namespace of the client's idempotency keys
-	Tag      string               // the tag given at sign-in; empty: none
-	Logs     tail.Set             // the logs that it subscribes to
-	HasWill  bool                 // the client registered a will
+	Tag      string               // a label given at sign-in, such as "mobile"; empty: none
+	Logs     tail.Set             // its subscriptions to the logs of conversations and users
+	HasWill  bool                 // the client registered a message to be sent if its connection is lost
 	InRoom   atomic.Bool          // the session is in a chat room
 	Face     atomic.Pointer[Face] // nil: the user has no profile
-	Holds    Holds                // holds commands behind one that a rate limit refused
-	Shed     Holds                // holds commands behind one that was refused for overload
-	Hooks    HookOrder            // holds commands behind one that a hook refused temporarily
+	Holds    Holds                // keeps commands in order after a rate limit has refused one
+	Shed     Holds                // the same, after a command was refused for overload
+	Hooks    HookOrder            // the same, after a hook has refused a command temporarily
 
 	Audit     *audit.Session // nil: its requests are not recorded
 	NextEntry wire.Offset    // see [Grant]
 
-	Waits admission.WaitBudget // for requests that an overload delays instead of refusing
+	Waits admission.WaitBudget // limits how long an overload may delay the session's requests
 
 	Background atomic.Bool // the user is not looking at the app
 
-	identified  atomic.Bool                   // Identity is set; a writer can start earlier, to close the socket
+	identified  atomic.Bool                   // Identity is set; the writer goroutine can start before that, to close the socket
 	refreshed   atomic.Pointer[auth.Identity] // identity from the latest refreshed token; nil: not refreshed
-	expiry      *time.Timer                   // guarded by q
-	pages       chan struct{}                 // semaphore for pages in progress; nil before the first
+	expiry      *time.Timer                   // set by [Session.CloseAfter]; guarded by q
+	pages       chan struct{}                 // semaphore for [Session.BeginPage]; nil until its first call
 	readerState                               // owned by the reading goroutine
 	onEnd       func()
 	conn        transport.ClientConn
 	backend     Backend
 	opts        *Options
 
-	q        sendqueue.Queue[[]byte]
-	inFlight int32 // requests without a response; guarded by q
-	clean    bool  // the client signed out; guarded by q
+	q        sendqueue.Queue[[]byte] // the send queue
+	inFlight int32                   // requests without a response; guarded by q
+	clean    bool                    // the client signed out; guarded by q
 }
 
 var (
@@ -102,10 +102,10 @@ var (
 
 // readerState is the state that only the reading goroutine accesses.
 type readerState struct {
-	started    bool      // the client has signed in
-	stackGrown bool      // the goroutine has done work that grows its stack
-	renewedAt  time.Time // when the current goroutine started
-	unbind     func() bool
+	started    bool        // the client has signed in
+	stackGrown bool        // the goroutine has done work that grows its stack
+	renewedAt  time.Time   // when the current goroutine started
+	unbind     func() bool // stops the session from being closed when the context of Serve is done
 }
 
 // New creates the session of a connection. Serve runs it.
@@ -182,7 +182,7 @@ func (s *Session) read() error {
 		if err != nil {
 			return err
 		}
-		if nonce, ok := pingOf(frame); ok {
+		if nonce, ok := parsePing(frame); ok {
 			s.queue(pongFrame(nonce))
 			continue
 		}
@@ -194,7 +194,7 @@ func (s *Session) read() error {
 		}
 		switch body := f.GetBody().(type) {
 		case *pb.ClientFrame_Request:
-			s.request(body.Request)
+			s.handleRequest(body.Request)
 		case *pb.ClientFrame_Ping:
 			s.queue(encode(&pb.ServerFrame{Body: &pb.ServerFrame_Pong{Pong: &pb.Pong{Nonce: body.Ping.GetNonce()}}}))
 		case *pb.ClientFrame_Pong:
@@ -207,24 +207,25 @@ func (s *Session) read() error {
 // SignOut answers a request to close the session, and closes it cleanly.
 func (s *Session) SignOut(req *pb.Request) {
 	s.Answer(&pb.Response{Id: req.GetId(), Result: &pb.Response_Done{Done: &pb.Done{}}})
-	s.signedOut()
+	s.closeCleanly()
 }
 
 // Goaway asks the client to move to another node after the given time.
 func (s *Session) Goaway(wait time.Duration) { s.GoawayTo(wait, nil) }
 
-// Advertise sends a node list that replaces the one in the client's welcome.
+// Advertise sends the client a new list of nodes. It replaces the list that the client got at sign-in.
 func (s *Session) Advertise(nodes []*pb.NodeInfo) {
 	s.queue(encode(&pb.ServerFrame{Body: &pb.ServerFrame_Nodes{Nodes: &pb.NodeList{Nodes: nodes}}}))
 }
 
-// GoawayTo is Goaway with the node to try first, which may be nil.
+// GoawayTo is like Goaway, but also names the node that the client should try first. That node may be nil.
 func (s *Session) GoawayTo(wait time.Duration, to *pb.NodeInfo) {
 	s.queue(encode(&pb.ServerFrame{Body: &pb.ServerFrame_Goaway{Goaway: &pb.Goaway{WaitMillis: uint32(wait.Milliseconds()), To: to}}}))
 }
 
-// signedOut closes the session at the client's request. Its will is not sent.
-func (s *Session) signedOut() {
+// closeCleanly closes the session at the client's request. The message that the client registered for a lost connection
+// (its will) is not sent.
+func (s *Session) closeCleanly() {
 	s.q.Lock()
 	s.clean = true
 	s.q.Unlock()
@@ -247,6 +248,7 @@ func (s *Session) Close(code transport.CloseCode, cause error) {
 	s.q.CloseLocked(int(code), reason)
 }
 
+// closeCodeOf returns the close code for a failed sign-in.
 func closeCodeOf(err error) transport.CloseCode {
 	e, ok := errors.AsType[*wire.Error](err)
 	if !ok {

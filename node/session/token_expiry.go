@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// Token returns the identity from the session's latest token. The caller must not modify it.
+// Token returns the identity from the session's latest access token. The caller must not modify it.
 func (s *Session) Token() *auth.Identity {
 	if id := s.refreshed.Load(); id != nil {
 		return id
@@ -15,10 +15,11 @@ func (s *Session) Token() *auth.Identity {
 	return &s.Identity
 }
 
-// SetToken records a refreshed token, which must be for the same user, device and login.
+// SetToken records the identity from a refreshed access token. The token must be for the same user, device and login as
+// the first one.
 func (s *Session) SetToken(id *auth.Identity) { s.refreshed.Store(id) }
 
-// CloseAfter closes the session after a delay. It replaces an earlier call.
+// CloseAfter closes the session after a delay. It cancels any close that an earlier call has scheduled.
 func (s *Session) CloseAfter(delay time.Duration, code transport.CloseCode, cause error) {
 	s.q.Lock()
 	defer s.q.Unlock()

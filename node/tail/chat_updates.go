@@ -9,36 +9,39 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ChatUpdate is a change to a small conversation that is not yet in the member's stored chat list. It is sent to the
-// subscribers of the member's [state.FeedChats] feed, but has no offset in that feed. If it is lost, the client finds
-// out when the change is stored and gets a feed entry. All sinks share one value and must not modify it.
+// ChatUpdate is a change to a small conversation that is not yet in a member's stored chat list. It is sent to the
+// subscribers of [state.FeedChats], the log that announces changes to that member's chat list. The update has no offset
+// in that log. If the update is lost, the client still learns of the change later, because storing the change adds an
+// entry to the log. All subscribers share one ChatUpdate value and must not modify it.
 type ChatUpdate struct {
 	state.ChatUpdate
 	Stored state.StoredChat
 	Size   int // encoded size in bytes
 }
 
-// ChatUpdateSink is a sink that accepts chat updates.
+// ChatUpdateSink is a [Sink] (the receiver of a session's subscriptions) that also accepts chat updates.
 type ChatUpdateSink interface {
 	// DeliverChatUpdate queues an update, or drops it.
 	DeliverChatUpdate(u *ChatUpdate)
 }
 
-// EncodedChatUpdate is the form of a [ChatUpdate] that is passed to the hub.
+// EncodedChatUpdate is the form of a [ChatUpdate] that is passed to the [Hub], which sends it from the shard's leader
+// to the edges. An [Edge] is the part of a node that subscribes for that node's sessions.
 type EncodedChatUpdate struct {
 	Log    state.LogKey
 	Update []byte // encoded by [state.AppendPeerValue]
 	Stored *state.StoredChat
 }
 
-// HasSubscribers reports whether some edge follows a log.
+// HasSubscribers reports whether any edge subscribes to a log.
 func (h *Hub) HasSubscribers(log state.LogKey) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.mu.interests[log] != nil
 }
 
-// SendChatUpdates queues updates for the edges that follow their logs, in one message for each edge.
+// SendChatUpdates queues each update for the edges that subscribe to its log. Each edge gets its updates in one
+// message.
 func (h *Hub) SendChatUpdates(updates []EncodedChatUpdate) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -57,10 +60,10 @@ func appendChatUpdate(b []byte, u *EncodedChatUpdate) []byte {
 	return prefixLength(state.AppendPeerValue(b, u.Stored), len(b))
 }
 
-// prefixLength inserts the length of b[from:] before it, which gives the format of [bin.AppendString].
-func prefixLength(b []byte, from int) []byte {
+// prefixLength inserts the length of b[start:] at index start. The result has the format of [bin.AppendString].
+func prefixLength(b []byte, start int) []byte {
 	var length [binary.MaxVarintLen64]byte
-	return slices.Insert(b, from, bin.AppendUvarint(length[:0], uint64(len(b)-from))...)
+	return slices.Insert(b, start, bin.AppendUvarint(length[:0], uint64(len(b)-start))...)
 }
 
 func readChatUpdate(r *bin.Reader, to receiver) {
@@ -73,7 +76,7 @@ func readChatUpdate(r *bin.Reader, to receiver) {
 	to.chatUpdated(log, u)
 }
 
-// chatUpdated delivers an update even to subscriptions that are not granted yet. That is safe because the
+// chatUpdated delivers an update even to subscriptions whose access check is still pending. That is safe because the
 // conversation's shard has built the update for this user.
 func (l *lockedTail) chatUpdated(log state.LogKey, u *ChatUpdate) {
 	f := l.logs[log]

@@ -6,11 +6,12 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// A chat update has no offset, so an edge that registers again cannot detect that it has missed one. A new leader
-// therefore keeps its first updates for the edges that have not reconnected yet.
+// After a leader change, each node's [Edge] reconnects to the new leader's [Hub] and subscribes again. A [ChatUpdate]
+// has no log offset, so an edge cannot detect that it has missed one in the meantime. The new leader's hub therefore
+// keeps its first updates for the edges that have not reconnected yet.
 const (
-	keepEarlyUpdates    = 3 * time.Second
-	maxEarlyUpdateBytes = 4 << 20 // beyond this, such an edge sees an update only once it is stored
+	keepEarlyUpdates    = 3 * time.Second // how long after the election the updates are kept
+	maxEarlyUpdateBytes = 4 << 20         // beyond this, a late edge sees a change only once it is in the stored chat list
 )
 
 // earlyChatUpdates holds the encoded records of those updates, in order for each log. A nil pointer keeps nothing.
@@ -35,6 +36,7 @@ func (e *earlyChatUpdates) of(log state.LogKey) []byte {
 	return e.records[log]
 }
 
+// keepChatUpdatesLocked starts keeping updates, and discards them after keepEarlyUpdates.
 func (h *Hub) keepChatUpdatesLocked() {
 	early := &earlyChatUpdates{records: map[state.LogKey][]byte{}}
 	h.mu.early = early
@@ -47,7 +49,8 @@ func (h *Hub) keepChatUpdatesLocked() {
 	})
 }
 
-// KeepsChatUpdates reports whether [Hub.SendChatUpdates] should also be given the updates of logs without subscribers.
+// KeepsChatUpdates reports whether the hub is currently keeping updates. If so, the caller should pass all updates to
+// [Hub.SendChatUpdates], even those for logs without subscribers.
 func (h *Hub) KeepsChatUpdates() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()

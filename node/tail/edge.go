@@ -15,14 +15,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Dialer locates hubs and opens streams to them.
+// Dialer opens streams to hubs. A [Hub] runs on a shard's leader, and pushes the new entries of the shard's logs.
 type Dialer interface {
 	// Shard returns the shard that owns a log, or false if the slot map is not known yet. Its results change only
 	// during [Edge.Reroute].
 	Shard(log state.LogKey) (wire.ShardID, bool)
-	// Open opens a stream to the hub of the shard's presumed leader. try counts consecutive attempts from 0. The leader
-	// hint may stay wrong indefinitely, so consecutive attempts must eventually reach every node that could be the
-	// leader.
+	// Open opens a stream to the hub of the shard's presumed leader. The parameter try is the number of the attempt,
+	// starting at 0. The cached leader may stay wrong indefinitely, so consecutive attempts must eventually reach every
+	// node that could be the leader.
 	Open(ctx context.Context, s wire.ShardID, try int) (Stream, error)
 }
 
@@ -33,8 +33,8 @@ type Options struct {
 	Silence time.Duration
 	// MaxPause is the longest backoff between attempts to open a stream. The backoff starts at 20ms. Default 250ms.
 	MaxPause time.Duration
-	// Reconnected is called when the stream to a shard is restored. While it was down, the edge may have been
-	// considered dead. Reconnected is optional and must not block.
+	// Reconnected is called when the stream to a shard is restored. While the stream was down, the shard's leader may
+	// have considered this node dead. Reconnected is optional and must not block.
 	Reconnected func(wire.ShardID)
 	// Tracer records the spans of messages. Nil: tracing is off.
 	Tracer *tracing.Tracer
@@ -61,21 +61,22 @@ func (o Options) withDefaults() Options {
 // Edge subscribes to logs for the sessions of its node, over one stream to the [Hub] of each shard in
 // which it has subscriptions.
 //
-// It encodes an entry once for all subscriptions that are up to date. It filters out the entries that a reader may not
-// see: other users' targeted messages, and membership notifications if the policy disables them. Every batch names its
-// interval (after, upto], so an entry that is absent from it is not for this reader.
+// The edge encodes an entry once for all subscriptions that are up to date. It filters out the entries that a reader
+// may not see: messages addressed only to other users, and membership notifications if the conversation's policy
+// disables them. Every [Batch] that it delivers names a range of offsets (after, upto]. So if an entry in that range is
+// absent from the batch, it is not meant for this reader.
 //
-// After a missing message number, 2.5 s of silence, a new leader or a lost stream, the edge registers all its
-// subscriptions again, and each client reads what it has missed. That work is linear in the subscriptions, even for a
-// paced log. An edge that does not know the leader tries all voters in turn, because a single voter's leader hint may
-// stay wrong indefinitely.
+// The edge registers all its subscriptions with the hub again after a gap in the stream's message numbers, 2.5 s of
+// silence, a new leader or a lost stream. Each client then reads what it has missed. That work is linear in the number
+// of subscriptions, even for a log whose deliveries are spread over time (see [pacer]). If the leader is unknown, the
+// edge tries all voters in turn, because a single voter may name the wrong leader indefinitely.
 type Edge struct {
 	dialer Dialer
 	opts   Options
 
 	ctx    context.Context //nolint:containedctx // parent of the tails, which start on first use
 	cancel context.CancelFunc
-	tails  sync.WaitGroup
+	tails  sync.WaitGroup // the goroutines of the [shardTail] of each shard, and of the pacers
 
 	routing sync.RWMutex // held for writing while the dialer's slot map changes: see Reroute
 
@@ -103,7 +104,7 @@ func (e *Edge) Close() {
 	e.tails.Wait()
 }
 
-// Request describes a subscription: which log to follow, and from which offset.
+// Request describes a subscription: which log to subscribe to, and from which offset.
 type Request struct {
 	Log     state.LogKey
 	User    wire.UserID
@@ -112,7 +113,8 @@ type Request struct {
 	Sink    Sink
 	Set     *Set          // the session's subscriptions, all with the same User and Sink
 	Into    *Subscription // optional preallocated storage, for creating many subscriptions at once
-	// WithList requests the start of the user's chat list along with the grant of its feed. It needs format level 20.
+	// WithList applies to a subscription to [state.FeedChats], the log of changes to the user's chat list. It requests
+	// the start of that list, which is returned in [Started.List]. It needs format level 20.
 	WithList bool
 	// Done is called once, when the subscription is granted or refused. It is called with one of the edge's locks held,
 	// so it must not block. The error is a *kernel.RefusedError.
@@ -140,6 +142,7 @@ func (e *Edge) Subscribe(r Request) (*Subscription, error) {
 // Unsubscribe ends a subscription. If its Done has not been called yet, it never will be.
 func (e *Edge) Unsubscribe(s *Subscription) { unsubscribe(s) }
 
+// tail returns the edge's state for a shard, and starts its stream on first use. It returns nil after Close.
 func (e *Edge) tail(s wire.ShardID) *shardTail {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -157,7 +160,7 @@ func (e *Edge) tail(s wire.ShardID) *shardTail {
 	return t
 }
 
-// Follows returns the number of logs that the edge follows, and the number of subscriptions to them.
+// Follows returns the number of logs that the edge subscribes to, and the number of subscriptions to them.
 func (e *Edge) Follows() (logs, subscriptions int) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -204,8 +207,8 @@ func (t *shardTail) serve(ctx context.Context, stream Stream) (received bool, _ 
 	})
 	err := t.receive(stream, func() {
 		silence.Reset(t.edge.opts.Silence)
-		// Register only after the first message, because only a leader's hub sends any. Registering with each node that
-		// is tried would encode all subscriptions many times during an election.
+		// Register the subscriptions only after the first message, because only a leader's hub sends messages.
+		// Registering with each node that is tried would encode all subscriptions many times during an election.
 		if !received && t.connected() {
 			t.edge.opts.Reconnected(t.shard)
 		}

@@ -8,27 +8,29 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// delivery is one push that is being delivered to a log's subscriptions. Subscriptions at the same offset share one
-// batch.
+// delivery is one [push] (consecutive new entries of a log) that is being delivered to the log's subscriptions.
+// Subscriptions at the same offset share one [Batch].
 type delivery struct {
 	push      push
-	upto      wire.Offset
-	last      wire.Offset
+	upto      wire.Offset  // the offset of the push's last entry
+	last      wire.Offset  // the log's highest offset that this node has seen
 	policy    state.Policy // only the fields that affect visibility
 	selective bool         // some entry is hidden from some readers, or differs between readers
 	withheld  bool         // some entry changes chat lists, although most members do not see it
-	oldest    wire.Offset  // lowest offset of any message that the entries refer to
-	shared    []*Batch     // unfiltered batches, one for each distinct After
+	oldest    wire.Offset  // lowest offset of an earlier message that an entry refers to, such as the target of an edit
+	shared    []*Batch     // unfiltered batches, one for each distinct value of [Batch.After]
 }
 
-// setNotices records the policy's Notices flag as of an offset. It ignores an older value, because pushes and answers
-// can overtake each other.
+// setNotices records whether members see membership notifications ([state.Policy.Notices]), as of the given offset. It
+// ignores a value from a lower offset. Values come both from pushes and from the leader's answers to subscription
+// requests, and those can overtake each other.
 func (f *followedLog) setNotices(on bool, at wire.Offset) {
 	if at >= f.noticesAt {
 		f.notices, f.noticesAt = on, at
 	}
 }
 
+// isSelective reports whether an entry may be hidden from some readers, or differ between readers.
 func (f *followedLog) isSelective(e *state.Entry) bool {
 	if e.Kind.IsNotice() {
 		return !f.notices
@@ -36,12 +38,14 @@ func (f *followedLog) isSelective(e *state.Entry) bool {
 	return e.IsSelective()
 }
 
-// isWithheld reports whether an entry is a membership change that only the users involved see, or a change to a
-// community's topics.
+// isWithheld reports whether an entry changes chat lists although most members do not see it. That is a membership
+// change that only the users involved see, or a change to a community's topics (its sub-conversations).
 func (f *followedLog) isWithheld(e *state.Entry) bool {
 	return e.Kind.IsNotice() && !f.notices || e.Kind == state.EntryTopicActivity
 }
 
+// oldestMessage returns the lowest offset of an earlier message that an entry refers to. If there is none, it returns
+// the highest possible offset.
 func oldestMessage(entries []*state.Entry) wire.Offset {
 	oldest := wire.Offset(math.MaxUint64)
 	for _, e := range entries {
@@ -60,11 +64,12 @@ func (t *shardTail) deliverLocked(sub *Subscription, d *delivery) {
 	if sub.status != active || sub.seen >= d.upto || sub.mayBeRevoked() {
 		return
 	}
-	gone := removal(sub.set.user, max(sub.seen, sub.granted), d.push.entries)
+	removedAt := removalOffset(sub.set.user, max(sub.seen, sub.granted), d.push.entries)
 	if sub.behind || sub.seen < d.push.after {
-		// The sink gets a "behind" batch once its queue has space. That batch covers this push too.
-		if gone > 0 {
-			t.endLocked(sub, gone)
+		// The subscription has missed entries. Once its session's queue has space, the session gets a batch with
+		// [Batch.Behind] set, which makes the client read the log. That batch covers this push too.
+		if removedAt > 0 {
+			t.endLocked(sub, removedAt)
 			return
 		}
 		t.markBehindLocked(sub)
@@ -75,7 +80,7 @@ func (t *shardTail) deliverLocked(sub *Subscription, d *delivery) {
 			sink.MembershipChanged()
 		}
 	}
-	b := d.batch(sub, gone)
+	b := d.batch(sub, removedAt)
 	if len(b.Entries) == 0 && !b.Ended {
 		sub.seen = b.Upto // nothing for this reader; the next batch begins where the last one ended
 		return
@@ -90,15 +95,15 @@ func (t *shardTail) deliverLocked(sub *Subscription, d *delivery) {
 	}
 }
 
-// batch returns the part of the push that a subscription may see. If gone is not 0, the subscription ends at that
+// batch returns the part of the push that a subscription may see. If removedAt is not 0, the subscription ends at that
 // offset.
-func (d *delivery) batch(sub *Subscription, gone wire.Offset) *Batch {
-	if sub.seen == d.push.after && gone == 0 && !d.selective && d.oldest > sub.from {
+func (d *delivery) batch(sub *Subscription, removedAt wire.Offset) *Batch {
+	if sub.seen == d.push.after && removedAt == 0 && !d.selective && d.oldest > sub.from {
 		return d.sharedAfter(sub.sent)
 	}
 	b := &Batch{Log: d.push.log, After: sub.sent, Upto: d.upto, Last: d.last}
-	if gone > 0 {
-		b.Upto, b.Ended = gone, true
+	if removedAt > 0 {
+		b.Upto, b.Ended = removedAt, true
 	}
 	for _, e := range d.push.entries {
 		if e.Offset <= sub.seen || e.Offset > b.Upto || e.Target != 0 && e.Message != nil && e.Message.Offset <= sub.from {
@@ -113,8 +118,8 @@ func (d *delivery) batch(sub *Subscription, gone wire.Offset) *Batch {
 	return b
 }
 
-// sharedAfter returns the shared, unfiltered batch for subscriptions whose last batch ended at after. That is usually
-// where the push begins. It is earlier if the entries in between were hidden from the reader.
+// sharedAfter returns the shared, unfiltered batch for subscriptions whose last batch ended at the given offset. That
+// offset is usually where the push begins. It is lower if the entries in between were hidden from the reader.
 func (d *delivery) sharedAfter(after wire.Offset) *Batch {
 	for _, b := range d.shared {
 		if b.After == after {
@@ -126,7 +131,8 @@ func (d *delivery) sharedAfter(after wire.Offset) *Batch {
 	return b
 }
 
-// noteRemoval records whether entries remove or re-add the user while the registration is unanswered.
+// noteRemoval records whether the entries remove or re-add the user. It is called while the subscription is waiting for
+// the leader to grant it.
 func (s *Subscription) noteRemoval(entries []*state.Entry) {
 	for _, e := range entries {
 		switch {
@@ -138,9 +144,9 @@ func (s *Subscription) noteRemoval(entries []*state.Entry) {
 	}
 }
 
-// removal returns the offset of the first entry past after that ends the user's membership, or 0. A user who is
-// re-added in the same push must subscribe again.
-func removal(user wire.UserID, after wire.Offset, entries []*state.Entry) wire.Offset {
+// removalOffset returns the offset of the first entry that ends the user's membership, or 0. It considers only entries
+// above the given offset. A user who is re-added in the same push must subscribe again.
+func removalOffset(user wire.UserID, after wire.Offset, entries []*state.Entry) wire.Offset {
 	for _, e := range entries {
 		if e.Offset > after && removes(e, user) {
 			return e.Offset
@@ -153,8 +159,8 @@ func removes(e *state.Entry, user wire.UserID) bool {
 	return e.Kind == state.EntryDestroyed || e.Kind == state.EntryMembersRemoved && slices.Contains(e.Users, user)
 }
 
-// endLocked delivers a final batch that ends at upto, and removes the subscription. The client must read any
-// undelivered entries up to that offset from the log.
+// endLocked delivers a final batch that ends at the given offset, and removes the subscription. The client must read
+// any undelivered entries up to that offset from the log.
 func (t *shardTail) endLocked(sub *Subscription, upto wire.Offset) {
 	b := &Batch{Log: sub.follow.log, After: sub.sent, Upto: max(upto, sub.sent), Last: sub.follow.last, Ended: true}
 	b.Behind = b.Upto > b.After

@@ -2,31 +2,35 @@ package tail
 
 import "github.com/quorate/quorate/shard/state"
 
-// FeedGrants grants subscriptions to change feeds together with their current data, which saves the
-// subscriber a query. It returns a grant for each log.
+// FeedGrants grants subscriptions to change feeds, and returns one [Grant] for each log. A change feed is a log that
+// announces changes to a user's profile or chat list. Each grant includes the current profile or chat list, which saves
+// the subscriber a query.
 type FeedGrants func(logs []state.LogKey) ([]Grant, error)
 
-// UseFeedGrants sets the function that answers registrations that request a feed's data. Call it before [Hub.Serve].
-// Without it, such registrations are answered without data.
+// UseFeedGrants sets the function that answers registrations (subscription requests) that also request a change feed's
+// current data. Without such a function, they are answered without the data. Call UseFeedGrants before [Hub.Serve].
 func (h *Hub) UseFeedGrants(grants FeedGrants) { h.feedGrants = grants }
 
-// wantsProfile reports whether a registration comes from a node's profile cache, which names no user. Earlier releases
-// always name a user, and cannot decode an answer that has a name and an avatar.
+// wantsProfile reports whether a registration requests the user's name and avatar. Such a registration comes from a
+// node's profile cache, and is recognized by its empty user field. Earlier releases always fill that field, and cannot
+// decode an answer that has a name and an avatar.
 func (g registration) wantsProfile() bool { return g.log.Pulse == state.FeedProfile && g.user == "" }
 
+// wantsData reports whether a registration requests a profile, or the subscriber's own chat list.
 func (g registration) wantsData() bool {
 	return g.wantsProfile() || g.withList && g.log.Pulse == state.FeedChats && g.user == g.log.User
 }
 
-// answerFeeds answers all registrations in one message that request a feed's data. Their interests are already
-// recorded. They are read in one call, because opening the store costs more than reading a row.
+// answerFeeds answers the registrations that request a change feed's data and arrived in the current message. The hub
+// has already recorded their subscriptions. All their data is read in one call, because opening the store costs more
+// than reading a row.
 func (w *requestHandler) answerFeeds() error {
-	if len(w.feeds) == 0 {
+	if len(w.dataRegistrations) == 0 {
 		return nil
 	}
-	logs := make([]state.LogKey, len(w.feeds))
-	for i := range w.feeds {
-		logs[i] = w.feeds[i].log
+	logs := make([]state.LogKey, len(w.dataRegistrations))
+	for i := range w.dataRegistrations {
+		logs[i] = w.dataRegistrations[i].log
 	}
 	grants, err := w.hub.feedGrants(logs)
 	if err != nil {
@@ -34,9 +38,9 @@ func (w *requestHandler) answerFeeds() error {
 	}
 	var records []byte
 	for i := range grants {
-		records = answerOf(w.feeds[i].id, &grants[i]).append(records)
+		records = answerOf(w.dataRegistrations[i].id, &grants[i]).append(records)
 	}
-	w.feeds = nil
+	w.dataRegistrations = nil
 	w.hub.mu.Lock()
 	defer w.hub.mu.Unlock()
 	w.feed.add(records)

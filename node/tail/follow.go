@@ -8,19 +8,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// followedLog is an edge's state for one log that it follows. The lock of its tail guards the mutable fields.
+// followedLog is an [Edge]'s state for one log that it subscribes to. It belongs to the [shardTail] of the log's shard,
+// and the lock of that shardTail guards the mutable fields.
 type followedLog struct {
-	tail   atomic.Pointer[shardTail] // changed by Edge.Reroute, with the old and the new tail locked
+	tail   atomic.Pointer[shardTail] // changed by Edge.Reroute, with both the old and the new shardTail locked
 	log    state.LogKey
 	last   wire.Offset // the highest offset that the edge has seen
 	subs   []*Subscription
-	byUser map[wire.UserID][]*Subscription // index of subs; nil while there are few
+	byUser map[wire.UserID][]*Subscription // subs by user; nil as long as there are few subscriptions
 
 	notices   bool                // members see membership notifications
-	noticesAt wire.Offset         // the offset at which notices was last set
-	present   map[wire.UserID]int // subscriptions per user, if the hub counts viewers
-	wills     *receivedWills      // nil until a will arrives
-	backlog   *backlog            // nil: the log was never paced
+	noticesAt wire.Offset         // the offset at which the field notices was last set
+	present   map[wire.UserID]int // for a chat room: the number of subscriptions of each viewer
+	wills     *receivedWills      // the messages sent on behalf of disconnected users (see [Will]); nil until one arrives
+	backlog   *backlog            // updates that a [pacer] has yet to deliver; nil if the log never needed one
 }
 
 func newFollowedLog(t *shardTail, log state.LogKey) *followedLog {
@@ -29,7 +30,7 @@ func newFollowedLog(t *shardTail, log state.LogKey) *followedLog {
 	return f
 }
 
-// lock locks and returns the tail that currently owns the log.
+// lock locks and returns the shardTail that currently owns the log.
 func (f *followedLog) lock() *shardTail {
 	for {
 		t := f.tail.Load()

@@ -17,57 +17,59 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Stream is either end of a stream between an edge and a hub. Send blocks while the other end is not reading. Close
-// unblocks pending calls of Send and Recv.
+// Stream is either end of a stream between an [Edge] and a [Hub]. Send blocks as long as the other end is not reading.
+// Close unblocks pending calls of Send and Recv.
 type Stream interface {
 	Send(message []byte) error
 	Recv() ([]byte, error)
 	Close() error
 }
 
-// heartbeatInterval is how often an idle hub sends a message without records.
+// heartbeatInterval is how often an idle hub sends an empty message.
 const heartbeatInterval = time.Second
 
-// maxFeedBytes limits the records queued for one edge. On overflow the whole queue is dropped, and the edge registers
-// everything again.
+// maxFeedBytes limits the data queued for one edge. On overflow the whole queue is dropped, and the edge registers all
+// its subscriptions again.
 const maxFeedBytes = 8 << 20
 
 // ErrNotLeading is returned by [Hub.Serve] if the hub's replica is not the leader.
 var ErrNotLeading = errors.New("tail: the replica does not lead")
 
-// Hub sends the new entries of a shard's logs to the edges that subscribe to them. It serves only while
-// its replica leads.
+// Hub sends the new entries of a shard's logs to the edges that subscribe to them. (An edge holds the subscriptions of
+// one node's sessions, and is said to follow their logs.) The hub serves only while its replica is the leader. For each
+// connected edge it keeps a [feed], which queues encoded records for that edge.
 //
-//  1. An [Edge] registers a subscription. The hub records it first, and then reads from the state
-//     whether the user may read the log and where it ends. So nothing falls between this grant and the
-//     first push.
-//  2. After each commit, the state machine reports what it has appended. The hub encodes each
-//     subscribed log's entries once, and adds them to the feed of each edge. Apply never waits for a
-//     feed.
-//  3. Each feed sends all that is waiting as one numbered message, and at least one a second.
+// First, an [Edge] registers a subscription. The hub records it, and only then reads from the state whether the user
+// may read the log and where the log ends. It sends that answer, the [Grant], to the edge. So no entry falls between
+// the grant and the first push of new entries.
 //
-// The hub does not confirm its leadership for a grant or a push. If it was deposed, the edge registers
-// again at the next leader, whose grant shows what is missing.
+// Then, after each commit, the state machine reports the entries that it has appended. The hub encodes each subscribed
+// log's entries once, and adds them to the feed of each edge. The state machine never waits for a feed.
+//
+// Finally, each feed sends all its queued records as one numbered message. It sends at least one message a second.
+//
+// The hub does not confirm its leadership for a grant or a push. If it was deposed, the edge registers again at the
+// next leader, whose grant shows which entries are missing.
 type Hub struct {
-	access     Access
-	feedGrants FeedGrants    // may be nil
-	seed       maphash.Seed  // for userHash
-	moves      chan struct{} // signaled when mu.moved or the leadership changes
+	access          Access
+	feedGrants      FeedGrants    // may be nil
+	seed            maphash.Seed  // for userHash
+	presenceChanged chan struct{} // signaled when mu.presenceChanges or the leadership changes
 
 	mu struct {
 		sync.Mutex
-		leading   bool
-		since     time.Time // when the replica last became the leader
-		interests map[state.LogKey]*interest
-		app       wire.AppID // app of the newest interest, so that interests can share the string
-		feeds     map[*feed]struct{}
-		index     uint64
-		online    map[wire.AppID]int // number of followed user logs, by app
-		visited   map[string]bool    // edge incarnations that had a stream since the last call of Places
-		wills     keptWills
-		early     *earlyChatUpdates // nil except just after becoming the leader
-		scratch   []byte
-		moved     map[state.LogKey]time.Time // when each user's presence last may have changed: see online_offline.go
+		leading         bool
+		since           time.Time // when the replica last became the leader
+		interests       map[state.LogKey]*interest
+		app             wire.AppID // app of the newest interest, so that interests can share the string
+		feeds           map[*feed]struct{}
+		index           uint64             // the last Raft index that was applied
+		online          map[wire.AppID]int // number of followed user logs, by app
+		visited         map[string]bool    // the edge processes (see [Hub.Serve]) that had a stream since the last call of Places
+		wills           keptWills          // recent messages on behalf of disconnected users; see [Will]
+		early           *earlyChatUpdates  // updates kept for edges that reconnect late; nil except just after an election
+		scratch         []byte
+		presenceChanges map[state.LogKey]time.Time // when each user may last have come online or gone offline
 	}
 }
 
@@ -75,12 +77,12 @@ type Hub struct {
 type interest struct {
 	log      state.LogKey
 	feeds    []*feed
-	audience *audience // nil unless users have followed a chat room
+	audience *audience // the viewers of a chat room; nil for other logs, and until the first viewer arrives
 }
 
 // NewHub returns the hub for a replica that is not the leader yet.
 func NewHub(access Access) *Hub {
-	h := &Hub{access: access, seed: maphash.MakeSeed(), moves: make(chan struct{}, 1)}
+	h := &Hub{access: access, seed: maphash.MakeSeed(), presenceChanged: make(chan struct{}, 1)}
 	h.mu.interests = map[state.LogKey]*interest{}
 	h.mu.feeds = map[*feed]struct{}{}
 	h.mu.online = map[wire.AppID]int{}
@@ -96,8 +98,8 @@ func (h *Hub) Lead(leading bool) {
 		h.mu.since = time.Now()
 		h.keepChatUpdatesLocked()
 	}
-	h.mu.leading, h.mu.moved = leading, nil
-	h.signalMoves()
+	h.mu.leading, h.mu.presenceChanges = leading, nil
+	h.signalPresenceChange()
 	var ended []*feed
 	if !leading {
 		h.mu.early = nil
@@ -117,7 +119,7 @@ func (h *Hub) Applied(a state.Applied) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.mu.index = a.Index
-	h.mu.wills.tidy()
+	h.mu.wills.expireIfDue()
 	h.recheckProfilesLocked(a.Appended)
 	if len(h.mu.interests) == 0 {
 		return
@@ -139,14 +141,14 @@ func (h *Hub) Applied(a state.Applied) {
 		}
 		first = next
 	}
-	h.sendPiecesLocked(a.Pieces) // after the entries, which may have removed a reader
+	h.sendPiecesLocked(a.Pieces) // after the entries, because an entry may have removed a reader
 	for i := range a.Cursors {
 		h.sendCursorLocked(cursorOf(&a.Cursors[i]))
 	}
 }
 
-// sendCursorLocked queues a cursor for the edges that follow its log. If read receipts are off, only edges that may
-// follow the log for the cursor's user get it.
+// sendCursorLocked queues a member's read and delivery cursors for the edges that follow the conversation's log. If
+// read receipts are off, it skips the edges on which that member has certainly not subscribed to the log.
 func (h *Hub) sendCursorLocked(c cursor) {
 	i := h.mu.interests[c.log]
 	if i == nil {
@@ -223,7 +225,7 @@ func (h *Hub) DropNext() {
 }
 
 // Serve serves one edge until its stream ends, ctx is done or the replica loses leadership. It closes the stream. The
-// incarnation identifies one run of the edge's process.
+// parameter incarnation identifies one run of the edge's process.
 func (h *Hub) Serve(ctx context.Context, edge wire.NodeID, incarnation string, stream Stream) error {
 	f := &feed{edge: edge, incarnation: incarnation, ready: make(chan struct{}, 1), done: make(chan struct{}), logs: map[*interest]*edgeInterest{}}
 	h.mu.Lock()
@@ -264,16 +266,16 @@ func (h *Hub) serveRequests(f *feed, stream Stream) error {
 
 // requestHandler handles the requests of one edge.
 type requestHandler struct {
-	hub    *Hub
-	feed   *feed
-	failed error          // error from an access check; it ends the stream
-	feeds  []registration // the current message's registrations, for answerFeeds
+	hub               *Hub
+	feed              *feed
+	failed            error          // error from an access check; it ends the stream
+	dataRegistrations []registration // the current message's registrations that are left to answerFeeds
 }
 
 func (w *requestHandler) register(g registration) {
 	if g.wantsData() && w.hub.feedGrants != nil {
 		w.hub.addInterest(w.feed, &g)
-		w.feeds = append(w.feeds, g)
+		w.dataRegistrations = append(w.dataRegistrations, g)
 		return
 	}
 	if err := w.hub.register(w.feed, g); err != nil {
@@ -291,17 +293,18 @@ func (w *requestHandler) presence(p presence) {
 	}
 }
 
-// register records the interest before it reads the state, so that every entry after the answer's offset is pushed.
+// register answers a registration. It records the subscription before it reads the state, so that every entry after the
+// offset in the answer is pushed.
 func (h *Hub) register(f *feed, g registration) error {
-	late := mutant.On(mutant.LateInterest) // a planted bug, see package mutant
-	if !late {
+	recordAfterRead := mutant.On(mutant.LateInterest) // a planted bug, see package mutant
+	if !recordAfterRead {
 		h.addInterest(f, &g)
 	}
 	grant, err := h.access(g.log, g.user)
 	if err != nil {
 		return err
 	}
-	if late {
+	if recordAfterRead {
 		mutant.Pause()
 		h.addInterest(f, &g)
 	}
@@ -312,8 +315,8 @@ func (h *Hub) register(f *feed, g registration) error {
 	return nil
 }
 
-// addInterest records that an edge follows a log for a user. If the log is new to the edge, it also queues the log's
-// retained wills and chat updates.
+// addInterest records that an edge follows a log for a user. If the log is new to the edge, it also queues the wills
+// and chat updates that the hub has kept for that log.
 func (h *Hub) addInterest(f *feed, g *registration) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -336,6 +339,7 @@ func (h *Hub) addInterest(f *feed, g *registration) {
 	}
 }
 
+// interestLocked returns the interest for a log, creating it if needed.
 func (h *Hub) interestLocked(log state.LogKey) *interest {
 	if i := h.mu.interests[log]; i != nil {
 		return i
@@ -348,7 +352,7 @@ func (h *Hub) interestLocked(log state.LogKey) *interest {
 	h.mu.interests[log] = i
 	if isUserLog(log) {
 		h.mu.online[log.App]++
-		h.movedLocked(log)
+		h.notePresenceChangeLocked(log)
 	}
 	return i
 }
@@ -361,8 +365,8 @@ func (h *Hub) feedsLocked(log state.LogKey) []*feed {
 	return nil
 }
 
-// Places returns the incarnations of the edges that are connected now, or were at any time since the last call. So an
-// edge that connects and disconnects between two calls is included.
+// Places returns the incarnations (see [Hub.Serve]) of the edges that are connected now, or were at any time since the
+// last call. So an edge that connects and disconnects between two calls is included.
 func (h *Hub) Places() map[string]bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -397,7 +401,7 @@ func (h *Hub) dropLocked(f *feed, i *interest) {
 	if !isUserLog(i.log) {
 		return
 	}
-	h.movedLocked(i.log)
+	h.notePresenceChangeLocked(i.log)
 	if h.mu.online[i.log.App]--; h.mu.online[i.log.App] == 0 {
 		delete(h.mu.online, i.log.App)
 	}
@@ -407,7 +411,8 @@ func (h *Hub) removeFeed(f *feed) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	delete(h.mu.feeds, f)
-	// The map's order depends on addresses, which a replay of the simulator does not repeat.
+	// Sort the logs to keep the simulator deterministic. The map's order depends on memory addresses, which differ
+	// between runs.
 	byUser := func(a, b *interest) int {
 		return cmp.Or(cmp.Compare(a.log.User, b.log.User), cmp.Compare(a.log.App, b.log.App))
 	}
@@ -419,7 +424,7 @@ func (h *Hub) removeFeed(f *feed) {
 // edgeInterest holds the users for whom one edge follows a log.
 type edgeInterest struct {
 	users   userFilter               // users who have registered on that edge
-	present map[wire.UserID]struct{} // users who are subscribed now, if viewers are counted
+	present map[wire.UserID]struct{} // for a chat room: the users who are subscribed now
 }
 
 // feed is the outgoing queue and the interests of one edge.
@@ -427,7 +432,7 @@ type feed struct {
 	edge        wire.NodeID
 	incarnation string                      // identifies one run of the edge's process
 	logs        map[*interest]*edgeInterest // the value is nil for a user log; guarded by the hub's mu
-	ready       chan struct{}               // there is something to send
+	ready       chan struct{}               // signaled when there is something to send
 
 	dropNext atomic.Bool   // fault injection: drop the next message
 	done     chan struct{} // closed by end
@@ -435,12 +440,12 @@ type feed struct {
 	mu struct {
 		sync.Mutex
 		records []byte
-		lost    bool
+		lost    bool // the queue has overflowed since the last message
 		ended   bool
 	}
 }
 
-// add queues a record. If that would exceed maxFeedBytes, it drops the whole queue and sets lost.
+// add queues a record. If that would exceed maxFeedBytes, it drops the whole queue and sets f.mu.lost.
 func (f *feed) add(record []byte) {
 	f.mu.Lock()
 	if len(f.mu.records)+len(record) > maxFeedBytes {
@@ -499,7 +504,7 @@ func (h *Hub) take(f *feed, number uint64, buffer []byte) []byte {
 	defer h.mu.Unlock()
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	buffer = head{number: number, index: h.mu.index, lost: f.mu.lost}.append(buffer)
+	buffer = messageHeader{number: number, index: h.mu.index, lost: f.mu.lost}.append(buffer)
 	if f.mu.lost {
 		buffer = h.mu.wills.appendTo(buffer, func(log state.LogKey) bool { return slices.Contains(h.feedsLocked(log), f) })
 	}

@@ -8,15 +8,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Presence is derived from subscriptions. An edge follows the log of each of its users, so a user whose log is followed
-// is online. Chat rooms have no stored members, so edges also report which of their users follow a room. All of this is
-// kept in memory, and is discarded when the edge's stream or the hub's leadership ends.
+// Presence is derived from subscriptions. Each node's [Edge] subscribes to ("follows") the log of each user who has a
+// session on that node. So for the shard leader's [Hub], a user is online if some edge follows their log. Chat rooms
+// have no stored members, so edges also report which of their users follow a room. Those users are the room's viewers.
+// All of this is kept in memory, and is discarded when the edge's stream or the hub's leadership ends.
 
-// settleFor is how long a new leader's presence data counts as incomplete. Edges reconnect within that time.
-const settleFor = time.Second
+// presenceWarmUp is how long a new leader's presence data is considered incomplete. Edges reconnect within that time.
+const presenceWarmUp = time.Second
 
-// Online returns the given users whose logs are followed. The result known is false unless the replica has been the
-// leader for long enough to have complete data.
+// Online returns those of the given users who are online. The second result reports whether the hub's data is complete,
+// which it is once the replica has been the leader for long enough.
 func (h *Hub) Online(app wire.AppID, users []wire.UserID) (online []wire.UserID, known bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -25,33 +26,34 @@ func (h *Hub) Online(app wire.AppID, users []wire.UserID) (online []wire.UserID,
 			online = append(online, u)
 		}
 	}
-	return online, h.settledLocked()
+	return online, h.isPresenceCompleteLocked()
 }
 
-// Edges returns the nodes on which a user has sessions. See [Hub.Online] for known.
+// Edges returns the nodes on which a user has sessions, and whether the hub's data is complete.
 func (h *Hub) Edges(app wire.AppID, user wire.UserID) (edges []wire.NodeID, known bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, f := range h.feedsLocked(state.LogKey{App: app, User: user}) {
 		edges = append(edges, f.edge)
 	}
-	return edges, h.settledLocked()
+	return edges, h.isPresenceCompleteLocked()
 }
 
-// OnlineCount returns the number of an app's online users in the hub's shard.
+// OnlineCount returns the number of an app's online users in the hub's shard, and whether the hub's data is complete.
 func (h *Hub) OnlineCount(app wire.AppID) (count int, known bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.mu.online[app], h.settledLocked()
+	return h.mu.online[app], h.isPresenceCompleteLocked()
 }
 
-// Present returns the number of a chat room's viewers, and up to limit of them, chosen arbitrarily.
+// Present returns the number of a chat room's viewers, an arbitrary selection of at most limit viewers, and whether the
+// hub's data is complete.
 func (h *Hub) Present(log state.LogKey, limit int) (count int, users []wire.UserID, known bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	a := h.audienceLocked(log)
 	if a == nil {
-		return 0, nil, h.settledLocked()
+		return 0, nil, h.isPresenceCompleteLocked()
 	}
 	for u := range a.viewers {
 		if len(users) == limit {
@@ -59,24 +61,25 @@ func (h *Hub) Present(log state.LogKey, limit int) (count int, users []wire.User
 		}
 		users = append(users, u)
 	}
-	return len(a.viewers), users, h.settledLocked()
+	return len(a.viewers), users, h.isPresenceCompleteLocked()
 }
 
-// FollowedElsewhere reports whether an edge other than the given one follows a log. For a user log, that means that the
-// user has a session on another node. A positive result is always known. A negative one is known under the same
-// condition as in [Hub.Online].
+// FollowedElsewhere reports whether an edge other than the given one follows a log. For a user's log, that means that
+// the user has a session on another node. The second result reports whether the first is certain. It is true if such an
+// edge was found, or if the hub's data is complete.
 func (h *Hub) FollowedElsewhere(log state.LogKey, edge wire.NodeID) (elsewhere, known bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	elsewhere = slices.ContainsFunc(h.feedsLocked(log), func(f *feed) bool { return f.edge != edge })
-	return elsewhere, elsewhere || h.settledLocked()
+	return elsewhere, elsewhere || h.isPresenceCompleteLocked()
 }
 
-// Followed reports whether any edge follows a log. See [Hub.FollowedElsewhere] for known.
+// Followed reports whether any edge follows a log, and whether that result is certain; see [Hub.FollowedElsewhere].
 func (h *Hub) Followed(log state.LogKey) (followed, known bool) { return h.FollowedElsewhere(log, "") }
 
-func (h *Hub) settledLocked() bool {
-	return h.mu.leading && time.Since(h.mu.since) >= settleFor
+// isPresenceCompleteLocked reports whether the edges have had time to reconnect since the last election.
+func (h *Hub) isPresenceCompleteLocked() bool {
+	return h.mu.leading && time.Since(h.mu.since) >= presenceWarmUp
 }
 
 // arrive records that a user follows a log on an edge. All of the user's sessions on that edge count as one.
@@ -91,7 +94,7 @@ func (h *Hub) arrive(f *feed, log state.LogKey, user wire.UserID) {
 	if here == nil {
 		return // the edge has dropped the log
 	}
-	if _, there := here.present[user]; there {
+	if _, isViewer := here.present[user]; isViewer {
 		return // already recorded
 	}
 	if here.present == nil {
@@ -116,14 +119,15 @@ func (h *Hub) leave(f *feed, log state.LogKey, user wire.UserID) {
 	if here == nil {
 		return
 	}
-	if _, there := here.present[user]; there {
+	if _, isViewer := here.present[user]; isViewer {
 		delete(here.present, user)
 		i.audience.leave(user)
 	}
 }
 
-// arrivedLocked counts a granted subscription as a viewer. It notifies the hub if this is the user's first one.
-func (t *shardTail) arrivedLocked(sub *Subscription) {
+// addViewerLocked runs on the edge, and counts a granted subscription as a viewer of its room. It notifies the hub if
+// this is the user's first subscription to the room.
+func (t *shardTail) addViewerLocked(sub *Subscription) {
 	f, user := sub.follow, sub.set.user
 	if sub.counted || user == "" {
 		return
@@ -137,8 +141,8 @@ func (t *shardTail) arrivedLocked(sub *Subscription) {
 	}
 }
 
-// leftLocked undoes arrivedLocked.
-func (t *shardTail) leftLocked(sub *Subscription) {
+// removeViewerLocked undoes addViewerLocked.
+func (t *shardTail) removeViewerLocked(sub *Subscription) {
 	f, user := sub.follow, sub.set.user
 	if !sub.counted {
 		return
@@ -150,8 +154,9 @@ func (t *shardTail) leftLocked(sub *Subscription) {
 	}
 }
 
-// recountLocked resets the viewer counts, because the hub of a new stream has none.
-func (t *shardTail) recountLocked() {
+// resetViewersLocked resets the edge's viewer counts. It is called for a new stream, because the hub has no viewers
+// recorded for that stream.
+func (t *shardTail) resetViewersLocked() {
 	for _, f := range t.logs {
 		f.present = nil
 		for _, sub := range f.subs {

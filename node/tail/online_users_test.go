@@ -25,7 +25,7 @@ func inRoom(t *testing.T, users int, test func(t *testing.T, w *world)) {
 		for i := range users {
 			w.logs[room].members[user(i)] = true // the fixture's word for "may follow"
 		}
-		time.Sleep(settleFor) // of the bubble's clock
+		time.Sleep(presenceWarmUp) // of the bubble's clock
 		test(t, w)
 	})
 }
@@ -186,8 +186,8 @@ func TestOnline(t *testing.T) {
 		e1, e2 := w.edge(), w.edge()
 		one, two := follow(e1, "ann"), follow(e2, "ann")
 		follow(e1, "ben")
-		want(false, "ann", "ben") // the hub leads for too short a time to know of all edges
-		time.Sleep(settleFor)     // of the bubble's clock
+		want(false, "ann", "ben")  // the hub leads for too short a time to know of all edges
+		time.Sleep(presenceWarmUp) // of the bubble's clock
 		want(true, "ann", "ben")
 		one.set.Close()
 		want(true, "ann", "ben")

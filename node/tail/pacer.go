@@ -10,59 +10,61 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A socket write costs far more than the entries in it. So a log with many subscriptions is not
-// pushed to all of them at once. A pacer visits them in rounds, and gives each everything that has
-// arrived since its last visit. The writes are then independent of the message rate, and are spread
-// evenly, so other logs never wait behind more than one chunk of them.
+// A socket write costs far more than the log entries in it. So the new entries of a log with many subscriptions are not
+// pushed to all of them at once. Instead the log is paced: a [pacer] visits the subscriptions in rounds, and gives each
+// one everything that has arrived since its last visit. The number of writes is then independent of the message rate.
+// The writes are also spread evenly over time, so other logs wait for at most visitChunk of them.
 //
 // Users who are named in an entry get it at once. So senders see their own messages, and a ban ends a subscription,
 // without waiting for a round.
 const (
-	// pacedFrom is the number of subscriptions on one edge at which pacing of a log starts.
+	// pacedFrom is the number of subscriptions to one log, on one node, at which pacing of that log starts.
 	pacedFrom = 512
 	// A round takes visitInterval for each subscription, up to maxRound. It takes longer on a node
 	// that cannot keep up, which makes the batches larger and cheaper.
 	visitInterval = 120 * time.Microsecond
 	maxRound      = 600 * time.Millisecond
-	// visitChunk is how many subscriptions are visited under one hold of the shard's lock.
+	// visitChunk is how many subscriptions are visited before the [shardTail]'s lock is released.
 	visitChunk = 32
 	// minPacerSleep is the shortest sleep. It saves wake-ups, each of which costs as much as several writes.
 	minPacerSleep = 5 * time.Millisecond
-	// maxPacerLag is how much lost time a pacer makes up for.
+	// maxPacerLag is how far behind schedule a pacer may be and still catch up by skipping its sleeps.
 	maxPacerLag = 50 * time.Millisecond
 	// maxBacklogBytes bounds a log's backlog. Beyond it all subscriptions are served at once.
 	maxBacklogBytes = 4 << 20
 )
 
-// backlog holds the updates of a paced log that some subscriptions have not received yet. Updates are numbered, and
-// [Subscription.next] is between first and end.
+// backlog holds the updates of a paced log that some subscriptions have not received yet. Updates are numbered. Each
+// subscription stores the number of the next update that it needs in [Subscription.next], which is between b.first and
+// b.end().
 type backlog struct {
 	first   uint64 // the number of updates[0]
 	updates []update
 	bytes   int
-	merged  map[uint64][]update // caches the results of since, so that subscriptions share encoded frames
+	merged  map[uint64][]update // caches the results of [backlog.since], so that subscriptions share encoded frames
 	running bool                // a pacer is running; if not, updates is empty
 }
 
-// update is a push of entries, or something without an offset, such as a transient message.
+// update is either new log entries, or something without an offset, such as a transient message.
 type update struct {
 	delivery delivery
-	deliver  func(*Subscription) // if set, it is called and delivery is unused
+	deliver  func(*Subscription) // set for an update without an offset; the field delivery is then unused
 	bytes    int
 	done     func() // called once all subscriptions have received it; may be nil
 }
 
+// end returns the number that the next update will get.
 func (b *backlog) end() uint64 { return b.first + uint64(len(b.updates)) }
 
-// since returns the updates numbered next and higher, with adjacent pushes merged.
+// since returns the updates from the given number on. It merges adjacent updates that hold log entries.
 func (b *backlog) since(next uint64) []update {
 	merged, ok := b.merged[next]
 	if ok {
 		return merged
 	}
 	for _, u := range b.updates[next-b.first:] {
-		if len(merged) == 0 || !merged[len(merged)-1].absorb(&u) {
-			u.delivery.push.entries = slices.Clip(u.delivery.push.entries) // absorb appends
+		if len(merged) == 0 || !merged[len(merged)-1].tryMerge(&u) {
+			u.delivery.push.entries = slices.Clip(u.delivery.push.entries) // tryMerge appends to this slice
 			merged = append(merged, u)
 		}
 	}
@@ -70,8 +72,9 @@ func (b *backlog) since(next uint64) []update {
 	return merged
 }
 
-// absorb appends the next push, if both fit one frame that all subscriptions can share.
-func (u *update) absorb(next *update) bool {
+// tryMerge appends the entries of the next update to u, if both fit one frame that all subscriptions can share. It
+// reports whether it did.
+func (u *update) tryMerge(next *update) bool {
 	d, n := &u.delivery, &next.delivery
 	shared := !d.selective && !n.selective && d.policy.Notices == n.policy.Notices
 	if u.deliver != nil || next.deliver != nil || !shared || d.upto != n.push.after || u.bytes+next.bytes > maxPushBytes {
@@ -83,7 +86,7 @@ func (u *update) absorb(next *update) bool {
 	return true
 }
 
-// trim drops the updates whose numbers are less than before.
+// trim drops the updates whose numbers are less than the given one.
 func (b *backlog) trim(before uint64) {
 	for ; b.first < before; b.first++ {
 		b.bytes -= b.updates[0].bytes
@@ -100,7 +103,7 @@ func (f *followedLog) paced() bool {
 	return len(f.subs) >= pacedFrom || f.backlog != nil && f.backlog.running
 }
 
-// fanOutLocked passes a push to a log's subscriptions.
+// fanOutLocked passes new entries to a log's subscriptions, either directly or through the backlog.
 func (t *shardTail) fanOutLocked(f *followedLog, d *delivery) {
 	tracer, log, entries := t.edge.opts.Tracer, d.push.log, d.push.entries
 	start, sessions := tracer.Now(), len(f.subs)
@@ -128,8 +131,8 @@ func (t *shardTail) fanOutLocked(f *followedLog, d *delivery) {
 	}
 }
 
-// broadcastLocked calls deliver for each granted subscription, in order with the log's entries. The argument bytes is
-// the memory that deliver keeps alive.
+// broadcastLocked calls the function deliver for each subscription that has passed its access check, in order with the
+// log's entries. The parameter bytes is the size of the data that the function refers to.
 func (t *shardTail) broadcastLocked(f *followedLog, bytes int, deliver func(*Subscription)) {
 	if f.paced() {
 		const overhead = 256
@@ -195,7 +198,7 @@ func (t *shardTail) flushUserLocked(f *followedLog, user wire.UserID) {
 type pacer struct {
 	follow *followedLog
 	left   int    // subscriptions that this round has yet to visit
-	began  uint64 // the backlog's end when this round began
+	began  uint64 // the result of [backlog.end] when this round began
 }
 
 func (p *pacer) run(ctx context.Context) {
@@ -213,7 +216,8 @@ func (p *pacer) run(ctx context.Context) {
 	}
 }
 
-// visit serves the next chunk, and returns its share of the round's time.
+// visit delivers the backlog to the next visitChunk subscriptions. It returns how long to pause afterwards, and false
+// once the backlog is empty.
 func (p *pacer) visit() (pause time.Duration, more bool) {
 	f := p.follow
 	t := f.lock()

@@ -10,20 +10,20 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Piece is text that was appended to a streaming message. All sinks share one value, and the first one caches its
-// encoding in Frame.
+// Piece is text that was appended to a streaming message, which is a message that grows after it was sent. All
+// subscribers share one Piece value. The first subscriber caches its encoding in Frame.
 type Piece struct {
 	state.Piece
 	Frame []byte
 }
 
-// PieceSink is a sink whose protocol can show a message while it grows.
+// PieceSink is a [Sink] (the receiver of a session's subscriptions) whose protocol can show a message as it grows.
 type PieceSink interface {
 	// DeliverPiece queues a piece, or drops it. The reader detects a gap from the position of the next piece.
 	DeliverPiece(p *Piece)
 }
 
-// sendPiecesLocked queues pieces for the edges that follow their conversations.
+// sendPiecesLocked queues each piece for the nodes that subscribe to its conversation.
 func (h *Hub) sendPiecesLocked(pieces []state.Piece) {
 	var record []byte
 	for i := range pieces {
@@ -50,6 +50,7 @@ func readPiece(r *bin.Reader, to receiver) {
 	}
 }
 
+// piece delivers a received piece to this node's subscriptions whose users may see the message.
 func (l *lockedTail) piece(p *Piece) {
 	f := l.logs[p.Log]
 	if f == nil {

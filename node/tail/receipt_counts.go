@@ -6,13 +6,14 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// TallySink is a sink that accepts read counts for the messages that its user has sent.
+// TallySink is a [Sink] (the receiver of a session's subscriptions) that also accepts tallies. A tally is the number of
+// members who have read a message. Only the message's sender gets it.
 type TallySink interface {
 	// DeliverTally queues a read count, or drops it.
 	DeliverTally(t state.Tally)
 }
 
-// sendTallyLocked queues a read count for the edges that follow the log for the message's sender.
+// sendTallyLocked queues a read count for the nodes on which the message's sender may subscribe to the conversation.
 func (h *Hub) sendTallyLocked(t *state.Tally) {
 	i := h.mu.interests[t.Log]
 	if i == nil || t.From == "" {
@@ -37,6 +38,7 @@ func readTally(r *bin.Reader) state.Tally {
 	}
 }
 
+// tallied delivers a received read count to the sender's subscriptions on this node.
 func (l *lockedTail) tallied(t state.Tally) {
 	f := l.logs[t.Log]
 	if f == nil {

@@ -8,27 +8,29 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// A session that starts or ends sends registrations or drops to many shards. A busy edge batches these requests for
-// each hub. Requests within a rate limit are sent at once, and the rest are delayed. Any request that is sent also
-// flushes the delayed ones.
+// When a session starts or ends, this node sends requests to the leaders of many shards: it registers (subscribes to)
+// some logs, or drops (unsubscribes from) them. A busy node batches these requests for each shard. Requests within a
+// rate limit are sent at once, and the rest are delayed. Any request that is sent also flushes the delayed ones.
 const (
-	// Registering the profile feeds of a chat list is not urgent, and neither is dropping a change feed.
+	// A change feed is a log that announces changes to a user's profile or chat list. Subscribing to the profiles that
+	// a chat list shows is not urgent, and neither is dropping any change feed.
 	feedBatchDelay                        = 200 * time.Millisecond
 	immediateFeedRate, immediateFeedBurst = 5, 32
 
-	// A user gets no push notifications until their log is dropped, so this delay is short.
+	// Dropping a user's own log marks the user as offline. They get no push notifications until then, so this delay is
+	// short.
 	userBatchDelay                        = 25 * time.Millisecond
 	immediateUserRate, immediateUserBurst = 20, 64
 )
 
-// requestBatch is the batching state for one class of requests that can be delayed.
+// requestBatch is the batching state for one kind of request that can be delayed.
 type requestBatch struct {
 	delay     time.Duration
 	immediate *rate.Limiter // limits the requests that are sent without delay
 	scheduled bool          // a flush is scheduled
 }
 
-// requestBatching holds a shard tail's batching state for each class.
+// requestBatching holds the batching state for one shard, separately for change feeds and for users' own logs.
 type requestBatching struct{ feeds, users requestBatch }
 
 func newRequestBatching() requestBatching {
@@ -38,8 +40,8 @@ func newRequestBatching() requestBatching {
 	}
 }
 
-// ofDrop returns the batch for the request that drops a log, or nil if that request must not be delayed.
-func (b *requestBatching) ofDrop(log state.LogKey) *requestBatch {
+// forDrop returns the batch for the request that drops a log, or nil if that request must not be delayed.
+func (b *requestBatching) forDrop(log state.LogKey) *requestBatch {
 	switch {
 	case log.Pulse != 0:
 		return &b.feeds
@@ -52,7 +54,7 @@ func (b *requestBatching) ofDrop(log state.LogKey) *requestBatch {
 
 // batchRequestLocked queues a request, which may be delayed in the batch b. If b is nil, it is sent at once.
 func (t *shardTail) batchRequestLocked(b *requestBatch, request []byte) {
-	if b == nil || !t.online || b.immediate.Allow() { // requests do not use up the rate limit while there is no stream
+	if b == nil || !t.online || b.immediate.Allow() { // without a stream to the leader, requests do not use up the rate limit
 		t.queueRequestLocked(request)
 		return
 	}

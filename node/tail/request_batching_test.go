@@ -38,7 +38,7 @@ func TestBusyTailGathersDrops(t *testing.T) {
 			tail.online = true
 			for i := 0; i <= immediateUserBurst && time.Since(began) == 0; i++ {
 				tail.mu.Lock()
-				tail.batchRequestLocked(tail.batching.ofDrop(log), appendDrop(nil, log))
+				tail.batchRequestLocked(tail.batching.forDrop(log), appendDrop(nil, log))
 				tail.mu.Unlock()
 				<-tail.wake
 			}

@@ -7,12 +7,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Reroute switches to a new slot map. The function change must install the map in the dialer, and return the shards
-// that no longer exist. Their logs are registered at the child shards, as after a leader change.
-func (e *Edge) Reroute(change func() (ended []wire.ShardID)) {
+// Reroute switches to a new slot map, which assigns logs to shards. The function installMap must install the map in the
+// edge's [Dialer], and return the shards that a split or merge has ended. Reroute subscribes to their logs again at the
+// shards that now own them, as after a leader change.
+func (e *Edge) Reroute(installMap func() (ended []wire.ShardID)) {
 	e.routing.Lock()
 	defer e.routing.Unlock()
-	ended := change()
+	ended := installMap()
 	var old []*shardTail
 	e.mu.Lock()
 	for _, id := range ended {
@@ -33,7 +34,7 @@ func (e *Edge) Reroute(change func() (ended []wire.ShardID)) {
 	}
 }
 
-// CloseIdle ends the streams to the shards in which no log is followed.
+// CloseIdle ends the streams to the shards in which the edge has no subscriptions.
 func (e *Edge) CloseIdle() {
 	e.Reroute(func() (idle []wire.ShardID) {
 		e.mu.Lock()
@@ -47,7 +48,7 @@ func (e *Edge) CloseIdle() {
 	})
 }
 
-// abandon makes the tail ignore further messages from its hub, and returns the logs that it follows.
+// abandon makes t ignore further messages from its shard's leader, and returns the logs that t subscribes to.
 func (t *shardTail) abandon() []*followedLog {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -55,12 +56,12 @@ func (t *shardTail) abandon() []*followedLog {
 	return slices.Collect(maps.Values(t.logs))
 }
 
-// adopt takes a log over from a tail that was abandoned.
+// adopt moves a log and its subscriptions from an abandoned shardTail to t.
 func (t *shardTail) adopt(f *followedLog) {
 	old := f.lock()
 	defer old.mu.Unlock()
 	if old.logs[f.log] != f {
-		return // it has no subscriptions any more
+		return // the log has no subscriptions any more
 	}
 	delete(old.logs, f.log)
 	t.mu.Lock()
@@ -69,7 +70,7 @@ func (t *shardTail) adopt(f *followedLog) {
 	t.logs[f.log], t.wasConnected, f.present = f, true, nil
 	for _, sub := range f.subs {
 		if sub.counted = false; sub.waiting != nil {
-			sub.waiting.id = 0 // the ID belongs to the old tail
+			sub.waiting.id = 0 // the ID of the pending request is valid only in the old shardTail
 		}
 		t.renewLocked(sub)
 	}

@@ -14,10 +14,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// maxRequestBytes is the approximate size limit of one message from an edge to a hub.
+// maxRequestBytes is the approximate size limit of one message from an [Edge] to a [Hub].
 const maxRequestBytes = 64 << 10
 
-// shardTail holds an edge's subscriptions in one shard. All its mutable fields are guarded by mu.
+// shardTail holds an edge's subscriptions in one shard, and exchanges messages with the hub on that shard's leader. For
+// each subscription it sends a registration, which the hub answers by granting or refusing access. The hub then pushes
+// the log's new entries. All mutable fields are guarded by mu.
 type shardTail struct {
 	edge  *Edge
 	shard wire.ShardID
@@ -26,13 +28,13 @@ type shardTail struct {
 
 	mu           sync.Mutex
 	logs         map[state.LogKey]*followedLog
-	waiting      map[uint64]*Subscription // registrations without an answer
+	waiting      map[uint64]*Subscription // the subscriptions whose registration has no answer yet, by registration ID
 	rechecks     []recheck                // registrations to repeat after recheckDelay
 	nextID       uint64
-	requests     [][]byte
+	requests     [][]byte // encoded requests that are not sent yet
 	deferred     deferredRegistrations
 	batching     requestBatching
-	online       bool
+	online       bool // there is a stream to the leader's hub
 	wasConnected bool // it has had a stream before
 	abandoned    bool // its shard no longer exists
 }
@@ -99,23 +101,24 @@ func (t *shardTail) removeLocked(sub *Subscription) {
 		sub.waiting = nil
 	}
 	sub.status = ended
-	t.leftLocked(sub)
+	t.removeViewerLocked(sub)
 	sub.set.remove(sub)
 	f.remove(sub)
 	if len(f.subs) == 0 && t.logs[f.log] == f {
 		delete(t.logs, f.log)
-		t.batchRequestLocked(t.batching.ofDrop(f.log), appendDrop(nil, f.log))
+		t.batchRequestLocked(t.batching.forDrop(f.log), appendDrop(nil, f.log))
 	}
 }
 
 // registerLocked sends a registration, which makes the hub check whether the user may follow the log.
 func (t *shardTail) registerLocked(sub *Subscription) {
-	t.awaitLocked(sub)
+	t.assignRegistrationIDLocked(sub)
 	t.sendRegistrationLocked(sub)
 }
 
-// awaitLocked gives a subscription a new registration ID. The answer to any earlier registration is then ignored.
-func (t *shardTail) awaitLocked(sub *Subscription) {
+// assignRegistrationIDLocked gives a subscription a new registration ID, and marks it as waiting for the answer. The
+// answer to any earlier registration is then ignored.
+func (t *shardTail) assignRegistrationIDLocked(sub *Subscription) {
 	if sub.waiting == nil {
 		sub.waiting = &pendingRegistration{willReceived: sub.follow.lastWill()}
 	}
@@ -170,7 +173,7 @@ func (t *shardTail) connected() (again bool) {
 	defer t.mu.Unlock()
 	again, t.wasConnected = t.wasConnected, true
 	t.online = true
-	t.recountLocked()
+	t.resetViewersLocked()
 	t.registerAllLocked()
 	return again
 }
@@ -194,17 +197,17 @@ func (t *shardTail) disconnected() {
 	t.online, t.requests = false, nil
 }
 
-// message handles the hub's next message, whose number must be want.
-func (t *shardTail) message(want uint64, b []byte) error {
+// message handles the hub's next message. Messages are numbered, and this one must have the number wantNumber.
+func (t *shardTail) message(wantNumber uint64, b []byte) error {
 	r := bin.NewReader(b)
-	h := readHead(r)
+	h := readMessageHeader(r)
 	if err := r.Err(); err != nil {
 		return err
 	}
-	if h.number != want {
+	if h.number != wantNumber {
 		// A message was lost, so the stream must be reopened and everything registered again. Nothing in this message
 		// is delivered, because the lost one may have removed a member.
-		return fmt.Errorf("%w: message %d after %d", errBadMessage, h.number, want-1)
+		return fmt.Errorf("%w: message %d after %d", errBadMessage, h.number, wantNumber-1)
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -212,7 +215,7 @@ func (t *shardTail) message(want uint64, b []byte) error {
 		return ErrNoRoute
 	}
 	if h.lost {
-		t.registerAllLocked() // before the records, because a lost one may have removed a member
+		t.registerAllLocked() // the hub has dropped records; register first, because one may have removed a member
 	}
 	if err := readRecords(r, (*lockedTail)(t)); err != nil {
 		return err
@@ -221,9 +224,10 @@ func (t *shardTail) message(want uint64, b []byte) error {
 	return nil
 }
 
-// lockedTail is the [receiver] of a hub's records. Its methods need the tail's lock to be held.
+// lockedTail is a shardTail whose lock is held. It implements [receiver], which handles the records in a hub's message.
 type lockedTail shardTail
 
+// pushed delivers a log's new entries to its subscriptions.
 func (l *lockedTail) pushed(p push) {
 	t := (*shardTail)(l)
 	f := t.logs[p.log]
@@ -242,7 +246,7 @@ func (l *lockedTail) pushed(p push) {
 	t.fanOutLocked(f, &d)
 	if slices.ContainsFunc(p.entries, (*state.Entry).EndsPast) {
 		for _, sub := range f.subs {
-			t.registerLocked(sub) // the answer has the user's new first visible offset
+			t.registerLocked(sub) // the policy now hides earlier history; the answer has the user's new first visible offset
 		}
 	}
 }
@@ -268,7 +272,7 @@ func (l *lockedTail) answered(a answer) {
 	}
 	sub.waiting = nil
 
-	// The push of a removal can overtake an answer that was read from the state before that removal.
+	// An entry that removes the user can arrive before an answer that the hub read from its state before that removal.
 	if a.refusal == kernel.None && w.removed > a.last {
 		a.refusal = kernel.NotMember
 	}
@@ -285,14 +289,14 @@ func (l *lockedTail) answered(a answer) {
 		t.endLocked(sub, sub.sent)
 	case !mutant.On(mutant.NoCatchUp): // a planted bug, see package mutant
 		t.markBehindLocked(sub)
-		if f.log.Pulse != 0 && a.last < sub.seen { // the user was erased, and that push may have been lost
+		if f.log.Pulse != 0 && a.last < sub.seen { // a change feed has restarted: its user was erased, and the push may have been lost
 			sub.set.sink.Deliver(&Batch{Log: f.log, After: sub.sent, Upto: sub.sent, Last: f.last, Behind: true})
 		}
 		sub.syncReadCursor(max(a.read, w.read))
 		sub.deliverMissedWills(w.willReceived)
 	}
 	if a.present && sub.status == active {
-		t.arrivedLocked(sub)
+		t.addViewerLocked(sub)
 	}
 }
 
@@ -326,7 +330,7 @@ func (t *shardTail) runRechecksLocked() {
 	})
 }
 
-// startLocked activates or refuses a new subscription, and calls its Done function.
+// startLocked activates or refuses a new subscription, and calls its [Request.Done] function.
 func (t *shardTail) startLocked(sub *Subscription, w *pendingRegistration, a answer) {
 	after := w.after
 	if w.fromEnd {
@@ -346,7 +350,8 @@ func (t *shardTail) startLocked(sub *Subscription, w *pendingRegistration, a ans
 	t.markBehindLocked(sub)
 }
 
-// markBehindLocked makes the sink catch up if the subscription has missed any entries.
+// markBehindLocked checks whether the subscription has missed any entries. If so, it notifies the session's [Sink],
+// which later calls [Set.CatchUp].
 func (t *shardTail) markBehindLocked(sub *Subscription) {
 	if sub.seen < sub.follow.last {
 		sub.behind = true
@@ -355,10 +360,11 @@ func (t *shardTail) markBehindLocked(sub *Subscription) {
 }
 
 // isGranted reports whether the subscription has been granted on the current stream. Only then may it receive data
-// without an offset, such as a transient message. Contiguous offsets prove that no removal was missed, but such data
-// has no proof of that.
+// without an offset, such as a transient message. Log entries do not need this check: their contiguous offsets prove
+// that no entry that removes the user was missed.
 func (s *Subscription) isGranted() bool { return s.status == active && s.waiting == nil }
 
+// cursorMoved delivers a member's new read and delivery cursors. Other members get them only if read receipts are on.
 func (l *lockedTail) cursorMoved(c cursor) {
 	t := (*shardTail)(l)
 	f := t.logs[c.log]
@@ -366,7 +372,7 @@ func (l *lockedTail) cursorMoved(c cursor) {
 		return
 	}
 	c.moved.Log = f.log
-	t.flushUserLocked(f, c.moved.User) // a cursor must not overtake its message
+	t.flushUserLocked(f, c.moved.User) // a cursor must not arrive before the message that it points to
 	recipients := f.subs
 	if !c.receipts {
 		recipients = f.ofUser(c.moved.User)
@@ -410,7 +416,8 @@ func (l *lockedTail) transient(one Transient) {
 	t.broadcastLocked(f, len(one.Message.Body), func(sub *Subscription) { sub.deliverTransient(&one) })
 }
 
-// catchUp delivers a pending read cursor and a "behind" batch, now that the session's queue has space.
+// catchUp is called once the session's queue has space. It delivers a pending read cursor. If the subscription has
+// missed entries, it also delivers a batch with [Batch.Behind] set, which makes the client read the log.
 func catchUp(sub *Subscription) {
 	t := sub.follow.lock()
 	defer t.mu.Unlock()

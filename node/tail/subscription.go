@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Sink receives the output of subscriptions. Its methods are called with one of the edge's locks held, so they must not
-// block.
+// Sink receives the output of one session's subscriptions. Its methods are called with one of the [Edge]'s locks held,
+// so they must not block.
 type Sink interface {
 	// Deliver queues a batch. If the queue is full, it queues nothing, returns false, and calls Set.CatchUp once there
 	// is space. A batch with Ended set is always accepted.
@@ -21,17 +21,17 @@ type Sink interface {
 	DeliverCursor(c Cursor) bool
 	// DeliverTransient queues a transient message, or drops it.
 	DeliverTransient(t *Transient)
-	// Late makes the sink call Set.CatchUp soon.
+	// Late notifies the sink that a subscription has missed entries. The sink must call Set.CatchUp soon.
 	Late()
 }
 
-// MembershipSink is a sink that is notified of membership changes that the conversation's policy hides from its reader.
-// It is also notified when a community's topics change.
+// MembershipSink is a sink that is notified of membership changes that the conversation's policy hides from the
+// subscribing user. It is also notified when a community's topics (its sub-conversations) change.
 type MembershipSink interface {
 	MembershipChanged()
 }
 
-// Batch holds all entries in the range (After, Upto] of a log that its reader may see.
+// Batch holds all entries in the range (After, Upto] of a log that the reader, meaning the subscribing user, may see.
 type Batch struct {
 	Log     state.LogKey
 	After   wire.Offset
@@ -54,7 +54,7 @@ type Cursor struct {
 	Read, Delivered wire.Seq
 
 	ReadStamp, DeliveredStamp int64         // milliseconds since 1970
-	Asked                     []state.Asked // newly passed messages whose senders requested a receipt; shared, never changed
+	Asked                     []state.Asked // the messages that this move has passed and whose senders requested a receipt; shared, never changed
 	Origin                    kernel.Origin
 }
 
@@ -72,19 +72,19 @@ type Transient struct {
 type Subscription struct {
 	set *Set
 
-	// Guarded by the shard tail's lock.
+	// The remaining fields are guarded by the lock of the log's [shardTail].
 	follow        *followedLog
 	sent          wire.Offset          // end of the last batch that the sink accepted
-	seen          wire.Offset          // at least sent; the entries in between are hidden from the reader
+	seen          wire.Offset          // end of the entries processed; any after the field sent were hidden from the reader
 	from          wire.Offset          // messages up to this offset are history that the reader may not see
 	granted       wire.Offset          // the log's last offset when access was last granted
 	read          wire.Seq             // the user's read cursor, as last seen by the edge
-	next          uint64               // number of the first backlog update that it has not received
-	waiting       *pendingRegistration // the unanswered registration, or nil
+	next          uint64               // the number of the first update in the log's [backlog] that it has not received
+	waiting       *pendingRegistration // the registration that awaits its answer, or nil
 	status        status
-	behind        bool  // the sink needs a "behind" batch
+	behind        bool  // entries were missed, so the sink needs a batch with Behind set
 	cursorPending bool  // the user's read cursor must be delivered again
-	counted       bool  // counted as a viewer of the room
+	counted       bool  // counted as a viewer of a chat room
 	index         int32 // position in follow.subs
 }
 
@@ -92,21 +92,21 @@ type Subscription struct {
 type status uint8
 
 const (
-	starting status = iota // waiting for the first grant
+	starting status = iota // waiting for the first access check
 	active
 	ended
 )
 
-// pendingRegistration is a registration that the hub has not answered yet.
+// pendingRegistration is a subscription request that the [Hub] on the shard's leader has not answered yet.
 type pendingRegistration struct {
 	id           uint64
 	after        wire.Offset // the offset to start after
 	fromEnd      bool        // start at the log's end instead
 	list         bool        // see Request.WithList
-	removed      wire.Offset // a push has removed the user at this offset
+	removed      wire.Offset // an entry that arrived meanwhile has removed the user at this offset; 0: none
 	read         wire.Seq    // the highest read cursor pushed in the meantime
-	rechecked    bool        // a recheck has been scheduled; there is at most one
-	willReceived uint64      // for a renewal: the number of the last will delivered before it
+	rechecked    bool        // a second attempt has been scheduled (see [recheck]); there is at most one
+	willReceived uint64      // when registering again: the number of the last [Will] delivered before
 	done         func(Started, error)
 }
 
@@ -116,15 +116,16 @@ type Started struct {
 	After wire.Offset // entries after this offset will be delivered
 	Read  wire.Seq    // the last message that the user has read; later changes are delivered as cursors
 
-	// The data of a change feed, as of Last. A hub may omit it, and hubs of earlier releases always do.
-	Face *state.Face // set for a profile feed that is followed without a user
-	List string      // encoded, see [Request.WithList]
+	// The current data of a change feed, which is a log that announces changes to a user's profile or chat list. The
+	// data is as of the offset Last. A hub may omit it, and hubs of earlier releases always do.
+	Face *state.Face // the name and avatar; set for a profile feed if [Request.User] is empty
+	List string      // the encoded start of the chat list; see [Request.WithList]
 }
 
-// Log returns the log that is followed.
+// Log returns the log that the subscription is for.
 func (s *Subscription) Log() state.LogKey { return s.follow.log }
 
-// MaxSubscriptions is how many logs one session may follow.
+// MaxSubscriptions is how many logs one session may subscribe to.
 const MaxSubscriptions = 2000
 
 // ErrTwice is returned for a second subscription of a session to one log.
@@ -194,7 +195,7 @@ func (s *Set) all() []*Subscription {
 	return slices.Clone(s.subs)
 }
 
-// CatchUp delivers a "behind" batch for each log in which the session has missed entries.
+// CatchUp delivers a batch with [Batch.Behind] set for each log in which the session has missed entries.
 func (s *Set) CatchUp() {
 	for _, sub := range s.all() {
 		catchUp(sub)

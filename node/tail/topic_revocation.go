@@ -8,11 +8,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A topic's log does not record who leaves its community, so contiguous offsets cannot prove that a reader still has
-// access. Two rules enforce access instead. First, the hub sends a revocation ahead of all later entries. Second,
-// whenever records may have been lost, the edge delivers nothing until the hub has granted the subscription again.
+// A topic is a sub-conversation of a community, and only the community's members may read it. In other conversations,
+// an entry in the log ends a removed member's subscription. A topic's log does not record who leaves the community, so
+// two rules enforce access instead. First, the [Hub] on the shard's leader sends a revocation record to the subscribing
+// nodes, ahead of all later entries. Second, whenever records may have been lost, a node delivers nothing until the hub
+// has granted the subscription again.
 
-// revokeLocked queues a revocation for each edge that may follow the topic for one of the revoked users.
+// revokeLocked queues a revocation for each node on which one of the revoked users may subscribe to the topic.
 func (h *Hub) revokeLocked(r *state.Revocation) {
 	i := h.mu.interests[r.Log]
 	if i == nil {
@@ -38,6 +40,7 @@ func readRevocation(r *bin.Reader, to receiver) {
 	}
 }
 
+// revoked handles a received revocation. It ends the user's subscriptions to the topic on this node.
 func (l *lockedTail) revoked(log state.LogKey, user wire.UserID) {
 	t, f := (*shardTail)(l), l.logs[log]
 	if f == nil {
@@ -47,7 +50,7 @@ func (l *lockedTail) revoked(log state.LogKey, user wire.UserID) {
 	for _, sub := range slices.Clone(f.ofUser(user)) {
 		switch {
 		case sub.set.user != user:
-		case sub.status == starting: // the pending answer may predate the revocation, or follow a rejoin
+		case sub.status == starting: // check again: the hub's pending answer may be from before the revocation, or after a rejoin
 			t.registerLocked(sub)
 		default:
 			t.endLocked(sub, sub.sent)

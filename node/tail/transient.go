@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// appendOrigin appends the origin of an event, which lets the originating session suppress the echo:
+// appendOrigin appends an origin, which identifies the session and request that caused an event. That session uses it
+// to avoid echoing the event to its client. The encoding is:
 //
 //	| node | session | request |
 //
@@ -42,8 +43,8 @@ func readOrigin(r *bin.Reader, previous *kernel.Origin) kernel.Origin {
 	return o
 }
 
-// EncodeTransient appends the encoding in which a transient message is sent between nodes. It is that of a log entry
-// without an offset.
+// EncodeTransient appends the encoding in which a transient (not stored) message is sent between nodes. The message is
+// encoded as a log entry without an offset.
 func EncodeTransient(b []byte, m *state.Message) []byte {
 	return state.EncodeLogEntry(b, "", &state.Entry{Kind: state.EntryMessage, Stamp: m.Timestamp, Actor: m.From, Message: m})
 }

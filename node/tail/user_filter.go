@@ -1,7 +1,7 @@
 package tail
 
-// maxFilterUsers limits the size of a [userFilter]. Otherwise a room that is never empty would accumulate all its
-// visitors.
+// maxFilterUsers limits the size of a [userFilter]. Users are never removed from a filter, so without a limit, the
+// filter of a busy chat room would grow with every user who ever entered it.
 const maxFilterUsers = 1 << 17
 
 // userFilter is an approximate set of users, stored as 32-bit hashes in about 8 bytes per user. It has no false

@@ -12,27 +12,29 @@ import (
 )
 
 const (
-	// maxListedViewers is how many of the newest viewers can be listed, and how many can have one mark.
+	// maxListedViewers is how many of a chat room's newest viewers can be listed. A viewer is a user who currently
+	// subscribes to the room. It is also the limit on the viewers that have the same mark.
 	maxListedViewers = 1000
-	// maxMarks is how many different marks can be in use in a room.
+	// maxMarks is how many different marks can be in use in a room. A mark is a number that the app attaches to
+	// viewers, so that it can list them separately.
 	maxMarks = 10
 )
 
 // ErrTooManyMarks is returned by [Hub.MarkViewers].
 var ErrTooManyMarks = errors.New("a room can have 10 different marks, each on 1,000 viewers")
 
-// audience holds the users who follow a chat room on any edge. It is guarded by the hub's lock.
+// audience holds the viewers of a chat room, across all nodes. It is guarded by the [Hub]'s lock.
 type audience struct {
 	viewers    map[wire.UserID]*viewer
-	newest     *viewer
-	arrivals   uint64
-	marks      map[uint32]map[*viewer]bool
-	transients state.BudgetUse
+	newest     *viewer                     // the end of a doubly linked list of the viewers, in order of arrival
+	arrivals   uint64                      // the number of arrivals so far
+	marks      map[uint32]map[*viewer]bool // the viewers that have each mark
+	transients state.BudgetUse             // the rate limiter for the room's transient messages
 }
 
 type viewer struct {
 	user         wire.UserID
-	edges        int
+	edges        int // the number of nodes on which the user subscribes to the room
 	arrival      uint64
 	since        time.Time
 	older, newer *viewer
@@ -49,7 +51,7 @@ func (h *Hub) audienceLocked(log state.LogKey) *audience {
 	return nil
 }
 
-// arrive counts one more edge on which the user follows the room.
+// arrive counts one more node on which the user subscribes to the room.
 func (a *audience) arrive(user wire.UserID) {
 	v := a.viewers[user]
 	if v == nil {
@@ -63,7 +65,7 @@ func (a *audience) arrive(user wire.UserID) {
 	v.edges++
 }
 
-// leave undoes one arrive.
+// leave undoes one call of arrive.
 func (a *audience) leave(user wire.UserID) {
 	v := a.viewers[user]
 	if v.edges--; v.edges > 0 {
@@ -85,7 +87,7 @@ func (a *audience) leave(user wire.UserID) {
 	}
 }
 
-// listed returns the viewers with a mark, or for mark 0 the latest arrivals, newest first.
+// listed returns the viewers that have the given mark, newest first. For mark 0, it returns the latest arrivals.
 func (a *audience) listed(mark uint32) (all []*viewer) {
 	if mark != 0 {
 		return slices.SortedFunc(maps.Keys(a.marks[mark]), func(x, y *viewer) int { return cmp.Compare(y.arrival, x.arrival) })
@@ -96,7 +98,7 @@ func (a *audience) listed(mark uint32) (all []*viewer) {
 	return all
 }
 
-// Viewer is a user who follows a chat room.
+// Viewer is a user who subscribes to a chat room.
 type Viewer struct {
 	User    wire.UserID
 	Arrival uint64        // grows with each new viewer
@@ -104,10 +106,10 @@ type Viewer struct {
 	Marks   []uint32      // sorted
 }
 
-// Viewers lists a room's viewers, newest first. If mark is not 0, it lists only viewers with that mark. If before is
-// not 0, it lists only viewers with a lower [Viewer.Arrival]. [Hub.Present] reports whether the hub's data is complete
-// yet.
-func (h *Hub) Viewers(log state.LogKey, mark uint32, before uint64, limit int) (page []Viewer, more bool) {
+// Viewers lists a room's viewers, newest first. If mark is not 0, it lists only viewers with that mark. If
+// beforeArrival is not 0, it lists only viewers with a lower [Viewer.Arrival]. The list may be incomplete just after a
+// leader change; [Hub.Present] reports whether it is complete.
+func (h *Hub) Viewers(log state.LogKey, mark uint32, beforeArrival uint64, limit int) (page []Viewer, more bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	a := h.audienceLocked(log)
@@ -116,7 +118,7 @@ func (h *Hub) Viewers(log state.LogKey, mark uint32, before uint64, limit int) (
 	}
 	inUse := slices.Sorted(maps.Keys(a.marks))
 	for _, v := range a.listed(mark) {
-		if before != 0 && v.arrival >= before {
+		if beforeArrival != 0 && v.arrival >= beforeArrival {
 			continue
 		}
 		if len(page) == limit {
@@ -128,8 +130,8 @@ func (h *Hub) Viewers(log state.LogKey, mark uint32, before uint64, limit int) (
 	return page, false
 }
 
-// MarkViewers sets or removes a mark, which lasts until its viewer leaves. It returns the users who
-// are not in the room. After an error nothing has changed.
+// MarkViewers sets or removes a mark on the given users. A mark lasts until its viewer leaves. MarkViewers returns the
+// users who are not in the room. After an error nothing has changed.
 func (h *Hub) MarkViewers(log state.LogKey, users []wire.UserID, mark uint32, on bool) (absent []wire.UserID, _ error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -160,7 +162,8 @@ func (h *Hub) MarkViewers(log state.LogKey, users []wire.UserID, mark uint32, on
 	return absent, nil
 }
 
-// AdmitTransient counts a transient message against a room's budget, and reports whether it fits.
+// AdmitTransient counts a transient (not stored) message against a room's rate limit, and reports whether the message
+// is within the limit.
 func (h *Hub) AdmitTransient(log state.LogKey, perSecond uint32, p state.Priority) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -8,9 +8,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A will is a transient message, but it is often sent just after a node has died and leaders have changed. The new
-// leader's hub may have no edges yet. So the hubs of all replicas keep a will for a while, and send it to edges that
-// register for its log during that time. An edge delivers it once to each subscription that already existed.
+// A will is a message that the cluster sends on a user's behalf when their last session is lost. It is transient: it is
+// not added to the conversation's log. The [Hub] on the shard's leader sends it to the [Edge] of each subscribing node.
+//
+// A will is often sent just after a node has died and leaders have changed, when no edge has connected to the new
+// leader's hub yet. So the hubs of all replicas keep a will for a while, and send it to edges that register (subscribe)
+// for its log during that time. An edge delivers it once to each subscription that already existed.
 
 const (
 	// keepWills is how long a hub keeps a will. It is longer than an election plus the time that edges take to
@@ -20,16 +23,17 @@ const (
 	// were connected to the leader have already received those.
 	maxKeptWills = 1000
 	maxKeptBytes = 1 << 20
-	// maxRecentWills is how many wills of a log an edge keeps for subscriptions whose registration is unanswered.
+	// maxRecentWills is how many wills an edge keeps for each log. They are kept for subscriptions that are waiting for
+	// the hub to answer their registration.
 	maxRecentWills = 16
 )
 
-// Will is a transient message that was applied, and so is known to all replicas.
+// Will is a will whose command was applied through Raft, so all replicas have it.
 type Will struct {
 	Log     state.LogKey
 	Number  uint64 // the same on all replicas, and increasing within a log
 	Message *state.Message
-	Age     time.Duration // time since it was first applied; a replica may replay it on restart
+	Age     time.Duration // time since the will was first applied; a replica may apply it again on restart
 }
 
 // Tell sends a will to the edges that follow its log, and keeps it for edges that register soon afterwards. It is
@@ -80,8 +84,8 @@ func (k *keptWills) expire(now time.Time) {
 	})
 }
 
-// tidy drops expired wills. To stay cheap, it does nothing until the oldest one has expired.
-func (k *keptWills) tidy() {
+// expireIfDue drops expired wills. To stay cheap, it does nothing until the oldest one has expired.
+func (k *keptWills) expireIfDue() {
 	if len(k.all) == 0 {
 		return
 	}
@@ -90,14 +94,14 @@ func (k *keptWills) tidy() {
 	}
 }
 
-// appendTo appends the records of the kept wills whose log satisfies wanted.
-func (k *keptWills) appendTo(b []byte, wanted func(state.LogKey) bool) []byte {
+// appendTo appends the encoded records of the kept wills, for those logs for which isWanted returns true.
+func (k *keptWills) appendTo(b []byte, isWanted func(state.LogKey) bool) []byte {
 	if len(k.all) == 0 {
 		return b
 	}
 	k.expire(time.Now())
 	for i := range k.all {
-		if w := &k.all[i]; wanted(w.log) {
+		if w := &k.all[i]; isWanted(w.log) {
 			b = append(b, w.record...)
 		}
 	}
@@ -150,15 +154,15 @@ func (l *lockedTail) willReceived(w will) {
 	}
 	f.wills.last = w.number
 	w.Log = f.log
-	waited := false
+	anyWaiting := false
 	for _, sub := range f.subs {
 		if sub.isGranted() {
 			sub.deliverTransient(&w.Transient)
 		} else if sub.status == active {
-			waited = true
+			anyWaiting = true
 		}
 	}
-	if !waited {
+	if !anyWaiting {
 		f.wills.recent = nil
 		return
 	}
@@ -169,13 +173,13 @@ func (l *lockedTail) willReceived(w will) {
 }
 
 // deliverMissedWills delivers the wills that arrived while the subscription was being registered again. These are the
-// ones numbered higher than after.
-func (s *Subscription) deliverMissedWills(after uint64) {
+// ones with a number above lastDelivered.
+func (s *Subscription) deliverMissedWills(lastDelivered uint64) {
 	if s.follow.wills == nil {
 		return
 	}
 	for _, w := range s.follow.wills.recent {
-		if w.number > after {
+		if w.number > lastDelivered {
 			s.deliverTransient(&w.Transient)
 		}
 	}

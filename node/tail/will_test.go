@@ -153,7 +153,7 @@ func TestKeptWillsAreBounded(t *testing.T) {
 			t.Errorf("keeps %d in %d bytes", len(k.all), k.bytes)
 		}
 		time.Sleep(keepWills)
-		k.tidy()
+		k.expireIfDue()
 		if len(k.all) > 0 {
 			t.Errorf("keeps %d for ever", len(k.all))
 		}

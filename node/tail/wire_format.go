@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// openVersion is the first byte of the request that opens a stream. It versions the record format, so that a hub
-// refuses an edge that could not decode its records.
+// openVersion is the first byte of the request that opens a stream from an [Edge] (a subscribing node) to a [Hub] (a
+// shard's leader). It versions the record format, so that a hub refuses an edge that could not decode its records.
 const openVersion = 4
 
 // Records from an edge to a hub. A message holds one or more.
@@ -35,8 +35,8 @@ const (
 //
 //	| number | index | flags (1 byte) | record | record ... |
 //
-// The number counts the stream's messages from 1. With this message, all changes to the edge's logs up to the Raft
-// index have been sent.
+// The field number counts the stream's messages from 1. The field index is a Raft index: this message and the earlier
+// ones contain all changes to the edge's logs up to that index. The records are:
 //
 //	push      | 1 | log | after | count | (origin | length, entry) ... |   all entries in (after, after + count]
 //	answer    | 2 | id | refusal (1 byte) | last | floor | from | read | flags (1 byte) |   then by its flags | name | avatar | or | list |
@@ -48,7 +48,9 @@ const (
 //	piece     | 7 | log | id | sequence | offset | readers | at | text |   since format level 13
 //	chat      | 8 | log | length, update | length, stored chat |           since format level 17
 //
-// where asked is | id | sequence | from | timestamp | read (1 byte) |.
+// Each "asked" is a message whose sender requested a receipt: | id | sequence | from | timestamp | read (1 byte) |. An
+// answer ends with a name and an avatar if its flags include answerFace, or with a chat list if they include
+// answerList. See [Will], [state.Tally], [Piece] and [ChatUpdate] for the meaning of those records.
 const (
 	recordPush      byte = 1
 	recordAnswer    byte = 2
@@ -65,16 +67,16 @@ const (
 	flagLost byte = 1
 )
 
-// A log is encoded as | app | kind (1 byte) | id |. Strings are length-prefixed.
+// A log's key is encoded as | app | kind (1 byte) | id |. Strings are length-prefixed. These are the kinds.
 const (
 	logConversation byte = 0
-	logUser         byte = 1 // higher values are the user's change feeds
+	logUser         byte = 1 // higher values are the user's change feeds; see [state.ChangeFeed]
 )
 
 const (
 	// maxEntries bounds the entries of one push.
 	maxEntries = 1 << 16
-	// maxAsked limits the receipts in one cursor record.
+	// maxAsked limits the messages with a receipt request in one cursor record.
 	maxAsked = 1 << 10
 )
 
@@ -145,7 +147,7 @@ type registration struct {
 	log  state.LogKey
 	user wire.UserID
 
-	withList bool
+	withList bool // also return the start of the user's chat list
 }
 
 func (g registration) append(b []byte) []byte {
@@ -218,9 +220,9 @@ type answer struct {
 	from    wire.Offset // the user sees only entries after this offset
 	read    wire.Seq    // the last message that the user has read
 	notices bool        // members see membership notifications
-	present bool        // the hub counts the log's viewers
-	face    *state.Face // see [Started]
-	list    string
+	present bool        // the log is a chat room's, so the hub counts its viewers
+	face    *state.Face // the user's name and avatar; see [Started]
+	list    string      // the encoded start of the user's chat list
 }
 
 func answerOf(id uint64, g *Grant) answer {
@@ -229,6 +231,7 @@ func answerOf(id uint64, g *Grant) answer {
 	}
 }
 
+// The flags of an answer. Each stands for the field of the same name.
 const (
 	answerNotices byte = 1 << iota
 	answerPresent
@@ -303,12 +306,12 @@ func appendPush(b []byte, log state.LogKey, after wire.Offset, entries []encoded
 	return b
 }
 
-func readPush(r *bin.Reader, before *kernel.Origin) push {
+func readPush(r *bin.Reader, prevOrigin *kernel.Origin) push {
 	p := push{log: readLog(r), after: wire.Offset(r.Uvarint())}
 	n := r.Count(maxEntries)
 	p.entries = make([]*state.Entry, 0, n)
 	for i := range n {
-		origin := readOrigin(r, before)
+		origin := readOrigin(r, prevOrigin)
 		e, err := state.DecodeLogEntry(r.Bytes(), p.log.Conversation)
 		if want := p.after + wire.Offset(i) + 1; err == nil && e.Offset != want {
 			err = fmt.Errorf("%w: entry %d where %d was due", errBadMessage, e.Offset, want)
@@ -358,12 +361,12 @@ func (c cursor) append(b []byte) []byte {
 	return b
 }
 
-func readCursor(r *bin.Reader, before *kernel.Origin) cursor {
+func readCursor(r *bin.Reader, prevOrigin *kernel.Origin) cursor {
 	c := cursor{log: readLog(r), moved: Cursor{
 		User: wire.UserID(readID(r)), Read: wire.Seq(r.Uvarint()), ReadStamp: r.Varint(),
 		Delivered: wire.Seq(r.Uvarint()), DeliveredStamp: r.Varint(),
 	}}
-	c.receipts, c.moved.Origin = r.Bool(), readOrigin(r, before)
+	c.receipts, c.moved.Origin = r.Bool(), readOrigin(r, prevOrigin)
 	for range r.Count(maxAsked) {
 		c.moved.Asked = append(c.moved.Asked, state.Asked{
 			ID: wire.MessageID(readID(r)), Seq: wire.Seq(r.Uvarint()), From: wire.UserID(readOptionalID(r)), Timestamp: r.Varint(), Read: r.Bool(),
@@ -377,14 +380,14 @@ func appendTransient(b []byte, log state.LogKey, origin kernel.Origin, message [
 	return bin.AppendString(appendOrigin(appendLog(append(b, recordTransient), log), origin), message)
 }
 
-// head is the header of a hub's message.
-type head struct {
+// messageHeader is the header of a hub's message.
+type messageHeader struct {
 	number uint64
 	index  uint64
 	lost   bool
 }
 
-func (h head) append(b []byte) []byte {
+func (h messageHeader) append(b []byte) []byte {
 	b = bin.AppendUvarint(b, h.number)
 	b = bin.AppendUvarint(b, h.index)
 	var flags byte
@@ -407,8 +410,8 @@ type receiver interface {
 	chatUpdated(state.LogKey, *ChatUpdate)
 }
 
-func readHead(r *bin.Reader) head {
-	h := head{number: r.Uvarint(), index: r.Uvarint()}
+func readMessageHeader(r *bin.Reader) messageHeader {
+	h := messageHeader{number: r.Uvarint(), index: r.Uvarint()}
 	flags := r.Byte()
 	if flags&^flagLost != 0 {
 		r.Fail(fmt.Errorf("%w: flags %x", errBadMessage, flags))
@@ -421,11 +424,11 @@ func readHead(r *bin.Reader) head {
 //
 //nolint:gocyclo // a flat table
 func readRecords(r *bin.Reader, to receiver) error {
-	var before kernel.Origin
+	var prevOrigin kernel.Origin
 	for r.Len() > 0 {
 		switch r.Byte() {
 		case recordPush:
-			if p := readPush(r, &before); r.Err() == nil {
+			if p := readPush(r, &prevOrigin); r.Err() == nil {
 				to.pushed(p)
 			}
 		case recordAnswer:
@@ -433,11 +436,11 @@ func readRecords(r *bin.Reader, to receiver) error {
 				to.answered(a)
 			}
 		case recordCursor:
-			if c := readCursor(r, &before); r.Err() == nil {
+			if c := readCursor(r, &prevOrigin); r.Err() == nil {
 				to.cursorMoved(c)
 			}
 		case recordTransient:
-			if one := readTransient(r, &before); r.Err() == nil {
+			if one := readTransient(r, &prevOrigin); r.Err() == nil {
 				to.transient(one)
 			}
 		case recordRevoke:
@@ -461,8 +464,8 @@ func readRecords(r *bin.Reader, to receiver) error {
 	return r.Close()
 }
 
-func readTransient(r *bin.Reader, before *kernel.Origin) Transient {
-	one := Transient{Log: readLog(r), Origin: readOrigin(r, before)}
+func readTransient(r *bin.Reader, prevOrigin *kernel.Origin) Transient {
+	one := Transient{Log: readLog(r), Origin: readOrigin(r, prevOrigin)}
 	one.Message = readTransientMessage(r)
 	return one
 }

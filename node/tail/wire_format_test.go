@@ -42,9 +42,9 @@ func (r *records) revoked(log state.LogKey, user wire.UserID) {
 	r.Revoked = append(r.Revoked, state.Revocation{Log: log, Users: []wire.UserID{user}})
 }
 
-func readMessage(b []byte) (head, records, error) {
+func readMessage(b []byte) (messageHeader, records, error) {
 	in := bin.NewReader(b)
-	h := readHead(in)
+	h := readMessageHeader(in)
 	var got records
 	err := readRecords(in, &got)
 	return h, got, err
@@ -64,7 +64,7 @@ var (
 )
 
 func hubMessage() []byte {
-	b := head{number: 7, index: 300, lost: true}.append(nil)
+	b := messageHeader{number: 7, index: 300, lost: true}.append(nil)
 	first, second := said("hi", "ben"), removed("eve")
 	first.Offset, second.Offset = 5, 6
 	b = appendPush(b, logOf(tea), 4, []encodedEntry{{origin: origin, entry: encode(first)}, encoded(second)})
@@ -76,7 +76,7 @@ func hubMessage() []byte {
 
 func TestAnswersWithData(t *testing.T) {
 	want := []answer{{id: 1, face: &state.Face{Name: "Ann", Avatar: "a.png"}}, {id: 2, list: "rows"}, {id: 3}}
-	b := head{number: 1}.append(nil)
+	b := messageHeader{number: 1}.append(nil)
 	for _, a := range want {
 		b = a.append(b)
 	}
@@ -91,7 +91,7 @@ func TestMessageRoundTrip(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := (head{number: 7, index: 300, lost: true}); h != want {
+	if want := (messageHeader{number: 7, index: 300, lost: true}); h != want {
 		t.Errorf("head %+v, want %+v", h, want)
 	}
 	if len(got.Pushes) != 1 || len(got.Pushes[0].entries) != 2 || got.Pushes[0].after != 4 || string(got.Pushes[0].entries[0].Message.Body) != "hi" {
@@ -135,7 +135,7 @@ func TestTruncatedMessages(t *testing.T) {
 func TestMalformedMessages(t *testing.T) {
 	skipped := said("hi")
 	skipped.Offset = 6
-	begin := head{number: 1}.append(nil)
+	begin := messageHeader{number: 1}.append(nil)
 	for name, b := range map[string][]byte{
 		"flags":           {1, 1, 2},
 		"answer's flags":  append(bytes.Clone(begin), recordAnswer, 1, 0, 0, 0, 0, 4),
@@ -241,7 +241,7 @@ func FuzzHubMessage(f *testing.F) {
 			}
 		}
 		in := bin.NewReader(b)
-		_ = tail.message(readHead(in).number, b)
+		_ = tail.message(readMessageHeader(in).number, b)
 	})
 }
 

@@ -38,8 +38,8 @@ func (w *callResult) finish(answer []byte, err error) {
 }
 
 // CallAsync sends a request to a node, and calls done once with the response or an error. The callback must not block.
-// It may run before CallAsync returns if the call is refused locally or is addressed to this node. Calls to one node
-// reach its handler in the order in which they were made. The body is not retained.
+// It may run before CallAsync returns if the call is refused locally or is addressed to this node. Calls to
+// one node reach its handler in the order in which they were made. The body is not retained.
 func (m *Mux) CallAsync(to wire.NodeID, method uint8, body []byte, done func(answer []byte, err error)) {
 	m.startCall(to, method, body, done)
 }
@@ -64,6 +64,7 @@ func (m *Mux) startCall(to wire.NodeID, method uint8, body []byte, done func([]b
 	return p, id
 }
 
+// call registers a pending call, queues its request, and returns the call's id.
 func (p *peer) call(method uint8, body []byte, done func([]byte, error)) (uint64, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -82,7 +83,7 @@ func (p *peer) call(method uint8, body []byte, done func([]byte, error)) (uint64
 	if l := p.mu.link; l != nil {
 		l.expectResponseLocked()
 	}
-	var h head
+	var h headerBuffer
 	p.mu.q.put(classCall, append(appendID(h[:0], kindCall, id), method), body)
 	notify(p.wake)
 	return id, nil
@@ -121,7 +122,8 @@ func (l *link) serve(d message) {
 	}
 }
 
-// reply queues the response, unless the link was lost. Only the first reply has an effect.
+// reply queues the response, unless the connection on which the call arrived was lost. Only the first reply has an
+// effect.
 func (a *incomingCall) reply(body []byte, err error) {
 	if a.replied.Swap(true) {
 		return
@@ -131,7 +133,7 @@ func (a *incomingCall) reply(body []byte, err error) {
 	if err == nil && len(body) > MaxMessageBytes {
 		err = ErrTooLarge
 	}
-	var h head
+	var h headerBuffer
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.mu.link != l {

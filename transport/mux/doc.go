@@ -7,19 +7,21 @@
 //   - Calls, each a request and its response ([Mux.Call], [Mux.CallAsync]).
 //   - Bidirectional message streams, each with its own flow control window ([Mux.Open]).
 //
-// Each remote node has a peer, which holds the send queues and the pending calls. A link is one connection to a peer,
-// with one reader and one writer goroutine. The writer sends the queued messages in one write, in priority order. The
-// node with the smaller id dials first, and the other dials only if no connection arrives. If neither can connect, the
-// link can go through a third node ([Options.Relay]).
+// For each remote node, the mux keeps a peer object, which holds the send queues and the pending calls. A link is one
+// connection to a peer, with one reader and one writer goroutine. The writer sends the queued messages in one write, in
+// priority order. The node with the smaller id dials first, and the other dials only if no connection arrives. If
+// neither can connect, the link can go through a third node ([Options.Relay]).
 //
-// A process has no links until it is admitted as its node, because they could replace the links of an admitted process
-// with the same node id. Until then it uses visits ([Mux.Visit]), which are connections that carry a single call.
+// A newly started process may first have to verify that it is entitled to its node id. It has no links until then
+// ([Mux.Enter]), because its links could replace those of another process that rightfully has the id. In the meantime
+// it uses visits ([Mux.Visit]), which are connections that carry a single call.
 //
 // A transport frame is a batch of messages:
 //
 //	| length, uvarint | kind (1 byte) | fields of the kind | length | kind | …
 //
-// The first frame in each direction contains only a hello. The second describes the process.
+// The first frame in each direction contains only a hello message, which names the sender's cluster and node. The
+// second frame identifies the sender's process.
 //
 // Invariants:
 //

@@ -18,14 +18,15 @@ const (
 	// that they are alive.
 	methodAlive uint8 = 252
 
-	// linkHeadStart is how long to wait for the linked process to respond before also checking its address.
+	// linkHeadStart is how long to wait for a response from the process on a node's current link (its established
+	// connection). After that, the mux also checks which process listens at the node's address.
 	linkHeadStart = 200 * time.Millisecond
 	// addressTimeout bounds the check of which process listens at a node's address.
 	addressTimeout = 500 * time.Millisecond
-	// clearedFor is how long a passed address check is cached for the same process.
+	// clearedFor is how long the result is cached when the address check has found no other process.
 	clearedFor = 2 * time.Second
-	// minRedialAge is the minimum age of a link before its process could have given up on it and redialed. An earlier
-	// second dial comes from a duplicate.
+	// minRedialAge is the earliest that a process could give up on a link and dial again, measured from the start of
+	// the link. A second dial that arrives sooner must come from a duplicate process.
 	minRedialAge = time.Second
 	// duplicateRetryDelay is how long a process waits before it redials after being rejected as a duplicate.
 	duplicateRetryDelay = 10 * time.Second
@@ -41,15 +42,15 @@ const (
 //
 // The check looks for a rival, meaning another process with that id. It looks on the current link or, if there is none,
 // at the node's address. The new process is rejected only if the rival responds now, so a restarted node is never
-// rejected. A restart at the same address waits at most linkHeadStart. At a new address, it waits until the old link
-// times out.
+// rejected. A node that restarts at the same address waits at most linkHeadStart for its link. A node that restarts at
+// a new address waits until the old link times out.
 //
 // A duplicate can still connect to a peer that cannot reach the original. Once that peer sees both processes, these
 // rules apply:
 //
-//   - For edges, the older process wins, so all peers choose the same one. It takes over the link, and the younger one
-//     is rejected when it redials. Rejecting the younger one immediately would let a dead process's delayed hello stop
-//     its successor.
+//   - For edge nodes, which hold no replicas, the older process wins, so all peers choose the same one. The older
+//     process takes over the link, and the younger one is rejected only when it redials. If the younger one were
+//     rejected immediately, a delayed handshake from a dead process could stop the process that has succeeded it.
 //   - For storage nodes, the process that has the link wins. It may have voted and acknowledged writes that the other's
 //     disk lacks.
 //
@@ -80,6 +81,7 @@ func (d *duplicates) isCleared(h hello) bool {
 	return c.process == h.process.id && time.Since(c.at) < clearedFor
 }
 
+// logDue reports whether a duplicate may be logged now. If so, it starts the next duplicateLogInterval.
 func (d *duplicates) logDue() bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -90,7 +92,7 @@ func (d *duplicates) logDue() bool {
 	return due
 }
 
-// newcomer is a connection that has exchanged hellos but is not admitted yet.
+// newcomer is a connection that has exchanged hello messages, but has not passed the duplicate check yet.
 type newcomer struct {
 	hello
 
@@ -98,7 +100,8 @@ type newcomer struct {
 	dialed bool // by this side
 }
 
-// admit reports whether a newcomer may act as its node. If not, it closes the connection.
+// admit runs the duplicate check, and reports whether the newcomer may use the node id that it claims. If not, it
+// closes the connection.
 func (m *Mux) admit(ctx context.Context, n *newcomer) bool {
 	ctx, cancel := context.WithTimeout(ctx, admitTimeout)
 	defer cancel()
@@ -153,27 +156,30 @@ func (m *Mux) linkTo(id wire.NodeID) (_ *link, last uint64) {
 	return p.mu.link, p.mu.theirs.process.id
 }
 
-// needsAddressCheck reports whether to look for a rival at the newcomer's address. It skips edges that have been
-// running for a while. They all reconnect at once after this node restarts, and a firewall may block their addresses.
+// needsAddressCheck reports whether to look for a rival at the address of the newcomer's node. The parameter last is
+// the id of the process on the most recent link. The check is skipped for edge nodes that have been running for a
+// while. They all reconnect at once after this node restarts, and a firewall may block their addresses.
 func (m *Mux) needsAddressCheck(n *newcomer, last uint64) bool {
 	established := m.IsEdge(n.node) && time.Since(n.process.since) > ageTolerance
 	return !n.dialed && n.process.id != 0 && n.process.id != last && !established && !m.duplicates.isCleared(n.hello)
 }
 
+// rivalAtAddress returns the address of the newcomer's node if another process responds there and takes precedence over
+// the newcomer. Otherwise it returns "".
 func (m *Mux) rivalAtAddress(ctx context.Context, n *newcomer) string {
 	addr := m.resolver.Resolve(n.node)
-	switch there := m.processAt(ctx, n.node, addr); {
-	case there.id == 0, there.id == n.process.id, n.process.entered && !there.entered, m.IsEdge(n.node) && n.process.olderThan(there):
+	switch listening := m.processAt(ctx, n.node, addr); {
+	case listening.id == 0, listening.id == n.process.id, n.process.entered && !listening.entered, m.IsEdge(n.node) && n.process.olderThan(listening):
 		return ""
 	default:
 		return addr
 	}
 }
 
-// processAt returns the process that responds as node id at addr, or the zero value if none does.
+// processAt returns the process that listens at addr and has the given node id, or the zero value if there is none.
 func (m *Mux) processAt(ctx context.Context, id wire.NodeID, addr string) process {
 	found := make(chan process, 1)
-	m.start(func(running context.Context) { // closing the connection may take a while
+	m.start(func(running context.Context) { // in another goroutine, because closing the connection may take a while
 		dialing, cancel := context.WithTimeout(running, addressTimeout)
 		defer cancel()
 		own := m.hello()
@@ -185,8 +191,8 @@ func (m *Mux) processAt(ctx context.Context, id wire.NodeID, addr string) proces
 		}
 	})
 	select {
-	case there := <-found:
-		return there
+	case listening := <-found:
+		return listening
 	case <-time.After(addressTimeout):
 	case <-ctx.Done():
 	}

@@ -6,11 +6,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// IsEdge reports whether a node is an edge, according to its certificate or [Options.IsEdge]. The certificate is
-// checked before the handler gets the node's first call, so the result is correct even if this node's table is stale.
+// IsEdge reports whether a node is an edge node, which only serves clients and is less trusted than a storage node. It
+// uses the node's certificate and [Options.IsEdge]. The certificate is checked before the [Handler] gets the node's
+// first call. So the result is correct even if Options.IsEdge uses an outdated list of nodes.
 //
-// The mux drops an edge's Raft frames, rejects links that an edge relays, and ignores an edge's claim that this node is
-// a duplicate. The handler must authorize calls and streams.
+// The mux drops the Raft frames of an edge node, and rejects connections that an edge node relays. It also ignores an
+// edge node's claim that another process has this node's id. The Handler must authorize calls and streams itself.
 func (m *Mux) IsEdge(id wire.NodeID) bool {
 	_, seen := m.edges.Load(id)
 	return seen || m.opts.IsEdge != nil && m.opts.IsEdge(id)

@@ -12,8 +12,10 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Pinging every link at the full rate would make each node's traffic grow with the cluster. So a node with many peers
-// requests a longer ping interval from the peers that it does not depend on:
+// A link is the connection to one peer. Pinging every link at the full rate would make each node's traffic grow with
+// the cluster. So a node with many peers requests a longer ping interval from the peers that it does not depend on. In
+// this table, Ping and DeadAfter are fields of [Options], and a watched peer is one that is always monitored at the
+// full rate (see watchedPeers):
 //
 //	link state                                    ping interval      dead after
 //	steady Raft traffic, or to a watched peer     Ping               DeadAfter
@@ -21,25 +23,26 @@ import (
 //	has streams                                   2.1 × Ping         twice the interval
 //	idle                                          Ping × peers / 10  twice the interval
 //
-// Every node still detects a dead node within DeadAfter. A node that expects frequent pings from it suspects it early
-// and notifies all others, which then probe it. The notification is itself a probe, so a partitioned node drops its
-// idle links just as quickly.
+// Every node still detects a dead node within DeadAfter. A node that expects frequent pings from the dead node suspects
+// it early, and notifies all other nodes. Each of them then probes the suspect: it sends a message that must be
+// answered at once. The notification is itself a probe, so a node that is cut off from the rest drops its idle links
+// just as quickly.
 //
-// Longer intervals start at 20 peers, and keep a node at about 20 pings per second on idle links. Only a partition
-// between two nodes that exchange no traffic takes longer to detect. With 100 nodes it takes up to 12 s, or DeadAfter
-// from the next call.
+// Longer intervals start at 20 peers, and keep a node at about 20 pings per second on idle links. Only one failure
+// takes longer to detect: a partition between two nodes that exchange no traffic. With 100 nodes, that takes up to 12
+// s, or DeadAfter from the next call between them.
 
-// IdleLevel is the lowest [Options.MaxLevel] that supports longer ping intervals on idle links.
+// IdleLevel is the lowest format level ([Options.MaxLevel]) that supports longer ping intervals on idle links.
 const IdleLevel = 19
 
 const (
 	// peersPerPing scales the ping interval of idle links: it grows by Options.Ping for each peersPerPing peers.
 	peersPerPing = 10
-	// watchedPeers is how many peers a node always monitors at the full ping rate. They are the next ones in id order,
-	// so even a node without replicas is monitored.
+	// watchedPeers is how many peers a node always monitors at the full ping rate. They are the peers whose ids come
+	// next after its own, so even a node without replicas is monitored.
 	watchedPeers = 2
 	// steadyChecks defines steady Raft traffic: the link carried Raft frames in at least this many of the last eight
-	// checks.
+	// rounds of [Mux.checkLinks].
 	steadyChecks = 3
 	// maxPingInterval is the longest interval that a peer can request.
 	maxPingInterval = time.Minute
@@ -47,20 +50,21 @@ const (
 
 // liveness is a link's ping state for both directions. The peer's lock guards it.
 type liveness struct {
-	negotiable bool // both sides have IdleLevel
+	negotiable bool // both sides support IdleLevel
 
 	peerInterval time.Duration // the ping interval requested from the peer
 	lastReceived time.Time
-	expected     time.Time // since when a prompt message is expected regardless of peerInterval; zero: none is expected
+	expected     time.Time // since when the peer owes a prompt message, whatever peerInterval is; zero: it owes none
 	deadline     time.Time // the connection's read deadline
-	suspected    bool      // the peer was reported or probed since its last message
+	suspected    bool      // the peer was reported as a suspect, or probed, since its last message
 	sentRaft     bool      // a Raft frame was queued since the last check
-	raft         uint8     // sentRaft for the last eight checks, one bit each
+	raftHistory  uint8     // sentRaft for the last eight checks, one bit each
 
 	ownInterval time.Duration // the ping interval that the peer requested from this side
 	sendBy      time.Time     // this side must send something by this time; zero: no such deadline
 }
 
+// suspectAfter returns how long a peer that owes a prompt message may be silent before it becomes a suspect.
 func (o *Options) suspectAfter() time.Duration { return o.DeadAfter * 3 / 8 }
 
 // silenceLimit returns how long a peer with the given ping interval may be silent.
@@ -117,9 +121,10 @@ func (l *link) pingWithin(within time.Duration) {
 	}
 }
 
-// noteCall schedules a prompt ping after a call, or a fragment that may be part of one, has arrived.
+// noteCall schedules a prompt ping, because the peer is waiting for a response. It is called when a call has arrived,
+// or a message fragment that may be part of a call.
 func (l *link) noteCall() {
-	if ping := l.p.m.opts.Ping; l.liveness.ownInterval > ping { // no lock needed: only this goroutine writes it
+	if ping := l.p.m.opts.Ping; l.liveness.ownInterval > ping { // no lock needed: only the link's reader goroutine writes ownInterval
 		l.pingWithin(ping)
 	}
 }
@@ -169,8 +174,8 @@ func (l *link) serveProbe(suspects []byte) error {
 	return r.Close()
 }
 
-// probe sends the peer the list of suspected nodes, if any. If the peer pings at a reduced rate, it also requires a
-// prompt response.
+// probe sends the peer the encoded list of suspected nodes, if any. If the peer pings at a reduced rate, probe also
+// shortens the read deadline, so the peer must respond promptly.
 func (p *peer) probe(suspects []byte) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -253,12 +258,12 @@ func (p *peer) adaptPings(now time.Time, idle time.Duration, watched bool) {
 		return
 	}
 	v := &l.liveness
-	if v.raft <<= 1; v.sentRaft {
-		v.raft, v.sentRaft = v.raft|1, false
+	if v.raftHistory <<= 1; v.sentRaft {
+		v.raftHistory, v.sentRaft = v.raftHistory|1, false
 	}
 	wanted := idle
 	switch {
-	case watched, bits.OnesCount8(v.raft) >= steadyChecks, v.raft != 0 && v.peerInterval == opts.Ping:
+	case watched, bits.OnesCount8(v.raftHistory) >= steadyChecks, v.raftHistory != 0 && v.peerInterval == opts.Ping:
 		wanted = opts.Ping
 	case len(p.mu.opened)+len(p.mu.accepted) > 0:
 		wanted = min(idle, opts.Ping*21/10) // a stream with a message every second needs no pings
@@ -276,7 +281,7 @@ func (p *peer) adaptPings(now time.Time, idle time.Duration, watched bool) {
 		return
 	}
 	v.peerInterval = wanted
-	var h head
+	var h headerBuffer
 	p.mu.q.put(classControl, appendID(h[:0], kindInterval, uint64(wanted.Milliseconds())), nil)
 	notify(p.wake)
 }

@@ -11,14 +11,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// link is one connection to a peer.
+// link is one connection to a [peer], which is another node. It has one reader and one writer goroutine.
 type link struct {
 	p        *peer
 	conn     transport.Conn
-	dialed   bool        // by this side
-	via      wire.NodeID // the relay; empty if the link is direct
-	edge     bool        // the peer is an edge
-	dead     chan struct{}
+	dialed   bool          // this side dialed the connection
+	via      wire.NodeID   // the node that relays the connection; empty if the link is direct
+	edge     bool          // the peer is an edge node, which holds no replicas
+	dead     chan struct{} // closed when the link fails
 	failed   atomic.Bool
 	received atomic.Bool  // at least one message has arrived
 	serving  atomic.Int64 // number of incoming calls in progress
@@ -29,7 +29,7 @@ type link struct {
 
 	liveness liveness
 
-	fragments [classes][]byte // partly reassembled messages; owned by the reader goroutine
+	fragments [classes][]byte // partly reassembled messages, by priority class; owned by the reader goroutine
 }
 
 // fail ends the link. It fails the link's calls and streams first, because closing the connection may take a while.
@@ -68,14 +68,14 @@ func (l *link) write() {
 				l.fail(err)
 				return
 			}
-			p.wrote(batch)
+			p.recordWrite(batch)
 			last = now
 			continue
 		}
 		idle.Reset(due.Sub(now))
 		select {
 		case <-p.wake:
-			yield.unlessSlow(runtime.Gosched)
+			yield.yieldUnlessSlow(runtime.Gosched)
 		case <-p.flushTimer.C:
 		case <-idle.C:
 		case <-l.dead:
@@ -84,8 +84,8 @@ func (l *link) write() {
 	}
 }
 
-// next returns the next batch to write. If the batch is empty, due is when to check again. It returns false if l is no
-// longer the peer's link.
+// next returns the next batch of frames to write. The parameter last is the time of the last write. If the batch is
+// empty, the result due is the time at which to check again. The result ok is false if l is no longer the peer's link.
 func (p *peer) next(l *link, batch [][]byte, now, last time.Time) (_ [][]byte, due time.Time, ok bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -106,8 +106,8 @@ func (p *peer) next(l *link, batch [][]byte, now, last time.Time) (_ [][]byte, d
 	return batch, due, true
 }
 
-// wrote updates the metrics after a write, and recycles the batch's chunks.
-func (p *peer) wrote(batch [][]byte) {
+// recordWrite updates the metrics after a write, and recycles the batch's buffers.
+func (p *peer) recordWrite(batch [][]byte) {
 	c := &p.m.counters
 	c.writes.Add(1)
 	for _, b := range batch {
@@ -154,7 +154,7 @@ func (l *link) handle(raw []byte) error {
 	}
 	l.noteCall()
 	whole := &l.fragments[raw[1]>>1]
-	if len(*whole)+len(raw) > MaxMessageBytes+maxHead {
+	if len(*whole)+len(raw) > MaxMessageBytes+maxHeaderBytes {
 		return fmt.Errorf("%w: message of more than %d bytes", errMessage, MaxMessageBytes)
 	}
 	*whole = append(*whole, raw[2:]...)
@@ -194,11 +194,11 @@ func (l *link) dispatch(raw []byte) error {
 	case kindOpen:
 		return l.accept(d)
 	case kindData:
-		return p.data(d)
+		return p.handleData(d)
 	case kindCredit:
-		p.credited(d)
+		p.handleCredit(d)
 	case kindEnd:
-		p.ended(d)
+		p.handleEnd(d)
 	case kindPing, kindInterval, kindProbe, kindHello, kindFragment, kindVisit, kindLast:
 		return l.handleLiveness(d)
 	}

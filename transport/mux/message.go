@@ -9,12 +9,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// version is the version of the protocol between nodes. A hello with another version is refused.
+// version is the version of the protocol between nodes. A peer that announces another version is refused.
 const version = 1
 
 // kind is a message's type. Kinds are part of the protocol: add at the end, never renumber.
 type kind uint8
 
+// The kinds of message, each with the layout of its fields. "by opener" is true if the sender opened the stream.
 const (
 	kindHello    kind = 1 + iota // | version (1 byte) | cluster | node | lowest level | highest level |
 	kindPing                     // no fields; shows that the sender is alive
@@ -26,31 +27,32 @@ const (
 	kindData                     // | stream | by opener (1 byte) | message |
 	kindCredit                   // | stream | by opener (1 byte) | bytes |
 	kindEnd                      // | stream | by opener (1 byte) |
-	kindFragment                 // | class<<1, plus 1 on the last fragment (1 byte) | fragment of a message |
+	kindFragment                 // | priority class<<1, plus 1 on the last fragment (1 byte) | fragment of a message |
 	kindVisit                    // like kindHello, but opens a connection for a single call
 	kindInterval                 // | milliseconds |: the interval at which the receiver must ping; needs IdleLevel
-	kindProbe                    // | node | node | …: the receiver must respond at once and probe these nodes; needs IdleLevel
+	kindProbe                    // | node | node | …: the receiver must respond at once, and check that these nodes are alive; needs IdleLevel
 	kindLast                     // one past the last kind
 )
 
 // errMessage is the cause when a message violates the protocol.
 var errMessage = errors.New("mux: malformed message")
 
-// maxHead is an upper bound on the size of a message without its body.
-const maxHead = 40
+// maxHeaderBytes is an upper bound on the size of a message without its body.
+const maxHeaderBytes = 40
 
-// head is a buffer for a message's header, which is everything except its body.
-type head [maxHead]byte
+// headerBuffer is a buffer for a message's header, which is everything except its body.
+type headerBuffer [maxHeaderBytes]byte
 
 // maxText bounds each string of an error that is sent to a peer.
 const maxText = 512
 
+// hello is the first message in each direction of a connection. It identifies the sender.
 type hello struct {
 	cluster            string
 	node               wire.NodeID
-	minLevel, maxLevel uint32
+	minLevel, maxLevel uint32  // the range of data format versions that the sender can read
 	visit              bool    // the connection is for a single call
-	process            process // from the frame that follows
+	process            process // identifies the sender's process; it is sent in the next frame
 }
 
 func (h hello) encode() []byte {
@@ -105,8 +107,8 @@ type message struct {
 	kind     kind
 	id       uint64 // a call or stream id, a raft frame's shard, or an interval in milliseconds
 	method   uint8
-	byOpener bool
-	bytes    uint64 // size of a credit or window
+	byOpener bool   // the sender opened the stream
+	bytes    uint64 // the size of a stream's flow control window, or of a credit that replenishes it
 	body     []byte // aliases the batch's memory
 }
 

@@ -18,7 +18,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Mux is a node's connections to all other nodes. It is a raftnet.Network.
+// Mux is a node's connections to all other nodes. It is a raftnet.Network. It keeps a [peer] for each other node, with
+// at most one long-lived connection, called a [link].
 type Mux struct {
 	self     wire.NodeID
 	cluster  string
@@ -29,13 +30,13 @@ type Mux struct {
 	opts     Options
 	began    time.Time
 	counters counters
-	edges    sync.Map // set of the wire.NodeID of each peer that presented an edge's certificate
+	edges    sync.Map // set of the wire.NodeID of each peer that presented an edge node's certificate
 
-	processID    uint64           // never 0
-	firstContact func() time.Time // returns the time of its own first call, which is the first handshake with a peer
+	processID    uint64           // random, to tell apart two processes with the same node id; never 0
+	firstContact func() time.Time // returns the time of this process's first handshake with a peer; the first call records it
 	duplicates   duplicates
 
-	receivers atomic.Pointer[map[wire.ShardID]func(wire.NodeID, []byte)] // copy-on-write
+	receivers atomic.Pointer[map[wire.ShardID]func(wire.NodeID, []byte)] // the callback for each shard's raft frames; copy-on-write
 
 	mu struct {
 		sync.RWMutex
@@ -46,7 +47,7 @@ type Mux struct {
 	started chan struct{} // signaled when starts is not empty
 
 	entering sync.Once
-	entered  chan struct{} // closed once this process may have links
+	entered  chan struct{} // closed by [Mux.Enter], once this process may have links
 }
 
 var (
@@ -102,8 +103,8 @@ func (m *Mux) Run(ctx context.Context) error {
 	return nil
 }
 
-// nextFlush returns when the frames queued with raftnet.Soon must be sent. The time is the same for all peers, so an
-// idle node wakes up rarely.
+// nextFlush returns when to send the raft frames that are delayed for batching (raftnet.Soon). The time is the same for
+// all peers, so an idle node wakes up rarely.
 func nextFlush(m *Mux, now time.Time) time.Time {
 	return now.Add(m.opts.Hold - now.Sub(m.began)%m.opts.Hold)
 }
@@ -116,7 +117,8 @@ func (m *Mux) takeStarts() []func(context.Context) {
 	return starts
 }
 
-// start has Run start f in a goroutine that Run waits for. It returns false after close.
+// start queues f. [Mux.Run] calls it in a new goroutine, and waits for that goroutine before returning. The result is
+// false if the mux is already closed.
 func (m *Mux) start(f func(context.Context)) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -150,7 +152,7 @@ func notify(c chan struct{}) {
 	}
 }
 
-// peer returns the peer for a node, creating it if needed. It returns nil after close.
+// peer returns the peer for a node, creating it if needed. It returns nil if the mux is closed.
 func (m *Mux) peer(id wire.NodeID) *peer {
 	m.mu.RLock()
 	p, closed := m.mu.peers[id], m.mu.closed
@@ -207,15 +209,16 @@ func (m *Mux) accept(ctx context.Context) {
 }
 
 const (
-	// maxPendingHellos bounds the accepted connections that have not finished the hello exchange.
+	// maxPendingHellos bounds the accepted connections that have not finished exchanging hellos. A hello is the first
+	// message in each direction, and identifies its sender.
 	maxPendingHellos = 64
 
 	// helloTimeout bounds a dial and each side's wait for the other's hello.
 	helloTimeout = 5 * time.Second
 )
 
-// acceptHello exchanges hellos on an accepted connection. It then installs the connection as the peer's link, or serves
-// it as a visit.
+// acceptHello exchanges hellos on an accepted connection. It then installs the connection as the peer's link. If the
+// dialer wants only a single call (see [Mux.Visit]), it serves that call instead.
 func (m *Mux) acceptHello(ctx context.Context, conn transport.NodeConn) {
 	stop := context.AfterFunc(ctx, func() { _ = conn.Close(transport.CloseGoingAway, "node stops") })
 	defer stop()
@@ -273,8 +276,8 @@ func (m *Mux) readHello(conn transport.Conn) (hello, error) {
 
 // install makes a connection the peer's link and starts its goroutines.
 func (m *Mux) install(ctx context.Context, conn transport.Conn, theirs hello, dialed bool) {
-	// Check for duplicates before creating the peer. A new peer would start dialing during the check, and its link
-	// would replace this one.
+	// Check for another process with the same node id before creating the peer. A new peer would start dialing during
+	// the check, and its link would replace this one.
 	if !m.admit(ctx, &newcomer{hello: theirs, conn: conn, dialed: dialed}) {
 		return
 	}
@@ -304,7 +307,7 @@ func (m *Mux) Send(to wire.NodeID, shard wire.ShardID, frame []byte, u raftnet.U
 	if p == nil || to == m.self {
 		return ErrClosed
 	}
-	err := p.raft(shard, frame, u)
+	err := p.queueRaft(shard, frame, u)
 	if err != nil {
 		m.counters.raftDropped.Add(1)
 	}
@@ -324,7 +327,8 @@ func (m *Mux) Receive(shard wire.ShardID, deliver func(from wire.NodeID, frame [
 	m.receivers.Store(&receivers)
 }
 
-// Shun closes the link to a node, and refuses all future links with it. The node's visits are still served.
+// Shun closes the link to a node, and refuses all future links with it. Single calls that the node makes with
+// [Mux.Visit] are still served.
 func (m *Mux) Shun(id wire.NodeID) {
 	if p := m.peer(id); p != nil {
 		p.close()
@@ -336,7 +340,7 @@ func (m *Mux) Metrics() Metrics {
 	c := &m.counters
 	return Metrics{
 		Writes: c.writes.Load(), Messages: c.messages.Load(), Bytes: c.bytes.Load(), RaftDropped: c.raftDropped.Load(),
-		Refused: c.refused.Load(), Connects: c.connects.Load(), Losses: c.losses.Load(), Sought: c.sought.Load(),
+		Refused: c.refused.Load(), Connects: c.connects.Load(), Losses: c.losses.Load(), Sought: c.enterTimeouts.Load(),
 	}
 }
 
@@ -346,7 +350,7 @@ type Peer struct {
 	Connected          bool
 	Since              time.Time   // when the current state began
 	MinLevel, MaxLevel uint32      // the format levels that it announced; 0 until it first connects
-	Via                wire.NodeID // the relay, if the link is not direct
+	Via                wire.NodeID // the node that relays the link, if the link is not direct
 }
 
 // Direct reports whether there is a link without a relay.

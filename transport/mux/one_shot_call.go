@@ -13,19 +13,21 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A visit is a connection for one call and its answer:
+// A visit is a connection for one call and its answer. The dialer opens it with a kindVisit message in place of the
+// usual hello:
 //
 //	dialer    | visit |          | call |
 //	acceptor           | hello |         | answer or failure |
 //
-// A visit never replaces a link. So a process that is not admitted as its node yet can query other nodes without
-// displacing an admitted process; see [Options.Apart].
+// A visit never replaces a link, which is the long-lived connection between two nodes. A newly started process
+// therefore uses visits until it is admitted, that is, until it has verified that it is entitled to its node id. That
+// way it can query other nodes without disconnecting another process that rightfully has the id; see [Options.Apart].
 
-// admitTimeout bounds how long an incoming connection waits for this process to be admitted, and bounds the duplicate
-// check. It is slightly shorter than the dialer's timeout.
+// admitTimeout bounds how long an incoming connection waits for this process to be admitted. It also bounds the check
+// for two processes with the same node id. It is slightly shorter than the dialer's timeout.
 const admitTimeout = helloTimeout - time.Second
 
-// Enter marks this process as admitted as its node, which enables links. It immediately starts dialing the given nodes.
+// Enter marks this process as admitted, which enables links. It immediately starts dialing the given nodes.
 func (m *Mux) Enter(to ...wire.NodeID) {
 	m.entering.Do(func() { close(m.entered) })
 	for _, id := range to {
@@ -41,7 +43,7 @@ func (m *Mux) awaitEntry(ctx context.Context) bool {
 	case <-m.entered:
 		return true
 	case <-ctx.Done():
-		m.counters.sought.Add(1)
+		m.counters.enterTimeouts.Add(1)
 		return false
 	}
 }
@@ -53,7 +55,7 @@ func (m *Mux) Visit(ctx context.Context, to wire.NodeID, method uint8, body []by
 		return m.Call(ctx, to, method, body)
 	}
 	w := &callResult{done: make(chan struct{})}
-	if !m.start(func(running context.Context) { // closing the connection may take a while
+	if !m.start(func(running context.Context) { // in another goroutine, because closing the connection may take a while
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
 		defer context.AfterFunc(running, cancel)()
@@ -116,7 +118,8 @@ func (m *Mux) serveVisit(ctx context.Context, conn transport.NodeConn, theirs he
 	if err != nil || request.kind != kindCall {
 		return // the dialer has given up
 	}
-	// Skip the check for older versions, which send no process id and would not understand the refusal.
+	// Skip the check for a duplicate node id if the dialer runs an older version. Such a version sends no process id,
+	// and would not understand the refusal.
 	if m.opts.CheckVisits && theirs.process.id != 0 && !m.admit(ctx, &newcomer{hello: theirs, conn: conn}) {
 		return
 	}

@@ -32,9 +32,9 @@ const MaxMessageBytes = 16 << 20
 
 // Handler serves the calls and streams of other nodes.
 type Handler interface {
-	// Call handles a call. Calls from one node arrive in order on that link's reader goroutine, so Call must not block.
-	// The handler owns body. It must call reply once, at any time and from any goroutine. An error that is not a
-	// *wire.Error reaches the caller as CodeInternal, without its text. Method 252 is reserved.
+	// Call handles a call. Calls from one node arrive in order, on the goroutine that reads that node's connection, so
+	// Call must not block. The handler owns body. It must call reply once, at any time and from any goroutine. An error
+	// that is not a *wire.Error reaches the caller as CodeInternal, without its text. Method 252 is reserved.
 	Call(from wire.NodeID, method uint8, body []byte, reply func([]byte, error))
 
 	// Stream handles a stream, in a separate goroutine. The stream is closed when Stream returns, and ctx is done when
@@ -57,10 +57,10 @@ type Resolver interface {
 	Resolve(node wire.NodeID) string
 }
 
-// Options tune a Mux. The zero value is ready to use.
+// Options tune a Mux. The zero value is ready to use. A link, below, is the long-lived connection to one other node.
 type Options struct {
-	// MinLevel and MaxLevel are the format levels that this node can read. They are announced to peers. Default 1 and
-	// 1.
+	// MinLevel and MaxLevel are the lowest and highest format level (version of the stored formats) that this node can
+	// read. They are announced to peers. Both default to 1.
 	MinLevel, MaxLevel uint32
 
 	// Hold is the batching interval for raft frames sent with raftnet.Soon. All such frames from one interval are sent
@@ -78,8 +78,8 @@ type Options struct {
 	// FirstRetry and MaxRetry bound the exponential backoff, with jitter, between dials. Default 50 ms and 1 s.
 	FirstRetry, MaxRetry time.Duration
 
-	// Grace is how long calls wait for a link before they fail. It counts from the loss of the last link, or from the
-	// first attempt to reach the node. Default 1 s.
+	// Grace is how long calls wait for a link before they fail. It is measured from the loss of the last link, or from
+	// the first attempt to reach the node. Default 1 s.
 	Grace time.Duration
 
 	// MaxRaftBytes, MaxCallBytes and MaxStreamBytes bound the send queues of one peer. Beyond them, raft frames are
@@ -95,27 +95,30 @@ type Options struct {
 	// closed at once. Default 1024.
 	MaxStreams int
 
-	// TunnelMethod is the method of tunnels, which are streams that each carry one client; 0 means none. Tunnels count
-	// against MaxTunnels (default 131072) instead of MaxStreams.
+	// TunnelMethod is the method number that marks a stream as a tunnel; 0 means that there are no tunnels. A tunnel
+	// forwards one client's connection to another node. Tunnels count against MaxTunnels (default 131072) instead of
+	// MaxStreams.
 	TunnelMethod uint8
 	MaxTunnels   int
 
 	// Window is a stream's flow control window in bytes, for each direction. Default 256 KiB.
 	Window int
 
-	// Apart starts the mux without links, for a process that is not admitted as its node yet. Until [Mux.Enter], the
-	// process only makes and serves visits ([Mux.Visit]), and incoming links wait. The exception is links to older
-	// versions that do not support visits.
+	// Apart starts the mux without links. It is for a process that has yet to verify that it is entitled to its node
+	// id. Until [Mux.Enter] is called, the process makes and serves only visits, which are connections for a single
+	// call ([Mux.Visit]). Incoming links wait. The exception is links to older versions that do not support visits.
 	Apart bool
 
-	// CheckVisits applies the duplicate check to visits as well as to links. Set it if visits can change state.
+	// CheckVisits makes the mux check visits, and not only links, for a second process with the same node id. Set it if
+	// the calls made in visits can change state.
 	CheckVisits bool
 
 	// Relay lets two nodes that cannot connect have a link through a third one, if all three set it.
 	// It reserves the stream methods 253 to 255.
 	Relay bool
 
-	// IsEdge reports whether a node, which may be this one, is known to be an edge; see [Mux.IsEdge].
+	// IsEdge reports whether a node is known to be an edge node, which holds no replicas; see [Mux.IsEdge]. It may be
+	// called with this node's own id.
 	IsEdge func(wire.NodeID) bool
 
 	// Displaced is called when a peer rejects this process because another process has the same node id. This process
@@ -150,7 +153,7 @@ func (o Options) withDefaults() Options {
 	return o
 }
 
-// Metrics counts what a Mux did since it was made.
+// Metrics holds a Mux's counters, which start at 0 when it is created.
 type Metrics struct {
 	Writes      uint64 // batches written
 	Messages    uint64 // messages queued, as of the last write
@@ -159,11 +162,11 @@ type Metrics struct {
 	Refused     uint64 // calls refused on this side
 	Connects    uint64 // connections made
 	Losses      uint64 // connections lost
-	Sought      uint64 // incoming links that timed out waiting for Enter
+	Sought      uint64 // incoming links that timed out while waiting for [Mux.Enter]
 }
 
 type counters struct {
-	writes, messages, bytes, raftDropped, refused, connects, losses, sought atomic.Uint64
+	writes, messages, bytes, raftDropped, refused, connects, losses, enterTimeouts atomic.Uint64
 }
 
 // unavailable wraps a local error in a [*wire.Error] with CodeUnavailable.

@@ -22,7 +22,7 @@ const (
 	dialHeadStart = 500 * time.Millisecond
 )
 
-// errReplaced ends a link when there is a better one.
+// errReplaced ends a link (a connection to a peer) when a preferred one takes its place.
 var errReplaced = errors.New("mux: replaced by another connection")
 
 // peer is the state for one remote node: its send queue, pending calls and streams. It outlives individual links.
@@ -31,32 +31,32 @@ type peer struct {
 	id         wire.NodeID
 	wake       chan struct{} // signals the link's writer that messages are queued
 	flushTimer *time.Timer   // wakes the link's writer when the raftnet.Soon frames are due
-	wakeDialer chan struct{} // signals run that the link, or the need for one, has changed
+	wakeDialer chan struct{} // signals [peer.run] that the link, or the need for one, has changed
 
 	wakeRelayDialer chan struct{} // like wakeDialer, for runRelayDialer
 
 	distrustLogged time.Time // when a certificate failure was last logged; owned by the dialing goroutine
 
 	linkableOnce sync.Once
-	linkable     chan struct{} // closed if the peer's version does not support visits, to allow a link before Enter
+	linkable     chan struct{} // closed to allow a link before [Mux.Enter], if the peer's version is too old for [Mux.Visit]
 
 	mu struct {
 		sync.Mutex
 		q        queue
 		link     *link
-		theirs   hello
-		since    time.Time // when the link was last installed or lost
-		wanted   time.Time // when a link was last needed
-		grace    *time.Timer
-		nextID   uint64 // the last id used for a call or stream
-		calls    map[uint64]func([]byte, error)
-		opened   map[uint64]*Stream
-		accepted map[uint64]*Stream
-		tunnels  struct{ opened, accepted int } // how many streams in opened and accepted are tunnels
+		theirs   hello                          // the peer's handshake message on the most recent link
+		since    time.Time                      // when the link was last installed or lost
+		wanted   time.Time                      // when a link was last needed
+		grace    *time.Timer                    // fails the waiting calls and streams after [Options.Grace] without a link
+		nextID   uint64                         // the last id used for a call or stream
+		calls    map[uint64]func([]byte, error) // the callbacks of the calls that await a response, by id
+		opened   map[uint64]*Stream             // streams that this side opened, by id
+		accepted map[uint64]*Stream             // streams that the peer opened, by id
+		tunnels  struct{ opened, accepted int } // how many of those streams are tunnels; see [Options.TunnelMethod]
 		waiting  []*Stream                      // streams blocked on a full queue
 		closed   bool
 
-		rejectedAt time.Time // when the peer last refused this process as a duplicate
+		rejectedAt time.Time // when the peer last refused this process because another one has the same node id
 	}
 }
 
@@ -79,8 +79,8 @@ func (p *peer) wakeDialers() {
 	notify(p.wakeRelayDialer)
 }
 
-// run dials the node whenever a link is needed and there is no direct one. It first waits until this process may have
-// links.
+// run dials the node whenever a link is needed and there is no direct one, meaning one that no third node relays. It
+// first waits until this process may have links; see [Mux.Enter].
 func (p *peer) run(ctx context.Context) {
 	select {
 	case <-p.m.entered:
@@ -172,7 +172,7 @@ func (p *peer) dial(ctx context.Context) error {
 	return err
 }
 
-// dial connects to a node and exchanges hellos.
+// dial connects to a node and exchanges hellos, the handshake messages that identify both sides.
 func (m *Mux) dial(ctx context.Context, to wire.NodeID, addr string, own hello) (transport.Conn, hello, error) {
 	if addr == "" {
 		return nil, hello{}, fmt.Errorf("address of node %s is not known", to)
@@ -217,11 +217,11 @@ func (m *Mux) greet(ctx context.Context, conn transport.Conn, to wire.NodeID, ow
 }
 
 // replaces reports whether l should replace the current link. A direct link wins over a relayed one. If the links were
-// dialed from different sides, both nodes keep the one that the smaller id dialed. If the same side dialed both, the
-// newer wins, because that side has abandoned the older.
+// dialed from different sides, both nodes keep the link that the node with the smaller id dialed. If the same side
+// dialed both, the newer link wins, because that side has abandoned the older one.
 func (l *link) replaces(old *link) bool {
 	if l.process.id != old.process.id {
-		return true // [Mux.admit] has chosen between the processes
+		return true // two processes claim the node id, and [Mux.admit] has chosen the new one
 	}
 	if direct := l.via == ""; direct != (old.via == "") {
 		return direct
@@ -249,7 +249,7 @@ func (p *peer) install(l *link, theirs hello) bool {
 		}
 		p.mu.Unlock()
 		p.lost(old)
-		defer old.fail(errReplaced) // closing it may take a while
+		defer old.fail(errReplaced) // deferred, because closing the old connection may take a while
 	}
 }
 
@@ -345,8 +345,8 @@ func (p *peer) wantLocked() error {
 	return nil
 }
 
-// raft queues a raft frame.
-func (p *peer) raft(shard wire.ShardID, frame []byte, u raftnet.Urgency) error {
+// queueRaft queues a raft frame.
+func (p *peer) queueRaft(shard wire.ShardID, frame []byte, u raftnet.Urgency) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	err := p.wantLocked()
@@ -362,7 +362,7 @@ func (p *peer) raft(shard wire.ShardID, frame []byte, u raftnet.Urgency) error {
 		return ErrOverloaded
 	}
 	p.mu.link.liveness.sentRaft = true
-	var h head
+	var h headerBuffer
 	c := classRaft
 	if u == raftnet.Soon {
 		c = classSoon

@@ -9,9 +9,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A hello cannot gain fields, because older versions would reject it. Instead, a dialer offers to describe its process
-// by sending offerProcess as its lowest level, which older versions ignore. An acceptor that supports this does the
-// same, and each side then sends one more frame. This adds no round trip:
+// offerProcess is a special value for the minLevel field of a [hello], the first message on a connection. It announces
+// that the sender will describe its process in one more frame.
+//
+// The description cannot be part of the hello, because older versions reject a hello with more fields. They ignore
+// minLevel, though. So the dialer sends offerProcess in that field. An acceptor that supports the extra frame does the
+// same, and each side then sends that frame. It includes the real minLevel ("lowest level" below). This adds no round
+// trip:
 //
 //	dialer    | hello |                     | process |
 //	acceptor           | hello | process |
@@ -23,17 +27,17 @@ const offerProcess = 0
 // carried the age.
 const ageTolerance = 2 * helloTimeout
 
-// process identifies one run of a node. It is zero for a peer of an older version.
+// process identifies one run of a node's program. It is the zero value for a peer that runs an older version.
 type process struct {
 	id      uint64    // random
-	entered bool      // see [Mux.Enter]
-	since   time.Time // when it first contacted a peer, on this node's monotonic clock
-	stamp   uint64    // the same moment on its own wall clock, in Unix nanoseconds
+	entered bool      // the process has been admitted to the cluster; see [Mux.Enter]
+	since   time.Time // when the process first contacted a peer, on this node's monotonic clock
+	stamp   uint64    // the same moment on that process's wall clock, in Unix nanoseconds
 }
 
-// olderThan reports whether p started before o. It compares ages, because a cloned machine may boot with a wrong clock.
-// Peers could disagree about ages that are close, so in that case it compares the stamps, which are the same for every
-// peer.
+// olderThan reports whether p started before o. It compares ages and not wall clock times, because a cloned machine may
+// boot with a wrong clock. If the ages are close, different peers could order them differently. In that case it
+// compares the field stamp, which is the same for every peer.
 func (p process) olderThan(o process) bool {
 	if p.id == 0 || o.id == 0 {
 		return false

@@ -9,12 +9,12 @@ import (
 type class uint8
 
 const (
-	classControl class = iota // pings, probes and credits; small, so this class has no size limit
+	classControl class = iota // pings, liveness probes and flow control credits; these are small, so the class has no size limit
 	classRaft
 	classSoon // raft frames that may be delayed for batching
 	classCall // calls and responses
 	classStream
-	classes
+	classes // the number of classes
 )
 
 const (
@@ -28,25 +28,26 @@ const (
 // queue is a peer's send queue. Messages are copied into reusable chunks, so sending one creates no garbage. Each chunk
 // is one transport frame. The peer's lock guards the queue.
 type queue struct {
-	lanes [classes]lane
-	free  [][]byte
-	due   time.Time // when the messages in classSoon must be sent
-	count uint64    // messages added since the metrics were last updated
+	byClass [classes]classQueue
+	free    [][]byte
+	due     time.Time // when the messages in classSoon must be sent
+	count   uint64    // messages added since the metrics were last updated
 }
 
-type lane struct {
+// classQueue holds the queued messages of one priority class.
+type classQueue struct {
 	chunks [][]byte
 	bytes  int
 }
 
-// put queues a message, given as head and body, in a class. It splits a large message into fragments. Urgent messages
-// can then be sent in between, and the peer sees progress instead of timing out.
+// put queues a message, given as its header and body, in class c. It splits a large message into fragments. Urgent
+// messages can then be sent between the fragments, and the peer sees progress instead of timing out.
 func (q *queue) put(c class, head, body []byte) {
 	if len(head)+len(body) <= fragmentBytes {
 		q.putWhole(c, head, body)
 		return
 	}
-	var h [2 + maxHead]byte
+	var h [2 + maxHeaderBytes]byte
 	first := append(append(h[:0], byte(kindFragment), byte(c)<<1), head...)
 	for len(body) > fragmentBytes {
 		q.putWhole(c, first, body[:fragmentBytes])
@@ -57,7 +58,7 @@ func (q *queue) put(c class, head, body []byte) {
 }
 
 func (q *queue) putWhole(c class, head, body []byte) {
-	l := &q.lanes[c]
+	l := &q.byClass[c]
 	length := len(head) + len(body)
 	size := length + binary.MaxVarintLen32
 	last := len(l.chunks) - 1
@@ -73,6 +74,7 @@ func (q *queue) putWhole(c class, head, body []byte) {
 	q.count++
 }
 
+// chunk returns an empty chunk, reusing a free one if possible.
 func (q *queue) chunk() []byte {
 	if n := len(q.free); n > 0 {
 		b := q.free[n-1]
@@ -83,16 +85,16 @@ func (q *queue) chunk() []byte {
 }
 
 // bytes returns the number of queued bytes in a class.
-func (q *queue) bytes(c class) int { return q.lanes[c].bytes }
+func (q *queue) bytes(c class) int { return q.byClass[c].bytes }
 
 // take appends the chunks for the next write to batch. If only classSoon has messages and they are not due yet, it
 // returns their due time instead. Otherwise the time is zero.
 func (q *queue) take(now time.Time, batch [][]byte) (_ [][]byte, wait time.Time) {
 	urgent := false
 	for c := range classes {
-		urgent = urgent || c != classSoon && len(q.lanes[c].chunks) > 0
+		urgent = urgent || c != classSoon && len(q.byClass[c].chunks) > 0
 	}
-	held := len(q.lanes[classSoon].chunks) > 0
+	held := len(q.byClass[classSoon].chunks) > 0
 	switch {
 	case !urgent && !held:
 		return batch, time.Time{}
@@ -101,7 +103,7 @@ func (q *queue) take(now time.Time, batch [][]byte) (_ [][]byte, wait time.Time)
 	}
 	taken := 0
 	for c := range classes {
-		l := &q.lanes[c]
+		l := &q.byClass[c]
 		n := 0
 		for n < len(l.chunks) && taken < batchBytes {
 			taken += len(l.chunks[n])
@@ -128,7 +130,7 @@ func (q *queue) recycle(batch [][]byte) {
 // drop discards all queued messages.
 func (q *queue) drop() {
 	for c := range classes {
-		q.recycle(q.lanes[c].chunks)
-		q.lanes[c] = lane{}
+		q.recycle(q.byClass[c].chunks)
+		q.byClass[c] = classQueue{}
 	}
 }

@@ -14,18 +14,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Two nodes that cannot connect directly get a link through a third node, the relay. The link's frames travel as
-// messages on two streams:
+// Two nodes that cannot connect directly get a link (a long-lived connection) through a third node, the relay. The
+// link's frames travel as messages on two streams, one for each hop:
 //
 //	source ── methodRelay(target) ──▶ relay ── methodRelayed(source) ──▶ target
 //
-// Both hops are direct links, so there are no loops. Each hop is authenticated, and the target
-// trusts the relay to name the source and its role. An edge is therefore never a relay.
-// A node that does not relay closes the stream.
+// Both hops are direct links, so there are no loops. Each hop is authenticated. The target trusts the relay to report
+// which node is the source, and whether the source is an edge node. Edge nodes only serve clients and are less trusted,
+// so they are never relays. A node that is not willing to relay closes the stream.
 //
-// A relayed link carries everything except gossip, at the lowest priority on both hops. The relay can read the traffic.
-// Both nodes keep dialing, and a direct link replaces the relayed one. A node whose certificate has expired can still
-// be relayed over its existing connections. Release 0.2.0 and earlier do not support relaying.
+// A relayed link carries all traffic of the mux, at the lowest priority on both hops. Gossip does not use the mux, and
+// is not relayed. The relay can read the traffic. Both nodes keep dialing, and a direct link replaces the relayed one.
+// A node whose certificate has expired can still be relayed over its existing connections. Release 0.2.0 and earlier do
+// not support relaying.
 const (
 	methodRelayedEdge uint8 = 253 // like methodRelayed, for a source that is an edge
 	methodRelayed     uint8 = 254
@@ -33,15 +34,16 @@ const (
 )
 
 const (
-	// relayDelay is the head start of the direct dial. It is below Options.Grace, so that calls
-	// wait for the relayed link.
+	// relayDelay is how long a node tries to dial directly before it looks for a relay. It is shorter than
+	// Options.Grace, so that waiting calls do not fail before the relayed link exists.
 	relayDelay = 400 * time.Millisecond
-	// minHopAge is the minimum age of a link before it can be a hop. A node that has just restarted will soon have
-	// direct links, and replacing a relayed link would fail its pending calls.
+	// minHopAge is the minimum age of a link before it can be a hop. This keeps a node that has just restarted from
+	// being relayed. That node will soon have direct links, and replacing a relayed link would fail its pending calls.
 	minHopAge = 3 * time.Second
 	// relayTimeout bounds the hello exchange through one relay.
 	relayTimeout = time.Second
-	// relaysPerRound and maxRelayRetry bound the traffic that a dead node causes.
+	// relaysPerRound is how many relays are tried in one round of attempts, and maxRelayRetry is the longest backoff
+	// between rounds. They bound the traffic that attempts to reach a dead node cause.
 	relaysPerRound = 3
 	maxRelayRetry  = 2 * time.Second
 )
@@ -152,7 +154,7 @@ func (m *Mux) relay(ctx context.Context, source, target wire.NodeID, in *Stream)
 	back.Wait()
 }
 
-// acceptRelayed makes a stream the link to its source, and returns when that link has ended.
+// acceptRelayed turns a stream from a relay into the link to the source node. It returns when that link has ended.
 func (m *Mux) acceptRelayed(ctx context.Context, relay wire.NodeID, o openRequest, s *Stream) {
 	source := wire.NodeID(o.body)
 	if !m.mayRelay(relay) || m.Status(source).Direct() {

@@ -10,12 +10,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// relayConn is a [transport.NodeConn] that sends its frames as messages on a stream to a relay. An expired deadline
-// ends both directions. The peer does not receive the close code.
+// relayConn is a [transport.NodeConn] to a peer that cannot be reached directly. It sends its frames as messages on a
+// stream to a third node, the relay, which forwards them. An expired deadline ends both directions. The peer does not
+// receive the close code.
 type relayConn struct {
 	stream      *Stream
 	peer, relay wire.NodeID
-	edge        bool // the relay says that the peer is an edge
+	edge        bool // the relay reports that the peer is an edge node, which only serves clients
 
 	readLimit     atomic.Int64
 	readTimeout   *time.Timer

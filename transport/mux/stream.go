@@ -11,7 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// messageCost is the per-message overhead, in bytes, that is charged against a stream's window.
+// messageCost is the overhead of one message, in bytes. A message's cost is its length plus this overhead, and is
+// charged against the stream's flow control window.
 const messageCost = 32
 
 // Stream is an ordered, bidirectional message stream between two nodes. A slow reader blocks only this stream's sender.
@@ -35,8 +36,11 @@ type Stream struct {
 
 // streamPath connects a stream to its other end, which is on a remote node or on this one.
 type streamPath interface {
+	// data sends a message to the other end. The result sent is false if the message could not be queued.
 	data(s *Stream, message []byte) (sent bool, err error)
+	// credit allows the other end to send n more bytes.
 	credit(s *Stream, n int)
+	// end notifies the other end that this end is closed.
 	end(s *Stream)
 }
 
@@ -71,8 +75,9 @@ func (s *Stream) TrySend(message []byte) (sent bool, err error) {
 	case s.mu.err != nil:
 		err = s.mu.err
 	case s.mu.credit < cost && s.mu.credit <= s.window/2:
-		// Wait for credit. The receiver grants credit only after it has consumed half the window. With more than half
-		// left, none may ever come, so the default case then sends a message of any size.
+		// Wait for credit. This is safe only if at most half of the window is left, because the receiver grants credit
+		// only after it has consumed half the window. If more is left, no credit may ever come. So in that case the
+		// default branch sends the message, even if it costs more than the remaining credit.
 	default:
 		s.mu.credit -= cost
 		sent = true
@@ -105,6 +110,7 @@ func (s *Stream) Recv() ([]byte, error) {
 	}
 }
 
+// pop removes the next message, if any. It also returns the credit that is now due to the sender, or 0.
 func (s *Stream) pop() (message []byte, credit int, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -174,7 +180,8 @@ func (s *Stream) deliver(message []byte) error {
 	return nil
 }
 
-func (s *Stream) credited(n int) {
+// addCredit extends the send window by n bytes that the receiver has granted.
+func (s *Stream) addCredit(n int) {
 	s.mu.Lock()
 	s.mu.credit = min(s.mu.credit+n, s.window)
 	s.mu.Unlock()
@@ -206,13 +213,14 @@ type remotePath struct {
 	p      *peer
 	id     uint64
 	opener bool // this side opened it
-	tunnel bool // its method is Options.TunnelMethod
+	tunnel bool // the stream forwards a client's connection; see [Options.TunnelMethod]
 }
 
 func (p *peer) newRemotePath(id uint64, opener bool, method uint8) remotePath {
 	return remotePath{p: p, id: id, opener: opener, tunnel: method != 0 && method == p.m.opts.TunnelMethod}
 }
 
+// tableLocked returns the peer's map that holds this stream.
 func (r remotePath) tableLocked() map[uint64]*Stream {
 	if r.opener {
 		return r.p.mu.opened
@@ -220,6 +228,7 @@ func (r remotePath) tableLocked() map[uint64]*Stream {
 	return r.p.mu.accepted
 }
 
+// tunnelsLocked returns the counter of the tunnels in that map.
 func (r remotePath) tunnelsLocked() *int {
 	if r.opener {
 		return &r.p.mu.tunnels.opened
@@ -242,7 +251,7 @@ func (r remotePath) addLocked(s *Stream) {
 	}
 }
 
-// removeLocked reports whether the stream was still in the table.
+// removeLocked removes the stream from the peer's map, and reports whether it was still there.
 func (r remotePath) removeLocked(s *Stream) bool {
 	if r.tableLocked()[r.id] != s {
 		return false
@@ -271,9 +280,9 @@ func (p *peer) open(method uint8, body []byte) (*Stream, error) {
 	s := newStream(p.m.opts.Window)
 	s.path = r
 	r.addLocked(s)
-	var h head
+	var h headerBuffer
 	first := append(appendID(h[:0], kindOpen, p.mu.nextID), method)
-	// Use the same class as the stream's messages, so that they cannot overtake the open.
+	// Use the same priority class as the stream's messages, so that they cannot overtake this kindOpen message.
 	p.mu.q.put(classStream, binary.AppendUvarint(first, uint64(s.window)), body)
 	notify(p.wake)
 	return s, nil
@@ -285,12 +294,12 @@ func (r remotePath) data(s *Stream, message []byte) (bool, error) {
 	defer p.mu.Unlock()
 	switch {
 	case r.tableLocked()[r.id] != s:
-		return false, nil // the stream is ending, and finish will set its error
+		return false, nil // the stream is ending, and [Stream.finish] will set its error
 	case p.mu.q.bytes(classStream) > p.m.opts.MaxStreamBytes:
 		p.mu.waiting = append(p.mu.waiting, s)
 		return false, nil
 	}
-	var h head
+	var h headerBuffer
 	p.mu.q.put(classStream, appendStream(h[:0], kindData, r.id, r.opener), message)
 	notify(p.wake)
 	return true, nil
@@ -303,7 +312,7 @@ func (r remotePath) credit(s *Stream, n int) {
 	if r.tableLocked()[r.id] != s {
 		return
 	}
-	var h head
+	var h headerBuffer
 	p.mu.q.put(classControl, binary.AppendUvarint(appendStream(h[:0], kindCredit, r.id, r.opener), uint64(n)), nil)
 	notify(p.wake)
 }
@@ -315,8 +324,8 @@ func (r remotePath) end(s *Stream) {
 	if !r.removeLocked(s) {
 		return
 	}
-	var h head
-	p.mu.q.put(classStream, appendStream(h[:0], kindEnd, r.id, r.opener), nil) // same class as the stream's messages, so it follows them
+	var h headerBuffer
+	p.mu.q.put(classStream, appendStream(h[:0], kindEnd, r.id, r.opener), nil) // same priority class, so it is sent after the stream's messages
 	notify(p.wake)
 }
 
@@ -396,20 +405,20 @@ func (p *peer) stream(d message) *Stream {
 	return p.mu.opened[d.id]
 }
 
-func (p *peer) data(d message) error {
+func (p *peer) handleData(d message) error {
 	if s := p.stream(d); s != nil {
 		return s.deliver(bytes.Clone(d.body))
 	}
 	return nil // this side has already closed the stream
 }
 
-func (p *peer) credited(d message) {
+func (p *peer) handleCredit(d message) {
 	if s := p.stream(d); s != nil {
-		s.credited(int(min(d.bytes, MaxMessageBytes)))
+		s.addCredit(int(min(d.bytes, MaxMessageBytes)))
 	}
 }
 
-func (p *peer) ended(d message) {
+func (p *peer) handleEnd(d message) {
 	s := p.stream(d)
 	if s == nil {
 		return
@@ -428,7 +437,7 @@ type localPath struct{ other *Stream }
 func (o localPath) data(_ *Stream, message []byte) (bool, error) {
 	return true, o.other.deliver(append([]byte{}, message...))
 }
-func (o localPath) credit(_ *Stream, n int) { o.other.credited(n) }
+func (o localPath) credit(_ *Stream, n int) { o.other.addCredit(n) }
 func (o localPath) end(*Stream)             { o.other.finish(io.EOF) }
 
 func (m *Mux) openSelf(method uint8, body []byte) (*Stream, error) {

@@ -7,13 +7,14 @@ const (
 	yieldBackoff = 5 * time.Second
 )
 
-// yielder yields the processor before a write, so that runnable goroutines can queue their frames first. This makes
-// batches larger on a busy node, and costs nothing on an idle one. On an overloaded node it would delay Raft's
-// heartbeats behind every runnable session. So a yield that takes longer than slowYield disables yielding for
-// yieldBackoff.
+// yielder yields the processor before a connection's writer goroutine writes, so that other runnable goroutines can
+// queue their frames first. This makes writes larger on a busy node, and costs nothing on an idle one. On an overloaded
+// node, yielding would delay Raft's heartbeats until the goroutine of every client had run. So a yield that takes
+// longer than slowYield disables yielding for the duration yieldBackoff.
 type yielder struct{ notBefore time.Time }
 
-func (y *yielder) unlessSlow(yield func()) {
+// yieldUnlessSlow calls the given function, unless a recent yield was slow.
+func (y *yielder) yieldUnlessSlow(yield func()) {
 	began := time.Now()
 	if began.Before(y.notBefore) {
 		return

@@ -15,7 +15,7 @@ func TestSlowYieldIsNotRepeated(t *testing.T) {
 		}{{0, slowYield, true}, {0, 2 * slowYield, true}, {yieldBackoff / 2, 0, false}, {yieldBackoff / 2, 0, true}} {
 			time.Sleep(step.after)
 			yielded := false
-			y.unlessSlow(func() {
+			y.yieldUnlessSlow(func() {
 				yielded = true
 				time.Sleep(step.takes)
 			})
