@@ -79,16 +79,16 @@ func (c *client) resolvePositions(ctx context.Context, positions []ask.PlaceIn) 
 	return found
 }
 
-// markDelivered advances the user's delivery cursor in a conversation to seq. If the client uses offline replay, it
-// also advances the device's cursor.
+// markDelivered advances the user's delivery cursor in a conversation to seq. Some clients have the messages that they
+// missed while offline replayed to them. For such a client, it also advances the cursor of the device.
 func (c *client) markDelivered(id wire.ConversationID, seq wire.Seq) {
 	if seq == 0 {
 		return
 	}
-	// A full batcher drops the move. The client's next acknowledgement covers it.
+	// If the batcher is full, it drops this cursor update. The client's next acknowledgement covers it.
 	acks := c.door().acks
 	_ = acks.Add(c.app, state.CursorMove{Conversation: id, User: c.user, Delivered: seq})
-	if c.socket.offline {
+	if c.socket.wantsReplay {
 		_ = acks.AddDevice(c.app, state.MoveDeviceCursor{Conversation: id, User: c.user, Device: c.deviceName(), Delivered: seq})
 		c.replay.acked(id, seq)
 	}
@@ -97,7 +97,7 @@ func (c *client) markDelivered(id wire.ConversationID, seq wire.Seq) {
 // ackEvery is how long acknowledgements are collected into one batch.
 const ackEvery = 500 * time.Millisecond
 
-// newAcks returns the batcher that turns acknowledgements into cursor moves.
+// newAcks returns the batcher that turns acknowledgements into updates of the users' delivery cursors.
 func newAcks(host frontend.Host) *cursors.Batcher {
 	submit := func(h kernel.Header, c kernel.Command, done func(kernel.Result, error)) {
 		if background, ok := host.(frontend.BackgroundSubmitter); ok {

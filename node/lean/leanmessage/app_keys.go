@@ -19,25 +19,26 @@ func (s *socket) bind(ctx context.Context, in *leanpb.GenericCommand) error {
 			return err
 		}
 		s.tenant.Store(t)
-		// Look the app up again. If a key was revoked after the first lookup, Renewed may have visited this socket
-		// before the tenant was stored.
+		// Look the app up again. A key may have been revoked after the first lookup, and [Door.Renewed] may have
+		// skipped this socket because its tenant was not stored yet.
 		if now, err := requestedApp(ctx, s, in); err != nil || now == t {
 			return err
 		}
 	}
 }
 
-// tryKeys calls frontend.TryKeys for the socket's app. If try succeeds with newer keys, the socket keeps them.
-func tryKeys(ctx context.Context, s *socket, shown string, try func(auth.Keys) error) error {
+// tryKeys calls try to verify a credential (a signature or a token) with the keys of the socket's app. If that fails,
+// [frontend.TryKeys] fetches the app's latest keys and calls try again. If the newer keys work, the socket keeps them.
+func tryKeys(ctx context.Context, s *socket, credential string, try func(auth.Keys) error) error {
 	t := s.tenant.Load()
-	app, err := frontend.TryKeys(ctx, s.door.host, t.App, shown, try)
+	app, err := frontend.TryKeys(ctx, s.door.host, t.App, credential, try)
 	if err == nil {
 		renewKeys(s, t, app)
 	}
 	return err
 }
 
-// renewKeys switches the socket to the app's new keys, unless the socket was rebound in the meantime. It keeps the old
+// renewKeys switches the socket to the app's new keys, unless the socket's tenant is no longer t. It keeps the old
 // settings, because changed settings take effect at the next sign-in.
 func renewKeys(s *socket, t *tenant, app cluster.App) {
 	if slices.Equal(app.Keys(), t.Keys()) {

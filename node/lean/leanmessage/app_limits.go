@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// checkLimits applies the limits that a user has across all protocols, and the app's storage
-// quota. It runs on the reading goroutine, which it slows down during a flood.
+// checkLimits applies the rate limits that a user has across all protocols, and the app's storage quota. It runs on the
+// goroutine that reads the socket. If the user floods the node, it blocks, so that the socket is read more slowly.
 func (c *client) checkLimits(rate rateClass, in *leanpb.GenericCommand) *Error {
 	limits := frontend.LimitsOf(c.host(), c.app)
 	if limits == nil {
@@ -37,7 +37,7 @@ func (c *client) checkLimits(rate rateClass, in *leanpb.GenericCommand) *Error {
 	return &Error{Code: code, Detail: refusal.Text}
 }
 
-// useOf returns the limit class and the amount to charge for a command. An amount of 0 stands for 1.
+// useOf returns which rate limit a command is charged to, and by what amount. An amount of 0 stands for 1.
 func useOf(rate rateClass, in *leanpb.GenericCommand) frontend.Use {
 	switch m := in.GetDirectMessage(); {
 	case rate == rateFree, rate == rateLookup:
@@ -74,43 +74,45 @@ func editsIn(in *leanpb.GenericCommand) (n int64) {
 			n++
 		}
 	}
-	return min(n, maxPatches) // the handler refuses more
+	return min(n, maxPatches) // the command's handler refuses more than maxPatches
 }
 
-// refundConversation refunds the charge for creating a conversation that turned out to exist already.
+// refundConversation undoes the rate limit charge for creating a conversation. It is called if the conversation turned
+// out to exist already.
 func (c *client) refundConversation() {
 	if limits := frontend.LimitsOf(c.host(), c.app); limits != nil {
 		limits.Refund(frontend.Use{User: c.user, Class: ratelimit.Conversations, Amount: 1})
 	}
 }
 
-// checkSessionLimits refuses a session above the user's rate limit or the app's quota.
-func (s *socket) checkSessionLimits(who credentials) error {
+// checkSessionLimits refuses a new session if it would exceed the user's rate limit or the app's quota.
+func (s *socket) checkSessionLimits(creds credentials) error {
 	limits := frontend.LimitsOf(s.door.host, s.tenant.Load().ID)
 	if limits == nil {
 		return nil
 	}
-	err := limits.Check(frontend.SignIn(who.user))
+	err := limits.Check(frontend.SignIn(creds.user))
 	if err == nil {
 		err = limits.OpenSession()
 	}
-	return who.limitError(err)
+	return creds.limitError(err)
 }
 
 // countSignIn charges a sign-in to the user's rate limit, before anything is written for it.
-func (c *client) countSignIn(ctx context.Context, who credentials) error {
+func (c *client) countSignIn(ctx context.Context, creds credentials) error {
 	limits := frontend.LimitsOf(c.host(), c.app)
 	if limits == nil || limits.Settings().Limit(ratelimit.SignIns) == 0 {
 		return nil
 	}
-	if _, err := c.admit(ctx, who); err != nil {
+	if _, err := c.admit(ctx, creds); err != nil {
 		return err
 	}
-	return who.limitError(limits.Take(ctx, frontend.SignIn(who.user)))
+	return creds.limitError(limits.Take(ctx, frontend.SignIn(creds.user)))
 }
 
-// limitError converts the error with which a limit refused a session. A reconnecting client treats an error reply as
-// final, so for a reconnect it returns errReconnectLimit, which makes the client retry later.
+// limitError returns the error to report when a limit has refused a session with err. That is normally err itself. But
+// a reconnecting client treats an error reply as final. So for a reconnect the result is errReconnectLimit, which
+// closes the socket and makes the client retry later.
 func (w *credentials) limitError(err error) error {
 	if err != nil && w.reconnect {
 		return errReconnectLimit

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// requestedApp returns the app that a command names, if the socket may use it. Once bound, a socket cannot switch to
-// another app.
+// requestedApp returns the app that a command names, if the socket may use it. A socket is bound to the first app that
+// it uses, and cannot switch to another.
 func requestedApp(ctx context.Context, s *socket, in *leanpb.GenericCommand) (*tenant, error) {
 	id := wire.AppID(in.GetAppId())
 	if t := s.tenant.Load(); t != nil && id == "" {

@@ -16,8 +16,8 @@ func blacklistReply(o leanpb.OpType, m *leanpb.BlacklistCommand) *leanpb.Generic
 	return &leanpb.GenericCommand{Cmd: leanpb.CommandType_blacklist.Enum(), Op: o.Enum(), BlacklistMessage: m}
 }
 
-// blockMembers bans users from a conversation. If the command has no source conversation, it instead blocks
-// conversations from adding the session's user.
+// blockMembers bans users from the conversation in the command's field srcCid. If that field is empty, the command
+// means the reverse: the session's user blocks conversations, and can no longer be added to them.
 func blockMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	return c.block(ctx, in.GetBlacklistMessage(), false)
 }
@@ -27,8 +27,9 @@ func unblockMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (
 	return c.block(ctx, in.GetBlacklistMessage(), true)
 }
 
+// block implements blockMembers, or unblockMembers if undo is set.
 func (c *client) block(ctx context.Context, m *leanpb.BlacklistCommand, undo bool) (*leanpb.GenericCommand, error) {
-	if err := c.mayBlock(); err != nil {
+	if err := c.checkBlacklistEnabled(); err != nil {
 		return nil, err
 	}
 	if m.GetSrcCid() == "" {
@@ -46,7 +47,7 @@ func (c *client) block(ctx context.Context, m *leanpb.BlacklistCommand, undo boo
 	if undo {
 		verb, o = leansign.UnblockClients, leanpb.OpType_unblocked
 	}
-	if err := c.blockSigned(ctx, m, leansign.Action{Verb: verb, Conversation: m.GetSrcCid(), Members: m.GetToPids()}); err != nil {
+	if err := c.checkBlockSignature(ctx, m, leansign.Action{Verb: verb, Conversation: m.GetSrcCid(), Members: m.GetToPids()}); err != nil {
 		return nil, err
 	}
 	if !undo { // a ban removes members
@@ -64,14 +65,15 @@ func (c *client) block(ctx context.Context, m *leanpb.BlacklistCommand, undo boo
 	}), nil
 }
 
-func (c *client) mayBlock() error {
+func (c *client) checkBlacklistEnabled() error {
 	if !c.tenant().settings.Allow.Blacklist {
 		return errorf(CodeBlacklistDisabled, "the app has no blacklists: see the setting leanmessage.blacklist")
 	}
 	return nil
 }
 
-func (c *client) blockSigned(ctx context.Context, m *leanpb.BlacklistCommand, a leansign.Action) error {
+// checkBlockSignature verifies the command's signature, if the app requires signatures for blacklist commands.
+func (c *client) checkBlockSignature(ctx context.Context, m *leanpb.BlacklistCommand, a leansign.Action) error {
 	if !c.tenant().settings.Sign.Blacklist {
 		return nil
 	}
@@ -82,7 +84,8 @@ func (c *client) blockSigned(ctx context.Context, m *leanpb.BlacklistCommand, a 
 // maxBlockedAtOnce is how many conversations a user can block in one command.
 const maxBlockedAtOnce = 20
 
-// blockConversations keeps the user from being added to conversations.
+// blockConversations keeps the user from being added to the conversations that the command names. If undo is set, it
+// lifts those blocks.
 func (c *client) blockConversations(ctx context.Context, m *leanpb.BlacklistCommand, undo bool) (*leanpb.GenericCommand, error) {
 	cids := m.GetToCids()
 	if len(cids) == 0 || len(cids) > maxBlockedAtOnce || m.GetSrcPid() != "" && m.GetSrcPid() != string(c.user) {
@@ -96,7 +99,7 @@ func (c *client) blockConversations(ctx context.Context, m *leanpb.BlacklistComm
 	for _, cid := range cids {
 		id, err := conversationOf(cid)
 		if err == nil {
-			err = c.blockSigned(ctx, m, leansign.Action{Verb: verb, Conversation: cid})
+			err = c.checkBlockSignature(ctx, m, leansign.Action{Verb: verb, Conversation: cid})
 		}
 		if err != nil {
 			return nil, err
@@ -113,11 +116,11 @@ func (c *client) blockConversations(ctx context.Context, m *leanpb.BlacklistComm
 	return blacklistReply(o, reply), nil
 }
 
-// queryBlocked lists the users who are banned from a conversation. If the command has no source conversation, it lists
-// the conversations that the session's user has blocked.
+// queryBlocked lists the users who are banned from the conversation in the command's field srcCid. If that field is
+// empty, it lists the conversations that the session's user has blocked.
 func queryBlocked(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetBlacklistMessage()
-	if err := c.mayBlock(); err != nil {
+	if err := c.checkBlacklistEnabled(); err != nil {
 		return nil, err
 	}
 	if m.GetSrcCid() == "" {
@@ -154,7 +157,7 @@ func (c *client) blockedConversations(ctx context.Context) ([]wire.ConversationI
 // checkBlocked returns which of the given users are banned from a conversation.
 func checkBlocked(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetBlacklistMessage()
-	if err := c.mayBlock(); err != nil {
+	if err := c.checkBlacklistEnabled(); err != nil {
 		return nil, err
 	}
 	users, err := usersOf(m.GetToPids())

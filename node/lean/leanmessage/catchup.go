@@ -12,6 +12,10 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
+// The edge (package tail) delivers the new entries of a conversation's or a user's log to a session in batches. If the
+// session falls behind, the edge only reports the range that was missed. The session then runs a catch-up: it reads
+// that range from the log, and pushes (sends) the entries to its client.
+
 const (
 	// catchUpBackoff is the delay before a failed log query is retried.
 	catchUpBackoff = 300 * time.Millisecond
@@ -21,9 +25,9 @@ const (
 	catchUpBytes = 128 << 10
 )
 
-// readMissed reads a log from the session's offset and pushes the entries, until it reaches l.goal. The goal advances
-// if the edge delivers more batches in the meantime.
-func (c *client) readMissed(ctx context.Context, l *followed) {
+// readMissed runs the catch-up for one log. It reads and pushes entries from the offset l.upto until it reaches l.goal.
+// The goal advances if the edge delivers more batches in the meantime.
+func (c *client) readMissed(ctx context.Context, l *followedLog) {
 	for !c.caughtUp(l) {
 		one, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
 		err := c.readLogPage(one, l)
@@ -44,8 +48,9 @@ func (c *client) readMissed(ctx context.Context, l *followed) {
 	}
 }
 
-// caughtUp ends the catch-up and returns true if it has reached its goal. The edge's next batch starts at that offset.
-func (c *client) caughtUp(l *followed) bool {
+// caughtUp reports whether the catch-up has reached its goal, and ends the catch-up if so. The edge's next batch starts
+// at the goal.
+func (c *client) caughtUp(l *followedLog) bool {
 	c.feed.pushMu.Lock()
 	defer c.feed.pushMu.Unlock()
 	if l.upto < l.goal {
@@ -55,7 +60,9 @@ func (c *client) caughtUp(l *followed) bool {
 	return true
 }
 
-func (c *client) endReadingLocked(l *followed) {
+// endReadingLocked ends the catch-up. If the subscription ended during the catch-up, it also pushes the subscription's
+// final batch. The caller holds c.feed.pushMu.
+func (c *client) endReadingLocked(l *followedLog) {
 	l.reading = false
 	if b := l.last; b != nil {
 		l.last = nil
@@ -66,7 +73,7 @@ func (c *client) endReadingLocked(l *followed) {
 
 // abandonReading ends the catch-up when the user may no longer read the log, or the log no longer has the missed
 // entries. The session continues from the edge's current offset.
-func (c *client) abandonReading(l *followed) {
+func (c *client) abandonReading(l *followedLog) {
 	c.feed.pushMu.Lock()
 	defer c.feed.pushMu.Unlock()
 	l.upto = max(l.upto, l.goal)
@@ -74,7 +81,7 @@ func (c *client) abandonReading(l *followed) {
 }
 
 // readLogPage reads the next page of a log, and pushes it once the send queue has space.
-func (c *client) readLogPage(ctx context.Context, l *followed) error {
+func (c *client) readLogPage(ctx context.Context, l *followedLog) error {
 	root := string(l.id)
 	if root == "" {
 		root = string(c.user)
@@ -103,15 +110,16 @@ func (c *client) readLogPage(ctx context.Context, l *followed) error {
 	defer c.feed.pushMu.Unlock()
 	c.send(c.pushesLocked(nil, l, b), true)
 	c.reachedLocked(l, b)
-	// The page reached the end of the log. If the log was cut short, the goal may be beyond that end, so lower it. Keep
-	// the goal if the edge advanced it during the query, because the response may lack the new entries.
+	// If the page reached the end of the log, the goal may be beyond that end, because the log was cut short. In that
+	// case, lower the goal. But keep the goal if the edge advanced it during the query, because the response may lack
+	// the new entries.
 	if a.Log.Upto >= a.Log.Last && l.goal == goal {
 		l.goal = min(goal, max(l.upto, a.Log.Last))
 	}
 	return nil
 }
 
-func (c *client) logKey(l *followed) state.LogKey {
+func (c *client) logKey(l *followedLog) state.LogKey {
 	if l.id == "" {
 		return state.LogKey{App: c.app, User: c.user}
 	}

@@ -13,13 +13,13 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// roomGrace is how long the user's shard remembers the chat room of a disconnected client. The app may set a shorter
-// time for rejoining.
+// roomGrace is how long the user's shard remembers the chat room of a disconnected client, so that the client can
+// rejoin it. An app may allow less time than this for rejoining.
 const roomGrace = 30 * time.Minute
 
-// roomLock serializes a session's entering and leaving of chat rooms. A response from the user's shard about their room
-// can be stale by the time it arrives. So the lock is held across the query or change and the matching update of the
-// subscription.
+// roomLock serializes a session's entering and leaving of chat rooms. The user's shard records which room the user is
+// in, and its response can be stale by the time it arrives. So the lock is held from the request to that shard until
+// the session's subscription has been updated to match.
 type roomLock struct {
 	mu  sync.Mutex
 	sem chan struct{} // guarded by mu; created on first use, because few sessions ever enter a room
@@ -41,8 +41,9 @@ func (t *roomLock) acquire(ctx context.Context) (end func(), err error) {
 	}
 }
 
-// enterRoom moves the session into a chat room and out of its previous one. A session is in a room while it subscribes
-// to the room's log. The user's shard records the room, so that a client can rejoin it after losing its session.
+// enterRoom moves the session into a chat room and out of its previous one. Being in a room means being subscribed to
+// the room's log of messages. The user's shard also records the room, so that a client can rejoin it after losing its
+// session.
 func (c *client) enterRoom(ctx context.Context, id wire.ConversationID) error {
 	end, err := c.room.acquire(ctx)
 	if err != nil {
@@ -63,8 +64,8 @@ func (c *client) enterRoom(ctx context.Context, id wire.ConversationID) error {
 			c.unfollow(l.id)
 		}
 	}
-	c.change(func(s *session) { s.inRoom = true })
-	return c.followAll(ctx, []*followed{{id: id, preset: state.PresetRoom, fromEnd: true}})
+	c.updateState(func(s *session) { s.inRoom = true })
+	return c.followAll(ctx, []*followedLog{{id: id, preset: state.PresetRoom, fromEnd: true}})
 }
 
 // leaveRoom takes the session out of a chat room.
@@ -82,7 +83,7 @@ func (c *client) leaveRoom(ctx context.Context, id wire.ConversationID) error {
 		return messageCodes.refused(r.Refusal, r.Text)
 	}
 	c.unfollow(id)
-	c.change(func(s *session) { s.inRoom = false })
+	c.updateState(func(s *session) { s.inRoom = false })
 	return nil
 }
 
@@ -91,22 +92,22 @@ func (c *client) rejoinRoom(ctx context.Context) error {
 	if c.snapshot().inRoom {
 		return nil
 	}
-	held, err := loadSessions(ctx, c)
+	stored, err := loadSessions(ctx, c)
 	if err != nil {
 		return err
 	}
-	if held.Room == nil || held.Room.Deadline == 0 && !c.snapshot().back {
+	if stored.Room == nil || stored.Room.Deadline == 0 && !c.snapshot().back {
 		return nil
 	}
-	over := roomGrace - c.tenant().settings.Time.RoomRejoin
-	if held.Room.Deadline != 0 && c.host().Millis() > held.Room.Deadline-over.Milliseconds() {
+	unusedGrace := roomGrace - c.tenant().settings.Time.RoomRejoin
+	if stored.Room.Deadline != 0 && c.host().Millis() > stored.Room.Deadline-unusedGrace.Milliseconds() {
 		return nil
 	}
-	return c.enterRoom(ctx, held.Room.Conversation)
+	return c.enterRoom(ctx, stored.Room.Conversation)
 }
 
-// roomChanged takes the session out of its chat room when another session of the user has left that room or entered a
-// different one.
+// roomChanged handles an entry of the user's log which says that the user entered or left a chat room, possibly in
+// another session. If the user left this session's room or entered a different one, this session leaves its room.
 func roomChanged(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	for _, l := range c.feed.all() {
 		if l.preset == state.PresetRoom && (l.id == e.Conversation) == (e.Kind == state.EntryRoomLeft) {
@@ -128,7 +129,7 @@ func (c *client) unfollowOtherRooms(ctx context.Context) error {
 		return err
 	}
 	defer end()
-	held, err := loadSessions(ctx, c)
+	stored, err := loadSessions(ctx, c)
 	if err != nil {
 		return err
 	}
@@ -137,14 +138,14 @@ func (c *client) unfollowOtherRooms(ctx context.Context) error {
 		if l.preset != state.PresetRoom {
 			continue
 		}
-		if held.Room != nil && held.Room.Conversation == l.id {
+		if stored.Room != nil && stored.Room.Conversation == l.id {
 			in = true
 			continue
 		}
 		c.unfollow(l.id)
 	}
 	if !in && c.snapshot().inRoom {
-		c.change(func(s *session) { s.inRoom = false })
+		c.updateState(func(s *session) { s.inRoom = false })
 	}
 	return nil
 }
@@ -160,15 +161,15 @@ func (c *client) startRoom(ctx context.Context, create *state.CreateConversation
 		if err := c.enterRoom(ctx, create.ID); err != nil {
 			return nil, err
 		}
-		r.Offset = 0 // entering a room writes no membership entry to wait for
+		r.Offset = 0 // entering a room writes no log entry about membership, so the reply must not wait for one
 	}
 	return c.startedReply(ctx, r, &leanpb.ConvCommand{})
 }
 
-// changeRoomMembers handles adding and removing members for a chat room, which has no stored members. Users can only
-// enter or leave a room themselves.
+// changeRoomMembers handles a command that adds or removes members of a chat room. A room has no stored members, so
+// users can only enter or leave it themselves. The function enterOrLeave does that.
 func (c *client) changeRoomMembers(
-	ctx context.Context, change *memberChange, o leanpb.OpType, do func(context.Context, wire.ConversationID) error,
+	ctx context.Context, change *memberChange, o leanpb.OpType, enterOrLeave func(context.Context, wire.ConversationID) error,
 ) (*leanpb.GenericCommand, error) {
 	kind, err := c.kindOf(ctx, change.id)
 	switch {
@@ -179,7 +180,7 @@ func (c *client) changeRoomMembers(
 	case !change.self:
 		return nil, errorf(CodeNormalConvRequired, "nobody is brought into a chat room or out of it")
 	}
-	if err := do(ctx, change.id); err != nil {
+	if err := enterOrLeave(ctx, change.id); err != nil {
 		return nil, memberCodes.failed(err)
 	}
 	return convReply(o, &leanpb.ConvCommand{
@@ -187,15 +188,16 @@ func (c *client) changeRoomMembers(
 	}), nil
 }
 
-// enterOpenRoom enters a chat room unless the user is banned from it.
-func (c *client) enterOpenRoom(ctx context.Context, id wire.ConversationID) error {
+// enterRoomUnlessBanned enters a chat room unless the user is banned from it.
+func (c *client) enterRoomUnlessBanned(ctx context.Context, id wire.ConversationID) error {
 	if err := c.checkRoomBan(ctx, id); err != nil {
 		return err
 	}
 	return c.enterRoom(ctx, id)
 }
 
-// checkRoomBan fails if a chat room has banned the user, who may then not even query its bans.
+// checkRoomBan fails if a chat room has banned the user. It queries the room's list of bans and ignores the result,
+// because the shard refuses that query from a banned user.
 func (c *client) checkRoomBan(ctx context.Context, id wire.ConversationID) error {
 	_, err := c.host().Ask(ctx, c.app, c.user, string(id), &ask.Request{
 		Listed: &ask.Listed{Conversation: id, List: ask.ListBlocked, Of: []wire.UserID{c.user}},

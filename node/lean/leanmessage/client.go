@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// The bits of a client's capability bitmap.
+// The bits of a client's capability bitmap, which the client sends when it opens a session.
 const (
 	bitPatch          = 0x01 // supports edited and recalled messages
 	bitTemporary      = 0x02 // supports temporary conversations
@@ -25,17 +25,19 @@ const (
 	bitOmitPeer       = 0x80 // can omit peerId when it is the socket's only session
 )
 
-// client is one session: a client ID on a socket. It is the [tail.Sink] of every log that the session subscribes to.
+// client is one session: a client ID (a user) that is signed in on a socket. The session subscribes to the logs of its
+// user and of their conversations, and is the [tail.Sink] that receives the new entries. It turns them into pushes,
+// which are frames that the server sends on its own initiative.
 type client struct {
-	id          uint64 // the value of Origin.Session
+	id          uint64 // identifies the session on this node; see [kernel.Origin]
 	name        string // identifies the session in the cluster
 	socket      *socket
 	app         wire.AppID
 	user        wire.UserID
-	tag         string // the tag that the session holds; empty if none
+	tag         string // a label such as "mobile", which only one session of the user can hold; empty if none
 	logs        tail.Set
 	memberships membershipTracker
-	peer        []byte // the encoded recipient, which starts the session's pushes
+	pushPrefix  []byte // the encoded peerId field, with which the session's pushes start
 	feed        feed
 
 	resumption resumption
@@ -44,9 +46,9 @@ type client struct {
 
 	pendingAcks ackQueues
 	tasks       sync.WaitGroup // the client's commands and queued acknowledgements; started by the reading goroutine
-	running     atomic.Int32   // tasks of [client.run]
+	running     atomic.Int32   // the number of running tasks that [client.run] has started
 	leaving     atomic.Bool    // the client has logged out
-	will        chan struct{}  // closed once the latest will is stored or refused; owned by the reading goroutine
+	willDone    chan struct{}  // closed once the latest will (see [client.registerWill]) is stored or refused; owned by the reading goroutine
 
 	life context.Context //nolint:containedctx // ends with the session, for all its tasks
 	end  context.CancelFunc
@@ -61,25 +63,25 @@ type client struct {
 // session is the part of a session's state that can change while it is open.
 type session struct {
 	device      string
-	renamed     string // the device's current name; empty if unchanged
-	bitmap      int64
-	login       uint64          // sequence number of this session's login with its tag
+	renamed     string          // the device's current name; empty if unchanged
+	bitmap      int64           // the client's capabilities: bitPatch and so on
+	login       uint64          // the number that the user's shard gave this session's login when it took the tag
 	issued      int64           // issue time of the signature or token used to sign in, in milliseconds; 0 if none
-	validAfter  int64           // the user's ValidAfter time when the session opened
-	deviceLogin int64           // see [state.Devices.Login]
+	validAfter  int64           // the user's [state.Sessions.ValidAfter] when the session opened
+	deviceLogin int64           // the number of the device's login: see [state.Devices.Login]
 	signer      cluster.KeyID   // the master key that authorized the sign-in; 0 if none was required
-	through     []cluster.KeyID // the master keys that signed its reconnect tokens, if the app requires signed logins
+	through     []cluster.KeyID // the master keys that signed its session tokens, if the app requires signed logins
 	linked      string          // the device that receives the user's push notifications; empty if none
-	willBody    []byte          // for a handover, because the user's shard does not return it
-	hasWill     bool
-	inRoom      bool
-	back        bool // the client opened the session as a reconnect
-	replaced    bool // another session has taken its tag
-	resumed     bool // that other session is on the same device
+	willBody    []byte          // the body of the will; kept for a handover to another node, because the user's shard does not return it
+	hasWill     bool            // the session has set a will: a message to send if the user's last session is lost
+	inRoom      bool            // the session is in a chat room
+	back        bool            // the client opened the session as a reconnect
+	replaced    bool            // another session has taken its tag
+	resumed     bool            // the session that took the tag is on the same device
 	taken       lastLogin
 
-	// The times up to which the client had seen unread counts and patches when it opened the session. Later changes
-	// must be pushed. 0 if the client sent no time.
+	// When it opened the session, the client had seen unread counts up to the time unreadSince, and patches (edits and
+	// recalls) up to patchSince. Later changes must be pushed. Each is 0 if the client sent no time.
 	unreadSince int64
 	patchSince  int64
 }
@@ -112,8 +114,8 @@ func (s *session) isDevice(name string) bool {
 // supports reports whether the client has set a bit in its capability bitmap.
 func (c *client) supports(bit int64) bool { return c.snapshot().bitmap&bit != 0 }
 
-// change applies f to the session's state, and reports the new state to the node.
-func (c *client) change(f func(*session)) {
+// updateState applies f to the session's state, and reports the new state to the node.
+func (c *client) updateState(f func(*session)) {
 	c.mu.Lock()
 	f(&c.state)
 	ended := c.ended
@@ -132,7 +134,7 @@ func addressOf(conn Conn) string {
 // session returns the description of the session that the node keeps.
 func (c *client) session() frontend.Session {
 	s := c.snapshot()
-	return frontend.Session{App: c.app, User: c.user, Name: c.name, Tag: c.tag, Device: s.device, Address: addressOf(c.socket.conn), HasWill: s.hasWill, InRoom: s.inRoom, Replaced: s.replaced, Resumed: s.resumed, Doubt: c.revalidateLater, IsThere: c.isThere}
+	return frontend.Session{App: c.app, User: c.user, Name: c.name, Tag: c.tag, Device: s.device, Address: addressOf(c.socket.conn), HasWill: s.hasWill, InRoom: s.inRoom, Replaced: s.replaced, Resumed: s.resumed, Doubt: c.revalidateLater, IsThere: c.isConnected}
 }
 
 // run runs a task of the session. ctx ends with the session.
@@ -155,11 +157,11 @@ func (c *client) answer(r *request, reply *leanpb.GenericCommand, err error) {
 	c.out.answer(c.socket, r.number, c.socket.reply(r.in, string(c.user), reply))
 }
 
-// send queues pushes in order, either all or none. It returns false if the queue is full, and the session then catches
-// up once there is space. If always is set, the queue limit is ignored. After the session has ended, send drops the
-// pushes and returns true.
-func (c *client) send(out []outgoing, always bool) bool {
-	return len(out) == 0 || c.out.send(c.socket, out, always)
+// send queues pushes in order, either all or none. It returns false if the queue is full. The session then catches up
+// on the missed entries once there is space. If ignoreLimit is set, the pushes are queued even if the queue is full.
+// After the session has ended, send drops the pushes and returns true.
+func (c *client) send(out []outgoing, ignoreLimit bool) bool {
+	return len(out) == 0 || c.out.send(c.socket, out, ignoreLimit)
 }
 
 // sendBlocking queues pushes that the session generated itself, waiting for space in the queue before each. It returns
@@ -173,13 +175,14 @@ func (c *client) sendBlocking(ctx context.Context, out ...outgoing) bool {
 	return !c.out.isClosed()
 }
 
-// finish ends the session, which stops its pushes and subscriptions. The clean flag means that the client logged out.
-// Only the first call has an effect. The caller must not hold a lock of the edge.
-func (c *client) finish(clean bool) {
+// finish ends the session, which stops its pushes and subscriptions. If loggedOut is set, the client ended the session
+// itself. Only the first call has an effect. The caller must not hold a lock of package tail, so it must not be a
+// [tail.Sink] method.
+func (c *client) finish(loggedOut bool) {
 	c.mu.Lock()
 	ended := c.ended
 	c.ended = true
-	if clean && !ended {
+	if loggedOut && !ended {
 		c.leaving.Store(true)
 	}
 	c.mu.Unlock()

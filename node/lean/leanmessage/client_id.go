@@ -21,6 +21,7 @@ func validUser(user wire.UserID, settings *appsettings.Settings) error {
 	return nil
 }
 
+// isStrictID reports whether id has only ASCII letters, digits, _ and -, and does not begin with a digit.
 func isStrictID(id string) bool {
 	for i, r := range id {
 		switch {
@@ -33,7 +34,9 @@ func isStrictID(id string) bool {
 	return true
 }
 
-func (w *credentials) checkNames() error {
+// normalize rejects an invalid session tag, and clears invalid device names. It also gives a reconnecting client the
+// default capabilities if it sent none.
+func (w *credentials) normalize() error {
 	if w.tag == noTag {
 		w.tag = ""
 	}

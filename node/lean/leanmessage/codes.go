@@ -181,8 +181,8 @@ func errorf(code int, format string, args ...any) *Error {
 	return &Error{Code: code, Detail: fmt.Sprintf(format, args...)}
 }
 
-// codes maps refusals to the error codes of one group of commands. A refusal that is not listed falls back to
-// commonCodes.
+// codes maps a shard's reasons for refusing a command to the error codes of one group of commands. A refusal that is
+// not listed falls back to commonCodes.
 type codes map[kernel.Refusal]int
 
 // commonCodes maps refusals to the default error codes of all commands.
@@ -216,7 +216,7 @@ func (t codes) refused(r kernel.Refusal, text string) *Error {
 	return &Error{Code: code, Detail: text}
 }
 
-// failed converts an error from the host to an error for the client.
+// failed converts any error that the node returned to an error for the client.
 func (t codes) failed(err error) *Error {
 	if e, ok := errors.AsType[*Error](err); ok {
 		return e

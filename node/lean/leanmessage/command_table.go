@@ -2,22 +2,22 @@ package leanmessage
 
 import "github.com/quorate/quorate/wire/leanpb"
 
-// anyOp in the table matches every operation of a command type.
+// anyOp, as the operation in a key of the [commandTable], matches every operation of that command type.
 const anyOp leanpb.OpType = -1
 
-// command is a row of the table. Exactly one of handle, start and onSocket is set.
+// command is a row of the [commandTable]. Exactly one of the fields handle, start and onSocket is set.
 type command struct {
-	rate       rateClass
+	rate       rateClass // which rate limit the command counts against
 	lookupRate rateClass // replaces rate when a query looks conversations up by ID; 0 if unused
 
-	handle handler
-	start  starter
-	// onSocket runs on the reading goroutine and needs no open session. It sends its
-	// own reply and applies the rate limit itself.
+	handle handler // runs in its own goroutine
+	start  starter // runs on the goroutine that reads the socket
+	// onSocket also runs on the goroutine that reads the socket, but needs no open session. It sends its own reply and
+	// applies the rate limit itself.
 	onSocket func(*socket, *leanpb.GenericCommand)
 
-	large bool // the reply of handle may be large
-	turn  turn // orders handle among the user's other requests
+	large bool // the reply from the handler may be large
+	turn  turn // whether the handler queries or changes a conversation, to order it among the user's other requests
 }
 
 // commandTable lists every command that a client may send.
@@ -89,7 +89,7 @@ func (t commandTable) find(o op) (command, bool) {
 	return row, ok
 }
 
-// rateOf returns the class in which a command of this row is counted.
+// rateOf returns the rate limit class for the given command, which belongs to this row.
 func (c command) rateOf(in *leanpb.GenericCommand) rateClass {
 	if c.lookupRate != 0 && isLookup(in.GetConvMessage()) {
 		return c.lookupRate

@@ -13,7 +13,9 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// shownID converts a stored conversation ID to the cid that clients see.
+// shownID converts a stored conversation ID to the ID that clients see, which the protocol calls a cid. A service (a
+// system conversation) stores its exchange with each user in a separate thread. Clients see such a thread under the ID
+// of the service.
 func shownID(id wire.ConversationID, preset state.Preset) string {
 	if service, isThread := state.ServiceOf(id); isThread {
 		return string(service)
@@ -21,8 +23,8 @@ func shownID(id wire.ConversationID, preset state.Preset) string {
 	return leandoc.ShownID(id, preset)
 }
 
-// storedID converts a client's cid to the stored conversation ID. The result may be invalid. It is empty for service
-// threads and the broadcast log, which clients cannot address.
+// storedID converts a client's cid to the stored conversation ID. The result may be invalid. It is empty for the two
+// internal kinds of conversation that clients cannot address: a service's threads, and the app's log of broadcasts.
 func storedID(cid string) wire.ConversationID {
 	id, _ := leandoc.StoredID(cid)
 	if _, isThread := state.ServiceOf(id); isThread || id == state.BroadcastLog {
@@ -34,10 +36,10 @@ func storedID(cid string) wire.ConversationID {
 // isTemporary reports whether a cid belongs to a temporary conversation.
 func isTemporary(cid string) bool { return strings.HasPrefix(cid, leandoc.TemporaryPrefix) }
 
-// directFlags are the flags that accompany a pushed message.
+// directFlags are the flags that accompany a pushed message. The protocol calls a chat message a "direct" command.
 type directFlags struct {
 	transient bool
-	offline   bool // the message is replayed
+	offline   bool // the device missed the message while it was offline, and now gets it replayed
 	hasMore   bool // more replayed messages follow
 }
 
@@ -71,8 +73,8 @@ func encodeDirect(m *state.Message, cid string, preset state.Preset, flags direc
 	return appendNumber(b, 22, uint64(shownKind(preset)))
 }
 
-// appendDirectPush appends a message push without its recipient. Each session supplies the recipient in the head of the
-// frame.
+// appendDirectPush appends the frame that pushes a message, given the result of encodeDirect. It omits the recipient
+// field, so that all sessions can share these bytes. Each session puts its own recipient field before them.
 func appendDirectPush(b []byte, direct []byte, serverTime int64) []byte {
 	b = appendNumber(b, 1, uint64(leanpb.CommandType_direct))
 	b = appendNumber(b, 8, serviceConversations)

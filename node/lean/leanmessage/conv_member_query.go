@@ -74,8 +74,8 @@ func listMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*le
 	return convReply(leanpb.OpType_result, reply), nil
 }
 
-// mayListMembers returns an error if the user may not list a conversation's members. Non-members are refused wherever a
-// conversation query would hide the members from them.
+// mayListMembers returns an error if the user may not list a conversation's members. If a query for conversations would
+// hide the members from a non-member, then that user may not list them here either.
 func (c *client) mayListMembers(ctx context.Context, id wire.ConversationID, page *ask.MemberPage) error {
 	open := page.Exposure == state.ExposureFull && !c.tenant().settings.Allow.PrivateQueries
 	if open || page.Preset == state.PresetRoom || page.Preset == state.PresetSystem {

@@ -19,6 +19,7 @@ type memberChange struct {
 	self  bool // the session's user is the only one named
 }
 
+// memberChange parses and validates a command that adds or removes members.
 func (c *client) memberChange(ctx context.Context, m *leanpb.ConvCommand) (memberChange, error) {
 	id, err := c.changeableConversation(ctx, m.GetCid())
 	if err != nil {
@@ -32,7 +33,7 @@ func (c *client) memberChange(ctx context.Context, m *leanpb.ConvCommand) (membe
 	return memberChange{id: id, users: users, self: len(users) == 1 && users[0] == c.user}, err
 }
 
-// addMembers adds members to a conversation. Users also join a conversation or enter a chat room with it.
+// addMembers adds members to a conversation. Users also send this command to join a conversation or enter a chat room.
 func addMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetConvMessage()
 	change, err := c.memberChange(ctx, m)
@@ -53,7 +54,7 @@ func addMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*lea
 		return nil, memberCodes.failed(err)
 	}
 	if r.Refusal == kernel.Invalid {
-		return c.changeRoomMembers(ctx, &change, leanpb.OpType_added, c.enterOpenRoom)
+		return c.changeRoomMembers(ctx, &change, leanpb.OpType_added, c.enterRoomUnlessBanned)
 	}
 	reply, err := c.membersChanged(ctx, leanpb.OpType_added, &change, r, kernel.Exists)
 	if err == nil && change.self {
@@ -62,7 +63,8 @@ func addMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*lea
 	return reply, err
 }
 
-// removeMembers removes members from a conversation. Users also leave a conversation or a chat room with it.
+// removeMembers removes members from a conversation. Users also send this command to leave a conversation or a chat
+// room.
 func removeMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetConvMessage()
 	change, err := c.memberChange(ctx, m)
@@ -94,8 +96,9 @@ func removeMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*
 	return c.membersChanged(ctx, leanpb.OpType_removed, &change, r, kernel.NotMember)
 }
 
-// resolveNotMember interprets a NotMember refusal of the removal of a single user. The refusal can refer to the caller
-// or to the target. If the target is not a member, the removal counts as a success.
+// resolveNotMember handles the case that the shard refused to remove a single user with NotMember. That refusal can
+// mean that the caller is not a member, or that the user to remove is not. In the second case, the removal is treated
+// as a success.
 func (c *client) resolveNotMember(ctx context.Context, change *memberChange, r kernel.Result) (kernel.Result, error) {
 	kind, err := c.kindOf(ctx, change.id)
 	if err != nil {
@@ -107,7 +110,8 @@ func (c *client) resolveNotMember(ctx context.Context, change *memberChange, r k
 	return r, nil
 }
 
-// membersChanged builds the reply to a change of members. The benign refusal counts as a success.
+// membersChanged builds the reply to a change of members. The parameter benign is a refusal that is treated as a
+// success, such as "already a member" for an add.
 func (c *client) membersChanged(
 	ctx context.Context, o leanpb.OpType, change *memberChange, r kernel.Result, benign kernel.Refusal,
 ) (*leanpb.GenericCommand, error) {

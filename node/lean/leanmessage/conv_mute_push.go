@@ -20,12 +20,12 @@ func unmuteConversation(ctx context.Context, c *client, in *leanpb.GenericComman
 	return c.setMuted(ctx, in.GetConvMessage().GetCid(), true)
 }
 
-func (c *client) setMuted(ctx context.Context, cid string, off bool) (*leanpb.GenericCommand, error) {
+func (c *client) setMuted(ctx context.Context, cid string, unmute bool) (*leanpb.GenericCommand, error) {
 	id, err := c.changeableConversation(ctx, cid)
 	if err != nil {
 		return nil, err
 	}
-	act, err := c.interceptConversation(ctx, gate.Act{Kind: gate.Update, Conversation: id, Quiet: new(!off)})
+	act, err := c.interceptConversation(ctx, gate.Act{Kind: gate.Update, Conversation: id, Quiet: new(!unmute)})
 	if err != nil {
 		return nil, err
 	}

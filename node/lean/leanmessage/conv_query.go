@@ -25,7 +25,7 @@ func queryConversations(ctx context.Context, c *client, in *leanpb.GenericComman
 	settings := &c.tenant().settings
 	s := frontend.Search{
 		App: c.app, User: c.user, Where: []byte(m.GetWhere().GetData()), Sort: m.GetSort(), Limit: defaultQueryLimit, Skip: int(m.GetSkip()),
-		Recent: c.memberships.recently(), Now: c.host().Millis(), Private: settings.Allow.PrivateQueries, Compact: m.GetFlag()&flagCompact != 0, Last: m.GetFlag()&flagLast != 0,
+		Recent: c.memberships.recentlyJoined(), Now: c.host().Millis(), Private: settings.Allow.PrivateQueries, Compact: m.GetFlag()&flagCompact != 0, Last: m.GetFlag()&flagLast != 0,
 	}
 	if m.Limit != nil {
 		s.Limit = min(int(m.GetLimit()), settings.Limit.ConversationPage)

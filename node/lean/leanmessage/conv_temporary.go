@@ -42,8 +42,8 @@ func (c *client) startTemporary(ctx context.Context, m *leanpb.ConvCommand, crea
 	})
 }
 
-// changeableConversation returns the ID of the conversation that a command changes. It fails for a temporary
-// conversation, which cannot be changed.
+// changeableConversation validates the conversation ID (cid) in a command that changes a conversation, and returns the
+// stored ID. It fails for a temporary conversation, which cannot be changed.
 func (c *client) changeableConversation(ctx context.Context, cid string) (wire.ConversationID, error) {
 	id, err := conversationOf(cid)
 	if err != nil || !isTemporary(cid) {

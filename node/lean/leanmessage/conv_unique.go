@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// startUnique finds or makes the conversation of exactly these members.
+// startUnique finds or creates a unique conversation. A set of members has at most one of those.
 func (c *client) startUnique(ctx context.Context, create *state.CreateConversation) (*leanpb.GenericCommand, error) {
 	create.Unique = true
 	unique := leandoc.UniqueID(append(create.Members, c.user))

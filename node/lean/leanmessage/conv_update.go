@@ -20,7 +20,7 @@ var updateCodes = codes{
 
 var errNoChange = errors.New("it changes nothing that can be changed")
 
-// updateConversation changes columns of a conversation.
+// updateConversation changes a conversation's attributes, such as its name.
 func updateConversation(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetConvMessage()
 	id, err := c.changeableConversation(ctx, m.GetCid())
@@ -37,8 +37,8 @@ func updateConversation(ctx context.Context, c *client, in *leanpb.GenericComman
 		err = errNoChange
 	}
 	if err != nil {
-		if _, gone := c.kindOf(ctx, id); gone != nil {
-			return nil, gone // a missing conversation takes precedence over an invalid update
+		if _, lookupErr := c.kindOf(ctx, id); lookupErr != nil {
+			return nil, lookupErr // a missing conversation takes precedence over an invalid update
 		}
 		return nil, errorf(CodeConvUpdateFailed, "%v", err)
 	}

@@ -34,7 +34,7 @@ func jsonObject(text []byte) *leanpb.JsonObjectMessage {
 	return &leanpb.JsonObjectMessage{Data: new(string(text))}
 }
 
-// conversationOf returns the id of the conversation that a command names.
+// conversationOf validates a conversation ID from a client, and returns the stored ID.
 func conversationOf(cid string) (wire.ConversationID, error) {
 	id := storedID(cid)
 	if err := wire.ValidID(string(id)); err != nil {
@@ -90,8 +90,8 @@ type outcome struct {
 	failed  []*leanpb.ErrorCommand
 }
 
-// outcomeOf splits users into successes and failures, and groups the failures by error code. The benign refusal counts
-// as a success.
+// outcomeOf splits users into successes and failures, and groups the failures by error code. The parameter benign is a
+// refusal that is treated as a success, such as "already a member" for an add.
 func outcomeOf(users []wire.UserID, refused []kernel.UserResult, t codes, benign kernel.Refusal) outcome {
 	var o outcome
 	byCode := map[int]*leanpb.ErrorCommand{}
@@ -112,9 +112,12 @@ func outcomeOf(users []wire.UserID, refused []kernel.UserResult, t codes, benign
 	return o
 }
 
-// outcomeError returns an error if the command failed for every user, and either the client does not support partial
-// failures or its own user was the only one named. Otherwise it returns nil, and the reply lists the result for each
-// user.
+// outcomeError decides whether a command that names users fails as a whole. Normally it returns nil, and the reply
+// lists the result for each user. It returns an error only if the command failed for every user, and one of these
+// holds:
+//
+//   - The client does not support a separate result for each user.
+//   - The command named only the client's own user.
 func (c *client) outcomeError(users []wire.UserID, o outcome) error {
 	if len(o.failed) == 0 || len(o.allowed) > 0 {
 		return nil

@@ -11,11 +11,13 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// Logins records on which devices users are signed in.
+// Logins records on which devices users are signed in. A login is the period from a user's sign-in on a device to their
+// sign-out, and can span many sessions.
 type Logins interface {
-	// RecordLogin records a sign-in, unless known already contains it. A refusal is returned in the result.
+	// RecordLogin records a sign-in, unless the device list in the parameter known already contains it. If the user's
+	// shard refuses the sign-in, the result says so and the error is nil.
 	RecordLogin(ctx context.Context, app wire.AppID, known *state.Devices, login *state.SignInDevice) (kernel.Result, error)
-	// EndLogin records the logout of a session. The login lasts while its device has another session.
+	// EndLogin records the logout of a session. The login continues as long as its device has another session.
 	EndLogin(ctx context.Context, app wire.AppID, session string, logout *state.SignOutDevice) error
 }
 
@@ -23,27 +25,27 @@ type Logins interface {
 const maxPushIDBytes = 256
 
 // recordLogin adds the session's device to the user's list of devices.
-func (c *client) recordLogin(ctx context.Context, who credentials, devices *state.Devices, m *leanpb.SessionCommand) error {
+func (c *client) recordLogin(ctx context.Context, creds credentials, devices *state.Devices, m *leanpb.SessionCommand) error {
 	logins := c.door().opts.Logins
 	if logins == nil {
 		return nil
 	}
-	info := state.DeviceInfo{Name: who.device, Platform: platformOf(m.GetUa()), Agent: m.GetUa(), Tag: who.tag, PushID: cmp.Or(m.GetDeviceToken(), who.renamed)}
+	info := state.DeviceInfo{Name: creds.device, Platform: platformOf(m.GetUa()), Agent: m.GetUa(), Tag: creds.tag, PushID: cmp.Or(m.GetDeviceToken(), creds.renamed)}
 	if len(info.PushID) > maxPushIDBytes {
 		info.PushID = ""
 	}
-	if known := devices.Find(who.device); known != nil { // a reconnecting client omits some fields
+	if known := devices.Find(creds.device); known != nil { // a reconnecting client omits some fields
 		info.PushID = cmp.Or(info.PushID, known.PushID)
 		if info.Agent == "" {
 			info.Platform, info.Agent = known.Platform, known.Agent
 		}
 	}
-	result, err := logins.RecordLogin(ctx, c.app, devices, &state.SignInDevice{User: c.user, DeviceInfo: info, Login: devices.Login(who.device)})
+	result, err := logins.RecordLogin(ctx, c.app, devices, &state.SignInDevice{User: c.user, DeviceInfo: info, Login: devices.Login(creds.device)})
 	switch {
 	case err != nil:
 		return err
 	case result.Refusal == kernel.SignedOut:
-		return who.revokedError()
+		return creds.revokedError()
 	case result.Refusal != kernel.None:
 		return sessionCodes.refused(result.Refusal, result.Text)
 	default:
@@ -51,8 +53,7 @@ func (c *client) recordLogin(ctx context.Context, who credentials, devices *stat
 	}
 }
 
-// logOutDevice ends the login of the session's device, and unsubscribes its installation from the user's push
-// notifications.
+// logOutDevice ends the login of the session's device, and unsubscribes the device from the user's push notifications.
 func (c *client) logOutDevice(ctx context.Context) error {
 	now := c.snapshot()
 	if logins := c.door().opts.Logins; logins != nil {
@@ -66,12 +67,14 @@ func (c *client) logOutDevice(ctx context.Context) error {
 	return c.host().Link(ctx, Link{App: c.app, User: c.user, Device: now.linked, Out: true})
 }
 
-// loginEnded returns why the session's login has ended, if it has.
-func (s *session) loginEnded(held *state.Sessions) wire.EndReason {
-	return held.Logins().Revokes(state.Credential{Device: s.device, Login: s.deviceLogin})
+// loginEnded returns why the session's login has ended, or [wire.NotEnded]. The argument is the state of the user's
+// sessions, read from their shard.
+func (s *session) loginEnded(stored *state.Sessions) wire.EndReason {
+	return stored.Logins().Revokes(state.Credential{Device: s.device, Login: s.deviceLogin})
 }
 
-// endCode returns the error code for a login that has ended. SDKs do not reconnect after either code.
+// endCode returns the error code for a login that has ended. SDKs do not reconnect after either of the two possible
+// codes.
 func endCode(reason wire.EndReason) int {
 	if reason == wire.EndTagTaken || reason == wire.EndDeviceLimit {
 		return CodeSessionConflict

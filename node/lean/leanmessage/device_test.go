@@ -130,7 +130,7 @@ func TestAnEndedSessionIsNotThere(t *testing.T) {
 		w.dial().open("tom")
 		c := w.door.all()[0].sessions()[0]
 		w.opening = func() { c.finish(false) }
-		c.change(func(s *session) { s.hasWill = true })
+		c.updateState(func(s *session) { s.hasWill = true })
 		if there := w.all(); len(there) > 0 {
 			t.Errorf("the node takes it for a session that is there: %+v", there)
 		}

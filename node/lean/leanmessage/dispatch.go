@@ -40,11 +40,13 @@ func opOf(in *leanpb.GenericCommand) op {
 // handler runs a command in its own goroutine. It returns a reply with cmd, op and payload set, or nil for no reply.
 type handler func(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error)
 
-// starter starts a command on the reading goroutine, so it must not block. It calls done once, from any goroutine.
+// starter starts a command on the goroutine that reads the socket, so it must not block. It calls done once, from any
+// goroutine.
 type starter func(ctx context.Context, c *client, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error))
 
-// request is a client's command that is in flight. Its number orders the session's pushes, and appears in the origin of
-// the changes that it makes.
+// request is a client's command that is in flight. The changes that the command makes carry its number in their
+// [kernel.Origin]. The session uses that number to delay the notifications about those changes until the reply has been
+// sent.
 type request struct {
 	number uint64
 	in     *leanpb.GenericCommand
@@ -77,8 +79,8 @@ func (c *client) header(ctx context.Context) kernel.Header {
 
 // dispatch runs a command for a session. It blocks while the socket has too many commands in flight, or while the node
 // is overloaded.
-func (s *socket) dispatch(c *client, todo command, in *leanpb.GenericCommand) {
-	rate := todo.rateOf(in)
+func (s *socket) dispatch(c *client, cmd command, in *leanpb.GenericCommand) {
+	rate := cmd.rateOf(in)
 	e := c.checkLimits(rate, in)
 	if e == nil {
 		e = s.checkRate(c.user, rate)
@@ -97,8 +99,8 @@ func (s *socket) dispatch(c *client, todo command, in *leanpb.GenericCommand) {
 	fillPayload(in)
 	c.tasks.Add(1)
 	r := &request{number: c.out.begin(c.user, false), in: in}
-	if todo.turn != 0 {
-		s.requests.note(r.number, func(p *pending) { p.turn = todo.turn })
+	if cmd.turn != 0 {
+		s.requests.note(r.number, func(p *pending) { p.turn = cmd.turn })
 	}
 	ctx, cancel := context.WithTimeout(withRequest(c.life, r), s.door.opts.RequestTimeout)
 	var once atomic.Bool // a command may have been answered before it panicked
@@ -112,21 +114,21 @@ func (s *socket) dispatch(c *client, todo command, in *leanpb.GenericCommand) {
 		c.answer(r, reply, err)
 		c.tasks.Done()
 	}
-	if todo.start != nil {
+	if cmd.start != nil {
 		defer s.recoverPanic(done)
-		todo.start(ctx, c, in, done)
+		cmd.start(ctx, c, in, done)
 		return
 	}
 	c.host().Go(func(context.Context) {
 		defer s.recoverPanic(done)
-		if todo.turn != 0 {
+		if cmd.turn != 0 {
 			s.requests.awaitTurn(ctx, r.number)
 		}
-		if todo.large {
-			s.paging.reply(ctx, s, done, func() { done(todo.handle(ctx, c, in)) })
+		if cmd.large {
+			s.paging.reply(ctx, s, done, func() { done(cmd.handle(ctx, c, in)) })
 			return
 		}
-		done(todo.handle(ctx, c, in))
+		done(cmd.handle(ctx, c, in))
 	})
 }
 
@@ -184,7 +186,8 @@ func answersWithoutID(in *leanpb.GenericCommand) bool {
 	}
 }
 
-// reply completes and encodes the reply to a command. It returns nil if no reply is due.
+// reply fills in the common fields of out, which is the reply to a command, and encodes it. It returns nil if the
+// command gets no reply.
 func (s *socket) reply(in *leanpb.GenericCommand, peer string, out *leanpb.GenericCommand) []byte {
 	if out == nil || in.I == nil && !answersWithoutID(in) {
 		return nil
@@ -200,7 +203,8 @@ func (s *socket) reply(in *leanpb.GenericCommand, peer string, out *leanpb.Gener
 	return encode(out)
 }
 
-// refuse answers a command with an error, addressed to the session that the command names or defaults to.
+// refuse answers a command with an error. The error is addressed to the session that the command names or, if it names
+// none, to the socket's first session.
 func (s *socket) refuse(in *leanpb.GenericCommand, e *Error) {
 	peer := in.GetPeerId()
 	if c := s.sessionOf(in); peer == "" && c != nil && opOf(in) != opOpen {
@@ -213,7 +217,7 @@ func errorCommand(e *Error) *leanpb.GenericCommand {
 	return &leanpb.GenericCommand{Cmd: leanpb.CommandType_error.Enum(), ErrorMessage: e.encode()}
 }
 
-// The values of a command's service field.
+// The values of a command's field "service", which selects the LeanCloud product that the command is for.
 const (
 	servicePush          = 0
 	serviceLiveQuery     = 1

@@ -3,12 +3,15 @@
 // queries and subscriptions of its [Host].
 //
 // A socket carries the sessions of one app, one for each client ID. Its reading goroutine runs [Door.Serve]. A writing
-// goroutine exists only while there is something to write. A client is one session, and is the sink of the logs that
-// the session subscribes to. The user, app and settings always come from the session, never from a field of a command.
+// goroutine exists only while there is something to write. The user, app and settings always come from the session,
+// never from a field of a command.
 //
-// The table in command_table.go gives each cmd and op its rate class and its
-// handler. Commands that need no open session are methods of the socket. The
-// others are of two kinds:
+// The type client is one session. A session follows (subscribes to) the log of its user and the logs of their
+// conversations. The edge (package tail) delivers the new entries of those logs to it. The session turns them into
+// pushes, which are frames that the server sends on its own initiative.
+//
+// A command has a type (cmd) and an operation (op). The table in command_table.go gives each pair its rate limit class
+// and its handler. Commands that need no open session are methods of the socket. The others are of two kinds:
 //
 //   - A handler is called in its own goroutine, with a context that ends after Options.RequestTimeout. It returns the
 //     reply's cmd, op and payload.
@@ -19,9 +22,10 @@
 // becomes an "error" command, using the codes in codes.go. A command without i is answered only if it is session/open,
 // echo or login.
 //
-// Translators turn log entries into pushes. They are looked up by entry kind, and each group of features has its own
-// map of them. A translator returns the frames that one session gets for an entry, each marked with the request that
-// caused it, if any. It is called with a lock of the edge held, so it must not block.
+// Translators are the functions that turn log entries into pushes. They are looked up by entry kind, and each group of
+// features has its own map of them. A translator returns the frames that one session gets for an entry, each marked
+// with the request that caused it, if any. The edge holds one of its locks during the call, so a translator must not
+// block.
 //
 // Invariants:
 //

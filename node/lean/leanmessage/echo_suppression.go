@@ -8,21 +8,25 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// awaitOwnRequests waits for the socket's pending requests if they may have created any of the entries, which is the
-// case when an entry's author has a session on this socket. Entries read from a log have no origin, so only the
-// responses show which of them are the session's own.
-func (c *client) awaitOwnRequests(ctx context.Context, l *followed, entries []*state.Entry) {
-	maybe := func(e *state.Entry) bool {
+// A client learns of its own messages and changes from the replies to its requests. So the log entries that a session
+// created are not pushed (sent) back to it. The functions in this file recognize those entries.
+
+// awaitOwnRequests waits for the socket's pending requests if they may have created any of the entries. That is the
+// case if an entry's author has a session on this socket. Unlike entries that are delivered live, entries read from a
+// stored log do not say which session created them. So only the responses to those requests show which entries are this
+// session's own.
+func (c *client) awaitOwnRequests(ctx context.Context, l *followedLog, entries []*state.Entry) {
+	mayBeOwn := func(e *state.Entry) bool {
 		by := authorOf(e)
 		return by != "" && c.socket.find(by) != nil && !c.feed.isOwn(l.id, e.Offset)
 	}
-	if slices.ContainsFunc(entries, maybe) {
+	if slices.ContainsFunc(entries, mayBeOwn) {
 		c.socket.requests.await(ctx, mayChange)
 	}
 }
 
-// authorOf returns the author of a message, edit, recall or update. The author's session learns of these entries from
-// its reply. For other entries it returns an empty ID.
+// authorOf returns the author of a message, an edit, a recall or a conversation update. For other entries it returns an
+// empty ID.
 func authorOf(e *state.Entry) wire.UserID {
 	switch {
 	case e.Kind == state.EntryMessage && e.Message != nil:
@@ -51,10 +55,10 @@ func (c *client) isOwnEntry(id wire.ConversationID, e *state.Entry) bool {
 // skipsEntry reports whether an entry must not be pushed to the session. It skips imported messages, which appear only
 // in the history, and the session's own entries.
 //
-// There is one exception. If the reply to the session's own change overtook the push of an older change by somebody
-// else, the client now takes the older value for the current one. The session's own change is then pushed too, to
-// correct that.
-func (c *client) skipsEntry(l *followed, id wire.ConversationID, e *state.Entry) bool {
+// There is one exception. Suppose that somebody else makes a change, and this session then overwrites it. The reply to
+// this session can reach the client before the push of the older change. The client then takes the older value for the
+// current one. To correct that, the session's own change is pushed too.
+func (c *client) skipsEntry(l *followedLog, id wire.ConversationID, e *state.Entry) bool {
 	if e.Kind == state.EntryMessage && e.Message != nil && e.Message.Brought != 0 {
 		return true
 	}

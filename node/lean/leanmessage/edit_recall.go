@@ -16,7 +16,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// maxPatches is how many messages one command may change.
+// maxPatches is how many messages one command may change. The protocol calls an edit or a recall a "patch".
 const maxPatches = 20
 
 // patchCodes maps refusals to error codes for editing and recalling messages.
@@ -64,8 +64,8 @@ func (c *client) patchMessage(ctx context.Context, p *leanpb.PatchItem, allow ap
 	if err := c.dropNewFiles(ctx, id, p); err != nil {
 		return 0, patchCodes.failed(err)
 	}
-	if line := c.host().Gates(c.app); line != nil {
-		if act, err = c.interceptPatch(ctx, line, p); err != nil {
+	if interceptors := c.host().Gates(c.app); interceptors != nil {
+		if act, err = c.interceptPatch(ctx, interceptors, p); err != nil {
 			return 0, err
 		}
 	}
@@ -102,8 +102,8 @@ func checkPatch(id wire.ConversationID, p *leanpb.PatchItem, allow appsettings.A
 	return nil
 }
 
-// dropNewFiles removes uploaded and merged files from an edit, unless the original message has the same files
-// unchanged.
+// dropNewFiles removes references to stored files (uploads, and bundles of forwarded messages) from the body of an
+// edit. It keeps a reference only if the original message already has it in the same form.
 func (c *client) dropNewFiles(ctx context.Context, id wire.ConversationID, p *leanpb.PatchItem) error {
 	body := []byte(p.GetData())
 	if len(protocol.FileIDs("", body)) == 0 {
@@ -115,7 +115,7 @@ func (c *client) dropNewFiles(ctx context.Context, id wire.ConversationID, p *le
 	}
 	var kept []*pb.Element
 	for _, m := range a.History.Messages {
-		if !m.Streaming() { // files in a stream's text are unchecked, and the stream may end before the edit applies
+		if !m.Streaming() { // file references in a message that is still streaming are unchecked, and the stream may end before the edit applies
 			kept = protocol.Elements(state.ShownType(m.ContentType), m.Body)
 		}
 	}
@@ -152,15 +152,16 @@ func (c *client) patchCommand(id wire.ConversationID, p *leanpb.PatchItem) (kern
 	return edit, nil
 }
 
-// pushPatch returns the push for a message that was edited or recalled, or has disappeared.
+// pushPatch returns the frame that notifies a session of a message that was edited or recalled, or has disappeared
+// (expired).
 func pushPatch(c *client, b *tail.Batch, e *state.Entry) []outgoing {
 	if e.Message == nil || !c.supports(bitPatch) || b.Log.Conversation == state.BroadcastLog {
-		return nil // a change to a broadcast affects only users who have not received it yet
+		return nil // a change to a broadcast (a message to all users) affects only users who have not received it yet
 	}
 	body := sharedPush(b, e, func() []byte {
 		return encode(patchPush(e.Message, shownID(b.Log.Conversation, c.presetOf(b.Log.Conversation)), c.host().Millis()))
 	})
-	return []outgoing{{head: c.peer, body: body}}
+	return []outgoing{{head: c.pushPrefix, body: body}}
 }
 
 // patchPush builds the push for one changed message, without its recipient.

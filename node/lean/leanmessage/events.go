@@ -9,11 +9,11 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// permanent is the notification type of an event that offline clients can also fetch later.
-const permanent = 1
+// notificationPermanent is the notification type of an event that offline clients can also fetch later.
+const notificationPermanent = 1
 
-// conversationEntries returns the translators for entries about conversations and their members. These entries come
-// from conversation logs and from the user's own log.
+// conversationEntries returns the functions that translate log entries about conversations and their members into
+// pushes (frames for the client). These entries come from conversation logs and from the user's own log.
 func conversationEntries() map[state.EntryKind]translator {
 	all := map[state.EntryKind]translator{state.EntryJoined: onMembership, state.EntryLeft: onMembership, state.EntryShutOut: onMembership, state.EntryLetIn: onMembership}
 	for _, kind := range []state.EntryKind{
@@ -52,9 +52,9 @@ func secondsLeft(end, now int64) int32 { return int32((max(0, end-now) + 999) / 
 // eventPush encodes an event.
 func (c *client) eventPush(e *leandoc.Event, preset state.Preset) outgoing {
 	push := c.pushOf(leanpb.CommandType_conv, leanpb.OpType(leanpb.OpType_value[string(e.Op)]))
-	// The client fetches missed events starting from the newest timestamp that it has received. So this must be the
-	// log's time, not this node's.
-	push.ServerTs, push.NotificationType = new(e.Stamp), new(int32(permanent))
+	// The client fetches missed events starting from the newest timestamp that it has received. So ServerTs must be the
+	// timestamp of the log entry, not this node's current time.
+	push.ServerTs, push.NotificationType = new(e.Stamp), new(int32(notificationPermanent))
 	m := &leanpb.ConvCommand{Cid: new(shownID(e.Conversation, preset)), Udate: isoTime(e.Millis), M: names(e.Members)}
 	if e.By != "" {
 		m.InitBy = new(string(e.By))

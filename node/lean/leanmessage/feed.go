@@ -10,39 +10,41 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// feed tracks a session's progress in the logs that it follows (subscribes to).
+// feed tracks a session's progress in the logs that it follows (subscribes to): the user's own log, and the log of each
+// of their conversations. The edge (package tail) delivers new entries in batches, and the session pushes (sends) them
+// to its client. If the session falls behind, it runs a catch-up, which reads the missed entries from the log.
 type feed struct {
 	// pushMu is held while a batch of a log is pushed, and while queuing any other push that must go between two
 	// specific entries of a log.
 	pushMu   sync.Mutex
-	removals []membershipEvent // the user's latest blocks and removals that were pushed; guarded by pushMu
+	removals []membershipEvent // the latest pushed entries that blocked or removed the user; guarded by pushMu
 
-	inherited map[wire.ConversationID][]wire.Offset // entries that the session made on its previous node; immutable
+	inherited map[wire.ConversationID][]wire.Offset // entries that the session created before it was handed over to this node; immutable
 
 	mu    sync.Mutex
-	byID  map[wire.ConversationID]*followed // guarded by mu; the empty id is the user's own log
-	owned []ownEntry                        // guarded by mu; used as a ring buffer once it is full
-	next  int                               // the index in owned to overwrite next; guarded by mu
+	byID  map[wire.ConversationID]*followedLog // guarded by mu; the empty id is the user's own log
+	owned []ownEntry                           // entries that the session created; a ring buffer once it is full; guarded by mu
+	next  int                                  // the index in owned to overwrite next; guarded by mu
 }
 
-// followed is a session's progress in one log. Its mutable fields are guarded by the feed's pushMu unless noted
+// followedLog is a session's progress in one log. Its mutable fields are guarded by the feed's pushMu unless noted
 // otherwise.
-type followed struct {
+type followedLog struct {
 	id      wire.ConversationID
-	preset  state.Preset // 0 for the user's own log
+	preset  state.Preset // the kind of the conversation; 0 for the user's own log
 	fromEnd bool         // the subscription starts at the current end of the log
 
-	upto wire.Offset // everything up to here was pushed
-	seq  wire.Seq    // the last message up to here
+	upto wire.Offset // all entries up to this offset were pushed
+	seq  wire.Seq    // the sequence number of the last message among them
 	time int64       // that message's time in milliseconds; 0 if unknown
 	read wire.Seq    // the user's read cursor, as last seen by this session
 
-	overtaken wire.Offset // the replies to the session's own changes up to here overtook the push of an older change
+	overtaken wire.Offset // the session's own changes up to this offset must be pushed too: see [client.skipsEntry]
 
 	reading bool           // a catch-up is reading missed entries, and will also read any that arrive meanwhile
 	goal    wire.Offset    // the offset that the catch-up must reach
 	last    *tail.Batch    // the batch that ended the subscription during the catch-up
-	unread  *pendingUnread // an unread count to push once upto reaches its offset
+	unread  *pendingUnread // an unread count to push once the field upto reaches the count's offset
 
 	ending bool // guarded by the feed's mu; the subscription ended during the catch-up
 }
@@ -50,8 +52,9 @@ type followed struct {
 // maxOwned is how many of its own entries a session remembers.
 const maxOwned = 256
 
-// ownEntry identifies an entry that one of the session's requests created. The session must remember it, because an
-// entry read from the log has no origin.
+// ownEntry identifies an entry that one of the session's requests created. Such an entry is not pushed back to the
+// session. The session must remember it, because an entry read from the stored log does not say which session created
+// it.
 type ownEntry struct {
 	id     wire.ConversationID
 	offset wire.Offset
@@ -96,7 +99,7 @@ func (f *feed) newestOwn(id wire.ConversationID) (newest wire.Offset) {
 }
 
 // of returns the session's progress in a log, or nil if it does not follow the log.
-func (f *feed) of(id wire.ConversationID) *followed {
+func (f *feed) of(id wire.ConversationID) *followedLog {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.byID[id]
@@ -104,20 +107,20 @@ func (f *feed) of(id wire.ConversationID) *followed {
 
 // getOrAdd returns the session's progress in a log. If there is none yet, it starts tracking the log after the given
 // offset.
-func (f *feed) getOrAdd(id wire.ConversationID, after wire.Offset) *followed {
+func (f *feed) getOrAdd(id wire.ConversationID, after wire.Offset) *followedLog {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if l := f.byID[id]; l != nil {
 		return l
 	}
-	l := &followed{id: id, upto: after}
+	l := &followedLog{id: id, upto: after}
 	f.putLocked(l)
 	return l
 }
 
-// put starts tracking a log. If the log is tracked already, fresh is false, and ending reports whether that
-// subscription is about to be dropped.
-func (f *feed) put(l *followed) (fresh, ending bool) {
+// put starts tracking a log. If the log is tracked already, the result fresh is false. The result ending then reports
+// whether the existing subscription is about to be dropped.
+func (f *feed) put(l *followedLog) (fresh, ending bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if old := f.byID[l.id]; old != nil {
@@ -128,7 +131,7 @@ func (f *feed) put(l *followed) (fresh, ending bool) {
 }
 
 // started records the starting offset of a subscription that began at the end of the log.
-func (f *feed) started(l *followed, after wire.Offset) {
+func (f *feed) started(l *followedLog, after wire.Offset) {
 	if l.fromEnd {
 		f.pushMu.Lock()
 		defer f.pushMu.Unlock()
@@ -137,20 +140,20 @@ func (f *feed) started(l *followed, after wire.Offset) {
 }
 
 // end marks a log to be dropped once its catch-up has finished.
-func (f *feed) end(l *followed) {
+func (f *feed) end(l *followedLog) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	l.ending = true
 }
 
-func (f *feed) putLocked(l *followed) {
+func (f *feed) putLocked(l *followedLog) {
 	if f.byID == nil {
-		f.byID = map[wire.ConversationID]*followed{}
+		f.byID = map[wire.ConversationID]*followedLog{}
 	}
 	f.byID[l.id] = l
 }
 
-func (f *feed) drop(l *followed) {
+func (f *feed) drop(l *followedLog) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.byID[l.id] == l {
@@ -159,10 +162,10 @@ func (f *feed) drop(l *followed) {
 }
 
 // all returns the followed conversations, without the user's own log.
-func (f *feed) all() []*followed {
+func (f *feed) all() []*followedLog {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	all := make([]*followed, 0, len(f.byID))
+	all := make([]*followedLog, 0, len(f.byID))
 	for id, l := range f.byID {
 		if id != "" {
 			all = append(all, l)
@@ -171,8 +174,8 @@ func (f *feed) all() []*followed {
 	return all
 }
 
-// seqOf resolves a position to a sequence without a query, if it can: usually the
-// position is that of the message pushed last.
+// seqOf converts a position (a message ID, a time, or both) to a sequence number without querying a shard. It returns
+// false if it cannot. It usually can, because the position is usually that of the last message pushed.
 func (f *feed) seqOf(p ask.PlaceIn) (wire.Seq, bool) {
 	named, ok := p.Message.Seq(p.Conversation)
 	if ok && p.Time == 0 {
@@ -194,24 +197,26 @@ func (f *feed) seqOf(p ask.PlaceIn) (wire.Seq, bool) {
 	}
 }
 
-// receiptTime returns the timestamp for a receipt. A client treats every message up to
-// that time as delivered or read. The next message may have been sent before the other
-// member moved their cursor, without being on their screen yet, so the timestamp stays
-// before that message's.
-func (f *feed) receiptTime(id wire.ConversationID, passed wire.Seq, stamp int64, one *state.Asked) int64 {
+// receiptTime returns the timestamp for a delivery or read receipt. Another member has moved their cursor to the
+// message numbered cursorSeq, at the time movedAt. The receipt is for the message asked.
+//
+// A client treats every message up to the returned time as delivered or read. The message after the cursor may have
+// been sent before movedAt, without having reached that member yet. So the result stays before the time of that next
+// message.
+func (f *feed) receiptTime(id wire.ConversationID, cursorSeq wire.Seq, movedAt int64, asked *state.Asked) int64 {
 	l := f.of(id)
 	if l == nil {
-		return one.Timestamp
+		return asked.Timestamp
 	}
 	f.pushMu.Lock()
 	defer f.pushMu.Unlock()
 	switch {
-	case l.reading || l.seq > passed+1:
-		return one.Timestamp // the next message's time is unknown
-	case l.seq == passed+1:
-		return max(one.Timestamp, min(stamp, l.time-1))
+	case l.reading || l.seq > cursorSeq+1:
+		return asked.Timestamp // the next message's time is unknown
+	case l.seq == cursorSeq+1:
+		return max(asked.Timestamp, min(movedAt, l.time-1))
 	default:
-		return stamp
+		return movedAt
 	}
 }
 
@@ -256,8 +261,9 @@ func (c *client) Deliver(b *tail.Batch) bool {
 	return true
 }
 
-// pushesLocked appends the session's pushes for a batch. It inserts a pending unread count at its offset among them.
-func (c *client) pushesLocked(out []outgoing, l *followed, b *tail.Batch) []outgoing {
+// pushesLocked appends the session's pushes for a batch. If an unread count is waiting to be pushed, it is inserted
+// among them at its offset.
+func (c *client) pushesLocked(out []outgoing, l *followedLog, b *tail.Batch) []outgoing {
 	unread := l.unread
 	for _, e := range b.Entries {
 		if e.Offset <= l.upto {
@@ -278,7 +284,7 @@ func (c *client) pushesLocked(out []outgoing, l *followed, b *tail.Batch) []outg
 }
 
 // reachedLocked records that a batch was pushed.
-func (c *client) reachedLocked(l *followed, b *tail.Batch) {
+func (c *client) reachedLocked(l *followedLog, b *tail.Batch) {
 	for _, e := range b.Entries {
 		if e.Offset > l.upto {
 			c.noteRemovalLocked(l.id, e)
@@ -296,7 +302,8 @@ func (c *client) reachedLocked(l *followed, b *tail.Batch) {
 	}
 }
 
-// unfollow unsubscribes from a conversation. The caller must not hold a lock of the edge.
+// unfollow unsubscribes from a conversation. The caller must not hold a lock of package tail, so it must not be a
+// [tail.Sink] method.
 func (c *client) unfollow(id wire.ConversationID) {
 	l := c.feed.of(id)
 	if l == nil || id == "" {

@@ -26,8 +26,8 @@ type Conn interface {
 	ReadMessage() ([]byte, error)
 	// WriteMessages sends messages in one write.
 	WriteMessages(messages []transport.LeanMessage) error
-	// SetReadDeadline sets a deadline for reads. SetSilence instead sets an idle timeout, which any incoming frame
-	// resets, including a ping. The later call takes effect.
+	// SetReadDeadline sets a deadline for reads. SetSilence instead sets an idle timeout, which is reset by any
+	// incoming frame, even a ping. Whichever of the two was called last applies.
 	SetReadDeadline(t time.Time) error
 	SetSilence(d time.Duration) error
 	// Ping pings the client, and reports whether it responded before ctx ended.
@@ -42,10 +42,11 @@ type Conn interface {
 	Close(status int, reason string) error
 }
 
-// Tunnel is the connection of a client of a keyless edge.
+// Tunnel is a client's connection that reaches this node through a keyless edge: a node that has no keys, and only
+// passes its clients' frames on.
 type Tunnel interface {
 	Conn
-	// Serves reports whether the edge serves an app.
+	// Serves reports whether the keyless edge serves an app.
 	Serves(app wire.AppID) bool
 	// OnMove sets the function to call when the edge asks the client to move to another node.
 	OnMove(f func())
@@ -55,7 +56,8 @@ type Tunnel interface {
 type Host interface {
 	frontend.Host
 	// IsThere checks whether the session that holds a user's tag still has a live client, by querying that session's
-	// node. It is called for a reconnecting device. If the client is gone, the session counts as lost, and the tag is
+	// node. A tag is a label such as "mobile", which only one session of a user can hold. IsThere is called when a
+	// reconnecting device wants the tag. If the holder's client is gone, its session is treated as lost, and the tag is
 	// released shortly afterwards.
 	IsThere(ctx context.Context, h Holder) bool
 	// OnlineFor returns which of the given users are online and allow the reader to see that.
@@ -83,25 +85,28 @@ type Holder struct {
 
 // Door is the protocol frontend that serves a node's LeanMessage clients.
 //
-// It only translates. Whatever LeanMessage needs of the data is a rule of the state machine, and so
-// applies to native clients too. Session tokens are signed and carry the tag, the device and the
-// client's capabilities. Rooms and wills are in the user's shard, and acknowledgements become cursors.
-// So a client can reconnect to any node.
+// It only translates. Any rule that LeanMessage needs for the data is implemented in the state machine, and so applies
+// to native clients too. The frontend has no durable state, so a client can reconnect to any node. Session tokens are
+// signed, and carry the tag, the device and the client's capabilities. The user's shard stores their chat room and
+// their will (a message to send if they lose their connection). Acknowledgements are stored as delivery and read
+// cursors.
 //
-// A session opens in three steps, so that counts and live pushes meet exactly:
+// A session subscribes to the logs of its user and their conversations, and pushes (sends) new entries to its client.
+// It opens in three steps, so that each message is either included in an unread count or pushed, but not both:
 //
-//  1. The frontend asks the user's shard whether they were signed out, which device has the tag, and
-//     which room they are in. Then it replies.
-//  2. Each shard reports, for the user's conversations that it holds, what is unread, what was edited,
-//     and up to which offset that is true.
-//  3. The session subscribes to each log from that offset.
+//   - First the frontend queries the user's shard: whether the user was signed out, which device has the tag, and which
+//     room they are in.
+//   - Then each shard reports the unread counts and the edits in its share of the user's conversations. It also reports
+//     the log offset at which it took them.
+//   - Finally the session subscribes to each log from that offset.
 //
-// A session is not pushed its own messages, nor an entry of the user's log that a later reply has made
-// obsolete. The protocol cannot tell a client that it is behind, so the frontend reads the log for it,
-// in order, whenever its socket has room.
+// A session is not pushed its own messages. Nor is it pushed an entry of the user's log that a later reply has made
+// obsolete. The protocol has no way to report to a client that it is behind. So the frontend reads the missed entries
+// from the log, and pushes them in order whenever the socket's send queue has space.
 //
-// A conversation query goes to the shards of the ids that it names, or of a member's conversations. Any
-// other goes to all shards, each of which uses its column index or scans within the work limit.
+// A query for conversations may name their IDs, or one of their members. It then goes only to the shards that hold
+// those conversations. Any other query goes to all shards. Each of them uses its index (package columns), or scans its
+// conversations up to a limit on work.
 type Door struct {
 	host        Host
 	opts        Options
@@ -196,7 +201,7 @@ func (d *Door) CloseAll(reason string) {
 // Shed asks up to n clients that it has not asked before to go to another node.
 func (d *Door) Shed(n int) {
 	for _, s := range d.all() {
-		if n > 0 && !s.shed.Swap(true) {
+		if n > 0 && !s.askedToMove.Swap(true) {
 			s.goaway()
 			n--
 		}

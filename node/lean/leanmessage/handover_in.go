@@ -18,8 +18,11 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// stateLife is how long a [socketState] can be resumed.
-const stateLife = time.Minute
+// A handover moves the sessions of a socket to another node, without the client reconnecting. It is possible only if
+// the client is connected through a tunnel from an edge node. This file is the receiving side.
+
+// socketStateTTL is how long after its creation a [socketState] can be resumed.
+const socketStateTTL = time.Minute
 
 // inherit resumes the sessions that another node has handed over with this socket, if any. On failure it closes the
 // socket. The client then reconnects, and the normal sign-in reports whether it is still allowed in.
@@ -37,6 +40,7 @@ func (s *socket) inherit() error {
 	return err
 }
 
+// resumeAll verifies the signed state from the previous node, and resumes each session in it.
 func (s *socket) resumeAll(ctx context.Context, signed handover.Signed) error {
 	if err := s.bind(ctx, &leanpb.GenericCommand{AppId: new(string(signed.App))}); err != nil {
 		return err
@@ -49,7 +53,7 @@ func (s *socket) resumeAll(ctx context.Context, signed handover.Signed) error {
 	if err := json.Unmarshal(body, &all); err != nil {
 		return fmt.Errorf("decode the state: %w", err)
 	}
-	if s.door.host.Millis()-all.Millis > stateLife.Milliseconds() {
+	if s.door.host.Millis()-all.Millis > socketStateTTL.Milliseconds() {
 		return auth.ErrExpired
 	}
 	if len(all.Sessions) > s.door.opts.MaxSessions {
@@ -89,16 +93,17 @@ func (s *socket) inheritedClient(from *sessionState) *client {
 	return c
 }
 
-// takeOver is the sign-in of an inherited session. It counts against no limit, because the client has not caused it.
+// takeOver is the sign-in of an inherited session. It is not charged to any rate limit, because the client has not
+// caused it.
 func (c *client) takeOver(ctx context.Context, from *sessionState) error {
-	held, err := loadSessions(ctx, c)
+	stored, err := loadSessions(ctx, c)
 	if err != nil {
 		return err
 	}
-	if now := c.snapshot(); held.Banned || held.ValidAfter > now.validAfter || now.loginEnded(held) != wire.NotEnded {
+	if now := c.snapshot(); stored.Banned || stored.ValidAfter > now.validAfter || now.loginEnded(stored) != wire.NotEnded {
 		return errorf(CodeKickedByApp, "the user was logged out")
 	}
-	err = c.claim(ctx, held, from)
+	err = c.claim(ctx, stored, from)
 	if registry, ok := c.host().(handover.Registry[frontend.Session]); ok {
 		registry.MovedIn(c.session()) // even after a failure, so that ending the session releases what it has claimed
 	}
@@ -110,12 +115,12 @@ func (c *client) takeOver(ctx context.Context, from *sessionState) error {
 	return c.followInherited(ctx, from)
 }
 
-// followInherited subscribes to each log at the offset where the previous node stopped. If that fails for any log, the
-// session catches up as it does after a reconnect.
+// followInherited subscribes to the logs of the user and their conversations, each at the offset where the previous
+// node stopped. If that fails for any conversation, the session catches up as it does after a reconnect.
 func (c *client) followInherited(ctx context.Context, from *sessionState) error {
-	logs := make([]*followed, len(from.Logs))
+	logs := make([]*followedLog, len(from.Logs))
 	for i, l := range from.Logs {
-		logs[i] = &followed{id: l.ID, preset: l.Preset, fromEnd: l.FromEnd, upto: l.Upto, overtaken: l.Overtaken, seq: l.Seq, read: l.Read, time: l.Time}
+		logs[i] = &followedLog{id: l.ID, preset: l.Preset, fromEnd: l.FromEnd, upto: l.Upto, overtaken: l.Overtaken, seq: l.Seq, read: l.Read, time: l.Time}
 	}
 	following, cancel := context.WithTimeout(ctx, subscribeTimeout)
 	defer cancel()
@@ -126,29 +131,31 @@ func (c *client) followInherited(ctx context.Context, from *sessionState) error 
 		}
 		incomplete = true // for example, the log no longer has that offset
 		if l.preset == state.PresetRoom {
-			c.change(func(s *session) { s.inRoom, s.back = false, true }) // for [client.rejoinRoom]
+			c.updateState(func(s *session) { s.inRoom, s.back = false, true }) // for [client.rejoinRoom]
 		}
 	}
 	if incomplete {
 		c.run(c.resume)
 	}
-	// The user's log comes last, because its entries change which logs are followed.
+	// The user's log comes last, because its entries (joins and leaves) change the session's other subscriptions.
 	return c.followAndWait(ctx, tail.Request{Log: state.LogKey{App: c.app, User: c.user}, After: from.UserLog})
 }
 
-// claim moves the will, the chat room and the tag to this session and node.
-func (c *client) claim(ctx context.Context, held *state.Sessions, from *sessionState) error {
+// claim updates the user's shard, which still names the old session as the owner of three things. They are the user's
+// will (a message to send if the session is lost), their chat room, and the session's tag (a label that only one
+// session can hold). It assigns them to this session and node.
+func (c *client) claim(ctx context.Context, stored *state.Sessions, from *sessionState) error {
 	var commands []kernel.Command
-	if w := held.Will; w != nil && from.HasWill && w.Session == from.Name {
+	if w := stored.Will; w != nil && from.HasWill && w.Session == from.Name {
 		commands = append(commands, &state.SetWill{
 			User: c.user, Session: c.name, Node: c.host().Place(), Conversation: w.Conversation,
 			ContentType: w.ContentType, Body: from.WillBody, ID: w.ID, Mentions: w.Mentions, MentionAll: w.MentionAll,
 		})
 	}
-	if r := held.Room; r != nil && r.Session == from.Name {
+	if r := stored.Room; r != nil && r.Session == from.Name {
 		commands = append(commands, &state.EnterRoom{User: c.user, Conversation: r.Conversation, Session: c.name, Node: c.host().Place()})
 	}
-	if c.tag != "" && from.Device == "" { // only a named device can take its own tag over
+	if c.tag != "" && from.Device == "" { // only a device with a name can take the tag from its own old session, so release it first
 		commands = append(commands, &state.Logout{User: c.user, Tag: c.tag, Session: from.Name})
 	}
 	for _, command := range commands {

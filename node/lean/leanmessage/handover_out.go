@@ -15,16 +15,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A handover waits up to settleTimeout for the sessions' background tasks, and checks every settleInterval.
+// A handover moves a socket's sessions to another node. It first waits up to settleTimeout for the sessions' background
+// tasks to finish, and checks them every settleInterval.
 const settleTimeout, settleInterval = time.Second, 5 * time.Millisecond
 
-// socketState is the state that another node needs to take over a tunneled socket. A goaway would be simpler, but the
-// SDKs then drop the socket at once, retry no command, and refuse sends until they have a new socket.
+// socketState is the state that another node needs to take over a socket. The client is connected through a tunnel from
+// an edge node, so it keeps its connection. It would be simpler to send the client a goaway command, which makes it
+// reconnect. But the SDKs then drop the socket at once, retry no command, and refuse sends until they have a new
+// socket.
 //
-// Each log resumes from the last offset that was pushed, so no entry is lost or repeated. Transient messages and
-// receipts are not in any log, so the client misses those that arrive during the handover.
+// A session subscribes to the logs of its user and their conversations. Each subscription resumes from the last offset
+// that was sent to the client, so no entry is lost or repeated. Transient messages and receipts are not in any log, so
+// the client misses those that arrive during the handover.
 //
-// Nodes of different versions exchange it as JSON: add fields, and rename none.
+// Nodes of different versions exchange this struct as JSON. So fields may be added, but never renamed.
 type socketState struct {
 	Millis   int64 // when the snapshot was taken
 	Sessions []sessionState
@@ -42,15 +46,15 @@ type sessionState struct {
 	WillBody                        []byte
 	HasWill, InRoom, Back           bool
 
-	UserLog   wire.Offset
-	Logs      []logState
-	Own       map[wire.ConversationID][]wire.Offset // the session's own entries beyond the offsets in Logs
-	Recent    []wire.ConversationID
-	Expires   map[wire.ConversationID]int64
-	Unsettled bool // a background task was interrupted, so the session must catch up as after a reconnect
+	UserLog   wire.Offset                           // the offset reached in the user's own log
+	Logs      []logState                            // the progress in each conversation's log
+	Own       map[wire.ConversationID][]wire.Offset // the entries that the session created beyond the offsets in Logs
+	Recent    []wire.ConversationID                 // the conversations that the client recently joined
+	Expires   map[wire.ConversationID]int64         // the expiry times of temporary conversations, in milliseconds
+	Unsettled bool                                  // a background task was interrupted, so the session must catch up as after a reconnect
 }
 
-// logState holds the fields of a [followed] that survive a handover.
+// logState holds the fields of a [followedLog] that survive a handover.
 type logState struct {
 	ID              wire.ConversationID
 	Preset          state.Preset
@@ -72,7 +76,7 @@ func (s *socket) idle() bool {
 // sessions count as lost.
 func (s *socket) handOver() {
 	s.runStep(func(ctx context.Context) { s.requests.await(ctx, func(uint64, pending) bool { return true }) })
-	if s.closing { // the client waits for the close
+	if s.closing { // the socket is already scheduled to close, and the client is waiting for that
 		return
 	}
 	settling, cancel := context.WithTimeout(s.life, settleTimeout)
@@ -99,8 +103,9 @@ func (s *socket) handOver() {
 	}
 }
 
-// freeze stops the session's pushes and returns its state. It first waits until no background task is running, or until
-// ctx ends. It replaces finish, and returns false if the session had already ended.
+// freeze stops sending to the session's client, and returns the session's state. It first waits until no background
+// task is running, or until ctx ends. A handover calls it instead of [client.finish]. It returns false if the session
+// had already ended.
 func (c *client) freeze(ctx context.Context) (sessionState, bool) {
 	c.feed.pushMu.Lock()
 	for c.running.Load() > 0 && ctx.Err() == nil {

@@ -11,9 +11,9 @@ import (
 )
 
 const (
-	defaultLogs = 20
-	maxLogs     = 100  // maximum page size in the field l
-	maxLogLimit = 1000 // maximum page size in the field limit
+	defaultLogs = 20   // default page size
+	maxLogs     = 100  // maximum page size, if the client sends it in the command's field "l"
+	maxLogLimit = 1000 // maximum page size, if the client sends it in the command's field "limit"
 )
 
 // historyCodes maps refusals to error codes for reading history.
@@ -24,8 +24,8 @@ var historyCodes = codes{
 	kernel.Banned: CodeConvLogRejected,
 }
 
-// logs answers with a page of a conversation's messages, always in ascending
-// order.
+// logs handles the protocol's "logs" command, which reads history. It answers with a page of a conversation's messages,
+// always in ascending order.
 func logs(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetLogsMessage()
 	id := storedID(m.GetCid())
@@ -53,7 +53,8 @@ func logs(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.Ge
 	return &leanpb.GenericCommand{Cmd: leanpb.CommandType_logs.Enum(), LogsMessage: out}, nil
 }
 
-// historyOf reads a page of a conversation's messages. For a service conversation, it merges the underlying logs.
+// historyOf reads a page of a conversation's messages. A service (system) conversation is stored in several parts, so
+// for that kind it merges their messages.
 func (c *client) historyOf(ctx context.Context, q *ask.History) (*ask.HistoryPage, error) {
 	if c.isKnownService(q.Conversation) {
 		return c.serviceHistory(ctx, q)
@@ -90,8 +91,8 @@ func logLimit(m *leanpb.LogsCommand) int {
 	}
 }
 
-// logBound returns one bound of a history page. A message ID is enough without its time. With neither, that end of the
-// range is open.
+// logBound returns one end of a history range, given as a message ID, a time, or both. If neither is given, that end of
+// the range is open.
 func logBound(id string, millis int64, included bool) ask.Place {
 	return ask.Place{Message: wire.MessageID(id), Time: millis, Included: included}
 }

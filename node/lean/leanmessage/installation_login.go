@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// loginInstallation accepts the login of an installation, for live queries or push.
-// Nothing is ever sent for either.
+// loginInstallation accepts the login of an installation, which is LeanCloud's term for an app on one device. SDKs log
+// in this way to receive live query results or push notifications over the socket. This frontend never sends either.
 func (s *socket) loginInstallation(in *leanpb.GenericCommand) {
 	s.runStep(func(ctx context.Context) {
 		err := s.bind(ctx, in)
@@ -24,14 +24,14 @@ func (s *socket) loginInstallation(in *leanpb.GenericCommand) {
 		}
 		s.queue(s.reply(in, "", out))
 	})
-	if early := s.early.Swap(nil); early != nil {
+	if early := s.earlyOpen.Swap(nil); early != nil {
 		s.open(early)
 	}
 }
 
 // refuseInstallation sends the error for a failed installation login, and keeps the socket open. Some SDKs log in for
-// push notifications automatically, and open a session without waiting for the reply. That open then fails too, and the
-// SDK reports its error to the app.
+// push notifications automatically, and send session/open without waiting for the reply. That second command then fails
+// too, and the SDK reports its error to the app.
 func (s *socket) refuseInstallation(in *leanpb.GenericCommand, err error) {
 	e := commonCodes.failed(err)
 	switch {

@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// newAct returns the basic description of a client's action for the interceptors.
+// newAct returns the basic description of a client's action for the interceptors. Those are the app's hooks and
+// filters, which can refuse or rewrite an action before it runs.
 func (c *client) newAct(kind gate.Kind, cid string) *gate.Act {
 	return &gate.Act{Kind: kind, App: c.app, By: c.user, Address: addressOf(c.socket.conn), Conversation: storedID(cid), Message: gate.Message{From: c.user}}
 }
@@ -31,7 +32,7 @@ func (c *client) interceptSend(ctx context.Context, interceptors *gate.Line, in 
 			return
 		}
 		m.Msg, m.BinaryMsg = rewrittenBody(act)
-		m.PushData = nil // it may repeat content that an interceptor removed
+		m.PushData = nil // the text for push notifications may repeat content that an interceptor removed
 		c.beginSend(ctx, in, func(reply *leanpb.GenericCommand, err error) {
 			if a := reply.GetAckMessage(); a.GetUid() != "" && !m.GetTransient() {
 				act.Message.ID = wire.MessageID(a.GetUid())
@@ -51,8 +52,8 @@ func (c *client) sendAct(m *leanpb.DirectCommand) *gate.Act {
 	return act
 }
 
-// interceptWill runs a will through the interceptors when it is set. When the will is sent, the client is gone and
-// could not receive a refusal.
+// interceptWill runs a will through the interceptors. A will is a message to send if the user's last session is lost.
+// It is checked when it is set, because by the time it is sent the client is gone and could not receive a refusal.
 func (c *client) interceptWill(ctx context.Context, interceptors *gate.Line, w *state.SetWill) error {
 	act := c.newAct(gate.Send, string(w.Conversation))
 	act.Message = gate.Message{
@@ -65,8 +66,8 @@ func (c *client) interceptWill(ctx context.Context, interceptors *gate.Line, w *
 	return nil
 }
 
-// pushRewritten notifies the sender, after the reply, that an interceptor changed the message before it was stored. It
-// is pushed as an edit, because clients support no other way.
+// pushRewritten notifies the sender that an interceptor changed their message before it was stored. The notification is
+// sent after the reply. It has the form of an edit, because clients support no other way to change a message.
 func (c *client) pushRewritten(ctx context.Context, act *gate.Act, cid string, sent, at int64) {
 	if !c.supports(bitPatch) {
 		return
@@ -77,7 +78,7 @@ func (c *client) pushRewritten(ctx context.Context, act *gate.Act, cid string, s
 	}, cid, c.host().Millis())
 	p := push.GetPatchMessage().GetPatches()[0]
 	p.PatchCode, p.PatchReason = new(int64(act.Change.Code)), new(act.Change.Reason)
-	c.send([]outgoing{{head: c.peer, body: encode(push), cause: requestOf(ctx)}}, true)
+	c.send([]outgoing{{head: c.pushPrefix, body: encode(push), cause: requestOf(ctx)}}, true)
 }
 
 // interceptPatch runs an edit or a recall through the interceptors, and returns the resulting action.

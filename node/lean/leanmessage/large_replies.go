@@ -24,8 +24,9 @@ type paging struct {
 	unsent atomic.Int64  // bytes of all kinds that are queued for writing
 }
 
-// reply calls build to produce a large reply. It first waits for one of the socket's slots, for space in its send
-// queue, and for one of the frontend's slots. If it cannot call build, it calls done with an error.
+// reply calls build to produce a large reply. It first waits for three things: a slot in the socket's semaphore
+// s.pages, space in the socket's send queue, and a slot in p.slots. If it cannot call build, it calls done with an
+// error.
 func (p *paging) reply(ctx context.Context, s *socket, done func(*leanpb.GenericCommand, error), build func()) {
 	select {
 	case s.pages <- struct{}{}:

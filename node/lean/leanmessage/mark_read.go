@@ -14,8 +14,8 @@ import (
 // endOfTime is later than all messages, in milliseconds.
 const endOfTime = 1 << 47
 
-// read marks messages as read by the user. There is no reply. Instead, all the user's sessions are pushed the new
-// unread count.
+// read marks messages as read by the user. There is no reply. Instead, the new unread count is sent to all the user's
+// sessions.
 func read(_ context.Context, c *client, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	done(nil, nil)
 	for _, p := range readPositions(in.GetReadMessage()) {
@@ -33,7 +33,8 @@ func read(_ context.Context, c *client, in *leanpb.GenericCommand, done func(*le
 	}
 }
 
-// readServices marks positions as read in conversations that are, or may be, service conversations.
+// readServices marks positions as read in conversations that are, or may be, service (system) conversations. Those are
+// stored in several parts, each with its own read cursor.
 func (c *client) readServices(ctx context.Context, some []pendingAck) {
 	for _, one := range some {
 		c.readService(ctx, one.PlaceIn)
@@ -83,8 +84,8 @@ func validMessageID(mid string) wire.MessageID {
 	return wire.MessageID(mid)
 }
 
-// markRead moves the user's read cursors. A cursor that moves notifies all the user's sessions. This session gets its
-// unread counts even if no cursor moved.
+// markRead moves the user's read cursors. When a cursor moves, all the user's sessions are notified. This session is
+// sent its unread counts even if no cursor moved.
 func (c *client) markRead(ctx context.Context, positions []resolvedPosition) {
 	ctx, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
 	defer cancel()
@@ -97,13 +98,15 @@ func (c *client) markRead(ctx context.Context, positions []resolvedPosition) {
 		}
 		byRoot[root] = max(byRoot[root], p.seq)
 	}
-	// The protocol has no reply. After a failure the conversations stay unread, and the user reads again.
+	// The command has no reply, so an error cannot be reported. The conversations then stay unread until the client
+	// marks them again.
 	_ = query.Each(ctx, query.Grouping{Shards: c.host(), App: c.app, Parallel: 1}, roots, func(ctx context.Context, group []string) error {
 		return c.markReadInShard(ctx, group, byRoot)
 	})
 }
 
-// markReadInShard moves the cursors in the conversations of one shard.
+// markReadInShard moves the cursors in a group of conversations that belong to one shard. The map gives the new cursor
+// for each conversation ID.
 func (c *client) markReadInShard(ctx context.Context, group []string, byRoot map[string]wire.Seq) error {
 	move := &state.MoveCursors{}
 	all := make([]wire.ConversationID, 0, len(group))

@@ -42,7 +42,7 @@ func unsilence(ctx context.Context, c *client, in *leanpb.GenericCommand) (*lean
 	return c.setSilence(ctx, in.GetConvMessage(), true)
 }
 
-func (c *client) setSilence(ctx context.Context, m *leanpb.ConvCommand, off bool) (*leanpb.GenericCommand, error) {
+func (c *client) setSilence(ctx context.Context, m *leanpb.ConvCommand, unmute bool) (*leanpb.GenericCommand, error) {
 	id, err := c.changeableConversation(ctx, m.GetCid())
 	if err != nil {
 		return nil, err
@@ -51,13 +51,13 @@ func (c *client) setSilence(ctx context.Context, m *leanpb.ConvCommand, off bool
 	if err != nil {
 		return nil, err
 	}
-	r, err := c.host().Change(ctx, c.header(ctx), &state.Mute{Conversation: id, Users: users, Unmute: off})
+	r, err := c.host().Change(ctx, c.header(ctx), &state.Mute{Conversation: id, Users: users, Unmute: unmute})
 	done, err := c.managedOutcome(users, r, err)
 	if err != nil {
 		return nil, err
 	}
 	o := leanpb.OpType_shutup_added
-	if off {
+	if unmute {
 		o = leanpb.OpType_shutup_removed
 	}
 	return convReply(o, &leanpb.ConvCommand{Cid: new(string(id)), AllowedPids: done.allowed, FailedPids: done.failed}), nil

@@ -15,6 +15,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+// Each user has a log, whose entries record the conversations that they join and leave. A session applies such an entry
+// in two ways. It sends its client a push (a frame that the server initiates), and it subscribes to or unsubscribes
+// from the conversation.
+
 const (
 	// maxQueuedMemberships is how many of a user's joins and leaves may wait to be applied. If a session falls further
 	// behind, its socket is closed and the client starts over.
@@ -22,7 +26,8 @@ const (
 	// userLogTimeout is how long the reply to a join or leave waits for the matching entry in the user's log. The entry
 	// usually takes a few milliseconds, or a few hundred on a busy machine.
 	userLogTimeout = time.Second
-	// maxRecent bounds the number of conversations in each of the tracker's lists: recent, answered and seen.
+	// maxRecent bounds the number of conversations in each of the [membershipTracker]'s fields recent, answered and
+	// seen.
 	maxRecent = 64
 )
 
@@ -57,8 +62,8 @@ func (m *membershipTracker) begin(at wire.Offset) {
 	}
 }
 
-// covers reports whether the tracker handles the entry at this offset of the user's log. If so, [client.resume] must
-// not handle it too.
+// covers reports whether the tracker handles the entry at this offset of the user's log. If so, [client.resume], which
+// subscribes to the user's existing conversations, must skip that entry's conversation.
 func (m *membershipTracker) covers(entry wire.Offset) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -78,7 +83,7 @@ func (m *membershipTracker) noteJoined(id wire.ConversationID) {
 	}
 }
 
-func (m *membershipTracker) recently() []wire.ConversationID {
+func (m *membershipTracker) recentlyJoined() []wire.ConversationID {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return slices.Clone(m.recent)
@@ -131,8 +136,8 @@ func (m *membershipTracker) await(ctx context.Context, one membershipEvent) {
 	}
 }
 
-// undone reports whether the client already has the reply to a later event that reverses this one.
-func (m *membershipTracker) undone(one membershipEvent) bool {
+// isUndone reports whether the client already has the reply to a later event that reverses this one.
+func (m *membershipTracker) isUndone(one membershipEvent) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return slices.ContainsFunc(m.answered, func(o membershipEvent) bool { return o.id == one.id && o.offset > one.offset && o.joined != one.joined })
@@ -158,8 +163,8 @@ func (m *membershipTracker) setExpiry(id wire.ConversationID, millis int64) {
 	}
 }
 
-// enqueue queues a membership entry. If start is true, the caller must start a goroutine to apply the entries of that
-// conversation. If the queue is full, ok is false.
+// enqueue queues a membership entry. If the result start is true, the caller must start a goroutine to apply the
+// entries of that conversation. If the queue is full, ok is false.
 func (m *membershipTracker) enqueue(e *state.Entry) (start, ok bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -190,8 +195,8 @@ func (m *membershipTracker) next(id wire.ConversationID) *state.Entry {
 	return waiting[0]
 }
 
-// queueMembership queues a membership entry of the user's log, to be applied in the background. It is called with a
-// lock of the edge held.
+// queueMembership queues a membership entry of the user's log, to be applied in the background. It must not block,
+// because package tail holds a lock while it delivers the entry.
 func (c *client) queueMembership(e *state.Entry) {
 	start, ok := c.memberships.enqueue(e)
 	switch {
@@ -211,7 +216,7 @@ func (c *client) queueMembership(e *state.Entry) {
 // applyMembership pushes a join or leave to the session, and subscribes to or unsubscribes from the conversation. A new
 // subscription starts at the entry that added the user.
 func (c *client) applyMembership(ctx context.Context, e *state.Entry) {
-	l := &followed{id: e.Conversation, preset: c.presetOf(e.Conversation), upto: max(e.ConversationOffset, 1) - 1}
+	l := &followedLog{id: e.Conversation, preset: c.presetOf(e.Conversation), upto: max(e.ConversationOffset, 1) - 1}
 	if e.Kind == state.EntryLeft {
 		c.awaitRemoval(ctx, e)
 		c.unfollow(e.Conversation)
@@ -235,14 +240,14 @@ func (c *client) applyMembership(ctx context.Context, e *state.Entry) {
 		c.memberships.setExpiry(e.Conversation, 0)
 		return
 	}
-	c.retry(ctx, func(ctx context.Context) error { return c.followAll(ctx, []*followed{l}) })
+	c.retry(ctx, func(ctx context.Context) error { return c.followAll(ctx, []*followedLog{l}) })
 }
 
-// retry calls do until it succeeds or fails permanently. It returns false if ctx ends first.
-func (c *client) retry(ctx context.Context, do func(context.Context) error) bool {
+// retry calls attempt until it succeeds or fails permanently. It returns false if ctx ends first.
+func (c *client) retry(ctx context.Context, attempt func(context.Context) error) bool {
 	for ctx.Err() == nil {
 		one, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
-		err := do(one)
+		err := attempt(one)
 		cancel()
 		if err == nil || errors.Is(err, tail.ErrTooMany) {
 			return true
@@ -257,7 +262,7 @@ func (c *client) retry(ctx context.Context, do func(context.Context) error) bool
 
 // loadPreset queries a conversation's kind and expiry before the session subscribes to it. If the conversation is gone,
 // l.preset stays 0.
-func (c *client) loadPreset(ctx context.Context, l *followed) error {
+func (c *client) loadPreset(ctx context.Context, l *followedLog) error {
 	kind, err := c.kindOf(ctx, l.id)
 	if e, ok := errors.AsType[*Error](err); ok && e.Code == CodeConvNotFound {
 		return nil
@@ -271,8 +276,8 @@ func (c *client) loadPreset(ctx context.Context, l *followed) error {
 }
 
 // awaitOwnMembership is called before replying to a command that may have added the user to a conversation or removed
-// them. If it did, this waits for the matching push, so that the push goes out together with the reply. If the push
-// came later, the client could mistake it for a newer change by somebody else.
+// them. If the command did, it waits for the matching push, so that the push goes out together with the reply. If the
+// push came later, the client could mistake it for a newer change by somebody else.
 func (c *client) awaitOwnMembership(ctx context.Context, one membershipEvent, r *kernel.Result) {
 	if one.offset == 0 {
 		return
@@ -283,13 +288,15 @@ func (c *client) awaitOwnMembership(ctx context.Context, one membershipEvent, r 
 	c.memberships.markAnswered(one)
 }
 
-// orderMembershipPush orders the push of a join or leave relative to replies. The push waits for the reply to the
-// request that may have caused it. It is dropped if the client already has the reply to a later, opposite event,
-// because it would undo that event. The by argument is the user who made the change. Only the user's own changes can be
-// dropped, because only those were reported in a reply.
-func (c *client) orderMembershipPush(push *outgoing, one membershipEvent, by wire.UserID) {
-	push.cause = c.socket.requests.lastMembershipRequest(by, one.id)
-	if by == c.user {
-		push.stale = func() bool { return c.memberships.undone(one) }
+// orderMembershipPush orders the push of a join or leave relative to replies. The actor is the user who made the
+// change.
+//
+// The push waits for the reply to the request that may have caused it. It is dropped if the client already has the
+// reply to a later, opposite event, because the push would undo that event in the client. Only pushes of the user's own
+// changes are dropped, because only those changes were reported in a reply.
+func (c *client) orderMembershipPush(push *outgoing, one membershipEvent, actor wire.UserID) {
+	push.cause = c.socket.requests.lastMembershipRequest(actor, one.id)
+	if actor == c.user {
+		push.stale = func() bool { return c.memberships.isUndone(one) }
 	}
 }

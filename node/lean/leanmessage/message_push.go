@@ -8,7 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// messageEntries returns the translators for entries about changed messages and chat rooms.
+// messageEntries returns the functions that translate log entries about changed messages and chat rooms into pushes. A
+// push is a frame that the server sends to a client on its own initiative.
 func messageEntries() map[state.EntryKind]translator {
 	return map[state.EntryKind]translator{
 		state.EntryEdited:      pushPatch,
@@ -29,8 +30,8 @@ var messageCodes = codes{
 	kernel.Blocked: CodeConvBlacklisted, kernel.Limit: CodeFrameTooLong, kernel.Backlogged: CodeSendQuotaExceeded, kernel.TooSoon: CodeSendQuotaExceeded,
 }
 
-// encodedBatch caches the encoded pushes of a batch's entries, without their recipient. All the frontend's sessions
-// share it.
+// encodedBatch caches the encoded pushes for a batch of log entries, by offset. The pushes omit their recipient, so all
+// the sessions that receive the batch share the cache.
 type encodedBatch map[wire.Offset][]byte
 
 // sharedPush returns the part of an entry's push that all sessions share. It encodes that part once per batch.
@@ -61,7 +62,7 @@ func pushMessage(c *client, b *tail.Batch, e *state.Entry, preset state.Preset) 
 		one := encodeDirect(m, cid, preset, directFlags{})
 		return appendDirectPush(make([]byte, 0, len(one)+24), one, c.host().Millis())
 	})
-	return outgoing{head: c.peer, body: body}, body != nil
+	return outgoing{head: c.pushPrefix, body: body}, body != nil
 }
 
 // transientPushes returns the session's pushes for a transient message.
@@ -80,10 +81,11 @@ func (c *client) transientPushes(t *tail.Transient) []outgoing {
 		body = appendDirectPush(make([]byte, 0, len(one)+24), one, c.host().Millis())
 		t.Lean = body
 	}
-	return []outgoing{{head: c.peer, body: body, cause: c.causeOf(t.Origin)}}
+	return []outgoing{{head: c.pushPrefix, body: body, cause: c.causeOf(t.Origin)}}
 }
 
-// urgentQueues is the queue limit for urgent pushes, as a multiple of the usual limit. Above it, they are dropped too.
+// urgentQueues is the send queue limit for urgent pushes, as a multiple of the usual limit. An urgent push is a
+// transient message that requests a receipt. Other transient messages are dropped at the usual limit.
 const urgentQueues = 4
 
 // isBacklogged reports whether the socket's unsent bytes exceed the given multiple of the usual queue limit.

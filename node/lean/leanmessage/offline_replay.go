@@ -12,6 +12,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+// Some clients do not want unread counts. Instead, the messages that their device missed while it was offline are
+// replayed (sent) to them when they open a session.
+
 const (
 	// replayBatch is how many messages are replayed at once.
 	replayBatch = 20
@@ -48,9 +51,9 @@ func (c *client) replayMissed(ctx context.Context, states []*ask.State) {
 		out := make([]outgoing, 0, len(batch))
 		for _, m := range batch {
 			one := encodeDirect(m.Message, shownID(m.id, m.preset), m.preset, directFlags{offline: true, hasMore: len(all) > 0})
-			out = append(out, outgoing{head: c.peer, body: appendDirectPush(nil, one, c.host().Millis())})
+			out = append(out, outgoing{head: c.pushPrefix, body: appendDirectPush(nil, one, c.host().Millis())})
 		}
-		done := c.replay.await(batch)
+		done := c.replay.track(batch)
 		if !c.sendBlocking(ctx, out...) || len(all) > 0 && !awaitAcks(ctx, done) {
 			return
 		}
@@ -77,8 +80,8 @@ type replayWindow struct {
 	done chan struct{}                    // closed when last becomes empty; guarded by mu
 }
 
-// await starts to track a batch. The channel is closed once all of it is acknowledged.
-func (w *replayWindow) await(batch []missedMessage) <-chan struct{} {
+// track starts to track a batch. The returned channel is closed once the whole batch is acknowledged.
+func (w *replayWindow) track(batch []missedMessage) <-chan struct{} {
 	last := map[wire.ConversationID]wire.Seq{}
 	for _, m := range batch {
 		last[m.id] = max(last[m.id], m.Seq)

@@ -7,16 +7,15 @@ import (
 	"github.com/quorate/quorate/node/internal/sessions/admission"
 )
 
-// Options tune a Door. The zero value is ready to use.
+// Options configure a [Door], the LeanMessage frontend. The zero value is ready to use.
 type Options struct {
 	// Logins records the devices of sessions. Default: none are recorded.
 	Logins Logins
-	// SignIns bounds the sessions that are being opened. Default: there is no bound.
+	// SignIns limits how many sessions can be opening at a time. Default: there is no limit.
 	SignIns *admission.SignIns
 	// Admission delays and refuses commands while the node is overloaded. Default: all are admitted.
 	Admission *admission.Controller
-	// LoginTimeout is how long a socket may be without a session and without a
-	// login before it is closed. Default 60s.
+	// LoginTimeout is how long a new socket has to open a session or log a device in, before it is closed. Default 60s.
 	LoginTimeout time.Duration
 	// Silence is the idle timeout: how long a client may send nothing, not even a ping. Clients ping every three
 	// minutes. Default 6m.
@@ -31,8 +30,8 @@ type Options struct {
 	// MaxInFlight is how many of a socket's commands may be awaiting a reply. At the limit, the frontend stops reading
 	// from the socket. Default 64.
 	MaxInFlight int
-	// MaxQueueBytes bounds the size of a socket's unwritten pushes. It also bounds the pushes that a session holds back
-	// until a reply is sent. Default 256 KiB.
+	// MaxQueueBytes bounds the size of a socket's unwritten pushes, which are the frames that the server initiates. It
+	// also bounds the pushes that a session holds back until a reply is sent. Default 256 KiB.
 	MaxQueueBytes int
 	// MaxSessions is how many sessions one socket may have. Default 256.
 	MaxSessions int

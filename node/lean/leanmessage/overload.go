@@ -7,28 +7,30 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// admissionTimeout is how long a command waits for admission. The protocol has no retry-after, and the SDKs pass any
-// error on to the app, so the wait is as long as their 10 s timeout allows.
+// admissionTimeout is how long a command waits for admission when the node is overloaded. The protocol cannot ask a
+// client to retry later, and the SDKs pass any error on to the app. So waiting is better than refusing, and the wait is
+// as long as the SDKs' request timeout of 10 s allows.
 const admissionTimeout = 3 * time.Second
 
 // awaitAdmission waits for a command's turn at the node's admission controller. The permit may be nil.
 //
-// Later commands wait in the socket meanwhile, so they share one wait budget with this command. Otherwise the fourth in
-// line would run after the SDK had already reported a timeout.
+// The socket is not read meanwhile, so later commands wait too. All commands of a socket therefore share one budget of
+// waiting time. If each could wait for admissionTimeout, the fourth would run after the SDK had already reported a
+// timeout for it.
 func (s *socket) awaitAdmission(c *client, rate rateClass, in *leanpb.GenericCommand) (*admission.Permit, *Error) {
 	controller := s.door.opts.Admission
 	r := admission.Request{App: c.app, User: c.user, Class: admission.Reads, Patience: admissionTimeout}
 	switch {
 	case in.GetCmd() == leanpb.CommandType_read, in.GetDirectMessage().GetTransient(): // delayed, but never refused
 		r.Class, r.Patience = admission.Signals, admission.MaxWait
-		permit, _ := s.waits.Admit(c.life, controller, r)
+		permit, _ := s.admissionWait.Admit(c.life, controller, r)
 		return permit, nil
-	case rate == rateFree: // acknowledgements are merged
+	case rate == rateFree: // acknowledgements are batched, so they need no admission
 		return nil, nil
 	case rate == rateSend:
 		r.Class, r.Conversation = admission.Messages, in.GetDirectMessage().GetCid()
 	}
-	permit, err := s.waits.Admit(c.life, controller, r)
+	permit, err := s.admissionWait.Admit(c.life, controller, r)
 	if err != nil {
 		return nil, errorf(CodeInternalError, admission.RefusalText)
 	}

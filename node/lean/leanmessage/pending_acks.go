@@ -19,7 +19,7 @@ const (
 
 // ackQueue holds a client's delivery or read acknowledgements that need a request to a shard. These commands have no
 // reply and are not rate limited, so only this queue keeps a client from overloading the node. It keeps only the latest
-// position of each conversation, and one goroutine drains it.
+// position in each conversation, and one goroutine drains it.
 type ackQueue struct {
 	mu      sync.Mutex
 	waiting map[wire.ConversationID]pendingAck // guarded by mu
@@ -44,7 +44,7 @@ func (e pendingAck) before(other pendingAck) bool {
 // ackQueues are a session's queues, one for each kind of acknowledgement.
 type ackQueues struct {
 	delivered, read ackQueue
-	services        ackQueue // reads in conversations that are, or may be, service conversations
+	services        ackQueue // read acknowledgements in conversations that are, or may be, service (system) conversations
 }
 
 // put queues an acknowledgement. It returns true if the caller must start a goroutine to drain the queue.
@@ -81,10 +81,10 @@ func (e *ackQueue) take() []pendingAck {
 	return some
 }
 
-// queueAck queues an acknowledgement, which do later processes in a batch. There is no reply, so the client assumes
-// success and may disconnect right away. Processing therefore continues for up to RequestTimeout after the socket has
-// closed.
-func (c *client) queueAck(e *ackQueue, one pendingAck, do func(ctx context.Context, some []pendingAck)) {
+// queueAck queues an acknowledgement. A background goroutine later passes it to the function process, as part of a
+// batch. There is no reply, so the client assumes success and may disconnect right away. Processing therefore continues
+// for up to RequestTimeout after the socket has closed.
+func (c *client) queueAck(e *ackQueue, one pendingAck, process func(ctx context.Context, some []pendingAck)) {
 	if !e.put(one) {
 		return
 	}
@@ -95,14 +95,14 @@ func (c *client) queueAck(e *ackQueue, one pendingAck, do func(ctx context.Conte
 		defer cancel()
 		defer context.AfterFunc(c.life, func() {
 			if c.socket.life.Err() == nil {
-				cancel() // only the session has ended, and a logout waits for this task first
+				cancel() // the socket is still open; a logout loses nothing here, because it waits for this task before it ends the session
 				return
 			}
 			time.AfterFunc(c.door().opts.RequestTimeout, cancel)
 		})()
 		for some := e.take(); len(some) > 0; some = e.take() {
 			if ctx.Err() == nil {
-				do(ctx, some)
+				process(ctx, some)
 			}
 		}
 	})

@@ -6,31 +6,33 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// outbox keeps a session's replies and pushes in order. A push that a request caused is held until that request is
-// answered, and so are all later pushes. The fields other than requests are guarded by requests.mu.
+// outbox keeps a session's replies and pushes (frames that the server initiates) in order. A push that a request caused
+// is held until that request is answered, and so are all later pushes. All fields except the first are guarded by
+// requests.mu.
 type outbox struct {
 	requests *requests // shared by all sessions of the socket
 
 	held    []outgoing // pushes that wait for a reply, and all later ones
-	bytes   int        // total size of held
-	refused bool       // a push was refused because held was full
+	bytes   int        // total size of the held pushes
+	refused bool       // a push was refused because too many bytes were held
 	ended   bool       // no more pushes are accepted
 }
 
-// begin registers a user's request, and returns its number. If opens is set, the request opens or closes the session,
-// and all pushes are held until it is answered.
-func (o *outbox) begin(by wire.UserID, opens bool) uint64 {
+// begin registers a user's request, and returns its number. If opensOrCloses is set, the request opens or closes the
+// session, and all pushes are held until it is answered.
+func (o *outbox) begin(by wire.UserID, opensOrCloses bool) uint64 {
 	o.requests.mu.Lock()
 	defer o.requests.mu.Unlock()
-	number := o.requests.beginLocked(pending{by: by, opens: opens})
-	if opens {
+	number := o.requests.beginLocked(pending{by: by, opensOrCloses: opensOrCloses})
+	if opensOrCloses {
 		o.holdLocked([]outgoing{{cause: number}})
 	}
 	return number
 }
 
-// answer queues the reply to a request, and then the pushes that waited for it. A delayed push of an earlier
-// conversation update is released first, because after the reply it would undo the later change.
+// answer queues the reply to a request, and then the pushes that waited for it. The push of an earlier conversation
+// update may still be delayed: see [updateGap]. That push is queued before the reply. If it arrived after the reply,
+// the client would apply the older update over the newer change.
 func (o *outbox) answer(s *socket, number uint64, frame []byte) {
 	o.requests.mu.Lock()
 	defer o.requests.mu.Unlock()
@@ -41,17 +43,17 @@ func (o *outbox) answer(s *socket, number uint64, frame []byte) {
 	o.requests.answeredLocked(s, number, o)
 }
 
-// send queues pushes, all or none. See client.send.
-func (o *outbox) send(s *socket, out []outgoing, always bool) bool {
+// send queues pushes, all or none. See [client.send].
+func (o *outbox) send(s *socket, out []outgoing, ignoreLimit bool) bool {
 	o.requests.mu.Lock()
 	defer o.requests.mu.Unlock()
 	if o.ended {
 		return true
 	}
 	if len(o.held) == 0 && !slices.ContainsFunc(out, o.waitsLocked) {
-		return s.push(out, always)
+		return s.push(out, ignoreLimit)
 	}
-	if !always && o.bytes > 0 && o.bytes+sizeOf(out) > s.door.opts.MaxQueueBytes {
+	if !ignoreLimit && o.bytes > 0 && o.bytes+sizeOf(out) > s.door.opts.MaxQueueBytes {
 		o.refused = true
 		return false
 	}
@@ -92,6 +94,8 @@ func (o *outbox) isClosed() bool {
 	return o.ended
 }
 
+// waitsLocked reports whether a push must be held. That is the case if the request that caused it is unanswered, or is
+// another session's conversation update that was answered less than updateGap ago.
 func (o *outbox) waitsLocked(p outgoing) bool {
 	r := o.requests
 	return p.cause != 0 && (r.isOpenLocked(p.cause) || r.lastUpdate == p.cause && r.updater != o)

@@ -14,8 +14,8 @@ import (
 // rateWindow is the period over which a user's commands are counted. It starts with their first command.
 const rateWindow = time.Minute
 
-// rateClass is a group of commands that share a rate limit. The zero value is no
-// class, so that a row of the table cannot leave it out unnoticed.
+// rateClass is a group of commands that share a rate limit. The zero value is invalid, so that a row of the
+// [commandTable] cannot omit its class unnoticed.
 type rateClass int
 
 const (
@@ -25,7 +25,7 @@ const (
 	rateOther
 	rateReconnect // reconnects of sessions
 	rateLookup    // queries of conversations by id
-	rateClasses
+	rateClasses   // the size of an array that is indexed by class
 )
 
 // reconnectsPerOther is the limit on a user's reconnects, as a multiple of the rateOther limit. It is higher because an
@@ -51,8 +51,8 @@ type rateKey struct {
 }
 
 type rateCount struct {
-	since time.Time
-	given [rateClasses]int
+	since  time.Time
+	counts [rateClasses]int
 }
 
 // isLookup reports whether a query selects conversations only by ID.
@@ -94,10 +94,10 @@ func (r *rates) take(key rateKey, kind rateClass, allowed *appsettings.RateSetti
 		c = &rateCount{since: now}
 		r.users[key] = c
 	}
-	if c.given[kind] >= most {
+	if c.counts[kind] >= most {
 		return rateWindow - now.Sub(c.since)
 	}
-	c.given[kind]++
+	c.counts[kind]++
 	return 0
 }
 

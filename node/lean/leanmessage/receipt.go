@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// receipts returns the receipts that the session's user requested, after another member's cursor has moved. There is
-// one for each delivered message, and one for the last message that was read.
+// receipts returns the receipt frames for this session, after another member's delivery or read cursor has moved. They
+// cover the messages for which the session's user requested a receipt. There is one receipt for each such message that
+// was delivered, and one for the last that was read.
 func (c *client) receipts(m tail.Cursor) []outgoing {
 	var out []outgoing
 	var read *state.Asked

@@ -12,15 +12,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A member's removal appears in both the user's log and the conversation's log, but only the conversation's log records
-// that they were blocked. A removed user can neither subscribe to that log nor read it. So a session that was not
-// subscribed at that moment, for example during a failover, queries for the block.
+// Each conversation and each user has a log, whose entries a session pushes (sends) to its client. When a member is
+// blocked, they are also removed. The removal appears in both logs, but only the conversation's log records the block.
+// A removed user can neither subscribe to that log nor read it. So if a session was not subscribed at that moment, for
+// example during a failover, it must query the conversation's shard for the block.
 
 // blockQueryTimeout bounds how long the push of a removal waits for that query. It outlasts a failover.
 const blockQueryTimeout = 20 * time.Second
 
-// awaitRemoval waits until a conversation's log has been pushed up to the user's removal by somebody else, for at most
-// userLogTimeout. The removal may arrive in the user's own log first.
+// awaitRemoval is given the entry of the user's log which says that they left a conversation. If somebody else removed
+// them, it waits until the conversation's log has been pushed up to that removal, because the user's log may be ahead.
+// It waits for at most userLogTimeout.
 func (c *client) awaitRemoval(ctx context.Context, left *state.Entry) {
 	ctx, cancel := context.WithTimeout(ctx, userLogTimeout)
 	defer cancel()
@@ -53,7 +55,8 @@ func (f *feed) sawRemoval(left *state.Entry) bool {
 	})
 }
 
-// pushMissedBlock pushes the block that caused an entry of the user's log, unless the session has already received it.
+// pushMissedBlock handles an entry of the user's log which says that they were removed from a conversation. If a block
+// caused the removal, it pushes that block, unless the session has already received it.
 func (c *client) pushMissedBlock(ctx context.Context, e *state.Entry) {
 	if e.Kind != state.EntryLeft || e.Actor == c.user || e.ConversationGone() || c.feed.sawRemoval(e) {
 		return

@@ -12,9 +12,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// requests tracks the unanswered commands of all sessions on a socket. A push that a command caused is held back from
-// all these sessions until the command is answered. An app that is signed in as two users therefore sees events in the
-// order in which it caused them.
+// requests tracks the unanswered commands of all sessions on a socket. A command can cause pushes, which are
+// notifications to clients. Such a push is held back from all these sessions until the command is answered. An app that
+// is signed in as two users therefore sees events in the order in which it caused them.
 type requests struct {
 	last *atomic.Uint64 // the frontend's request counter, which makes numbers unique across sockets
 
@@ -22,27 +22,27 @@ type requests struct {
 	open       map[uint64]pending // guarded by mu
 	waiting    []*outbox          // outboxes that hold pushes back; guarded by mu
 	changed    chan struct{}      // if not nil, closed when the next request is answered; guarded by mu
-	lastUpdate uint64             // the update answered within the last updateGap, or 0; guarded by mu
+	lastUpdate uint64             // the number of the conversation update answered within the last updateGap, or 0; guarded by mu
 	updater    *outbox            // the outbox that sent the reply to lastUpdate; guarded by mu
 	lastQuery  time.Time          // when the last conversation query was answered; guarded by mu
 }
 
-// updateGap separates the reply to a conversation change from two other frames. The JavaScript SDK processes frames
-// concurrently if it reads them together.
+// updateGap is the minimum time between the reply to a conversation change and certain other frames. It is needed
+// because the JavaScript SDK processes frames concurrently if it reads them together. It applies in two cases:
 //
-//   - The push of an update to the socket's other sessions follows the reply by this gap. Otherwise those clients would
-//     see the change before the app's call returned.
-//   - A change waits for this gap after the reply to a conversation query. Otherwise the query's stale result could
-//     revert the change in the client's cache.
+//   - The push of an update to the socket's other sessions is sent this long after the reply. Otherwise those clients
+//     would see the change before the app's call returned.
+//   - A change does not start until this long after the reply to a conversation query. Otherwise the query's stale
+//     result could revert the change in the client's cache.
 const updateGap = 50 * time.Millisecond
 
 // pending is a request without an answer.
 type pending struct {
 	by             wire.UserID
-	opens          bool // it opens a session or closes it, and changes nothing else
+	opensOrCloses  bool // it opens a session or closes it, and changes nothing else
 	turn           turn
 	changesMembers bool                // it adds users to a conversation or removes them
-	in             wire.ConversationID // the conversation, if changesMembers is set; empty if unknown
+	conversation   wire.ConversationID // the conversation, if changesMembers is set; empty if unknown
 
 	updates bool // it changes conversation attributes that clients cache
 }
@@ -58,9 +58,10 @@ func (r *requests) beginLocked(p pending) uint64 {
 }
 
 // noteMembership records that a request adds users to a conversation or removes them. The resulting entries in the
-// users' logs have no origin, so they are matched to the request this way.
+// users' logs do not say which request caused them. So [requests.lastMembershipRequest] uses this record to find the
+// request.
 func (r *requests) noteMembership(number uint64, id wire.ConversationID) {
-	r.note(number, func(p *pending) { p.changesMembers, p.in = true, id })
+	r.note(number, func(p *pending) { p.changesMembers, p.conversation = true, id })
 }
 
 // noteUpdate records that a request changes conversation attributes that clients cache.
@@ -77,9 +78,11 @@ func (r *requests) note(number uint64, what func(*pending)) {
 	}
 }
 
-// turn orders a user's conversation queries and changes. A change waits for the user's earlier queries, and a query
-// waits for their earlier changes. A query result from before a change must not arrive together with the reply to that
-// change. SDKs take longer to process the result, and would restore the old members and name.
+// turn marks a request as a conversation query or a conversation change, so that the two kinds take turns. A change
+// waits for the user's earlier queries, and a query waits for their earlier changes. The zero value does not wait.
+//
+// Otherwise a query result from before a change could arrive together with the reply to that change. SDKs take longer
+// to process the result than the reply, and would restore the old members and name.
 type turn uint8
 
 const (
@@ -114,7 +117,7 @@ func (r *requests) lastMembershipRequest(by wire.UserID, id wire.ConversationID)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for number, p := range r.open {
-		if p.changesMembers && p.by == by && (p.in == id || p.in == "") {
+		if p.changesMembers && p.by == by && (p.conversation == id || p.conversation == "") {
 			last = max(last, number)
 		}
 	}
@@ -122,7 +125,7 @@ func (r *requests) lastMembershipRequest(by wire.UserID, id wire.ConversationID)
 }
 
 // mayChange reports whether a request may change stored state.
-func mayChange(_ uint64, p pending) bool { return !p.opens && p.turn != turnQuery }
+func mayChange(_ uint64, p pending) bool { return !p.opensOrCloses && p.turn != turnQuery }
 
 // await waits until the currently open requests that match the filter are answered, or ctx ends.
 func (r *requests) await(ctx context.Context, which func(uint64, pending) bool) {
@@ -150,7 +153,8 @@ func (r *requests) isOpenLocked(number uint64) bool {
 	return open
 }
 
-// answeredLocked removes a request that o has answered, and releases the pushes of all sessions that waited for it.
+// answeredLocked removes a request whose reply the outbox o has queued, and releases the pushes of all sessions that
+// waited for it.
 func (r *requests) answeredLocked(s *socket, number uint64, o *outbox) {
 	if r.open[number].turn == turnQuery {
 		r.lastQuery = time.Now()

@@ -22,26 +22,28 @@ import (
 const (
 	// resumeBackoff is the delay between attempts to bring a session up to date.
 	resumeBackoff = 500 * time.Millisecond
-	// maxFollowed is how many conversations a session follows. Above it, only the newest are followed.
+	// maxFollowed is how many conversations a session follows (subscribes to). Above it, only the newest are followed.
 	maxFollowed = tail.MaxSubscriptions - 10
-	// syncBatchSize is how many conversations one sync query covers.
+	// syncBatchSize is how many conversations one sync query covers. A sync query ([ask.Sync]) returns what the user
+	// has missed in each conversation, and the log offset from which to subscribe.
 	syncBatchSize = 200
 	// syncsAtOnce is how many sync queries a session runs concurrently.
 	syncsAtOnce = 4
 )
 
-// resumption is the progress of bringing a session up to date.
+// resumption is the progress of bringing a session up to date: see [client.resume].
 type resumption struct {
-	requested     atomic.Int32  // number of runs requested; the goroutine that requested the first performs them all
-	lastBroadcast atomic.Uint64 // the last broadcast being replayed; 0: none
+	requested     atomic.Int32  // number of runs requested; the goroutine that requested the first run performs them all
+	lastBroadcast atomic.Uint64 // the sequence number of the last broadcast (message to all users) being replayed; 0: none
 	subscribed    chan struct{} // closed once the session follows its user's conversations
 	once          sync.Once     // closes subscribed
 }
 
 func newResumption() resumption { return resumption{subscribed: make(chan struct{})} }
 
-// run calls resume until it has covered every request, or returns false. If another
-// goroutine is in run, that one repeats its work and this call returns at once.
+// run requests a call of resume. If another goroutine is already in run, that goroutine makes the call, and this one
+// returns at once. Otherwise run calls resume repeatedly, until no new request arrived during the last call, or until
+// resume returns false.
 func (r *resumption) run(resume func() bool) {
 	if r.requested.Add(1) > 1 {
 		return
@@ -67,9 +69,9 @@ func (r *resumption) awaitSubscribed(ctx context.Context, timeout time.Duration)
 	}
 }
 
-// resume brings a session up to date after it has opened or reopened. It pushes what the client has missed, and
-// subscribes to the conversations that the session does not follow yet. It runs in its own goroutine, and ctx ends with
-// the session.
+// resume brings a session up to date after it has opened or reopened. It pushes (sends) what the client has missed:
+// edits, and either unread counts or a replay of the messages themselves. It also subscribes to the conversations that
+// the session does not follow yet. It runs in its own goroutine, and ctx ends with the session.
 func (c *client) resume(ctx context.Context) {
 	c.resumption.run(func() bool { return c.resumeOnce(ctx) })
 }
@@ -78,9 +80,9 @@ func (c *client) resume(ctx context.Context) {
 // answer until they do, and returns false if ctx has ended.
 func (c *client) resumeOnce(ctx context.Context) bool {
 	var missed []*ask.State
-	for again := false; ; again = true {
+	for isRetry := false; ; isRetry = true {
 		one, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
-		more, err := c.tryResume(one, again)
+		more, err := c.tryResume(one, isRetry)
 		cancel()
 		missed = append(missed, more...)
 		if err == nil {
@@ -97,9 +99,9 @@ func (c *client) resumeOnce(ctx context.Context) bool {
 	return true
 }
 
-// tryResume makes one attempt to resume. If again is set, it skips the conversations that are followed already. It
+// tryResume makes one attempt to resume. If isRetry is set, it skips the conversations that are followed already. It
 // returns the conversations with messages to replay. An error means that another attempt is needed.
-func (c *client) tryResume(ctx context.Context, again bool) ([]*ask.State, error) {
+func (c *client) tryResume(ctx context.Context, isRetry bool) ([]*ask.State, error) {
 	if err := c.rejoinRoom(ctx); err != nil {
 		return nil, err
 	}
@@ -111,29 +113,29 @@ func (c *client) tryResume(ctx context.Context, again bool) ([]*ask.State, error
 	for i := range in {
 		// Skip conversations that the user joined after the session opened. The membership tracker subscribes to those,
 		// starting at the join.
-		if followed := c.feed.of(in[i].Conversation) != nil; followed && !again || !followed && !c.memberships.covers(in[i].Entry) {
+		if followed := c.feed.of(in[i].Conversation) != nil; followed && !isRetry || !followed && !c.memberships.covers(in[i].Entry) {
 			ids = append(ids, in[i].Conversation)
 		}
 	}
 	now := c.snapshot()
 	q := ask.Sync{}
-	if c.socket.offline {
+	if c.socket.wantsReplay {
 		q.Missed = &ask.SyncMissed{Device: c.deviceName(), Limit: c.tenant().settings.Limit.Replay}
 	} else {
 		q.Unread = now.unreadQuery()
-		q.Unread.Since = usableCursor(q.Unread.Since, c.host().Millis())
+		q.Unread.Since = usableSince(q.Unread.Since, c.host().Millis())
 	}
 	if now.bitmap&bitPatch != 0 && now.patchSince > 0 {
-		q.Changed = &ask.SyncChanged{Since: usableCursor(now.patchSince, c.host().Millis())}
+		q.Changed = &ask.SyncChanged{Since: usableSince(now.patchSince, c.host().Millis())}
 	}
 	states, failed := c.syncConversations(ctx, ids, q)
-	missed, err := c.pushMissed(ctx, states, now.bitmap, again)
+	missed, err := c.pushMissed(ctx, states, now.bitmap, isRetry)
 	return missed, errors.Join(failed, err)
 }
 
 // unreadQuery returns the query for the unread counts to push to the client. A client that has never received counts
-// keeps its own, from the messages pushed to it. When it reconnects, it gets the counts that have changed since its
-// token was issued.
+// from the server maintains them itself, by counting the messages pushed to it. When such a client reconnects, it gets
+// the counts that have changed since its session token was issued.
 func (s *session) unreadQuery() *ask.SyncUnread {
 	if s.unreadSince == 0 && s.back && s.issued != 0 {
 		return &ask.SyncUnread{Since: s.issued - unreadMargin.Milliseconds(), All: true}
@@ -141,10 +143,11 @@ func (s *session) unreadQuery() *ask.SyncUnread {
 	return &ask.SyncUnread{Since: s.unreadSince}
 }
 
-// usableCursor replaces the time up to which an SDK has seen changes, if it is in the future. SDKs
-// keep the latest time of all conversations, so one future-dated message would hide the changes of
-// all others. Unread counts and patches are harmless to repeat.
-func usableCursor(since, now int64) int64 {
+// usableSince returns the time from which to report changes, given the time up to which an SDK says it has seen them.
+// If the SDK's time is in the future, it returns a time 30 days ago instead. SDKs keep the latest time across all
+// conversations, so one future-dated message would hide the changes in all others. It is harmless to send unread counts
+// and edits again.
+func usableSince(since, now int64) int64 {
 	const lookBackMillis = 30 * 24 * 60 * 60 * 1000
 	if since > now+kernel.MaxAheadMillis {
 		return max(now-lookBackMillis, 1)
@@ -154,11 +157,11 @@ func usableCursor(since, now int64) int64 {
 
 // syncPlan groups the results of a sync query by the action that they need.
 type syncPlan struct {
-	fresh  []*followed           // to subscribe to, from the offset in the result
-	unread []*ask.State          // have unread counts to push
-	missed []*ask.State          // have messages to replay
-	again  []wire.ConversationID // already followed, so their unread counts must be queried again
-	parts  []ask.State           // the logs that make up service conversations
+	fresh   []*followedLog        // to subscribe to, from the offset in the result
+	unread  []*ask.State          // have unread counts to push
+	missed  []*ask.State          // have messages to replay
+	requery []wire.ConversationID // already followed, so their unread counts must be queried again
+	parts   []ask.State           // parts of service (system) conversations, each of which is stored in several logs
 }
 
 func (c *client) classifyStates(states []ask.State, bitmap int64) *syncPlan {
@@ -174,7 +177,7 @@ func (c *client) classifyStates(states []ask.State, bitmap int64) *syncPlan {
 		_, isThread := state.ServiceOf(s.Conversation)
 		switch known := c.feed.of(s.Conversation) != nil; {
 		case known && s.Told:
-			a.again = append(a.again, s.Conversation)
+			a.requery = append(a.requery, s.Conversation)
 		case isThread || s.Preset == state.PresetSystem:
 			a.parts = append(a.parts, *s)
 		case s.Told:
@@ -186,31 +189,31 @@ func (c *client) classifyStates(states []ask.State, bitmap int64) *syncPlan {
 }
 
 // addMissedServices adds to the plan what the user has missed in service conversations. On a retry, some of a service's
-// logs may have been handled already, so each service's count is queried again as a whole.
-func (c *client) addMissedServices(ctx context.Context, a *syncPlan, again bool) error {
-	if again && c.feed.of(state.BroadcastLog) != nil {
+// logs may have been handled already. So the unread count of each service is then queried again, across all its logs.
+func (c *client) addMissedServices(ctx context.Context, a *syncPlan, isRetry bool) error {
+	if isRetry && c.feed.of(state.BroadcastLog) != nil {
 		for i := range a.parts {
-			a.again = append(a.again, a.parts[i].Conversation)
+			a.requery = append(a.requery, a.parts[i].Conversation)
 		}
 		return nil
 	}
-	away, err := c.missedOfServices(ctx, a.parts)
+	services, err := c.missedOfServices(ctx, a.parts)
 	if err != nil {
 		return err
 	}
-	for i := range away.unread {
-		a.unread = append(a.unread, &away.unread[i])
+	for i := range services.unread {
+		a.unread = append(a.unread, &services.unread[i])
 	}
-	a.missed, a.fresh = append(a.missed, away.missed...), append(a.fresh, away.follow)
-	c.resumption.lastBroadcast.Store(uint64(away.upto))
+	a.missed, a.fresh = append(a.missed, services.missed...), append(a.fresh, services.follow)
+	c.resumption.lastBroadcast.Store(uint64(services.upto))
 	return nil
 }
 
-// pushMissed pushes the unread counts and patches from a sync query, and subscribes from the offsets in its results. It
-// returns the conversations with messages to replay.
-func (c *client) pushMissed(ctx context.Context, states []ask.State, bitmap int64, again bool) ([]*ask.State, error) {
+// pushMissed pushes the unread counts, edits and recalls from a sync query, and subscribes from the offsets in its
+// results. It returns the conversations with messages to replay.
+func (c *client) pushMissed(ctx context.Context, states []ask.State, bitmap int64, isRetry bool) ([]*ask.State, error) {
 	a := c.classifyStates(states, bitmap)
-	if err := c.addMissedServices(ctx, a, again); err != nil {
+	if err := c.addMissedServices(ctx, a, isRetry); err != nil {
 		return nil, err
 	}
 	if !c.sendBlocking(ctx, c.unreadPushes(a.unread)...) {
@@ -219,14 +222,14 @@ func (c *client) pushMissed(ctx context.Context, states []ask.State, bitmap int6
 	for i := range states {
 		for _, m := range states[i].Changed {
 			push := patchPush(m, shownID(states[i].Conversation, states[i].Preset), c.host().Millis())
-			if !c.sendBlocking(ctx, outgoing{head: c.peer, body: encode(push)}) {
+			if !c.sendBlocking(ctx, outgoing{head: c.pushPrefix, body: encode(push)}) {
 				return nil, nil
 			}
 		}
 	}
 	err := c.followAll(ctx, a.fresh)
-	if len(a.again) > 0 {
-		c.refreshUnread(ctx, a.again)
+	if len(a.requery) > 0 {
+		c.refreshUnread(ctx, a.requery)
 	}
 	return a.missed, err
 }
@@ -251,8 +254,8 @@ func (c *client) unreadPushes(states []*ask.State) (out []outgoing) {
 }
 
 // followedAt returns the initial subscription state for a conversation from its sync result.
-func followedAt(s *ask.State) *followed {
-	l := &followed{id: s.Conversation, preset: s.Preset, upto: s.Offset, seq: s.Seq, read: s.Read}
+func followedAt(s *ask.State) *followedLog {
+	l := &followedLog{id: s.Conversation, preset: s.Preset, upto: s.Offset, seq: s.Seq, read: s.Read}
 	if s.Newest != nil && s.Newest.Seq == s.Seq {
 		l.time = s.Newest.Timestamp
 	}
@@ -284,8 +287,8 @@ func (c *client) syncBatch(ctx context.Context, ids []wire.ConversationID, q ask
 	return a.Sync.Conversations, nil
 }
 
-// fetchAllChanged fetches the remaining pages of a conversation's changed messages. The client assumes that the last
-// patch it receives is the newest, so none may be left out.
+// fetchAllChanged fetches the remaining pages of a conversation's edited and recalled messages. The client assumes that
+// the last change it receives is the newest, so none may be left out.
 func (c *client) fetchAllChanged(ctx context.Context, s *ask.State) error {
 	for s.MoreChanged {
 		q := &ask.Sync{
@@ -301,8 +304,9 @@ func (c *client) fetchAllChanged(ctx context.Context, s *ask.State) error {
 	return nil
 }
 
-// followAll subscribes to the conversations that are not followed yet. The caller must not hold a lock of the edge.
-func (c *client) followAll(ctx context.Context, all []*followed) error {
+// followAll subscribes to the conversations that are not followed yet. The caller must not hold a lock of package tail,
+// so it must not be a [tail.Sink] method.
+func (c *client) followAll(ctx context.Context, all []*followedLog) error {
 	fresh := all[:0:0]
 	for _, l := range all {
 		switch ok, ending := c.feed.put(l); {
@@ -311,7 +315,7 @@ func (c *client) followAll(ctx context.Context, all []*followed) error {
 		case ending:
 			c.run(func(ctx context.Context) {
 				if clock.Sleep(ctx, catchUpBackoff) == nil {
-					_ = c.followAll(ctx, []*followed{l}) // repeats until the old subscription has ended, then makes a single attempt
+					_ = c.followAll(ctx, []*followedLog{l}) // repeats until the old subscription has ended, then makes a single attempt
 				}
 			})
 		}

@@ -22,7 +22,8 @@ type route struct {
 	GroupURL  string `json:"groupUrl"`
 }
 
-// Discover answers GET /v1/route. It returns this node, and a fallback node that is believed to be up.
+// Discover answers GET /v1/route. It returns the WebSocket URLs of this node, and of a fallback node that is believed
+// to be up.
 func (d *Door) Discover(w http.ResponseWriter, request *http.Request) {
 	urls := d.clientURLs(request)
 	w.Header().Set("Content-Type", "application/json; charset=utf-8")
@@ -40,8 +41,8 @@ func (d *Door) Discover(w http.ResponseWriter, request *http.Request) {
 	_ = json.NewEncoder(w).Encode(r) // the client has gone if this fails
 }
 
-// clientURLs lists the nodes for the app that a request names, if the host has per-app URLs. Otherwise it returns the
-// host's general list.
+// clientURLs returns the base URLs of the nodes that serve clients. If the host has different URLs for each app, it
+// returns those for the app that the request names.
 func (d *Door) clientURLs(request *http.Request) []string {
 	if host, ok := d.host.(frontend.AppURLs); ok {
 		return host.ClientURLsFor(wire.AppID(request.URL.Query().Get("appId")))

@@ -12,21 +12,24 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// direct sends a stored message, a transient message or a will. A refusal is also sent as an ack, with an error code.
+// direct handles the protocol's "direct" command, which sends a chat message. The message can be stored, or transient
+// (delivered but not stored), or a will (sent only if the user's last session is lost). The reply is an ack. For a
+// refused message, the ack has an error code.
 func direct(ctx context.Context, c *client, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	m := in.GetDirectMessage()
 	if e := c.checkDirect(m); e != nil {
 		done(refusedAck(e), nil)
 		return
 	}
-	m.ToPeerIds = nil // only interceptors may set a message's recipients
-	if line := c.host().Gates(c.app); line != nil && !m.GetWill() {
-		c.interceptSend(ctx, line, in, done)
+	m.ToPeerIds = nil // only the app's interceptors (hooks) may restrict a message to some recipients
+	if interceptors := c.host().Gates(c.app); interceptors != nil && !m.GetWill() {
+		c.interceptSend(ctx, interceptors, in, done)
 		return
 	}
 	c.beginSend(ctx, in, done)
 }
 
+// beginSend sends a message that has passed the checks, according to its kind.
 func (c *client) beginSend(ctx context.Context, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	switch m := in.GetDirectMessage(); {
 	case m.GetWill():
@@ -53,8 +56,8 @@ func (c *client) checkDirect(m *leanpb.DirectCommand) *Error {
 	return nil
 }
 
-// content returns a message's body and content type. It strips references to uploaded and merged files. An SDK client
-// cannot own such a file, but may forward a message that refers to one.
+// content returns a message's body and content type. It strips references to stored files (uploads, and bundles of
+// forwarded messages). A LeanCloud SDK client cannot own such a file, but may forward a message that refers to one.
 func content(m *leanpb.DirectCommand) (body []byte, contentType string) {
 	if m.BinaryMsg != nil {
 		return m.GetBinaryMsg(), ask.BinaryContent
@@ -75,7 +78,7 @@ func validUsers(pids []string) []wire.UserID {
 
 // sendStored sends a message to be stored.
 func (c *client) sendStored(ctx context.Context, m *leanpb.DirectCommand, priority state.Priority, done func(*leanpb.GenericCommand, error)) {
-	h := kernel.Header{App: c.app, Actor: c.user, Origin: c.origin(ctx), Token: kernel.Token{Random: resendToken(c.user, m.GetDt())}}
+	h := kernel.Header{App: c.app, Actor: c.user, Origin: c.origin(ctx), Token: kernel.Token{Random: idempotencyKeyOf(c.user, m.GetDt())}}
 	cid := storedID(m.GetCid())
 	send := &state.SendMessage{
 		Conversation: c.threadOrSelf(cid), Mentions: validUsers(m.GetMentionPids()), MentionAll: m.GetMentionAll(), Receipt: m.GetR(),
@@ -85,7 +88,7 @@ func (c *client) sendStored(ctx context.Context, m *leanpb.DirectCommand, priori
 	send.SetPriority(priority)
 	send.Body, send.ContentType = content(m)
 	answer := func(r kernel.Result, err error) {
-		if host, counts := c.host().(frontend.LimitHost); counts && r.Refusal == kernel.TooSoon {
+		if host, ok := c.host().(frontend.LimitHost); ok && r.Refusal == kernel.TooSoon {
 			host.CountSlowMode(c.app)
 		}
 		if e := messageError(m, r, err); e != nil {

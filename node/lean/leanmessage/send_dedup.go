@@ -8,9 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// resendToken derives a message's idempotency key from dt, the client's deduplication token. Without a dt a resend
+// idempotencyKeyOf derives a message's idempotency key from dt, the client's deduplication token. Without a dt a resend
 // cannot be recognized, so the key is random.
-func resendToken(user wire.UserID, dt string) string {
+func idempotencyKeyOf(user wire.UserID, dt string) string {
 	if dt == "" {
 		return rand.Text()
 	}

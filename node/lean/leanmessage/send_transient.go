@@ -51,7 +51,8 @@ func (c *client) sendTransient(ctx context.Context, in *leanpb.GenericCommand, d
 	})
 }
 
-// newMessageID returns a random ID for a message that has no position in a log.
+// newMessageID returns a random ID for a message that is not stored. The ID of a stored message is derived from its
+// position in its conversation instead.
 func newMessageID() wire.MessageID {
 	var b [16]byte
 	_, _ = rand.Read(b[:]) // it never fails

@@ -14,8 +14,14 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// A client sees one service conversation, but it is stored in three logs: the service's own log, the user's thread with
-// the service, and the app's broadcast log. See [state.ThreadOf].
+// A service is a system conversation, through which an app sends messages to its users. A client sees it as one
+// conversation, but it is stored in three logs (sequences of entries):
+//
+//   - The service's own log holds the messages to its subscribers.
+//   - The user's thread holds the messages between the service and that one user. See [state.ThreadOf].
+//   - The app's broadcast log holds the messages from any service to all users.
+//
+// A session follows (subscribes to) each log separately, and pushes (sends) its entries to the client.
 
 // shownKind returns the kind of a conversation as clients see it.
 func shownKind(p state.Preset) state.Preset {
@@ -41,7 +47,8 @@ func (c *client) isKnownService(id wire.ConversationID) bool {
 	return ok && c.feed.of(thread) != nil
 }
 
-// isService reports whether id is a service. It queries the shard if the session's subscriptions do not settle that.
+// isService reports whether id is a service. It queries the conversation's shard if the session's subscriptions do not
+// show the answer.
 func (c *client) isService(ctx context.Context, id wire.ConversationID) bool {
 	if c.isKnownService(id) || c.presetOf(id) != 0 {
 		return c.isKnownService(id)
@@ -59,8 +66,8 @@ func (c *client) threadOrSelf(id wire.ConversationID) wire.ConversationID {
 	return id
 }
 
-// servicePositions returns p. For a known service, it also returns the same position in the user's thread, which has
-// its own cursor.
+// servicePositions returns the positions that an acknowledgement of p stands for. The first is p itself. For a known
+// service, the second is the same position in the user's thread, which has its own cursor.
 func (c *client) servicePositions(p ask.PlaceIn) []ask.PlaceIn {
 	all := []ask.PlaceIn{p}
 	if thread := c.threadOrSelf(p.Conversation); thread != p.Conversation {
@@ -112,7 +119,7 @@ func (c *client) readService(ctx context.Context, p ask.PlaceIn) {
 // pushServicesUnread pushes the unread counts of the services that any of the IDs belong to. It returns the IDs that do
 // not belong to a service.
 func (c *client) pushServicesUnread(ctx context.Context, ids []wire.ConversationID) []wire.ConversationID {
-	var of, others []wire.ConversationID
+	var services, others []wire.ConversationID
 	for _, id := range ids {
 		service, isThread := state.ServiceOf(id)
 		switch {
@@ -122,14 +129,14 @@ func (c *client) pushServicesUnread(ctx context.Context, ids []wire.Conversation
 		case !isThread:
 			service = id
 		}
-		if !slices.Contains(of, service) {
-			of = append(of, service)
+		if !slices.Contains(services, service) {
+			services = append(services, service)
 		}
 	}
-	if len(of) == 0 {
+	if len(services) == 0 {
 		return others
 	}
-	for err := c.tryPushServicesUnread(ctx, of); err != nil; err = c.tryPushServicesUnread(ctx, of) {
+	for err := c.tryPushServicesUnread(ctx, services); err != nil; err = c.tryPushServicesUnread(ctx, services) {
 		c.door().opts.Logger.Debug("a session is not told yet what is unread of services", "app", c.app, "error", err)
 		if clock.Sleep(ctx, resumeBackoff) != nil {
 			break
@@ -138,9 +145,9 @@ func (c *client) pushServicesUnread(ctx context.Context, ids []wire.Conversation
 	return others
 }
 
-func (c *client) tryPushServicesUnread(ctx context.Context, of []wire.ConversationID) error {
+func (c *client) tryPushServicesUnread(ctx context.Context, services []wire.ConversationID) error {
 	var parts []wire.ConversationID
-	for _, service := range of {
+	for _, service := range services {
 		parts = append(parts, service)
 		if thread, ok := state.ThreadOf(service, c.user); ok {
 			parts = append(parts, thread)
@@ -157,7 +164,7 @@ func (c *client) tryPushServicesUnread(ctx context.Context, of []wire.Conversati
 			return err
 		}
 		states = append(states, ask.State{Conversation: state.BroadcastLog, Seq: news.Seq})
-		if c.pushUnreadIfCurrent(of, states, &news, try == unreadTries) {
+		if c.pushUnreadIfCurrent(services, states, &news, try == unreadTries) {
 			return nil
 		}
 		if clock.Sleep(ctx, time.Duration(try)*20*time.Millisecond) != nil {
@@ -166,13 +173,13 @@ func (c *client) tryPushServicesUnread(ctx context.Context, of []wire.Conversati
 	}
 }
 
-// pushUnreadIfCurrent pushes the unread counts, and returns true, if the session has been pushed exactly the messages
-// that they cover. This matters because a client increments its own count for each pushed message. If last is set, it
-// pushes the counts regardless.
-func (c *client) pushUnreadIfCurrent(of []wire.ConversationID, states []ask.State, news *frontend.News, last bool) bool {
+// pushUnreadIfCurrent pushes the services' unread counts, and reports whether it did. It does so only if the session
+// has been pushed exactly the messages that the counts cover. This matters because a client increments its own count
+// for each pushed message. If force is set, it pushes the counts regardless.
+func (c *client) pushUnreadIfCurrent(services []wire.ConversationID, states []ask.State, news *frontend.News, force bool) bool {
 	joined := frontend.JoinServices(states, news.Unread)
-	tuples := make([]*leanpb.UnreadTuple, len(of))
-	for i, service := range of {
+	tuples := make([]*leanpb.UnreadTuple, len(services))
+	for i, service := range services {
 		one := &ask.State{Conversation: service, Preset: state.PresetSystem}
 		if at := slices.IndexFunc(joined, func(s ask.State) bool { return s.Conversation == service }); at >= 0 {
 			one = &joined[at]
@@ -182,7 +189,7 @@ func (c *client) pushUnreadIfCurrent(of []wire.ConversationID, states []ask.Stat
 	c.feed.pushMu.Lock()
 	defer c.feed.pushMu.Unlock()
 	for i := range states {
-		if l := c.feed.of(states[i].Conversation); l != nil && (l.reading || l.seq != states[i].Seq) && !last {
+		if l := c.feed.of(states[i].Conversation); l != nil && (l.reading || l.seq != states[i].Seq) && !force {
 			return false
 		}
 	}
@@ -192,21 +199,21 @@ func (c *client) pushUnreadIfCurrent(of []wire.ConversationID, states []ask.Stat
 
 // missedOfServices holds what services sent while the user was offline.
 type missedOfServices struct {
-	unread []ask.State // unread counts to push, one for each service
-	missed []*ask.State
-	follow *followed
-	upto   wire.Seq // the last broadcast in missed
+	unread []ask.State  // unread counts to push, one for each service
+	missed []*ask.State // the broadcasts to replay, for a client that wants the messages instead of counts
+	follow *followedLog // the subscription to start on the broadcast log
+	upto   wire.Seq     // the sequence number of the last broadcast to replay
 }
 
-// missedOfServices queries the broadcasts that the user has missed. It merges them with what the user has missed in the
-// services' own logs and in their threads.
+// missedOfServices queries the broadcasts that the user has missed. It merges them with parts, which holds what the
+// user has missed in the services' own logs and in the user's threads.
 func (c *client) missedOfServices(ctx context.Context, parts []ask.State) (missedOfServices, error) {
 	news, err := frontend.OpenBroadcasts(ctx, c.host(), c.app, c.user, c.host().Millis())
 	if err != nil {
 		return missedOfServices{}, err
 	}
-	m := missedOfServices{follow: &followed{id: state.BroadcastLog, preset: state.PresetSystem, upto: news.After, seq: news.Seq}}
-	if !c.socket.offline {
+	m := missedOfServices{follow: &followedLog{id: state.BroadcastLog, preset: state.PresetSystem, upto: news.After, seq: news.Seq}}
+	if !c.socket.wantsReplay {
 		m.unread = slices.DeleteFunc(frontend.JoinServices(parts, news.Unread), func(s ask.State) bool { return !s.Told })
 		return m, nil
 	}
@@ -219,7 +226,8 @@ func (c *client) missedOfServices(ctx context.Context, parts []ask.State) (misse
 	return m, nil
 }
 
-// markBroadcastsReplayed notes that broadcasts were replayed.
+// markBroadcastsReplayed records that the broadcasts up to a sequence number were replayed, so that they are not
+// replayed again.
 func (c *client) markBroadcastsReplayed(ctx context.Context, upto wire.Seq) {
 	if upto == 0 {
 		return

@@ -15,26 +15,26 @@ import (
 // credentials hold the identity and options with which a client opens a session.
 type credentials struct {
 	user      wire.UserID
-	tag       string
+	tag       string // a label such as "mobile", which only one session of the user can hold; empty if none
 	device    string // from the session token if there is one, so that a renamed device keeps its identity
 	renamed   string // the device's current name, if it differs
 	bitmap    int64  // the client's capabilities; bitmapUnset if it sent none
 	issued    int64  // issue time of the signature or token in milliseconds; 0 if there is neither
-	login     int64  // the device login in the session token, if there is one
-	byToken   bool
+	login     int64  // the number of the device's login, from the session token if there is one
+	byToken   bool   // the client presented a session token
 	reconnect bool
 	signer    cluster.KeyID   // the master key that authorized the sign-in; 0 if none was required
 	through   []cluster.KeyID // the master keys that signed its session tokens, if the app requires signed logins
 }
 
 // check returns an error if the state in the user's shard forbids this sign-in.
-func (w *credentials) check(held *state.Sessions) error {
-	switch ended := held.Logins().Revokes(state.Credential{Device: w.device, Login: w.login, IssuedAt: w.issued}); {
-	case held.Banned:
+func (w *credentials) check(stored *state.Sessions) error {
+	switch ended := stored.Logins().Revokes(state.Credential{Device: w.device, Login: w.login, IssuedAt: w.issued}); {
+	case stored.Banned:
 		return errorf(CodeBlacklisted, "the app does not let the user sign in")
-	case w.issued != 0 && w.issued < held.ValidAfter:
+	case w.issued != 0 && w.issued < stored.ValidAfter:
 		return w.revokedError()
-	case ended != wire.NotEnded && w.byToken: // with "expired", the SDK would open a session without the token
+	case ended != wire.NotEnded && w.byToken: // not revokedError: after "token expired", the SDK would sign in again without the token
 		return errorf(endCode(ended), "the device was logged out")
 	case ended != wire.NotEnded:
 		return w.revokedError()
@@ -55,87 +55,87 @@ func (w *credentials) revokedError() error {
 // presented a token, because any other client would retry immediately and forever.
 func (s *socket) identify(ctx context.Context, in *leanpb.GenericCommand) (credentials, error) {
 	m := orEmpty(in.GetSessionMessage())
-	who := credentials{user: wire.UserID(in.GetPeerId()), tag: m.GetTag(), device: m.GetDeviceId(), bitmap: bitmapUnset, reconnect: m.GetR()}
-	if who.device == "" {
-		who.device = m.GetDeviceToken()
+	creds := credentials{user: wire.UserID(in.GetPeerId()), tag: m.GetTag(), device: m.GetDeviceId(), bitmap: bitmapUnset, reconnect: m.GetR()}
+	if creds.device == "" {
+		creds.device = m.GetDeviceToken()
 	}
 	if m.ConfigBitmap != nil {
-		who.bitmap = max(0, m.GetConfigBitmap())
+		creds.bitmap = max(0, m.GetConfigBitmap())
 	}
 	if m.GetSt() != "" {
-		who.reconnect = m.R == nil || m.GetR() // old clients send a token without the reconnect flag
-		return s.identifyToken(ctx, who, m.GetSt())
+		creds.reconnect = m.R == nil || m.GetR() // old clients send a token without the reconnect flag
+		return s.identifyToken(ctx, creds, m.GetSt())
 	}
-	if who.user == "" {
-		who.user = wire.UserID(newName())
+	if creds.user == "" {
+		creds.user = wire.UserID(newName())
 	}
 	app := s.tenant.Load()
-	if err := validUser(who.user, &app.settings); err != nil {
-		return who, err
+	if err := validUser(creds.user, &app.settings); err != nil {
+		return creds, err
 	}
 	if app.settings.Sign.Login {
 		given := leansign.Given{Signature: m.GetS(), Timestamp: m.GetT(), Nonce: m.GetN()}
-		action := leansign.Action{Verb: leansign.Login, App: string(app.ID), Client: string(who.user)}
+		action := leansign.Action{Verb: leansign.Login, App: string(app.ID), Client: string(creds.user)}
 		var key string
 		err := tryKeys(ctx, s, given.Signature, func(keys auth.Keys) (err error) {
 			key, err = leansign.CheckAny(keys.MasterKeys(), action, given, leansign.Window{Now: s.door.host.Millis()})
 			return err
 		})
 		if isRetryable(err) {
-			return who, err
+			return creds, err
 		}
 		if err != nil {
-			return who, errorf(CodeSignatureFailed, "%v", err)
+			return creds, errorf(CodeSignatureFailed, "%v", err)
 		}
-		who.signer = cluster.Secret(key).ID()
-		who.issued = leansign.Millis(m.GetT())
+		creds.signer = cluster.Secret(key).ID()
+		creds.issued = leansign.Millis(m.GetT())
 	}
-	return who, who.checkNames()
+	return creds, creds.normalize()
 }
 
 // identifyToken authenticates a client by its session token. The token supplies the fields that a reconnecting client
 // omits.
-func (s *socket) identifyToken(ctx context.Context, who credentials, token string) (credentials, error) {
+func (s *socket) identifyToken(ctx context.Context, creds credentials, token string) (credentials, error) {
 	app := s.tenant.Load()
-	var held auth.LeanSession
+	var claims auth.LeanSession
 	err := tryKeys(ctx, s, token, func(keys auth.Keys) (err error) {
-		held, err = auth.VerifyLean(app.ID, keys, token, time.UnixMilli(s.door.host.Millis()))
+		claims, err = auth.VerifyLean(app.ID, keys, token, time.UnixMilli(s.door.host.Millis()))
 		return err
 	})
 	if isRetryable(err) {
-		return who, err
+		return creds, err
 	}
-	unsigned := app.settings.Sign.Login && held.Signer == 0 // the token predates the app's requirement for signed logins
-	if err == nil && (unsigned || who.user != "" && who.user != held.User) {
+	unsigned := app.settings.Sign.Login && claims.Signer == 0 // the token predates the app's requirement for signed logins
+	if err == nil && (unsigned || creds.user != "" && creds.user != claims.User) {
 		err = auth.ErrRefused
 	}
 	if err != nil {
-		return who, errorf(CodeSessionTokenExpired, "the session's token is not good")
+		return creds, errorf(CodeSessionTokenExpired, "the session's token is not good")
 	}
-	who.user, who.byToken, who.issued, who.signer = held.User, true, held.Issued.UnixMilli(), held.Signer
+	creds.user, creds.byToken, creds.issued, creds.signer = claims.User, true, claims.Issued.UnixMilli(), claims.Signer
 	if app.settings.Sign.Login { // without signed logins the client needs no token, so its keys do not matter
-		who.through = held.Through
+		creds.through = claims.Through
 	}
-	if who.tag == "" {
-		who.tag = held.Tag
+	if creds.tag == "" {
+		creds.tag = claims.Tag
 	}
-	if held.Device != "" && held.Device != who.device {
-		who.device, who.renamed = held.Device, who.device
+	if claims.Device != "" && claims.Device != creds.device {
+		creds.device, creds.renamed = claims.Device, creds.device
 	}
-	if held.Device == who.device {
-		who.login = held.Login
+	if claims.Device == creds.device {
+		creds.login = claims.Login
 	}
-	if who.bitmap == bitmapUnset {
-		who.bitmap = held.Bitmap
+	if creds.bitmap == bitmapUnset {
+		creds.bitmap = claims.Bitmap
 	}
-	return who, who.checkNames()
+	return creds, creds.normalize()
 }
 
 // admit reads the user's session state from their shard, and checks the credentials against it.
-func (c *client) admit(ctx context.Context, who credentials) (*state.Sessions, error) {
-	held, err := loadSessions(ctx, c)
+func (c *client) admit(ctx context.Context, creds credentials) (*state.Sessions, error) {
+	stored, err := loadSessions(ctx, c)
 	if err != nil {
 		return nil, err
 	}
-	return held, who.check(held)
+	return stored, creds.check(stored)
 }

@@ -38,8 +38,8 @@ func (s *socket) closeSession(in *leanpb.GenericCommand) {
 	})
 }
 
-// awaitLogout waits until the last session close on this socket is recorded. A session that opened any earlier would
-// belong to the login that the close ends.
+// awaitLogout waits until the user's shard has recorded the last logout on this socket. A logout ends the device's
+// login. A session that opened before that was recorded would belong to the old login, and would end with it.
 func (s *socket) awaitLogout(ctx context.Context) {
 	if loggedOut := s.lastLogout.Load(); loggedOut != nil {
 		select {

@@ -15,7 +15,8 @@ import (
 // revalidateBackoff is the delay before a failed query about a session is retried.
 const revalidateBackoff = 500 * time.Millisecond
 
-// kicked ends a session that was logged out by its app.
+// kicked handles an entry of the user's log which says that the user, or one of their devices, was logged out. It ends
+// this session if the entry applies to it.
 func kicked(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	now := c.snapshot()
 	device := now.device
@@ -24,7 +25,7 @@ func kicked(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	}
 	switch {
 	case !e.EndsLogin(device, now.deviceLogin):
-	case c.leaving.Load() && e.EndReason() == wire.EndSignedOut: // its own logout
+	case c.leaving.Load() && e.EndReason() == wire.EndSignedOut: // the entry is this session's own logout
 	case e.Device == "" && e.Until <= now.validAfter: // the kick predates the session
 	default:
 		c.run(func(context.Context) { c.expel(endCode(e.EndReason()), e.Reason) })
@@ -32,11 +33,12 @@ func kicked(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	return nil
 }
 
-// revalidateLater checks in the background that the session is still valid and holds its tag.
+// revalidateLater checks in the background that the session is still valid and holds its tag. A tag is a label such as
+// "mobile", which only one session of a user can hold.
 func (c *client) revalidateLater() { c.run(c.revalidate) }
 
-// reportToNode reports the session's current state to the node. If the session has ended meanwhile, this report may
-// have arrived after the report of its end, so the end is reported again.
+// reportToNode reports the session's current state to the node. If the session has ended meanwhile, the node may have
+// received this report after the one that the session closed. So the close is reported again.
 func (c *client) reportToNode() {
 	c.host().Opened(c.session())
 	if c.hasEnded() {
@@ -64,23 +66,25 @@ func (c *client) expel(code int, reason string) {
 func (c *client) revalidate(ctx context.Context) {
 	for ctx.Err() == nil {
 		one, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
-		held, err := loadSessions(one, c)
+		stored, err := loadSessions(one, c)
 		cancel()
 		if err == nil {
-			c.applyValidity(ctx, held)
+			c.applyValidity(ctx, stored)
 			return
 		}
 		_ = clock.Sleep(ctx, revalidateBackoff) // the loop ends with ctx
 	}
 }
 
-func (c *client) applyValidity(ctx context.Context, held *state.Sessions) {
+// applyValidity compares the session with the state from the user's shard. It ends the session if the user was logged
+// out or another session has the tag. If no session has the tag, it may take the tag again.
+func (c *client) applyValidity(ctx context.Context, stored *state.Sessions) {
 	now := c.snapshot()
-	if held.ValidAfter > now.validAfter {
+	if stored.ValidAfter > now.validAfter {
 		c.expel(CodeKickedByApp, "")
 		return
 	}
-	ended := now.loginEnded(held)
+	ended := now.loginEnded(stored)
 	if ended != wire.NotEnded && ended != wire.EndTagTaken && !c.leaving.Load() {
 		c.expel(endCode(ended), "")
 		return
@@ -88,7 +92,7 @@ func (c *client) applyValidity(ctx context.Context, held *state.Sessions) {
 	if c.tag == "" {
 		return
 	}
-	holder, ok := ask.Holder(held, c.tag)
+	holder, ok := ask.Holder(stored, c.tag)
 	switch {
 	case !ok && now.login != 0 && now.taken.number > now.login:
 		c.lostTag(now.taken.device) // a later login took the tag, and has since ended
@@ -103,13 +107,13 @@ func (c *client) applyValidity(ctx context.Context, held *state.Sessions) {
 
 // retakeTag reclaims a tag that was released because this node was presumed dead.
 func (c *client) retakeTag(ctx context.Context, device string) {
-	if c.hasEnded() { // a handover has freed the tag for the next node
+	if c.hasEnded() { // the session has moved to another node, and released the tag for that node
 		return
 	}
 	err := takeTag(ctx, c, credentials{tag: c.tag, device: device, reconnect: true})
 	switch {
 	case c.hasEnded():
-		c.reportToNode() // the session may have retaken the tag after its end released it
+		c.reportToNode() // report the close again, to release the tag that the ended session may just have taken
 	case err != nil:
 		c.expel(CodeSessionConflict, Reason(CodeSessionConflict))
 	}

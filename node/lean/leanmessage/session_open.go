@@ -18,8 +18,9 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// runStep runs work in a separate goroutine, and waits for it. Waiting serializes the changes to a socket's sessions.
-// The separate goroutine keeps the reading goroutine's stack small.
+// runStep runs work in a separate goroutine, and waits for it. It is called by the goroutine that reads the socket.
+// Waiting serializes the changes to a socket's sessions. The separate goroutine keeps the reading goroutine's stack
+// small.
 func (s *socket) runStep(work func(ctx context.Context)) {
 	s.steps.Go(func() {
 		defer s.recoverPanic(func(*leanpb.GenericCommand, error) {})
@@ -31,14 +32,16 @@ func (s *socket) runStep(work func(ctx context.Context)) {
 }
 
 // earlyOpenTimeout is how long a session/open without an app ID waits for a login command that has one. The Java SDK
-// reports the connection to its app before it sends that login, so the app's open can arrive first.
+// reports the connection to the application before it sends that login, so the application's session/open can arrive
+// first.
 const earlyOpenTimeout = time.Second
 
-// open opens a session, or brings one that is open here up to date.
+// open handles session/open. It opens a session or, if that session is already open on this socket, brings it up to
+// date.
 func (s *socket) open(in *leanpb.GenericCommand) {
-	if in.GetAppId() == "" && s.tenant.Load() == nil && s.early.CompareAndSwap(nil, in) {
+	if in.GetAppId() == "" && s.tenant.Load() == nil && s.earlyOpen.CompareAndSwap(nil, in) {
 		time.AfterFunc(earlyOpenTimeout, func() {
-			if s.early.CompareAndSwap(in, nil) && s.life.Err() == nil {
+			if s.earlyOpen.CompareAndSwap(in, nil) && s.life.Err() == nil {
 				s.fatal(in, CodeAppNotAvailable)
 			}
 		})
@@ -69,15 +72,15 @@ func (s *socket) open(in *leanpb.GenericCommand) {
 // as the end of its session.
 func (s *socket) closeForRetry(err error) {
 	if busy, ok := errors.AsType[*wire.Error](err); ok && busy.RetryAfter > 0 {
-		// The protocol has no retry-after, so the socket is held instead.
+		// The protocol cannot ask a client to wait before it retries, so the close is delayed instead.
 		s.closeLater(busy.Text, min(busy.RetryAfter, reconnectDelay+time.Duration(mathrand.Int64N(int64(reconnectDelay/2)))))
 		return
 	}
 	s.close(CodeInternalError, "the shard of the user does not answer")
 }
 
-// closeLater leaves the open command unanswered, and closes the socket after a delay. The delay acts as a backoff,
-// because many clients reconnect immediately when an established socket closes.
+// closeLater leaves the session/open command unanswered, and closes the socket after a delay. The delay acts as a
+// backoff, because many clients reconnect immediately when an established socket closes.
 func (s *socket) closeLater(reason string, pause time.Duration) {
 	if s.closing {
 		return
@@ -120,50 +123,52 @@ const (
 	defaultBitmap = bitPatch | bitTemporary | bitTransientAck | bitPartialFailure | bitOmitPeer
 )
 
+// openSession authenticates the client, applies the limits, and opens or reopens its session. If it returns nil, it has
+// sent the reply.
 func (s *socket) openSession(ctx context.Context, in *leanpb.GenericCommand) error {
-	who, err := s.identify(ctx, in)
+	creds, err := s.identify(ctx, in)
 	if err != nil {
 		return err
 	}
 	timeout := admissionTimeout
-	if who.reconnect { // the SDKs retry a reconnect, so it need not wait
+	if creds.reconnect { // the SDKs retry a reconnect, so it need not wait
 		timeout = 0
 	}
-	permit, err := s.door.opts.SignIns.AdmitUser(ctx, s.tenant.Load().ID, who.user, timeout)
+	permit, err := s.door.opts.SignIns.AdmitUser(ctx, s.tenant.Load().ID, creds.user, timeout)
 	if err != nil {
 		return err
 	}
 	defer permit.Release()
 	kind := s.door.commands[opOpen].rate
-	if who.reconnect {
+	if creds.reconnect {
 		kind = rateReconnect
 	}
-	if e := s.checkRate(who.user, kind); e != nil && who.reconnect {
+	if e := s.checkRate(creds.user, kind); e != nil && creds.reconnect {
 		return errReconnectLimit
 	} else if e != nil {
 		return e
 	}
-	if c := s.find(who.user); c != nil {
-		return c.reopen(ctx, in, who)
+	if c := s.find(creds.user); c != nil {
+		return c.reopen(ctx, in, creds)
 	}
 	if len(s.sessions()) >= s.door.opts.MaxSessions {
 		return errorf(CodeAppQuotaExceeded, "%d sessions are open on this socket", s.door.opts.MaxSessions)
 	}
-	if err := s.checkSessionLimits(who); err != nil {
+	if err := s.checkSessionLimits(creds); err != nil {
 		return err
 	}
 	s.awaitLogout(ctx)
-	c, r := s.newClient(in, who)
-	if err := c.beginSession(ctx, who, in.GetSessionMessage()); err != nil {
+	c, r := s.newClient(in, creds)
+	if err := c.beginSession(ctx, creds, in.GetSessionMessage()); err != nil {
 		c.out.answer(s, r.number, nil)
 		c.end()
 		c.logs.Close()
 		return err
 	}
 	s.add(c)
-	c.Late() // a log that fell behind during the sign-in found no session on the socket to catch up
+	c.Late() // a subscription may have fallen behind before the session was added, when the socket could not make it catch up
 	s.markSignedIn()
-	c.checkSigner() // a concurrent Renewed could not see this session before it was added
+	c.checkSigner() // a concurrent [Door.Renewed] may have revoked a key, and missed this session because it was not added yet
 	c.reportToNode()
 	c.run(c.resume)
 	c.awaitSubscribed(ctx)
@@ -181,7 +186,7 @@ func (c *client) linkDevice(m *leanpb.SessionCommand) {
 	if device == "" {
 		return
 	}
-	c.change(func(s *session) { s.linked = device })
+	c.updateState(func(s *session) { s.linked = device })
 	c.tasks.Add(1)
 	c.run(func(ctx context.Context) {
 		defer c.tasks.Done()
@@ -191,41 +196,42 @@ func (c *client) linkDevice(m *leanpb.SessionCommand) {
 	})
 }
 
-// newClient creates a session. Its pushes are held until the returned request is answered.
-func (s *socket) newClient(in *leanpb.GenericCommand, who credentials) (*client, *request) {
-	c := s.blankClient(newName(), who.user, who.tag)
-	c.state = session{device: who.device, renamed: who.renamed, issued: who.issued, signer: who.signer, through: who.through}
-	c.state.applyOpen(in.GetSessionMessage(), who)
+// newClient creates a session. All notifications to it are held back until the returned request is answered.
+func (s *socket) newClient(in *leanpb.GenericCommand, creds credentials) (*client, *request) {
+	c := s.blankClient(newName(), creds.user, creds.tag)
+	c.state = session{device: creds.device, renamed: creds.renamed, issued: creds.issued, signer: creds.signer, through: creds.through}
+	c.state.applyOpen(in.GetSessionMessage(), creds)
 	return c, &request{number: c.out.begin(c.user, true), in: in}
 }
 
 func (s *socket) blankClient(name string, user wire.UserID, tag string) *client {
 	c := &client{
 		id: s.door.nextID(), name: name, socket: s, app: s.tenant.Load().ID, user: user, tag: tag,
-		peer: appendPeer(nil, user), resumption: newResumption(),
+		pushPrefix: appendPeer(nil, user), resumption: newResumption(),
 	}
 	c.life, c.end = context.WithCancel(s.life)
 	c.out.requests = &s.requests
 	return c
 }
 
-// applyOpen stores the capabilities and sync times that a client sends when it opens a session.
-func (s *session) applyOpen(m *leanpb.SessionCommand, who credentials) {
-	s.bitmap, s.back = max(0, who.bitmap), who.reconnect
+// applyOpen stores what a client sends when it opens a session: its capabilities, and the times up to which it has seen
+// unread counts and edits.
+func (s *session) applyOpen(m *leanpb.SessionCommand, creds credentials) {
+	s.bitmap, s.back = max(0, creds.bitmap), creds.reconnect
 	s.unreadSince, s.patchSince = m.GetLastUnreadNotifTime(), m.GetLastPatchTime()
 }
 
-// subscribeTimeout is how long the reply to an open waits for the session's subscriptions. A reconnect waits longer,
-// for reconnectSubscribeTimeout. After the reply, such a client immediately fetches what it has missed over HTTP, and
-// does not retry if a shard is unavailable.
+// subscribeTimeout is how long the reply to session/open waits for the session to subscribe to its user's
+// conversations. For a reconnect, the reply waits longer: reconnectSubscribeTimeout. After the reply, a reconnecting
+// client immediately fetches what it has missed over HTTP, and does not retry if a shard is unavailable.
 const (
 	subscribeTimeout          = 3 * time.Second
 	reconnectSubscribeTimeout = 7 * time.Second
 )
 
 // awaitSubscribed waits until the session has subscribed to its user's conversations. Messages sent after the reply are
-// then pushed, rather than counted as unread. The wait has a timeout, so that an unavailable shard does not block the
-// reply.
+// then delivered live, rather than counted as unread. The wait has a timeout, so that an unavailable shard does not
+// block the reply.
 func (c *client) awaitSubscribed(ctx context.Context) {
 	timeout := subscribeTimeout
 	if c.snapshot().back {
@@ -234,33 +240,34 @@ func (c *client) awaitSubscribed(ctx context.Context) {
 	c.resumption.awaitSubscribed(ctx, timeout)
 }
 
-// beginSession subscribes to the user's log, takes the tag, and checks that the user may open the session.
-func (c *client) beginSession(ctx context.Context, who credentials, m *leanpb.SessionCommand) error {
-	if err := c.countSignIn(ctx, who); err != nil {
+// beginSession subscribes to the user's log, which reports events such as logouts. It then takes the session's tag, a
+// label that only one session of the user can hold. Finally it checks that the user may open the session.
+func (c *client) beginSession(ctx context.Context, creds credentials, m *leanpb.SessionCommand) error {
+	if err := c.countSignIn(ctx, creds); err != nil {
 		return err
 	}
 	if err := c.followAndWait(ctx, tail.Request{Log: state.LogKey{App: c.app, User: c.user}, FromEnd: true}); err != nil {
 		return err
 	}
-	if who.tag != "" && who.issued != 0 { // a device that was logged out must not take the tag from another
-		if _, err := c.admit(ctx, who); err != nil {
+	if creds.tag != "" && creds.issued != 0 { // a device that was logged out must not take the tag from another device
+		if _, err := c.admit(ctx, creds); err != nil {
 			return err
 		}
 	}
-	if err := takeTag(ctx, c, who); err != nil {
+	if err := takeTag(ctx, c, creds); err != nil {
 		return err
 	}
-	// The session already follows the user's log, so it is notified of any change after this check.
-	held, err := c.admit(ctx, who)
+	// The session already subscribes to the user's log, so it is notified of any change after this check.
+	stored, err := c.admit(ctx, creds)
 	if err != nil {
 		return err
 	}
-	if holder, ok := ask.Holder(held, c.tag); c.tag != "" && (!ok || holder.Session != c.name) {
+	if holder, ok := ask.Holder(stored, c.tag); c.tag != "" && (!ok || holder.Session != c.name) {
 		return errorf(CodeSessionConflict, "another session has taken the tag")
 	}
-	devices := held.Logins()
-	c.change(func(s *session) { s.validAfter, s.deviceLogin = held.ValidAfter, devices.Login(who.device) })
-	return c.recordLogin(ctx, who, devices, m)
+	devices := stored.Logins()
+	c.updateState(func(s *session) { s.validAfter, s.deviceLogin = stored.ValidAfter, devices.Login(creds.device) })
+	return c.recordLogin(ctx, creds, devices, m)
 }
 
 // followAndWait subscribes to a log, and waits until the subscription has started. The caller sets only Log, After and
@@ -287,18 +294,18 @@ func (c *client) followAndWait(ctx context.Context, r tail.Request) error {
 	}
 }
 
-// reopen handles an open command for a session that is already open on this socket. It keeps the session, and pushes
-// what the client has missed since the times in the command.
-func (c *client) reopen(ctx context.Context, in *leanpb.GenericCommand, who credentials) error {
-	if _, err := c.admit(ctx, who); err != nil {
+// reopen handles session/open for a session that is already open on this socket. It keeps the session, and sends the
+// client what it has missed since the times in the command.
+func (c *client) reopen(ctx context.Context, in *leanpb.GenericCommand, creds credentials) error {
+	if _, err := c.admit(ctx, creds); err != nil {
 		return err
 	}
 	r := &request{number: c.out.begin(c.user, true), in: in}
-	c.change(func(s *session) {
-		if who.bitmap = cmp.Or(in.GetSessionMessage().GetConfigBitmap(), s.bitmap); who.renamed != "" {
-			s.renamed = who.renamed
+	c.updateState(func(s *session) {
+		if creds.bitmap = cmp.Or(in.GetSessionMessage().GetConfigBitmap(), s.bitmap); creds.renamed != "" {
+			s.renamed = creds.renamed
 		}
-		s.applyOpen(in.GetSessionMessage(), who)
+		s.applyOpen(in.GetSessionMessage(), creds)
 	})
 	c.answer(r, c.openedReply(), nil)
 	c.run(c.resume)
@@ -308,7 +315,7 @@ func (c *client) reopen(ctx context.Context, in *leanpb.GenericCommand, who cred
 // openedReply builds the reply to a successful open, with a new session token.
 func (c *client) openedReply() *leanpb.GenericCommand {
 	return &leanpb.GenericCommand{
-		Cmd: leanpb.CommandType_session.Enum(), Op: leanpb.OpType_opened.Enum(), SessionMessage: tokenOf(c),
+		Cmd: leanpb.CommandType_session.Enum(), Op: leanpb.OpType_opened.Enum(), SessionMessage: issueToken(c),
 	}
 }
 

@@ -11,7 +11,8 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// noTag is the tag value that clients send to mean no tag.
+// noTag is the tag value that clients send to mean no tag. A tag is a label such as "mobile". Only one session of a
+// user can hold each tag, so a session that takes a tag ends the previous holder.
 const noTag = "default"
 
 // tagBackoff is the delay between attempts to take a tag whose holder is gone.
@@ -22,28 +23,28 @@ const recheckHolderEvery = 10
 
 // isHolderAlive reports whether the session that holds a tag still has a live client. A phone that has switched
 // networks reconnects while its old socket still looks open.
-func isHolderAlive(ctx context.Context, c *client, who credentials) bool {
-	held, err := loadSessions(ctx, c)
+func isHolderAlive(ctx context.Context, c *client, creds credentials) bool {
+	stored, err := loadSessions(ctx, c)
 	if err != nil {
 		return true
 	}
-	holder, ok := ask.Holder(held, who.tag)
-	return ok && c.host().IsThere(ctx, Holder{TagHolder: holder, App: c.app, User: c.user, ByWhom: who.device})
+	holder, ok := ask.Holder(stored, creds.tag)
+	return ok && c.host().IsThere(ctx, Holder{TagHolder: holder, App: c.app, User: c.user, ByWhom: creds.device})
 }
 
 // takeTag takes the session's tag from its current holder. A reconnecting client cannot take it from another device,
 // and neither can a client that was logged out.
-func takeTag(ctx context.Context, c *client, who credentials) error {
-	if who.tag == "" {
+func takeTag(ctx context.Context, c *client, creds credentials) error {
+	if creds.tag == "" {
 		return nil
 	}
 	login := &state.Login{
-		User: c.user, Tag: who.tag, Session: c.name, Node: c.host().Place(), Device: who.device, Reconnect: who.reconnect,
-		IssuedAt: who.issued,
+		User: c.user, Tag: creds.tag, Session: c.name, Node: c.host().Place(), Device: creds.device, Reconnect: creds.reconnect,
+		IssuedAt: creds.issued,
 	}
 	result, err := c.host().Change(ctx, kernel.Header{App: c.app, Actor: c.user}, login)
 	for tries := 0; err == nil && result.Refusal == kernel.Conflict; tries++ {
-		if tries%recheckHolderEvery == 0 && isHolderAlive(ctx, c, who) {
+		if tries%recheckHolderEvery == 0 && isHolderAlive(ctx, c, creds) {
 			break
 		}
 		if err = clock.Sleep(ctx, tagBackoff); err == nil {
@@ -54,7 +55,7 @@ func takeTag(ctx context.Context, c *client, who credentials) error {
 		return err
 	}
 	if result.Refusal == kernel.SignedOut {
-		return who.revokedError()
+		return creds.revokedError()
 	}
 	if result.Refusal != kernel.None {
 		return sessionCodes.refused(result.Refusal, result.Text)
@@ -77,8 +78,9 @@ func loadSessions(ctx context.Context, c *client) (*state.Sessions, error) {
 	return a.Sessions, nil
 }
 
-// tagTaken ends a session whose tag a later login has taken. If the same device reconnected before its old socket was
-// found dead, no conflict is reported to it.
+// tagTaken handles an entry of the user's log which says that a login has taken a tag. If that login is later than this
+// session's and took the same tag, this session ends. The same device may have reconnected before its old socket was
+// found dead. In that case no conflict is reported to the client.
 func tagTaken(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	if c.tag == "" || e.Tag != c.tag {
 		return nil
@@ -112,10 +114,14 @@ func (c *client) lostTag(device string) {
 // pongTimeout is how long a client has to answer a ping.
 const pongTimeout = 3 * time.Second
 
-// isThere reports whether the session's client is still connected, on behalf of a device that wants its tag. If that is
-// the session's own device, possibly under another name, the session ends. If the device has no name, isThere pings the
-// client. A client that does not respond is disconnected now, rather than at the idle timeout.
-func (c *client) isThere(ctx context.Context, device string) bool {
+// isConnected reports whether the session's client is still connected. It is called when the given device wants the
+// session's tag. There are three cases:
+//
+//   - It is the session's own device, possibly under another name. The session ends.
+//   - It is another named device. The client is assumed to be connected.
+//   - The device has no name, so it could be either. The client is pinged. If it does not respond, it is disconnected
+//     now, rather than at the idle timeout.
+func (c *client) isConnected(ctx context.Context, device string) bool {
 	if now := c.snapshot(); now.isDevice(device) {
 		c.finish(false)
 		return false

@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// tokenOf issues a new session token. If the app has no master key, the result has no token.
-func tokenOf(c *client) *leanpb.SessionCommand {
+// issueToken issues a new session token, with which the client can sign in again on any node. If the app has no master
+// key, the result has no token.
+func issueToken(c *client) *leanpb.SessionCommand {
 	host, now := c.host(), c.snapshot()
 	life := min(c.door().opts.TokenLife, c.tenant().settings.Time.SessionToken)
 	token, err := auth.IssueLean(auth.LeanSession{
@@ -50,6 +51,6 @@ func refresh(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb
 		return nil, errorf(CodeSessionTokenExpired, "the user was logged out")
 	}
 	return &leanpb.GenericCommand{
-		Cmd: leanpb.CommandType_session.Enum(), Op: leanpb.OpType_refreshed.Enum(), SessionMessage: tokenOf(c),
+		Cmd: leanpb.CommandType_session.Enum(), Op: leanpb.OpType_refreshed.Enum(), SessionMessage: issueToken(c),
 	}, nil
 }

@@ -23,11 +23,12 @@ func sessionReply(o leanpb.OpType, online []string) *leanpb.GenericCommand {
 	}
 }
 
-// report records the device name that a client uploads. That name is a push token, which the client may get after the
-// session has opened, and which can change.
+// report handles the command with which a client uploads its push token. The token becomes the current name of the
+// session's device. It has its own command because the client may get the token after the session has opened, and
+// because the token can change.
 func report(_ context.Context, c *client, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	if name := in.GetReportMessage().GetData(); wire.ValidID(name) == nil {
-		c.change(func(s *session) { s.renamed = name })
+		c.updateState(func(s *session) { s.renamed = name })
 	}
 	done(&leanpb.GenericCommand{Cmd: leanpb.CommandType_report.Enum(), Op: leanpb.OpType_uploaded.Enum()}, nil)
 }

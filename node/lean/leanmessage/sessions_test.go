@@ -349,7 +349,7 @@ func TestLM008_Refresh(t *testing.T) {
 	// The user was logged out, and this node has not been told yet.
 	for _, s := range w.door.all() {
 		for _, c := range s.sessions() {
-			c.change(func(s *session) { s.validAfter = -1 })
+			c.updateState(func(s *session) { s.validAfter = -1 })
 		}
 	}
 	if got := line(refresh("")); got != "error i=5 peer=tom 4112 SESSION_TOKEN_EXPIRED" {

@@ -23,37 +23,37 @@ import (
 type socket struct {
 	writer
 
-	door     *Door
-	tunnel   Tunnel         // nil if the client is connected to this node
-	movable  handover.Conn  // the same tunnel, or nil
-	offline  bool           // the client wants missed messages replayed, instead of unread counts
-	slots    chan struct{}  // semaphore with one slot for each command in flight
-	pages    chan struct{}  // semaphore for the commands whose reply may be large
-	requests requests       // the unanswered commands of its sessions
-	steps    sync.WaitGroup // goroutines started by runStep
+	door        *Door
+	tunnel      Tunnel         // nil if the client is connected directly to this node, and not through an edge node
+	movable     handover.Conn  // the same tunnel, if it can hand the sessions over to another node; otherwise nil
+	wantsReplay bool           // the client wants missed messages replayed, instead of unread counts
+	slots       chan struct{}  // semaphore with one slot for each command in flight
+	pages       chan struct{}  // semaphore for the commands whose reply may be large
+	requests    requests       // the unanswered commands of its sessions
+	steps       sync.WaitGroup // goroutines started by runStep
 
-	early atomic.Pointer[leanpb.GenericCommand] // a session/open that waits for a login command to name the app
+	earlyOpen atomic.Pointer[leanpb.GenericCommand] // a session/open that waits for a login command to name the app
 
-	life context.Context //nolint:containedctx // ends with the socket, for its steps and sessions
+	life context.Context //nolint:containedctx // ends with the socket; the parent context for runStep and for the sessions
 	end  context.CancelFunc
 
-	// Owned by the reading goroutine and the steps that it waits for.
-	signedIn bool // a session has opened, or an installation has logged in
+	// Owned by the reading goroutine, and by the goroutines of runStep while it waits for them.
+	signedIn bool // a session has opened, or a device has logged in without a session
 	closing  bool // closeLater has scheduled the socket to close
 
-	waits admission.WaitBudget
+	admissionWait admission.WaitBudget // how long the socket's commands may still wait for admission when the node is overloaded
 
 	mu      sync.Mutex
 	clients []*client // in the order in which they opened; guarded by mu
 
-	shed       atomic.Bool                   // [Door.Shed] has asked it to move
-	lastLogout atomic.Pointer[chan struct{}] // closed once the last close of a session is recorded
+	askedToMove atomic.Bool                   // [Door.Shed] has asked the client to move to another node
+	lastLogout  atomic.Pointer[chan struct{}] // closed once the user's shard has recorded the last logout on this socket
 }
 
 func newSocket(d *Door, conn Conn) *socket {
 	s := &socket{
 		door: d, slots: make(chan struct{}, d.opts.MaxInFlight), pages: make(chan struct{}, socketPages),
-		offline: transport.LeanWantsMissed(conn.Subprotocol()),
+		wantsReplay: transport.LeanWantsMissed(conn.Subprotocol()),
 	}
 	s.requests.last = &d.lastRequest
 	s.life, s.end = context.WithCancel(context.Background())
@@ -110,7 +110,7 @@ func (s *socket) read() error {
 const commandBytes = 5 << 10
 
 // mayBeLarge reports whether a command is exempt from commandBytes because its handler limits the contents. Messages
-// and patches have the app's size limit, and ack and read commands can cover many messages.
+// and their edits have the app's size limit, and ack and read commands can cover many messages.
 func mayBeLarge(in *leanpb.GenericCommand) bool {
 	switch opOf(in).cmd {
 	case leanpb.CommandType_direct, leanpb.CommandType_patch, leanpb.CommandType_ack, leanpb.CommandType_read:
@@ -141,11 +141,11 @@ func (s *socket) statusOf(err error) int {
 // handleCommand handles one command, on the reading goroutine.
 func (s *socket) handleCommand(in *leanpb.GenericCommand) {
 	if in.GetCmd() == leanpb.CommandType_ack && len(in.GetAckMessage().GetIds()) > 0 {
-		return // acknowledges notifications of a push service, with or without a session
+		return // this kind of ack is for push notifications, which this frontend never sends; it needs no session
 	}
-	todo, known := s.door.commands.find(opOf(in))
-	if todo.onSocket != nil {
-		todo.onSocket(s, in)
+	cmd, known := s.door.commands.find(opOf(in))
+	if cmd.onSocket != nil {
+		cmd.onSocket(s, in)
 		return
 	}
 	switch c := s.sessionOf(in); {
@@ -154,7 +154,7 @@ func (s *socket) handleCommand(in *leanpb.GenericCommand) {
 	case !known:
 		s.refuse(in, errorf(CodeUnparseable, "the command %s/%s is not known", in.GetCmd(), in.GetOp()))
 	default:
-		s.dispatch(c, todo, in)
+		s.dispatch(c, cmd, in)
 	}
 }
 
@@ -213,7 +213,7 @@ func (s *socket) forget(c *client) {
 	s.clients = slices.DeleteFunc(s.clients, func(o *client) bool { return o == c })
 }
 
-// catchUp makes the sessions catch up on the pushes that were refused while the send queue was full.
+// catchUp makes the sessions deliver the log entries that they could not queue while the send queue was full.
 func (s *socket) catchUp() {
 	for _, c := range s.sessions() {
 		c.logs.CatchUp()

@@ -9,23 +9,23 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// outgoing is one push. Either head is the whole frame, or head is the session's own prefix and body is the remainder,
-// which sessions share.
+// outgoing is one push: a frame that the server sends on its own initiative. The frame is the field head followed by
+// the field body. If there is a body, many sessions share it, and the head is this session's own prefix.
 type outgoing struct {
 	head, body []byte
-	cause      uint64      // the request that caused the push; 0 if it did not come through this frontend
+	cause      uint64      // the number of the request that caused the push; 0 if that request did not come through this frontend
 	stale      func() bool // if set, called when the push is queued; true drops the push
 }
 
 func (o *outgoing) size() int { return len(o.head) + len(o.body) }
 
-// translator returns a session's pushes for a log entry that is not a message. It is called with a lock of the edge
-// held. It must not modify the batch or its entries, which other sessions share.
+// translator returns a session's pushes for a log entry that is not a message. Package tail, which delivers the entry,
+// holds a lock during the call. A translator must not modify the batch or its entries, which other sessions share.
 type translator func(c *client, b *tail.Batch, e *state.Entry) []outgoing
 
 type translators map[state.EntryKind]translator
 
-// allTranslators merges the tables of the groups.
+// allTranslators returns the translators for all kinds of entries.
 func allTranslators() translators {
 	all := translators{state.EntryKicked: kicked, state.EntryTagTaken: tagTaken}
 	maps.Copy(all, messageEntries())
@@ -35,7 +35,7 @@ func allTranslators() translators {
 
 // translate appends this session's pushes for a log entry. Most pushes are messages, so that path avoids allocating for
 // each session.
-func (c *client) translate(out []outgoing, l *followed, b *tail.Batch, e *state.Entry) []outgoing {
+func (c *client) translate(out []outgoing, l *followedLog, b *tail.Batch, e *state.Entry) []outgoing {
 	from := len(out)
 	if e.Kind == state.EntryMessage {
 		if push, ok := pushMessage(c, b, e, l.preset); ok {

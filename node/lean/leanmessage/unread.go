@@ -16,14 +16,15 @@ import (
 )
 
 const (
-	// unreadMargin is subtracted from the timestamp in a push of unread counts. The client sends that timestamp back
-	// when it reconnects, and gets the changes within the margin again. This covers pushes that were lost in transit,
-	// and differences between the clocks of nodes.
+	// unreadMargin is subtracted from the timestamp in a push of unread counts. (A push is a frame that the server
+	// sends on its own initiative.) The client sends that timestamp back when it reconnects, and gets the changes
+	// within the margin again. This covers pushes that were lost in transit, and differences between the clocks of
+	// nodes.
 	unreadMargin = time.Minute
 	// unreadTries is how many times a count is queried if new messages keep making it stale.
 	unreadTries = 5
-	// unreadTimeout is how long a count waits for the session to reach its offset. That may never happen if the entry
-	// there is a targeted message for somebody else.
+	// unreadTimeout is how long a [pendingUnread] waits for the session to reach its offset. That may never happen if
+	// the entry at that offset is a message that only other members can see.
 	unreadTimeout = time.Second
 )
 
@@ -43,14 +44,15 @@ func (c *client) unreadPush(convs ...*leanpb.UnreadTuple) outgoing {
 	return encodePush(m)
 }
 
-// cursorMoved handles the move of a member's cursor. For the session's own user it pushes the new unread count, and for
-// another member it pushes receipts. It is called with a lock of the edge held.
+// cursorMoved handles the move of a member's delivery or read cursor. For the session's own user it pushes the new
+// unread count, and for another member it pushes receipts. It must not block, because package tail holds a lock during
+// the call.
 func (c *client) cursorMoved(m tail.Cursor) {
 	if m.User != c.user {
 		c.send(c.receipts(m), true)
 		return
 	}
-	if c.socket.offline || m.Log.Conversation == state.BroadcastLog { // SDKs count broadcasts for each service
+	if c.socket.wantsReplay || m.Log.Conversation == state.BroadcastLog { // the broadcast log has no count of its own: SDKs count each broadcast in the conversation that sent it
 		return
 	}
 	c.feed.pushMu.Lock()
@@ -70,11 +72,12 @@ func (c *client) cursorMoved(m tail.Cursor) {
 	})}, true)
 }
 
-// syncReadCursor records the user's read cursor at the start of a subscription. If the user has read further on another
-// device since the sync query, it pushes a new count. It is called with a lock of the edge held.
-func (c *client) syncReadCursor(l *followed, read wire.Seq) {
+// syncReadCursor records the user's read cursor at the start of a subscription. The session queried the unread count
+// before it subscribed. If the user has read further on another device since then, it pushes a new count. It must not
+// block, because package tail holds a lock during the call.
+func (c *client) syncReadCursor(l *followedLog, read wire.Seq) {
 	c.feed.pushMu.Lock()
-	counted := l.seq > 0 && !c.socket.offline // otherwise the client has no earlier count to correct
+	counted := l.seq > 0 && !c.socket.wantsReplay // otherwise the client has no earlier count to correct
 	if !counted {
 		l.read = max(l.read, read)
 	}
@@ -87,7 +90,7 @@ func (c *client) syncReadCursor(l *followed, read wire.Seq) {
 // refreshUnread queries the unread counts of conversations, and pushes them. It retries an unavailable shard until ctx
 // ends.
 func (c *client) refreshUnread(ctx context.Context, ids []wire.ConversationID) {
-	if c.socket.offline {
+	if c.socket.wantsReplay {
 		return
 	}
 	ids = c.pushServicesUnread(ctx, ids)
@@ -106,10 +109,10 @@ func (c *client) refreshUnread(ctx context.Context, ids []wire.ConversationID) {
 }
 
 // scheduleAllUnread calls scheduleUnread for each result. It returns the conversations that must be queried again.
-func (c *client) scheduleAllUnread(ids []wire.ConversationID, states []ask.State, last bool) []wire.ConversationID {
+func (c *client) scheduleAllUnread(ids []wire.ConversationID, states []ask.State, force bool) []wire.ConversationID {
 	left := slices.Clone(ids)
 	for i := range states {
-		if s := &states[i]; s.Refusal != kernel.None || c.scheduleUnread(s, last) {
+		if s := &states[i]; s.Refusal != kernel.None || c.scheduleUnread(s, force) {
 			left = slices.DeleteFunc(left, func(id wire.ConversationID) bool { return id == s.Conversation })
 		}
 	}
@@ -118,16 +121,16 @@ func (c *client) scheduleAllUnread(ids []wire.ConversationID, states []ask.State
 
 // scheduleUnread pushes a conversation's unread count after the messages that it covers, and before any later ones. It
 // returns false if the count is stale and must be queried again. That is the case if the session has already been
-// pushed later messages, or has seen a later read cursor. If last is set, it pushes the count regardless.
-func (c *client) scheduleUnread(s *ask.State, last bool) bool {
+// pushed later messages, or has seen a later read cursor. If force is set, it pushes the count regardless.
+func (c *client) scheduleUnread(s *ask.State, force bool) bool {
 	push := c.unreadPush(unreadTuple(s, c.tenant().settings.Limit.UnreadMessages))
 	c.feed.pushMu.Lock()
 	defer c.feed.pushMu.Unlock()
 	l := c.feed.of(s.Conversation)
-	if l != nil && s.Read < l.read && !last {
+	if l != nil && s.Read < l.read && !force {
 		return false // the user has read further since this query
 	}
-	if l == nil || last || s.Seq == l.seq && !l.reading {
+	if l == nil || force || s.Seq == l.seq && !l.reading {
 		c.send([]outgoing{push}, true)
 		return true
 	}
@@ -149,7 +152,7 @@ func (c *client) scheduleUnread(s *ask.State, last bool) bool {
 }
 
 // pushOverdueUnread pushes a count that is still waiting for its offset after unreadTimeout.
-func (c *client) pushOverdueUnread(l *followed, placed *pendingUnread) {
+func (c *client) pushOverdueUnread(l *followedLog, placed *pendingUnread) {
 	c.feed.pushMu.Lock()
 	defer c.feed.pushMu.Unlock()
 	if l.unread == placed {

@@ -16,8 +16,8 @@ import (
 // The user's shard stores the will, but cannot check whether the user may send to the conversation. A refusal at send
 // time could not reach the client either. So the conversation's shard is queried first.
 func (c *client) registerWill(ctx context.Context, m *leanpb.DirectCommand, done func(*leanpb.GenericCommand, error)) {
-	before, left := c.will, make(chan struct{})
-	c.will = left
+	previous, finished := c.willDone, make(chan struct{})
+	c.willDone = finished
 	will := &state.SetWill{
 		User: c.user, Session: c.name, Node: c.host().Place(), Conversation: storedID(m.GetCid()),
 		ID: newMessageID(), Mentions: validUsers(m.GetMentionPids()), MentionAll: m.GetMentionAll(),
@@ -25,23 +25,23 @@ func (c *client) registerWill(ctx context.Context, m *leanpb.DirectCommand, done
 	will.Body, will.ContentType = content(m)
 	c.run(func(context.Context) {
 		defer c.socket.recoverPanic(done)
-		defer close(left)
-		r, err := c.setWill(ctx, before, will)
+		defer close(finished)
+		r, err := c.setWill(ctx, previous, will)
 		if e := messageError(m, r, err); e != nil {
 			done(refusedAck(e), nil)
 			return
 		}
-		c.change(func(s *session) { s.hasWill, s.willBody = true, will.Body })
+		c.updateState(func(s *session) { s.hasWill, s.willBody = true, will.Body })
 		done(ack(will.ID, r.Timestamp), nil)
 	})
 }
 
-// setWill waits for the previous will to finish, and then stores this one if the user may currently send to the
-// conversation.
-func (c *client) setWill(ctx context.Context, before <-chan struct{}, will *state.SetWill) (kernel.Result, error) {
-	if before != nil {
+// setWill waits until the session's previous will has been stored or refused. It then stores this one, if the user may
+// currently send to the conversation.
+func (c *client) setWill(ctx context.Context, previous <-chan struct{}, will *state.SetWill) (kernel.Result, error) {
+	if previous != nil {
 		select {
-		case <-before:
+		case <-previous:
 		case <-ctx.Done():
 			return kernel.Result{}, ctx.Err()
 		}
@@ -53,8 +53,8 @@ func (c *client) setWill(ctx context.Context, before <-chan struct{}, will *stat
 	if err != nil {
 		return kernel.Result{}, err
 	}
-	if line := c.host().Gates(c.app); line != nil {
-		if err := c.interceptWill(ctx, line, will); err != nil {
+	if interceptors := c.host().Gates(c.app); interceptors != nil {
+		if err := c.interceptWill(ctx, interceptors, will); err != nil {
 			return kernel.Result{}, err
 		}
 	}

@@ -21,15 +21,15 @@ const (
 type writer struct {
 	conn    Conn
 	opts    *Options
-	ended   context.CancelFunc // called when the socket closes
-	catchUp func()             // makes the sessions catch up once the queue has space
-	paging  *paging
+	ended   context.CancelFunc     // called when the socket closes
+	catchUp func()                 // once the queue has space, makes the sessions deliver what they could not queue earlier
+	paging  *paging                // counts the unsent bytes of all sockets
 	tenant  atomic.Pointer[tenant] // the app that the socket is bound to; nil until then
 	q       sendqueue.Queue[transport.LeanMessage]
 }
 
-// queue queues a frame regardless of the queue limit, because the number of commands in flight is bounded separately. A
-// nil frame is ignored.
+// queue queues a frame, usually a reply, even if the queue is full. That is safe because the number of commands in
+// flight is bounded separately. A nil frame is ignored.
 func (w *writer) queue(frame []byte) {
 	if frame == nil {
 		return
@@ -39,19 +39,20 @@ func (w *writer) queue(frame []byte) {
 	w.queueLocked(transport.LeanMessage{Head: frame})
 }
 
-// push queues pushes, either all or none. It returns false if the queue is full, and the sessions then catch up once it
-// has been written. If always is set, the queue limit is ignored. A closed socket drops the pushes and returns true.
-func (w *writer) push(out []outgoing, always bool) bool {
+// push queues frames that the server initiates, either all or none. It returns false if the queue is full. The sessions
+// then catch up on what they missed, once the queue has been written. If ignoreLimit is set, the frames are queued even
+// if the queue is full. A closed socket drops the frames and returns true.
+func (w *writer) push(out []outgoing, ignoreLimit bool) bool {
 	size := sizeOf(out)
 	w.q.Lock()
 	defer w.q.Unlock()
-	if !always && w.q.FullLocked(size, w.opts.MaxQueueBytes) {
+	if !ignoreLimit && w.q.FullLocked(size, w.opts.MaxQueueBytes) {
 		w.q.CatchUpLocked()
 		return false
 	}
 	for i := range out {
 		if out[i].size() == 0 || out[i].stale != nil && out[i].stale() {
-			continue // an empty placeholder that only ordered other pushes, or a stale push
+			continue // an empty placeholder, which only held back later frames, or a frame that has become obsolete
 		}
 		w.queueLocked(transport.LeanMessage{Head: out[i].head, Body: out[i].body})
 	}
