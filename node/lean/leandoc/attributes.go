@@ -19,7 +19,8 @@ import (
 // ErrAttributes is wrapped by the errors for attributes that are invalid or exceed a limit.
 var ErrAttributes = errors.New("leandoc: invalid attributes")
 
-// Attributes holds the name and the custom columns that a client sets on a new conversation.
+// Attributes holds the name and the custom columns that a client sets on a new conversation. LeanCloud represents a
+// conversation as a JSON object, and calls each of its top-level fields a column.
 type Attributes struct {
 	Name       string
 	Properties []state.Property
@@ -33,8 +34,9 @@ const (
 	MaxColumnBytes = 16 << 10 // total size of all columns, including their names
 )
 
-// ParseAttributes parses a JSON object of columns, and omits those that clients may not set. An operation in place of a
-// value, such as Increment, is applied to a missing value.
+// ParseAttributes parses a JSON object of columns, and omits those that clients may not set. A client may send an
+// operation, such as Increment, in place of a value. The column then gets the result of applying that operation to a
+// missing value.
 func ParseAttributes(text []byte) (Attributes, error) {
 	var a Attributes
 	columns, err := parseColumns(text)
@@ -140,8 +142,8 @@ func parseColumns(text []byte) (map[string]json.RawMessage, error) {
 	return columns, nil
 }
 
-// maxDepth bounds the nesting depth of a document. Documents are sent to all members, and some clients crash when
-// parsing a very deep one.
+// maxDepth bounds the nesting depth of a conversation's JSON. That JSON is sent to all members, and some clients crash
+// when it is very deep.
 const maxDepth = 64
 
 // UniqueID returns the fingerprint of a member set that LeanCloud stores with unique conversations. It is never used

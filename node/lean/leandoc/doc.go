@@ -1,6 +1,6 @@
-// Package leandoc converts between Quorate's stored data and LeanCloud's representation of it. It covers conversations
-// as documents of columns, the attributes that a client sends to create or update a conversation, and conversation
-// events.
+// Package leandoc converts between Quorate's stored data and LeanCloud's representation of it. LeanCloud represents a
+// conversation as a document: a JSON object whose top-level fields are called columns. The package covers those
+// documents, the attributes that a client sends to create or update a conversation, and conversation events.
 //
 // The package is pure. It is shared by the two LeanCloud frontends (WebSocket and REST) and by the shard queries that
 // serve them.

@@ -29,7 +29,8 @@ func StoredID(shown string) (id wire.ConversationID, temporary bool) {
 	return wire.ConversationID(stored), temporary
 }
 
-// The names of the standard columns.
+// The names of the standard columns. LeanCloud represents a conversation as a JSON object, and calls each of its
+// top-level fields a column.
 const (
 	ColumnID        = "objectId"
 	ColumnName      = "name"
@@ -39,7 +40,7 @@ const (
 	ColumnUniqueID  = "uniqueId"
 	ColumnKind      = "conv_type"
 	ColumnTemporary = "temp"
-	ColumnLast      = "lm"
+	ColumnLast      = "lm" // the time of the last message
 )
 
 // ReadOnly reports whether clients are forbidden to set a column.
@@ -90,10 +91,11 @@ func Decode(text []byte) (any, error) {
 	return jsonop.Decode(text)
 }
 
-// Columns returns the wanted columns of a conversation. If decode is set, properties have the types that [Decode]
-// returns. Otherwise they are left as raw JSON.
+// Columns returns the columns of a conversation for which wanted returns true. The conversation's properties (custom
+// attributes) become columns too. If decode is set, properties have the types that [Decode] returns. Otherwise they are
+// left as raw JSON.
 //
-// Other protocols can store properties that this one cannot represent. So a property is omitted if clients could not
+// Other protocols can store properties that LeanCloud's cannot represent. So a property is omitted if clients could not
 // parse it, or if it has the name of a built-in column.
 func Columns(c *state.ConversationDetail, wanted func(column string) bool, decode bool) map[string]any {
 	all := map[string]any{}
@@ -145,7 +147,7 @@ func showable(p *state.Property) bool {
 	}
 }
 
-// names returns users as a JSON list. The list is always empty for a service conversation.
+// names returns users as a JSON list. The list is always empty for a system conversation.
 func names(c *state.ConversationDetail, users []wire.UserID) []any {
 	listed := make([]any, 0, len(users))
 	if c.Policy.Preset == state.PresetSystem {
@@ -157,8 +159,8 @@ func names(c *state.ConversationDetail, users []wire.UserID) []any {
 	return listed
 }
 
-// ObjectColumn decodes a column of an object in one of the app's own classes, in the form that queries match against. A
-// relation becomes a list of pointers to its objects.
+// ObjectColumn decodes a column of a stored object, rather than of a conversation. The result has the form that queries
+// match against. So a value of LeanCloud's type Relation becomes a list of Pointer values, one for each related object.
 func ObjectColumn(value []byte) any {
 	decoded, _ := Decode(value) // stored values are valid JSON
 	r, ok := decoded.(map[string]any)

@@ -12,7 +12,7 @@ import (
 type Op string
 
 // The events of a conversation. Those that begin with "members" list the affected users. Their counterparts without
-// that prefix are about the recipient.
+// that prefix mean that the user who receives the event is affected.
 const (
 	OpJoined           Op = "joined"
 	OpLeft             Op = "left"
@@ -83,13 +83,14 @@ func (e Event) ofInfo(preset state.Preset, entry *state.Entry) []Event {
 		return e.when(preset == state.PresetBasic, OpMemberInfo)
 	}
 	if len(entry.Changed) == 0 || jsontext.Depth(entry.Changed) > maxDepth {
-		return nil // from another protocol, changed no column, or too deep for clients to parse
+		return nil // the update came from another protocol, or changed nothing, or is nested too deeply for clients to parse
 	}
 	changed := Whole(entry.Sent, jsontext.Readable(entry.Changed))
 	e.Sent, e.Changed = Resolved(entry.Sent, changed), changed
 	return e.when(preset != state.PresetSystem, OpUpdated)
 }
 
+// when returns e as an event of type op if deliver is set, and no events otherwise.
 func (e Event) when(deliver bool, op Op) []Event {
 	if !deliver {
 		return nil
@@ -98,28 +99,29 @@ func (e Event) when(deliver bool, op Op) []Event {
 	return []Event{e}
 }
 
-// targetAndMembers returns the event "all", which lists the affected users. A recipient who is affected gets the event
-// "own" first. A blocked or unblocked recipient gets only "own", because they are not a member.
-func (e Event) targetAndMembers(deliver, affected bool, own, all Op) []Event {
+// targetAndMembers returns the events for an action on some users, such as muting them. Every member gets membersOp,
+// which lists those users. A recipient who is one of them gets ownOp first. A blocked or unblocked recipient gets only
+// ownOp, because they are not a member.
+func (e Event) targetAndMembers(deliver, affected bool, ownOp, membersOp Op) []Event {
 	if !deliver {
 		return nil
 	}
-	events := e.when(true, all)
+	events := e.when(true, membersOp)
 	if !affected {
 		return events
 	}
 	e.Members = nil
-	if own == OpBlocked || own == OpUnblocked {
-		return e.when(true, own)
+	if ownOp == OpBlocked || ownOp == OpUnblocked {
+		return e.when(true, ownOp)
 	}
-	return append(e.when(true, own), events...)
+	return append(e.when(true, ownOp), events...)
 }
 
 // OfUser returns the events that a user gets for an entry of their own log.
 func OfUser(preset state.Preset, e *state.Entry) []Event {
 	event := Event{Conversation: e.Conversation, Offset: e.ConversationOffset, By: e.Actor, Millis: e.Stamp, Stamp: e.Stamp}
 	if e.Until != 0 {
-		event.Millis = e.Until // the time in the conversation, since the user's log is written slightly later
+		event.Millis = e.Until // the time of the entry in the conversation's log; the user's log is written slightly later
 	}
 	hasMembers := preset == state.PresetBasic || preset == state.PresetTemporary
 	switch e.Kind {

@@ -15,9 +15,10 @@ import (
 // protocols see.
 const storedNameBytes = 1024
 
-// Two kinds of names cannot be stored directly: one that is too long, and the empty name, which would read as no name.
-// Such a name is kept in full in a property called "name", and the stored name is its prefix. If the stored name no
-// longer matches that prefix, it has been changed since, and the property is ignored.
+// Two kinds of names cannot be stored directly: one that is too long, and the empty name, which would be taken for no
+// name. Such a name is kept in full in a property (custom attribute) called "name", and the stored name is its prefix.
+// If the stored name no longer matches that prefix, the conversation has been renamed since, and the property is
+// ignored.
 
 // storeName returns the name to store, and the property that holds the full name. The property is nil if the name can
 // be stored directly.
@@ -56,8 +57,9 @@ func nameOf(stored string, properties []state.Property) (string, bool) {
 	return stored, stored != ""
 }
 
-// Whole returns changed, the result of an update, with a truncated name replaced by the full one. It takes the full
-// name from sent, the update as the client requested it.
+// Whole restores the full name in the result of an update. Both arguments are JSON objects: sent is the update as the
+// client requested it, and changed holds the resulting values. If the name in changed was truncated, Whole returns
+// changed with the name from sent. Otherwise it returns changed as it is.
 func Whole(sent, changed []byte) []byte {
 	if len(changed) < storedNameBytes-utf8.UTFMax || !bytes.Contains(changed, []byte(`"name":`)) {
 		return changed

@@ -5,7 +5,7 @@ const columnACL = "ACL"
 // ColumnType is the type of a column, as it appears in LeanCloud's schemas.
 type ColumnType struct {
 	Type  string `json:"type"`
-	Class string `json:"className,omitempty"` // the target class of a pointer or a relation
+	Class string `json:"className,omitempty"` // for a Pointer or a Relation, the class (table) of the objects that it refers to
 }
 
 // TypeOf infers a column's type from a value. It returns the zero ColumnType for null or invalid JSON.

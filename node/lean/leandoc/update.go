@@ -13,7 +13,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// operation is a JSON object that modifies a column's current value instead of replacing it.
+// operation is a JSON object that modifies a column's current value instead of replacing it. A column is a top-level
+// field of a conversation's JSON form.
 type operation struct {
 	Op      string          `json:"__op"`
 	Objects json.RawMessage `json:"objects"`
@@ -136,8 +137,9 @@ func negative(amount json.RawMessage) json.RawMessage {
 	return append([]byte("-"), bytes.TrimSpace(amount)...)
 }
 
-// Resolved rewrites the update in sent for clients that do not evaluate operations. It replaces each operation with its
-// resulting value from changed. A deleted value becomes null.
+// Resolved rewrites an update for clients that do not evaluate operations. Both arguments are JSON objects: sent is the
+// update as it was requested, and changed holds the resulting values. Resolved replaces each operation in sent with its
+// resulting value. A deleted value becomes null.
 func Resolved(sent, changed []byte) []byte {
 	columns, err := parseColumns(sent)
 	if err != nil {

@@ -21,8 +21,9 @@ const (
 	History                          // read a conversation's messages over REST
 )
 
-// words returns the action words that may end a signed line, with the documented one first. An empty string means that
-// the line has no action word. The other words are those that various SDK versions pass to an app's signer, which signs
+// words returns the action words that may end a signed line, which is the colon-separated text that an app's server
+// signs. The first word is the one that LeanCloud documents. An empty string means that the line has no action word.
+// The other words come from various SDK versions: an SDK passes its word to the app's signing code, which signs
 // whatever it is given.
 //
 // Some SDKs pass "invite" when removing members. Kick does not accept it, because a signature for inviting users would
@@ -73,7 +74,7 @@ func (a Action) lines(timestamp, nonce string) []string {
 			lines = append(lines, a.line(members, word, timestamp, nonce))
 		}
 	}
-	if a.Verb == History { // the guide puts the nonce first, but a published signer puts the timestamp first
+	if a.Verb == History { // LeanCloud's guide puts the nonce first, but published signing code puts the timestamp first
 		lines = append(lines, join(a.App, a.Client, a.Conversation, timestamp, nonce))
 	}
 	return lines
@@ -124,9 +125,9 @@ func join(parts ...string) string { return strings.Join(parts, ":") }
 // temporaryPrefix marks the ID of a temporary conversation. Its colon is the only one allowed in an ID.
 const temporaryPrefix = "_tmp:"
 
-// unambiguous reports whether the IDs and the nonce are free of colons, which separate the parts of a signed line.
-// Otherwise a signature for one action could be valid for another. For example, a signature for an Invite could pass as
-// one for a Start whose nonce ends in ":invite".
+// unambiguous reports whether the IDs and the nonce are free of colons, which separate the parts of a signed line. With
+// a colon in them, a signature for one action could be valid for another. For example, a signature for an Invite could
+// pass as one for a Start whose nonce ends in ":invite".
 func (a Action) unambiguous(nonce string) bool {
 	if strings.Contains(nonce, ":") || strings.Contains(a.Client, ":") || strings.Contains(strings.TrimPrefix(a.Conversation, temporaryPrefix), ":") {
 		return false

@@ -13,10 +13,10 @@
 //
 //   - A Start without members has the same line as a Login. For a Start with members, that form is accepted only if
 //     Action.Loose is set.
-//   - A Start whose only member is X has the same line that a published signer uses for reading the history of
-//     conversation X. If an app signs any member list, its users can therefore get a history signature for any
-//     conversation. The usual read permissions still apply.
-//   - The parts of a line are not labeled. If a nonce looks like a recent timestamp, it can be taken for the timestamp,
-//     and the part before it for a member. The documented History form has the nonce first, so it can then pass as a
-//     Start whose only member is X. Signers should use nonces that are not numbers.
+//   - A Start whose only member is X has the same line that some published signing code uses for reading the history of
+//     conversation X. If an app's server signs a Start for any member list, its users can therefore get a history
+//     signature for any conversation. The usual read permissions still apply.
+//   - The parts of a line are not labeled. The documented History line ends with the conversation X, the nonce and the
+//     timestamp. If that nonce looks like a recent timestamp, the line can also be read as a Start whose only member is
+//     X, with the nonce and the timestamp swapped. Apps should use nonces that are not numbers.
 package leansign

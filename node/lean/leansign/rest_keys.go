@@ -23,16 +23,16 @@ const (
 // Keys holds the keys of an app that authenticate its REST requests.
 type Keys struct {
 	Key, MasterKey string
-	// SignAge is how far the timestamp of a master key digest may be in the past or the future. It limits how long a
-	// digest that leaked into a log can be replayed. 0 means no limit.
+	// SignAge is how far the timestamp in an X-LC-Sign header made with the master key may be in the past or the
+	// future. It limits how long a leaked header can be replayed. 0 means no limit.
 	SignAge time.Duration
 }
 
 // masterSuffix marks a header value that uses the master key.
 const masterSuffix = ",master"
 
-// Header returns the role that the value of X-LC-Key proves: KEY or
-// MASTERKEY,master.
+// Header returns the role that the value of the header X-LC-Key proves. The value is either "KEY" or
+// "MASTERKEY,master".
 func (k Keys) Header(value string) Role {
 	if key, ok := strings.CutSuffix(value, masterSuffix); ok {
 		return roleIfEqual(key, k.MasterKey, Master)
@@ -40,8 +40,8 @@ func (k Keys) Header(value string) Role {
 	return roleIfEqual(value, k.Key, Client)
 }
 
-// Signed returns the role that the value of X-LC-Sign proves at the given time
-// (milliseconds since 1970): MD5(TIME KEY),TIME or MD5(TIME MASTERKEY),TIME,master.
+// Signed returns the role that the value of the header X-LC-Sign proves. The value is either "MD5(TIME+KEY),TIME" or
+// "MD5(TIME+MASTERKEY),TIME,master", where + is concatenation. The current time, now, is in milliseconds since 1970.
 func (k Keys) Signed(value string, now int64) Role {
 	value, master := strings.CutSuffix(value, masterSuffix)
 	sum, stamp, ok := strings.Cut(value, ",")

@@ -16,8 +16,8 @@ const (
 	maxClockSkew = 10 * time.Minute
 	// maxNonce is the maximum length of a nonce in bytes. It bounds the input to the hash.
 	maxNonce = 256
-	// Timestamps below secondsBelow are in seconds, and all others are in milliseconds. Read as milliseconds, this
-	// value is a date in 1973.
+	// Timestamps below secondsBelow are in seconds, and all others are in milliseconds. Interpreted as milliseconds,
+	// this value is a date in 1973.
 	secondsBelow = 100_000_000_000
 )
 
@@ -88,7 +88,8 @@ func CheckAny(keys []string, a Action, g Given, w Window) (string, error) {
 	return "", err
 }
 
-// Sign makes the signature of an action in its documented form.
+// Sign returns the signature of an action. Several forms of the signed text are accepted, and Sign uses the one that
+// LeanCloud documents.
 func Sign(key string, a Action, timestamp int64, nonce string) string {
 	return hex.EncodeToString(digest(key, a.lines(strconv.FormatInt(timestamp, 10), nonce)[0]))
 }

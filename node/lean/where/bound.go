@@ -14,14 +14,15 @@ type Key string
 // maxKey is how many bytes of a string go into its key.
 const maxKey = 64
 
-// Bound restricts all matches of a query to certain index keys in one column.
+// Bound is a restriction that a query implies for one column, which is a field of the searched documents. Every
+// matching document has one of the given index keys in that column.
 type Bound struct {
 	Column string // the dotted path
 	Keys   []Key  // every match is indexed under one of these; if empty, nothing matches
 }
 
-// Bounds returns the query's restrictions that an index can look up. It omits IDs and members, which [Query.Plan]
-// handles more efficiently.
+// Bounds returns the query's restrictions that an index can look up. It omits those on a conversation's ID and members,
+// which [Query.Plan] handles more efficiently.
 func (q *Query) Bounds() []Bound {
 	return slices.DeleteFunc(q.all.bounds(), func(b Bound) bool { return b.Column == keyID || b.Column == keyMembers })
 }
@@ -47,7 +48,8 @@ func boundsOf(c condition) []Bound {
 	}
 }
 
-// bounds returns a bound for each column that every branch restricts, with the keys of all branches.
+// bounds returns the bounds of an $or. There is one for each column that every branch restricts, and it has the keys of
+// all branches.
 func (e either) bounds() []Bound {
 	var common []Bound
 	for i, c := range e {
@@ -83,7 +85,7 @@ func (f *field) bounds() []Bound {
 		if len(f.values) == 0 {
 			return nil
 		}
-		values = f.values[:1] // a match has all the values, so the first is enough
+		values = f.values[:1] // a match of $all has all the values, so looking up the first is enough
 	default:
 		return nil
 	}
@@ -125,7 +127,7 @@ func keysOf(v any) []Key {
 
 func keyOfTime(t instant) Key { return Key("t" + strconv.FormatInt(int64(t), 10)) }
 
-// KeysAt returns the distinct keys under which a column's index lists a document.
+// KeysAt returns the distinct keys under which a document appears in the index of a column.
 func KeysAt(column string, doc map[string]any) []Key {
 	var keys []Key
 	for _, v := range path(strings.Split(column, ".")).values(doc) {

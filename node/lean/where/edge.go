@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// Edge returns a pagination cursor, which [Order.After] uses to continue after doc. The cursor is a minimal document
-// with the same position in the order. It returns false if the order does not support cursors.
+// Edge returns a pagination cursor, which [Order.After] uses to continue after doc. The cursor is a minimal JSON
+// document that sorts at the same position as doc. Edge returns false if the order does not support cursors.
 func (o Order) Edge(doc map[string]any) (json.RawMessage, bool) {
 	if o.near != nil {
 		return nil, false
@@ -27,7 +27,7 @@ func (o Order) Edge(doc map[string]any) (json.RawMessage, bool) {
 			value = []any{}
 		}
 		if _, _, err := jsonop.Apply(edge, true, key.at, jsonop.Set, value); err != nil {
-			return nil, false // the order uses both a value and a path inside it
+			return nil, false // one sort key is a path inside another, such as "a" and "a.b"
 		}
 	}
 	text, err := jsonop.Encode(edge)
@@ -48,9 +48,9 @@ func (o Order) After(edge json.RawMessage) (*Place, error) {
 	return &place, nil
 }
 
-// Narrow adds a condition to a query so that an index can start at the cursor edge. It does so only if the order is by
-// createdAt or updatedAt, which every document has. The new query matches everything that the original matches after
-// the cursor, and possibly more.
+// Narrow adds a condition to a query, so that a search can skip the index entries before a cursor from [Order.Edge]. It
+// does so only if the order is by createdAt or updatedAt, which every document has. The new query matches everything
+// that the original matches after the cursor, and possibly more.
 func (o Order) Narrow(query, edge json.RawMessage) json.RawMessage {
 	column, down := o.First()
 	if len(edge) == 0 || column != "createdAt" && column != "updatedAt" {

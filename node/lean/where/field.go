@@ -24,28 +24,30 @@ const (
 	matches  // the value is a string that matches the regular expression
 )
 
-// path is a key, split at its dots.
+// path is the key of a condition, such as "attr.topic", split at its dots.
 type path []string
 
-// field is a condition on the value at a key.
+// field is a condition on the value at one path in a document.
 type field struct {
-	at     path
-	op     operation
-	value  any
-	values []any
-	count  int
-	text   func(string) bool // matches a string against the regular expression
-	regex  *pcre.Program     // in place of text, if the expression backtracks
-	prefix []Span            // the index keys of the strings that the expression can match; nil if unrestricted
+	at        path
+	op        operation
+	value     any               // the operand of a comparison
+	values    []any             // the operands of $in or $all
+	count     int               // the operand of $size
+	matchText func(string) bool // matches a string against the regular expression
+	regex     *pcre.Program     // used instead of matchText if the expression needs backtracking
+	prefix    []Span            // the index keys of the strings that the expression can match; nil if unrestricted
 
-	// The values of a long list, by index key. The values of a short list, and those without a key, are in unkeyed.
+	// For $in, a long list of operands is also stored in the map keyed, by [Key]. The operands of a short list, and
+	// those that have no Key, are in the slice unkeyed.
 	keyed   map[Key][]any
 	unkeyed []any
-	null    bool // null is among the values
+	null    bool // null is among the operands
 
+	// These fields estimate the CPU cost (work) of evaluating the condition: see [field.work].
 	compared int64 // maximum number of operands that each value is compared with
-	partWork int64 // extra work for each part of a value
-	byteWork int64 // extra work for each byte of its strings
+	partWork int64 // extra work for each scalar, list and object within a value
+	byteWork int64 // extra work for each byte of the strings within a value
 }
 
 // index prepares f.values for lookups, and builds a map if the list is long.
@@ -90,7 +92,7 @@ func (f *field) match(doc map[string]any, m *budget.Meter) bool {
 	}
 	found := f.at.values(doc)
 	if len(found) == 0 {
-		return f.absent()
+		return f.matchesMissing()
 	}
 	if f.regex != nil {
 		return backtrack(f.regex, found, m)
@@ -98,7 +100,8 @@ func (f *field) match(doc map[string]any, m *budget.Meter) bool {
 	return slices.ContainsFunc(found, f.holds)
 }
 
-func (f *field) absent() bool {
+// matchesMissing reports whether the condition is true for a document that has no value at the path.
+func (f *field) matchesMissing() bool {
 	switch f.op {
 	case equal:
 		return f.value == nil
@@ -147,7 +150,7 @@ func (f *field) holdsOne(v any) bool {
 		return f.inList(v)
 	case matches:
 		s, ok := v.(string)
-		return ok && f.text(s)
+		return ok && f.matchText(s)
 	default:
 		order, ok := compare(v, f.value)
 		return ok && f.ordered(order)

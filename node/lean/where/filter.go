@@ -19,7 +19,8 @@ const (
 	FilterExists                  // the column's record is not empty
 )
 
-// Filter is the part of a query that can be evaluated on the records of an ordered index.
+// Filter is the part of a query that an ordered index can evaluate without reading a document. Such an index holds a
+// [Record] for each document and indexed column (field), which lists the keys of the values there.
 type Filter struct {
 	Op     FilterOp
 	Of     []Filter
@@ -27,7 +28,7 @@ type Filter struct {
 	Spans  Spans
 }
 
-// Summaries returns the summary of a column, or nil if the index has no records for it.
+// Summaries is a function that returns statistics about a column's records, or nil if the column is not indexed.
 type Summaries func(column string) *Summary
 
 // Filters converts the query to filters that all hold if and only if the query matches. It calls summaries for each
@@ -49,8 +50,8 @@ func (s Summaries) filter(c condition) Filter {
 	}
 }
 
-// all flattens nested conjunctions. It merges span filters on the same column if each record of that column has a
-// single key.
+// all converts a conjunction, and flattens nested ones. It merges FilterSpans filters on the same column if each record
+// of that column has a single key.
 func (s Summaries) all(conditions all) []Filter {
 	var out []Filter
 	for _, c := range conditions {
@@ -153,9 +154,12 @@ func (f *field) filterable() bool {
 	}
 }
 
-// containsFilter builds the filter for $all from its first few values. The filter is inconclusive for a nested path,
-// because a record does not show which keys come from the same list. It is also inconclusive for null, because a
-// missing value has the null key but does not contain null.
+// containsFilter builds the filter for $all from its first few values. In three cases, a document that passes the
+// filter must still be read to confirm the match:
+//
+//   - There are more values than the filter uses.
+//   - The path is nested. A record does not show which keys come from the same list.
+//   - The value is null. A missing value has the null key, but does not contain null.
 func (f *field) containsFilter(name string, column *Summary) Filter {
 	const few = 8
 	each := Filter{Op: FilterAll}

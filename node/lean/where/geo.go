@@ -69,9 +69,9 @@ func (b *box) match(doc map[string]any, m *budget.Meter) bool {
 	return false
 }
 
-// distance parses a distance operator that accompanies $nearSphere. It returns whether the operator sets the maximum
-// rather than the minimum, and the size of its unit in radians.
-func distance(op string) (isMax bool, unit float64, ok bool) {
+// parseDistanceOperator parses the name of an operator that accompanies $nearSphere, such as $maxDistanceInMiles. It
+// returns whether the operator sets the maximum rather than the minimum, and the size of its unit in radians.
+func parseDistanceOperator(op string) (isMax bool, unit float64, ok bool) {
 	kind, in, _ := strings.Cut(op, "In")
 	switch in {
 	case "", "Radians":
@@ -96,7 +96,7 @@ func (p *parser) geo(at path, op string, ops map[string]any) (condition, error) 
 	case "$within":
 		return within(at, ops[op])
 	}
-	if _, _, ok := distance(op); !ok {
+	if _, _, ok := parseDistanceOperator(op); !ok {
 		return nil, invalid("%s is not supported", op)
 	}
 	if _, ok := ops["$nearSphere"]; !ok {
@@ -123,7 +123,7 @@ func nearSphere(at path, ops map[string]any) (*near, error) {
 	}
 	n := &near{at: at, center: center, maxDistance: math.MaxFloat64}
 	for op, arg := range ops {
-		isMax, unit, ok := distance(op)
+		isMax, unit, ok := parseDistanceOperator(op)
 		if !ok {
 			continue
 		}

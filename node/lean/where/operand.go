@@ -29,7 +29,7 @@ func operand(at path, v any) (any, error) {
 	}
 	text, _ := value.(string)
 	for _, form := range [...]string{"2006-01-02T15:04:05", "2006-01-02T15:04", "2006-01-02"} {
-		if t, err := time.Parse(form, text); err == nil { // a time without a zone is in UTC, like the column
+		if t, err := time.Parse(form, text); err == nil { // a time without a zone is taken to be in UTC, like the stored times
 			return instant(t.UnixMilli()), nil
 		}
 	}
@@ -38,5 +38,5 @@ func operand(at path, v any) (any, error) {
 
 const sampleTime = "2026-01-02T03:04:05.000Z"
 
-// timeColumns are the columns of a conversation that hold times.
+// timeColumns are the fields of a conversation that hold times. The field "lm" is the time of the last message.
 var timeColumns = []string{"createdAt", "updatedAt", "lm"} //nolint:gochecknoglobals // a lookup table

@@ -1,6 +1,7 @@
 package where
 
-// operator parses one operator on a key. It returns nil for an operator that only modifies a sibling, such as $options.
+// operator parses the operator op from ops, which is the object of all operators on one path. It returns nil for an
+// operator that only modifies another one, such as $options.
 func (p *parser) operator(at path, op string, ops map[string]any, depth int) (condition, error) {
 	arg := ops[op]
 	switch op {
@@ -125,7 +126,7 @@ func list(at path, op string, arg any) (condition, error) {
 	}
 	f := &field{at: at, op: in, values: make([]any, len(listed))}
 	for i, v := range listed {
-		if hasKnownOperator(v) { // as a value it would match nothing, without an error
+		if hasKnownOperator(v) { // treated as a literal value, an operator would silently match nothing
 			return nil, invalid("%s wants values, not operators; only $all also takes $regex", op)
 		}
 		var err error

@@ -16,10 +16,10 @@ import (
 // The limits of a query. A query that exceeds one fails with ErrInvalid.
 const (
 	MaxQueryBytes = 1 << 20  // size of the JSON text
-	MaxBytes      = 64 << 10 // up to this size maxParts is not checked; the limit of earlier releases
+	MaxBytes      = 64 << 10 // maxParts applies only above this size, so that queries that earlier releases accepted still work
 	maxDepth      = 8        // nesting of $and, $or, $nor and $not
 	maxConditions = 128      // in the whole query
-	maxParts      = 100_000  // values in all lists together; an object counts as its members plus two
+	maxParts      = 100_000  // values in all lists together; an object costs the number of its members plus two
 	maxPath       = 256      // bytes of a key
 	maxRegex      = 4096     // bytes of a regular expression
 	maxSteps      = 2000     // instructions in all regular expressions; each may run for every input character
@@ -110,15 +110,15 @@ func (q *Query) Empty() bool { return len(q.all) == 0 }
 // Match reports whether a document matches the query.
 func (q *Query) Match(doc map[string]any) bool { return q.MatchWithin(doc, nil) }
 
-// MatchWithin is like Match, but charges its work to a meter and stops at the meter's limit. The result is meaningless
-// if the meter is exceeded afterwards.
+// MatchWithin is like Match, but charges its estimated CPU cost to a meter, and stops at the meter's limit. If the
+// meter reports afterwards that its limit was exceeded, the result is meaningless.
 func (q *Query) MatchWithin(doc map[string]any, m *budget.Meter) bool { return q.all.match(doc, m) }
 
 type parser struct {
-	q     *Query
-	count int
-	steps int
-	runes int // total characters that the classes of the regular expressions expand to
+	q          *Query
+	conditions int // conditions so far; limited by maxConditions
+	steps      int // instructions of the regular expressions so far; limited by maxSteps
+	runes      int // total characters that the character classes of the regular expressions expand to
 }
 
 // document parses {key: condition, …}. It sorts the keys, so that the same text always gives the same query.
@@ -177,7 +177,7 @@ func (p *parser) entry(key string, value any, depth int) ([]condition, error) {
 }
 
 func (p *parser) countCondition() error {
-	if p.count++; p.count > maxConditions {
+	if p.conditions++; p.conditions > maxConditions {
 		return invalid("more than %d conditions", maxConditions)
 	}
 	return nil

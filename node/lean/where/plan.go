@@ -15,10 +15,10 @@ type Plan struct {
 	Member string   // otherwise, if not empty, this user is a member of every match
 }
 
-// Plan returns the plan for the query. If every match must have several members and prefer is one of them, the plan
-// uses prefer, whose conversations the caller already knows.
-func (q *Query) Plan(prefer string) Plan {
-	if ids, ok := q.all.among(keyID); ok {
+// Plan returns the plan for the query. A query may require several users to be members, and the plan picks one of them.
+// It picks the user preferred if possible, because the caller already has the list of that user's conversations.
+func (q *Query) Plan(preferred string) Plan {
+	if ids, ok := q.all.possibleValues(keyID); ok {
 		slices.Sort(ids)
 		return Plan{ByID: true, IDs: slices.Compact(ids)}
 	}
@@ -26,8 +26,8 @@ func (q *Query) Plan(prefer string) Plan {
 	switch {
 	case len(members) == 0:
 		return Plan{}
-	case slices.Contains(members, prefer):
-		return Plan{Member: prefer}
+	case slices.Contains(members, preferred):
+		return Plan{Member: preferred}
 	default:
 		return Plan{Member: members[0]}
 	}
@@ -35,14 +35,14 @@ func (q *Query) Plan(prefer string) Plan {
 
 // bounded is a condition that may restrict the string at a key to a finite set.
 type bounded interface {
-	// among returns a set of strings, one of which every match has at the key. It returns false if the condition
-	// implies no such set.
-	among(key string) ([]string, bool)
+	// possibleValues returns a set of strings such that every match has one of them at the key. It returns false if the
+	// condition implies no such set.
+	possibleValues(key string) ([]string, bool)
 }
 
 var _ = []bounded{all{}, either{}, (*field)(nil)}
 
-func (a all) among(key string) ([]string, bool) {
+func (a all) possibleValues(key string) ([]string, bool) {
 	var texts []string
 	found := false
 	for _, c := range a {
@@ -50,7 +50,7 @@ func (a all) among(key string) ([]string, bool) {
 		if !ok {
 			continue
 		}
-		some, ok := b.among(key)
+		some, ok := b.possibleValues(key)
 		switch {
 		case !ok:
 		case !found:
@@ -66,14 +66,14 @@ func (a all) among(key string) ([]string, bool) {
 	return texts, found
 }
 
-func (e either) among(key string) ([]string, bool) {
+func (e either) possibleValues(key string) ([]string, bool) {
 	var texts []string
 	for _, c := range e {
 		b, ok := c.(bounded)
 		if !ok {
 			return nil, false
 		}
-		some, ok := b.among(key)
+		some, ok := b.possibleValues(key)
 		if !ok {
 			return nil, false
 		}
@@ -82,7 +82,7 @@ func (e either) among(key string) ([]string, bool) {
 	return texts, true
 }
 
-func (f *field) among(key string) ([]string, bool) {
+func (f *field) possibleValues(key string) ([]string, bool) {
 	if len(f.at) != 1 || f.at[0] != key {
 		return nil, false
 	}
@@ -142,7 +142,7 @@ func (f *field) required(key string, texts []string) []string {
 	return texts
 }
 
-// Uses reports whether any condition refers to a column, which is the first component of the condition's key.
+// Uses reports whether any condition refers to a column (a top-level field of the document), or to a path within it.
 func (q *Query) Uses(column string) bool { return uses(q.all, column) }
 
 func uses(c condition, column string) bool {

@@ -10,19 +10,19 @@ import (
 	"time"
 )
 
-// An ordered index holds values as keys whose bytes sort as the values do. A key begins with its
-// kind. Kinds up to kindDate are in the order of [rank].
+// An ordered index encodes each value as a key, whose bytes sort in the same order as the values. The first byte of a
+// key is its kind. The kinds up to kindDate are in the order that [rank] gives to the types of values.
 const (
 	kindNull byte = iota
 	kindNumber
 	kindText
-	kindObject // pointers and other objects: they all sort alike
+	kindObject // LeanCloud Pointer values and other objects: they all sort alike
 	kindList
 	kindBool
 	kindDate
-	kindPoint    // all points have one key
-	kindTimeText // the second key of a text that is a time in another form than timeLayout
-	kinds
+	kindPoint    // all geographic points share one key
+	kindTimeText // an extra key for a string that is a time, but not in the format timeLayout
+	kinds        // the number of kinds
 )
 
 // maxKeyText is the length of the longest string that a key holds exactly. A longer string is cut to maxKeyText+1
@@ -32,15 +32,16 @@ const maxKeyText = 128
 // timeLayout is the time format whose strings sort chronologically.
 const timeLayout = "2006-01-02T15:04:05.000Z"
 
-// The byte that follows kindObject in the key of a pointer or a file.
+// A LeanCloud Pointer or File refers to another object by its ID and class (table). In the key of such a reference, one
+// of these bytes comes after kindObject.
 const (
 	exactReference = 'p' // followed by the ID and the class
 	longReference  = 'q' // followed by a prefix of the ID
 )
 
-// Record is an ordered index's data for one column of one document. It holds the distinct keys that conditions can
-// match, each preceded by a length byte. The document sorts by the first key. The record of a missing value is empty,
-// and reads as the null key.
+// Record is an ordered index's data for one column (field) of one document. It holds the distinct keys that conditions
+// can match, each preceded by a length byte. A list, for example, has a key for each element. The document sorts by the
+// first key. The record of a missing value is empty, and its methods treat it as having the null key.
 type Record []byte
 
 var nullKey = []byte{kindNull} //nolint:gochecknoglobals // a constant
@@ -66,10 +67,11 @@ func (r Record) Keys() iter.Seq2[int, []byte] {
 	}
 }
 
-// AppendRecord appends the record of a column's decoded value, or of the values at a path within it.
-func AppendRecord(r Record, column any, below []string) Record {
+// AppendRecord appends the record of a column's decoded value. If subpath is not empty, it appends the record of the
+// values at that path within the column.
+func AppendRecord(r Record, column any, subpath []string) Record {
 	var one [1]any
-	found := path(below).descend(column, one[:0])
+	found := path(subpath).descend(column, one[:0])
 	if len(found) == 0 {
 		return r
 	}
@@ -95,7 +97,7 @@ func (r Record) AppendDate(millis int64) Record {
 	return appendTimeKey(append(r, 9), kindDate, instant(millis))
 }
 
-// AppendText adds a text that is compared only by its bytes.
+// AppendText appends the key of a string that is compared only by its bytes, even if it looks like a time.
 func (r Record) AppendText(s string) Record {
 	return appendTextKey(append(r, byte(1+min(len(s), maxKeyText+1))), s)
 }
@@ -184,7 +186,7 @@ func appendObjectKey(b []byte, object map[string]any) []byte {
 	}
 }
 
-// SortKey returns the part of a key that its value sorts by.
+// SortKey returns the part of a key that determines its value's sort position.
 func SortKey(key []byte) []byte {
 	if key[0] == kindObject {
 		return key[:1]
@@ -223,12 +225,12 @@ func matchesExactly(key []byte) bool {
 
 // Summary holds statistics about a column's records. The zero value describes a column without records.
 type Summary struct {
-	keys                     [kinds]int
-	present, several         int // non-empty records, and records with more than one key
-	dates, timeTexts, points int // records whose first key has this type
+	keys                     [kinds]int // the number of keys of each kind
+	present, several         int        // non-empty records, and records with more than one key
+	dates, timeTexts, points int        // records whose first key has this type
 }
 
-// Add counts a record n times. An n of -1 removes it.
+// Add includes a record n times in the statistics. An n of -1 removes it.
 func (s *Summary) Add(r Record, n int) {
 	if len(r) == 0 {
 		return
@@ -275,8 +277,9 @@ func (o Order) Columns() []SortColumn {
 	return append(columns, SortColumn{Name: keyID})
 }
 
-// Key returns the position's [SortKey] for the i-th of [Order.Columns]. It returns nil if the value has no key that
-// sorts correctly among that column's keys. If dates is set, the column stores its time strings as dates.
+// Key returns the [SortKey] that p has in the i-th sort column, as listed by [Order.Columns]. It returns nil if the
+// value has no key that sorts correctly among that column's keys. The parameter dates means that the index stores the
+// column's time strings as dates.
 func (p *Place) Key(i int, column Summary, dates bool) []byte {
 	var v any = p.id
 	if i < len(p.values) {

@@ -9,12 +9,12 @@ import (
 	"github.com/quorate/quorate/node/internal/leancloud/pcre"
 )
 
-// exhausted is more work than any meter allows.
+// exhausted is a cost that exceeds the limit of any [budget.Meter].
 const exhausted = 1 << 50
 
 // Backtracks reports whether a regular expression of the query has lookaround, backreferences or atomic groups. Such a
-// query needs [Query.MatchWithin] and a meter. Without a meter, a string counts as not matching if matching it exceeds
-// a request's work limit.
+// query can be very slow, so it should be evaluated with [Query.MatchWithin] and a meter, which limits its CPU cost.
+// Without a meter, each condition is limited to [budget.MaxWork], and is false if it exceeds that.
 func (q *Query) Backtracks() bool { return q.backtracks }
 
 func (p *parser) regex(at path, arg, options any) (condition, error) {
@@ -26,7 +26,7 @@ func (p *parser) regex(at path, arg, options any) (condition, error) {
 	if err != nil {
 		return nil, err
 	}
-	if p.runes += expanded(pattern, strings.Contains(flags, "i")); p.runes > maxFolded {
+	if p.runes += expandedRunes(pattern, strings.Contains(flags, "i")); p.runes > maxFolded {
 		return nil, invalid("$regex: the expressions have too many Unicode classes, or wide ranges that ignore case")
 	}
 	translated, err := pcre.Translate(pattern, flags)
@@ -59,7 +59,7 @@ func regexFlags(options any) (flags string, err error) {
 			if !strings.ContainsRune(flags, letter) {
 				flags += string(letter)
 			}
-		case 'u', 'g': // texts are Unicode anyway, and one match is enough
+		case 'u', 'g': // ignored: strings are always Unicode, and one match is enough
 		default:
 			return "", invalid("$options %q is not supported", string(letter))
 		}
@@ -69,7 +69,7 @@ func regexFlags(options any) (flags string, err error) {
 
 // compile chooses the cheapest way to match an expression.
 func (f *field) compile(e *pcre.Expression) (err error) {
-	if e.Backtracks { // the backtracking matcher meters its own steps
+	if e.Backtracks { // the backtracking matcher charges the meter for its own steps
 		f.partWork = 2 * keyWork
 		f.regex, err = pcre.Compile(e)
 		return err
@@ -78,16 +78,16 @@ func (f *field) compile(e *pcre.Expression) (err error) {
 	f.byteWork, f.partWork = byteWork(e.Tree), keyWork+stepWork*int64(statesOf(e.Tree))
 	if e.Tree.Op == syntax.OpLiteral && e.Tree.Flags&syntax.FoldCase == 0 {
 		literal := string(e.Tree.Rune)
-		f.text = func(s string) bool { return strings.Contains(s, literal) }
+		f.matchText = func(s string) bool { return strings.Contains(s, literal) }
 		return nil
 	}
 	if isPrefix(e.Tree) {
-		f.text = prefixMatcher(e.Tree.Sub[1])
+		f.matchText = prefixMatcher(e.Tree.Sub[1])
 		return nil
 	}
 	compiled, err := pcre.CompileNFA(e)
 	if err == nil {
-		f.text = compiled.Match
+		f.matchText = compiled.Match
 	}
 	return err
 }
@@ -97,8 +97,8 @@ func isPrefix(re *syntax.Regexp) bool {
 	return re.Op == syntax.OpConcat && len(re.Sub) == 2 && re.Sub[0].Op == syntax.OpBeginText && re.Sub[1].Op == syntax.OpLiteral
 }
 
-// prefixMatcher matches the strings that start with a literal. It avoids an NFA, whose cost [byteWork] does not include
-// for this case.
+// prefixMatcher returns a function that matches the strings that start with a literal. It must not use an NFA, because
+// [byteWork] estimates a much lower cost for such an expression.
 func prefixMatcher(literal *syntax.Regexp) func(string) bool {
 	prefix := string(literal.Rune)
 	if literal.Flags&syntax.FoldCase == 0 {

@@ -51,7 +51,8 @@ type Place struct {
 	id       string
 }
 
-// unordered stands for an object or a list, and holds its [rank]. All such values of one rank sort alike.
+// unordered replaces an object or a list in a [Place], and holds only the [rank] of its type. That is enough, because
+// all objects sort alike, and so do all lists.
 type unordered int
 
 // PlaceOf returns a document's position in the order.

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// Span is a range of the keys of a [Record].
+// Span is a range of keys in an ordered index. A key is a value encoded so that its bytes sort correctly: see [Record].
 type Span struct {
 	From, To []byte // From is included, To is not
 	Sure     bool   // every value with a key in the span matches; if false, the value must be checked
@@ -17,7 +17,8 @@ func (s *Span) Point() bool {
 	return len(s.To) == len(s.From)+1 && s.To[len(s.From)] == 0 && bytes.HasPrefix(s.To, s.From)
 }
 
-// Sorts reports whether the span can be searched by [SortKey].
+// Sorts reports whether the span can be looked up in an index that is sorted by [SortKey]. That is false for objects,
+// which all have the same sort key.
 func (s *Span) Sorts() bool { return s.From[0] != kindObject }
 
 // Compare returns -1 for a key before the span, 0 for one within it, and 1 for one after it.
@@ -123,6 +124,7 @@ func keySpans(key []byte, op operation) []Span {
 	return []Span{above}
 }
 
+// sureIf clears the field Sure of all spans unless sure is set, and returns the spans.
 func sureIf(sure bool, spans []Span) []Span {
 	for i := range spans {
 		spans[i].Sure = spans[i].Sure && sure
@@ -130,7 +132,7 @@ func sureIf(sure bool, spans []Span) []Span {
 	return spans
 }
 
-// operandSpans returns the keys of the values for which a comparison with an operand may hold.
+// operandSpans returns the spans of the values for which a comparison with an operand may hold.
 func operandSpans(operand any, op operation, column *Summary) []Span {
 	if t, ok := timeOf(operand); ok {
 		return timeSpans(operand, t, op, column)
@@ -163,7 +165,7 @@ func timeSpans(operand any, t instant, op operation, column *Summary) []Span {
 	return spans
 }
 
-// prefixSpans returns the keys of the strings that an expression can match, if it begins with ^ and a literal.
+// prefixSpans returns the spans of the strings that a regular expression can match, if it begins with ^ and a literal.
 // Otherwise it returns nil.
 func prefixSpans(re *syntax.Regexp) []Span {
 	if re.Op != syntax.OpConcat || len(re.Sub) < 2 || re.Sub[0].Op != syntax.OpBeginText ||

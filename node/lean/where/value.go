@@ -88,10 +88,11 @@ func same(a, b any) bool {
 	return ok && order == 0
 }
 
-// reference names another object or a file.
+// reference identifies another object or a file, by its class (table) and ID.
 type reference struct{ class, id string }
 
-// referenceOf reads a pointer or a file. SDKs write the same one with different keys beside its id.
+// referenceOf parses a value of LeanCloud's type Pointer or File. It keeps only the class and the ID, because SDKs add
+// different extra fields to the same reference.
 func referenceOf(object map[string]any) (r reference, ok bool) {
 	r.id, ok = object[keyID].(string)
 	switch object["__type"] {
@@ -108,8 +109,8 @@ func referenceOf(object map[string]any) (r reference, ok bool) {
 	}
 }
 
-// isFileLocation reports whether key is the "url" or "key" field of a file reference. Some SDKs store a copy of these
-// fields there. Queries must not see them, or they would reveal what the file's ACL hides.
+// isFileLocation reports whether key names the "url" or "key" field of a file reference. Some SDKs copy these fields
+// from the file into the reference. Queries must not see them, or they would reveal what the file's ACL hides.
 func isFileLocation(object map[string]any, key string) bool {
 	if key != "url" && key != "key" {
 		return false
@@ -188,7 +189,7 @@ func boolToInt(b bool) int {
 	return 0
 }
 
-// rank orders values of different types.
+// rank returns the sort position of a value's type, which orders values of different types.
 func rank(v any) int {
 	switch v := v.(type) {
 	case unordered:

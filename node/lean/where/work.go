@@ -11,23 +11,24 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// The costs of a query's steps, in the units of package budget. Each figure is an upper bound.
+// Work is estimated CPU cost, in the units of package budget. These are the costs of a query's steps. Each figure is an
+// upper bound.
 const (
-	conditionWork = 100  // to look a key up
-	valueWork     = 100  // to compare two values
-	timeWork      = 1000 // to parse a text that looks like a time
-	keyWork       = 150  // to look a value up in a list's index
-	stepWork      = 20   // to run one state of a regular expression on one byte
-	textWork      = 100  // to parse one byte of a query
-	compileWork   = 200_000
-	patternWork   = 500 // to translate one byte of a regular expression
-	foldWork      = 50  // to fold the case of one character of a range
+	conditionWork = 100     // to look a key up
+	valueWork     = 100     // to compare two values
+	timeWork      = 1000    // to parse a text that looks like a time
+	keyWork       = 150     // to look a value up in a list's index
+	stepWork      = 20      // to run one state of a regular expression on one byte
+	textWork      = 100     // to parse one byte of a query
+	compileWork   = 200_000 // to compile one regular expression
+	patternWork   = 500     // to translate one byte of a regular expression
+	foldWork      = 50      // to fold the case of one character of a range
 
-	// maxFolded is how many characters the classes in a query's regular expressions may expand to.
+	// maxFolded is how many characters the character classes in a query's regular expressions may expand to.
 	maxFolded = 500_000
-	// tableRunes is how many characters a Unicode table such as \pL counts as.
+	// tableRunes is the number of characters that is assumed for a Unicode table such as \pL.
 	tableRunes = 4000
-	// lastCased is the last character that has another case.
+	// lastCased is the highest code point that has upper and lower case forms.
 	lastCased = 0x1E943
 )
 
@@ -47,7 +48,7 @@ func regexWork(v any) (work int64) {
 	case map[string]any:
 		if pattern, ok := v["$regex"].(string); ok {
 			options, _ := v["$options"].(string)
-			work = compileWork + patternWork*int64(len(pattern)) + foldWork*int64(min(expanded(pattern, strings.Contains(options, "i")), maxFolded))
+			work = compileWork + patternWork*int64(len(pattern)) + foldWork*int64(min(expandedRunes(pattern, strings.Contains(options, "i")), maxFolded))
 		}
 		for _, one := range v {
 			work += regexWork(one)
@@ -60,9 +61,9 @@ func regexWork(v any) (work int64) {
 	return work
 }
 
-// expanded returns an upper bound on the characters that the parser visits for an expression's character classes. The
-// parser folds the case of a range one character at a time, which can take milliseconds.
-func expanded(pattern string, fold bool) int {
+// expandedRunes returns an upper bound on the characters that the parser visits for an expression's character classes.
+// The parser folds the case of a range one character at a time, which can take milliseconds.
+func expandedRunes(pattern string, fold bool) int {
 	runes := tableRunes * (strings.Count(pattern, `\p`) + strings.Count(pattern, `\P`))
 	_, classes, _ := strings.Cut(pattern, "[")
 	if !fold && !strings.Contains(strings.ReplaceAll(pattern, "(?:", ""), "(?") {
@@ -82,7 +83,8 @@ func expanded(pattern string, fold bool) int {
 	return runes
 }
 
-// escapedBound is an upper bound of the character that follows a backslash at the end of a range.
+// escapedBound returns an upper bound on the code point of an escape that ends a character range. The argument is the
+// text after the backslash.
 func escapedBound(escape string) uint64 {
 	const firstSurrogate, lastOctal = 0xd800, 0o777
 	if hex, ok := strings.CutPrefix(escape, "u"); ok && len(hex) >= 4 {
@@ -107,9 +109,9 @@ func stepsOf(re *syntax.Regexp) int {
 	})
 }
 
-// statesOf returns how many states of an expression can be active at one input character. A literal has one active
-// state for each position at which it could start again. A state counts several times if it searches a table, as it
-// does for a large class or for case folding beyond ASCII.
+// statesOf returns how many NFA states of an expression can be active at one input character. A literal has one active
+// state for each occurrence of its first character, where a new match could start. A state is weighted more heavily if
+// it searches a table, as it does for a large character class or for case folding beyond ASCII.
 func statesOf(re *syntax.Regexp) int {
 	const smallClass, tableStates = 8, 3 // a class of up to four ranges (8 bounds) is scanned linearly
 	return measure(re, func(leaf *syntax.Regexp) (states int) {
@@ -149,7 +151,7 @@ func measure(re *syntax.Regexp, leaf func(*syntax.Regexp) int) int {
 // byteWork is the work of matching an expression against one byte of a text.
 func byteWork(re *syntax.Regexp) int64 {
 	plain := func(re *syntax.Regexp) bool { return re.Op == syntax.OpLiteral && re.Flags&syntax.FoldCase == 0 }
-	if plain(re) || isPrefix(re) { // "contains" and "starts with" of the SDKs
+	if plain(re) || isPrefix(re) { // the SDKs' "contains" and "starts with" conditions, which need no NFA
 		return 1
 	}
 	return stepWork * int64(statesOf(re)+2)
@@ -158,7 +160,7 @@ func byteWork(re *syntax.Regexp) int64 {
 // weight measures the cost of comparing a value.
 type weight struct {
 	work  int64 // work to compare each of its parts once
-	parts int64
+	parts int64 // the number of scalars, lists and objects in the value, including itself
 	bytes int64 // total length of its strings
 }
 
@@ -184,7 +186,8 @@ func (w *weight) add(v any) {
 	}
 }
 
-// work returns an upper bound on the cost of evaluating the condition against a column.
+// work returns an upper bound on the cost of evaluating the condition against the value of a document's top-level
+// field.
 func (f *field) work(column any) int64 {
 	if len(f.at) == 1 && (f.op == present || f.op == size) {
 		return conditionWork
@@ -224,7 +227,7 @@ func operandWork(v any) (work int64) {
 	return work
 }
 
-// geoWork is the work of measuring the distances to the points of a column.
+// geoWork returns the work of measuring the distances to the geographic points in a value.
 func geoWork(column any) int64 {
 	var w weight
 	w.add(column)
