@@ -12,14 +12,19 @@ import (
 	"github.com/quorate/quorate/shard/document"
 )
 
+// A class is a LeanCloud collection of objects, and its table ([objectTable]) is an in-memory copy of the object fields
+// (columns) that searches use. A build adds to it in the background. It either loads the table or more columns from the
+// store, or sorts an index from columns that are already loaded.
+
 const (
-	// maxClassColumns and maxClassIndexes bound a table's columns and indexes, including the permanent ones. At the
-	// limit, a new one can replace one that no search has used for replaceAfter.
+	// maxClassColumns and maxClassIndexes bound a table's columns and indexes, including those that every table has. At
+	// the limit, a new one can replace one that no search has used for replaceAfter.
 	maxClassColumns = 32
 	maxClassIndexes = 32
 	replaceAfter    = time.Minute
 
-	// A build yields its processor after turnWork units of work. A unit is about a nanosecond.
+	// Builds take turns on a limited number of processors. A build's turn ends after turnWork units of work. A unit is
+	// about a nanosecond.
 	turnWork = 10_000_000
 	readWork = 2500 // to read one object, plus byteWork for each of its bytes
 	byteWork = 4
@@ -38,7 +43,7 @@ type needs struct {
 	indexes []indexSpec
 }
 
-// loads reports whether meeting the needs requires reading objects from the store.
+// loads reports whether building these parts requires reading objects from the store.
 func (n *needs) loads() bool { return n.table || len(n.columns) > 0 }
 
 func (n *needs) none() bool { return !n.loads() && len(n.indexes) == 0 }
@@ -100,9 +105,10 @@ func (c *class) buildAll() {
 	}
 }
 
-// evictAfter returns how long an index must have been unused before a step may evict it. A column load may evict any
-// index, because a search without its index is only slow, while one without its columns may be refused. The exception
-// is a class that has already proved too large, which would otherwise evict all indexes on every attempt.
+// evictAfter returns how long an index must have been unused before a step may evict it. A step that loads columns may
+// evict any index. That is because a search without its index is only slow, whereas a search without its columns may be
+// refused. The exception is a class whose last load already ran out of memory. Otherwise it would evict all indexes on
+// every attempt.
 func (c *class) evictAfter(step needs) time.Duration {
 	c.set.mu.Lock()
 	defer c.set.mu.Unlock()
@@ -124,7 +130,7 @@ func (c *class) nextStep() (step needs, ok bool) {
 	case w.loads():
 		step, *w = needs{table: w.table, columns: w.columns}, needs{indexes: w.indexes}
 		if q.pending == nil {
-			q.pending = map[string]struct{}{} // track changes from before the first read
+			q.pending = map[string]struct{}{} // start recording changes before the first object is read
 		}
 	default:
 		step, w.indexes = needs{indexes: w.indexes[:1]}, w.indexes[1:]
@@ -159,7 +165,7 @@ func (c *class) finishStep(step needs, err error) {
 
 // load reads the class into a new table.
 func (c *class) load(b *build, columns []string) error {
-	columns = slices.DeleteFunc(columns, permanent)
+	columns = slices.DeleteFunc(columns, isPermanent)
 	t := newObjectTable(columns[:min(len(columns), maxClassColumns/2)])
 	all := slices.Collect(maps.Values(t.columns))
 	var failed error
@@ -172,7 +178,7 @@ func (c *class) load(b *build, columns []string) error {
 	if err = cmp.Or(failed, err); err != nil {
 		return err
 	}
-	t.indexes = []*sorted{newSorted(indexSpec{}, t.columns)}
+	t.indexes = []*sortedIndex{newSorted(indexSpec{}, t.columns)}
 	if err := t.indexes[0].fill(t.ids, b); err != nil {
 		return err
 	}
@@ -187,8 +193,8 @@ func (c *class) load(b *build, columns []string) error {
 
 // loadColumns adds columns to the table.
 func (c *class) loadColumns(b *build, names []string) error {
-	var ids *values
-	var added []*values
+	var ids *columnData
+	var added []*columnData
 	var slotErr error
 	defer c.forgetSnapshot()
 	err := c.change(func() {
@@ -221,7 +227,7 @@ func (c *class) loadColumns(b *build, names []string) error {
 }
 
 // scanRows scans the class, and calls f for each object that has a row. It stops at the first error.
-func (c *class) scanRows(ids *values, f func(row uint32, d *document.Document) error) (failed error) {
+func (c *class) scanRows(ids *columnData, f func(row uint32, d *document.Document) error) (failed error) {
 	var next uint32 // most objects come in row order
 	err := c.set.st.Documents.Each(c.app, c.name, func(d *document.Document) bool {
 		row, known := next, string(ids.record(next).Key(0)[1:]) == d.ID
@@ -243,9 +249,9 @@ func (c *class) scanRows(ids *values, f func(row uint32, d *document.Document) e
 	return cmp.Or(failed, err)
 }
 
-// newColumns creates empty columns for the names that the table lacks. It evicts unused columns to free slots, and
-// stops with errNoSlot if it cannot.
-func (t *objectTable) newColumns(names []string) (added []*values, err error) {
+// newColumns creates empty columns for the names that the table lacks. If the table is at maxClassColumns, it evicts
+// unused columns. If there are none to evict, it stops with errNoSlot.
+func (t *objectTable) newColumns(names []string) (added []*columnData, err error) {
 	for _, name := range names {
 		if t.columns[name] != nil {
 			continue
@@ -263,7 +269,7 @@ func (t *objectTable) newColumns(names []string) (added []*values, err error) {
 }
 
 // readRows calls f with the object of each row, or with nil if it was deleted. It stops at the first error.
-func (c *class) readRows(ids *values, all iter.Seq[uint32], f func(row uint32, d *document.Document) error) (failed error) {
+func (c *class) readRows(ids *columnData, all iter.Seq[uint32], f func(row uint32, d *document.Document) error) (failed error) {
 	var rows []uint32
 	var names []string
 	flush := func() {
@@ -290,7 +296,7 @@ func (c *class) readRows(ids *values, all iter.Seq[uint32], f func(row uint32, d
 
 // addColumns rereads the rows that were written during a build, and adds the new columns to the table. The caller holds
 // c.writer.
-func (c *class) addColumns(b *build, added []*values) error {
+func (c *class) addColumns(b *build, added []*columnData) error {
 	t := c.table
 	err := c.readRows(t.ids, maps.Keys(t.changed), func(row uint32, d *document.Document) error {
 		b.encoder.reset(d)
@@ -313,9 +319,9 @@ func (c *class) addColumns(b *build, added []*values) error {
 
 // sort adds an index to the table.
 func (c *class) sort(b *build, spec indexSpec) error {
-	var live, s *sorted
+	var live, s *sortedIndex
 	var slotErr error
-	snapshots := map[string]*values{}
+	snapshots := map[string]*columnData{}
 	defer c.forgetSnapshot()
 	err := c.change(func() {
 		t := c.table
@@ -358,9 +364,10 @@ func (t *objectTable) makeIndexSlot() error {
 	return nil
 }
 
-// addIndex adds s, an index built from snapshots, to the table. It switches s to the columns of live, and reindexes the
-// rows that changed since the snapshots.
-func (t *objectTable) addIndex(s, live *sorted) {
+// addIndex adds the index s to the table. It was sorted from snapshots of its columns. The parameter live is an empty
+// index with the same spec, which refers to the table's real columns. addIndex switches s to those columns, and
+// reindexes the rows that changed since the snapshots.
+func (t *objectTable) addIndex(s, live *sortedIndex) {
 	if now := newSorted(s.indexSpec, t.columns); now == nil || now.zone != live.zone || !slices.Equal(now.columns, live.columns) {
 		return // a column was evicted meanwhile
 	}
@@ -379,7 +386,7 @@ func (t *objectTable) addIndex(s, live *sorted) {
 	t.indexes = append(t.indexes, s)
 }
 
-// change runs f while holding both c.writer and c.mu, and then applies the pending changes.
+// change runs f while holding both c.writer and c.mu. It then reads the objects that have changed into the table.
 func (c *class) change(f func()) error {
 	return c.write(c.ctx, func() error {
 		c.mu.Lock()
@@ -396,14 +403,14 @@ func (c *class) forgetSnapshot() {
 }
 
 // build is one step of building a class's table. It reserves part of the node's index memory, and takes turns with
-// other builds on the processors available to them.
+// other builds on the processors.
 type build struct {
 	ctx  context.Context //nolint:containedctx // the class's context
-	room *Room
+	room *Room           // the node's memory budget for indexes
 	// evictAfter is how long an index must have been unused before this build may evict it.
 	evictAfter time.Duration
 
-	running bool
+	running bool  // it is this build's turn
 	work    int64 // work done in this turn
 	bytes   int64 // memory reserved
 	encoder encoder
@@ -452,7 +459,7 @@ func (b *build) reserve(bytes int64) error {
 }
 
 // setRow sets the records of an object in columns that are being built.
-func (b *build) setRow(row uint32, d *document.Document, columns []*values) error {
+func (b *build) setRow(row uint32, d *document.Document, columns []*columnData) error {
 	b.encoder.reset(d)
 	more, work := int64(0), int64(readWork)
 	for _, v := range columns {

@@ -14,17 +14,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+// A class is a LeanCloud collection of objects. Its table ([objectTable]) is an in-memory copy of the object fields
+// (columns) that searches use, with indexes on them. When objects change, only their IDs are recorded. The next search
+// first reads those objects into the table.
+
 const (
-	// drainAt is how many changed objects may wait for the next search. From that number on, they are read in the
-	// background.
+	// drainAt is the number of changed objects at which they are read in the background, instead of waiting for the
+	// next search.
 	drainAt = 256
 	// maxPending is the maximum number of changed objects that may wait, for example during the first load of the
 	// class. Above it, the table is dropped, and the next search starts a new one.
 	maxPending = 250_000
 	// maxClassBytes bounds one table, whose offsets have 32 bits.
 	maxClassBytes = 3 << 30
-	// scanThreshold is the number of objects from which scanning the class loads a column faster than reading the
-	// objects by ID. A scan has a fixed cost for each slot of the shard.
+	// scanThreshold chooses how a column is loaded. If a class has at least this many objects, it is scanned. Otherwise
+	// its objects are read by ID, because a scan has a fixed cost for each hash slot of the shard.
 	scanThreshold = 200_000
 	// readBatch is how many objects are read through one view of the store.
 	readBatch = 256
@@ -33,7 +37,7 @@ const (
 // classSet holds the tables of one replica's classes.
 type classSet struct {
 	st     *state.State
-	room   *Room
+	room   *Room // the node's memory budget for indexes
 	builds *sync.WaitGroup
 
 	scanFrom int // see [scanThreshold]
@@ -70,19 +74,19 @@ type class struct {
 // classQueue is the pending work of a class.
 type classQueue struct {
 	pending  map[string]struct{} // ids of the objects that have changed since the table read them
-	draining bool
+	draining bool                // a goroutine is running [class.drain]
 
-	wanted   needs
+	wanted   needs // the columns and indexes that wait to be built
 	building bool
 	progress chan struct{} // closed and replaced after each step of a build
 
 	loadsAfter time.Time    // after a failed load, no load starts before this time
 	failed     []failedSort // at most maxClassIndexes
 	full       bool         // the last load of the table or a column ran out of memory
-	held       int          // the table's share of the Room, in entries
+	held       int          // the table's share of the memory budget, in units of entryBytes
 }
 
-// failedSort is an index that could not be built for lack of memory or of a slot.
+// failedSort is an index that could not be built, because memory was short or the table had too many indexes.
 type failedSort struct {
 	spec  indexSpec
 	after time.Time // when it may be tried again
@@ -164,7 +168,7 @@ func (s *classSet) close() {
 	s.lead(false)
 }
 
-// applied notes the objects that an entry has changed.
+// applied records the objects that a Raft log entry has changed.
 func (s *classSet) applied(keys []document.Key) {
 	if len(keys) == 0 {
 		return
@@ -262,7 +266,7 @@ func (c *class) read(ids []string, f func(i int, d *document.Document)) error {
 	return err
 }
 
-// account charges the table's current size to the Room. The caller holds c.writer.
+// account charges the table's current size to the node's memory budget. The caller holds c.writer.
 func (c *class) account() {
 	if c.table == nil {
 		return
@@ -316,8 +320,8 @@ func (s *classSet) oldest() (oldest *class, used time.Time) {
 }
 
 // removeOldest removes the least recently used column or index, if it was last used before the given time. If only
-// permanent ones are left, it drops the whole table instead. It returns true if it removed something and the class
-// still exists.
+// those are left that every table must have, it drops the whole table instead. It returns true if it removed something
+// and the class still exists.
 func (c *class) removeOldest(before time.Time) (removed bool) {
 	_ = c.write(c.ctx, func() error { // fails only if the class was dropped
 		c.mu.Lock()

@@ -11,26 +11,26 @@ import (
 	"github.com/quorate/quorate/node/lean/where"
 )
 
-// column is the B-tree index of one column. It orders conversations by the keys of their values or, for a time column,
-// by their time.
+// column is the B-tree index of one column, which is a field of a conversation. It orders conversations by the keys
+// ([where.Key]) of their values in that column. If the column holds times, it orders them by time instead.
 type column struct {
 	name     string
-	times    bool // this is a time column
-	order    any  // see [orderOf]
-	listings map[string]listing
-	size     int // number of items, with at least one for each conversation
+	isTime   bool               // this is a time column
+	tree     any                // the B-tree; see [treeOf]
+	listings map[string]listing // by conversation ID
+	size     int                // number of items in the tree, plus one for each conversation that has no key
 	lastUsed time.Time
 }
 
-// orderOf returns a column's tree. If a field or a method named its type, every package that
-// reaches an [Index] would compile btree's generic code again.
-func orderOf(c *column) *btree.BTreeG[treeItem] { return c.order.(*btree.BTreeG[treeItem]) }
+// treeOf returns a column's B-tree. The field has the type any to save compile time. If a field or a method named the
+// tree's type, every package that depends on [Index] would compile btree's generic code again.
+func treeOf(c *column) *btree.BTreeG[treeItem] { return c.tree.(*btree.BTreeG[treeItem]) }
 
 // treeItem is one entry of a column's tree.
 type treeItem struct {
 	key where.Key
-	at  int64
-	id  string
+	at  int64  // the time in milliseconds, in a time column
+	id  string // the conversation's ID
 }
 
 // listing holds the keys or the time under which a conversation is indexed.
@@ -47,31 +47,31 @@ const degree = 32 // the degree of the B-trees
 
 func newColumn(name string, times bool) *column {
 	return &column{
-		name: name, times: times, lastUsed: time.Now(), listings: map[string]listing{},
-		order: btree.NewG(degree, func(a, b treeItem) bool { return a.compare(b) < 0 }),
+		name: name, isTime: times, lastUsed: time.Now(), listings: map[string]listing{},
+		tree: btree.NewG(degree, func(a, b treeItem) bool { return a.compare(b) < 0 }),
 	}
 }
 
-// The time columns that every row has.
+// The time columns that every conversation and object has.
 const (
 	columnCreated = "createdAt"
 	columnUpdated = "updatedAt"
 )
 
-// never stands for a missing time. It sorts before all real times.
-const never = math.MinInt64
+// noTime stands for a missing time. It sorts before all real times.
+const noTime = math.MinInt64
 
-// add indexes a conversation, and returns how many entries it takes.
+// add indexes a conversation, and returns by how much c.size grew.
 func (c *column) add(d row) int {
 	var l listing
 	id := d.id()
-	if c.times {
+	if c.isTime {
 		l.at = d.time(c.name)
-		orderOf(c).ReplaceOrInsert(treeItem{at: l.at, id: id})
+		treeOf(c).ReplaceOrInsert(treeItem{at: l.at, id: id})
 	} else {
 		l.keys = d.keys(c.name)
 		for _, key := range l.keys {
-			orderOf(c).ReplaceOrInsert(treeItem{key: key, id: id})
+			treeOf(c).ReplaceOrInsert(treeItem{key: key, id: id})
 		}
 	}
 	c.listings[id] = l
@@ -80,27 +80,27 @@ func (c *column) add(d row) int {
 	return n
 }
 
-// remove removes a conversation, and returns how many entries it took.
+// remove removes a conversation, and returns by how much c.size shrank.
 func (c *column) remove(id string) int {
 	l, ok := c.listings[id]
 	if !ok {
 		return 0
 	}
 	delete(c.listings, id)
-	if c.times {
-		orderOf(c).Delete(treeItem{at: l.at, id: id})
+	if c.isTime {
+		treeOf(c).Delete(treeItem{at: l.at, id: id})
 	}
 	for _, key := range l.keys {
-		orderOf(c).Delete(treeItem{key: key, id: id})
+		treeOf(c).Delete(treeItem{key: key, id: id})
 	}
 	n := max(len(l.keys), 1)
 	c.size -= n
 	return n
 }
 
-// under calls f for each item with the given key, until f returns false.
-func (c *column) under(key where.Key, f func(treeItem) bool) {
-	orderOf(c).AscendGreaterOrEqual(treeItem{key: key, at: math.MinInt64}, func(p treeItem) bool { return p.key == key && f(p) })
+// eachWithKey calls f for each item with the given key, until f returns false.
+func (c *column) eachWithKey(key where.Key, f func(treeItem) bool) {
+	treeOf(c).AscendGreaterOrEqual(treeItem{key: key, at: math.MinInt64}, func(p treeItem) bool { return p.key == key && f(p) })
 }
 
 // between calls f for each item in an inclusive time range, until f returns false. The order is ascending, or
@@ -111,22 +111,22 @@ func (c *column) between(from, upto int64, down bool, f func(treeItem) bool) {
 	}
 	lo := treeItem{at: from}
 	if !down {
-		orderOf(c).AscendGreaterOrEqual(lo, func(p treeItem) bool { return p.at <= upto && f(p) })
+		treeOf(c).AscendGreaterOrEqual(lo, func(p treeItem) bool { return p.at <= upto && f(p) })
 		return
 	}
 	back := func(p treeItem) bool { return p.at >= from && f(p) }
 	if upto == math.MaxInt64 {
-		orderOf(c).Descend(back)
+		treeOf(c).Descend(back)
 		return
 	}
-	orderOf(c).DescendLessOrEqual(treeItem{at: upto + 1}, back)
+	treeOf(c).DescendLessOrEqual(treeItem{at: upto + 1}, back)
 }
 
 // count counts the items with the given keys, and stops early at the limit.
 func (c *column) count(keys []where.Key, limit int) int {
 	n := 0
 	for _, key := range keys {
-		c.under(key, func(treeItem) bool {
+		c.eachWithKey(key, func(treeItem) bool {
 			n++
 			return n < limit
 		})

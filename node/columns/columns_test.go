@@ -215,9 +215,9 @@ func TestFindsTheSame(t *testing.T) {
 		}
 	}
 	held := 0
-	for _, c := range w.x.apps["app"].columns {
+	for _, c := range w.x.groups["app"].columns {
 		held += c.size
-		if n := orderOf(c).Len(); n > c.size {
+		if n := treeOf(c).Len(); n > c.size {
 			t.Errorf("%s has %d places, and counts %d", c.name, n, c.size)
 		}
 	}
@@ -230,7 +230,7 @@ func TestFindsTheSame(t *testing.T) {
 // changed before it, also if that was nothing.
 func TestTakenChangesStay(t *testing.T) {
 	w := newWorld(t)
-	w.x.watch("app")
+	w.x.startRecording("app")
 	for round := range 3 {
 		taken, ok := w.x.takeChanges("app")
 		w.create(rand.New(rand.NewPCG(5, 6)))
@@ -326,14 +326,14 @@ func TestGivesUp(t *testing.T) {
 				t.Errorf("used: %v", used)
 			}
 			w.x.Await()
-			if w.x.apps["app"].failed.IsZero() == (name != "other rows") {
-				t.Errorf("failed at %v", w.x.apps["app"].failed)
+			if w.x.groups["app"].failed.IsZero() == (name != "other rows") {
+				t.Errorf("failed at %v", w.x.groups["app"].failed)
 			}
 			if (name == "too large") != w.x.Full("app") {
 				t.Errorf("full: %v", w.x.Full("app"))
 			}
-			if name != "other rows" && (w.x.held != 0 || w.x.room.held.Load() != 0 || w.x.watching.Load()) {
-				t.Errorf("%d entries, watching %v", w.x.held, w.x.watching.Load())
+			if name != "other rows" && (w.x.held != 0 || w.x.room.held.Load() != 0 || w.x.recording.Load()) {
+				t.Errorf("%d entries, watching %v", w.x.held, w.x.recording.Load())
 			}
 		})
 	}
@@ -347,7 +347,7 @@ func TestRoom(t *testing.T) {
 		q, o := parse(t, fmt.Sprintf(`{%q:1}`, column), "")
 		w.candidates(q, o)
 		w.x.Await()
-		return w.x.apps["app"].columns[column] != nil
+		return w.x.groups["app"].columns[column] != nil
 	}
 	for i := range maxColumns {
 		if !ask(fmt.Sprint("column", i)) {
@@ -357,9 +357,9 @@ func TestRoom(t *testing.T) {
 	if ask("another") {
 		t.Error("there is no bound")
 	}
-	one := w.x.apps["app"].columns["column3"]
+	one := w.x.groups["app"].columns["column3"]
 	one.lastUsed = one.lastUsed.Add(-2 * idleTimeout)
-	if !ask("another") || w.x.apps["app"].columns["column3"] != nil {
+	if !ask("another") || w.x.groups["app"].columns["column3"] != nil {
 		t.Error("it does not take the place of one that nobody asks for")
 	}
 }
@@ -390,7 +390,7 @@ func TestSharedRoom(t *testing.T) {
 		q, o := parse(t, `{"color":"red"}`, "")
 		w.candidates(q, o)
 		w.x.Await()
-		return w.x.apps["app"].columns["color"] != nil
+		return w.x.groups["app"].columns["color"] != nil
 	}
 	if !ask(one) {
 		t.Fatal("there is no index")
@@ -404,15 +404,15 @@ func TestSharedRoom(t *testing.T) {
 	if held := room.held.Load(); held != int64(one.x.held) {
 		t.Errorf("%d values are held, of them %d are there", held, one.x.held)
 	}
-	one.x.apps["app"].columns["color"].lastUsed = time.Now().Add(-2 * idleTimeout)
+	one.x.groups["app"].columns["color"].lastUsed = time.Now().Add(-2 * idleTimeout)
 	q, o := parse(t, `{"level":1}`, "") // any search of the shard looks
 	one.candidates(q, o)
 	one.x.Await()
-	if one.x.apps["app"].columns["color"] != nil {
+	if one.x.groups["app"].columns["color"] != nil {
 		t.Error("what nobody asks for has its room still")
 	}
 	one.x.Close()
-	other.x.apps["app"].failed = time.Now().Add(-2 * fullBackoff)
+	other.x.groups["app"].failed = time.Now().Add(-2 * fullBackoff)
 	if !ask(other) || other.x.Full("app") {
 		t.Error("there is still no room")
 	}
@@ -425,10 +425,10 @@ func TestOthersMakeRoom(t *testing.T) {
 	ask := func(w *world) bool {
 		w.candidates(q, o)
 		w.x.Await()
-		return w.x.apps["app"].columns["color"] != nil
+		return w.x.groups["app"].columns["color"] != nil
 	}
 	for name, leave := range map[string]func(x *Index){
-		"nobody asks":    func(x *Index) { x.apps["app"].columns["color"].lastUsed = time.Now().Add(-2 * idleTimeout) },
+		"nobody asks":    func(x *Index) { x.groups["app"].columns["color"].lastUsed = time.Now().Add(-2 * idleTimeout) },
 		"another leads":  func(x *Index) { x.Lead(false) },
 		"another closes": func(x *Index) { x.Close() },
 	} {
@@ -484,7 +484,7 @@ func TestOutgrown(t *testing.T) {
 		other.x.Await()
 	}
 	for column, want := range map[string]bool{"color": true, "level": false} {
-		if got := one.x.apps["app"].columns[column] != nil; got != want || other.x.apps["app"].columns[column] == nil {
+		if got := one.x.groups["app"].columns[column] != nil; got != want || other.x.groups["app"].columns[column] == nil {
 			t.Errorf("column %s is there: %v", column, got)
 		}
 	}
@@ -499,8 +499,8 @@ func TestLead(t *testing.T) {
 		w.x.Lead(leads)
 		w.candidates(q, o)
 		w.x.Await()
-		if got := w.x.apps["app"].columns["color"] != nil; got != leads || w.x.watching.Load() != leads {
-			t.Errorf("leads: %v, an index: %v, watching: %v", leads, got, w.x.watching.Load())
+		if got := w.x.groups["app"].columns["color"] != nil; got != leads || w.x.recording.Load() != leads {
+			t.Errorf("leads: %v, an index: %v, watching: %v", leads, got, w.x.recording.Load())
 		}
 	}
 }

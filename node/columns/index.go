@@ -12,11 +12,12 @@ import (
 )
 
 const (
-	// maxColumns is how many columns of one app can be indexed. A new column can replace one that no search has used
-	// for idleTimeout.
+	// maxColumns is how many columns (fields) of one app's conversations can be indexed. A new column can replace one
+	// that no search has used for idleTimeout.
 	maxColumns  = 16
 	idleTimeout = 10 * time.Minute
-	// maxGroups is how many groups can have an index, including indexes not yet built.
+	// maxGroups is how many groups can have an index, including indexes not yet built. A [Group] is the scope of a
+	// search, usually the conversations of one app.
 	maxGroups = 4096
 	// maxChanged is how many changed conversations may wait for the next search. Above it, the app's index is dropped.
 	maxChanged = 20_000
@@ -28,25 +29,26 @@ const (
 
 // Index is the index of one replica. Its methods may be called from any goroutine.
 //
-// It is in memory because the cluster learns which columns an app queries only when it queries them. An
-// index on disk would have to be declared in advance, and would cost a command in another slot for each
-// value written. Stored under each row's own slot instead, it would have to be read in 65,536 places.
-// The price is one scan of the rows after a restart.
+// It is in memory because apps do not declare which columns they will query. An index on disk would have to be declared
+// in advance. It would also fit badly with how data is spread over the cluster's 65,536 hash slots. If an index entry
+// were stored in the slot of its value, each write would need a second command, in another slot. If it were stored in
+// the slot of its conversation, a search would have to read all slots. The price of keeping the index in memory is one
+// scan of the data after a restart.
 type Index struct {
-	rows   rows
-	room   *Room
+	rows   rowSource
+	room   *Room           // the node's memory budget for indexes
 	ctx    context.Context //nolint:containedctx // canceled by Close, which stops the builds
 	stop   context.CancelFunc
 	builds sync.WaitGroup
 
-	classes classSet // the tables that [Index.Open] searches
+	classes classSet // the indexes of stored objects, which [Index.Open] searches
 
-	watching atomic.Bool // changes are being recorded for at least one app
-	follower atomic.Bool // the replica is not the leader, so it is not searched
+	recording atomic.Bool // changes are being recorded for at least one app
+	follower  atomic.Bool // the replica is not the leader, so it is not searched
 
 	mu         sync.RWMutex // read-locked while a search walks an index
-	apps       map[Group]*table
-	held       int    // total entries of all apps
+	groups     map[Group]*groupIndex
+	held       int    // the memory that all groups use, in units of entryBytes
 	generation uint64 // the generation of the state that is indexed: see [state.State.Reloads]
 
 	changes struct {
@@ -61,12 +63,12 @@ type changes struct {
 	lost bool // there were more than maxChanged, so the IDs were discarded
 }
 
-// table is the index of one app.
-type table struct {
+// groupIndex is the index of one group, such as an app's conversations.
+type groupIndex struct {
 	columns            map[string]*column
 	building           bool
 	built              chan struct{}       // closed when the current build has finished or failed
-	changedDuringBuild map[string]struct{} // changes that searches consumed during the build, which the new columns still need
+	changedDuringBuild map[string]struct{} // IDs that changed during the build and were applied only to the old columns
 	failed             time.Time           // when the index last failed or was dropped
 	full               bool                // that failure was for lack of memory
 }
@@ -74,11 +76,12 @@ type table struct {
 // New returns an empty index of a state's conversations.
 func New(st *state.State, in *Room) *Index { return newIndex(st, conversations{st}, in) }
 
-// NewObjects returns an empty index of the objects of apps' own classes. Search it with [Index.Open].
+// NewObjects returns an empty index of the objects that apps store in LeanCloud classes (collections). Search it with
+// [Index.Open].
 func NewObjects(st *state.State, in *Room) *Index { return newIndex(st, objects{st}, in) }
 
-func newIndex(st *state.State, of rows, in *Room) *Index {
-	x := &Index{rows: of, room: in, apps: map[Group]*table{}}
+func newIndex(st *state.State, of rowSource, in *Room) *Index {
+	x := &Index{rows: of, room: in, groups: map[Group]*groupIndex{}}
 	x.classes = classSet{st: st, room: in, builds: &x.builds, scanFrom: scanThreshold, of: map[className]*class{}}
 	x.ctx, x.stop = context.WithCancel(context.Background())
 	x.changes.of = map[Group]*changes{}
@@ -119,11 +122,11 @@ func (x *Index) Close() {
 // Await waits until all builds have finished. No search may run concurrently.
 func (x *Index) Await() { x.builds.Wait() }
 
-// Applied records the changes of a log entry. It must be called for every entry, after its changes can be read and
+// Applied records the changes of a Raft log entry. It must be called for every entry, after its changes can be read and
 // before it is reported as applied.
 func (x *Index) Applied(a state.Applied) {
 	x.classes.applied(a.Documents)
-	if !x.watching.Load() {
+	if !x.recording.Load() {
 		return
 	}
 	x.changes.Lock()
@@ -142,19 +145,19 @@ func (x *Index) note(g Group, id string) {
 	}
 }
 
-// watch starts recording the changes of an app.
-func (x *Index) watch(app Group) {
+// startRecording starts recording the changes of an app.
+func (x *Index) startRecording(app Group) {
 	x.changes.Lock()
 	defer x.changes.Unlock()
 	x.changes.of[app] = &changes{ids: map[string]struct{}{}}
-	x.watching.Store(true)
+	x.recording.Store(true)
 }
 
-func (x *Index) unwatch(app Group) {
+func (x *Index) stopRecording(app Group) {
 	x.changes.Lock()
 	defer x.changes.Unlock()
 	delete(x.changes.of, app)
-	x.watching.Store(len(x.changes.of) > 0)
+	x.recording.Store(len(x.changes.of) > 0)
 }
 
 // takeChanges returns and clears the IDs that have changed since the last call. It returns false if the changes were
@@ -179,10 +182,10 @@ func (x *Index) takeChanges(app Group) (map[string]struct{}, bool) {
 // that an index has been built.
 //
 // The limit is the number of matches wanted from the start of the order. If it is small compared with the number of
-// candidates, Visit walks the index of the sort column.
+// candidates, Visit iterates over the index of the sort column.
 //
-// The query's bounds must not use columns that the caller may not see. The only such column is the list of members who
-// muted notifications, and it is never indexed.
+// An index lookup must not reveal a column that the caller may not see. The only such column is the list of members who
+// muted notifications, so that column is never indexed.
 func (x *Index) Visit(app Group, q *where.Query, o where.Order, limit int, f func(Candidate) bool) bool {
 	a := x.planVisit(q, o)
 	a.limit = limit
@@ -190,10 +193,11 @@ func (x *Index) Visit(app Group, q *where.Query, o where.Order, limit int, f fun
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	if x.room.over() && x.searchable() {
-		// Eviction waits for running searches. It starts under the lock, so that it waits for this one too.
+		// Eviction needs the write lock, so it waits for running searches. It is started while this search holds the
+		// read lock, so that it cannot evict the columns that this search is about to use.
 		x.builds.Go(x.room.shrink)
 	}
-	t := x.apps[app]
+	t := x.groups[app]
 	return indexed && t != nil && a.visit(t, f) // t is nil if it was evicted for another group
 }
 
@@ -201,7 +205,7 @@ func (x *Index) Visit(app Group, q *where.Query, o where.Order, limit int, f fun
 func (x *Index) Built(ctx context.Context, g Group) bool {
 	x.mu.RLock()
 	var built chan struct{}
-	t := x.apps[g]
+	t := x.groups[g]
 	if t != nil && t.building {
 		built = t.built
 	}
@@ -222,11 +226,12 @@ func (x *Index) Built(ctx context.Context, g Group) bool {
 func (x *Index) Full(g Group) bool {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
-	t := x.apps[g]
+	t := x.groups[g]
 	return t != nil && t.full
 }
 
-// account adds to the number of entries held, in both the index and the Room. The number may be negative.
+// account adds to the memory use recorded in both the index and the node's budget. The number is in units of
+// entryBytes, and may be negative.
 func (x *Index) account(more int) {
 	x.held += more
 	x.room.add(more)
@@ -241,37 +246,37 @@ func (x *Index) refresh(app Group, a *visitPlan) bool {
 		x.dropAll()
 		x.generation = generation
 	}
-	t := x.apps[app]
+	t := x.groups[app]
 	if t == nil {
 		x.evictGroups()
-		t = &table{columns: map[string]*column{}}
-		x.apps[app] = t
+		t = &groupIndex{columns: map[string]*column{}}
+		x.groups[app] = t
 	}
 	if len(t.columns) > 0 && !x.applyChanges(app, t) {
 		x.drop(app, t)
 		t.failed = time.Now()
 	}
 	x.evictIdle()
-	x.begin(app, t, a.wants(t))
+	x.startBuild(app, t, a.wantedColumns(t))
 	return len(t.columns) > 0
 }
 
 // evictGroups drops all groups without a running build, once there are maxGroups of them.
 func (x *Index) evictGroups() {
-	if len(x.apps) < maxGroups {
+	if len(x.groups) < maxGroups {
 		return
 	}
-	for g, t := range x.apps {
+	for g, t := range x.groups {
 		if !t.building {
 			x.drop(g, t)
-			delete(x.apps, g)
+			delete(x.groups, g)
 		}
 	}
 }
 
 // applyChanges reindexes the conversations that have changed since the last search. It returns false if the index can
 // no longer be kept up to date.
-func (x *Index) applyChanges(app Group, t *table) bool {
+func (x *Index) applyChanges(app Group, t *groupIndex) bool {
 	ids, ok := x.takeChanges(app)
 	if !ok {
 		return false
@@ -282,7 +287,7 @@ func (x *Index) applyChanges(app Group, t *table) bool {
 	return x.reindexAll(app, t, ids)
 }
 
-func (x *Index) reindexAll(app Group, t *table, ids map[string]struct{}) bool {
+func (x *Index) reindexAll(app Group, t *groupIndex, ids map[string]struct{}) bool {
 	for id := range ids {
 		if !x.reindex(app, t, id) {
 			return false
@@ -292,7 +297,7 @@ func (x *Index) reindexAll(app Group, t *table, ids map[string]struct{}) bool {
 }
 
 // reindex reads a conversation, and updates its entries in all columns. It returns false if the read fails.
-func (x *Index) reindex(app Group, t *table, id string) bool {
+func (x *Index) reindex(app Group, t *groupIndex, id string) bool {
 	d, err := x.rows.read(app, id)
 	if err != nil {
 		return false
@@ -307,25 +312,25 @@ func (x *Index) reindex(app Group, t *table, id string) bool {
 }
 
 // drop discards an app's columns, except those that are still being built.
-func (x *Index) drop(app Group, t *table) {
+func (x *Index) drop(app Group, t *groupIndex) {
 	for _, c := range t.columns {
 		x.account(-c.size)
 	}
 	clear(t.columns)
 	if !t.building {
-		x.unwatch(app)
+		x.stopRecording(app)
 	}
 }
 
 func (x *Index) dropAll() {
-	for g, t := range x.apps {
+	for g, t := range x.groups {
 		x.drop(g, t)
 	}
 }
 
 // oldest returns the least recently used column, or nil if there is none.
 func (x *Index) oldest() (of Group, oldest *column) {
-	for g, t := range x.apps {
+	for g, t := range x.groups {
 		for _, c := range t.columns {
 			if oldest == nil || c.lastUsed.Before(oldest.lastUsed) {
 				of, oldest = g, c
@@ -343,7 +348,7 @@ func (x *Index) evictOldest() {
 	if c == nil {
 		return
 	}
-	t := x.apps[g]
+	t := x.groups[g]
 	x.account(-c.size)
 	delete(t.columns, c.name)
 	t.full, t.failed = true, time.Now()
@@ -352,14 +357,14 @@ func (x *Index) evictOldest() {
 	}
 }
 
-// begin starts to build the wanted columns that are not indexed yet.
-func (x *Index) begin(app Group, t *table, wants []string) {
+// startBuild starts to build the wanted columns that are not indexed yet.
+func (x *Index) startBuild(app Group, t *groupIndex, wants []string) {
 	missing := map[string]*column{}
 	for _, name := range wants {
 		if c := t.columns[name]; c != nil {
 			c.lastUsed = time.Now()
 		} else if len(missing) < maxColumns {
-			missing[name] = newColumn(name, x.rows.times(name))
+			missing[name] = newColumn(name, x.rows.isTime(name))
 		}
 	}
 	wait := rebuildBackoff
@@ -370,7 +375,7 @@ func (x *Index) begin(app Group, t *table, wants []string) {
 		return
 	}
 	if len(t.columns) == 0 {
-		x.watch(app) // record changes from before the first read
+		x.startRecording(app) // start recording changes before the first conversation is read
 	}
 	t.building, t.changedDuringBuild = true, map[string]struct{}{}
 	t.built = make(chan struct{})
@@ -385,7 +390,7 @@ func (x *Index) begin(app Group, t *table, wants []string) {
 func (x *Index) searchable() bool { return x.ctx.Err() == nil && !x.follower.Load() }
 
 // freeColumnSlots drops idle columns until the new ones fit within maxColumns, and reports whether they do.
-func (x *Index) freeColumnSlots(t *table, more int) bool {
+func (x *Index) freeColumnSlots(t *groupIndex, more int) bool {
 	for name, c := range t.columns {
 		if len(t.columns)+more > maxColumns && time.Since(c.lastUsed) > idleTimeout {
 			x.account(-c.size)
@@ -400,7 +405,7 @@ func (x *Index) evictIdle() {
 	if !x.room.scarce() {
 		return
 	}
-	for g, t := range x.apps {
+	for g, t := range x.groups {
 		for name, c := range t.columns {
 			if time.Since(c.lastUsed) > idleTimeout {
 				x.account(-c.size)
@@ -429,7 +434,7 @@ func (x *Index) build(app Group, columns map[string]*column) (ok, fits bool) {
 }
 
 // finish adds the newly built columns to the app's index, and applies the changes made during the build.
-func (x *Index) finish(app Group, t *table, columns map[string]*column, ok, full bool) {
+func (x *Index) finish(app Group, t *groupIndex, columns map[string]*column, ok, full bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	changed := t.changedDuringBuild

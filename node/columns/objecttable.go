@@ -10,43 +10,44 @@ import (
 	"github.com/quorate/quorate/shard/document"
 )
 
-// objectTable is the in-memory data of one class in one shard. It has a numbered row for each object, the columns that
-// searches have needed, and indexes of those columns.
+// objectTable is the in-memory data of one class (a LeanCloud collection of objects) in one shard. It has a numbered
+// row for each object, the columns (object fields) that searches have needed, and indexes of those columns.
 //
 // Approximate memory use:
 //
 //   - A row takes 62 bytes, including its ID, createdAt and the index by ID.
 //   - A number adds 9 to 15 bytes, and a date adds 15.
 //   - A string adds 7 plus its length, and 137 at most.
-//   - A pointer adds 9 plus the lengths of its ID and class.
-//   - A list adds 7. Each element adds 5 less than it would as a single value.
+//   - A LeanCloud Pointer adds 9 plus the lengths of its ID and class.
+//   - A list adds 7. Each element adds 5 bytes fewer than the same value would outside a list.
 //   - An ACL that is not public adds the readers' names, plus 2 or 3 bytes for each.
 //   - An index adds 8 bytes for each row, element or reader, and three times that during its build.
 //   - Spare capacity adds up to an eighth, or half in a column that changes often.
 //
-// Only a new column needs a read of the class. A new order of known columns is sorted from memory: a
-// search waits half a second for that, and then filters the rows without the index.
+// Only a new column requires reading the whole class from the store. A new index on existing columns is sorted in
+// memory. A search waits half a second for that, and then filters the rows without the index.
 type objectTable struct {
-	ids      *values // has no value for a free row
-	columns  map[string]*values
-	versions []uint32 // by row: the low bits of its object's version
-	free     []uint32
-	live     int
-	indexes  []*sorted // the first is by id
+	ids      *columnData // the column of object IDs; it has no value for a free row
+	columns  map[string]*columnData
+	versions []uint32       // by row: the low bits of its object's version
+	free     []uint32       // the rows of deleted objects, for reuse
+	live     int            // the number of rows in use
+	indexes  []*sortedIndex // the first is by id
 
-	// changed holds the rows written since a build took its snapshot. It is nil if no build has a snapshot.
+	// The field changed holds the rows written since a background build took its snapshot of some columns. It is nil if
+	// no build has a snapshot.
 	changed map[uint32]struct{}
 	encoder encoder
 }
 
-// permanent reports whether a column is one that every table always has. Nearly all searches need these.
-func permanent(column string) bool {
+// isPermanent reports whether a column is one that every table always has. Nearly all searches need these.
+func isPermanent(column string) bool {
 	return column == leandoc.ColumnID || column == columnCreated || column == columnReaders
 }
 
 // newObjectTable returns an empty table. The caller adds the index by ID.
 func newObjectTable(columns []string) *objectTable {
-	t := &objectTable{columns: map[string]*values{}}
+	t := &objectTable{columns: map[string]*columnData{}}
 	for _, name := range append([]string{leandoc.ColumnID, columnCreated, columnReaders}, columns...) {
 		t.columns[name] = newValues(name)
 	}
@@ -66,8 +67,8 @@ func (t *objectTable) bytes() int64 {
 	return size
 }
 
-// index returns an index that serves a spec, or nil.
-func (t *objectTable) index(spec indexSpec) *sorted {
+// index returns an index that can be used for the given spec, or nil.
+func (t *objectTable) index(spec indexSpec) *sortedIndex {
 	for _, s := range t.indexes {
 		if s.serves(spec) {
 			s.used.touch()
@@ -121,10 +122,10 @@ func (t *objectTable) put(id string, d *document.Document) {
 	}
 }
 
-// write sets the records of a row, and returns the indexes that use a changed column. If the row is already indexed, it
-// is removed from those indexes first. Every index uses the ID column, so all are returned when an object is created or
-// deleted.
-func (t *objectTable) write(row uint32, d *document.Document, indexed bool) (moved []*sorted) {
+// write sets a row's value in each column, and returns the indexes that use a changed column. If the row is already
+// indexed, it is removed from those indexes first, and the caller must insert it again. Every index uses the ID column,
+// so all are returned when an object is created or deleted.
+func (t *objectTable) write(row uint32, d *document.Document, indexed bool) (moved []*sortedIndex) {
 	t.encoder.reset(d)
 	defer t.encoder.reset(nil)
 	for _, v := range t.columns {
@@ -145,9 +146,9 @@ func (t *objectTable) write(row uint32, d *document.Document, indexed bool) (mov
 }
 
 // oldestColumn returns the least recently used column, or nil if all columns are permanent.
-func (t *objectTable) oldestColumn() (oldest *values) {
+func (t *objectTable) oldestColumn() (oldest *columnData) {
 	for name, v := range t.columns {
-		if !permanent(name) && (oldest == nil || v.used.time().Before(oldest.used.time())) {
+		if !isPermanent(name) && (oldest == nil || v.used.time().Before(oldest.used.time())) {
 			oldest = v
 		}
 	}
@@ -155,11 +156,11 @@ func (t *objectTable) oldestColumn() (oldest *values) {
 }
 
 // oldestIndex returns the least recently used index, or nil if only the index by ID is left.
-func (t *objectTable) oldestIndex() *sorted {
+func (t *objectTable) oldestIndex() *sortedIndex {
 	if len(t.indexes) == 1 {
 		return nil
 	}
-	return slices.MinFunc(t.indexes[1:], func(a, b *sorted) int { return a.used.time().Compare(b.used.time()) })
+	return slices.MinFunc(t.indexes[1:], func(a, b *sortedIndex) int { return a.used.time().Compare(b.used.time()) })
 }
 
 // oldest returns when the least recently used column or index was last used, and a function that removes it. The
@@ -176,11 +177,11 @@ func (t *objectTable) oldest() (used time.Time, remove func()) {
 	}
 }
 
-func (t *objectTable) removeIndex(s *sorted) {
-	t.indexes = slices.DeleteFunc(t.indexes, func(other *sorted) bool { return other == s })
+func (t *objectTable) removeIndex(s *sortedIndex) {
+	t.indexes = slices.DeleteFunc(t.indexes, func(other *sortedIndex) bool { return other == s })
 }
 
-func (t *objectTable) removeColumn(v *values) {
-	t.indexes = slices.DeleteFunc(t.indexes, func(s *sorted) bool { return s.uses(v) })
+func (t *objectTable) removeColumn(v *columnData) {
+	t.indexes = slices.DeleteFunc(t.indexes, func(s *sortedIndex) bool { return s.uses(v) })
 	delete(t.columns, v.name)
 }

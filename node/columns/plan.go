@@ -11,28 +11,28 @@ import (
 )
 
 const (
-	// smallTableRows is the size up to which a table is filtered without an index.
+	// smallTableRows is the size up to which a table is filtered without an index. A table ([objectTable]) has a row
+	// for each object of a collection, and a column for each searched field.
 	smallTableRows = 256
-	// The limits of one search: the columns that it uses, the equalities and ranges that it looks up in an index, and
-	// the combinations of their values. Any further conditions filter the results.
-	maxSearchColumns = 12
-	maxEqualities    = 6
-	maxRanges        = 2
-	maxProbes        = 4096
+	// The limits of one search. Conditions beyond these limits are not looked up in an index, but filter the results.
+	maxSearchColumns = 12   // columns that the search uses
+	maxEqualities    = 6    // equality conditions that are looked up in an index
+	maxRanges        = 2    // range conditions that are looked up in an index
+	maxLookups       = 4096 // index lookups: one for each combination of the conditions' values
 )
 
-// The costs of a search's steps, in the units of package budget.
+// The estimated CPU costs of a search's steps, in the units of package budget.
 const (
 	planWork      = 2000 // to plan the search
 	stepWork      = 50   // to look at one key
 	jumpWork      = 200  // to follow an index entry to its row, which is a cache miss
-	runWork       = 4    // to count a run, or to skip it
-	probeWork     = 4000 // to find both ends of a range in an index
+	runWork       = 4    // to count or skip a run, which is a block of index entries
+	lookupWork    = 4000 // to find both ends of a range in an index
 	spanWork      = 300  // to plan for one value of a query
 	candidateWork = 200  // to return one candidate
 )
 
-// verdict is the result of evaluating a condition on a row's records alone.
+// verdict is the result of evaluating a condition on a row's keys alone. With maybe, the object must be read to decide.
 type verdict uint8
 
 const (
@@ -48,11 +48,11 @@ func verdictOf(s *where.Span) verdict {
 	return maybe
 }
 
-// test is a [where.Filter] bound to the columns of a table.
-type test struct {
+// filter is a [where.Filter] bound to the columns of a table. Its spans are the ranges of keys that satisfy it.
+type filter struct {
 	op     where.FilterOp
-	of     []*test
-	values *values
+	of     []*filter
+	values *columnData
 	spans  where.Spans
 }
 
@@ -65,42 +65,42 @@ type plan struct {
 	meter *budget.Meter
 	work  int64 // work not yet charged to the meter
 
-	columns []string // the columns that the search uses, other than the permanent ones
-	missing []string // the used columns that the table lacks
-	tests   []*test  // all must hold
-	none    bool     // a test can never hold, so nothing matches
+	columns []string  // the columns that the search uses, other than those that every table has
+	missing []string  // the used columns that the table lacks
+	filters []*filter // the search's conditions; all must hold
+	none    bool      // some filter can never hold, so nothing matches
 
-	order      []indexKey // the prefix of the order that the table can sort by; complete if it ends in the ID
-	orderBy    []*values
-	edge       [][]byte // the cursor's keys in that order; nil for the first page
-	equalities []*test
-	probes     int     // number of combinations of the equalities' values
-	bound      *test   // a range on the first column of the order
-	ranges     []*test // the other ranges
+	order      []indexKey    // the leading sort columns that the table can sort by; all of them if the last is the ID
+	orderBy    []*columnData // the data of each of those columns
+	cursor     [][]byte      // the pagination cursor's key in each of those columns; nil for the first page
+	equalities []*filter     // the equality filters to look up in an index
+	lookups    int           // number of combinations of the equalities' values
+	sortRange  *filter       // a range filter on the first sort column
+	ranges     []*filter     // the other range filters
 }
 
 func newPlan(t *objectTable, s *Search) *plan {
-	p := &plan{t: t, meter: s.Meter, work: planWork, probes: 1}
+	p := &plan{t: t, meter: s.Meter, work: planWork, lookups: 1}
 	t.ids.used.touch()
 	if s.Page {
 		p.planOrder(s.Order.Columns(), s.Edge)
 	}
 	for _, f := range s.Query.Filters(p.summary) {
-		p.tests = append(p.tests, p.compile(f))
+		p.filters = append(p.filters, p.compile(f))
 	}
-	slices.SortStableFunc(p.tests, func(a, b *test) int { return cmp.Compare(a.name(), b.name()) })
+	slices.SortStableFunc(p.filters, func(a, b *filter) int { return cmp.Compare(a.name(), b.name()) })
 	if s.After != "" {
-		p.tests = append(p.tests, &test{op: where.FilterSpans, values: t.ids, spans: where.TextsAfter(s.After)})
+		p.filters = append(p.filters, &filter{op: where.FilterSpans, values: t.ids, spans: where.TextsAfter(s.After)})
 	}
 	if readers := t.columns[columnReaders]; !s.By.App && !readers.summary.Empty() {
-		p.tests = append(p.tests, p.compile(where.Filter{Op: where.FilterSpans, Column: columnReaders, Spans: readerSpans(s.By)}))
+		p.filters = append(p.filters, p.compile(where.Filter{Op: where.FilterSpans, Column: columnReaders, Spans: readerSpans(s.By)}))
 	}
 	p.planEqualities()
 	p.planRanges()
 	return p
 }
 
-func (t *test) name() string {
+func (t *filter) name() string {
 	if t.values == nil {
 		return ""
 	}
@@ -110,7 +110,7 @@ func (t *test) name() string {
 // summary returns a column's summary, or nil if the search cannot use the column. It records columns that the table
 // lacks in p.missing.
 func (p *plan) summary(column string) *where.Summary {
-	if !permanent(column) && !slices.Contains(p.columns, column) {
+	if !isPermanent(column) && !slices.Contains(p.columns, column) {
 		if len(p.columns) == maxSearchColumns {
 			return nil
 		}
@@ -125,8 +125,8 @@ func (p *plan) summary(column string) *where.Summary {
 	return &v.summary
 }
 
-func (p *plan) compile(f where.Filter) *test {
-	t := &test{op: f.Op, values: p.t.columns[f.Column], spans: f.Spans}
+func (p *plan) compile(f where.Filter) *filter {
+	t := &filter{op: f.Op, values: p.t.columns[f.Column], spans: f.Spans}
 	p.work += spanWork * int64(1+len(f.Spans))
 	for _, inner := range f.Of {
 		t.of = append(t.of, p.compile(inner))
@@ -149,7 +149,7 @@ func (p *plan) planOrder(columns []where.SortColumn, edge *where.Place) {
 			if usable = key != nil; !usable {
 				continue
 			}
-			p.edge = append(p.edge, key)
+			p.cursor = append(p.cursor, key)
 		}
 		key := indexKey{column: c.Name}
 		if c.Down {
@@ -159,8 +159,8 @@ func (p *plan) planOrder(columns []where.SortColumn, edge *where.Place) {
 	}
 }
 
-// key returns how an index must sort to be searched for the test's spans.
-func (t *test) key() indexKey {
+// key returns how an index must sort the filter's column, so that the filter's spans can be looked up in it.
+func (t *filter) key() indexKey {
 	switch {
 	case !t.values.summary.Single():
 		return indexKey{t.name(), eachKey}
@@ -171,28 +171,28 @@ func (t *test) key() indexKey {
 	}
 }
 
-// fits reports whether a test can be looked up in an index as the next key after the equalities.
-func (p *plan) fits(t *test) bool {
-	several := func(t *test) bool { return !t.values.summary.Single() }
-	return t.op == where.FilterSpans && p.probes*len(t.spans) <= maxProbes && !slices.Contains(p.equalities, t) &&
+// canLookUp reports whether a filter can be looked up in an index as the next key after the equalities.
+func (p *plan) canLookUp(t *filter) bool {
+	several := func(t *filter) bool { return !t.values.summary.Single() }
+	return t.op == where.FilterSpans && p.lookups*len(t.spans) <= maxLookups && !slices.Contains(p.equalities, t) &&
 		(!several(t) || !slices.ContainsFunc(p.equalities, several))
 }
 
 func (p *plan) planEqualities() {
-	for _, t := range p.tests {
+	for _, t := range p.filters {
 		p.none = p.none || t.op == where.FilterSpans && len(t.spans) == 0
-		if !p.none && len(p.equalities) < maxEqualities && t.values != p.t.ids && p.fits(t) && t.spans.Points() {
-			p.equalities, p.probes = append(p.equalities, t), p.probes*len(t.spans)
+		if !p.none && len(p.equalities) < maxEqualities && t.values != p.t.ids && p.canLookUp(t) && t.spans.Points() {
+			p.equalities, p.lookups = append(p.equalities, t), p.lookups*len(t.spans)
 		}
 	}
 }
 
 func (p *plan) planRanges() {
-	for _, t := range p.tests {
+	for _, t := range p.filters {
 		switch {
-		case !p.fits(t):
-		case p.bound == nil && len(p.order) > 0 && t.key() == indexKey{column: p.order[0].column}:
-			p.bound = t
+		case !p.canLookUp(t):
+		case p.sortRange == nil && len(p.order) > 0 && t.key() == indexKey{column: p.order[0].column}:
+			p.sortRange = t
 		case len(p.ranges) < maxRanges:
 			p.ranges = append(p.ranges, t)
 		}
@@ -246,8 +246,8 @@ func (p *plan) spend() bool {
 	return p.meter.Spend(work)
 }
 
-// all evaluates a conjunction of tests on a row's records.
-func (p *plan) all(tests []*test, row uint32) verdict {
+// all evaluates a conjunction of filters on a row's keys.
+func (p *plan) all(tests []*filter, row uint32) verdict {
 	v := yes
 	for _, t := range tests {
 		if v = min(v, p.evaluate(t, row)); v == no {
@@ -257,7 +257,7 @@ func (p *plan) all(tests []*test, row uint32) verdict {
 	return v
 }
 
-func (p *plan) evaluate(t *test, row uint32) verdict {
+func (p *plan) evaluate(t *filter, row uint32) verdict {
 	v := no
 	switch t.op {
 	case where.FilterUnknown:
@@ -284,8 +284,8 @@ func (p *plan) evaluate(t *test, row uint32) verdict {
 	return v
 }
 
-// find returns the index of the test's span that contains a key, or -1.
-func (p *plan) find(t *test, key []byte) int {
+// find returns the index of the filter's span that contains a key, or -1.
+func (p *plan) find(t *filter, key []byte) int {
 	const longList = 16
 	if p.work += stepWork; len(t.spans) > longList {
 		p.work += 3 * stepWork
@@ -308,9 +308,9 @@ func (p *plan) compare(a, b uint32) int {
 	return 0
 }
 
-// passed reports whether a row is known to be at or before the cursor.
-func (p *plan) passed(row uint32) bool {
-	for i, key := range p.edge {
+// atOrBeforeCursor reports whether a row is known to sort at or before the pagination cursor.
+func (p *plan) atOrBeforeCursor(row uint32) bool {
+	for i, key := range p.cursor {
 		p.work += stepWork
 		if order := bytes.Compare(where.SortKey(p.orderBy[i].record(row).Key(0)), key); order != 0 {
 			return p.order[i].directed(order) < 0

@@ -9,30 +9,33 @@ import (
 	"time"
 )
 
-// entryBytes is the approximate memory size of one indexed value. The Room counts memory in entries of this size.
+// entryBytes is the approximate memory size of one indexed value. The [Room] measures memory in units of this size,
+// called entries.
 const entryBytes = 250
 
 // entriesFor converts bytes to entries, rounding up.
 func entriesFor(bytes int64) int { return int((bytes + entryBytes - 1) / entryBytes) }
 
-// maxBuilds is how many classes a node builds for at a time. Other classes are searched with the columns and indexes
-// that they already have.
+// maxBuilds is how many classes (collections of objects) can have a background build at a time on one node. A build
+// loads the columns (object fields) that searches need, or sorts an index of them. Other classes are searched with the
+// columns and indexes that they already have.
 const maxBuilds = 64
 
 // Room is the memory budget that the indexes of all of a node's replicas share.
 //
 // Builds are not charged to any request, and anyone with an app's key can start one. So they share half of the node's
 // cores, and may fill only seven eighths of the budget. When memory is short, data that no search has used for ten
-// minutes is evicted first. Then indexes are evicted in favor of columns, since a search without its index still runs
-// in memory, while one without its column reads the whole class. A build that does not fit is retried after a minute.
+// minutes is evicted first. Then sorted indexes are evicted to make space for columns. A search without its index still
+// runs in memory, whereas a search without its column reads the whole class from the store. A build that does not fit
+// is retried after a minute.
 type Room struct {
-	capacity int64 // in entries
-	held     atomic.Int64
+	capacity int64        // in entries
+	held     atomic.Int64 // the entries that finished columns and indexes use
 
 	mu      sync.Mutex
 	indexes map[*Index]struct{} // the open indexes
 
-	building  atomic.Int64 // reserved by builds; separate from held, so that a build that may not fit does not trigger shrink
+	building  atomic.Int64 // entries reserved by builds; not part of the field held, so that a build that may not fit does not trigger shrink
 	shrinking atomic.Bool  // a call of shrink is running
 
 	builds atomic.Int32  // number of classes with an active build
@@ -82,8 +85,8 @@ func (r *Room) evictIdle() bool {
 	return r.reserve(0)
 }
 
-// evictSorted evicts sorted indexes that have been unused for the given time, least recently used first, until builds
-// have enough memory. It reports whether they do.
+// evictSorted evicts sorted indexes of classes until builds have enough memory, and reports whether they do. It evicts
+// the least recently used first, and only those that have been unused for the given time.
 func (r *Room) evictSorted(unused time.Duration) bool {
 	for !r.reserve(0) {
 		var in *class

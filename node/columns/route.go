@@ -7,71 +7,74 @@ import (
 	"github.com/quorate/quorate/node/lean/where"
 )
 
-// route is an access path to all rows that may match a search. It is either some stretches of an index, or the whole
-// table.
+// route is an access path to all rows of a table ([objectTable]) that may match a search. It is either some stretches
+// (contiguous ranges) of an index, or the whole table.
 type route struct {
-	index     *sorted // nil for a scan of the whole table
-	ordered   bool    // each stretch is in the search's order, and starts after its cursor
+	index     *sortedIndex // nil for a scan of the whole table
+	ordered   bool         // each stretch is in the search's order, and starts after the search's pagination cursor
 	stretches []stretch
-	size      int     // number of entries
-	rest      []*test // the tests that the index has not decided
+	size      int       // total number of entries in the stretches, or of rows in the table
+	residual  []*filter // the filters that the index lookup has not decided
 
-	// multiKey is the test that can put a row into more than one stretch, or nil. To be visited only once, such a row
-	// is assigned to the span main if it has a key there. Otherwise it is assigned to its first key that is in any
-	// span.
-	multiKey *test
-	main     int // index of the preferred span of multiKey, or -1
+	// A row has several keys in a column if its value is a list, for example. A filter on that column accepts some
+	// spans (ranges of keys), and can find the same row in more than one stretch. multiKey is that filter, or nil if
+	// there is none.
+	//
+	// To be visited only once, such a row is assigned to one of its index entries. That is its entry in the preferred
+	// span, if it has one there. Otherwise it is the entry for its first key that is in any span.
+	multiKey      *filter
+	preferredSpan int // index into the spans of multiKey, or -1
 }
 
 // stretch is a contiguous range of index entries.
 type stretch struct {
 	from, to position
 	size     int
-	verdict  verdict
-	span     int // index into the spans of the route's multiKey
+	verdict  verdict // whether the rows certainly satisfy the filters that were looked up
+	span     int     // index into the spans of the route's multiKey
 }
 
-func (p *plan) wholeTable() *route { return &route{size: p.t.live, rest: p.tests} }
+func (p *plan) wholeTable() *route { return &route{size: p.t.live, residual: p.filters} }
 
-// wide reports whether scanning the whole table sequentially is faster than following a route.
-func (p *plan) wide(r *route) bool { return r.size*(jumpWork+stepWork) > p.t.live*stepWork }
+// scanIsFaster reports whether scanning the whole table sequentially is faster than following a route.
+func (p *plan) scanIsFaster(r *route) bool { return r.size*(jumpWork+stepWork) > p.t.live*stepWork }
 
-// route returns the access path through an index that starts with the equalities, followed by ranged if that is not
-// nil. It returns nil if the table has no such index.
-func (p *plan) route(spec indexSpec, ranged *test, ordered bool) *route {
+// route returns the access path through an index. The index's first columns are those of the plan's equality filters.
+// Its next column is that of rangeFilter, unless that is nil. The result is nil if the table has no such index.
+func (p *plan) route(spec indexSpec, rangeFilter *filter, ordered bool) *route {
 	index := p.t.index(spec)
 	if index == nil {
 		return nil
 	}
 	leading := p.equalities
-	if ranged != nil {
-		leading = append(slices.Clip(leading), ranged)
+	if rangeFilter != nil {
+		leading = append(slices.Clip(leading), rangeFilter)
 	}
-	r := &route{index: index, ordered: ordered, main: -1}
-	r.rest = slices.DeleteFunc(slices.Clone(p.tests), func(t *test) bool { return slices.Contains(leading, t) })
+	r := &route{index: index, ordered: ordered, preferredSpan: -1}
+	r.residual = slices.DeleteFunc(slices.Clone(p.filters), func(t *filter) bool { return slices.Contains(leading, t) })
 	for _, t := range leading {
 		if !t.values.summary.Single() && (len(t.spans) > 1 || !t.spans.Points()) {
 			r.multiKey = t
 		}
 	}
-	p.probe(r, leading, make([]*where.Span, 0, len(leading)), stretch{verdict: yes})
+	p.addStretches(r, leading, make([]*where.Span, 0, len(leading)), stretch{verdict: yes})
 	if r.multiKey != nil && r.multiKey.spans.Points() {
 		sizes := make([]int, len(r.multiKey.spans))
 		for _, s := range r.stretches {
-			if !r.public(&s) {
+			if !r.isPublic(&s) {
 				sizes[s.span] += s.size
 			}
 		}
-		r.main = slices.Index(sizes, slices.Max(sizes))
+		r.preferredSpan = slices.Index(sizes, slices.Max(sizes))
 	}
 	return r
 }
 
-// probe adds a stretch for each combination of the spans of some tests.
-func (p *plan) probe(r *route, tests []*test, spans []*where.Span, s stretch) {
+// addStretches looks up each combination of the filters' spans in the index, and adds the resulting stretches to r.
+func (p *plan) addStretches(r *route, tests []*filter, spans []*where.Span, s stretch) {
 	if len(tests) == 0 {
-		s.from, s.to = r.index.within(spans, func(row uint32) bool { return r.ordered && p.passed(row) })
-		p.work += probeWork + runWork*int64(s.to.run-s.from.run)
+		s.from, s.to = r.index.within(spans, func(row uint32) bool { return r.ordered && p.atOrBeforeCursor(row) })
+		p.work += lookupWork + runWork*int64(s.to.run-s.from.run)
 		if s.size = r.index.distance(s.from, s.to); s.size > 0 {
 			r.stretches, r.size = append(r.stretches, s), r.size+s.size
 		}
@@ -83,25 +86,27 @@ func (p *plan) probe(r *route, tests []*test, spans []*where.Span, s stretch) {
 		if next.verdict = min(s.verdict, verdictOf(&t.spans[i])); t == r.multiKey {
 			next.span = i
 		}
-		p.probe(r, tests[1:], append(spans, &t.spans[i]), next)
+		p.addStretches(r, tests[1:], append(spans, &t.spans[i]), next)
 	}
 }
 
-// public reports whether a stretch holds the objects that everybody may read. These have no other reader keys, so they
-// are in no other stretch.
-func (r *route) public(s *stretch) bool { return r.multiKey.name() == columnReaders && s.span == 0 }
+// isPublic reports whether a stretch holds the objects that everybody may read. These have only one key in the column
+// of readers, so they are in no other stretch.
+func (r *route) isPublic(s *stretch) bool { return r.multiKey.name() == columnReaders && s.span == 0 }
 
 // owns reports whether every row in a stretch is assigned to that stretch and appears in it only once.
-func (r *route) owns(s *stretch) bool { return r.multiKey == nil || s.span == r.main || r.public(s) }
+func (r *route) owns(s *stretch) bool {
+	return r.multiKey == nil || s.span == r.preferredSpan || r.isPublic(s)
+}
 
-// belongs reports whether e is the one entry that its row is assigned to. It is for stretches that do not own all their
-// rows.
-func (p *plan) belongs(r *route, e entry) bool {
+// isAssigned reports whether e is the one entry that its row is assigned to. It is needed only in stretches for which
+// [route.owns] is false.
+func (p *plan) isAssigned(r *route, e entry) bool {
 	first := -1
 	for at, key := range r.multiKey.values.record(e.row).Keys() {
 		switch span := p.find(r.multiKey, key); {
 		case span < 0:
-		case span == r.main:
+		case span == r.preferredSpan:
 			return false
 		case first < 0:
 			first = at
@@ -121,8 +126,8 @@ func (p *plan) narrowest() *route {
 	for _, t := range p.ranges {
 		consider(p.route(p.spec(t.key()), t, false))
 	}
-	if p.bound != nil {
-		consider(p.route(p.spec(p.order[0]), p.bound, false))
+	if p.sortRange != nil {
+		consider(p.route(p.spec(p.order[0]), p.sortRange, false))
 	}
 	if best == nil {
 		best = p.route(p.spec(), nil, false)
@@ -133,10 +138,12 @@ func (p *plan) narrowest() *route {
 	return best
 }
 
-// zone returns the range of abbreviated keys that a run must overlap to contain a match.
+// zone returns the range of keys that a run (a block of index entries) must overlap to contain a match. Each run
+// records the least and greatest key of the column r.index.zone, shortened by [abbreviate]. If no filter restricts that
+// column, ok is false.
 func (r *route) zone() (least, greatest uint64, ok bool) {
 	greatest = math.MaxUint64
-	for _, t := range r.rest {
+	for _, t := range r.residual {
 		if t.op == where.FilterSpans && t.values == r.index.zone && !where.IsNull(t.spans[0].From) {
 			least, greatest, ok = max(least, abbreviate(t.spans[0].From)), min(greatest, abbreviate(t.spans[len(t.spans)-1].To)), true
 		}
@@ -162,7 +169,7 @@ func (p *plan) walk(r *route, s *stretch, visit func(row uint32) bool) {
 			entries = entries[s.from.at:]
 		}
 		for _, e := range entries {
-			if p.work += jumpWork; (owns || p.belongs(r, e)) && !visit(e.row) || !p.spend() {
+			if p.work += jumpWork; (owns || p.isAssigned(r, e)) && !visit(e.row) || !p.spend() {
 				return
 			}
 		}
@@ -178,18 +185,18 @@ func (p *plan) walkTable(visit func(row uint32) bool) {
 	}
 }
 
-// count returns the number of rows that certainly match, and the rows that may match. It stops early once there are
-// more than maxRows of the latter.
+// count returns the number of rows that certainly match, and a list of the other rows that may match. It stops early
+// once that list has more than maxRows.
 func (p *plan) count(maxRows int) (sure int, unsure []uint32) {
 	if p.none {
 		return 0, nil
 	}
-	if len(p.tests) == 0 {
+	if len(p.filters) == 0 {
 		return p.t.live, nil
 	}
 	r, limit := p.narrowest(), yes
 	tally := func(row uint32) bool {
-		switch min(limit, p.all(r.rest, row)) {
+		switch min(limit, p.all(r.residual, row)) {
 		case yes:
 			sure++
 		case maybe:
@@ -198,13 +205,13 @@ func (p *plan) count(maxRows int) (sure int, unsure []uint32) {
 		}
 		return len(unsure) <= maxRows
 	}
-	if r.index == nil || len(r.rest) > 0 && p.wide(r) {
+	if r.index == nil || len(r.residual) > 0 && p.scanIsFaster(r) {
 		r = p.wholeTable()
 		p.walkTable(tally)
 	}
 	for i := range r.stretches {
 		s := &r.stretches[i]
-		if limit = s.verdict; limit == yes && len(r.rest) == 0 && r.owns(s) {
+		if limit = s.verdict; limit == yes && len(r.residual) == 0 && r.owns(s) {
 			sure += s.size
 		} else {
 			p.walk(r, s, tally)
@@ -213,11 +220,11 @@ func (p *plan) count(maxRows int) (sure int, unsure []uint32) {
 	return sure, unsure
 }
 
-// firstRows collects the first n rows of the order that may match, and those that tie with the last.
+// firstRows collects the first n rows in the search's order that may match, plus the rows that tie with the last one.
 type firstRows struct {
 	n       int
 	rows    []uint32
-	pruneAt int
+	pruneAt int    // the number of collected rows at which they are next sorted and cut back to n
 	full    bool   // n rows have been found
 	last    uint32 // if full is set, rows that sort after this one are not needed
 	more    bool   // there may be other matches
@@ -235,7 +242,8 @@ func (p *plan) prune(f *firstRows) {
 	f.pruneAt = 2 * len(f.rows)
 }
 
-// collect gathers the first n rows of the order from a route. It returns nil if that takes more than maxVisits visits.
+// collect gathers the first n rows in the search's order from a route. It returns nil if it would have to look at more
+// than maxVisits rows.
 func (p *plan) collect(r *route, n, maxRows, maxVisits int) *firstRows {
 	f := &firstRows{n: n, pruneAt: n}
 	visit := func(row uint32) bool {
@@ -246,7 +254,7 @@ func (p *plan) collect(r *route, n, maxRows, maxVisits int) *firstRows {
 			f.more = true
 			return !r.ordered
 		}
-		if p.all(r.rest, row) == no || !r.ordered && p.passed(row) {
+		if p.all(r.residual, row) == no || !r.ordered && p.atOrBeforeCursor(row) {
 			return true
 		}
 		if f.rows = append(f.rows, row); len(f.rows) < f.pruneAt {
@@ -270,15 +278,16 @@ func (p *plan) collect(r *route, n, maxRows, maxVisits int) *firstRows {
 
 // first returns the first n rows that may match. It stops early if ties bring the result above maxRows.
 //
-// If there is a range on a column other than the first sort column, two plans are possible. One sorts the m rows of the
-// range. The other walks the t rows of the ordered index, and needs about n·t/m of them.
+// If there is a range on a column other than the first sort column, two plans are possible. Suppose that the range has
+// m rows, and the index in the search's order has t. One plan sorts the m rows. The other reads the ordered index until
+// it has n matches, which takes about n·t/m rows.
 func (p *plan) first(n, maxRows int) *firstRows {
 	if p.none {
 		return &firstRows{}
 	}
 	var ordered *route
 	if len(p.order) > 0 {
-		ordered = p.route(p.orderSpec(), p.bound, true)
+		ordered = p.route(p.orderSpec(), p.sortRange, true)
 	}
 	if ordered != nil && len(p.ranges) == 0 {
 		return p.collect(ordered, n, maxRows, math.MaxInt)
@@ -289,7 +298,7 @@ func (p *plan) first(n, maxRows int) *firstRows {
 			return f
 		}
 	}
-	if p.wide(narrow) {
+	if p.scanIsFaster(narrow) {
 		narrow = p.wholeTable()
 	}
 	return p.collect(narrow, n, maxRows, math.MaxInt)

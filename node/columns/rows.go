@@ -12,29 +12,29 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Group is the scope of one search: the conversations of an app, or a class of objects.
+// Group is the scope of one search: the conversations of an app, or a class (a LeanCloud collection) of objects.
 type Group string
 
 // ClassOf returns the group of a class.
 func ClassOf(app wire.AppID, class string) Group { return Group(app) + "\x00" + Group(class) }
 
-// rows is the data source of an index.
-type rows interface {
-	// reloads counts how often all rows were replaced.
+// rowSource is the data source of an index. A row is a conversation or an object, and a column is one of its fields.
+type rowSource interface {
+	// reloads returns how many times all rows have been replaced at once.
 	reloads() uint64
 	// read returns one row, or nil if it does not exist.
 	read(g Group, id string) (row, error)
 	// each calls f for every row of a group, until f returns false.
 	each(g Group, f func(row) bool) error
-	// changed calls note for each row that a log entry has changed.
+	// changed calls note for each row that a Raft log entry has changed.
 	changed(a *state.Applied, note func(g Group, id string))
-	// times reports whether a column holds times.
-	times(column string) bool
-	// hides reports whether a column must not be searchable by its values.
-	hides(column string) bool
-	// all returns a time column that every row has, whose index is scanned if no other index helps. It is empty if
-	// there is no such fallback.
-	all() string
+	// isTime reports whether a column holds times.
+	isTime(column string) bool
+	// isHidden reports whether a column must not be searchable by its values.
+	isHidden(column string) bool
+	// fallbackColumn returns a time column that every row has. Its index is scanned if no other index helps. The name
+	// is empty if there is no such fallback.
+	fallbackColumn() string
 }
 
 // row is one indexed conversation or object.
@@ -44,7 +44,7 @@ type row interface {
 	keys(column string) []where.Key
 }
 
-// conversations implements rows for a state's conversations.
+// conversations implements rowSource for a state's conversations.
 type conversations struct{ st *state.State }
 
 type conversation struct{ *state.ConversationDetail }
@@ -74,12 +74,12 @@ func (conversations) changed(a *state.Applied, note func(Group, string)) {
 	}
 }
 
-func (conversations) times(column string) bool {
+func (conversations) isTime(column string) bool {
 	return column == columnCreated || column == columnUpdated || column == leandoc.ColumnLast
 }
 
-func (conversations) hides(column string) bool { return column == leandoc.ColumnMuted } // only members may see who has muted notifications
-func (conversations) all() string              { return "" }
+func (conversations) isHidden(column string) bool { return column == leandoc.ColumnMuted } // only members may see who has muted notifications
+func (conversations) fallbackColumn() string      { return "" }
 
 func (c conversation) id() string { return string(c.ID) }
 
@@ -90,7 +90,7 @@ func (c conversation) time(column string) int64 {
 	case column == columnUpdated:
 		return c.Updated
 	case c.LastMessage == 0:
-		return never
+		return noTime
 	default:
 		return c.LastMessage
 	}
@@ -101,7 +101,8 @@ func (c conversation) keys(column string) []where.Key {
 	return where.KeysAt(column, leandoc.Columns(c.ConversationDetail, func(column string) bool { return column == top }, true))
 }
 
-// objects implements rows for objects, for callers of [Index.Visit]. Nodes search objects with [Index.Open] instead.
+// objects implements rowSource for objects, for callers of [Index.Visit]. Nodes search objects with [Index.Open]
+// instead.
 type objects struct{ st *state.State }
 
 type object struct{ *document.Document }
@@ -133,9 +134,9 @@ func (objects) changed(a *state.Applied, note func(Group, string)) {
 	}
 }
 
-func (objects) times(column string) bool { return column == columnCreated || column == columnUpdated }
-func (objects) hides(string) bool        { return false }
-func (objects) all() string              { return columnCreated }
+func (objects) isTime(column string) bool { return column == columnCreated || column == columnUpdated }
+func (objects) isHidden(string) bool      { return false }
+func (objects) fallbackColumn() string    { return columnCreated }
 
 func (o object) id() string { return o.ID }
 

@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The errors with which [Index.Open] reports that it has no view of a class.
+// The errors with which [Index.Open] reports that it cannot search a class, which is a LeanCloud collection of objects.
 var (
 	ErrBuilding = errors.New("the class is being indexed")
 	ErrNoIndex  = errors.New("the class has no index")
@@ -20,18 +20,18 @@ var (
 type Search struct {
 	App   wire.AppID
 	Class string
-	By    *document.Asker
+	By    *document.Asker // the caller; only objects that they may read match
 	Query *where.Query
 	Order where.Order
 	After string        // if set, only objects with a greater ID match
 	Edge  *where.Place  // cursor: only objects that sort after it are returned; ignored for a count
 	Page  bool          // the caller wants objects, not only their count
-	Meter *budget.Meter // the results are meaningless once it is exceeded
+	Meter *budget.Meter // limits the search's CPU cost; the results are meaningless once the limit is exceeded
 	Most  int           // maximum number of candidates that the caller can read
 }
 
-// View answers a search from the table of its class. It holds no lock between calls, and each
-// call shows at least what was applied before the view was opened.
+// View answers a search from the in-memory table of its class, which holds the columns (object fields) that searches
+// use. It holds no lock between calls. Each call sees at least the writes that were applied before the view was opened.
 type View struct {
 	search *Search
 	class  *class
@@ -48,12 +48,12 @@ type Match struct {
 // Current reports whether the match was sorted using the given version of its object.
 func (m *Match) Current(version uint64) bool { return m.version == uint32(version) }
 
-// Open returns a view for a search of objects. It starts to build the columns and indexes that the search needs, and
-// waits for them until the wait channel fires.
+// Open returns a view for a search of objects. It starts to build the columns and indexes that the search needs. It
+// waits until they are built, or until it can receive from the channel timeout.
 //
-// If indexes are still missing then, the view scans the table in memory. If columns are missing, Open returns
-// [ErrBuilding], unless the available columns leave few objects to read.
-func (x *Index) Open(ctx context.Context, s *Search, wait <-chan struct{}) (*View, error) {
+// If indexes are still missing after the timeout, the view scans the table in memory. If columns are missing, Open
+// returns [ErrBuilding], unless the available columns already narrow the search to a few objects.
+func (x *Index) Open(ctx context.Context, s *Search, timeout <-chan struct{}) (*View, error) {
 	for ctx.Err() == nil {
 		c := x.classes.get(className{s.App, s.Class})
 		if c == nil {
@@ -74,8 +74,8 @@ func (x *Index) Open(ctx context.Context, s *Search, wait <-chan struct{}) (*Vie
 		case <-progress:
 		case <-c.ctx.Done():
 		case <-ctx.Done():
-		case <-wait:
-			if n.table || n.loads() && !v.narrow() {
+		case <-timeout:
+			if n.table || n.loads() && !v.hasFewCandidates() {
 				return nil, ErrBuilding
 			}
 			return v, nil
@@ -119,8 +119,8 @@ func (v *View) plan(f func(*plan)) {
 	p.spend()
 }
 
-// narrow reports whether the existing indexes leave few objects to read.
-func (v *View) narrow() (narrow bool) {
+// hasFewCandidates reports whether the existing indexes narrow the search to a few objects.
+func (v *View) hasFewCandidates() (narrow bool) {
 	const few = 1000
 	v.plan(func(p *plan) { narrow = p.narrowest().size <= few })
 	return narrow
@@ -133,8 +133,8 @@ func (v *View) Objects() int {
 	return v.table.live
 }
 
-// Count returns the number of objects that certainly match, and the other objects that may match. If there are more
-// than Search.Most of the latter, ok is false.
+// Count returns the number of objects that certainly match, and a list of the other objects that may match. If that
+// list would be longer than Search.Most, ok is false.
 func (v *View) Count() (sure int, unsure []Match, ok bool) {
 	v.plan(func(p *plan) {
 		var rows []uint32
@@ -146,8 +146,8 @@ func (v *View) Count() (sure int, unsure []Match, ok bool) {
 	return sure, unsure, ok
 }
 
-// First returns the first n objects of the order that may match, plus any that tie with the last. It also reports
-// whether more may follow. If the result would exceed Search.Most, ok is false.
+// First returns the first n objects in the search's order that may match, plus any that tie with the last one. It also
+// reports whether more may follow. If the result would exceed Search.Most, ok is false.
 func (v *View) First(n int) (first []Match, more, ok bool) {
 	v.plan(func(p *plan) {
 		f := p.first(n, v.search.Most)

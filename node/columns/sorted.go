@@ -12,14 +12,15 @@ import (
 	"github.com/quorate/quorate/node/lean/where"
 )
 
-// keyMode is how an index sorts by a column.
+// keyMode is how an index sorts by a column. For each row, a column has a [where.Record], which lists the keys of the
+// row's value. A list, for example, has a key for each element.
 type keyMode uint8
 
 const (
 	ascending  keyMode = iota // by [where.SortKey], as a query's order sorts
 	descending                // the reverse of ascending
-	wholeKey                  // ascending by the full key, which also orders pointers by their target
-	eachKey                   // like wholeKey, with an entry for each key of a record; at most one such column
+	wholeKey                  // ascending by the full key, which also orders LeanCloud Pointer values by their target
+	eachKey                   // like wholeKey, with an entry for each key of a record; an index has at most one such column
 )
 
 type indexKey struct {
@@ -30,7 +31,7 @@ type indexKey struct {
 // indexSpec describes an index that a search can use.
 type indexSpec struct {
 	keys  []indexKey
-	zoned string // a column whose minimum and maximum key each run records (a zone map); empty if none
+	zoned string // a column whose minimum and maximum key are recorded for each [run] (a zone map); empty if none
 }
 
 // serves reports whether an index with this spec can be used in place of one with the spec want.
@@ -40,19 +41,19 @@ func (s indexSpec) serves(want indexSpec) bool {
 		!slices.ContainsFunc(s.keys[n:], func(k indexKey) bool { return k.mode == eachKey })
 }
 
-// maxRun is the maximum number of entries in a run. A write shifts half of them on average.
+// maxRun is the maximum number of entries in a [run]. A write shifts half of them on average.
 const maxRun = 512
 
-// sorted is an index: the rows of a class, ordered by some columns and then by ID. An entry holds only the location of
-// its key, so an index takes 8 bytes per entry whatever it sorts by. A row must be removed before its records change,
-// and inserted again afterwards.
-type sorted struct {
+// sortedIndex is an index: the rows of an [objectTable], ordered by some columns and then by ID. An entry holds only
+// the location of its key, so an index takes 8 bytes per entry whatever it sorts by. A row must be removed before its
+// records change, and inserted again afterwards.
+type sortedIndex struct {
 	indexSpec
 
-	columns  []*values // the column of each of keys
-	zone     *values   // the column that zoned names
-	runs     []run     // none is empty
-	capacity int       // total capacity of the runs, in entries
+	columns  []*columnData // the data of the column for each element of indexSpec.keys
+	zone     *columnData   // the data of the column indexSpec.zoned
+	runs     []run         // no run is empty
+	capacity int           // total capacity of the runs, in entries
 	used     lastUse
 }
 
@@ -64,7 +65,8 @@ type entry struct {
 // run is a block of consecutive entries.
 type run struct {
 	entries []entry
-	// The bounds of the zoned column's abbreviated keys in this run, excluding null.
+	// The minimum and maximum key of the zone map's column in this run, excluding null. Both are shortened by
+	// [abbreviate].
 	least, greatest uint64
 }
 
@@ -72,11 +74,11 @@ type run struct {
 type position struct{ run, at int }
 
 // newSorted returns an empty index, or nil if a column is missing.
-func newSorted(spec indexSpec, columns map[string]*values) *sorted {
+func newSorted(spec indexSpec, columns map[string]*columnData) *sortedIndex {
 	if n := len(spec.keys); n == 0 || spec.keys[n-1].column != leandoc.ColumnID || spec.keys[n-1].mode == eachKey {
 		spec.keys = append(slices.Clip(spec.keys), indexKey{column: leandoc.ColumnID})
 	}
-	s := &sorted{indexSpec: spec, zone: columns[spec.zoned]}
+	s := &sortedIndex{indexSpec: spec, zone: columns[spec.zoned]}
 	for _, key := range spec.keys {
 		s.columns = append(s.columns, columns[key.column])
 	}
@@ -86,11 +88,11 @@ func newSorted(spec indexSpec, columns map[string]*values) *sorted {
 	return s
 }
 
-func (s *sorted) bytes() int64 { return int64(8*s.capacity + 40*cap(s.runs)) }
+func (s *sortedIndex) bytes() int64 { return int64(8*s.capacity + 40*cap(s.runs)) }
 
-func (s *sorted) uses(v *values) bool { return s.zone == v || slices.Contains(s.columns, v) }
+func (s *sortedIndex) uses(v *columnData) bool { return s.zone == v || slices.Contains(s.columns, v) }
 
-func (s *sorted) key(i int, e entry) []byte {
+func (s *sortedIndex) key(i int, e entry) []byte {
 	r := s.columns[i].record(e.row)
 	switch s.keys[i].mode {
 	case eachKey:
@@ -110,7 +112,7 @@ func (k indexKey) directed(order int) int {
 }
 
 // compare orders two entries by their keys, starting at the key with index first.
-func (s *sorted) compare(a, b entry, first int) int {
+func (s *sortedIndex) compare(a, b entry, first int) int {
 	for i := first; i < len(s.keys); i++ {
 		if order := bytes.Compare(s.key(i, a), s.key(i, b)); order != 0 {
 			return s.keys[i].directed(order)
@@ -120,7 +122,7 @@ func (s *sorted) compare(a, b entry, first int) int {
 }
 
 // entriesOf calls f with the entries of a row.
-func (s *sorted) entriesOf(row uint32, f func(entry)) {
+func (s *sortedIndex) entriesOf(row uint32, f func(entry)) {
 	i := slices.IndexFunc(s.keys, func(k indexKey) bool { return k.mode == eachKey })
 	if i < 0 {
 		f(entry{row: row})
@@ -131,8 +133,9 @@ func (s *sorted) entriesOf(row uint32, f func(entry)) {
 	}
 }
 
-// seek returns the position of the first entry for which a predicate holds. It must hold for all later ones.
-func (s *sorted) seek(reached func(entry) bool) position {
+// seek returns the position of the first entry for which the predicate is true. The predicate must be true for all
+// later entries too.
+func (s *sortedIndex) seek(reached func(entry) bool) position {
 	r := sort.Search(len(s.runs), func(i int) bool { return reached(s.runs[i].entries[len(s.runs[i].entries)-1]) })
 	if r == len(s.runs) {
 		return position{run: r}
@@ -141,9 +144,9 @@ func (s *sorted) seek(reached func(entry) bool) position {
 	return position{r, sort.Search(len(entries), func(i int) bool { return reached(entries[i]) })}
 }
 
-// within returns the range of entries whose leading keys are in the corresponding spans. All spans but the last must be
-// points. Entries at the start of the range are omitted as long as skip returns true.
-func (s *sorted) within(spans []*where.Span, skip func(row uint32) bool) (from, to position) {
+// within returns the range of entries whose leading keys are in the corresponding spans. Each span except the last must
+// contain exactly one key. Entries at the start of the range are omitted as long as skip returns true.
+func (s *sortedIndex) within(spans []*where.Span, skip func(row uint32) bool) (from, to position) {
 	side := func(e entry) int {
 		for i, span := range spans {
 			if order := span.Compare(s.key(i, e)); order != 0 {
@@ -160,7 +163,7 @@ func (s *sorted) within(spans []*where.Span, skip func(row uint32) bool) (from, 
 }
 
 // distance counts the entries between two positions.
-func (s *sorted) distance(from, to position) int {
+func (s *sortedIndex) distance(from, to position) int {
 	n := to.at - from.at
 	for i := from.run; i < to.run; i++ {
 		n += len(s.runs[i].entries)
@@ -168,7 +171,7 @@ func (s *sorted) distance(from, to position) int {
 	return n
 }
 
-func (s *sorted) insert(row uint32) {
+func (s *sortedIndex) insert(row uint32) {
 	s.entriesOf(row, func(e entry) {
 		p := s.seek(func(other entry) bool { return s.compare(other, e, 0) >= 0 })
 		if p.run == len(s.runs) {
@@ -186,11 +189,11 @@ func (s *sorted) insert(row uint32) {
 			return
 		}
 		s.capacity += cap(r.entries)
-		s.widen(r, row)
+		s.widenZone(r, row)
 	})
 }
 
-func (s *sorted) remove(row uint32) {
+func (s *sortedIndex) remove(row uint32) {
 	s.entriesOf(row, func(e entry) {
 		p := s.seek(func(other entry) bool { return s.compare(other, e, 0) >= 0 })
 		r := &s.runs[p.run]
@@ -207,16 +210,17 @@ func (s *sorted) remove(row uint32) {
 }
 
 // newRun returns a run with a copy of some entries.
-func (s *sorted) newRun(entries []entry) run {
+func (s *sortedIndex) newRun(entries []entry) run {
 	r := run{entries: append(make([]entry, 0, len(entries)), entries...), least: math.MaxUint64}
 	s.capacity += len(entries)
 	for _, e := range entries {
-		s.widen(&r, e.row)
+		s.widenZone(&r, e.row)
 	}
 	return r
 }
 
-func (s *sorted) widen(r *run, row uint32) {
+// widenZone extends the run's minimum and maximum to include the row's keys.
+func (s *sortedIndex) widenZone(r *run, row uint32) {
 	if s.zone == nil {
 		return
 	}
@@ -242,11 +246,11 @@ type sortItem struct {
 	piece uint64
 }
 
-// sortItemBytes is the size of a sortItem and of its entry in the finished index.
+// sortItemBytes is the combined size of a sortItem and its entry in the finished index.
 const sortItemBytes = 24
 
 // fill sorts the entries of all rows into an empty index.
-func (s *sorted) fill(ids *values, b *build) error {
+func (s *sortedIndex) fill(ids *columnData, b *build) error {
 	n := 0
 	each := func(f func(entry)) {
 		for row := range ids.rows() {
@@ -274,9 +278,10 @@ func (s *sorted) fill(ids *values, b *build) error {
 	return nil
 }
 
-// sortItems sorts items whose keys are equal up to an offset in the i-th key. It sorts by one 7-byte piece of the key
-// at a time, and reads each piece only once. Comparing the keys directly would cause 20 times as many cache misses.
-func (s *sorted) sortItems(items []sortItem, i, offset int, b *build) error {
+// sortItems sorts items that are known to be equal in their first i keys, and in the first offset bytes of the next
+// key. It sorts by one 7-byte piece of the key at a time, and reads each piece only once. Comparing the keys directly
+// would cause 20 times as many cache misses.
+func (s *sortedIndex) sortItems(items []sortItem, i, offset int, b *build) error {
 	const few, pieceBytes = 8, 7
 	if len(items) <= few || i == len(s.keys) {
 		slices.SortFunc(items, func(a, b sortItem) int { return s.compare(a.entry, b.entry, i) })

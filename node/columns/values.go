@@ -16,35 +16,36 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// columnReaders is the column that lists who may read an object. It has no value if everybody may. No query can name
-// it, because keys that begin with $ are operators, and a search ignores such sort keys.
+// columnReaders is an internal column that lists who may read an object. It has no value if everybody may. No query can
+// name it, because query keys that begin with $ are operators, and a search ignores it as a sort key.
 const columnReaders = "$readers"
 
-// values is one column of a class: the record of each row. It holds no pointers, so it costs
-// the garbage collector nothing.
-type values struct {
+// columnData is one column (object field) of an [objectTable]. For each row it has a [where.Record], which lists the
+// index keys of the row's value. The records are packed into one byte slice, so the garbage collector has no pointers
+// to scan in them.
+type columnData struct {
 	name    string
 	path    []string
-	starts  []uint32 // by row: the offset in data of the length prefix of its record
-	data    []byte   // only ever appended to, so snapshots share it; it begins with the empty record
+	starts  []uint32 // for each row, the offset in data at which its length-prefixed record starts
+	data    []byte   // only ever appended to, so snapshots share it; offset 0 holds the empty record
 	garbage int      // bytes of data that no row refers to
 	summary where.Summary
 	used    lastUse
 }
 
-// lastUse is the time when a search last used a class, a column or an index.
+// lastUse is the time when a search last used a table, a column or an index.
 type lastUse struct{ nanos atomic.Int64 }
 
 func (u *lastUse) touch()          { u.nanos.Store(time.Now().UnixNano()) }
 func (u *lastUse) time() time.Time { return time.Unix(0, u.nanos.Load()) }
 
-func newValues(name string) *values {
-	return &values{name: name, path: strings.Split(name, "."), data: []byte{0}}
+func newValues(name string) *columnData {
+	return &columnData{name: name, path: strings.Split(name, "."), data: []byte{0}}
 }
 
-func (v *values) bytes() int64 { return int64(4*cap(v.starts) + cap(v.data)) }
+func (v *columnData) bytes() int64 { return int64(4*cap(v.starts) + cap(v.data)) }
 
-func (v *values) record(row uint32) where.Record {
+func (v *columnData) record(row uint32) where.Record {
 	if int(row) >= len(v.starts) {
 		return nil
 	}
@@ -57,7 +58,7 @@ func (v *values) record(row uint32) where.Record {
 }
 
 // rows iterates over the rows that have a value.
-func (v *values) rows() iter.Seq[uint32] {
+func (v *columnData) rows() iter.Seq[uint32] {
 	return func(yield func(uint32) bool) {
 		for row, start := range v.starts {
 			if start != 0 && !yield(uint32(row)) {
@@ -68,9 +69,9 @@ func (v *values) rows() iter.Seq[uint32] {
 }
 
 // text returns the value of a row whose value is a short text.
-func (v *values) text(row uint32) string { return string(v.record(row).Key(0)[1:]) }
+func (v *columnData) text(row uint32) string { return string(v.record(row).Key(0)[1:]) }
 
-func (v *values) set(row uint32, r where.Record) {
+func (v *columnData) set(row uint32, r where.Record) {
 	old := v.record(row)
 	if bytes.Equal(old, r) {
 		return
@@ -83,12 +84,12 @@ func (v *values) set(row uint32, r where.Record) {
 	if v.starts[row] = v.store(r); len(old) > 0 {
 		v.garbage += 1 + len(old)
 	}
-	if v.garbage > len(v.data)/4+len(v.starts)/4 { // the second term amortizes the walk over all rows
+	if v.garbage > len(v.data)/4+len(v.starts)/4 { // the second term amortizes the cost of compact, which visits all rows
 		v.compact()
 	}
 }
 
-func (v *values) store(r where.Record) uint32 {
+func (v *columnData) store(r where.Record) uint32 {
 	if len(r) == 0 {
 		return 0
 	}
@@ -97,8 +98,8 @@ func (v *values) store(r where.Record) uint32 {
 	return uint32(at)
 }
 
-func (v *values) compact() {
-	old := values{starts: v.starts, data: v.data}
+func (v *columnData) compact() {
+	old := columnData{starts: v.starts, data: v.data}
 	size := len(v.data) - v.garbage
 	v.data, v.garbage = make([]byte, 1, size+size/8+binary.MaxVarintLen32), 0
 	for row := range uint32(len(v.starts)) {
@@ -107,7 +108,9 @@ func (v *values) compact() {
 }
 
 // snapshot returns the records as they are now, to be read without a lock.
-func (v *values) snapshot() *values { return &values{starts: slices.Clone(v.starts), data: v.data} }
+func (v *columnData) snapshot() *columnData {
+	return &columnData{starts: slices.Clone(v.starts), data: v.data}
+}
 
 // grown returns a slice with capacity for n more elements. It wastes an eighth at most, whereas append may waste half.
 func grown[T any](s []T, n int) []T {
@@ -129,13 +132,13 @@ func (e *encoder) reset(d *document.Document) {
 	clear(e.decoded)
 }
 
-// record returns the document's record at a column. It is valid until the next call.
-func (e *encoder) record(v *values) where.Record {
+// record returns the document's record for a column. It is valid until the next call.
+func (e *encoder) record(v *columnData) where.Record {
 	e.buffer = e.append(e.buffer[:0], v)
 	return e.buffer
 }
 
-func (e *encoder) append(r where.Record, v *values) where.Record {
+func (e *encoder) append(r where.Record, v *columnData) where.Record {
 	if e.doc == nil {
 		return r
 	}
@@ -197,7 +200,8 @@ func plainText(text []byte, prefix, suffix string) (string, bool) {
 	return string(text), true
 }
 
-// appendReaders appends the record of an ACL's readers. It follows the same rules as [document.Document.Allows].
+// appendReaders appends the record that lists the users and roles whom an ACL allows to read. It applies the same rules
+// as [document.Document.Allows].
 func appendReaders(r where.Record, acl []byte) where.Record {
 	if acl == nil {
 		return r
@@ -211,7 +215,7 @@ func appendReaders(r where.Record, acl []byte) where.Record {
 			return r[:start]
 		}
 		at := len(r)
-		if r = r.AppendText(string(who)); bytes.Equal(r[last:at], r[at:]) { // names are sorted, and long ones can share a key
+		if r = r.AppendText(string(who)); bytes.Equal(r[last:at], r[at:]) { // skip a duplicate key: the names are sorted, and long ones are cut to the same key
 			r = r[:at]
 		} else {
 			last = at

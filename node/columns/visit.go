@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/node/lean/where"
 )
 
-// manyCandidates is the number of candidates from which a search walks the index of its sort column until it has enough
-// matches, instead of visiting every candidate.
+// manyCandidates is the threshold between two ways to search. With fewer candidates, a search checks all of them. With
+// at least this many, it iterates over the index of its sort column (the field that it sorts by), until it has enough
+// matches.
 const manyCandidates = 2000
 
 // Candidate is a conversation that may match.
@@ -19,15 +20,15 @@ type Candidate struct {
 	Rank    int64 // if Ordered is set, the value in that column; not unique
 }
 
-// visitPlan holds the parts of a query that [Index.Visit] can look up.
+// visitPlan holds the parts of a query that [Index.Visit] can look up in an index.
 type visitPlan struct {
-	bounds     []where.Bound
+	bounds     []where.Bound // the conditions that restrict a column to certain keys
 	ranges     []timeRange
 	order      string // the primary sort column if it is a time column; otherwise empty
-	down       bool
+	down       bool   // that column sorts in descending order
 	from, upto int64  // the query's range on that column
 	limit      int    // number of matches wanted
-	all        string // the fallback column that lists every row; empty if there is none
+	fallback   string // a column whose index lists every row, to scan if nothing else helps; empty if there is none
 }
 
 // timeRange is an inclusive range to which a query restricts a time column.
@@ -37,14 +38,14 @@ type timeRange struct {
 }
 
 func (x *Index) planVisit(q *where.Query, o where.Order) *visitPlan {
-	a := &visitPlan{all: x.rows.all()}
+	a := &visitPlan{fallback: x.rows.fallbackColumn()}
 	for _, b := range q.Bounds() {
-		if !x.rows.times(b.Column) && !x.rows.hides(b.Column) {
+		if !x.rows.isTime(b.Column) && !x.rows.isHidden(b.Column) {
 			a.bounds = append(a.bounds, b)
 		}
 	}
 	for _, name := range []string{columnCreated, columnUpdated, leandoc.ColumnLast} {
-		if !x.rows.times(name) {
+		if !x.rows.isTime(name) {
 			continue
 		}
 		if from, upto := q.Times(name); from != math.MinInt64 || upto != math.MaxInt64 {
@@ -52,20 +53,20 @@ func (x *Index) planVisit(q *where.Query, o where.Order) *visitPlan {
 		}
 	}
 	first, down := o.First()
-	if x.rows.times(first) {
+	if x.rows.isTime(first) {
 		a.order, a.down = first, down
 		a.from, a.upto = q.Times(first)
 	}
 	return a
 }
 
-// wants lists the columns whose indexes would help, judging by the indexes that exist so far.
-func (a *visitPlan) wants(t *table) []string {
+// wantedColumns lists the columns whose indexes would help, judging by the indexes that exist so far.
+func (a *visitPlan) wantedColumns(t *groupIndex) []string {
 	var names []string
 	for i := range a.bounds {
 		names = append(names, a.bounds[i].Column)
 	}
-	if best, n := a.bound(t); a.order != "" && (len(a.bounds) == 0 || best != nil && a.preferOrder(t, best, n)) {
+	if best, n := a.bestBound(t); a.order != "" && (len(a.bounds) == 0 || best != nil && a.preferOrder(t, best, n)) {
 		names = append(names, a.order)
 	}
 	for _, s := range a.ranges {
@@ -73,15 +74,15 @@ func (a *visitPlan) wants(t *table) []string {
 			names = append(names, s.column)
 		}
 	}
-	if a.all != "" && !slices.Contains(names, a.all) {
-		names = append(names, a.all)
+	if a.fallback != "" && !slices.Contains(names, a.fallback) {
+		names = append(names, a.fallback)
 	}
 	return names
 }
 
-// bound returns the indexed bound with the fewest candidates, or nil if no bound's column is indexed. Counting stops at
-// about manyCandidates.
-func (a *visitPlan) bound(t *table) (best *where.Bound, count int) {
+// bestBound returns the bound with the fewest candidates, among those whose column is indexed. It returns nil if there
+// is none. Counting stops at about manyCandidates.
+func (a *visitPlan) bestBound(t *groupIndex) (best *where.Bound, count int) {
 	for i := range a.bounds {
 		c := t.columns[a.bounds[i].Column]
 		if c == nil {
@@ -94,39 +95,39 @@ func (a *visitPlan) bound(t *table) (best *where.Bound, count int) {
 	return best, count
 }
 
-// preferOrder reports whether walking the sort column's index is better than visiting the count candidates of a bound.
-// That is the case if there are at least manyCandidates. It is also the case if they are a large share of all rows and
-// only a few of them are wanted.
-func (a *visitPlan) preferOrder(t *table, best *where.Bound, count int) bool {
-	const much, few = 4, 8 // at least 1/4 of all rows, and less than 1/8 of them wanted
+// preferOrder reports whether iterating over the sort column's index is better than checking the candidates of a bound,
+// whose number is count. That is the case if there are at least manyCandidates. It is also the case if they are a large
+// share of all rows and only a few of them are wanted.
+func (a *visitPlan) preferOrder(t *groupIndex, best *where.Bound, count int) bool {
+	const much, few = 4, 8 // the candidates are at least 1/4 of all rows, and fewer than 1/8 of the candidates are wanted
 	return count >= manyCandidates || a.limit*few < count && count*much >= len(t.columns[best.Column].listings)
 }
 
 // visit calls f for each candidate. It returns false if no index can supply the candidates.
-func (a *visitPlan) visit(t *table, f func(Candidate) bool) bool {
-	best, count := a.bound(t)
+func (a *visitPlan) visit(t *groupIndex, f func(Candidate) bool) bool {
+	best, count := a.bestBound(t)
 	order := t.columns[a.order]
 	if best != nil && (order == nil || !a.preferOrder(t, best, count)) {
 		t.columns[best.Column].visit(best.Keys, f)
 		return true
 	}
-	narrow := a.narrow(t)
+	narrow := a.narrowRange(t)
 	switch {
 	case order != nil && narrow == nil:
 		order.between(a.from, a.upto, a.down, func(p treeItem) bool { return f(Candidate{ID: p.id, Ordered: true, Rank: p.at}) })
 	case narrow != nil:
 		t.columns[narrow.column].between(narrow.from, narrow.upto, false, func(p treeItem) bool { return f(Candidate{ID: p.id}) })
-	case t.columns[a.all] != nil && (len(a.bounds) == 0 || !t.building): // no full scan while a better index is being built
-		t.columns[a.all].between(math.MinInt64, math.MaxInt64, false, func(p treeItem) bool { return f(Candidate{ID: p.id}) })
+	case t.columns[a.fallback] != nil && (len(a.bounds) == 0 || !t.building): // no full scan while a better index is being built
+		t.columns[a.fallback].between(math.MinInt64, math.MaxInt64, false, func(p treeItem) bool { return f(Candidate{ID: p.id}) })
 	default:
 		return false
 	}
 	return true
 }
 
-// narrow returns an indexed time range that is not on the sort column, and that holds fewer than manyCandidates
+// narrowRange returns an indexed time range that is not on the sort column, and that holds fewer than manyCandidates
 // conversations. If the sort column has no index, a range of any size qualifies.
-func (a *visitPlan) narrow(t *table) *timeRange {
+func (a *visitPlan) narrowRange(t *groupIndex) *timeRange {
 	for i := range a.ranges {
 		s := &a.ranges[i]
 		c := t.columns[s.column]
@@ -156,7 +157,7 @@ func (c *column) visit(keys []where.Key, f func(Candidate) bool) {
 		if !more {
 			return
 		}
-		c.under(key, func(p treeItem) bool {
+		c.eachWithKey(key, func(p treeItem) bool {
 			if seen[p.id] {
 				return true
 			}
