@@ -1,6 +1,7 @@
-// Package constraint parses the unique indexes and auto-increment columns of a class, and derives
-// an object's index keys. It is pure: package data enforces the result.
+// Package constraint parses the unique indexes and auto-increment columns of a class, and derives an object's index
+// keys. A class is a LeanCloud collection of objects, and a column is a field of those objects. This package only
+// computes. Package data enforces the constraints.
 //
-// Two objects violate an index exactly when they share a key. Keys are stored, so the way that
-// they are derived must never change. Missing values and arrays follow MongoDB, as at LeanCloud.
+// Two objects violate an index exactly when they share a key. Keys are stored, so the way that they are derived must
+// never change. Missing values and arrays are treated as in MongoDB, which LeanCloud uses.
 package constraint

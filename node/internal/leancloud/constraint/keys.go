@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// MaxKeys limits the keys of one object across all indexes. A shard allows 64 uniqueness claims per object, and
-// accounts need some of them for their names and logins.
+// MaxKeys limits the keys of one object across all unique indexes. A shard lets each object reserve 64 unique values,
+// and user accounts need some of those for their names and logins.
 const MaxKeys = 48
 
 // maxCombinations bounds the work on one index for arrays whose elements repeat.
@@ -25,12 +25,13 @@ type Key struct {
 	Columns []string
 	Values  []any // by column; nil for a missing value
 
-	// Oversize marks a placeholder key, which replaces all entries of an object that has too many in this index. It has
-	// no values.
+	// Oversize marks a placeholder key, which has no values. If an object has too many entries in this index, it gets
+	// this one key instead.
 	Oversize bool
 }
 
-// Keys returns the keys of an object, by their digests.
+// Keys returns an object's keys in all unique indexes, given its columns (fields). The map is indexed by the digest of
+// each key.
 func (s Set) Keys(columns map[string]json.RawMessage) map[string]Key {
 	object := map[string]any{}
 	for name, text := range columns {
@@ -101,8 +102,8 @@ func (c *cursor) advance() []any {
 	return nil
 }
 
-// expand calls yield with each combination of values, until it returns false. Paths through the same
-// array take their values from the same element.
+// expand calls yield with each combination of values, until yield returns false. Paths through the same array take
+// their values from the same element.
 func expand(cursors []cursor, yield func([]cursor) bool) bool {
 	var list []any
 	var prefix []string
@@ -137,8 +138,8 @@ func (k Key) digest() string {
 	return hex.EncodeToString(sum[:16])
 }
 
-// canonical returns a copy of a value in which each reference is reduced to its id, and each date
-// to its instant.
+// canonical returns a copy of a value in a form that is the same for equal values. Each reference to an object or a
+// file is reduced to its ID, and each date to its time in milliseconds.
 func canonical(value any) any {
 	switch value := value.(type) {
 	case []any:

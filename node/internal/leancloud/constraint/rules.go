@@ -10,16 +10,17 @@ import (
 	"strings"
 )
 
-// The class rules that declare constraints.
+// A class (a LeanCloud collection of objects) has rules, which are named JSON settings. These two rules declare
+// constraints on its columns (object fields).
 const (
-	RuleUnique        = "unique"        // an [Index] by name
-	RuleAutoIncrement = "autoIncrement" // by column, the lowest number that a new object may get
+	RuleUnique        = "unique"        // maps the name of each unique index to its [Index]
+	RuleAutoIncrement = "autoIncrement" // maps each auto-increment column to the lowest number that a new object may get
 )
 
 const (
 	// MaxIndexes bounds the unique indexes of one class.
 	MaxIndexes = 16
-	// MaxCounters bounds its auto-increment columns.
+	// MaxCounters bounds the auto-increment columns of one class.
 	MaxCounters = 4
 	// MaxNumber is the highest auto-increment number. JavaScript cannot represent all integers above it.
 	MaxNumber = 1<<53 - 1
@@ -36,7 +37,7 @@ type Index struct {
 
 // Set holds the constraints of a class. The zero value has none.
 type Set struct {
-	// Indexes are sorted by their columns. Each auto-increment column has one too.
+	// Indexes are sorted by their columns. They include a unique index for each auto-increment column.
 	Indexes []Index
 	// Counters are the auto-increment columns, as in [RuleAutoIncrement].
 	Counters map[string]int64
@@ -67,7 +68,7 @@ func Parse(rules map[string]json.RawMessage) (Set, error) {
 	return s, nil
 }
 
-// decode reports whether a rule is absent, or an object of the right shape.
+// decode decodes a rule. It returns true if the rule is absent, or is an object of the right shape.
 func decode(rule json.RawMessage, into any) bool {
 	d := json.NewDecoder(bytes.NewReader(rule))
 	d.DisallowUnknownFields()
@@ -99,13 +100,14 @@ func (s *Set) add(x Index) {
 	}
 }
 
-// SameColumns reports whether two sets differ at most in their lowest next numbers.
+// SameColumns reports whether two sets have the same indexes and the same auto-increment columns. It ignores the
+// numbers in Counters.
 func (s Set) SameColumns(other Set) bool {
 	return maps.EqualFunc(s.Counters, other.Counters, func(int64, int64) bool { return true }) &&
 		slices.EqualFunc(s.Indexes, other.Indexes, func(a, b Index) bool { return a.Sparse == b.Sparse && slices.Equal(a.Columns, b.Columns) })
 }
 
-// Covers reports whether an index reads the column that a path begins with.
+// Covers reports whether any index uses the column that is the first component of a dotted path.
 func (s Set) Covers(path string) bool {
 	column, _, _ := strings.Cut(path, ".")
 	return slices.ContainsFunc(s.Indexes, func(x Index) bool {

@@ -6,6 +6,7 @@ import (
 	"strings"
 )
 
+// disjunction reads conditions joined by "or", and returns them as a where clause of the REST API.
 func (p *parser) disjunction() object {
 	branches := []any{p.conjunction()}
 	for p.accept("or") {
@@ -17,8 +18,8 @@ func (p *parser) disjunction() object {
 	return object{"$or": branches}
 }
 
-// conjunction merges its terms into one object. Only a repeated key goes into $and, because the REST API limits the
-// nesting and the number of conditions in a where clause.
+// conjunction reads terms joined by "and", and merges them into one object. Only a repeated key goes into $and, because
+// the REST API limits the nesting and the number of conditions in a where clause.
 func (p *parser) conjunction() object {
 	merged := object{}
 	var repeated []any
@@ -71,7 +72,7 @@ func (p *parser) term() (term object) {
 	}
 }
 
-// predicate reads what follows a column.
+// predicate reads the operator and operands after a column name.
 func (p *parser) predicate() any {
 	for _, c := range [...][2]string{{"<", "$lt"}, {"<=", "$lte"}, {">", "$gt"}, {">=", "$gte"}} {
 		if p.accept(c[0]) {
@@ -158,7 +159,8 @@ func (p *parser) negatable(negated bool) object {
 	return condition
 }
 
-// list reads values in parentheses or an array. One placeholder in parentheses may hold the list.
+// list reads either values in parentheses, or an array. If the parentheses contain only a placeholder whose value is an
+// array, that array is the list.
 func (p *parser) list() []any {
 	start := p.peek()
 	if !p.at("(") {
@@ -178,9 +180,9 @@ func (p *parser) list() []any {
 	return values
 }
 
-// likeToRegex translates a pattern in which % is any text and \% is a percent sign. A pattern without
-// a wildcard matches anywhere, as apps with a search box expect. "Starts with" and "contains" get
-// the forms that are cheapest to match.
+// likeToRegex translates a LIKE pattern, in which % matches any text and \% is a percent sign. A pattern without a
+// wildcard matches anywhere in a string, as apps with a search box expect. The patterns "x%" and "%x%" become the
+// regular expressions ^x and x, which are the cheapest to match.
 func likeToRegex(pattern string) string {
 	var parts []string
 	var part strings.Builder

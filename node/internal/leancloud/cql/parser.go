@@ -9,10 +9,10 @@ import (
 // The limits of a statement. For comparison, LeanCloud accepts 4,096 bytes.
 const (
 	maxBytes      = 64 << 10
-	maxValueBytes = 1 << 20 // of all placeholders
+	maxValueBytes = 1 << 20 // total size of the placeholders' values
 	maxTokens     = 16 << 10
-	maxRows       = 500 // of an insert: they are saved one after another
-	maxDepth      = 32  // of parentheses, lists, objects and subqueries
+	maxRows       = 500 // rows in one insert, which are saved one after another
+	maxDepth      = 32  // nesting of parentheses, lists, objects and subqueries
 )
 
 // Error says where and why a statement is refused.
@@ -29,9 +29,9 @@ func (e *Error) Error() string {
 // loop ends, and no rule has to check for errors.
 type parser struct {
 	source string
-	tokens []token // those not read yet
-	values []any   // of the placeholders not read yet
-	millis int64   // the time of current_timestamp()
+	tokens []token // the tokens not read yet
+	values []any   // the values of the placeholders not read yet
+	millis int64   // the value of current_timestamp(), in milliseconds since 1970
 	depth  int
 	err    *Error
 }
@@ -49,7 +49,7 @@ func (p *parser) fail(at token, format string, args ...any) {
 	p.tokens = []token{{kind: kindEnd, offset: len(p.source)}}
 }
 
-// expected fails at the next token.
+// expected records an error at the next token, saying what was expected there.
 func (p *parser) expected(what string) {
 	t := p.peek()
 	if t.kind == kindInvalid {
@@ -93,8 +93,8 @@ func (p *parser) expect(text string) {
 	}
 }
 
-// atKeywordBeforeName reports whether the next token is a keyword, such as include, followed by a name. This
-// distinguishes the keyword from a column of the same name.
+// atKeywordBeforeName reports whether the next token is the given keyword, followed by a name. This distinguishes a
+// keyword such as "include" from a column of the same name.
 func (p *parser) atKeywordBeforeName(keyword string) bool {
 	if !p.at(keyword) {
 		return false
@@ -121,7 +121,7 @@ func (p *parser) class() string {
 	return p.next().text
 }
 
-// nested runs a rule that may contain itself.
+// nested runs a grammar rule that may be recursive, and enforces maxDepth.
 func (p *parser) nested(rule func()) {
 	if p.depth == maxDepth {
 		p.fail(p.peek(), "the statement is nested more than %d deep", maxDepth)

@@ -6,17 +6,17 @@ import (
 	"strings"
 )
 
-// query is a select.
+// query is a parsed select statement.
 type query struct {
-	class             string
+	class             string // the LeanCloud class (table) to select from
 	columns, includes []string
-	star, count       bool
+	star, count       bool // the select list has *, or count(*)
 	where             object
 	order             []string
 	skip, limit       json.Number // empty if not given
 }
 
-// query reads what follows the keyword select.
+// query reads the rest of a statement after the keyword "select".
 func (p *parser) query() *query {
 	q := &query{}
 	p.separated(func() { p.selected(q) })
@@ -24,7 +24,7 @@ func (p *parser) query() *query {
 	if q.class = p.class(); p.accept("where") {
 		q.where = p.disjunction()
 	}
-	for { // LeanCloud's guide puts limit before order, but apps use both sequences
+	for { // LeanCloud's guide puts "limit" before "order by", but apps write them either way round
 		switch {
 		case q.limit == "" && p.accept("limit"):
 			if q.limit = p.wholeNumber(); p.accept(",") {
@@ -59,8 +59,8 @@ func (p *parser) selected(q *query) {
 	}
 }
 
-// order reads sort keys. A key without its own sign or direction inherits the direction of the last key. This differs
-// from SQL: "a, b desc" sorts both keys descending.
+// order reads sort keys. A key without its own sign or direction inherits the direction of the final key in the list.
+// This differs from SQL: "a, b desc" sorts both keys descending.
 func (p *parser) order() []string {
 	var columns, signs []string
 	last := ""
@@ -144,8 +144,8 @@ func (q *query) statement() *Statement {
 	return s
 }
 
-// subquery reads "(select …)". A subquery that selects * is compared by pointer, and any other by the values of its
-// column.
+// subquery reads "(select …)". If the subquery selects *, the outer column must be a pointer to one of the selected
+// objects. Otherwise it selects one column, and the outer column must equal one of those values.
 func (p *parser) subquery(negated bool) object {
 	p.expect("(")
 	start, q := p.next(), &query{}
@@ -166,7 +166,7 @@ func (p *parser) subquery(negated bool) object {
 	return object{values: object{"key": q.columns[0], "query": inner}}
 }
 
-// inner is the query as the operand of $inQuery or $select.
+// inner returns the query in the form that $inQuery and $select take as their operand.
 func (q *query) inner() object {
 	inner := object{"className": q.class, "where": object{}}
 	if q.where != nil {

@@ -19,10 +19,10 @@ const (
 	Delete
 )
 
-// Statement is a statement in the terms of the REST API.
+// Statement is a CQL statement, translated into the parameters of LeanCloud's REST API.
 type Statement struct {
 	Verb  Verb
-	Class string
+	Class string          // the LeanCloud class (table) that the statement is about
 	Where json.RawMessage // empty if there are no conditions; for Update and Delete, the conditions other than the id
 
 	// Parameters are the other parameters of a Select: keys, include, order, skip, limit and count.
@@ -36,9 +36,9 @@ type Statement struct {
 // ErrValues is the cause when the values of the placeholders cannot be read.
 var ErrValues = errors.New("pvalues must be a JSON array of at most 1 MiB, with one value for each ? of the statement")
 
-// Parse translates a statement. Values is a JSON array for its placeholders, or empty; as at
-// LeanCloud, it may have more values than are used. Millis is the time of current_timestamp().
-// The error is an [*Error] or [ErrValues].
+// Parse translates a statement. The parameter values is a JSON array with the values of its placeholders, or is empty.
+// As at LeanCloud, the array may have more values than are used. The parameter millis is the value of
+// current_timestamp(). The error is an [*Error] or [ErrValues].
 func Parse(source, values string, millis int64) (*Statement, error) {
 	if len(source) > maxBytes {
 		return nil, &Error{1, 1, fmt.Sprintf("the statement has %d bytes and the limit is %d: pass long values as placeholders", len(source), maxBytes)}
@@ -155,7 +155,7 @@ func (p *parser) assign(row object, column string) {
 	row[column] = p.value()
 	members, _ := row[column].(object)
 	for key := range members {
-		if placeholder && strings.EqualFold(key, "__op") { // the save handler matches this key case-insensitively
+		if placeholder && strings.EqualFold(key, "__op") { // the REST handler that saves objects matches this key case-insensitively
 			p.fail(start, "a placeholder is a value and cannot have __op: write op('Increment', {'amount': ?})")
 		}
 	}

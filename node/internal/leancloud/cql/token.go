@@ -16,10 +16,10 @@ const (
 	kindEnd     kind = iota
 	kindWord         // a keyword or a name
 	kindQuoted       // a name in backticks, which is never a keyword
-	kindString       // its text is unescaped
+	kindString       // the token's text has its escapes decoded
 	kindNumber       // without a sign
 	kindSymbol       // an operator or punctuation
-	kindInvalid      // its text is the reason
+	kindInvalid      // the token's text is the error message
 )
 
 type token struct {
@@ -41,7 +41,7 @@ func (t token) String() string {
 
 var numberPattern = regexp.MustCompile(`^[0-9]+(\.[0-9]+)?([eE][+-]?[0-9]+)?`)
 
-// tokenize splits a statement. The last token is the end, or the first one that is invalid.
+// tokenize splits a statement into tokens. The last token has kindEnd, unless an invalid token stopped the scan.
 func tokenize(source string) []token {
 	var tokens []token
 	for rest := source; ; {
@@ -128,8 +128,8 @@ func scanString(s string) (token, int) {
 	return token{kind: kindInvalid, text: "the string has no closing quote"}, 0
 }
 
-// unescape reads the escape that s starts with. An unknown one keeps its backslash, so that \d
-// reaches a regular expression.
+// unescape decodes the escape that s starts with. An unknown escape keeps its backslash, so that \d still works in a
+// regular expression.
 func unescape(s string) (text string, size int) {
 	if i := strings.IndexByte(`\'"nrt`, s[1]); i >= 0 {
 		return "\\'\"\n\r\t"[i : i+1], 2

@@ -83,12 +83,12 @@ func (p *parser) objectLiteral() object {
 	return o
 }
 
-// typed reads a value of one JSON type.
-func typed[T any](p *parser, what string) T {
+// typed reads a value, and fails unless it has the type T. The description of that type is for the error message.
+func typed[T any](p *parser, description string) T {
 	start := p.peek()
 	v, ok := p.value().(T)
 	if !ok {
-		p.fail(start, "expected %s", what)
+		p.fail(start, "expected %s", description)
 	}
 	return v
 }
@@ -152,7 +152,7 @@ func geoPoint(longitude, latitude json.Number) object {
 	return object{"__type": "GeoPoint", "longitude": longitude, "latitude": latitude}
 }
 
-// operation reads what follows "op(".
+// operation reads the rest of an update operation, such as op('Increment', {'amount': 1}), after "op(".
 func (p *parser) operation() object {
 	name, operation := p.text(), object{}
 	if p.accept(",") {

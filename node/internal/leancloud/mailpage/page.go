@@ -1,7 +1,7 @@
 // Package mailpage renders the pages on which users verify an e-mail address or choose a new password.
 //
-// A page's URL is a credential. So a page has no script, loads nothing, cannot be framed, and is
-// neither cached nor sent as a referrer.
+// A page's URL is a credential. So a page has no script, loads nothing, cannot be framed, and is not cached. Its URL is
+// never sent as a referrer.
 package mailpage
 
 import (
@@ -19,8 +19,8 @@ type Kind int
 
 // The kinds.
 const (
-	Verify Kind = iota
-	Reset
+	Verify Kind = iota // verify an e-mail address
+	Reset              // choose a new password
 )
 
 // State is the user's progress on a page.
@@ -28,11 +28,11 @@ type State int
 
 // The states. The first three show the form.
 const (
-	Form State = iota
-	Mismatch
-	BadPassword
+	Form        State = iota
+	Mismatch          // the two passwords differ
+	BadPassword       // the password is empty or too long
 	Done
-	Expired
+	Expired // the link has expired or was already used
 	Failed
 )
 
@@ -42,7 +42,7 @@ type Page struct {
 	State          State
 	Chinese        bool
 	AppName, Email string // empty if the link is not valid
-	Unlinks        bool   // the reset removes the account's third-party logins
+	Unlinks        bool   // the password reset removes the account's third-party logins
 }
 
 const style = `:root{color-scheme:light dark}body{font:17px/1.5 system-ui,sans-serif;max-width:24rem;margin:10vh auto;padding:0 1.25rem;overflow-wrap:anywhere}` +

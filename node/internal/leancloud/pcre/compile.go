@@ -14,36 +14,37 @@ type opcode uint8
 
 const (
 	opAccept    opcode = iota // the end of the expression, a lookaround or an atomic group
-	opCharacter               // match one character in set
-	opAssert                  // check the zero-width assertion in empty
-	opEnd                     // the position is the end, or before a final newline
-	opSplit                   // go to next, and to other if that fails
-	opSave                    // store the position in register
-	opProgress                // go to other if the position equals register, so that an empty iteration ends a loop
+	opCharacter               // match one character that is in the field set
+	opAssert                  // check the zero-width assertion in the field empty
+	opEnd                     // check that the position is the end of the text, or before a final newline
+	opSplit                   // go to the instruction next, and to the instruction other if that fails
+	opSave                    // store the position in the register
+	opProgress                // leave the loop (go to other) if the position equals the register, because the iteration was empty
 	opCapture                 // close the group that opSave opened
-	opReference               // match the text captured by the group at register
-	opAtomic                  // match other, and never backtrack into it
-	opLook                    // check that other matches ahead of the position, or behind it
+	opReference               // match the text that a group captured
+	opAtomic                  // match the code at other, and never backtrack into it
+	opLook                    // check that the code at other matches ahead of the position, or behind it
 )
 
-// The registers of a group.
+// A group that has a backreference uses consecutive registers, at these offsets. Registers hold positions in the text.
 const (
-	groupOpened = iota
-	groupStart
-	groupEnd
-	groupRegisters
+	groupOpened    = iota // where the group's current attempt started
+	groupStart            // where its last complete capture starts
+	groupEnd              // where that capture ends
+	groupRegisters        // the number of registers for each group
 )
 
+// instruction is one step of a [Program].
 type instruction struct {
 	op          opcode
-	next, other int
-	register    int
-	work        int64
+	next, other int   // indexes of instructions: the successor, and an alternative or a subexpression
+	register    int   // the register to use, or the first register of a group
+	work        int64 // estimated cost of running the instruction, in nanoseconds
 	set         syntax.Inst
 	empty       syntax.EmptyOp
 
 	fold, negated, behind bool
-	least, most           int // the range of characters that a lookbehind can match
+	least, most           int // the minimum and maximum number of characters that a lookbehind can match
 }
 
 // Program is an expression for the backtracking matcher. It is safe for concurrent use.
@@ -52,7 +53,7 @@ type Program struct {
 	entry      int
 	registers  int
 	anchored   bool // a match starts at the start of the text
-	lineStarts bool // if there is a match, one starts at the start of a line
+	lineStarts bool // it is enough to try matching at the start of each line
 }
 
 type compiler struct {
@@ -90,7 +91,8 @@ func (c *compiler) emit(in instruction) int {
 	return len(c.code) - 1
 }
 
-// node compiles a syntax node that continues at next, and returns its first instruction.
+// node compiles a syntax node, and returns the index of its first instruction. After the node has matched, the program
+// continues at the instruction next.
 func (c *compiler) node(re *syntax.Regexp, next int) int {
 	switch re.Op {
 	case syntax.OpConcat:
@@ -127,14 +129,16 @@ func (c *compiler) node(re *syntax.Regexp, next int) int {
 	}
 }
 
-// assertions lacks OpEmptyMatch, which asserts nothing.
+// assertions maps syntax nodes to zero-width assertions. OpEmptyMatch is not listed, so it gets the zero value, which
+// asserts nothing.
 var assertions = map[syntax.Op]syntax.EmptyOp{ //nolint:gochecknoglobals // a lookup table
 	syntax.OpBeginLine: syntax.EmptyBeginLine, syntax.OpEndLine: syntax.EmptyEndLine,
 	syntax.OpBeginText: syntax.EmptyBeginText, syntax.OpEndText: syntax.EmptyEndText,
 	syntax.OpWordBoundary: syntax.EmptyWordBoundary, syntax.OpNoWordBoundary: syntax.EmptyNoWordBoundary,
 }
 
-// character matches one rune, or one in a list of ranges.
+// character emits an instruction that matches one character. The slice holds either a single rune, or the bounds of a
+// list of ranges.
 func (c *compiler) character(runes []rune, fold syntax.Flags, next int) int {
 	const smallClass = 8 // up to four ranges are searched linearly
 	in := instruction{op: opCharacter, next: next, set: syntax.Inst{Op: syntax.InstRune, Rune: runes, Arg: uint32(fold)}}
@@ -146,7 +150,8 @@ func (c *compiler) character(runes []rune, fold syntax.Flags, next int) int {
 	return c.emit(in)
 }
 
-// choose makes a split try the body of a repetition first, or last if the repetition is lazy.
+// choose sets the two targets of an opSplit. The split tries the body of a repetition before the exit, or after it if
+// the repetition is lazy.
 func (c *compiler) choose(split int, re *syntax.Regexp, body, exit int) int {
 	if re.Flags&syntax.NonGreedy != 0 {
 		body, exit = exit, body

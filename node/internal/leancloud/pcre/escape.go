@@ -10,7 +10,7 @@ import (
 	"unicode/utf16"
 )
 
-// The members of \h and \v. Each list ends with a range, so that a following "-" cannot start a new range.
+// The characters that \h and \v match. Each list ends with a range, so that a "-" after it cannot start a new range.
 const (
 	horizontalSpace = `\t \x{a0}\x{1680}\x{180e}\x{202f}\x{205f}\x{3000}\x{2000}-\x{200a}`
 	verticalSpace   = `\x{85}\x{2028}\x{2029}\n-\r`
@@ -26,7 +26,7 @@ var (
 	controlPattern   = regexp.MustCompile(`^c([ -~])`)
 )
 
-// outsideClasses are the escapes that have a meaning only outside a class.
+// outsideClasses translates the escapes that have a meaning only outside a bracketed character class.
 var outsideClasses = map[string]string{ //nolint:gochecknoglobals // a lookup table
 	"A": `\A`, "G": `\A`, "z": `\z`, "Z": endMarker, "b": `\b`, "B": `\B`, "K": `(?:)`, "N": `[^\n]`,
 	"H": "[^" + horizontalSpace + "]", "V": "[^" + verticalSpace + "]", "R": "(?P<" + nameAtomic + `>\r\n|[` + verticalSpace + "])",

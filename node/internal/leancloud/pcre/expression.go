@@ -13,7 +13,8 @@ import (
 type Expression struct {
 	// Tree is the syntax tree. The caller must check its size before compiling the expression.
 	Tree *syntax.Regexp
-	// Backtracks is true if only [Compile] can run it.
+	// Backtracks is true if the expression needs the backtracking matcher, so it must be compiled with [Compile] and
+	// not [CompileNFA].
 	Backtracks bool
 }
 
@@ -32,15 +33,17 @@ func Parse(translated string) (*Expression, error) {
 	return &Expression{Tree: tree, Backtracks: backtracks(tree, true)}, nil
 }
 
-// kindOf splits the name of a group into its kind and its number. Other nodes have no kind.
+// kindOf returns the kind and the number in a group's name. [Translate] marks each PCRE construct with a named group,
+// such as "ahead" for a lookahead or "r2" for a reference to group 2. For other nodes the kind is empty.
 func kindOf(re *syntax.Regexp) (kind string, number int) {
 	kind = strings.TrimRight(re.Name, "0123456789")
 	number, _ = strconv.Atoi(re.Name[len(kind):]) // 0 without digits
 	return kind, number
 }
 
-// backtracks reports whether a node needs a Program. A $ at the very end does not: nothing follows it, so it can simply
-// consume the final newline.
+// backtracks reports whether a node needs the backtracking matcher. The parameter last means that the node ends the
+// expression. A $ in that position needs no backtracking: nothing comes after it, so it can simply consume the final
+// newline.
 func backtracks(re *syntax.Regexp, last bool) bool {
 	if kind, _ := kindOf(re); kind != "" && kind != nameGroup {
 		return kind != nameEnd || !last
@@ -107,9 +110,9 @@ func sequence(re *syntax.Regexp) []*syntax.Regexp {
 	return []*syntax.Regexp{re}
 }
 
-// matchesFromLineStart reports whether it is enough to try an expression at the start of each line: if it matches
-// anywhere in a line, it also matches at the start. The expression must have no backreferences. This holds for
-// (?=.*a)(?=.*b), the usual search for several words, which would otherwise take quadratic time.
+// matchesFromLineStart reports whether it is enough to try an expression at the start of each line. That is the case if
+// a match anywhere in a line implies a match at its start. An example is (?=.*a)(?=.*b), the usual search for several
+// words, which would otherwise take quadratic time. The caller must ensure that the expression has no backreferences.
 func matchesFromLineStart(re *syntax.Regexp) bool {
 	for _, item := range sequence(re) {
 		if item.Name == nameAhead && matchesFromLineStart(item.Sub[0]) {

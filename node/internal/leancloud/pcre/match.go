@@ -9,20 +9,21 @@ import (
 
 // Upper bounds on the cost of matching, in nanoseconds of CPU time.
 const (
-	stepWork  = 20
+	stepWork  = 20      // to run one instruction
 	tableWork = 60      // to search a large class, or the case variants of a character
-	batchWork = 100_000 // the work that accumulates before it is reported
+	batchWork = 100_000 // the cost that accumulates before it is reported to the caller
 
 	// maxFrames bounds the stack to 4 MiB. A repetition takes a frame for each iteration.
 	maxFrames = 256 << 10
-	// anywhere, passed as mustEnd, lets a match end at any position.
+	// anywhere is a value for the parameter mustEnd of [matcher.run]. It lets a match end at any position.
 	anywhere = -1
 )
 
-// frame is an alternative that is left to try, or the earlier value of a register.
+// frame is an element of the backtracking stack. It is either an alternative that is left to try, or the earlier value
+// of a register, to restore when backtracking.
 type frame struct {
-	target int // an instruction, or ^register
-	value  int // the position, or the register's value
+	target int // the alternative's instruction, or the bitwise complement of the register's index
+	value  int // the alternative's position in the text, or the register's value
 }
 
 type matcher struct {
@@ -31,13 +32,14 @@ type matcher struct {
 	registers []int
 	stack     []frame
 
-	work    int64 // not reported yet
+	work    int64 // the cost that has not been reported yet
 	spend   func(work int64) bool
 	stopped bool
 }
 
-// Match reports whether any part of the text matches. It reports its work to spend as it goes. If spend returns false
-// or the stack overflows, finished is false and matched is meaningless.
+// Match reports whether any part of the text matches. It periodically calls the function spend with the cost since the
+// last call. If that returns false or the stack overflows, the result finished is false and the result matched is
+// meaningless.
 func (p *Program) Match(text string, spend func(work int64) bool) (matched, finished bool) {
 	m := &matcher{code: p.code, text: text, spend: spend, registers: slices.Repeat([]int{-1}, p.registers), work: int64(p.registers)}
 	for start := 0; !matched && !m.stopped && start <= len(text); start = p.nextStart(text, start) {
@@ -59,8 +61,8 @@ func (p *Program) nextStart(text string, start int) int {
 	}
 }
 
-// run matches from an instruction to opAccept, and returns the position there. After a match its
-// frames are still on the stack; after a failure the stack and the registers are as before.
+// run matches from an instruction to opAccept, and returns the position there. After a match, the frames that it pushed
+// are still on the stack. After a failure, the stack and the registers are as before.
 func (m *matcher) run(pc, at, mustEnd int) (end int, ok bool) {
 	base := len(m.stack)
 	for {
@@ -86,7 +88,8 @@ func (m *matcher) report() bool {
 	return !m.stopped
 }
 
-// backtrack returns the latest alternative above base, with the registers as they were then.
+// backtrack pops the latest alternative above the stack height base, and restores the registers to their values at that
+// point.
 func (m *matcher) backtrack(base int) (pc, at int, ok bool) {
 	for len(m.stack) > base {
 		f := m.stack[len(m.stack)-1]
@@ -123,7 +126,7 @@ func (m *matcher) step(in *instruction, at int) (pc, next int, ok bool) {
 		next, ok = m.reference(in, at)
 		return in.next, next, ok
 	case opAtomic:
-		next, ok = m.once(in.other, at, anywhere)
+		next, ok = m.runAtomic(in.other, at, anywhere)
 		return in.next, next, ok
 	case opLook: // if a negative lookaround matches, backtracking undoes its captures
 		return in.next, at, m.look(in, at) != in.negated
@@ -150,8 +153,8 @@ func contextAt(text string, at int) syntax.EmptyOp {
 	return syntax.EmptyOpContext(before, after)
 }
 
-// once is like run, but discards the alternatives after a match, so that nothing backtracks into it.
-func (m *matcher) once(pc, at, mustEnd int) (end int, ok bool) {
+// runAtomic is like run, but discards the alternatives after a match, so that nothing backtracks into it.
+func (m *matcher) runAtomic(pc, at, mustEnd int) (end int, ok bool) {
 	base := len(m.stack)
 	if end, ok = m.run(pc, at, mustEnd); ok {
 		m.work += stepWork / 4 * int64(len(m.stack)-base)
@@ -163,12 +166,12 @@ func (m *matcher) once(pc, at, mustEnd int) (end int, ok bool) {
 
 func (m *matcher) look(in *instruction, at int) bool {
 	if !in.behind {
-		_, ok := m.once(in.other, at, anywhere)
+		_, ok := m.runAtomic(in.other, at, anywhere)
 		return ok
 	}
 	for n, start := 0, at; n <= in.most; n++ {
 		if m.work += stepWork; n >= in.least {
-			if _, ok := m.once(in.other, start, at); ok {
+			if _, ok := m.runAtomic(in.other, start, at); ok {
 				return true
 			}
 		}

@@ -11,8 +11,9 @@ import (
 
 // NFA matches an expression that does not backtrack, in linear time. It is safe for concurrent use.
 //
-// It runs the same program as package regexp, but tracks neither the position nor the priority of a match. Package
-// regexp is not used because, with many active states, it takes longer than the work limit accounts for.
+// It runs the same program as package regexp, but tracks neither the position nor the priority of a match. Callers
+// limit a query's CPU time by estimating a fixed cost for each state and input byte. Package regexp is not used because
+// it is slower than that estimate when many states are active.
 type NFA struct {
 	states   []nfaState
 	start    uint32
@@ -47,7 +48,7 @@ func CompileNFA(e *Expression) (*NFA, error) {
 	return n, nil
 }
 
-// expandEnds returns a copy of a tree with \n?\z in place of each end marker.
+// expandEnds returns a copy of a tree with \n?\z in place of each endMarker, which is how [Translate] writes PCRE's $.
 func expandEnds(re *syntax.Regexp) *syntax.Regexp {
 	if re.Name == nameEnd {
 		newline := &syntax.Regexp{Op: syntax.OpLiteral, Rune: []rune{'\n'}}
@@ -101,9 +102,10 @@ type nfaRun struct {
 	steps   uint64   // counts across all matches, so that visited never needs clearing
 }
 
-// step visits each reachable state once, and consumes the first character of rest. holding is the set of zero-width
-// assertions that are true before that character. step returns the character's size, which is 0 at the end of the text.
-func (r *nfaRun) step(rest string, holding uint32) (size int, matched bool) {
+// step visits each reachable state once, and consumes the first character of rest. The parameter assertions is the set
+// of zero-width assertions that are true before that character. The result size is the character's length in bytes,
+// which is 0 at the end of the text.
+func (r *nfaRun) step(rest string, assertions uint32) (size int, matched bool) {
 	char, size := utf8.DecodeRuneInString(rest)
 	r.steps++
 	queue, next := r.pending, r.spare[:0]
@@ -122,7 +124,7 @@ func (r *nfaRun) step(rest string, holding uint32) (size int, matched bool) {
 			queue = append(queue, s.Out, s.Arg)
 		case s.Op == syntax.InstMatch:
 			matched = true
-		case s.Op == syntax.InstNop, s.Op == syntax.InstCapture, s.Op == syntax.InstEmptyWidth && s.Arg&^holding == 0:
+		case s.Op == syntax.InstNop, s.Op == syntax.InstCapture, s.Op == syntax.InstEmptyWidth && s.Arg&^assertions == 0:
 			queue = append(queue, s.Out)
 		}
 	}
@@ -134,7 +136,7 @@ func (r *nfaRun) step(rest string, holding uint32) (size int, matched bool) {
 type asciiSet [2]uint64
 
 func asciiOf(in *syntax.Inst) (set asciiSet) {
-	if len(in.Rune) == 1 { // a literal; a class has pairs
+	if len(in.Rune) == 1 { // a single literal character; a character class has pairs of range bounds
 		literal := in.Rune[0]
 		set.add(literal, literal)
 		for r := unicode.SimpleFold(literal); r != literal && in.Arg&uint32(syntax.FoldCase) != 0; r = unicode.SimpleFold(r) {

@@ -10,7 +10,8 @@ import (
 	"unicode/utf8"
 )
 
-// The names of the groups in a translation. The last three are followed by a group's number.
+// Go's syntax lacks some PCRE constructs, so the translation marks each of them with a named group. These are the
+// names. The last three are followed by the number of a capturing group.
 const (
 	nameAhead     = "ahead"
 	nameNotAhead  = "notahead"
@@ -18,9 +19,9 @@ const (
 	nameNotBehind = "notbehind"
 	nameAtomic    = "atomic"
 	nameEnd       = "end" // the end of the text, or before a newline that ends it
-	nameGroup     = "g"
-	nameReference = "r"
-	nameFolded    = "f" // a reference that ignores case
+	nameGroup     = "g"   // a capturing group
+	nameReference = "r"   // a backreference
+	nameFolded    = "f"   // a backreference that ignores case
 
 	endMarker = "(?P<" + nameEnd + ">)"
 )
@@ -44,24 +45,24 @@ func (f *flags) set(letters string, on bool) {
 }
 
 type openGroup struct {
-	start int   // in the output
-	outer flags // to restore at its end
+	start int   // the offset in the output at which the group starts
+	outer flags // the flags to restore when the group ends
 }
 
 type translator struct {
-	rest  string
+	rest  string // the input that has not been read yet
 	out   []byte
 	atom  int // where in the output the last repeatable item starts; -1: there is none
 	flags flags
 	open  []openGroup
 
-	groups     int
-	names      map[string]int
-	referenced int // the highest number of a backreference
+	groups     int            // the number of capturing groups so far
+	names      map[string]int // the numbers of the named capturing groups
+	referenced int            // the highest group number that a backreference names
 }
 
-// Translate rewrites an expression with options, any of "imsx", for [Parse]. It takes time in
-// proportion to the expression, and leaves most syntax errors to Parse.
+// Translate rewrites a PCRE expression in the syntax that [Parse] takes. The options are any of the letters "imsx". It
+// takes time proportional to the length of the expression, and leaves most syntax errors to Parse.
 func Translate(pattern, options string) (string, error) {
 	t := &translator{rest: pattern, atom: -1, names: map[string]int{}}
 	t.setFlags(options, "", ")")
@@ -84,7 +85,8 @@ func (t *translator) accept(prefix string) (ok bool) {
 	return ok
 }
 
-// acceptPattern returns the submatches of a pattern at the start of the rest, or nil.
+// acceptPattern consumes a match of a pattern at the start of the remaining input, and returns its submatches. It
+// returns nil if there is no match.
 func (t *translator) acceptPattern(re *regexp.Regexp) []string {
 	match := re.FindStringSubmatch(t.rest)
 	if match != nil {
@@ -161,7 +163,7 @@ func (t *translator) repeat(quantifier string) error {
 	switch t.skipIgnored(); {
 	case t.accept("?"):
 		t.write("?")
-	case t.accept("+"): // possessive
+	case t.accept("+"): // a possessive quantifier, which equals an atomic group around the repetition
 		t.out = append(slices.Insert(t.out, t.atom, []byte("(?P<"+nameAtomic+">")...), ')')
 	}
 	t.atom = -1
