@@ -26,11 +26,11 @@ type Member struct {
 	Role         Role
 	Nickname     string
 	Joined       int64       // milliseconds since 1970
-	JoinedOffset wire.Offset // offset of the entry that added the member
-	JoinedSeq    wire.Seq    // the last message when they joined; their cursors start here
-	Muted        bool
-	MutedUntil   int64 // with Muted: milliseconds since 1970; 0: indefinitely
-	Quiet        bool  // the member has turned off push notifications for this conversation
+	JoinedOffset wire.Offset // offset of the log entry that added the member
+	JoinedSeq    wire.Seq    // the conversation's last message when they joined; their cursors start here
+	Muted        bool        // the member may not send messages
+	MutedUntil   int64       // with Muted: milliseconds since 1970; 0: indefinitely
+	Quiet        bool        // the member has turned off push notifications for this conversation
 
 	More *MemberMore `json:",omitempty"`
 }
@@ -49,23 +49,23 @@ type roster struct {
 // mutedForEver reports whether the member has a mute without an end time.
 func (m *Member) mutedForEver() bool { return m.Muted && m.MutedUntil == 0 }
 
-// member is a decoded member row in apply's cache. It also holds the running sum of the member's unread exceptions,
-// once that has been read. Non-members are cached too, with an empty User.
+// member is a decoded member row in the cache of the apply goroutine. Non-members are cached too, with an empty User.
 type member struct {
 	Member
-	exceptions exceptions
-	source     *Member // in a topic: the community's member that this was derived from
+	exceptions exceptions // the member's correction to the conversation's unread count: see unread_exception.go
+	source     *Member    // set in a topic (a sub-conversation of a community): the community's member that this was derived from
 }
 
 const (
 	memberVersion = 3
 
+	// The bits of the flags byte.
 	memberMuted    = 1
 	memberQuiet    = 2
 	memberFlagsEnd = 4
 )
 
-// appendMember appends
+// appendMember appends the encoded member row:
 //
 //	| version (1 byte) | role (1 byte) | flags (1 byte) | nickname | joined | joined offset | joined seq | muted until |
 //
@@ -118,7 +118,8 @@ func decodeMember(user wire.UserID, b []byte) (Member, error) {
 	return m, nil
 }
 
-// loadMember reads a member. It returns false if the user is not a member.
+// loadMember reads a member. It returns false if the user is not a member. A topic has no member rows, so its member is
+// derived from the row in its community.
 func loadMember(r kernel.Reader, s kernel.Scope, user wire.UserID) (Member, bool) {
 	var k keyBuffer
 	stored := memberScope(s)
@@ -156,7 +157,7 @@ func (t *txn) member(s kernel.Scope, user wire.UserID) *member {
 	return m
 }
 
-// writeMember writes a member's row.
+// writeMember writes a member's row. In a topic it stores only which messages the member has deleted for themselves.
 func (t *txn) writeMember(s kernel.Scope, m *member) {
 	if m.source != nil {
 		t.writeTopicMember(s, &m.Member)
@@ -167,7 +168,7 @@ func (t *txn) writeMember(s kernel.Scope, m *member) {
 	t.Put(t.KeyBuf, t.ValBuf)
 }
 
-// checkMembers refuses a command about members that can never succeed.
+// checkMembers is like checkUsers, but also refuses a conversation that stores no members.
 func checkMembers(c *conversation, now int64, users []wire.UserID) kernel.Result {
 	if r := checkUsers(c, now, users); r.Refusal != kernel.None {
 		return r
@@ -178,7 +179,8 @@ func checkMembers(c *conversation, now int64, users []wire.UserID) kernel.Result
 	return kernel.Result{}
 }
 
-// checkUsers refuses a command about users that can never succeed.
+// checkUsers refuses a command if its conversation does not exist or is gone, or if its list of users is empty, too
+// long, or has an empty id.
 func checkUsers(c *conversation, now int64, users []wire.UserID) kernel.Result {
 	switch r := c.live(now); {
 	case r != kernel.None:

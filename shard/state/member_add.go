@@ -12,8 +12,9 @@ import (
 // AddMembers adds users to a conversation. A user who adds only themselves joins it. Refused users are listed in
 // Result.Users, and the others are added.
 //
-// Under any [Rules] other than [RulesPreset], a returning creator becomes the owner again unless there is another, and
-// the whole command is refused if it would exceed the member limit.
+// Two more rules apply in a conversation with LeanCloud's permission model (any [Rules] other than [RulesPreset]). A
+// returning creator becomes the owner again, unless there is another owner. And the whole command is refused if it
+// would exceed the member limit.
 type AddMembers struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
@@ -48,7 +49,8 @@ func (c *AddMembers) apply(t *txn, h *kernel.Header) kernel.Result {
 	return roster{conv, t}.admit(users)
 }
 
-// admit adds the users who are eligible. The caller must have checked the actor's permission.
+// admit adds the users who are eligible. The caller must have checked the permission of the actor (the user who sent
+// the command).
 func (c roster) admit(users []wire.UserID) kernel.Result {
 	t, conv := c.t, c.conversation
 	if outboxFull(t, conv, users) {
@@ -93,8 +95,8 @@ func mayAdd(t *txn, c *conversation, joins bool) kernel.Result {
 	return refusePair(c)
 }
 
-// memberLimit returns how many members the conversation may have. From format level 13 the preset's
-// limit no longer applies to a system conversation, unless its policy was changed.
+// memberLimit returns how many members the conversation may have. From format level 13 a system conversation (one that
+// users subscribe to, and in which only the app sends) has no limit, unless its policy was changed.
 func (c roster) memberLimit() int {
 	p := &c.info.Policy
 	if p.unlimited() && c.t.AtLevel(13) {
@@ -131,7 +133,9 @@ func (c roster) addable(users []wire.UserID) (added []wire.UserID, skipped []ker
 	return added, skipped
 }
 
-// add makes users members. It appends one entry for all of them, stamped with Info.Updated.
+// add makes users members. It appends one log entry for all of them, stamped with Info.Updated, and returns the entry's
+// offset. From format level 11 it also notifies new members of pending join requests, if every member may approve
+// those.
 func (c roster) add(users []wire.UserID, role func(wire.UserID) Role) wire.Offset {
 	if len(users) == 0 {
 		return 0

@@ -23,6 +23,7 @@ type BanTerms struct {
 
 func (b *BanTerms) fields(f *fieldCodec) { f.values(&b.Millis, &b.Reason) }
 
+// until returns the end of a ban that starts at stamp, or 0 if the ban has no end.
 func (b *BanTerms) until(stamp int64) int64 {
 	if b.Millis <= 0 {
 		return 0
@@ -52,7 +53,7 @@ func (c *BlockMembers) Decode(in *bin.Reader) {
 }
 
 // Limits on the bans of one conversation. maxRoomBans applies to chat rooms, system conversations, and conversations
-// with a [Charter].
+// with an extended policy (a [Charter]).
 const (
 	maxBans     = 500
 	maxRoomBans = 10_000
@@ -177,8 +178,9 @@ func (c roster) unban(user wire.UserID) kernel.Refusal {
 	return kernel.None
 }
 
-// removeBanned removes the users who are members. If the conversation stores no members, any of the users may be
-// present, so the entry names them all. It ends their subscriptions to the log.
+// removeBanned removes those of the banned users who are members, and returns the offset of the log entry, or 0. The
+// entry ends their subscriptions to the conversation's log. If the conversation stores no members, any of the users may
+// be reading it, so the entry names them all.
 func (c roster) removeBanned(users []wire.UserID) wire.Offset {
 	if !c.info.Policy.Members {
 		return c.append(c.t, &Entry{Kind: EntryMembersRemoved, Users: users})
@@ -198,7 +200,8 @@ func (c roster) removeBanned(users []wire.UserID) wire.Offset {
 }
 
 // notifyBans notifies non-members of a ban or its end through their user logs. Members see it in the conversation's log
-// instead. A user is skipped if the outbox for their slot is full.
+// instead. The notification goes through the outbox, which delivers changes to other slots. A user is skipped if the
+// outbox for their slot is full.
 func (c roster) notifyBans(users []wire.UserID, offset wire.Offset, banned bool) {
 	if p := &c.info.Policy; !p.Notices && !p.Has(FeatureHideMemberChanges) {
 		return
@@ -214,7 +217,8 @@ func (c roster) notifyBans(users []wire.UserID, offset wire.Offset, banned bool)
 	}
 }
 
-// takeBan applies an [OutboxBan] row to the user's log. It reports whether the row was new.
+// applyBanNotice appends the ban or unban in an [OutboxBan] row to the user's log. It reports false for a duplicate or
+// outdated row.
 func takeBan(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false
@@ -235,7 +239,7 @@ func (c *conversation) banned(r kernel.Reader, user wire.UserID) bool {
 	return found && !row.expired(r.Now())
 }
 
-// banOf reads a user's ban, even if it has expired and is not swept yet.
+// banOf reads a user's ban, even if it has expired and its timer has not deleted it yet.
 func (c *conversation) banOf(r kernel.Reader, user wire.UserID) (bannedRow, bool) {
 	if c.head.bans == 0 {
 		return bannedRow{}, false

@@ -5,9 +5,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// apply changes the members and their notification settings, all or nothing. Each list runs as a separate command.
-// After the checks below only Add and Remove can be refused. They run first and exclude each other, so a refusal leaves
-// the state unchanged.
+// apply changes the members and their notification settings, all or nothing. It returns the combined result in done, or
+// a refusal in refused.
+//
+// Each of the four lists runs as a separate command. After the initial checks, only the command for Add or Remove can
+// be refused. At most one of those two lists is set, and it runs first, so a refusal leaves the state unchanged.
 func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, refused kernel.Result) {
 	done = kernel.Result{Conversation: conv.id(), Timestamp: conv.info.Updated}
 	if u.isEmpty() {
@@ -46,8 +48,8 @@ func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, 
 	return done, kernel.Result{}
 }
 
-// refusalForAll returns a command's refusal if it changed none of the users that it named. A user who was already in
-// the requested state does not count as refused.
+// refusalForAll returns a refusal if the command with the result r was refused, either as a whole or for all of its
+// userCount users. A user who was already in the requested state does not count as refused.
 func refusalForAll(r *kernel.Result, named int) kernel.Result {
 	already := func(r kernel.Refusal) bool { return r == kernel.Exists || r == kernel.NotMember }
 	if r.Refusal != kernel.None && !already(r.Refusal) {
@@ -68,7 +70,7 @@ func refusalForAll(r *kernel.Result, named int) kernel.Result {
 // Users who are already in the requested state are skipped.
 type UserChange struct {
 	Add, Remove []wire.UserID
-	Quiet, Loud []wire.UserID // turn push notifications off and on: see [Quiet]
+	Quiet, Loud []wire.UserID // the users whose push notifications are turned off (Quiet) or on (Loud)
 }
 
 func (u *UserChange) lists() []*[]wire.UserID {

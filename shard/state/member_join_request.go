@@ -9,12 +9,12 @@ import (
 
 // Application is a user's last request to join a conversation.
 type Application struct {
-	User     wire.UserID // in the key
+	User     wire.UserID // stored in the row's key, not in its value
 	Text     string
-	Asked    int64 // milliseconds since 1970
-	Decided  int64 // 0: pending
+	Asked    int64 // when the request was made, in milliseconds since 1970
+	Decided  int64 // when it was accepted or refused; 0: pending
 	Accepted bool
-	By       wire.UserID
+	By       wire.UserID // the user who decided; empty: the app
 	Reason   string
 }
 
@@ -31,11 +31,13 @@ func applicantKey(s kernel.Scope, decided bool, user wire.UserID) []byte {
 	return append(bin.AppendBool(s.Key(nil, tableApplicant), decided), user...)
 }
 
-// joinRequests is a roster with the methods that change a conversation's join requests.
+// joinRequests has the methods that change a conversation's join requests. Like a [roster], it is a conversation paired
+// with the current transaction.
 type joinRequests roster
 
-// Apply requests to join a conversation. If it needs no approval, the user joins at once. Otherwise the request is
-// stored, and Result.More reports that it awaits a decision. Result.Existed is set if the user is already a member.
+// Apply is a user's request to join a conversation. If the conversation needs no approval, the user joins at once.
+// Otherwise the request is stored, and Result.More reports that it awaits a decision. Result.Existed is set if the user
+// is already a member.
 type Apply struct {
 	Conversation wire.ConversationID
 	Text         string
@@ -152,7 +154,8 @@ func (c joinRequests) remind(users ...wire.UserID) {
 	}
 }
 
-// notify reports a change of the join requests to each of the users who has [MayApprove].
+// notify reports a change of the join requests to those of the users who have [MayApprove]. n.On is true if any request
+// is pending.
 func (c joinRequests) notify(n kernel.OutboxNote, users []wire.UserID) {
 	for _, user := range users {
 		if c.info.Policy.permits(&c.t.member(c.scope, user).Member, MayApprove) {
@@ -161,8 +164,8 @@ func (c joinRequests) notify(n kernel.OutboxNote, users []wire.UserID) {
 	}
 }
 
-// takeApplicants applies an [OutboxApplicants] row: it records for an approver whether a conversation has pending
-// requests.
+// applyJoinRequestNotice applies an [OutboxApplicants] row in an approver's slot: it records whether a conversation has
+// pending requests. It reports false for a duplicate or outdated row.
 func takeApplicants(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false
@@ -177,7 +180,8 @@ func takeApplicants(t *txn, o *kernel.OutboxRow) bool {
 	return true
 }
 
-// takeDecision applies an [OutboxDecision] row: it appends the decision to the requester's user log.
+// applyJoinDecision applies an [OutboxDecision] row: it appends the decision to the requester's user log. In that
+// entry, Expired means that the request was refused.
 func takeDecision(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false

@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// An officer is an owner, a manager, or a member with a custom role (a title). A conversation with a [Charter] indexes
-// its officers in tableOfficer, so that finding them does not scan up to 100,000 members.
+// An officer is an owner, a manager, or a member with a custom role ([MemberMore.Title]). A conversation with an
+// extended policy (a [Charter]) indexes its officers in tableOfficer, so that finding them does not scan up to 100,000
+// members.
 
 func (m *Member) isOfficer() bool { return m.Role > RoleMember || m.more().Title != "" }
 
@@ -62,7 +63,8 @@ func (c roster) usersOf(table byte, limit int) (users []wire.UserID) {
 func (p *Policy) membersApprove() bool { return p.Charter != nil && p.Who(MayApprove) == WhoMember }
 
 // approvers returns the members to notify of join requests: first the officers with [MayApprove], then ordinary members
-// if the policy lets them approve.
+// if the policy lets them approve. Below format level 11 it returns only officers, and does not check their
+// permissions.
 func (c roster) approvers() []wire.UserID {
 	if !c.t.AtLevel(11) {
 		return c.usersOf(tableOfficer, maxNotifiedApprovers)

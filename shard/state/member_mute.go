@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Mute mutes members, for a time or indefinitely, or unmutes them. If the conversation stores no members, it applies to
-// any user. Refused users are listed in Result.Users. From format level 11 on, a mute outlasts the membership.
+// Mute forbids members to send messages, for a time or indefinitely, or lifts that mute. If the conversation stores no
+// members, any user can be muted. Refused users are listed in Result.Users. From format level 11 on, a mute applies
+// again if the member leaves and rejoins.
 type Mute struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
@@ -80,7 +81,7 @@ func (c *Mute) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// applyTo mutes or unmutes one user. A mute that has outlasted its membership can be lifted too.
+// applyTo mutes or unmutes one user. It can also lift the saved mute of a former member.
 func (c *Mute) applyTo(members roster, user wire.UserID, until int64) kernel.Refusal {
 	r := members.checkOutranks(members.t, members.t.Header.Actor, user)
 	switch {
@@ -115,8 +116,8 @@ func (c roster) mute(user wire.UserID, row mutedRow, on bool) kernel.Refusal {
 	return kernel.None
 }
 
-// uncountMute decrements the number of mutes. It stops at zero, because mutes that predate the counter were never
-// counted.
+// uncountMute decrements the number of mutes in the conversation's head (its row of counters). It stops at zero,
+// because mutes that predate the counter were never counted.
 func (h *head) uncountMute() {
 	if h.mutes > 0 {
 		h.mutes--
@@ -139,8 +140,8 @@ func (c roster) takeMute(user wire.UserID) (mutedRow, bool) {
 	return row, was
 }
 
-// restoreMute reapplies the mute that a returning member had when they left. It ignores maxMutes, because a full list
-// would otherwise let them speak.
+// restoreMute reapplies the mute that a returning member had when they left. It ignores the limit maxMutes, because the
+// member could otherwise speak again whenever that limit is reached.
 func (c roster) restoreMute(m *Member) {
 	row, was := c.takeMute(m.User)
 	if !was || !row.mutedAt(c.t.Stamp) {
@@ -151,8 +152,9 @@ func (c roster) restoreMute(m *Member) {
 	}
 }
 
-// refuseMuted refuses a muted actor. It guards text other than messages that users can see: names, nicknames and
-// properties. A mute of the whole conversation does not count.
+// refuseMuted returns a refusal if the command's actor is muted. Commands call it before they change text that other
+// users see: names, nicknames and properties. It ignores a mute of the whole conversation, and refuses nothing below
+// format level 11.
 func (c *conversation) refuseMuted(t *txn) kernel.Result {
 	actor := t.Header.Actor
 	if actor == "" || !t.AtLevel(11) {
@@ -238,8 +240,9 @@ func sweepMuted(t *txn, key []byte) {
 	}
 }
 
-// A mutedRow records the mute of a user without a member row: the conversation stores no members, or is a topic, or the
-// user has left. A timed mute has a timer, and has no effect after Until even if it is not swept yet.
+// A mutedRow records the mute of a user who has no member row. That happens if the conversation stores no members, if
+// it is a topic (which shares the members of its community), or if the user has left. A timed mute has no effect after
+// Until, even if its timer has not deleted the row yet.
 //
 //	| version 1 | until |
 type mutedRow struct {

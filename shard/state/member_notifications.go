@@ -59,8 +59,9 @@ func (c *Quiet) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// quietWithoutMembers handles [Quiet] in a conversation that stores no members, and changes nothing. The broadcast chat
-// is the only such conversation with push notifications, and it refuses the setting.
+// quietWithoutMembers handles [Quiet] in a conversation that stores no members, and changes nothing. The only such
+// conversation with push notifications is the app's broadcast to all users, which cannot be muted. There the command is
+// refused.
 func quietWithoutMembers(t *txn, conv *conversation, actor wire.UserID, result kernel.Result) kernel.Result {
 	switch {
 	case t.AtLevel(11) && actor != "" && conv.banned(t, actor):
@@ -73,14 +74,17 @@ func quietWithoutMembers(t *txn, conv *conversation, actor wire.UserID, result k
 	}
 }
 
-// Muting refines [Member.Quiet]. The zero value suppresses all push notifications indefinitely.
+// Muting adds exceptions and an end time to [Member.Quiet], the flag that turns off push notifications. The zero value
+// suppresses all of them indefinitely.
 type Muting struct {
 	MentionsOnly bool `json:",omitempty"` // mentions and calls are still pushed; takes effect when Until is 0
-	// Until is when a timer ends the mute, in milliseconds since 1970. The member then stays quiet only with MentionsOnly.
+	// Until is when a timer ends the mute, in milliseconds since 1970. After that, all notifications are pushed again,
+	// or only mentions and calls if MentionsOnly is set.
 	Until int64 `json:",omitempty"`
 }
 
-// fieldsWith encodes or decodes m together with flag. Its bits share flag's byte, which predates format level 22.
+// fieldsWith encodes or decodes m together with another boolean field, flag. That field had a byte of its own before
+// format level 22 added Muting, and the bits of m now share that byte.
 func (m *Muting) fieldsWith(f *fieldCodec, flag *bool) {
 	timed := m.Until != 0
 	if f.flags(flag, &m.MentionsOnly, &timed); timed {
@@ -91,8 +95,8 @@ func (m *Muting) fieldsWith(f *fieldCodec, flag *bool) {
 // maxQuietMillis is the longest time for which notifications can be muted with an end time.
 const maxQuietMillis = 366 * dayMillis
 
-// Notify sets the actor's notification preference for a conversation. Messages that arrive while they ignore it count
-// as read.
+// Notify sets the notification preference of the actor (the user who sends the command) for a conversation. Messages
+// that arrive while Ignore is set count as read.
 type Notify struct {
 	Conversation wire.ConversationID
 	Quiet        bool   // no push notifications
@@ -126,6 +130,8 @@ func (c roster) setNotifications(m *member, quiet, ignores bool) {
 	c.setNotificationsWith(m, quiet, ignores, Muting{})
 }
 
+// setNotificationsWith stores a member's notification settings, and updates their chat list. A topic (a
+// sub-conversation of a community) stores them in a row of its own.
 func (c roster) setNotificationsWith(m *member, quiet, ignores bool, muting Muting) {
 	if c.isTopic() {
 		user := m.User
@@ -194,7 +200,7 @@ func sweepQuiet(t *txn, w kernel.Timer) {
 		m.Quiet, m.More = more.Muting.MentionsOnly, &more
 		t.writeMember(s, m)
 	}
-	if c.live(t.Stamp) == kernel.None { // a retracted chat updates its members later, when it is revived
+	if c.live(t.Stamp) == kernel.None { // if an import has deleted the conversation, undoing that import updates the chat lists instead
 		c.update(t)
 		listing{c, t}.updateMembers(user)
 	}

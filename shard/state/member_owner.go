@@ -18,7 +18,8 @@ func (c roster) ownersExcept(user wire.UserID, limit int) []wire.UserID {
 
 func (c roster) hasOwnerExcept(user wire.UserID) bool { return len(c.ownersExcept(user, 1)) > 0 }
 
-// replacedOwners returns the owners to demote when the command's actor makes next the owner.
+// replacedOwners returns the owners to demote when the command's actor makes newOwner the owner. A user demotes only
+// themselves. The app (an empty actor) demotes all other owners, from format level 11.
 func (c roster) replacedOwners(next *member) []wire.UserID {
 	switch actor := c.t.Header.Actor; {
 	case actor != "" && next.Role != RoleOwner:
@@ -30,7 +31,7 @@ func (c roster) replacedOwners(next *member) []wire.UserID {
 	}
 }
 
-// transfer makes next the owner and demotes the former owners. It returns the offset of the last entry.
+// transfer makes newOwner the owner and demotes the former owners. It returns the offset of the last log entry.
 func (c roster) transfer(next *member, former []wire.UserID) (offset wire.Offset) {
 	if next.Role != RoleOwner {
 		offset = c.setRole(next, RoleOwner)
@@ -42,7 +43,7 @@ func (c roster) transfer(next *member, former []wire.UserID) (offset wire.Offset
 	for _, user := range former {
 		offset = c.setRole(c.t.member(c.scope, user), role)
 	}
-	// Lift the new owner's mute, because no user outranks the owner and could lift it later. If only the app may mute,
+	// Lift the new owner's mute: no user outranks the owner, so no user could lift it later. If only the app may mute,
 	// the mute stays.
 	if c.t.AtLevel(11) && next.mutedAt(c.t.Stamp) && c.info.Policy.Who(MayMute) != WhoApp {
 		c.mute(next.User, mutedRow{}, false)
@@ -51,8 +52,8 @@ func (c roster) transfer(next *member, former []wire.UserID) (offset wire.Offset
 	return offset
 }
 
-// roleOnReturn returns a new member's role when [Policy.creatorOwns] holds. The creator becomes the owner again, unless
-// somebody else has been made the owner.
+// roleOnReturn returns a new member's role in a conversation where [Policy.creatorOwns] is true. The creator becomes
+// the owner again, unless somebody else has been made the owner. That exception applies from format level 11.
 func (c roster) roleOnReturn(user wire.UserID) Role {
 	if user != c.info.Creator || c.t.AtLevel(11) && c.head.flags&headRoles != 0 && c.hasOwnerExcept(user) {
 		return RoleMember

@@ -9,9 +9,9 @@ import (
 // maxSuccessors is how many managers, and how many members, are considered as the next owner.
 const maxSuccessors = 2000
 
-// appointSuccessor picks a new owner when the only owner is about to be removed without having chosen one. It prefers
-// members who are not muted, then the higher rank, then the earlier join. In a large conversation it compares only the
-// first maxSuccessors managers and members by id.
+// appointSuccessor picks a new owner if user, who is about to be removed, is the only owner. It prefers members who are
+// not muted, then the higher rank, then the earlier join. In a large conversation it compares only the first
+// maxSuccessors managers and members by id. It does nothing below format level 11.
 func (c roster) appointSuccessor(user wire.UserID) {
 	if !c.t.AtLevel(11) || c.t.member(c.scope, user).Role != RoleOwner || c.hasOwnerExcept(user) {
 		return

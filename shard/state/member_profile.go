@@ -16,13 +16,13 @@ type MemberMore struct {
 	Hidden        uint32      // number of later messages that they deleted for themselves
 	Dismissed     bool        // the chat is left out of their list until it has a visible message
 
-	Ignores    bool // new messages do not update the chat in their list
-	IgnoredSeq wire.Seq
+	Ignores    bool     // new messages do not update the chat in their list
+	IgnoredSeq wire.Seq // the conversation's last message when Ignores last changed
 
-	// These and Ignores store the [MemberSettings].
+	// The following fields and Ignores store parts of [MemberSettings].
 	Options  MemberOptions `json:",omitzero"`
 	Muting   Muting        `json:",omitzero"`
-	Archived bool          `json:",omitempty"` // the chat is left out of their unread totals, and pushes only mentions
+	Archived bool          `json:",omitempty"` // the chat is left out of their unread totals, and only mentions are pushed
 }
 
 func (m *MemberMore) fields(f *fieldCodec) {
@@ -67,7 +67,7 @@ func (c *PropertyChange) applyTo(old []Property, bytesLeft int) ([]Property, boo
 	return changed, bytesLeft >= 0 && len(changed) <= maxProperties
 }
 
-// setText overwrites *text with *to, unless to is nil. It reports whether *text has at most limit bytes.
+// setText overwrites *text with *newText, unless newText is nil. It reports whether *text then has at most limit bytes.
 func setText(text, to *string, limit int) bool {
 	if to != nil {
 		*text = *to
@@ -83,7 +83,7 @@ type SetMember struct {
 	User            wire.UserID
 	Nickname, Title *string
 	Properties      PropertyChange
-	Rules           PairRules // needs format level 11
+	Rules           PairRules // the app's settings for direct chats; needs format level 11
 }
 
 func (*SetMember) Kind() kernel.Kind         { return kindSetMember }

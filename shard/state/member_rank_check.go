@@ -17,9 +17,11 @@ func (c *conversation) role(t *txn, user wire.UserID) Role {
 	return RoleMember
 }
 
-// checkOutranks refuses an actor who does not outrank the member that they act on. The app and owners outrank
-// everybody, except that under a [Charter] no user outranks themselves. Without [Policy.Ranked], every actor passes. It
-// returns NotMember if user is not a member.
+// checkOutranks refuses an actor who does not outrank user, the member that they act on. It returns NotMember if user
+// is not a member. Without [Policy.Ranked], every actor passes.
+//
+// The app (an empty actor) and owners outrank everybody. The exception is a conversation with an extended policy (a
+// [Charter]), where an owner cannot act on themselves.
 func (c *conversation) checkOutranks(t *txn, actor, user wire.UserID) kernel.Refusal {
 	target := c.role(t, user)
 	switch {

@@ -7,10 +7,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The rank index lists a large conversation's owners and managers, so that listing them or changing the owner need
-// not read all members. From format level 11 it is built when the conversation becomes large, or on
-// first use if it was large before. A row under [RoleNone] marks the index as built. From then on every command
-// maintains it, regardless of the format level of its Raft entry.
+// The rank index lists a large conversation's owners and managers, so that listing them or changing the owner does not
+// read all members. From format level 11 it is built when the conversation becomes large, or on first use if it was
+// large before. A row under [RoleNone] marks the index as built. From then on every command maintains it, regardless of
+// the format level of its Raft entry.
 
 // maxUnindexed is the largest number of members for which no rank index is needed.
 const maxUnindexed = 100
@@ -21,7 +21,8 @@ func rankKey(s kernel.Scope, role Role, user wire.UserID) []byte {
 
 func (c roster) hasRankIndex() bool { return c.t.Get(rankKey(c.scope, RoleNone, "")) != nil }
 
-// reindexRank updates the index for a change of a user's role. from is [RoleNone] on joining, and to on leaving.
+// reindexRank updates the index for a change of a user's role. oldRole is [RoleNone] when the user joins, and newRole
+// is [RoleNone] when they leave.
 func (c roster) reindexRank(user wire.UserID, from, to Role) {
 	if max(from, to) <= RoleMember || !c.hasRankIndex() {
 		return
@@ -68,8 +69,9 @@ func (c roster) ensureRankIndex() {
 	c.t.Put(rankKey(c.scope, RoleNone, ""), marker())
 }
 
-// possiblyRanked returns a superset of the owners and managers. It scans all members only if roles were assigned in a
-// conversation without a charter, which has no officer index.
+// possiblyRanked returns a superset of the owners and managers. A conversation with an extended policy (a [Charter])
+// already lists them in tableOfficer. If no role was ever assigned, only the creator can be an owner. Otherwise all
+// members are scanned.
 func (c roster) possiblyRanked() []wire.UserID {
 	switch {
 	case c.info.Policy.Charter != nil:

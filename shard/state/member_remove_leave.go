@@ -7,8 +7,8 @@ import (
 )
 
 // RemoveMembers removes users from a conversation. A user who removes only themselves leaves it. Refused users are
-// listed in Result.Users. If the only user named is not a member, the whole command is refused, but only under
-// [RulesPreset].
+// listed in Result.Users. If the command names one user, who is not a member, it is refused as a whole. That does not
+// apply under LeanCloud's permission model (any [Rules] other than [RulesPreset]).
 type RemoveMembers struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
@@ -101,7 +101,7 @@ func (c *RemoveMembers) removable(t *txn, conv *conversation, users []wire.UserI
 	return removed, kept
 }
 
-// removeMembers ends users' memberships. It appends one entry for all of them, stamped with Info.Updated.
+// removeMembers ends users' memberships. It appends one log entry for all of them, stamped with Info.Updated.
 func (c roster) removeMembers(users []wire.UserID) wire.Offset { return c.removeWithReason(users, "") }
 
 func (c roster) removeWithReason(users []wire.UserID, reason string) wire.Offset {
@@ -118,8 +118,8 @@ func (c roster) removeWithReason(users []wire.UserID, reason string) wire.Offset
 	return offset
 }
 
-// deleteMemberRows deletes a member's rows, except for their unread exceptions. Those are a running sum, which
-// continues if the user rejoins.
+// deleteMemberRows deletes a member's rows, except for those that correct their unread count (see unread_exception.go).
+// Those rows hold a running sum, which continues if the user rejoins.
 func (c roster) deleteMemberRows(user wire.UserID) {
 	m := c.t.member(c.scope, user)
 	if m.mutedForEver() {

@@ -89,8 +89,8 @@ func (c *SetRole) check(t *txn, conv *conversation, m *member) kernel.Result {
 	}
 }
 
-// whoAssignsRoles returns the default for [MayAppoint]. It is Manage if the owner stays or only the app manages.
-// Otherwise it is the owner.
+// whoAssignsRoles returns who has [MayAppoint] by default. If OwnerStays is set, or if only the app manages the
+// conversation, the result is p.Manage. Otherwise it is the owner.
 func (p *Policy) whoAssignsRoles() Who {
 	if p.OwnerStays || p.Manage == WhoApp {
 		return p.Manage
@@ -114,8 +114,8 @@ func (c roster) setRole(m *member, role Role) wire.Offset {
 	return c.append(c.t, &Entry{Kind: EntryRoleChanged, Users: []wire.UserID{m.User}, Role: role})
 }
 
-// uncountManager decrements the number of managers if m is one. It stops at zero, because managers who predate the
-// counter were never counted.
+// uncountManager decrements the number of managers in the conversation's head (its row of counters), if m is a manager.
+// It stops at zero, because managers who predate the counter were never counted.
 func (h *head) uncountManager(m *member) {
 	if m.Role == RoleManager && h.managers > 0 {
 		h.managers--

@@ -7,25 +7,26 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// MemberSettings is everything that a member has chosen for one chat. It is the one form in which these settings
-// pass from the member's row to chat lists, push notifications, exports and clients.
+// MemberSettings is everything that a member has chosen for one chat. Chat lists, push notifications, exports and
+// clients all get these settings through this type.
 //
-// The first four fields are stored in released fields of [Member], [MemberMore] and [ChatPreview], and this file
-// converts them. Add a new setting to [MemberOptions], which those structs carry whole.
+// The first four fields are stored in separate fields of [Member], [MemberMore] and [ChatPreview], whose layout is
+// released and cannot change. This file converts between the two forms. Add a new setting to [MemberOptions], which
+// each of those structs stores as one field.
 type MemberSettings struct {
 	Quiet    bool // no push notifications
 	Ignored  bool // new messages do not update the chat in the member's list
 	Muting   Muting
-	Archived bool // the chat is left out of the member's unread totals, and pushes only mentions
+	Archived bool // the chat is left out of the member's unread totals, and only mentions are pushed
 
 	Options MemberOptions
 }
 
-// MemberOptions holds the [MemberSettings] that are newer than format level 22. It must stay comparable. A topic
-// has the options of its community.
+// MemberOptions holds the [MemberSettings] that are newer than format level 22. There are none yet. It must stay
+// comparable. A topic has the options of its community (its parent conversation).
 type MemberOptions struct{}
 
-// fields must have a [taggedField] for each option, and nothing else.
+// fields encodes or decodes the options. It must call [taggedField] once for each option, and do nothing else.
 func (*MemberOptions) fields(*fieldCodec) {}
 
 // Settings returns the member's settings.
@@ -34,7 +35,8 @@ func (m *Member) Settings() MemberSettings {
 	return MemberSettings{Quiet: m.Quiet, Ignored: more.Ignores, Muting: more.Muting, Archived: more.Archived, Options: more.Options}
 }
 
-// SetSettings changes m, but stores nothing. It leaves More nil if it can, because that decides the row's version.
+// SetSettings changes m, but stores nothing. It leaves m.More nil if it can, because a row with More needs a newer
+// encoding version.
 func (m *Member) SetSettings(s MemberSettings) {
 	if m.Quiet = s.Quiet; m.Settings() != s {
 		more := m.more()
@@ -43,17 +45,19 @@ func (m *Member) SetSettings(s MemberSettings) {
 	}
 }
 
-// Settings returns the member's settings. Ignored and Muting are known only to a full preview.
+// Settings returns the member's settings. Ignored and Muting are valid only if the preview was read with all details.
 func (g *ChatPreview) Settings() MemberSettings {
 	return MemberSettings{Quiet: g.Quiet, Ignored: g.Ignored, Muting: g.Muting, Archived: g.Archived, Options: g.Options}
 }
 
-// standing returns the settings that the member's own slot stores with the chat, to filter and count by them.
+// standing returns the settings that are copied into the member's chat list, which is filtered and counted by them.
 func (s MemberSettings) standing() Standing {
 	return Standing{Quiet: s.Quiet, Archived: s.Archived, Options: s.Options}
 }
 
-// exported returns the settings as fields of a user's export. The cleared history has its released position among them.
+// exported returns the settings as fields of a user's data export. clearedSeq, the last message of the history that the
+// member has cleared, is not a setting. It is included here because the released export format has it among these
+// fields.
 func (s MemberSettings) exported(clearedSeq wire.Seq) record.Record {
 	return record.Record{"notifications_off", s.Quiet, "ignored", s.Ignored, "archived", s.Archived, "cleared_up_to_seq", clearedSeq}.
 		With(s.Muting.exported()...)
@@ -63,8 +67,8 @@ func (m *Muting) exported() record.Record {
 	return record.Record{"notifications_off_until", record.Time(m.Until), "mentions_only", m.MentionsOnly}
 }
 
-// changeSettings applies a command that changes the actor's settings for a chat in their list. A topic has none of
-// its own, and is refused with the given text.
+// changeSettings applies a command that changes the actor's settings for a chat in their list. A topic has no such
+// settings, so there the command is refused with the text topicRefusal.
 func changeSettings(t *txn, topicRefusal string, change func(*MemberSettings)) kernel.Result {
 	conv, m, r := actorAsMember(t)
 	if r.Refusal != kernel.None {

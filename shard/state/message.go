@@ -16,7 +16,7 @@ import (
 type Message struct {
 	ID          wire.MessageID
 	Seq         wire.Seq
-	Offset      wire.Offset // offset of its EntryMessage in the log
+	Offset      wire.Offset // offset of its EntryMessage in the conversation's log
 	From        wire.UserID // empty: the app
 	Timestamp   int64       // milliseconds since 1970; never decreases within a conversation
 	Body        []byte      // empty when recalled
@@ -27,19 +27,19 @@ type Message struct {
 	Edited      int64         // milliseconds since 1970 of the last edit or recall; 0: never changed
 	Recalled    bool
 	Imported    bool   // the id was assigned externally, not derived from conversation, timestamp and sequence
-	Count       uint64 // C: number of counted messages up to and including this one
-	Counted     bool   // it counts as unread, only for the targets if there are any
+	Count       uint64 // the conversation's running total of messages that are unread for all members, including this one
+	Counted     bool   // it raises unread counts (only those of the targets, if there are any)
 	Receipt     bool   // the sender has requested delivery and read receipts
 	Deleted     bool   // silently deleted; only a placeholder remains
-	Truncated   bool   `json:",omitempty"` // by [Message.Preview]; not stored
+	Truncated   bool   `json:",omitempty"` // the body was shortened by [Message.Preview]; not stored
 
 	// Brought is the original send time of an imported message, in milliseconds since 1970. It is never later than
 	// Timestamp. It is 0 for a message that was sent here.
 	Brought int64 `json:",omitempty"`
 
-	// Accepted is the real send time, if Timestamp is in the future because an earlier message was stamped by a wrong
-	// clock. Redated is the time at which a repair found that this message had such a wrong stamp itself. Both are
-	// usually 0.
+	// Accepted and Redated correct the effects of a clock that was ahead, and are usually 0. Accepted is the real send
+	// time if an earlier message has forced Timestamp into the future. Redated is set if the message was itself stamped
+	// by the wrong clock: it is the time at which the repair found that. See rewind_rows.go.
 	Accepted, Redated int64 `json:",omitempty"`
 
 	// Push is the sender's payload for push notifications to offline users. If it is empty, the app's default is used.
@@ -59,6 +59,7 @@ func (m *Message) visibleTo(user wire.UserID) bool {
 	return len(m.Targets) == 0 || user == "" || user == m.From || slices.Contains(m.Targets, user)
 }
 
+// The versions of a message row after the first (see appendMessage), and the size limit of a content type in bytes.
 const (
 	messageVersionMore = 4
 
@@ -72,13 +73,14 @@ const (
 // MaxMentions is how many users a message can mention by name.
 const MaxMentions = 100
 
+// The bits of the flags byte in a message row.
 const (
 	messageMentionAll = 1 << iota
 	messageRecalled
 	messageCounted
-	messageLists // mentions and targets follow
+	messageLists // the row has mentions and targets
 	messageEdited
-	messageImported // the id follows; otherwise it is derived from conversation, timestamp and sequence
+	messageImported // the row has the id; otherwise the id is derived from conversation, timestamp and sequence
 	messageReceipt
 	messageDeleted // takes the last bit of the flags byte
 )
@@ -166,6 +168,7 @@ func (m *Message) version() byte {
 	return m.undatedVersion()
 }
 
+// undatedVersion returns the oldest row version that can hold the message without Accepted and Redated.
 func (m *Message) undatedVersion() byte {
 	switch {
 	case m.More != nil:
@@ -295,7 +298,8 @@ func findMessage(r kernel.Reader, s kernel.Scope, id wire.MessageID) *Message {
 	return loadMessage(r, s, seq)
 }
 
-// findVisibleMessage returns a message that the actor can see, or a refusal.
+// findVisibleMessage returns a message that the command's actor can see, or a refusal. An empty actor is the app. From
+// format level 11 it refuses a banned user in a conversation that stores no members.
 func findVisibleMessage(t *txn, h *kernel.Header, id wire.ConversationID, message wire.MessageID) (*conversation, *Message, kernel.Refusal) {
 	conv := t.conversation(conversationScope(h.App, id))
 	if r := conv.live(t.Stamp); r != kernel.None {
@@ -317,9 +321,9 @@ func findVisibleMessage(t *txn, h *kernel.Header, id wire.ConversationID, messag
 	return conv, m, kernel.None
 }
 
-// findMessageAsModerator is findVisibleMessage for actions such as recalling and unpinning. An actor with the given
-// permission also finds messages from before they joined, and messages that they have hidden. Messages targeted at
-// other members are still not found.
+// findMessageAsModerator is findVisibleMessage for actions such as recalling and unpinning. From format level 11, an
+// actor with the given permission also finds messages from before they joined, and messages that they have hidden.
+// Messages targeted at other members are still not found.
 func findMessageAsModerator(t *txn, id wire.ConversationID, message wire.MessageID, may Permission) (*conversation, *Message, kernel.Refusal) {
 	conv, m, r := findVisibleMessage(t, t.Header, id, message)
 	if r != kernel.NotFound || !t.AtLevel(11) {
@@ -350,13 +354,14 @@ func (c *conversation) changeMessageWith(t *txn, e *Entry, m *Message) kernel.Re
 	return kernel.Result{MessageID: m.ID, Seq: m.Seq, Offset: offset, Timestamp: m.Edited}
 }
 
-// writeMessage replaces a stored message. The log reports the change: see message_change_log.go.
+// writeMessage replaces a stored message, and ensures that a log entry reports the change: see message_change_log.go.
 func (c *conversation) writeMessage(t *txn, m *Message) {
 	c.dropOutdatedSearchFilter(t, m)
 	c.putMessage(t, m)
 	c.noteRewritten(t, m.Seq)
 }
 
+// putMessage only writes a message's row. Unlike writeMessage, it does not report a change.
 func (c *conversation) putMessage(t *txn, m *Message) {
 	t.KeyBuf = c.scope.Number(t.KeyBuf[:0], tableMessage, uint64(m.Seq))
 	t.ValBuf = appendMessage(t.ValBuf[:0], m)

@@ -6,10 +6,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Clients keep copies of messages, and follow the log to keep them current. So from format level 11 no stored message
-// changes without an entry. [conversation.writeMessage] records each change as pending, and an entry about the message
-// clears that record. When the command ends, the changes still pending become one [EntryRewritten] for each
-// conversation. A new command therefore cannot forget to log a change.
+// Clients keep copies of messages, and read the conversation's log to keep them current. So from format level 11 no
+// stored message changes without a log entry. [conversation.writeMessage] records each change as pending, and a log
+// entry about the message clears that record. When the command ends, the changes still pending become one
+// [EntryRewritten] for each conversation. A new command therefore cannot forget to log a change.
 
 // SeqRange is an inclusive range of message sequence numbers.
 type SeqRange struct{ From, Upto wire.Seq }
@@ -38,7 +38,7 @@ func (c *conversation) noteRewritten(t *txn, seq wire.Seq) {
 	}
 }
 
-// settleRewrite clears the pending changes of a message that has got an entry of its own.
+// clearPendingRewrite clears the pending changes of a message, because a log entry now reports them.
 func (c *conversation) settleRewrite(t *txn, seq wire.Seq) {
 	t.rewrites = slices.DeleteFunc(t.rewrites, func(r rewrite) bool { return r == rewrite{c, seq} })
 }
@@ -60,15 +60,15 @@ func (t *txn) logRewrites() {
 	}
 }
 
-// logTrimmed appends an entry saying that the messages up to the retention floor are gone.
+// logTrimmed appends a log entry saying that the oldest messages, up to c.head.floorSeq, were deleted.
 func (c *conversation) logTrimmed(t *txn) {
 	if t.AtLevel(11) {
 		c.logRange(t, EntryTrimmed, SeqRange{1, c.head.floorSeq})
 	}
 }
 
-// logRange appends an entry about a range of messages. It names no actor, since every member reads
-// it. It leaves the info alone, so that an idle conversation stays idle.
+// logRange appends a log entry about a range of messages. The entry names no actor, since every member reads it.
+// logRange does not update the times in the conversation's [Info], so that an idle conversation stays idle.
 func (c *conversation) logRange(t *txn, kind EntryKind, r SeqRange) {
 	if c.head.flags&headGone == 0 {
 		c.appendAs(t, "", &Entry{Kind: kind, Stamp: max(t.Stamp, c.info.Updated, c.info.Patched), Changed: encodeRow(&r)})

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DayRow holds a conversation's first sequence on one day. It is written with the day's first message, for app-wide
-// history and export.
+// DayRow holds the sequence number of a conversation's first message on one day. It is written with that message.
+// Exports, and queries for the history of a whole app, use it to find a day's messages.
 type DayRow struct {
 	Conversation wire.ConversationID
 	First        wire.Seq
@@ -56,11 +56,12 @@ func decodeDay(b []byte) (wire.Seq, error) {
 	return first, nil
 }
 
-// DailyMessages counts an app's messages in this shard on the UTC day of a time, and on each day before it.
+// DailyMessages counts an app's messages in this shard for each of the last ActiveDays UTC days. counts[0] is the day
+// that contains millis, counts[1] is the day before, and so on.
 //
-// A conversation's count is the difference between a day's first sequence and the next day's, so a send writes no
-// counter. The cost is that the query reads a row for each conversation and day, and misses messages removed by
-// retention or with their conversation.
+// A conversation's count for a day is the difference between that day's first sequence number and the next day's. So a
+// send writes no counter. The cost is that the query reads a row for each conversation and day. It also misses messages
+// that were deleted by retention, or together with their conversation.
 func (s Groups) DailyMessages(ctx context.Context, app wire.AppID, millis int64) (counts [ActiveDays]int64, _ error) {
 	v, err := s.View()
 	if err != nil {
@@ -78,7 +79,7 @@ func (s Groups) DailyMessages(ctx context.Context, app wire.AppID, millis int64)
 		}
 	}
 	var slot wire.Slot
-	latest := map[wire.ConversationID]dayStart{} // each conversation's latest day in that slot
+	latest := map[wire.ConversationID]dayStart{} // the latest day seen so far of each conversation in the current slot
 	endSlot := func() {
 		for id, start := range latest {
 			if c := loadConversation(v, conversationScope(app, id)); c.live(v.Now()) == kernel.None {

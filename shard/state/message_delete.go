@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DeleteMessage deletes a message silently, without a recall entry. Only the app may do so. A placeholder remains, so
-// that sequences and counts do not change.
+// DeleteMessage deletes a message silently: unlike a recall, it shows no notice to clients. Only the app may do so. A
+// placeholder row remains, so that sequence numbers and the running totals in later messages do not change.
 type DeleteMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
@@ -68,7 +68,7 @@ func findMessageAsApp(t *txn, h *kernel.Header, id wire.ConversationID, message 
 	return conv, m, kernel.Result{}
 }
 
-// uncountUnread records that a counted message no longer counts as unread.
+// uncountUnread records that a message which had raised unread counts no longer counts as unread.
 func uncountUnread(t *txn, s kernel.Scope, m *Message) {
 	t.Put(s.Number(nil, tableRecalled, uint64(m.Seq)), appendRecalled(nil, recallRow{from: m.From, targets: m.addressees()}))
 }

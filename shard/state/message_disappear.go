@@ -10,8 +10,8 @@ import (
 // Elsewhere it needs [MayChange].
 type SetDisappearing struct {
 	Conversation wire.ConversationID
-	Millis       int64 // 0: messages do not disappear
-	Rules        PairRules
+	Millis       int64     // 0: messages do not disappear
+	Rules        PairRules // the app's settings for direct chats
 }
 
 func (*SetDisappearing) Kind() kernel.Kind         { return kindSetDisappearing }
@@ -75,8 +75,8 @@ func (m *Message) Disappears() int64 {
 	return m.Arrived() + m.More.Lifetime
 }
 
-// hasDisappeared reports whether the message was deleted because its lifetime ended. A message that the app deleted has
-// no traits.
+// hasDisappeared reports whether the message was deleted because its lifetime ended. It is false for a message that the
+// app has deleted, because [DeleteMessage] clears TraitDisappearing.
 func (m *Message) hasDisappeared() bool { return m != nil && m.Deleted && m.Is(TraitDisappearing) }
 
 // asRecalled presents a message that has disappeared as a recalled one, because every client can handle a recall. It

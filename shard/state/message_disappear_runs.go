@@ -7,15 +7,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Every message of a conversation may disappear. With one row for each, as for recalled messages, computing an absent
-// member's unread count would get slower without bound. So adjacent disappeared messages are merged into runs. Messages
-// with the same lifetime form a single run.
+// A disappearing message is deleted when its lifetime ends, and must then be subtracted from unread counts. Recalled
+// messages have one row each for that purpose. But every message of a conversation may disappear, so with one row each,
+// computing the unread count of a long-absent member would get slower without bound. Therefore one row stores a run: a
+// range of adjacent messages that have disappeared. Messages with the same lifetime form a single run.
 
 func disappearedKey(s kernel.Scope, upto wire.Seq) []byte {
 	return s.Number(nil, tableDisappeared, uint64(upto))
 }
 
-// disappearedRuns returns up to limit runs that end at or after a message.
+// disappearedRuns returns up to limit runs that end at or after the message seq.
 func disappearedRuns(r kernel.Reader, s kernel.Scope, seq wire.Seq, limit int) (all []SeqRange) {
 	var k keyBuffer
 	scanFrom(r, s.Key(k[:0], tableDisappeared), uint64(seq), func(_, value []byte) bool {
@@ -29,7 +30,7 @@ func disappearedRuns(r kernel.Reader, s kernel.Scope, seq wire.Seq, limit int) (
 	return all
 }
 
-// addToRun moves a deleted message from tableRecalled into a run.
+// addToRun adds a deleted message to a run, and deletes its individual row in tableRecalled.
 func (c *conversation) addToRun(t *txn, seq wire.Seq) {
 	t.Delete(c.scope.Number(nil, tableRecalled, uint64(seq)))
 	merged := SeqRange{seq, seq}
@@ -42,8 +43,8 @@ func (c *conversation) addToRun(t *txn, seq wire.Seq) {
 	t.Put(disappearedKey(c.scope, merged.Upto), encodeRow(&merged))
 }
 
-// countDisappeared returns how many messages after p had counted as unread for a user, and have
-// disappeared. p is not below the retention floor.
+// countDisappeared returns how many messages after the sequence number p had counted as unread for a user, and have
+// disappeared. p must be at least c.head.floorSeq, the last message that retention has deleted.
 func countDisappeared(r kernel.Reader, c *conversation, user wire.UserID, p wire.Seq) (n int64) {
 	counted := func(upto wire.Seq) int64 {
 		if m := loadMessage(r, c.scope, upto); m != nil {

@@ -25,9 +25,9 @@ type EditMessage struct {
 
 // EditMore holds the optional fields of an [EditMessage].
 type EditMore struct {
-	If     *int64  // the expected [Message.Edited]; a mismatch is a Conflict
-	Custom *string // nil: unchanged
-	Rules  PairRules
+	If     *int64    // the expected [Message.Edited]; a mismatch is a Conflict
+	Custom *string   // nil: unchanged
+	Rules  PairRules // the app's settings for direct chats
 }
 
 func (m *EditMore) fields(f *fieldCodec) {
@@ -141,6 +141,7 @@ func (c *EditMessage) check(t *txn, conv *conversation, m *Message) kernel.Resul
 	return checkContent(c.Body, c.ContentType, c.Mentions)
 }
 
+// apply sets a message's custom data, and records the actor as its last editor unless the actor is the sender.
 func (e *EditMore) apply(m *Message, actor wire.UserID) {
 	if actor == m.From {
 		actor = ""

@@ -11,7 +11,7 @@ import (
 // Extension is a key-value pair that a member has attached to a message, or a change to such a pair.
 type Extension struct {
 	Key, Value string
-	Version    uint64 // offset of the entry that set it, so versions never repeat; 0: absent
+	Version    uint64 // offset of the log entry that set it, so versions never repeat; 0: the key does not exist
 	Removed    bool
 	Compare    bool // in a change: apply it only if the stored version equals Version
 }
@@ -53,8 +53,8 @@ type Extend struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
 	Changes      []Extension
-	Clear        bool // all are removed first
-	Rules        PairRules
+	Clear        bool      // all are removed first
+	Rules        PairRules // the app's settings for direct chats
 }
 
 func (*Extend) Kind() kernel.Kind         { return kindExtend }
@@ -117,8 +117,8 @@ func (c *Extend) check(conv *conversation, m *Message) kernel.Result {
 	return kernel.Result{}
 }
 
-// compare splits the changes into those to apply and those with a version conflict. count is the number of extensions
-// that the message will have afterwards.
+// compare splits the changes into those to apply and those with a version conflict. The result count is the number of
+// extensions that the message will have afterwards.
 func (c *Extend) compare(t *txn, prefix []byte) (applied, conflicts extensionList, count int) {
 	if !c.Clear {
 		count = countRows(t, prefix, maxExtensions)

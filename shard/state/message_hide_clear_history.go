@@ -6,15 +6,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// maxHidden limits how many messages a member can hide individually, because their unread count has to read them all.
-// At the limit the member must clear the history.
+// maxHidden limits how many messages a member can hide individually, because computing their unread count reads all of
+// those messages. At the limit the member must clear the history.
 const maxHidden = 1000
 
 func hiddenPrefix(s kernel.Scope, user wire.UserID) []byte {
 	return kernel.AppendShort(s.Key(nil, tableHidden), user)
 }
 
-// loadHidden returns the sequences above after that a member has deleted for themselves.
+// loadHidden returns the sequence numbers of the messages that a member has deleted for themselves. It returns only
+// numbers greater than afterSeq.
 func loadHidden(r kernel.Reader, s kernel.Scope, m *Member, after wire.Seq) map[wire.Seq]bool {
 	if m.more().Hidden == 0 {
 		return nil
@@ -39,7 +40,9 @@ func (e *Entry) Hidden() []wire.Seq {
 	return seqs
 }
 
-// Hide deletes messages for the actor alone. Messages that the actor cannot read are skipped.
+// Hide deletes messages only for the actor, the member who sends the command. Messages that the actor cannot read are
+// skipped. From format level 11 a row under each message points to the actor, so that retention can delete the actor's
+// row together with the message.
 type Hide struct {
 	Conversation wire.ConversationID
 	IDs          []wire.MessageID
@@ -61,7 +64,7 @@ func (c *Hide) apply(t *txn, h *kernel.Header) kernel.Result {
 		return r
 	}
 	more := member.more()
-	if prefix := hiddenPrefix(conv.scope, h.Actor); more.Hidden > 0 && conv.head.floorSeq > 0 { // trimmed messages no longer count toward the limit
+	if prefix := hiddenPrefix(conv.scope, h.Actor); more.Hidden > 0 && conv.head.floorSeq > 0 { // messages that retention has deleted no longer count toward the limit
 		deleteBetween(t, prefix, appendSeq(prefix, conv.head.floorSeq+1))
 		more.Hidden = uint32(countRows(t, prefix, maxHidden))
 	}
@@ -109,7 +112,8 @@ func (c *Clear) apply(t *txn, h *kernel.Header) kernel.Result {
 	return changeView(t, conv, member, more, &Entry{Kind: EntryCleared})
 }
 
-// changeView stores which messages a member sees, and appends a private entry that syncs their other devices.
+// changeVisibleHistory stores which messages a member sees. It also appends a log entry that only this member can read,
+// so that their other devices apply the change.
 func changeView(t *txn, conv *conversation, m *member, more MemberMore, e *Entry) kernel.Result {
 	m.More, e.Users = &more, []wire.UserID{m.User}
 	t.writeMember(conv.scope, m)

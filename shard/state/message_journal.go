@@ -10,45 +10,52 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// journal lists a conversation's newest sends. It is stored in the head, which every send writes anyway. A record
-// replaces two rows: the sender's unread exception, and the response for the idempotency key. A flush writes those
-// rows, bundled, and empties the journal. A record is
+// journal lists a conversation's newest sends, to save writes. It is stored in the conversation's head, the row of
+// counters that every send writes anyway. Without the journal, each send would write two more rows:
+//
+//   - the sender's unread exception, which records that the message is not unread for its own sender (see
+//     unread_exception.go);
+//   - the send's response, which is returned again if a client retries with the same idempotency key.
+//
+// One journal record replaces both. A flush writes those rows for all records, several values to a row, and empties the
+// journal. A record is
 //
 //	| sender's position * 2 + counted (1 byte) | user | instance | n | seq | offset | timestamp |
 //
-// Only a sender's first record has the user and the instance. The last three fields are deltas from the previous
-// record.
+// The sender's position is their index among the journal's senders, and only a sender's first record has the user and
+// the instance. The instance (a random id of the client) and the counter n form the idempotency key. The last three
+// fields are deltas from the previous record.
 //
-// From the first record on, every counted message is in the journal, and no exception has a row. So any code that
-// counts a message in another way must flush first. See also [kernel.Deferrer].
+// A message is counted if it raises unread counts. Every counted message since the first record is in the journal, and
+// has no exception row. So any code that counts a message in another way must flush first. See also [kernel.Deferrer].
 //
 // The store's cost depends more on rows than on bytes. With a record of about 7 bytes, a send usually writes only two
 // rows: the message and the head. A flush writes the same rows that earlier format levels write immediately, so old
 // rows need no migration. The journal is flushed:
 //
 //   - when the journal is full;
-//   - before a message that is targeted, has an id from the app, follows a future timestamp, or is in
-//     an entry below journalLevel;
+//   - before a message that is targeted, has an id from the app, comes after a message with a future timestamp, or is
+//     in a Raft entry below journalLevel;
 //   - before any other response is stored for a client instance that has a record;
 //   - when one of its messages is trimmed, one of its senders is erased, or the conversation is
 //     destroyed.
 //
-// A response in the journal has no timer: its 24 hours begin with the flush. A random idempotency key,
-// as LeanMessage and the server API use, always has its own row.
+// A stored response is kept for 24 hours. For a response in the journal, that period begins with the flush. Responses
+// for random idempotency keys, which LeanCloud's protocol and the server API use, are never in the journal.
 type journal []byte
 
 // A journal that has reached either limit is flushed before the next record. The limits determine what apply writes, so
 // changing one needs a new format level.
 const (
-	journalLevel = 17
+	journalLevel = 17 // the format level that added the journal
 
 	maxJournalRecords = 16
 	maxJournalBytes   = 192
 )
 
 type journalSender struct {
-	user     []byte // empty: the message is not an unread exception for any user
-	instance []byte // empty: the response is not deferred
+	user     []byte // the sender; empty if the message is not counted, or is from the app
+	instance []byte // the client instance; empty: the response is not stored in the journal
 }
 
 func (s *journalSender) equal(other journalSender) bool {
@@ -58,7 +65,7 @@ func (s *journalSender) equal(other journalSender) bool {
 type journalRecord struct {
 	journalSender
 	counted   bool
-	n         uint64 // counter of the idempotency key; 0: no deferred response
+	n         uint64 // counter of the idempotency key; 0: the response is not stored in the journal
 	seq       wire.Seq
 	offset    wire.Offset
 	timestamp int64
@@ -124,10 +131,10 @@ func readJournal(in *bin.Reader) journal {
 
 // journalEnd is the state needed to append a record for one sender. The zero value is valid for an empty journal.
 type journalEnd struct {
-	journalRecord // the numbers of the last record, and the sender if listed
+	journalRecord // the numbers of the last record; also the sender, if hasSender is set
 
-	listed            bool // the sender has a record
-	position, records byte
+	listed            bool // the sender already has a record
+	position, records byte // the sender's position, and the number of records
 }
 
 func (j journal) endFor(sender *journalSender) journalEnd {
@@ -141,7 +148,7 @@ func (j journal) endFor(sender *journalSender) journalEnd {
 	return e
 }
 
-// append adds a record for e's sender. e remains valid afterwards only if the sender was already listed.
+// append adds a record for e's sender. e remains valid afterwards only if e.hasSender is set.
 func (e *journalEnd) append(j journal, add *journalRecord) journal {
 	first := 2 * e.position
 	if add.counted {
@@ -150,7 +157,7 @@ func (e *journalEnd) append(j journal, add *journalRecord) journal {
 	if e.listed {
 		j = append(j, first)
 	} else {
-		const numbers = 24 // bytes, usually
+		const numbers = 24 // enough bytes for the numeric fields of most records
 		j = append(slices.Grow(j, len(add.user)+len(add.instance)+numbers), first)
 		j = bin.AppendString(bin.AppendString(j, add.user), add.instance)
 	}
@@ -162,7 +169,8 @@ func (e *journalEnd) append(j journal, add *journalRecord) journal {
 	return j
 }
 
-// countAfter returns how many messages after p were counted for a user, if the journal reaches back to p.
+// countAfter returns how many messages after the sequence number p were counted for a user. ok is false if the journal
+// does not reach back to p.
 func (j journal) countAfter(user wire.UserID, p wire.Seq) (n int64, ok bool) {
 	r := j.reader()
 	for r.next() {
@@ -203,7 +211,8 @@ func fitsJournal(t *txn, m *Message) bool {
 	return t.AtLevel(journalLevel) && len(m.addressees()) == 0 && !m.Imported && m.Timestamp == t.Stamp
 }
 
-// addToJournal counts a new message, and defers the response to its command if it can.
+// addToJournal adds a new message to the unread counts. If the kernel allows it, the record also stores the response to
+// the command.
 func (c *conversation) addToJournal(t *txn, m *Message) {
 	add := journalRecord{counted: m.Counted, seq: m.Seq, offset: m.Offset, timestamp: m.Timestamp}
 	if t.DeferResponse() {
@@ -248,7 +257,8 @@ func (c *conversation) flushJournal(t *txn) {
 	c.touch(t)
 }
 
-// trimJournal flushes the journal if it has a trimmed message, so that the sender and time do not stay in the head.
+// trimJournal flushes the journal if it has a record of a message up to upto, which retention is deleting. Otherwise
+// that message's sender and time would stay in the head.
 func (c *conversation) trimJournal(t *txn, upto wire.Seq) {
 	if r := c.head.journal.reader(); r.next() && r.seq <= upto {
 		c.flushJournal(t)
@@ -283,7 +293,8 @@ func (s *subjects) Deferred(table byte, scope kernel.Scope, token *kernel.Token)
 // FlushDeferred implements [kernel.Deferrer].
 func (s *subjects) FlushDeferred(scope kernel.Scope) { s.conversation(scope).flushJournal(&s.txn) }
 
-// journalNamesUser implements [userRule.owns] for the head row.
+// journalNamesUser reports whether the journal in a head row contains a user's id. The erasure of a user calls it as
+// [userRule.owns].
 func journalNamesUser(o *RowOwner, value []byte, user wire.UserID) bool {
 	if o.Timer {
 		return false
@@ -292,5 +303,6 @@ func journalNamesUser(o *RowOwner, value []byte, user wire.UserID) bool {
 	return err == nil && h.journal.exceptions(user, 0, h.seq) > 0
 }
 
-// eraseFromJournal moves the user's id into exception rows, which the erasure's next pass deletes.
+// eraseFromJournal flushes the journal. That moves the user's id into exception rows, which the next pass of the
+// erasure deletes.
 func eraseFromJournal(c roster, _ wire.UserID) { c.flushJournal(c.t) }

@@ -10,10 +10,10 @@ type Trait uint32
 
 // The traits. A sender cannot set TraitDropped, TraitPinned, TraitCall, TraitMissed or TraitThreadRoot.
 const (
-	TraitTallied   Trait = 1 << iota // recipients may send read receipts
-	TraitUncounted                   // it never counts as unread
-	TraitUnlisted                    // it is never shown as a chat's last message
-	TraitExtensible
+	TraitTallied    Trait = 1 << iota // recipients may send read receipts
+	TraitUncounted                    // it never counts as unread
+	TraitUnlisted                     // it is never shown as a chat's last message
+	TraitExtensible                   // members may attach key-value pairs to it: see [Extension]
 	TraitForwarded
 	TraitDropped // direct chat: the recipient has silently blocked the sender, so only the sender sees it
 	TraitPinned
@@ -21,7 +21,7 @@ const (
 	TraitKeepBadge   // its push notification does not change the badge; format level 11
 	TraitCall        // it is the record of a call, which only the cluster writes; format level 13
 	TraitThreadReply // it is a reply in a thread; format level 13
-	TraitThreadRoot  // it has had a reply; apply sets it
+	TraitThreadRoot  // it has had a reply in its thread
 
 	TraitHighPriority // see [Priority]; format level 13
 	TraitLowPriority
@@ -46,7 +46,7 @@ type Carried struct {
 	Platform string
 	Face     Face // the sender's name and avatar, as seen by their node when sending
 
-	Thread wire.MessageID `json:",omitempty"` // with TraitThreadReply: the root
+	Thread wire.MessageID `json:",omitempty"` // with TraitThreadReply: the id of the thread's first message (its root)
 
 	Poll     *Poll `json:",omitempty"`
 	Lifetime int64 `json:",omitempty"` // milliseconds from its timestamp until it disappears
@@ -68,19 +68,20 @@ func (c *Carried) fields(f *fieldCodec) {
 type MessageMore struct {
 	Carried
 	ReplySeq  wire.Seq
-	Nickname  string // the sender's nickname at the time of sending
-	Role      Role
+	Nickname  string      // the sender's nickname at the time of sending
+	Role      Role        // the sender's role at the time of sending
 	Audience  uint32      // with TraitTallied: the number of recipients, excluding the sender
 	Editor    wire.UserID // the last editor, unless that was the sender or the app
 	Reactions []Reaction  // in order of first use
 
 	Call      *Call         `json:",omitempty"` // with TraitCall
-	ThreadSeq wire.Seq      `json:",omitempty"` // with TraitThreadReply: of the root
+	ThreadSeq wire.Seq      `json:",omitempty"` // with TraitThreadReply: the sequence number of the root
 	Summary   ThreadSummary `json:",omitzero"`  // with TraitThreadRoot
 	StreamEnd StreamEnd     `json:",omitempty"` // with TraitStreamed
 
-	// Missed lists, with TraitMissed, the caller and the invitees who are notified of the call record. Unlike Call it
-	// survives a recall, because their unread counts depend on it.
+	// Missed is set with TraitMissed. It lists the users who are notified of the missed call: the caller and some
+	// invitees. Unlike the field Call, it is kept when the message is recalled, because their unread counts depend on
+	// it.
 	Missed []wire.UserID `json:",omitempty"`
 }
 
@@ -95,7 +96,7 @@ func (m *MessageMore) fields(f *fieldCodec) {
 	}
 }
 
-// size estimates how many bytes m adds to a frame.
+// size estimates how many bytes m adds to a protocol frame.
 func (m *MessageMore) size() int {
 	return frameOverheadBytes + len(m.Custom) + len(m.Quote) + len(m.Face.Name) + len(m.Face.Avatar) + len(m.Nickname) + len(m.Reactions)*2*wire.MaxIDBytes
 }
@@ -137,7 +138,7 @@ func (c *Carried) check(p *Policy) kernel.Result {
 }
 
 // buildMore returns the metadata of a new message, or a refusal. It returns nil if there is nothing to store: the
-// command has no More, the conversation has no charter, and the sender has no nickname.
+// command has no More, the conversation has no extended policy ([Charter]), and the sender has no nickname.
 func (c *SendMessage) buildMore(t *txn, conv *conversation, from wire.UserID, scheduled bool) (*MessageMore, kernel.Result) {
 	p := &conv.info.Policy
 	var sender Member
@@ -172,6 +173,7 @@ func (c *SendMessage) buildMore(t *txn, conv *conversation, from wire.UserID, sc
 	return more, more.resolveReply(t, conv)
 }
 
+// checkCharter refuses targets, or a mention of all members, if the policy does not allow them.
 func (c *SendMessage) checkCharter(t *txn, conv *conversation) kernel.Result {
 	switch {
 	case len(c.Targets) > 0 && !conv.info.Policy.Has(FeatureTargets):
@@ -183,26 +185,27 @@ func (c *SendMessage) checkCharter(t *txn, conv *conversation) kernel.Result {
 	}
 }
 
-// The kinds of per-message rows in tableAside. Each comment shows the rest of the key.
+// The kinds of rows in tableAside, which holds data that is attached to one message. Each comment shows the rest of the
+// key ("-": nothing), and then what the row holds, if the name does not say so.
 const (
 	asideExtension byte = 1  // | key |
 	asideReaction  byte = 2  // | n (1 byte) | emoji, n | user |
-	asideTally     byte = 3  // -
+	asideTally     byte = 3  // - the number of read receipts
 	asideReceipt   byte = 4  // | user |
-	asideQuote     byte = 5  // | sequence of the reply (8 bytes) |
-	asideHidden    byte = 6  // | user | from format level 11: points to the member's row in tableHidden
-	asideReply     byte = 8  // | sequence of the reply (8 bytes) | in the message's thread
+	asideQuote     byte = 5  // | sequence of the reply (8 bytes) | that reply quotes the message
+	asideHidden    byte = 6  // | user | they have hidden the message, and have a row in tableHidden; from format level 11
+	asideReply     byte = 8  // | sequence of the reply (8 bytes) | a reply in the message's thread
 	asideFollower  byte = 9  // | user | their [ThreadCursor]
 	asideVote      byte = 10 // | user | their choices in the poll
 	asideVoter     byte = 11 // | option (1 byte) | user | unless the poll is anonymous
-	asideReach     byte = 16 // - the [Reach] of a service's message
+	asideReach     byte = 16 // - how many users have received and read the app's message: see [Reach]
 )
 
 func asideKey(s kernel.Scope, seq wire.Seq, kind byte) []byte {
 	return append(s.Number(nil, tableAside, uint64(seq)), kind)
 }
 
-// appendMetadataEntry appends an entry that changes neither the conversation nor the content of a message.
+// appendMetadataEntry appends a log entry that changes neither the conversation nor the content of a message.
 func (c *conversation) appendMetadataEntry(t *txn, e *Entry) kernel.Result {
 	return c.appendMetadataEntryAs(t, t.Header.Actor, e)
 }

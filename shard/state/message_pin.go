@@ -9,13 +9,14 @@ import (
 // maxPinned limits the pinned messages of a conversation.
 const maxPinned = 50
 
-// Pin pins a message for all members, or unpins it. At the limit, it first unpins the oldest pinned message that the
-// actor cannot see, because the actor could not choose to unpin that one.
+// Pin pins a message for all members, or unpins it. If maxPinned messages are already pinned, it first unpins the
+// oldest one that the actor (the user who sends the command) cannot see, because the actor could not unpin that one by
+// hand. If the actor can see them all, the command is refused.
 type Pin struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
 	Unpin        bool
-	Rules        PairRules // needs format level 11
+	Rules        PairRules // the app's settings for direct chats; needs format level 11
 }
 
 func (*Pin) Kind() kernel.Kind         { return kindPin }
@@ -77,8 +78,9 @@ func (c *conversation) togglePin(t *txn, m *Message) kernel.Result {
 	return c.appendMetadataEntry(t, &Entry{Kind: EntryPinned, Target: m.Seq, Message: m, Expired: unpin})
 }
 
-// pinned returns the pinned messages with or without [TraitDropped], oldest first. Only its sender sees a dropped
-// message, so the two groups count toward maxPinned separately.
+// pinned returns the pinned messages with or without [TraitDropped], oldest first. A dropped message was sent in a
+// direct chat by a user who is silently blocked, and only that user sees it. So the two groups count toward maxPinned
+// separately.
 func (c *conversation) pinned(t *txn, dropped bool) (all []*Message) {
 	prefix := c.scope.Key(nil, tablePinned)
 	for _, key := range keysOf(t, prefix, kernel.PrefixEnd(prefix), 2*maxPinned) {
@@ -89,7 +91,8 @@ func (c *conversation) pinned(t *txn, dropped bool) (all []*Message) {
 	return all
 }
 
-// firstUnseen returns the first of the messages that is not in the actor's history, or nil.
+// firstUnseen returns the first of the messages that is not in the actor's history, or nil. Below format level 11 it
+// always returns nil.
 func (c *conversation) firstUnseen(t *txn, messages []*Message) *Message {
 	actor := t.Header.Actor
 	if actor == "" || !c.info.Policy.Members || !t.AtLevel(11) {

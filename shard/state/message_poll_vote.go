@@ -36,7 +36,7 @@ type Vote struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
 	Choices      Choices
-	Rules        PairRules
+	Rules        PairRules // the app's settings for direct chats
 }
 
 func (*Vote) Kind() kernel.Kind         { return kindVote }
@@ -111,8 +111,8 @@ func (p *Poll) replaceVote(old, now Choices) {
 	p.Voters = p.Voters - uint32(min(old, 1)) + uint32(min(now, 1))
 }
 
-// uncountVote removes an erased vote from the counts. An anonymous vote stays in the counts, because a change in them
-// would reveal the erased user's choice.
+// uncountVote removes the vote of an erased user from the poll's counts. An anonymous vote stays in the counts, because
+// a change in them would reveal the erased user's choice.
 func (c *conversation) uncountVote(t *txn, m *Message, row []byte) {
 	var old Choices
 	if m.Is(TraitPoll) && !m.More.Poll.Anonymous && readRow(t, row, &old) {
@@ -121,7 +121,7 @@ func (c *conversation) uncountVote(t *txn, m *Message, row []byte) {
 	}
 }
 
-// Choices returns the vote of the actor of an [EntryVoted] or an [EntryOwnVote].
+// Choices returns the vote that an [EntryVoted] or an [EntryOwnVote] records.
 func (e *Entry) Choices() (c Choices) {
 	if len(e.Changed) > 0 {
 		_ = decodeRow(e.Changed, &c) // cannot fail: apply encoded it
@@ -129,7 +129,7 @@ func (e *Entry) Choices() (c Choices) {
 	return c
 }
 
-// hidesVoteFrom reports whether an entry about a poll is withheld from a reader, who may be the app.
+// hidesVoteFrom reports whether a log entry about a poll is withheld from a reader. The empty user is the app.
 func (e *Entry) hidesVoteFrom(user wire.UserID) bool {
 	switch {
 	case e.Kind != EntryVoted && e.Kind != EntryOwnVote && e.Kind != EntryPollClosed:

@@ -4,8 +4,8 @@ import (
 	"cmp"
 )
 
-// Priority determines which messages a room drops first when it is over its budget. Its numbers match the protocol's.
-// It is stored as a [Trait].
+// Priority determines which messages a chat room drops first when it exceeds its limit of messages a second. Its
+// numbers match the protocol's. It is stored as a message flag (a [Trait]).
 type Priority uint8
 
 // The priorities.
@@ -58,8 +58,9 @@ func (m *Message) Priority() Priority {
 	return m.More.Traits.Priority()
 }
 
-// SetTransientPriority sets the priority of a new transient message. Such a message has no receipts, so nodes of all
-// releases interpret its Receipt field as high priority.
+// SetTransientPriority sets the priority of a new transient message, one that is delivered but not stored. It also sets
+// Receipt for a high priority. A transient message has no receipts, so nodes of all releases read that field as the
+// priority.
 func (m *Message) SetTransientPriority(p Priority) {
 	if m.Receipt = p == PriorityHigh; p != PriorityNormal {
 		m.changeMore().Traits |= p.Trait()

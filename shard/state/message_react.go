@@ -34,7 +34,7 @@ type React struct {
 	ID           wire.MessageID
 	Emoji        string
 	Remove       bool
-	Rules        PairRules // needs format level 11
+	Rules        PairRules // the app's settings for direct chats; needs format level 11
 }
 
 func (*React) Kind() kernel.Kind         { return kindReact }
@@ -85,8 +85,9 @@ func (c *React) apply(t *txn, h *kernel.Header) kernel.Result {
 	return conv.appendMetadataEntry(t, e)
 }
 
-// spelling returns the spelling under which the reaction is stored: the one that the actor has used,
-// or else the one that the message already has.
+// spelling returns the form of the emoji under which the reaction is stored. Forms differ only in Unicode variation
+// selectors. It prefers the form with which the actor has already reacted, and then one that the message already has.
+// Below format level 11 it returns c.Emoji unchanged.
 func (c *React) spelling(t *txn, conv *conversation, m *Message) string {
 	all := m.spellingsOf(c.Emoji)
 	if len(all) == 0 || !t.AtLevel(11) {

@@ -8,15 +8,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Tally is the read count of a message that requests receipts. It is not a log entry, because entries go to all
-// members: 2,000 readers in a group of 10,000 would cause 20 million deliveries.
+// Tally is the number of users who have read a message that requests receipts. A change of it is sent only to the
+// message's sender. It is not a log entry, because entries go to all members: 2,000 readers in a group of 10,000 would
+// cause 20 million deliveries.
 type Tally struct {
 	Log      LogKey
 	From     wire.UserID // the message's sender, who is the only user notified
 	ID       wire.MessageID
 	Seq      wire.Seq
-	Read     uint32
-	Audience uint32
+	Read     uint32 // how many recipients have sent a receipt
+	Audience uint32 // how many recipients the message has
 }
 
 // fields encodes or decodes the stored row, which holds only Read. An unread message has no row.
@@ -37,8 +38,8 @@ func (m *Message) hasRecipient(member *Member) bool {
 	return member.User != m.From && member.JoinedSeq < m.Seq && m.visibleTo(member.User)
 }
 
-// Acknowledge sends the actor's read receipts for messages. Messages that request no receipt from the actor are
-// skipped. Result.Count is the number of new receipts.
+// Acknowledge sends read receipts for messages, from the member who sends the command (the actor). Messages that
+// request no receipt from the actor are skipped. Result.Count is the number of new receipts.
 type Acknowledge struct {
 	Conversation wire.ConversationID
 	IDs          []wire.MessageID

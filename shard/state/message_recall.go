@@ -40,7 +40,7 @@ func (c *RecallMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Forbidden, "the message has another sender")
 	}
 	if m.Recalled {
-		conv.dropMessageUndo(t, m) // an import may have recalled it
+		conv.dropMessageUndo(t, m) // if an import has recalled it, undoing that import must no longer restore it
 		return kernel.Result{Existed: true, MessageID: m.ID, Seq: m.Seq, Timestamp: m.Edited}
 	}
 	if m.Counted {

@@ -57,8 +57,9 @@ func unquote(t *txn, c *conversation, m *Message) (replies []wire.Seq) {
 	return replies
 }
 
-// unquoteEditor removes the quotes of a message when an edit replaces [MessageMore.Editor]. The quotes may contain the
-// previous editor's text, which would then be attributed to somebody else.
+// dropQuotesOnEditorChange removes the quotes of a message if a different user edits it than the one in
+// [MessageMore.Editor]. The quotes may contain the previous editor's text, which would then be attributed to somebody
+// else.
 func unquoteEditor(t *txn, c *conversation, m *Message) {
 	if m.More == nil || m.More.Editor == "" || m.More.Editor == t.Header.Actor || !t.AtLevel(notificationsLevel) {
 		return
@@ -76,7 +77,8 @@ func dropQuote(t *txn, c *conversation, seq wire.Seq) {
 	}
 }
 
-// ShownType converts a stored content type to the one that native protocol clients see.
+// ShownType converts a stored content type to the one that clients of Quorate's own protocol see: [PlainContent]
+// becomes the empty string.
 func ShownType(stored string) string {
 	if stored == PlainContent {
 		return ""

@@ -8,11 +8,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// SendMessage appends a message to a conversation. It usually writes two rows: the message,
-// and the head with its [journal], which the sends of one entry share.
+// SendMessage appends a message to a conversation. It usually writes two rows: the message, and the conversation's head
+// (its counters and its [journal] of recent sends). All sends of one Raft entry share one write of the head.
 type SendMessage struct {
 	Conversation wire.ConversationID
-	From         wire.UserID // app only: the user to send as; empty: the app itself. Ignored for other actors
+	From         wire.UserID // the user to send as; empty: the app itself. Ignored if a user sends the command
 	Body         []byte
 	ContentType  string
 	Mentions     []wire.UserID // at most 100
@@ -41,7 +41,7 @@ var (
 // SendMore holds the optional fields of a [SendMessage].
 type SendMore struct {
 	Carried
-	Rules  PairRules
+	Rules  PairRules   // the app's settings for direct chats
 	Stream StreamStart `json:",omitzero"` // with TraitStreamed
 }
 
@@ -55,8 +55,9 @@ func (m *SendMore) fields(f *fieldCodec) {
 
 func (*SendMessage) Kind() kernel.Kind { return kindSendMessage }
 
-// Bundles implements [kernel.Bundler]. A send reads a user's exception rows only if they are not cached, so it never
-// reads a row of an open bundle.
+// Bundles implements [kernel.Bundler], which lets consecutive sends append to a row that is not written yet (a
+// [kernel.Bundle]). That is safe because a send never reads such a row: it reads the rows that correct a user's unread
+// count only if their sum is not cached.
 func (*SendMessage) Bundles() {}
 
 func (c *SendMessage) Subject() kernel.Subject { return ofConversation(c.Conversation) }
@@ -96,7 +97,8 @@ func (c *SendMessage) Size() int {
 
 func (c *SendMessage) Decode(in *bin.Reader) { c.DecodeWith(in, &kernel.Names{}) }
 
-// DecodeWith is Decode with interned strings. It must set every field, because apply reuses one SendMessage value.
+// DecodeWith is Decode with interned strings. It must set every field, because the apply loop reuses one SendMessage
+// value.
 func (c *SendMessage) DecodeWith(in *bin.Reader, n *kernel.Names) {
 	c.Conversation = kernel.ReadName[wire.ConversationID](in, n)
 	c.From = kernel.ReadName[wire.UserID](in, n)
@@ -264,8 +266,8 @@ func (c *conversation) send(t *txn, m *Message) {
 	c.storeNewMessage(t, m, before)
 }
 
-// storeNewMessage writes a message that already has its sequence, and updates the indexes. before is the previous
-// message's timestamp.
+// storeNewMessage writes a message that already has its sequence number, and updates the indexes. previousTimestamp is
+// the timestamp of the message before it.
 func (c *conversation) storeNewMessage(t *txn, m *Message, before int64) {
 	h, policy := &c.head, &c.info.Policy
 	m.Count = h.count
@@ -276,7 +278,8 @@ func (c *conversation) storeNewMessage(t *txn, m *Message, before int64) {
 	if m.Counted {
 		writeMentions(t, c.scope, m)
 	}
-	// The day's row is also needed if all earlier messages were trimmed, because it was deleted with them.
+	// The first message of a day gets a [DayRow]. From format level 11, so does a message whose predecessors were all
+	// deleted by retention, because the day's row was deleted with them.
 	if m.Seq == 1 || before/dayMillis != m.Timestamp/dayMillis || m.Seq == h.floorSeq+1 && t.AtLevel(11) {
 		t.Put(c.dayKey(m.Timestamp), appendDay(nil, m.Seq))
 	}

@@ -53,7 +53,8 @@ func (c *conversation) implicitMember(r kernel.Reader, user wire.UserID) Member 
 	return m
 }
 
-// checkSpeaker refuses an actor whose membership m does not let them speak at the given time. It does not check bans.
+// checkSpeaker refuses an actor whose membership m does not let them send messages at the given time. The actor is the
+// acting user, or empty for the app. checkSpeaker does not check bans.
 func (c *conversation) checkSpeaker(actor wire.UserID, m *Member, now int64) kernel.Refusal {
 	who := c.info.Policy.Speak
 	switch {
@@ -72,8 +73,8 @@ func (c *conversation) checkSpeaker(actor wire.UserID, m *Member, now int64) ker
 	}
 }
 
-// orBanned returns Banned if the user is banned, and refusal otherwise. It is for users without a member row, for whom
-// a ban is the most informative refusal.
+// orBanned returns Banned if the user is banned. Otherwise it returns its parameter refusal. It is for users without a
+// member row, for whom a ban is the most informative refusal.
 func orBanned(c *conversation, r kernel.Reader, user wire.UserID, refusal kernel.Refusal) kernel.Refusal {
 	if user != "" && c.banned(r, user) {
 		return kernel.Banned
@@ -109,7 +110,7 @@ func (c *conversation) mayAnnotate(t *txn, m *Message, rules PairRules) kernel.R
 	return kernel.Result{}
 }
 
-// maySend refuses an actor who may not send into the conversation now.
+// maySend is like maySpeak, but also refuses a conversation that does not store messages.
 func (c *conversation) maySend(t *txn, actor wire.UserID) kernel.Refusal {
 	if !c.info.Policy.Store {
 		return kernel.Invalid

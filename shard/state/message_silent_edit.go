@@ -9,7 +9,7 @@ import (
 )
 
 // ReplaceMessage silently replaces a message's content, without marking it as edited. Later reads return the new
-// content. Only the app may do so.
+// content. Only the app may do so. From format level 11 it also removes the quotes of the old text from replies.
 type ReplaceMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID

@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxSlowMillis is the longest interval of slow mode.
+// maxSlowMillis is the longest interval of slow mode, in which a user must wait that long between two messages.
 const maxSlowMillis = dayMillis
 
 // lastSent is when a user last sent a message under slow mode. It outlives the membership, so
@@ -16,8 +16,8 @@ type lastSent struct{ Millis int64 }
 
 func (l *lastSent) fields(f *fieldCodec) { f.values(&l.Millis) }
 
-// enforceSlowMode refuses a message that follows the actor's last one too soon. Otherwise it records the time, so it
-// must be the last check of a send. The app, the owner and managers are exempt.
+// enforceSlowMode refuses a message that comes too soon after the actor's last one. Otherwise it records the time, so
+// it must be the last check of a send. The app (an empty actor), the owner and managers are exempt.
 func (c *conversation) enforceSlowMode(t *txn, actor wire.UserID) kernel.Result {
 	policy := &c.info.Policy
 	if policy.Charter == nil || policy.Charter.SlowMillis == 0 || actor == "" {

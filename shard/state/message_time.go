@@ -7,18 +7,18 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// ShownTime is the time that the native protocol shows. Its clients order by sequence number, so
-// it may be earlier than that of the previous message. It never changes.
+// ShownTime is the send time that Quorate's own protocol shows. It never changes. It may be earlier than that of the
+// previous message, which is harmless because those clients order messages by sequence number.
 func (m *Message) ShownTime() int64 { return cmp.Or(m.Accepted, m.Sent()) }
 
-// Arrived is the best known time at which the message entered its conversation. Lifetimes count
-// from it, and chat lists sort by it.
+// Arrived is the best known time at which the message entered its conversation. It differs from Timestamp only after a
+// clock was ahead. The lifetime of a disappearing message starts at this time, and chat lists are sorted by it.
 func (m *Message) Arrived() int64 { return cmp.Or(m.Redated, m.Accepted, m.Timestamp) }
 
 // assignTimes sets a new message's Timestamp and Accepted. Timestamps never decrease within a conversation.
 func (h *head) assignTimes(t *txn, m *Message) {
 	if t.InFuture(h.timestamp) {
-		h.timestamp++ // LeanCloud's SDKs sort and page by it
+		h.timestamp++ // keep timestamps distinct, because LeanCloud's SDKs sort and page by them
 	}
 	h.timestamp = max(t.Stamp, h.timestamp)
 	m.Timestamp = h.timestamp

@@ -5,7 +5,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxAheadMillis bounds a message's lifetime, a poll's duration, and how far ahead a message is scheduled.
+// maxAheadMillis bounds a disappearing message's lifetime, a poll's duration, and how far ahead a message is scheduled.
 const maxAheadMillis = 366 * dayMillis
 
 // timedFields encodes or decodes the fields of polls and disappearing messages.
@@ -33,7 +33,8 @@ func (c *Carried) checkTimed(at int64) kernel.Result {
 	}
 }
 
-// startTimers applies the conversation's lifetime to a new message, and sets the message's timers.
+// startTimers sets the timers that delete a new message and close its poll. If the conversation has a lifetime for
+// messages, it first caps the message's lifetime at that value.
 func (c *conversation) startTimers(t *txn, m *Message) {
 	if limit := c.info.Policy.DisappearMillis; limit != 0 && (!m.Is(TraitDisappearing) || m.More.Lifetime > limit) {
 		more := m.changeMore()
@@ -48,8 +49,9 @@ func (c *conversation) startTimers(t *txn, m *Message) {
 	}
 }
 
-// sweepMessage handles a timer set by startTimers. It checks the message itself before acting, because a restore also
-// writes the timers of a conversation that already exists, and their sequences may refer to other messages there.
+// sweepMessage handles a timer set by startTimers. It checks the message itself before acting, because the timer may be
+// for another message. That happens when a backup is restored over an existing conversation: the backup's timers are
+// written, but its messages are not.
 func sweepMessage(t *txn, w kernel.Timer) kernel.Refusal {
 	s, _, err := kernel.SplitKey(w.Row)
 	if err != nil {
@@ -57,7 +59,7 @@ func sweepMessage(t *txn, w kernel.Timer) kernel.Refusal {
 	}
 	switch c, m := t.conversation(s), loadMessage(t, s, wire.Seq(kernel.LastNumber(w.Row))); {
 	case m == nil:
-	case c == nil: // a restore has yet to write the head
+	case c == nil: // a restore has not written the conversation's head row yet
 		return kernel.NotFound
 	case c.live(t.Stamp) != kernel.None:
 	case w.Kind == timerDisappear && (m.Deleted || m.Is(TraitDisappearing) && m.Disappears() <= t.Stamp):

@@ -7,8 +7,9 @@ import (
 )
 
 // This file has the rules for who is notified. docs/guides/notifications.md shows them as a table. Chat lists, threads,
-// mentions, calls and push notifications all call [decide]. Only a conversation's own unread count and its mention rows
-// are maintained incrementally, and TestCountsEqualVerdicts checks that they agree with decide.
+// mentions, calls and push notifications all call [decide]. The exceptions are a conversation's own unread count and
+// its index of mentions, which are maintained incrementally. TestCountsEqualVerdicts checks that they agree with
+// decide.
 
 // notificationsLevel is the format level from which apply writes the data that these rules need.
 const notificationsLevel = 18
@@ -22,8 +23,8 @@ type verdict struct {
 	unread    bool // it counts as unread in its conversation or, for a reply, in its thread
 	mentioned bool // it is unread, and mentions the member or everyone
 	pushed    bool // their devices should show a notification
-	silenced  bool // it would be pushed if notifications were not muted. The app's hook may force the push
-	ringing   bool
+	silenced  bool // it would be pushed if notifications were not muted. The app's webhook may force the push
+	ringing   bool // it is a call that rings for the member
 }
 
 // notifiable is a message or a call.
@@ -32,25 +33,26 @@ type notifiable struct {
 	call    *Call
 }
 
-// recipientState is the input of the rules for one member. Except for user and cursor, a zero field suppresses nothing.
-// So a caller that omits fields gets an upper bound on the verdict.
+// recipientState is the input of the rules for one member. The fields user and cursor are required. Any other field
+// suppresses nothing if it is left zero. So a caller that omits fields may get a verdict with too many flags set, but
+// never with too few.
 type recipientState struct {
 	user wire.UserID
 
 	first wire.Offset // the first log offset that the member can read
 	after wire.Seq    // the member can read the messages after this one
-	since wire.Seq    // messages up to here arrived before they joined or cleared the history, or while they ignored the chat
+	since wire.Seq    // messages up to here never notify them: they predate the join or a clearing of the history, or arrived while the chat was ignored
 
-	quiet, ignores bool
+	quiet, ignores bool // quiet: push notifications are off; ignores: new messages are neither unread nor pushed
 	mentionsOnly   bool // mentions and calls are pushed even if quiet is set
 	uncounted      bool // the conversation has no unread counts
 
-	// The remaining fields depend on the entry.
+	// The remaining fields depend on the message or call.
 	cursor            ThreadCursor // the cursor in the message's thread; outside threads, Following is always set
 	hidden            bool         // they have deleted it for themselves
 	uncountedByRecall bool         // a recall has removed it from unread counts
-	ended             int64        // for a streamed message: when the stream ended
-	barred            bool         // a block or ban affected the sender while the stream was open or the call was ringing
+	ended             int64        // for a message whose text arrived in pieces (a stream): when the stream ended
+	barred            bool         // the sender was blocked or banned while the stream was open or the call was ringing
 }
 
 // decide returns the verdict on a message or a call for one member.
@@ -78,6 +80,8 @@ func (m *Message) mentions(user wire.UserID) bool {
 	return m.MentionAll || slices.Contains(m.Mentions, user)
 }
 
+// ofMessage returns the verdict on a message, without pushed and silenced. The result push is true if the message would
+// be pushed before the member's notification settings are applied.
 func (s *recipientState) ofMessage(m *Message) (v verdict, push bool) {
 	v.visible = m.Seq > s.after && !s.hidden && m.visibleTo(s.user)
 	if !v.visible || !s.isAddressedBy(m) {
@@ -96,6 +100,7 @@ func (s *recipientState) isAddressedBy(m *Message) bool {
 	return m.From != s.user && m.Seq > s.since && !s.ignores && s.cursor.Following && (len(only) == 0 || slices.Contains(only, s.user))
 }
 
+// ofCall is like ofMessage, for a call.
 func (s *recipientState) ofCall(c *Call) (v verdict, push bool) {
 	state := c.stateOf(s.user)
 	v.visible = !c.hiddenFrom(s.user) && (c.Offset >= s.first || c.Caller == s.user || state != 0)
@@ -123,8 +128,8 @@ func (m *Message) isPushable() bool {
 func (e *Entry) MayPush() bool { return e.CompletesMessage() && e.Message.isPushable() }
 
 // MayPushTo reports whether a message can cause a push notification for a member, assuming that they follow its thread
-// and have not read it. quiet means that the push is sent only if the app's hook forces it. [Chats.StillUnread] makes
-// the final decision.
+// and have not read it. The result quiet means that the push is sent only if the app's webhook forces it.
+// [Chats.StillUnread] makes the final decision.
 func (m *Message) MayPushTo(member *Member) (may, quiet bool) {
 	s := member.recipientState()
 	s.cursor.Following = true
@@ -141,7 +146,8 @@ func (m *Member) recipientState() recipientState {
 	}
 }
 
-// onArrival returns an upper bound on the verdict on a new message, for a user with this cursor.
+// onArrival returns the verdict on a new message for a user with this cursor. It ignores the user's settings, so it may
+// have too many flags set.
 func onArrival(m *Message, user wire.UserID, cursor ThreadCursor) verdict {
 	return decide(notifiable{message: m}, &recipientState{user: user, cursor: cursor})
 }

@@ -5,11 +5,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// recipient loads the inputs of [decide] for one member from the store. Its methods must not be called during a scan.
+// recipient loads from the store what [decide] needs to determine whether a message is visible, unread or pushed for
+// one member (its verdict). Its methods read rows, so they must not be called from the callback of a scan.
 type recipient struct {
 	r      kernel.Reader
 	c      *conversation
-	member Member // only User is set for the app, and in a room
+	member Member // for the app, and in a conversation that stores no members, only User is set
 }
 
 // recipient returns a recipient for the user. The caller must have checked their access to the conversation.
@@ -35,7 +36,7 @@ func (to *recipient) threadCursor(root wire.Seq) ThreadCursor {
 	return cursor
 }
 
-// after returns the sequence after which the member can read messages.
+// visibleAfter returns the sequence number after which the member can read messages.
 func (to *recipient) after() wire.Seq {
 	return max(to.c.head.floorSeq, to.member.visibleAfter(&to.c.info.Policy))
 }
@@ -54,7 +55,8 @@ func (to *recipient) recipientState(m *Message, cursor ThreadCursor) recipientSt
 	return s
 }
 
-// verdict returns the verdict on a message, given the cursor that covers it. For a push, use [recipient.pushVerdict].
+// verdict returns the verdict on a message. cursor is the member's cursor in the message's thread, or else in the
+// conversation. For a push notification, use [recipient.pushVerdict].
 func (to *recipient) verdict(m *Message, cursor ThreadCursor) verdict {
 	s := to.recipientState(m, cursor)
 	return decide(notifiable{message: m}, &s)
@@ -75,12 +77,13 @@ func (to *recipient) pushVerdict(m *Message) verdict {
 	return decide(notifiable{message: m}, &s)
 }
 
-// isBarred reports whether the sender is banned from the conversation or its community, or is blocked in a direct chat.
+// isBarred reports whether the sender is banned from the conversation, or is blocked in a direct chat. A topic has the
+// bans of its parent conversation.
 func (c *conversation) isBarred(r kernel.Reader, sender wire.UserID) bool {
 	if blocked, _ := directChatRefusal(r, c.scope, sender, 0); blocked != kernel.None {
 		return true
 	}
-	if t, ok := r.(*txn); ok { // the head may not be written yet
+	if t, ok := r.(*txn); ok { // use the transaction's cached conversation, which may have unwritten changes
 		c = t.conversation(memberScope(c.scope))
 	} else if c.isTopic() {
 		c = loadConversation(r, memberScope(c.scope))
@@ -88,8 +91,8 @@ func (c *conversation) isBarred(r kernel.Reader, sender wire.UserID) bool {
 	return c != nil && c.banned(r, sender)
 }
 
-// threadAnchor returns the message that represents a thread for the member: its root if they can read it, or else the
-// newest reply that they can read. It returns nil if they can read neither.
+// threadAnchor returns the message that represents a thread for the member. That is the thread's root (its first
+// message) if they can read it, or else the newest reply that they can read. It returns nil if they can read neither.
 func (to *recipient) threadAnchor(root wire.Seq) *Message {
 	if m := loadMessage(to.r, to.c.scope, root); m != nil && to.verdict(m, ThreadCursor{}).visible {
 		return m

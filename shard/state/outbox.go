@@ -5,21 +5,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The kinds of outbox rows, with source and target. The numbers are on disk: add at
-// the end, never renumber.
+// The kinds of outbox rows. A command can write only to its own shard, so it stores a change for another slot as an
+// outbox row, which the leader delivers later. A row's version lets the target ignore duplicate and outdated rows.
+//
+// Each comment names the source and the target. The numbers are on disk: never renumber or reuse one.
 const (
 	OutboxMembership kernel.OutboxKind = 1  // conversation to user: their membership began or ended
 	OutboxBlock      kernel.OutboxKind = 2  // user to conversation: the user blocked or unblocked it
-	OutboxWill       kernel.OutboxKind = 3  // user to conversation: send the user's will, because their last session is lost
-	OutboxOffer      kernel.OutboxKind = 4  // conversation to the unique index (User holds the [UniqueKey]): it now has this member set
+	OutboxWill       kernel.OutboxKind = 3  // user to conversation: send the user's [Will], because their last session is lost
+	OutboxOffer      kernel.OutboxKind = 4  // conversation to the index of unique conversations (User holds the [UniqueKey]): it now has this member set
 	OutboxBan        kernel.OutboxKind = 5  // conversation to user: a non-member was banned or unbanned
-	OutboxChat       kernel.OutboxKind = 7  // conversation to user: their chat list row is out of date (warm), or its new state
+	OutboxChat       kernel.OutboxKind = 7  // conversation to user: the chat's new state, or that their chat list row is out of date
 	OutboxApplicants kernel.OutboxKind = 8  // conversation to user: whether join requests await their decision
 	OutboxDecision   kernel.OutboxKind = 9  // conversation to user: the decision on their join request
 	outboxInvitation kernel.OutboxKind = 16 // conversation to user: they are invited, or no longer
 	OutboxBond       kernel.OutboxKind = 10 // direct chat to user: their relationship with the other user
 	OutboxCalls      kernel.OutboxKind = 13 // conversation to user: which of their calls have changed, and whether one rings
-	OutboxCallStop   kernel.OutboxKind = 14 // user to conversation: a block or ban stops calls that ring there
+	OutboxCallStop   kernel.OutboxKind = 14 // user to conversation: stop the calls that ring there, because of a block or ban
 	OutboxScheduled  kernel.OutboxKind = 15 // conversation to user: their scheduled messages have changed
 )
 
@@ -54,8 +56,8 @@ func enqueueNote(t *txn, s kernel.Scope, kind kernel.OutboxKind, n kernel.Outbox
 type membershipChange struct {
 	user   wire.UserID
 	member bool        // true: joined at offset; false: left at offset
-	offset wire.Offset // of the entry in the conversation log; the version
-	stamp  int64
+	offset wire.Offset // of the entry in the conversation's log; it is also the version
+	stamp  int64       // the time of the change, in milliseconds since 1970
 	by     wire.UserID // the actor; empty: the app or the cluster
 	gone   bool        // the conversation was destroyed or expired
 	reason []byte      // of a removal

@@ -14,12 +14,14 @@ import (
 
 // These constants determine what apply writes, so all replicas must use the same values.
 const (
-	peopleSweepMillis = 10 * 60 * 1000 // interval between sweeps of a log that has events
-	peopleSweepRows   = 500
-	peopleRowWork     = 3 * time.Microsecond
+	peopleSweepMillis = 10 * 60 * 1000       // interval between sweeps of a log that has events
+	peopleSweepRows   = 500                  // the most events that one sweep deletes
+	peopleRowWork     = 3 * time.Microsecond // the estimated cost of one row, for [kernel.Txn.Spend]
 )
 
-// peopleLog identifies the log of an app's people events in one slot: see package peopleevent.
+// peopleLog identifies the log of an app's people events in one slot. People events report what users do outside of
+// messages, such as signing in or becoming friends: see package peopleevent. The log keeps each event until it is
+// delivered to the app's webhook. A periodic timer (a sweep) then deletes it.
 type peopleLog struct {
 	slot wire.Slot
 	app  wire.AppID
@@ -44,6 +46,7 @@ func (l peopleLog) scan(r kernel.Reader, after, upto wire.Offset, f func(wire.Of
 	})
 }
 
+// peopleLogHead is the row that holds a log's last offset.
 type peopleLogHead struct {
 	Last  wire.Offset
 	Timed bool // a sweep timer is set, and the log may have events
@@ -52,14 +55,14 @@ type peopleLogHead struct {
 func (h *peopleLogHead) fields(f *fieldCodec) { f.values(&h.Last, &h.Timed) }
 
 type peopleEventRow struct {
-	Index uint64 // of the Raft entry, to be compared with the sink's cursor
+	Index uint64 // of the Raft entry that recorded the event; the cursor of event delivery is compared with it
 	Stamp int64
 	Event []byte // see [peopleevent.Event.Append]
 }
 
 func (r *peopleEventRow) fields(f *fieldCodec) { f.values(&r.Index, &r.Stamp, &r.Event) }
 
-// recordPeopleEvent appends an event to the log of the scope's slot, if the app has turned its type on.
+// recordPeopleEvent appends an event to the log of the scope's slot, if the app has enabled events of that type.
 func (t *txn) recordPeopleEvent(s kernel.Scope, e *peopleevent.Event) {
 	if t.noPeopleEvents[s.App] {
 		return
@@ -131,7 +134,8 @@ func sweepPeopleLog(t *txn, key []byte) {
 	}
 }
 
-// peopleEventNamesUser implements [userRule.owns] for event rows.
+// peopleEventNamesUser reports whether an event row contains a user's id. The erasure of a user calls it as
+// [userRule.owns].
 func peopleEventNamesUser(_ *RowOwner, value []byte, user wire.UserID) bool {
 	var row peopleEventRow
 	if decodeRow(value, &row) != nil {

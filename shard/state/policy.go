@@ -43,13 +43,13 @@ type Policy struct {
 
 	Limits
 
-	Charter *Charter `json:",omitempty"` // nil: see [Policy.Chartered]
+	Charter *Charter `json:",omitempty"` // the extended policy; if nil, [Policy.Chartered] returns the defaults
 }
 
 // Limits are a policy's numeric settings.
 type Limits struct {
 	MemberLimit     uint32
-	Receipts        uint32 // delivery cursors are kept only up to this number of members
+	Receipts        uint32 // delivery cursors are kept, and members see each other's cursors, only up to this many members
 	RetentionMillis int64  // how long messages are kept; 0: indefinitely
 	TTLMillis       int64  // how long the conversation lives; 0: indefinitely
 
@@ -59,6 +59,7 @@ type Limits struct {
 
 const dayMillis = 24 * 60 * 60 * 1000
 
+// The bits of the flags in an encoded policy.
 const (
 	policyMembers = 1 << iota
 	policyStore
@@ -101,12 +102,12 @@ func (p *Policy) who() []*Who {
 
 const policyWho1 = 6
 
-// appendPolicy appends
+// appendPolicy appends the policy's part of the row that stores a conversation's [Info]:
 //
 //	| preset (1 byte) | flags | who: join, invite, remove, speak, change, manage, block, recall (8 bytes) | member limit | receipts | retention | ttl |
 //
-// Version 1 of the info row omits block and recall, which then equal manage. It also omits the flags Ranked and
-// OwnerStays, which are then true and false.
+// Version 1 of that row omits Block and Recall, which are then decoded as equal to Manage. It also omits two flags:
+// Ranked is decoded as true, and OwnerStays as false.
 func appendPolicy(b []byte, p *Policy, version byte) []byte {
 	var flags uint64
 	for _, f := range p.flags() {

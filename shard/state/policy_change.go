@@ -40,7 +40,7 @@ func (p *Policy) Joining() Joining {
 type PolicyChange struct {
 	Join            Joining
 	Rights          []Right
-	On, Off         Feature
+	On, Off         Feature // the features to enable and to disable
 	MemberLimit     uint32
 	RecallMillis    *int64
 	RetentionMillis *int64      // only the app may set it
@@ -109,7 +109,7 @@ func (c *PolicyChange) applyTo(p Policy, actor wire.UserID) (Policy, kernel.Resu
 	if r := c.check(&p, actor); r.Refusal != kernel.None {
 		return p, r
 	}
-	if c.On&FeatureListed != 0 && p.unlimited() { // with a charter, unlimited would no longer hold
+	if c.On&FeatureListed != 0 && p.unlimited() { // the change adds a [Charter], which ends the exemption from the member limit
 		p.MemberLimit = math.MaxInt32
 	}
 	charter := p.Chartered()
@@ -170,6 +170,8 @@ func (c *PolicyChange) applyLimits(p *Policy) {
 	}
 }
 
+// changedRoles returns the custom roles after the changes, sorted by name. A role can grant only the permissions before
+// MayDestroy, and is removed if it grants none.
 func changedRoles(old, changes []NamedRole) []NamedRole {
 	roles := slices.Clone(old)
 	for _, role := range changes {
@@ -182,12 +184,12 @@ func changedRoles(old, changes []NamedRole) []NamedRole {
 	return roles
 }
 
-// SetPolicy changes a conversation's policy. It needs [MayConfigure]. For a change of Join alone [MayApprove] is
-// enough, unless only the app may configure.
+// SetPolicy changes a conversation's policy. It needs [MayConfigure]. If the change sets only Join, [MayApprove] is
+// enough, unless only the app has MayConfigure. The conversation's topics get the same change.
 type SetPolicy struct {
 	Conversation wire.ConversationID
 	Change       PolicyChange
-	GraceMillis  int64 `json:",omitempty"` // as in [Retain]
+	GraceMillis  int64 `json:",omitempty"` // how long a shortened retention is delayed: see [RetentionGrace]
 }
 
 func (*SetPolicy) Kind() kernel.Kind         { return kindSetPolicy }

@@ -1,6 +1,7 @@
 package state
 
-// Rules select a permission model for a new conversation, on top of its preset. The numbers are stored on disk.
+// Rules select one of LeanCloud's permission models for a new conversation. They modify the policy of its [Preset]. The
+// numbers are stored on disk.
 type Rules uint8
 
 // The rules.

@@ -4,10 +4,12 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// The values of Changed in an [EntryPolicy] that switches [Policy.Notices]. Edges cache that flag.
+// The values of Changed in an [EntryPolicy] that turns [Policy.Notices] on or off. That flag decides whether members
+// are notified of joins, leaves and bans. The entry has the new value because the nodes that serve clients cache the
+// flag.
 const noticesOn, noticesOff = `{"hide_member_changes":false}`, `{"hide_member_changes":true}`
 
-// switchNotices makes [Policy.Notices] follow a change of [FeatureHideMemberChanges].
+// switchNotices updates [Policy.Notices] after a change of [FeatureHideMemberChanges].
 func (c *PolicyChange) switchNotices(p *Policy) kernel.Result {
 	switch {
 	case p.Preset != PresetBasic && c.On&FeatureHideMemberChanges != 0:
@@ -18,6 +20,7 @@ func (c *PolicyChange) switchNotices(p *Policy) kernel.Result {
 	return kernel.Result{}
 }
 
+// noticesChange returns the Changed field of the log entry for a policy change. It is nil if Notices stays the same.
 func noticesChange(old, now *Policy) []byte {
 	switch {
 	case old.Notices == now.Notices:
@@ -29,7 +32,7 @@ func noticesChange(old, now *Policy) []byte {
 	}
 }
 
-// SwitchesNotices reports whether the entry changes [Policy.Notices], and to what.
+// SwitchesNotices reports in ok whether the entry changes [Policy.Notices]. If so, on is the new value.
 func (e *Entry) SwitchesNotices() (on, ok bool) {
 	if e.Kind != EntryPolicy {
 		return false, false

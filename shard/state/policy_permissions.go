@@ -35,17 +35,17 @@ type Feature uint32
 
 // The features.
 const (
-	FeaturePast     Feature = 1 << iota // history from before joining; stored in [Policy.Past]
-	FeatureUnread                       // unread counts; stored in [Policy.Unread]
-	FeatureApproval                     // non-members need approval to join
-	FeatureFindable                     // non-members can read the name, properties and policy
-	FeatureReceipts
-	FeatureExtensions
-	FeatureTargets
-	FeatureManagers
-	FeatureOwnerLeaves
-	FeatureHideMemberChanges // turns [Policy.Notices] off; format level 13
-	FeatureListed            // it is in the directory, and so findable; format level 22
+	FeaturePast              Feature = 1 << iota // history from before joining; stored in [Policy.Past]
+	FeatureUnread                                // unread counts; stored in [Policy.Unread]
+	FeatureApproval                              // non-members need approval to join
+	FeatureFindable                              // non-members can read the name, properties and policy
+	FeatureReceipts                              // senders may request read receipts
+	FeatureExtensions                            // messages may have key-value pairs: see [Extension]
+	FeatureTargets                               // a message may be for only some members
+	FeatureManagers                              // members may be made managers
+	FeatureOwnerLeaves                           // the owner may leave
+	FeatureHideMemberChanges                     // turns [Policy.Notices] off; format level 13
+	FeatureListed                                // the conversation is in the app's public directory, which also makes it findable; format level 22
 	featureEnd
 )
 
@@ -58,11 +58,13 @@ type Charter struct {
 	RecallMillis int64                        // how long senders can recall their messages; 0: no limit
 	Roles        []NamedRole                  // custom roles, sorted by name
 
-	// SlowMillis is the interval of slow mode; 0: off. The info's row has it after the other fields.
+	// SlowMillis is the minimum time between two messages of one user (slow mode); 0: off. It is encoded by appendInfo,
+	// after the other fields.
 	SlowMillis int64 `json:",omitempty"`
 }
 
-// NamedRole is a custom role. It grants permissions, beyond those of their rank, to members whose Title is its Name.
+// NamedRole is a custom role. A member has it if their [MemberMore.Title] equals its Name. It grants permissions in
+// addition to those of the member's rank.
 type NamedRole struct {
 	Name   string
 	Grants uint32 // bit n: permission n
@@ -151,7 +153,9 @@ func (p *Policy) permits(m *Member, may Permission) bool {
 	return who != WhoApp && m.Role >= who.minRole() || p.grants(m, may)
 }
 
-// may refuses an actor who lacks a permission. The app has every permission.
+// may returns a refusal if the actor lacks a permission. The app (an empty actor) has every permission. If the
+// conversation stores no members, may also refuses banned users: always from format level 11, and before that only with
+// a charter.
 func (c *conversation) may(t *txn, actor wire.UserID, may Permission) kernel.Refusal {
 	p := &c.info.Policy
 	r := c.checkRole(t, actor, p.Who(may))
@@ -167,8 +171,8 @@ func (c *conversation) may(t *txn, actor wire.UserID, may Permission) kernel.Ref
 	}
 }
 
-// checkRole refuses an actor whose rank is lower than who requires. It ignores custom roles and bans. The app always
-// passes.
+// checkRole refuses an actor whose rank is lower than the required one. It ignores custom roles and bans. The app
+// always passes.
 func (c *conversation) checkRole(t *txn, actor wire.UserID, who Who) kernel.Refusal {
 	if actor == "" || who == WhoAnyone {
 		return kernel.None

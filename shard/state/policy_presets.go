@@ -1,7 +1,8 @@
 package state
 
-// Template identifies the policy that a conversation was created with. Code that supports only presets treats such a
-// conversation as a basic one or a chat room. The numbers are stored on disk and match the protocol's.
+// Template identifies the predefined policy that a conversation was created with. Templates are a finer classification
+// than [Preset]: each one is based on PresetBasic or PresetRoom. The numbers are stored on disk and match the
+// protocol's.
 type Template uint8
 
 // The templates.
@@ -11,7 +12,7 @@ const (
 	TemplateMeeting
 	TemplateCommunity
 	TemplateLive
-	TemplatePair
+	TemplatePair // a direct chat
 	templateEnd
 )
 
@@ -62,7 +63,7 @@ type Preset uint8
 const (
 	PresetBasic     Preset = 1
 	PresetRoom      Preset = 2 // chat room: users enter and leave with their sessions
-	PresetSystem    Preset = 3 // service: users subscribe, and only the app sends
+	PresetSystem    Preset = 3 // a channel of the app: users subscribe, and only the app sends
 	PresetTemporary Preset = 4 // few members and a time to live
 )
 

@@ -7,7 +7,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// closeRefused closes a view and returns the refusal. If reading the view failed, it returns that error instead.
+// closeRefused closes a view (a snapshot of the store) and returns the refusal. If reading the view failed, it returns
+// that error instead.
 func closeRefused(v *kernel.View, refused *kernel.RefusedError) error {
 	if err := v.Close(); err != nil {
 		return err
@@ -18,13 +19,14 @@ func closeRefused(v *kernel.View, refused *kernel.RefusedError) error {
 // Groups has the queries about a conversation's members, invites, join requests, bans and topics.
 type Groups struct{ *source }
 
-// Paging selects up to Limit users whose ids sort after After. An empty After starts at the first user.
+// Paging selects up to Limit users whose ids are greater than the field After. If that is empty, the page starts at the
+// first user.
 type Paging struct {
 	After wire.UserID
 	Limit int
 }
 
-// appendToPage appends an item to a page and returns true. If the page is full, it sets more and returns false.
+// appendToPage appends an item to a page and returns true. If the page is full, it sets *more and returns false.
 func appendToPage[T any](page *[]T, more *bool, p Paging, item T) bool {
 	if *more = len(*page) >= p.Limit; !*more {
 		*page = append(*page, item)
@@ -46,11 +48,12 @@ type Listings struct{ *source }
 // source holds the store and the caches that all queries share.
 type source struct {
 	*kernel.Source
-	runs *runCache
+	runs *runCache    // for [Listings.AppMessages]
 	pace func() error // see [Listings.Paced]
 }
 
-// Paced returns listings whose passes over all conversations call wait before each seek, and fail with its error.
+// Paced returns a copy of s whose scans of all conversations can be throttled or canceled. Such a scan calls the
+// function wait before each seek, and stops if wait returns an error.
 func (s *Listings) Paced(wait func() error) *Listings {
 	return &Listings{&source{Source: s.Source, runs: s.runs, pace: wait}}
 }
@@ -60,8 +63,8 @@ func newQueries(rows *kernel.Source, cache *runCache) Queries {
 	return Queries{source: s, Listings: Listings{s}}
 }
 
-// eachInTable calls f with an app's rows of one table, slot by slot. In each slot it starts at the key that consists of
-// the app's prefix and from. The key and the value are valid until f uses the view.
+// eachInTable calls f with an app's rows of one table, slot by slot. In each slot it starts at the app's key prefix
+// followed by startSuffix. The key and the value are valid until f uses the view.
 func (s *source) eachInTable(v *kernel.View, table byte, app wire.AppID, from []byte, f func(key, value []byte)) {
 	var at, prefix []byte
 	slot := s.Slots().First

@@ -47,8 +47,8 @@ type AppMessagesPage struct {
 	More     bool             // there may be more, after Next
 	Next     AppMessagesPlace // with More: the After of the next page
 
-	// Final is the shard's time. No message older than Final can still arrive, but newer ones can. Only a command
-	// advances it: see [Pass].
+	// Final is the shard's time, which is the time of its last Raft entry. No message older than Final can still
+	// arrive, but newer ones can. To advance it in an idle shard, propose the command that [Pass] returns.
 	Final int64
 	Slot  wire.Slot // the shard's first slot
 }
@@ -56,14 +56,14 @@ type AppMessagesPage struct {
 // Pass returns a no-op command that only advances a shard's time. That time comes from the last Raft entry, so it
 // stands still in an idle shard. The slot can be any slot of the shard.
 func Pass(slot wire.Slot) kernel.Command {
-	return &kernel.Sweep{Timers: []kernel.Timer{{Due: 1, Kind: timerRetention, Row: kernel.AppendTable(nil, slot, kernel.TableRecord)}}} // there is no such timer
+	return &kernel.Sweep{Timers: []kernel.Timer{{Due: 1, Kind: timerRetention, Row: kernel.AppendTable(nil, slot, kernel.TableRecord)}}} // no such timer exists, so the sweep does nothing
 }
 
 const (
 	// maxPageDays is the most days that one page scans. Days without messages do not count.
 	maxPageDays = 32
 
-	lastMillis = 1 << 48 // later than any timestamp; the shard's time is no such bound, since messages can be ahead of it
+	lastMillis = 1 << 48 // later than any timestamp, even one that is ahead of the shard's time
 
 	lastID = "\xff" // sorts after all ids
 )
@@ -85,7 +85,8 @@ func (s *Listings) AppMessages(q AppMessagesQuery) (AppMessagesPage, error) {
 	return p.page, v.Close()
 }
 
-// appPage builds one page from cached runs: see query_app_messages_cache.go.
+// appPage builds one page from runs. A run is a cached, sorted list of the positions of messages: see
+// query_app_messages_cache.go.
 type appPage struct {
 	s    *Listings
 	v    *kernel.View
@@ -139,8 +140,8 @@ func (p *appPage) bounds() (at, end AppMessagesPlace) {
 	return at, end
 }
 
-// addFrom adds the run's messages after a position to the page. It returns false if the page is full, the end is
-// reached, or reading failed.
+// addFrom adds the run's messages between the positions start and end to the page. It returns false if the page is
+// full, the end is reached, or reading failed.
 func (p *appPage) addFrom(r *run, at, end AppMessagesPlace) bool {
 	for _, m := range r.after(at) {
 		switch {
@@ -178,7 +179,8 @@ func (p *appPage) load(r *run, m *messageRef) (AppMessage, bool) {
 
 func (p *appPage) key() runKey { return runKey{p.q.App, p.q.Sender, p.q.NewestFirst} }
 
-// nextDay finds the next day that has messages of the app.
+// nextDay returns the first day in [from, upto], in the query's direction, on which the app has messages. Days count
+// from 1970.
 func (p *appPage) nextDay(from, upto int64) (day int64, ok bool) {
 	note := func(key, _ []byte) bool {
 		found := int64(binary.BigEndian.Uint32(key[len(dayPrefix(0, p.q.App, 0))-4:]))

@@ -14,12 +14,13 @@ import (
 // were active on that day. One such scan serves many pages: its result is cached as a run, a sorted list of message
 // positions.
 //
-// Only positions older than the shard's time are cached. New messages cannot appear there, so a run stays valid. A
-// listed message may have been edited or deleted since, so each page reads the messages again.
+// Only positions older than the shard's time (the time of its last Raft entry) are cached. New messages cannot appear
+// there, so a run stays valid. A message in a run may have been edited or deleted since, so each page reads the
+// messages again.
 
 const (
-	// A run holds as many positions as its scan has conversations, within these bounds. So each message costs about one
-	// seek.
+	// Building a run takes one seek for each conversation that was active on the day. The run's length is that number
+	// of conversations, clamped to these bounds. So each message costs about one seek.
 	minRun = 5_000
 	maxRun = 50_000
 	// maxRuns is how many runs a shard caches. Each position takes about 100 bytes.
@@ -56,7 +57,7 @@ type messageRef struct {
 	conversation uint32 // index into the run's conversations
 }
 
-// after returns the messages after a position.
+// after returns the run's messages that come after a position.
 func (r *run) after(at AppMessagesPlace) []messageRef {
 	i, _ := slices.BinarySearchFunc(r.places, at, func(m messageRef, at AppMessagesPlace) int {
 		if r.compare(m.place, at) <= 0 {
@@ -90,8 +91,8 @@ type runCache struct {
 	generation uint64 // incremented by clear
 }
 
-// clear drops all runs. It is needed when messages can appear in cached time ranges: after an import, a restore or a
-// clock rewind. Runs that are being built at this moment will not be cached either.
+// clear drops all runs. It is needed when messages can appear in cached time ranges: after an import, a restore, or
+// when the shard's time is set back. Runs that are being built at this moment will not be cached either.
 func (c *runCache) clear() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -142,7 +143,7 @@ func (c *runCache) remove(k runKey) {
 	c.lru = slices.DeleteFunc(c.lru, func(r *run) bool { return r.runKey == k })
 }
 
-// runBuilder collects the first messages of a day after a position.
+// runBuilder builds a run from one day's messages. It keeps the first limit messages that come after the run's start.
 type runBuilder struct {
 	*run
 
@@ -152,8 +153,8 @@ type runBuilder struct {
 	cutoff *AppMessagesPlace // once the run is full: its last position. Later messages are ignored
 }
 
-// buildRun builds the run after a position, from the next day that has messages. It returns nil if there is no such day
-// before the end.
+// buildRun builds a run that begins after the position start. It uses the next day that has messages, and returns nil
+// if there is no such day before the position end.
 func (p *appPage) buildRun(at, end AppMessagesPlace) *run {
 	first, last := at.Timestamp, end.Timestamp
 	if p.q.NewestFirst {
@@ -257,7 +258,7 @@ func (g *runBuilder) reader(id wire.ConversationID) func(key, value []byte) bool
 	}
 }
 
-// prune sorts the positions and keeps the first limit of them, plus any that equal the last one kept.
+// prune sorts the positions and keeps the first rb.limit of them, plus any that equal the last one kept.
 func (g *runBuilder) prune() {
 	slices.SortFunc(g.places, func(a, b messageRef) int {
 		if order := g.compare(a.place, b.place); order != 0 {

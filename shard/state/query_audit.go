@@ -7,8 +7,8 @@ import (
 )
 
 const (
-	auditScanRows  = 5000      // the most rows that one page scans in each class
-	auditPageBytes = 128 << 10 // the most bytes of targets in one page
+	auditScanRows  = 5000      // the most rows that one page scans in each class (each category of entries has its own key range)
+	auditPageBytes = 128 << 10 // the most bytes that the Target fields of one page may have
 )
 
 // AuditRange selects a page of the audit log.
@@ -18,13 +18,13 @@ type AuditRange struct {
 	Limit  int
 }
 
-// AuditPage has entries, newest first. It may be short, or empty, and still have a successor.
+// AuditPage has entries of the audit log, newest first. More pages may follow even if it is short or empty.
 type AuditPage struct {
 	Entries []AuditEntry
 	Next    AuditID // the next page's Before; zero at the end
 }
 
-// ReadAudit returns the entries in a range that match.
+// ReadAudit returns a page of the entries in a range for which match returns true.
 func ReadAudit(r kernel.Reader, rng AuditRange, match func(*AuditEntry) bool) (page AuditPage) {
 	for class := range auditClasses {
 		from := AuditID{Time: max(rng.Since, readAuditHead(r, class).oldest)}

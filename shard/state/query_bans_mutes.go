@@ -13,7 +13,7 @@ type BlockedPage struct {
 	More  bool // there are more after the last one
 }
 
-// Blocked returns a page of the users who are banned from a conversation, after an id.
+// Blocked returns a page of the users who are banned from a conversation. The page starts after the given user id.
 func (s *Listings) Blocked(app wire.AppID, id wire.ConversationID, after wire.UserID, limit int) (BlockedPage, error) {
 	var page BlockedPage
 	err := s.usersIn(usersQuery{app, id, tableBanned, after}, func(_ *kernel.View, user wire.UserID, _ []byte) bool {
@@ -58,8 +58,9 @@ type MutedPage struct {
 	More    bool // there are more after the last one
 }
 
-// MutedMembers returns a page of the users who may not speak now, after an id. Former members
-// are left out, except in a topic: it lists all mutes that were set in it.
+// MutedMembers returns a page of the users who may not send messages now. The page starts after the given user id.
+// Former members are left out. The exception is a topic (a sub-conversation of a community), for which all mutes that
+// were set in that topic are listed.
 func (s *Listings) MutedMembers(app wire.AppID, id wire.ConversationID, after wire.UserID, limit int) (MutedPage, error) {
 	var page MutedPage
 	note := func(user wire.UserID, until int64) bool {

@@ -9,17 +9,17 @@ import (
 )
 
 const (
-	// maxListedCalls bounds a list of calls, so that it fits into a frame even if all of them are large.
+	// maxListedCalls bounds a list of calls, so that it fits into a protocol frame even if all of them are large.
 	maxListedCalls = 25
 	// maxCallConversations is the most conversations with ringing calls that are scanned for one user.
 	maxCallConversations = 10_000
 )
 
-// Calls are the queries about calls.
+// Calls has the queries about voice and video calls.
 type Calls struct{ *source }
 
-// readableBy reports whether a member may see a call: they take part in it, or may read the part of the log in which it
-// began.
+// readableBy reports whether a member may see a call. They may if they take part in it, or if they may read the part of
+// the conversation's log in which it began.
 func (c *Call) readableBy(user wire.UserID, a *Access) bool {
 	return c != nil && decide(notifiable{call: c}, &recipientState{user: user, first: a.First}).visible
 }
@@ -42,8 +42,8 @@ func (s Calls) Get(r Reader, id string) (found *Call, err error) {
 	return found, err
 }
 
-// Ringing returns a conversation's ringing calls, as limited by [NewestCalls]. With own, it returns only the reader's
-// incoming and outgoing calls.
+// Ringing returns a conversation's newest ringing calls: see [NewestCalls]. If onlyOwn is set, it returns only the
+// reader's incoming and outgoing calls.
 func (s Calls) Ringing(r Reader, own bool) (calls []*Call, err error) {
 	err = s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		calls = slices.DeleteFunc(ringingCalls(c.v, c.scope), func(call *Call) bool {

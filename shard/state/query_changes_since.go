@@ -8,9 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// LogSince returns the newest non-message entries of a conversation's log that are later than since (in milliseconds),
-// in ascending order. cut reports whether older ones were left out. Edited and recalled messages are in their current
-// version.
+// LogSince returns the newest non-message entries of a conversation's log, in ascending order. It returns only entries
+// stamped later than sinceMillis. truncated reports whether older ones were left out. An entry about an edit or a
+// recall has the message's current version.
 //
 // It does not check access: the caller filters with [Entry.For].
 func (s *Listings) LogSince(app wire.AppID, id wire.ConversationID, since int64, limit int) (entries []*Entry, cut bool, err error) {
@@ -31,8 +31,8 @@ func (s *Listings) LogSince(app wire.AppID, id wire.ConversationID, since int64,
 	return entries, cut, v.Close()
 }
 
-// UserLogSince returns the newest entries of a user's log that are later than since (in milliseconds), in ascending
-// order. cut reports whether older ones were left out.
+// UserLogSince returns the newest entries of a user's log that are stamped later than sinceMillis, in ascending order.
+// truncated reports whether older ones were left out.
 func (s *Listings) UserLogSince(app wire.AppID, user wire.UserID, since int64, limit int) (entries []*Entry, cut bool, err error) {
 	v, err := s.View()
 	if err != nil {
@@ -49,8 +49,9 @@ type entryScanner struct {
 	table byte
 }
 
-// each calls f with the entries later than since, newest first, until f returns false. It stops at the first entry that
-// is not later: all entries before that one are older, whatever their timestamps are.
+// each calls f with the entries stamped later than sinceMillis, newest first, until f returns false. It stops at the
+// first entry that is not later. The entries before that one were written earlier, even if a wrong clock gave them
+// later stamps.
 func (y entryScanner) each(since int64, f func(*Entry) bool) {
 	prefix := y.scope.Key(nil, y.table)
 	y.v.ScanBack(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
@@ -63,12 +64,12 @@ func (y entryScanner) each(since int64, f func(*Entry) bool) {
 	})
 }
 
-// newerThan returns the newest entries later than since, in ascending order.
+// newerThan returns the newest entries stamped later than sinceMillis, in ascending order.
 func (y entryScanner) newerThan(since int64, limit int) (entries []*Entry, cut bool) {
 	size := 0
 	y.each(since, func(e *Entry) bool {
 		if e.Kind >= EntryPolicy && e.Kind < EntryJoined || e.Kind >= EntryApplied {
-			return true // protocols that sync by time cannot represent these kinds
+			return true // skip the kinds that LeanCloud's protocol, which syncs by time, cannot represent
 		}
 		if cut = len(entries) == limit || size > pageBytes; cut {
 			return false
@@ -84,12 +85,12 @@ func (y entryScanner) newerThan(since int64, limit int) (entries []*Entry, cut b
 // MessageChanges lists the messages of a conversation that were edited or recalled after a time.
 type MessageChanges struct {
 	Messages []*Message // current versions, each once, in the order of their last changes
-	More     bool       // there are others, changed later than the last one
+	More     bool       // there are more messages, which were changed later than the last one here
 	Recalled bool       // a message was recalled or has disappeared, on this page or a later one
 }
 
-// MessagesChanged returns the first page of messages that were edited or recalled after since (in milliseconds), and
-// that the reader may see.
+// MessagesChanged returns the first page of messages that were edited or recalled after sinceMillis, and that the
+// reader may see.
 func (s *Listings) MessagesChanged(app wire.AppID, id wire.ConversationID, reader wire.UserID, since int64) (MessageChanges, error) {
 	v, err := s.View()
 	if err != nil {
@@ -118,7 +119,8 @@ func (s *Listings) MessagesChanged(app wire.AppID, id wire.ConversationID, reade
 	return changes, v.Close()
 }
 
-// changedSince lists the messages after afterSeq that were changed after since, in the order of their last changes.
+// changedSince lists the messages after afterSeq that were changed after sinceMillis, in the order of their last
+// changes. It also sets changes.Recalled.
 func (c conversationView) changedSince(since int64, afterSeq wire.Seq, changes *MessageChanges) []wire.Seq {
 	var targets []wire.Seq
 	seen := map[wire.Seq]bool{}

@@ -11,10 +11,11 @@ import (
 // Chats are the queries about a user's view of their conversations.
 type Chats struct{ *source }
 
-// ChatFilter selects chats. Its zero value matches all chats that are not absent (see [ChatRow.IsAbsent]).
+// ChatFilter selects chats. Its zero value matches all chats except the absent ones, which have a row but are not shown
+// in the user's list (see [ChatRow.IsAbsent]).
 type ChatFilter struct {
 	Pairs, Groups bool   `json:",omitempty"` // only direct chats; only groups
-	Marks         uint64 `json:",omitempty"` // only chats with at least one of these marks
+	Marks         uint64 `json:",omitempty"` // only chats on which the user has set at least one of these flag bits
 	Folder        string `json:",omitempty"`
 	Absent        bool   `json:",omitempty"` // include absent chats
 	Unread        bool   `json:",omitempty"` // only chats with unread messages
@@ -29,7 +30,8 @@ func (f *ChatFilter) Excludes(c *ChatRow) bool {
 
 func (f *ChatFilter) isUnread(c *ChatRow) bool { return c.Unread > 0 || f.Nested && c.hasNested() }
 
-// Wants reports whether a chat matches the filter. The chat's [Standing] must be up to date.
+// Wants reports whether a chat matches the filter. The chat's unread counts and settings (its [Standing]) must be up to
+// date.
 func (f *ChatFilter) Wants(c *ChatRow, labels *Labels) bool {
 	pair := IsPair(c.Conversation)
 	switch {
@@ -40,19 +42,23 @@ func (f *ChatFilter) Wants(c *ChatRow, labels *Labels) bool {
 	}
 }
 
-// ChatListQuery selects a user's chats, as stored in the user's own slot. A chat is settled if its stored row is up to
-// date: see [ChatRow.Settled].
+// ChatListQuery selects a user's chats, as stored in the user's own slot.
+//
+// That slot has one row for each chat, which the conversation updates asynchronously. A chat is settled if its row is
+// up to date (see [ChatRow.Settled]). Otherwise it is warm: the conversation is active, and the caller must read the
+// current state from it.
 type ChatListQuery struct {
 	Filter ChatFilter
-	Below  []byte                `json:",omitempty"` // return the settled chats after this [ChatRow.Place]; empty: from the first
+	Below  []byte                `json:",omitempty"` // return the settled chats after this sort key ([ChatRow.Place]); empty: from the first
 	Limit  int                   `json:",omitempty"` // the most settled chats to return
-	Named  []wire.ConversationID `json:",omitempty"`
+	Named  []wire.ConversationID `json:",omitempty"` // also return these chats, whatever the filter is
 	Since  ListVersion           `json:",omitzero"`  // also return the chats that have changed since this version
-	Inbox  uint64                `json:",omitempty"` // return the inbox's entries from this number on
+	Inbox  uint64                `json:",omitempty"` // return the entries of the user's inbox from this number on: see user_inbox.go
 
 	// InboxOnly leaves out all chats.
 	InboxOnly bool `json:",omitempty"`
-	// Recent lets the chats with a message in the last 10 s pass Filter.Unread, since an update may have been lost.
+	// Recent makes Filter.Unread also match the chats with a message in the last 10 s, because their stored unread
+	// counts may have missed an update.
 	Recent bool `json:",omitempty"`
 	// Remarks requests [ChatRows.Remarks].
 	Remarks bool `json:",omitempty"`
@@ -61,35 +67,36 @@ type ChatListQuery struct {
 // ListVersion identifies a state of a user's stored chat list.
 type ListVersion struct {
 	Epoch  uint64      // versions of different epochs are unrelated
-	Offset wire.Offset // in [FeedChats]; 0: unknown
+	Offset wire.Offset // the position in the feed of the list's changes ([FeedChats]); 0: unknown
 }
 
 // ChatRows is the result of a [ChatListQuery], read from one snapshot.
 type ChatRows struct {
 	Ready   bool      // if false, the list must first be built with [OpenChats]
 	Settled []ChatRow `json:",omitempty"` // in list order, without the pending chats
-	Warm    []ChatRow `json:",omitempty"` // all chats that are not settled; the filter does not apply
-	Pending []ChatRow `json:",omitempty"` // all settled chats with a change that is not stored yet
-	Named   []ChatRow `json:",omitempty"`
-	Totals  Totals    // the stored totals of all settled chats
+	Warm    []ChatRow `json:",omitempty"` // all chats whose rows are out of date; the filter does not apply
+	Pending []ChatRow `json:",omitempty"` // all settled chats for which an update is on its way, but is not stored yet
+	Named   []ChatRow `json:",omitempty"` // the chats in [ChatListQuery.Named]
+	Totals  Totals    // the sums of the unread counts of all settled chats
 	Labels  Labels
 	Version ListVersion `json:",omitzero"`
 
-	// Resumed reports whether Noted and Edited list all changes since the query's version. It is false if the changes
-	// are unknown or too many.
+	// Resumed reports whether the fields Noted and Edited list all changes since the query's version. It is false if
+	// the changes are unknown or too many.
 	Resumed bool      `json:",omitempty"`
 	Noted   []ChatRow `json:",omitempty"` // chats changed only by updates from their conversations
 	Edited  []ChatRow `json:",omitempty"` // chats with other changes
 
 	Inbox InboxPage `json:",omitzero"`
 
-	// Remarks has all the user's remarks if HasRemarks is set, which saves a query of the contacts. It is
-	// not set for a user with many contacts, nor by an earlier release.
+	// Remarks has the user's private names for their contacts, which saves a separate query. It is valid only if
+	// HasRemarks is set. That is false for a user with many contacts, and in a response from an earlier release.
 	Remarks    map[wire.UserID]string `json:",omitempty"`
 	HasRemarks bool                   `json:",omitempty"`
 }
 
-// List reads a user's chats. pending has the revisions of recent [ChatUpdate]s for the user.
+// List reads a user's chats. The map pending has, for each chat, the revision of the newest [ChatUpdate] that was sent
+// for the user. A row with a lower revision is returned in [ChatRows.Pending].
 func (s Chats) List(app wire.AppID, user wire.UserID, q *ChatListQuery, pending map[wire.ConversationID]uint64) (ChatRows, error) {
 	v, err := s.View()
 	if err != nil {
@@ -154,17 +161,19 @@ func (q *ChatListQuery) matches(c *ChatRow, labels *Labels, now int64) bool {
 }
 
 func (d *chatList) version(r kernel.Reader) ListVersion {
-	skipped := startOffsetOf(r, d.scope.Slot) // an accepted loss starts a new epoch
+	skipped := startOffsetOf(r, d.scope.Slot) // if the slot has lost data and skipped offsets, that starts a new epoch
 	return ListVersion{Epoch: d.Epoch + uint64(skipped), Offset: skipped + wire.Offset(d.Changes)}
 }
 
-// A list can resume if at most maxResumed chats have changed, and the user has at most maxResumeScan chats. An index of
-// changes would avoid the scan, but each message would cost two more writes per member.
+// A client can fetch only the changes of its list if at most maxResumed chats have changed, and the user has at most
+// maxResumeScan chats. An index of changes would avoid the scan, but each message would cost two more writes per
+// member.
 const (
 	maxResumed    = 100
 	maxResumeScan = 20_000
 )
 
+// findChanges sets Resumed, Noted and Edited for a client whose list has the given version.
 func (out *ChatRows) findChanges(v *kernel.View, d *chatList, since ListVersion) {
 	if since.Offset == 0 || since.Epoch != out.Version.Epoch || since.Offset > out.Version.Offset {
 		return
@@ -193,8 +202,8 @@ func (out *ChatRows) scanChanges(v *kernel.View, s kernel.Scope, after uint64) {
 	})
 }
 
-// readSettled returns a page of the settled chats that match. It scans the order index in batches, because rows cannot
-// be read during a scan.
+// readSettled returns a page of the settled chats that match. It scans the index of the list's order in batches,
+// because the callback of a scan cannot read other rows.
 func readSettled(v *kernel.View, s kernel.Scope, q *ChatListQuery, wanted func(*ChatRow) bool) (page []ChatRow) {
 	prefix := listKey(s, listOrder, "")
 	lo, hi := prefix, kernel.PrefixEnd(prefix)

@@ -7,16 +7,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ChatUpdate is the state of a small conversation after a change, as one member sees it. It is sent between nodes, and
-// never stored.
+// ChatUpdate is the state of a conversation after a change, as one member's chat list shows it. Only small
+// conversations (see [MaxPushedMembers]) send such updates. A ChatUpdate is sent between nodes, and is never stored
+// whole.
 type ChatUpdate struct {
 	User    wire.UserID
 	Preview ChatPreview // with all details filled in
 
-	// Messages are all that the member may read between After and the preview's offset.
+	// Messages has every message that the member may read between the log offsets After and Preview.Offset.
 	After    wire.Offset
 	Messages []*Message
-	Start    wire.Offset // see [MessagePage]
+	Start    wire.Offset // see [MessagePage.Start]
 }
 
 // MemberNote is the part of an update that the member's slot stores.
@@ -31,7 +32,8 @@ func (u *ChatUpdate) Note() MemberNote {
 	return MemberNote{u.User, chatNote{p.Joined, p.Standing, p.Revision(), p.Offset}}
 }
 
-// Row returns the note as a row of a [kernel.DeliverOutbox].
+// Row returns the note as an outbox row, the form in which a [kernel.DeliverOutbox] command stores it in the member's
+// slot.
 func (n *MemberNote) Row(app wire.AppID, id wire.ConversationID) kernel.OutboxRow {
 	return kernel.OutboxRow{
 		OutboxRef:  kernel.OutboxRef{Kind: OutboxChat, App: app, Conversation: id, User: n.User},
@@ -39,8 +41,9 @@ func (n *MemberNote) Row(app wire.AppID, id wire.ConversationID) kernel.OutboxRo
 	}
 }
 
-// Updates calls emit with the members' updates for each dirty chat. emit must not retain the slice. The slice is empty
-// if the conversation is gone or is no longer small. A conversation that is still being restored is skipped.
+// Updates calls emit with the members' updates for each dirty chat, which is one whose change has not reached the
+// members' chat lists yet. emit must not retain the slice. The slice is empty if the conversation is gone or is no
+// longer small. A conversation that is still being restored is skipped.
 func (s Chats) Updates(dirty []DirtyChat, emit func(DirtyMark, []ChatUpdate)) error {
 	b := updateBatches.get()
 	defer b.release()
@@ -61,8 +64,8 @@ func (s Chats) Updates(dirty []DirtyChat, emit func(DirtyMark, []ChatUpdate)) er
 	return v.Close()
 }
 
-// maxPeeked is the most members that are read in one [kernel.Source.Peek], which blocks apply. Larger reads open a
-// view.
+// maxPeeked is the most members that are read in one [kernel.Source.Peek]. A peek is cheaper than a snapshot, but
+// blocks the application of Raft entries. Larger reads open a snapshot (a view).
 const maxPeeked = 64
 
 // updateBatch buffers updates, because they must not be emitted while apply is blocked.
@@ -152,12 +155,15 @@ func (c *conversation) appendUpdates(updates []ChatUpdate, r kernel.Reader, d *D
 	return updates
 }
 
-// An update carries no messages if they would exceed these limits. A stream then reads them from the log.
+// An update carries no messages if they would exceed these limits. A client's message stream then reads them from the
+// conversation's log.
 const (
 	maxUpdateMessages = 16
 	maxUpdateBytes    = 32 << 10
 )
 
+// messagesSince returns the messages that a dirty chat's change has added, and the log offset after which they begin.
+// If they are unknown or too large, it returns the log's last offset and no messages.
 func (c *conversation) messagesSince(r kernel.Reader, d *DirtyChat) (after wire.Offset, messages []*Message) {
 	if d.After == 0 || c.head.seq-d.AfterSeq > maxUpdateMessages {
 		return c.head.offset, nil
@@ -178,15 +184,15 @@ type ChatRef struct {
 	App          wire.AppID
 	User         wire.UserID
 	Conversation wire.ConversationID
-	Peer         wire.UserID // of a direct chat
+	Peer         wire.UserID // the other user, in a direct chat
 }
 
 // StoredChat is the data from the member's own slot that completes a [ChatUpdate].
 type StoredChat struct {
 	Row     ChatRow
-	Remark  string      // the user's remark about the peer
+	Remark  string      // the user's private name for the peer
 	Version ListVersion // the list's version at the time of reading
-	Inbox   uint64      // the number of the inbox's next entry
+	Inbox   uint64      // the number of the next entry in the user's inbox: see user_inbox.go
 }
 
 // Stored reads chats of the shard's users.

@@ -74,9 +74,9 @@ func (c conversationView) listMembers(d *ConversationDetail, want Detail) {
 	})
 }
 
-// EachDetail calls f with each live conversation of an app in this shard, with the requested details, until f returns
-// false. The order is by slot and then by id. To resume, pass the last id as after; an empty id starts at the first
-// conversation.
+// EachDetail calls f with each existing conversation of an app in this shard, with the requested details, until f
+// returns false. The order is by slot and then by id. The scan starts behind the conversation afterID, or at the first
+// conversation if afterID is empty.
 func (s *Listings) EachDetail(app wire.AppID, after wire.ConversationID, want Detail, f func(ConversationDetail) bool) error {
 	return s.each(app, after, func(c conversationView) bool { return c.live(c.v.Now()) != kernel.None || f(c.detail(want)) })
 }
@@ -92,7 +92,7 @@ func (s *Listings) each(app wire.AppID, after wire.ConversationID, f func(conver
 	if after != "" {
 		switch sc := conversationScope(app, after); {
 		case sc.Slot > s.Slots().Last:
-			return v.Close() // the cursor is past this shard
+			return v.Close() // afterID belongs to a later shard
 		case sc.Slot >= s.Slots().First:
 			at = append(sc.Key(nil, tableHead), 0)
 		}
@@ -111,7 +111,8 @@ func (s *Listings) each(app wire.AppID, after wire.ConversationID, f func(conver
 	return v.Close()
 }
 
-// nextHead finds the app's first conversation whose head row is at or after a key, in the key's slot or a later one.
+// nextHead finds the app's first conversation at or after the key start, in that key's slot or a later one. It scans
+// the head rows, of which each conversation has one.
 func (s *Listings) nextHead(v *kernel.View, at []byte, app wire.AppID) (found kernel.Scope, ok bool) {
 	for more := true; more && v.Failed() == nil; {
 		more = false
@@ -192,8 +193,8 @@ type Conversation struct {
 	LastSeq     wire.Seq
 	LastOffset  wire.Offset
 	LastMessage int64       // time of the last message, milliseconds since 1970; 0: there was none
-	FloorOffset wire.Offset // the log up to here was trimmed
-	FloorSeq    wire.Seq    // the messages up to here were trimmed
+	FloorOffset wire.Offset // retention has deleted the log up to here
+	FloorSeq    wire.Seq    // retention has deleted the messages up to here
 }
 
 // Conversation returns a conversation. It does not check access.

@@ -5,7 +5,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Cursor is how far one member has read and received a conversation.
+// Cursor is how far one member has read and received a conversation's messages.
 type Cursor struct {
 	User           wire.UserID
 	Read           wire.Seq
@@ -14,8 +14,8 @@ type Cursor struct {
 	DeliveredStamp int64 // milliseconds
 }
 
-// Cursors returns up to limit of the members' cursors. A member gets only their own cursor, unless the policy enables
-// receipts at the conversation's size. The empty reader is the app, which always gets all cursors.
+// Cursors returns up to limit of the members' cursors. A member gets only their own cursor, unless the conversation is
+// small enough for receipts (see [Limits.Receipts]). The empty reader is the app, which always gets all cursors.
 func (s *Queries) Cursors(app wire.AppID, id wire.ConversationID, reader wire.UserID, limit int) ([]Cursor, error) {
 	page, _, err := s.CursorsAfter(CursorQuery{App: app, Conversation: id, Reader: reader, Limit: limit})
 	return page, err
@@ -26,11 +26,12 @@ type CursorQuery struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
 	Reader       wire.UserID // empty: the app
-	After        wire.UserID // where the last page ended
+	After        wire.UserID // the last member of the previous page
 	Limit        int
 }
 
-// CursorsAfter returns a page of cursors, and the After of the next page. That is empty on the last page.
+// CursorsAfter returns a page of cursors. The result next is the [CursorQuery.After] for the following page, or empty
+// on the last page.
 func (s *Queries) CursorsAfter(q CursorQuery) (page []Cursor, next wire.UserID, err error) {
 	v, err := s.View()
 	if err != nil {

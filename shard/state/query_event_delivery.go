@@ -5,8 +5,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Grown calls f with each conversation of an app in this shard that has log entries at or after since, until f returns
-// false. f also gets the offset after which those entries begin. The order and the meaning of after are as in
+// Grown finds the conversations whose logs have grown, so that event delivery (webhooks) can catch up. It calls f with
+// each conversation of an app in this shard that has log entries stamped sinceMillis or later, until f returns false. f
+// also gets the offset after which those entries begin. The order and the meaning of afterID are as in
 // [Listings.EachDetail].
 func (s *Listings) Grown(app wire.AppID, after wire.ConversationID, since int64, f func(id wire.ConversationID, start wire.Offset) bool) error {
 	return s.each(app, after, func(c conversationView) bool {
@@ -21,7 +22,7 @@ func (s *Listings) Grown(app wire.AppID, after wire.ConversationID, since int64,
 	})
 }
 
-// catchUpOffset returns an offset that precedes all entries at or after since.
+// catchUpOffset returns an offset that precedes all entries stamped sinceMillis or later.
 func (c conversationView) catchUpOffset(since int64) wire.Offset {
 	start := c.head.offset
 	if c.head.timestamp >= since {
@@ -38,8 +39,9 @@ func (c conversationView) catchUpOffset(since int64) wire.Offset {
 	return max(start, c.lastCorrectedBefore(since))
 }
 
-// lastCorrectedBefore returns the offset of the last future-dated message that really arrived before since, or 0.
-// Without this bound, each catch-up would deliver all such messages again.
+// lastCorrectedBefore handles messages whose timestamps are in the future, because a clock was ahead. It returns the
+// offset of the last such message that really arrived before sinceMillis, or 0. Without this bound, each catch-up would
+// deliver all such messages again.
 func (c conversationView) lastCorrectedBefore(since int64) wire.Offset {
 	for seq := c.head.seq; seq > c.head.floorSeq && c.head.timestamp >= since; seq-- {
 		switch m := loadMessage(c.v, c.scope, seq); {

@@ -9,23 +9,25 @@ import (
 
 // ExpiryQuery previews how much data an age limit would delete.
 type ExpiryQuery struct {
-	Millis int64 // the limit
-	At     int64 // when it is applied, in milliseconds since 1970
+	Millis int64 // the age limit, in milliseconds
+	At     int64 // when the limit is applied, in milliseconds since 1970
 	Idle   bool  // the limit is on a conversation's idle time, not on the age of messages
 
-	// If Conversation is set, the limit is its own retention, as in a [Retain].
+	// If Conversation is set, only that conversation is counted. Millis and GraceMillis are then those of a [Retain]
+	// command for it.
 	Conversation wire.ConversationID
 	GraceMillis  int64
-	// Inherited is the app's retention, which a new conversation may not have been given yet.
+	// Inherited is the app's default retention. It is passed because a new conversation may not have a copy of it yet.
 	Inherited *int64 `json:",omitempty"`
 }
 
 // Expiry counts the stored data that a limit would delete.
 type Expiry struct {
 	Messages, Conversations uint64
-	Partial                 bool // the count was cut short
+	Partial                 bool // the context ended before everything was counted
 
-	// Grace is set if a conversation's own retention gets shorter. Without a grace period, Until is 0.
+	// Grace is set if the limit shortens the retention of Conversation. Its Until is when the new limit takes effect,
+	// or 0 if that happens at once.
 	Grace *RetentionGrace `json:",omitempty"`
 }
 
@@ -49,7 +51,7 @@ func (s *Listings) Expiry(ctx context.Context, app wire.AppID, q ExpiryQuery) (e
 	return e, err
 }
 
-// ownExpiry is Expiry for one conversation and its topics.
+// ownExpiry is Expiry for one conversation and its topics (sub-conversations).
 func (s *Listings) ownExpiry(app wire.AppID, q ExpiryQuery) (e Expiry, err error) {
 	add := func(c conversationView) {
 		if c.live(q.At) != kernel.None || !shorterRetention(q.Millis, c.info.retentionAt(q.At)) {

@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Files are the queries about the files of messages.
+// Files has the queries about uploaded files that are attached to messages.
 type Files struct{ *source }
 
 // FileRow is a file with its key.
@@ -36,7 +36,8 @@ func decodeFileRow(key, value []byte) (FileRow, error) {
 }
 
 // Get returns a file for each id, or nil if the reader may not see it. Until a file is sent, only its owner and the app
-// may see it. now is the wall-clock time, because an idle shard's time stands still.
+// may see it. The parameter now is the wall-clock time. It is needed because a shard's own time advances only with Raft
+// entries.
 func (s Files) Get(r Reader, ids []string, now int64) ([]*File, error) {
 	found := make([]*File, len(ids))
 	return found, s.read(r, func(c conversationView, a *Access) kernel.Refusal {
@@ -63,12 +64,14 @@ func (c conversationView) file(id string, reader wire.UserID, a *Access, now int
 	return nil
 }
 
-// Each visits the files of all apps, also the orphaned ones, until visit returns false.
+// Each visits the files of all apps until visit returns false. It includes orphaned files: those whose message is gone,
+// or that were not sent in time.
 func (s Files) Each(visit func(FileRow) bool) error {
 	return s.each(func(_ *kernel.View, row FileRow) bool { return visit(row) })
 }
 
-// EachOrphan visits the files that should be dropped, until visit returns false.
+// EachOrphan visits the orphaned files, which should be deleted, until visit returns false. It skips files that are
+// kept as evidence for a moderation report.
 func (s Files) EachOrphan(now int64, visit func(FileRow) bool) error {
 	return s.each(func(v *kernel.View, row FileRow) bool {
 		scope := conversationScope(row.App, row.Conversation)

@@ -10,7 +10,7 @@ import (
 
 // HistoryQuery selects a page of a conversation's messages, newest first or oldest first. The page begins at From or
 // FromTime, and ends no later than Upto or UptoTime. All bounds are inclusive, and 0 means no bound. The page ends
-// early if it would not fit into a frame.
+// early if it would not fit into a protocol frame.
 type HistoryQuery struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
@@ -21,12 +21,12 @@ type HistoryQuery struct {
 	UptoTime     int64
 	Limit        int // messages; 0: 20
 
-	// Holds is a cheap prefilter for searches: a message is skipped without decoding unless its raw row contains these
-	// bytes. The result can include false positives.
+	// Holds is a byte string that a message's encoded row must contain. It is a cheap prefilter for searches, which
+	// skips other rows without decoding them. The result can include false positives.
 	Holds []byte
 
-	Thread         wire.MessageID // only the replies to this root
-	WithoutReplies bool           // only messages that are in no thread, and roots
+	Thread         wire.MessageID // only the replies in the thread that this message starts
+	WithoutReplies bool           // leave out the replies in threads
 }
 
 // HistoryPage has the selected messages that the reader may see.
@@ -38,8 +38,8 @@ type HistoryPage struct {
 	Offset   wire.Offset // the log's last offset: the page reflects all entries up to it
 }
 
-// A page scans at most historyScanFactor times its limit in messages, or minHistoryScan if that is more. This bounds
-// the work when most messages are for other readers. A page that reaches the bound has More set.
+// A page scans at most historyScanFactor × Limit messages, or minHistoryScan if that is more. This bounds the work when
+// most messages are for other readers. A page that reaches the bound has More set.
 const (
 	historyScanFactor = 10
 	minHistoryScan    = 5000
@@ -93,8 +93,8 @@ func (c conversationView) historyBounds(q *HistoryQuery, lowest wire.Seq) (first
 	return max(first, low), last
 }
 
-// seqAtTime returns the sequence number of the first message at or after a time, or the next unused one. It can use
-// binary search, because timestamps never decrease within a conversation.
+// seqAtTime returns the sequence number of the first message at or after a time. If there is none, it returns the next
+// unused number. It can use binary search, because timestamps never decrease within a conversation.
 func (c conversationView) seqAtTime(millis int64) wire.Seq {
 	floor := c.head.floorSeq
 	n := sort.Search(int(c.head.seq-floor), func(i int) bool {
@@ -104,6 +104,8 @@ func (c conversationView) seqAtTime(millis int64) wire.Seq {
 	return floor + 1 + wire.Seq(n)
 }
 
+// readHistory adds messages in [first, last] to the page. Unless root is 0, it reads only the replies in the thread
+// that this message starts.
 func (c conversationView) readHistory(q *HistoryQuery, page *HistoryPage, root, first, last wire.Seq) {
 	scanned, size, maxScanned := 0, 0, max(q.Limit*historyScanFactor, minHistoryScan)
 	read := func(key, value []byte) bool {

@@ -7,16 +7,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// LedgerQuery selects a page of the ledger: the imported items that a complete export of the source app is expected to
-// contain. By default the items are conversations; As and Blocks select other kinds.
+// LedgerQuery selects a page of the ledger, which lists the items that were imported from another service. A later
+// import compares its data with the ledger, to find the items that were deleted at the source. By default the items are
+// conversations. The fields As and Blocks select other kinds.
 type LedgerQuery struct {
-	Source string
-	As     ImportedAs // list the users in this set of each conversation
+	Source string     // identifies the app from which the data was imported
+	As     ImportedAs // list the imported users with this status (such as member or banned) in each conversation
 	Blocks bool       // list the users' blocks of conversations
 	From   LedgerCursor
 
-	// Undo, unless 0, lists instead the items that this import deleted or overwrote: with Blocks the blocks, and
-	// otherwise all other items.
+	// Undo, unless 0, is the id of an import. The page then lists the items that this import deleted or overwrote. If
+	// Blocks is set, it lists only the blocks. Otherwise it lists all other items.
 	Undo int64 `json:",omitempty"`
 }
 
@@ -26,8 +27,8 @@ type LedgerCursor struct {
 	Key  []byte // the part of the row's key after the app
 }
 
-// LedgerEntry is an imported conversation, or a user's relation to one. It is zero for a
-// conversation that was created here.
+// LedgerEntry is an imported conversation, or a user's status in one. It is zero for a conversation that was created in
+// this cluster.
 type LedgerEntry struct {
 	Conversation wire.ConversationID `json:",omitempty"`
 	User         wire.UserID         `json:",omitempty"`
@@ -77,10 +78,11 @@ type ledgerWalk struct {
 	bytes   int // estimated bytes that undoing the entries in undo would write
 
 	current *conversation // the conversation of the last row
-	base    *ImportBase   // the merge base of current
+	base    *ImportBase   // the imported state of current, as of its last import
 }
 
-// walk visits the app's rows of a table. Visit may return a later key to skip to.
+// walk visits the app's rows of a table, and returns the cursor of the next page. The function visit returns a later
+// key to skip to, or nil to continue with the next row.
 func (w *ledgerWalk) walk(table byte, last wire.Slot, visit func(s kernel.Scope, rest, value []byte) []byte) *LedgerCursor {
 	prefix := func(slot wire.Slot) []byte { return kernel.AppendShort(kernel.AppendTable(nil, slot, table), w.app) }
 	at := append(prefix(w.query.From.Slot), w.query.From.Key...)
@@ -119,7 +121,7 @@ func cursorAfter(slot wire.Slot) *LedgerCursor {
 	return &LedgerCursor{Slot: slot + 1}
 }
 
-// load makes a conversation the current one, and reports whether it is live.
+// load makes a conversation the current one, and reports whether it exists and is not deleted.
 func (w *ledgerWalk) load(s kernel.Scope) bool {
 	if w.current == nil || w.current.scope != s {
 		if w.current = loadConversation(w.v, s); w.current != nil {
@@ -129,6 +131,7 @@ func (w *ledgerWalk) load(s kernel.Scope) bool {
 	return w.current.live(w.v.Now()) == kernel.None
 }
 
+// visitConversation adds a conversation to the page, if it belongs in the ledger.
 func (w *ledgerWalk) conversation(s kernel.Scope, _, _ []byte) []byte {
 	if !w.load(s) {
 		return nil
@@ -145,6 +148,8 @@ func (w *ledgerWalk) conversation(s kernel.Scope, _, _ []byte) []byte {
 	return nil
 }
 
+// visitMarker adds a user whose status in a conversation was imported. It skips the rows of statuses other than the
+// query's.
 func (w *ledgerWalk) marker(s kernel.Scope, rest, value []byte) []byte {
 	as, end := w.query.As, append(s.Key(nil, tableBrought), 0xff)
 	if len(rest) == 0 || rest[0] < byte(as) {
@@ -160,6 +165,7 @@ func (w *ledgerWalk) marker(s kernel.Scope, rest, value []byte) []byte {
 	return nil
 }
 
+// visitBlock adds a user's imported block of a conversation.
 func (w *ledgerWalk) block(s kernel.Scope, rest, value []byte) []byte {
 	var marker blockMarker
 	if readRow(w.v, value, &marker) && marker.InSource && marker.Origin.CoveredBy(w.query.Source) {

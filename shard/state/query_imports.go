@@ -7,7 +7,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Imports has the queries that a node uses to merge imported data into an app.
+// Imports has the queries that a node uses to merge imported data into an app. In this file, a change made "here" is
+// one that was made in this cluster, and not by an import.
 type Imports struct {
 	source *source
 	app    wire.AppID
@@ -28,7 +29,8 @@ func (s Imports) view(read func(*kernel.View)) error {
 	return v.Close()
 }
 
-// conversation reads a live conversation, or returns a [kernel.RefusedError].
+// conversation calls read with a conversation. It returns a [kernel.RefusedError] if the conversation does not exist or
+// is deleted.
 func (s Imports) conversation(id wire.ConversationID, read func(conversationView)) error {
 	v, err := s.source.View()
 	if err != nil {
@@ -42,7 +44,8 @@ func (s Imports) conversation(id wire.ConversationID, read func(conversationView
 	return v.Close()
 }
 
-// MergeState is a conversation with its merge base.
+// MergeState is a conversation with its merge base. The base records the state that the last import had, so that the
+// next import can do a three-way merge.
 type MergeState struct {
 	Conversation
 
@@ -51,16 +54,18 @@ type MergeState struct {
 	Columns  uint64 // digest of the name and properties
 	Edited   bool   // its info, members, roles, mutes or bans were changed here
 
-	// A page of the base's sets, sorted.
+	// A page of the base's members, and those among them who have muted notifications. Both lists are sorted.
 	Members, Quiet []wire.UserID
 	More           bool
 
-	// These fields are set only for an imported conversation whose base has no source version.
+	// These fields are set only for an imported conversation whose base does not record when the source last changed
+	// it.
 	ColumnsEdited bool          // the name or properties may have been changed here
 	QuietHere     []wire.UserID // the users in Members who currently have notifications muted
 }
 
-// MergeState returns a conversation with its merge base, and a page of the base's members after an id.
+// MergeState returns a conversation with its merge base, and a page of the base's members. The page starts after the
+// given user id.
 func (s Imports) MergeState(id wire.ConversationID, after wire.UserID) (*MergeState, error) {
 	var m MergeState
 	return &m, s.conversation(id, func(c conversationView) {
@@ -83,7 +88,8 @@ func (s Imports) MergeState(id wire.ConversationID, after wire.UserID) (*MergeSt
 	})
 }
 
-// mayHaveColumnEdits is false if the whole log shows that only imports have set the name and properties.
+// mayHaveColumnEdits reports whether the name or properties may have been changed here. It is false only if the
+// complete log shows that nothing but imports has set them.
 func (c conversationView) mayHaveColumnEdits() bool {
 	may, read := c.head.floorOffset > 0, 0
 	scanAfter(c.v, c.scope.Key(nil, tableEntry), "", func(_ string, value []byte) bool {
@@ -100,10 +106,10 @@ func (c conversationView) mayHaveColumnEdits() bool {
 }
 
 // SentHere reports whether a conversation has a message that was not imported, scanning backwards from a sequence
-// number. next is where to continue, or 0 if the result is final.
+// number. The result next is the sequence number at which to continue, or 0 if the result is final.
 func (s Imports) SentHere(id wire.ConversationID, from wire.Seq) (found bool, next wire.Seq, err error) {
 	err = s.conversation(id, func(c conversationView) {
-		if found = c.head.count > 0; found { // imported messages are not counted
+		if found = c.head.count > 0; found { // imported messages never raise this unread counter
 			return
 		}
 		read := 0
@@ -125,8 +131,8 @@ func (s Imports) SentHere(id wire.ConversationID, from wire.Seq) (found bool, ne
 	return found, next, err
 }
 
-// Overridden reports for each message whether [ImportMessages] ignores it because of a change made
-// here. It needs only their ids, times and digests.
+// Overridden reports for each message whether [ImportMessages] ignores it because of a change made here. The messages
+// in q need only their ids, times and digests.
 func (s Imports) Overridden(q *ImportMessages) (overridden []bool, err error) {
 	err = s.conversation(q.Conversation, func(c conversationView) {
 		for i := range q.Messages {

@@ -11,7 +11,7 @@ func (s Groups) InviteLinks(r Reader, p Paging) (page []Invite, more bool, err e
 	return s.invites(r, tableInviteLink, p)
 }
 
-// Invitations is [Groups.InviteLinks] for invitations, by invitee.
+// Invitations is like [Groups.InviteLinks], but returns the invitations of single users, ordered by invitee.
 func (s Groups) Invitations(r Reader, p Paging) (page []Invite, more bool, err error) {
 	return s.invites(r, tableInvitation, p)
 }
@@ -40,7 +40,7 @@ type InvitePreview struct {
 	Member bool // the reader is already a member
 }
 
-// PreviewLink returns the link with a secret, if the reader could join by it.
+// PreviewLink returns the invite link that has the given secret, if the reader could join with it.
 func (s Groups) PreviewLink(r Reader, secret string) (InvitePreview, error) {
 	return s.preview(r, func(c conversationView) (*Invite, *kernel.RefusedError) { return c.openLink(c.v, secret, r.User) })
 }
@@ -55,7 +55,7 @@ func (s Groups) PreviewInvitation(r Reader) (InvitePreview, error) {
 	})
 }
 
-// preview describes the invite that open returns. If that is nil, it returns open's refusal.
+// preview describes the invite that findInvite returns. If that invite is nil, preview returns findInvite's refusal.
 func (s Groups) preview(r Reader, open func(conversationView) (*Invite, *kernel.RefusedError)) (InvitePreview, error) {
 	v, err := s.View()
 	if err != nil {
@@ -70,8 +70,8 @@ func (s Groups) preview(r Reader, open func(conversationView) (*Invite, *kernel.
 	return InvitePreview{Invite: *i, Group: c.describe(), Member: member}, v.Close()
 }
 
-// InvitedTo returns a page of the conversations that have invited the reader. It reads the reader's own slot, which may
-// lag.
+// InvitedTo returns a page of the conversations that have invited the reader. It reads the copies in the reader's own
+// slot, which may lag behind the conversations.
 func (s Groups) InvitedTo(r Reader, p Paging) (page []wire.ConversationID, more bool, err error) {
 	v, err := s.View()
 	if err != nil {

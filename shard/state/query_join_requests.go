@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxTextRows bounds a page of rows that contain free text, so that the page fits into a frame.
+// maxTextRows bounds a page of rows that contain free text, so that the page fits into a protocol frame.
 const maxTextRows = 200
 
 // Applications returns a page of a conversation's pending or decided join requests. The reader needs [MayApprove].
@@ -26,10 +26,10 @@ func (s Groups) Applications(r Reader, decided bool, p Paging) (page []Applicati
 	return page, more, err
 }
 
-// Approvals lists the conversations in which join requests wait for a user's decision. It comes from the user's own
-// slot, which may lag.
+// Approvals lists the conversations in which join requests wait for a user's decision. It is read from the user's own
+// slot, which may lag behind the conversations.
 type Approvals struct {
-	Conversations []wire.ConversationID // by id
+	Conversations []wire.ConversationID // sorted by id
 	Read          int64                 // the user has seen the requests up to this time, in milliseconds since 1970
 }
 

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// LogPage has all entries in (After, Upto] of a log that the reader may see. A missing offset in that range is not for
-// this reader.
+// LogPage has all entries in (After, Upto] of a log that the reader may see. The log is that of one conversation or one
+// user. If an offset in that range is missing, its entry is hidden from this reader.
 type LogPage struct {
 	After   wire.Offset
 	Upto    wire.Offset
@@ -23,17 +23,17 @@ type LogQuery struct {
 	Reader wire.UserID // empty: the app, which sees everything
 	After  wire.Offset
 	Limit  int // the most entries to scan; 0: 100
-	Bytes  int // approximate size limit in a frame; the page ends with the entry that exceeds it; 0: 512 KiB
+	Bytes  int // approximate size limit of the encoded page, which ends with the entry that exceeds it; 0: 512 KiB
 
-	// Onward is for readers that cannot start over. If After is in a range that was lost, reading continues after that
-	// gap instead of being refused.
+	// Onward is for readers that cannot reload their state. After a data loss a log skips a range of offsets, and an
+	// After in that range is normally refused. With Onward, reading continues behind the gap.
 	Onward bool
 
-	topicRanges bool // include the entries that point to topics, which no client may get
+	topicRanges bool // include the [EntryTopicActivity] entries, which must never reach a client
 }
 
-// ReadLog reads a log's entries after an offset, in order. It refuses with StartOver if the offset was trimmed, was
-// lost, or is past the end of the log.
+// ReadLog reads a log's entries after an offset, in order. It refuses with StartOver if retention has deleted the
+// offset, if the offset was lost, or if it is past the end of the log.
 func (s *Queries) ReadLog(q LogQuery) (LogPage, error) {
 	v, err := s.View()
 	if err != nil {
@@ -129,8 +129,8 @@ func readConversationLog(v *kernel.View, q *LogQuery) (LogPage, *kernel.RefusedE
 	return page, nil
 }
 
-// pageBytes is the default size limit of a page. It is half of a frame, because sizes are estimates, the last item may
-// exceed the limit, and the frame carries other data too.
+// pageBytes is the default size limit of a page. It is half of a protocol frame, because sizes are estimates, the last
+// item may exceed the limit, and the frame carries other data too.
 const pageBytes = wire.MaxPageBytes / 2
 
 // frameOverheadBytes is an upper bound on the size of an entry or a message in a frame, without its strings and lists.
@@ -154,10 +154,10 @@ func (m *Message) size() int {
 	if m.More != nil {
 		n += m.More.size() + m.More.Call.recordSize()
 	}
-	if m.Is(TraitPoll) { // the frame repeats the body's texts as a poll
+	if m.Is(TraitPoll) { // the frame has the question and the options twice: in the body, and as a poll
 		n += len(m.Body)
 	}
-	if wire.MayBeTyped(m.Body) { // the frame repeats the body as elements
+	if wire.MayBeTyped(m.Body) { // the frame also has the body in parsed form, as typed elements
 		n += len(m.Body)
 	}
 	return n
@@ -172,8 +172,8 @@ func idsSize(ids []wire.UserID) int {
 }
 
 // walk calls f with the log's entries in (after, upto], with messages in their current version. If f returns false,
-// walk stops and all is false. Otherwise reached is the offset up to which it has read, which is less than upto if the
-// range is too large for one page.
+// walk stops and returns false for finished. Otherwise reachedOffset is the offset up to which it has read. That is
+// less than upto if the range is too large for one page.
 //
 // Only non-message entries are stored by offset. Between two of them, offsets and sequence numbers advance together,
 // which locates the messages.
@@ -283,7 +283,7 @@ func (e *Entry) For(user wire.UserID, p *Policy) *Entry {
 	case e.Message != nil && !e.Message.visibleTo(user):
 		return nil
 	case e.Target != 0 && e.Message == nil:
-		return nil // the message was trimmed, so its audience is unknown
+		return nil // retention has deleted the message, so its audience is unknown
 	case e.Kind.IsPrivate() && !slices.Contains(e.Users, user), e.hidesCallFrom(user):
 		return nil
 	case !e.Kind.IsNotice(), p.Notices, user == e.Actor:
@@ -311,7 +311,7 @@ func (e *Entry) IsSelective() bool {
 // Position is the range of offsets that a log holds.
 type Position struct {
 	Last  wire.Offset // 0: the log is empty
-	Floor wire.Offset // entries up to here were trimmed
+	Floor wire.Offset // the entries up to here were deleted
 	Seq   wire.Seq    // in a conversation's log: the last message
 	Gone  bool        // the conversation was destroyed or expired
 }
@@ -337,7 +337,8 @@ func position(v *kernel.View, k LogKey) Position {
 	return c.position(c.live(v.Now()))
 }
 
-// position returns the position of a conversation's log. A nil conversation has an empty log.
+// position returns the position of a conversation's log. A nil conversation has an empty log. refusal is the result of
+// [conversation.live].
 func (c *conversation) position(gone kernel.Refusal) Position {
 	if c == nil {
 		return Position{}
@@ -347,7 +348,8 @@ func (c *conversation) position(gone kernel.Refusal) Position {
 
 func (h *userHead) position() Position { return Position{Last: h.Last, Floor: h.Floor} }
 
-// withdrawn reports whether nobody sees the entry any more, because its message or its actor is gone.
+// withdrawn reports whether the entry is now hidden from everybody, because its message was deleted or recalled, or its
+// author was erased.
 func (e *Entry) withdrawn() bool {
 	return e.Message != nil && (e.Message.Deleted || e.Kind == EntryExtended && e.Message.Recalled) || e.Kind == EntryReacted && e.Actor == Erased
 }

@@ -7,13 +7,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Joined is a member together with their conversation. It also serves as the cursor of [Listings.AllMembers].
+// Joined is a member together with the id of their conversation. It also serves as the paging cursor of
+// [Listings.AllMembers].
 type Joined struct {
 	Conversation wire.ConversationID
 	Member
 }
 
-// Told returns the outbox row that reports this membership to the user's slot. It does not say who added the user.
+// Told returns the outbox row that copies this membership into the user's own slot. The row does not record who added
+// the user.
 func (j *Joined) Told(app wire.AppID) kernel.OutboxRow {
 	return kernel.OutboxRow{
 		OutboxRef:  kernel.OutboxRef{Kind: OutboxMembership, App: app, Conversation: j.Conversation, User: j.User, Version: uint64(j.JoinedOffset)},
@@ -84,8 +86,9 @@ func (s Groups) MembersOfRank(r Reader, rank Role, p Paging) (page []Member, mor
 	return page, more, err
 }
 
-// scanMembers visits the rows of the members who may have a rank: enough to fill a page and to detect whether more
-// follow. In a large conversation, it finds owners and managers through the rank index.
+// scanMembers visits the rows of the members who may have a rank; the caller must still check it. It visits enough rows
+// to fill a page and to detect whether there are more. In a large conversation, it finds owners and managers through
+// the index in member_rank_index.go.
 func scanMembers(r kernel.Reader, s kernel.Scope, rank Role, p Paging, visit func(wire.UserID, []byte) bool) {
 	if rank <= RoleMember || r.Get(rankKey(s, RoleNone, "")) == nil {
 		scanAfter(r, s.Key(nil, tableMember), p.After, visit)
@@ -140,7 +143,7 @@ type MemberPage struct {
 	More    bool // there are more after the last one
 }
 
-// Members returns a page of the members after an id.
+// Members returns a page of a conversation's members. The page starts after the given user id.
 func (s *Queries) Members(app wire.AppID, id wire.ConversationID, after wire.UserID, limit int) (MemberPage, error) {
 	v, err := s.View()
 	if err != nil {

@@ -7,13 +7,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A user's followed threads and unread mentions are listed across all of their chats. The queries in this file read one
-// chat's part of such a list. A chat is a conversation together with its topics.
+// A user can list the threads that they follow, or their unread mentions, across all of their chats. The queries in
+// this file read one chat's part of such a list. That part covers the conversation and everything nested in it: its
+// threads, and its topics (sub-conversations).
 
 // NestedCursor is a position within one chat's part of a list. The zero value is the beginning.
 type NestedCursor struct {
 	Topic wire.ConversationID `json:",omitempty"` // empty: the conversation itself
-	Root  wire.Seq            `json:",omitempty"` // in a list of mentions; 0: the messages outside threads
+	Root  wire.Seq            `json:",omitempty"` // in a list of mentions: the first message of the current thread; 0: the messages outside threads
 	Seq   wire.Seq            `json:",omitempty"`
 }
 
@@ -26,7 +27,7 @@ type NestedQuery struct {
 	Spent    NestedCost // the cost of the chats that are already on the page
 }
 
-// NestedCost is the size of a page so far, and the work spent on it.
+// NestedCost is the size of a page so far, and how many threads and messages were scanned for it.
 type NestedCost struct{ Bytes, Work int }
 
 // IsFull reports whether the page has to end.
@@ -63,8 +64,8 @@ func (s Chats) Nested(r Reader, q NestedQuery) (page NestedPage, err error) {
 	return page, err
 }
 
-// readChat visits a conversation and then its topics, until visit returns false. If from is set, it starts at that
-// topic.
+// readChat visits a conversation and then its topics, until visit returns false. If firstTopic is not empty, it starts
+// at that topic.
 func (s Chats) readChat(r Reader, from wire.ConversationID, visit func(c conversationView, topic wire.ConversationID) bool) error {
 	return s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
 		if from == "" && !visit(c, "") {
@@ -85,7 +86,7 @@ type nestedReader struct {
 
 	page  *NestedPage
 	limit int
-	at    NestedCursor
+	at    NestedCursor // the current position, at which the next page would continue
 }
 
 func (r *nestedReader) addThreads(unread bool) bool {
@@ -114,6 +115,7 @@ func (r *nestedReader) addMentions() bool {
 	return true
 }
 
+// addOwnMentions adds the mentions in messages outside threads.
 func (r *nestedReader) addOwnMentions() bool {
 	cursor := r.to.cursor()
 	for more := !r.to.member.more().Ignores; more; {
@@ -143,7 +145,7 @@ func (r *nestedReader) addThreadMentions(row unreadThreadRow) bool {
 	return true
 }
 
-// consider adds a message if it mentions the reader, and moves past it. It returns false if the page is full.
+// addIfMentioned adds a message if it mentions the reader, and moves past it. It returns false if the page is full.
 func (r *nestedReader) consider(m *Message, cursor ThreadCursor) bool {
 	if r.isFull() {
 		return false
@@ -169,12 +171,13 @@ func (s Chats) WithThreads(app wire.AppID, ids []wire.ConversationID) ([]wire.Co
 	return ids, v.Close()
 }
 
-// UnreadEnd is the current end of a conversation or topic in which a member has something unread.
+// UnreadEnd is the last message of a conversation or topic in which a member has something unread. Marking everything
+// as read moves the member's cursors up to it.
 type UnreadEnd struct {
 	Conversation      wire.ConversationID
 	Seq               wire.Seq // of the last message
 	Sent              int64    // the time of the last message
-	Messages, Threads bool     // whether messages or threads may be unread, or have push notifications
+	Messages, Threads bool     // whether the conversation's own messages, or its threads, may still be unread or shown as push notifications
 }
 
 // UnreadEnds returns an [UnreadEnd] for the conversation and for each topic in which the reader has something unread.

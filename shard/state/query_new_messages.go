@@ -5,7 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// MessagePage is the messages that were sent to a member in a part of a log.
+// MessagePage has the messages that were sent to a member in a range of a conversation's log. It feeds a message
+// stream, which delivers the new messages of all of a user's chats.
 type MessagePage struct {
 	Conversation wire.ConversationID
 	Messages     []*Message
@@ -13,24 +14,26 @@ type MessagePage struct {
 	More         bool        // the requested range continues after Upto
 
 	Joined wire.Offset // the offset at which the user joined; 0: not a member, and nothing else is set
-	Start  wire.Offset // message streams begin here: where the member joined, or where format level 17 began
-	Pushed bool        // as in [ChatPreview]
-	Listed bool        // if false, the conversation needs an [Enlist]
+	Start  wire.Offset // the offset at which message streams begin: where the member joined, or where the chat switched to format level 17
+	Pushed bool        // the conversation is small, and pushes each change to its members
+	Listed bool        // the conversation updates its members' chat lists; if false, an [Enlist] command must start that
 
 	// Only [Chats.CompleteMessages] sets these fields.
 	Complete  []CompleteMessage `json:",omitempty"` // instead of Messages
-	Member    *Member           `json:",omitempty"` // unless the chat is pushed
+	Member    *Member           `json:",omitempty"` // set only if Pushed is false
 	HasTopics bool              `json:",omitempty"`
 }
 
-// CompleteMessage is a message that has all of its content.
+// CompleteMessage is a message that has all of its content. A streamed message, whose text is appended in pieces, is
+// complete only after its last piece.
 type CompleteMessage struct {
 	Message      *Message
-	Conversation wire.ConversationID // the page's, or one of its topics
+	Conversation wire.ConversationID // the page's conversation, or one of its topics (sub-conversations)
 	At           wire.Offset         // the offset of the entry that delivered it, in the page's log
 	Notify       bool                // it should alert the member
 }
 
+// streamStart returns a member's [MessagePage.Start].
 func (c *conversation) streamStart(m *Member) wire.Offset {
 	if c.head.flags&headListed != 0 && c.head.listChanges == 0 {
 		return c.head.offset
@@ -48,7 +51,7 @@ func (s Chats) NewMessages(app wire.AppID, user wire.UserID, ranges []LogRange) 
 }
 
 // CompleteMessages is like NewMessages, but includes the messages of topics. A streamed message appears at the offset
-// where its stream ends.
+// where it became complete.
 func (s Chats) CompleteMessages(app wire.AppID, user wire.UserID, ranges []LogRange) ([]MessagePage, error) {
 	return s.messagePages(app, user, ranges, true)
 }
@@ -80,6 +83,7 @@ func (s Chats) messagePages(app wire.AppID, user wire.UserID, ranges []LogRange,
 	return pages, v.Close()
 }
 
+// read fills the page from the log, up to the offset end. It returns the size of the entries that it has read.
 func (p *MessagePage) read(v *kernel.View, to *recipient, q *LogQuery, end wire.Offset) (size int) {
 	log, refused := readConversationLog(v, q)
 	if refused != nil {
@@ -105,7 +109,8 @@ func (p *MessagePage) read(v *kernel.View, to *recipient, q *LogQuery, end wire.
 	return size
 }
 
-// addComplete adds the message that an entry completes, if it was sent during the membership.
+// addComplete adds the message that an entry completes, if it was sent after the member joined. It reports whether it
+// did.
 func (p *MessagePage) addComplete(to *recipient, e *Entry, at wire.Offset) bool {
 	m := e.Message
 	if !e.CompletesMessage() || m.Brought != 0 || m.Seq <= to.member.JoinedSeq {
@@ -115,7 +120,8 @@ func (p *MessagePage) addComplete(to *recipient, e *Entry, at wire.Offset) bool 
 	return true
 }
 
-// addTopicRange adds the messages that an entry of a community points to, unless their topic is gone.
+// addTopicRange handles an [EntryTopicActivity], which names a range of a topic's log. It adds the messages in that
+// range, unless the topic is gone.
 func (p *MessagePage) addTopicRange(v *kernel.View, community *recipient, e *Entry) (size int) {
 	r, ok := e.topicRange()
 	if !ok {

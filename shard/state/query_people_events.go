@@ -9,14 +9,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// PeopleEvents reads the logs of package peopleevent as if they were conversations, for event delivery.
+// PeopleEvents reads the logs of people events, such as sign-ins and friend requests (see package peopleevent). It has
+// the same methods as the queries for conversations' logs, so that event delivery can treat both alike.
 type PeopleEvents struct{ source *kernel.Source }
 
 func peopleLogOf(k LogKey) peopleLog {
 	return peopleLog{peopleevent.SlotOf(k.App, peopleevent.SinkName, k.Conversation), k.App}
 }
 
-// Last is [Queries.Last].
+// Last returns where a log ends, like [Queries.Last].
 func (s PeopleEvents) Last(k LogKey) (Position, error) {
 	v, err := s.source.View()
 	if err != nil {
@@ -27,7 +28,8 @@ func (s PeopleEvents) Last(k LogKey) (Position, error) {
 	return Position{Last: head.Last}, v.Close()
 }
 
-// ReadLog is [Queries.ReadLog]. An entry has an offset, a stamp, and in Changed what [peopleevent.Decode] reads.
+// ReadLog is like [Queries.ReadLog]. Only three fields of an entry are set: Offset, Stamp, and Changed, which holds the
+// event for [peopleevent.Decode].
 func (s PeopleEvents) ReadLog(q LogQuery) (LogPage, error) {
 	v, err := s.source.View()
 	if err != nil {
@@ -35,7 +37,8 @@ func (s PeopleEvents) ReadLog(q LogQuery) (LogPage, error) {
 	}
 	log, head := peopleLogOf(q.Log), peopleLogHead{}
 	loadRow(v, log.key(tablePeopleLog), &head)
-	// A reader is past the end only if the app's rows were deleted. It must still advance.
+	// q.After can be past the end of the log only if the app's rows were deleted. Upto must then still advance, or the
+	// reader would repeat this query forever.
 	page := LogPage{After: q.After, Upto: max(head.Last, q.After+1), Position: Position{Last: head.Last}}
 	log.scan(v, q.After, head.Last, func(offset wire.Offset, row *peopleEventRow) bool {
 		if len(page.Entries) == orDefault(q.Limit, 100) {
@@ -82,7 +85,8 @@ func loadEventContent(r kernel.Reader, app wire.AppID, e *peopleevent.Event) {
 	}
 }
 
-// Grown is [Listings.Grown]. The logs come in the order of their slots.
+// Grown calls f with each log that has events since a time, like [Listings.Grown]. The logs come in the order of their
+// slots.
 func (s PeopleEvents) Grown(app wire.AppID, after wire.ConversationID, since int64, f func(id wire.ConversationID, start wire.Offset) bool) error {
 	v, err := s.source.View()
 	if err != nil {

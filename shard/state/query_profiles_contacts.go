@@ -23,7 +23,7 @@ func (s People) Card(app wire.AppID, user wire.UserID) (Card, error) {
 type ContactQuery struct {
 	Named    []wire.UserID `json:",omitempty"`
 	Relation Relation      `json:",omitempty"` // matches contacts with any of these relations
-	List     string        `json:",omitempty"`
+	List     string        `json:",omitempty"` // only the contacts in the friend list with this name
 	Paging
 	Count bool `json:",omitempty"` // only count those with the relation
 	Brief bool `json:",omitempty"` // only their ids
@@ -62,6 +62,7 @@ func (s People) Contacts(app wire.AppID, user wire.UserID, q *ContactQuery) (Con
 	return out, v.Close()
 }
 
+// add counts a contact and appends it to the page, if it matches the query. It returns false if the page is full.
 func (out *Contacts) add(q *ContactQuery, c Contact) bool {
 	if c.Relation()&q.Relation == 0 || q.List != "" && !slices.Contains(out.Labels.Names(c.Labels), q.List) {
 		return true

@@ -29,7 +29,8 @@ func (s Asides) withMessage(r Reader, id wire.MessageID, query func(c conversati
 	})
 }
 
-// MarkOwn marks the reader's own reactions and votes in messages that were just read.
+// MarkOwn sets the Own fields of the reactions and polls in messages, to show the reader's own reactions and votes. It
+// changes the messages in place, so they must come fresh from a query.
 func (s Asides) MarkOwn(r Reader, messages []*Message) error {
 	reacted := func(m *Message) bool { return m.More != nil && len(m.More.Reactions) > 0 || m.Is(TraitPoll) }
 	if !slices.ContainsFunc(messages, reacted) {
@@ -65,7 +66,7 @@ func (s Asides) Reactors(r Reader, id wire.MessageID, emoji string, p Paging) (p
 	return page, more, err
 }
 
-// Extensions returns a message's sequence number and its extensions, ordered by key.
+// Extensions returns a message's sequence number and its extensions (key-value pairs), ordered by key.
 func (s Asides) Extensions(r Reader, id wire.MessageID) (seq wire.Seq, all []Extension, err error) {
 	err = s.withMessage(r, id, func(c conversationView, m *Message) kernel.Refusal {
 		seq = m.Seq

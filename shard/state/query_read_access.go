@@ -12,14 +12,14 @@ type Access struct {
 	AfterSeq wire.Seq    // the reader may see the messages after this one
 	Last     wire.Offset // the log's last offset
 	LastSeq  wire.Seq
-	Floor    wire.Offset // the log up to here was trimmed
+	Floor    wire.Offset // retention has deleted the log up to here
 	Policy   Policy
 
 	hides bool // the reader has deleted single messages for themselves
 }
 
 // CanRead returns the part of a conversation's log that a user may read, or a refusal. The empty user is the app. Only
-// the conversation's rows decide access, because the user's own rows may lag.
+// the conversation's rows decide access, because the copies in the user's own slot may lag.
 func (s *Queries) CanRead(app wire.AppID, id wire.ConversationID, user wire.UserID) (Access, error) {
 	v, err := s.View()
 	if err != nil {
@@ -103,8 +103,8 @@ type UserAccess struct {
 	Access  Access // valid only if Refusal is None
 }
 
-// CanReadEach is CanRead for many users, from one snapshot. An edge calls it when it subscribes to a log for them. If
-// the conversation does not exist or is gone, each user gets that refusal.
+// CanReadEach is CanRead for many users, from one snapshot. A node calls it when it subscribes to a log for its
+// connected users. If the conversation does not exist or is gone, each user gets that refusal.
 func (s *Queries) CanReadEach(app wire.AppID, id wire.ConversationID, users []wire.UserID) ([]UserAccess, Position, error) {
 	v, err := s.View()
 	if err != nil {
@@ -124,14 +124,14 @@ func (s *Queries) CanReadEach(app wire.AppID, id wire.ConversationID, users []wi
 }
 
 // readable returns a conversation and the reader's membership, and refuses non-members. The empty reader is the app,
-// which may read every conversation. Every user who is not banned counts as a member of the broadcasts.
+// which may read every conversation. In the app's [BroadcastLog], every user who is not banned counts as a member.
 func readable(v *kernel.View, s kernel.Scope, reader wire.UserID) (*conversation, Member, *kernel.RefusedError) {
 	c := loadConversation(v, s)
 	if refusal := c.live(v.Now()); refusal != kernel.None {
 		return nil, Member{}, &kernel.RefusedError{Refusal: refusal}
 	}
 	if c.isBroadcasts() {
-		if r := orBanned(c, v, reader, kernel.None); r != kernel.None { // must match access, or a chat list could show a log that the user cannot follow
+		if r := orBanned(c, v, reader, kernel.None); r != kernel.None { // as in [conversationView.access]; otherwise a chat list could show a log that the user cannot read
 			return nil, Member{}, &kernel.RefusedError{Refusal: r}
 		}
 		return c, broadcastReader(reader), nil
@@ -178,6 +178,7 @@ func (c conversationView) permitted(user wire.UserID, may Permission) kernel.Ref
 	return kernel.None
 }
 
+// shows reports whether the reader may see a message, which may be nil.
 func (c conversationView) shows(m *Message, reader wire.UserID, a *Access) bool {
 	return m != nil && m.Seq > max(c.head.floorSeq, a.AfterSeq) && m.visibleTo(reader) && !c.hidden[m.Seq]
 }

@@ -32,8 +32,8 @@ func (s Asides) Tallies(r Reader, ids []wire.MessageID) (all []Tally, err error)
 	return all, err
 }
 
-// Readers returns a page of the users who have read a message. With unread, it returns instead the members of its
-// audience who have not.
+// Readers returns a page of the users who have read a message. If the parameter unread is true, it returns instead the
+// recipients who have not read it.
 func (s Asides) Readers(r Reader, id wire.MessageID, unread bool, p Paging) (page []wire.UserID, more bool, err error) {
 	err = s.withMessage(r, id, func(c conversationView, m *Message) kernel.Refusal {
 		if refusal := mayReadReceipts(m, r.User); refusal != kernel.None {
@@ -50,8 +50,8 @@ func (s Asides) Readers(r Reader, id wire.MessageID, unread bool, p Paging) (pag
 	return page, more, err
 }
 
-// nonReaders calls f with the members of a message's audience who have no receipt. It loads members in batches, because
-// rows cannot be read during a scan.
+// nonReaders calls f with the recipients of a message who have not sent a read receipt. It loads members in batches,
+// because the callback of a scan cannot read other rows.
 func (c conversationView) nonReaders(m *Message, after wire.UserID, f func(wire.UserID, []byte) bool) {
 	const step = 500
 	sent := *m

@@ -5,13 +5,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// RoomState is a conversation's attributes, counters and room settings.
+// RoomState is the shared state of a live room or a group: its attributes (key-value pairs), its counters, and its
+// settings.
 type RoomState struct {
 	Offset     wire.Offset // the log's last offset; later entries update this state
-	Attributes []Extension // by key
+	Attributes []Extension // sorted by key
 	Counters   map[string]int64
-	Budget     uint32
-	Writers    Who
+	Budget     uint32 // the most messages a second; 0: no limit
+	Writers    Who    // who may change attributes and counters
 }
 
 // RoomState returns the room's state to anybody who may read the conversation.
@@ -30,8 +31,8 @@ func (s *Queries) RoomState(r Reader) (room RoomState, _ error) {
 // RoomAccess is one user's permissions and limits in a room.
 type RoomAccess struct {
 	IsRoom  bool
-	MayMark bool   // they may mark viewers
-	Budget  uint32 // messages a second; 0: none applies to them
+	MayMark bool   // they may put marks (the app's own labels) on other viewers
+	Budget  uint32 // the room's limit of messages a second; 0: no limit applies to them
 }
 
 // RoomAccess returns the reader's permissions and limits. It refuses a user who may not read the conversation.

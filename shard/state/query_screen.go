@@ -9,11 +9,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Screen reports for each subject whether it can be exported in LeanCloud's format.
+// Screen checks for each subject (a user, a conversation or a message) whether it can be exported in LeanCloud's
+// format. A subject that fails the check is withheld from the export.
 //
-// That format cannot represent a policy, or the audience of a message. So a conversation passes only if the policy that
-// an import would give it permits no more than its own. A message passes only if all members can read it. A row with an
-// unknown policy field, feature or trait is withheld. TestScreenKnows lists the ones that were reviewed.
+// That format cannot represent a policy, or the audience of a message, and an export must not widen access. So a
+// conversation passes only if importing it again would give it a policy that permits no more than its current one. A
+// message passes only if all members can read it. Anything with a policy field, feature or message trait that this file
+// does not handle is withheld. TestScreenKnows lists the ones that were reviewed.
 func Screen(ctx context.Context, s *State, app wire.AppID, to portable.Target, subjects []portable.Subject) ([]portable.Verdict, error) {
 	v, err := s.People.View()
 	if err != nil {
@@ -70,7 +72,7 @@ func (c conversationView) unportable(to portable.Target) string {
 		return "temporary conversations"
 	case c.head.flags&headMuted != 0:
 		return "conversations in which all members are muted"
-	case p.Preset == PresetThread, p.Preset == PresetBroadcast: // the caller also screens their service
+	case p.Preset == PresetThread, p.Preset == PresetBroadcast: // these belong to a system conversation, which the caller screens too
 		return ""
 	case p.creatorOwns() && c.creatorLostOwnership():
 		return "conversations whose creator is no longer the owner"
@@ -100,6 +102,7 @@ func (c conversationView) scanMembers(visit func(*Member)) {
 	})
 }
 
+// unportable returns the reason why a conversation with this policy is withheld, or "".
 func (p *Policy) unportable(to portable.Target) string {
 	rules := RulesOpen
 	if to.Roles && p.Ranked {
@@ -129,7 +132,7 @@ func (p *Policy) unportable(to portable.Target) string {
 const portableFeatures = FeatureApproval | FeatureFindable | FeatureReceipts | FeatureExtensions | FeatureTargets | FeatureManagers |
 	FeatureOwnerLeaves | FeatureHideMemberChanges | FeatureListed
 
-// covers reports whether p permits everything that the other policy permits. All fields that [Policy.uncompared] keeps
+// covers reports whether p permits everything that the other policy permits. The fields that [Policy.exactFields] keeps
 // must be equal.
 func (p *Policy) covers(other Policy) bool {
 	for may := MayInvite; may < permissionEnd; may++ {
@@ -143,8 +146,8 @@ func (p *Policy) covers(other Policy) bool {
 	return reflect.DeepEqual(p.uncompared(), other.uncompared())
 }
 
-// uncompared returns a copy of the policy with two groups of fields cleared: those that [Policy.covers] compares by
-// rank, and those that an export may lose.
+// exactFields returns a copy of the policy with only the fields that an export must preserve exactly. It clears the
+// permissions and the member limit, which [Policy.covers] compares itself, and the fields that an export may lose.
 func (p Policy) uncompared() Policy {
 	c := p.Chartered()
 	p.Charter = &c

@@ -5,9 +5,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Invalidation names stored messages that a Raft entry changes or deletes. See [Options].
+// Invalidation names stored messages that a Raft entry changes or deletes, so that a search index can drop them. See
+// [Options.Invalidate].
 type Invalidation struct {
-	Index        uint64 // of the entry
+	Index        uint64 // the Raft index of the entry
 	App          wire.AppID
 	Conversation wire.ConversationID // empty: all conversations of the app
 	Seq          wire.Seq            // 0: all messages of the conversation
@@ -19,8 +20,9 @@ func (t *txn) invalidate(app wire.AppID, id wire.ConversationID, seq wire.Seq) {
 	}
 }
 
-// Searchable is a conversation that a reader searches, under the access rules of [Queries.History].
-// It is valid until its view is closed, which reports any error in reading.
+// Searchable is a conversation that is opened for one reader's search, under the access rules of [Queries.History]. It
+// reads from a view (a snapshot), and is valid until that view is closed. Its methods return no errors: closing the
+// view returns any read error.
 type Searchable struct {
 	c      conversationView
 	access Access

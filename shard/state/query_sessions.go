@@ -5,14 +5,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Sessions is the replicated state of a user's sessions, which survives the loss of their edges.
+// Sessions is the replicated state of a user's sessions. It survives the loss of the nodes that the sessions are
+// connected to.
 type Sessions struct {
 	ValidAfter int64 // milliseconds: session tokens issued before this time are invalid
 	Tags       []TagHolder
 	Banned     bool  // the app has banned the user from signing in
 	Erased     bool  `json:",omitempty"` // the user was erased, and the id has not been used since
-	Will       *Will // nil: none
-	Room       *Room // nil: none
+	Will       *Will // the message to send if their last session is lost; nil: none
+	Room       *Room // the chat room that they are in; nil: none
 
 	Devices Devices `json:",omitzero"` // use [Sessions.Logins]
 }
@@ -24,10 +25,11 @@ func (s *Sessions) Logins() *Devices {
 	return &d
 }
 
-// TagHolder is the session that holds a tag.
+// TagHolder is the session that holds a tag. A tag is a label such as "mobile", and a user can have only one session
+// with each tag.
 type TagHolder struct {
 	Tag     string
-	Login   uint64 // counts the user's tagged logins; an edge closes any session with this tag and a lower number
+	Login   uint64 // numbers the user's tagged logins; a node closes any session with this tag and a lower number
 	Session string
 	Node    string
 	Device  string

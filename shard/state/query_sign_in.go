@@ -2,14 +2,15 @@ package state
 
 import "github.com/quorate/quorate/wire"
 
-// SignInState is the user data that a sign-in without a tag needs, read from one snapshot.
+// SignInState is the user data that a sign-in needs, read from one snapshot. It is enough only for a session without a
+// tag (see [TagHolder]).
 type SignInState struct {
 	Devices Devices
-	Card    Card
-	Last    wire.Offset // of the user's log
+	Card    Card        // the user's profile
+	Last    wire.Offset // the last offset of the user's log
 }
 
-// SignInState reads only single rows, unlike [Queries.Sessions].
+// SignInState returns a user's [SignInState]. It is cheaper than [Queries.Sessions], because it scans no range of rows.
 func (s *Queries) SignInState(app wire.AppID, user wire.UserID) (SignInState, error) {
 	v, err := s.View()
 	if err != nil {

@@ -7,7 +7,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Stream returns a streamed message and its progress, to its sender or the app.
+// Stream returns a streamed message (one whose text is appended in pieces) and its progress. Only its sender and the
+// app may call it.
 func (s Asides) Stream(r Reader, id wire.MessageID) (m *Message, progress Stream, err error) {
 	var refused kernel.Result
 	err = s.read(r, func(c conversationView, a *Access) kernel.Refusal {
@@ -26,8 +27,8 @@ func (s Asides) Stream(r Reader, id wire.MessageID) (m *Message, progress Stream
 	return m, progress, err
 }
 
-// loadHistoryStreams loads the full text of a page's streaming messages. It truncates the page if they make it too
-// large.
+// loadHistoryStreams loads the full text of those messages on a page that are still streaming. It truncates the page if
+// they make it too large.
 func (c conversationView) loadHistoryStreams(page *HistoryPage) {
 	if !slices.ContainsFunc(page.Messages, (*Message).Streaming) {
 		return

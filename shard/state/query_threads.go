@@ -15,7 +15,8 @@ const (
 	threadPageWork = 5000
 )
 
-// replies returns the sequence numbers of up to limit replies of a thread within a range.
+// replies returns the sequence numbers of up to limit replies of a thread within a range. A thread is identified by its
+// root, the message that started it.
 func (c *conversation) replies(r kernel.Reader, root wire.Seq, in SeqRange, oldestFirst bool, limit int) (seqs []wire.Seq) {
 	if in.From > in.Upto {
 		return nil
@@ -63,9 +64,9 @@ func (q *HistoryQuery) matchesThread(m *Message) bool {
 	return !q.WithoutReplies && (q.Thread == "" || q.Thread == m.More.Thread)
 }
 
-// indexedRoot returns the sequence number of the root under which a thread's replies are indexed. It returns 0 if
-// thread is empty. It also returns 0 if retention has removed the root: the caller then finds the remaining replies by
-// scanning all messages.
+// indexedRoot returns the sequence number of the root under which a thread's replies are indexed. It returns 0 if the
+// id thread is empty. It also returns 0 if retention has removed the root: the caller then finds the remaining replies
+// by scanning all messages.
 func (c conversationView) indexedRoot(thread wire.MessageID) (root wire.Seq, found bool) {
 	if thread == "" {
 		return 0, true
@@ -123,7 +124,7 @@ type threadReader struct {
 	conversationView
 
 	to         *recipient
-	work, size int
+	work, size int // for the current page: the threads and replies scanned, and the bytes added
 }
 
 func (c conversationView) threadReader(user wire.UserID) *threadReader {
@@ -142,8 +143,9 @@ func (c conversationView) findRoot(id wire.MessageID, reader wire.UserID, a *Acc
 	return 0
 }
 
-// Threads returns the threads of which the reader can read the root or a reply, and the From of the next
-// page, or 0. A page may be short or empty although more follows.
+// Threads returns a page of the threads in which the reader can read the root or a reply. The result next is the
+// [ThreadQuery.From] of the following page, or 0 after the last page. A page may be short or empty even if it is not
+// the last.
 func (s Asides) Threads(r Reader, q ThreadQuery) (page []Thread, next wire.Seq, err error) {
 	err = s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		reader := c.threadReader(r.User)
@@ -167,7 +169,7 @@ func (r *threadReader) page(q *ThreadQuery) (page []Thread, next wire.Seq) {
 	if next = r.head.seq; q.From != 0 {
 		next = min(next, q.From)
 	}
-	positions := map[wire.Seq]wire.Seq{} // by root
+	positions := map[wire.Seq]wire.Seq{} // caches the results of r.position, by root
 	for more := true; more; {
 		lasts, roots := r.threadsUpto(r.v, next, q.Limit+1)
 		for i, root := range roots {
@@ -188,9 +190,10 @@ func (r *threadReader) page(q *ThreadQuery) (page []Thread, next wire.Seq) {
 	return page, 0
 }
 
-// position returns the sequence number of the [threadRow] under which the reader sees a thread. That is the row of the
-// newest reply that is not targeted only at other users. If that reply has no row, it is the next later row. It returns
-// 0 if there is none.
+// position returns the sequence number at which a thread appears in the reader's list, or 0. A thread can have several
+// index rows ([threadRow]), each under one of its replies, because a targeted reply must not move the thread for users
+// who cannot see it. The position is the row of the newest reply that is not hidden from the reader in that way. If
+// that reply has no row, it is the next later row.
 func (r *threadReader) position(root wire.Seq) (at wire.Seq) {
 	user := r.to.member.User
 	for _, limit := range [...]int{1, maxThreadUnread} { // the newest reply nearly always decides
@@ -206,7 +209,8 @@ func (r *threadReader) position(root wire.Seq) (at wire.Seq) {
 	return at
 }
 
-// threadsUpto returns the last replies and the roots of up to limit threads, backwards from a sequence number.
+// threadsUpto scans the index of threads backwards from the sequence number last. For each of up to limit threads, it
+// returns the last reply and the root.
 func (c *conversation) threadsUpto(r kernel.Reader, last wire.Seq, limit int) (lasts, roots []wire.Seq) {
 	r.ScanBack(c.threadKey(0), c.threadKey(last+1), func(key, value []byte) bool {
 		var row threadRow
@@ -253,7 +257,8 @@ func (r *threadReader) stub(root wire.Seq) (stub *Message) {
 	return stub
 }
 
-// countUnread reads the replies themselves, so that edits, recalls and hiding need no bookkeeping.
+// countUnread sets a thread's Unread and Mentioned. It reads the replies themselves, so that edits, recalls and hidden
+// messages need not update a stored counter.
 func (r *threadReader) countUnread(one *Thread, root wire.Seq) {
 	for m := range r.walkReplies(r.v, root, r.to.unreadRange(one.ThreadCursor), false) {
 		r.work++

@@ -7,10 +7,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Topic is a topic as one reader sees it. Glance is its preview, which for the app has only the last message.
+// Topic is a topic, which is a sub-conversation of a community, as one reader sees it.
 type Topic struct {
 	Conversation Conversation
-	Glance       ChatPreview
+	Glance       ChatPreview // the topic's preview; if the reader is the app, it has only the last message
 }
 
 // TopicQuery selects a page of a community's topics, ordered by id.
@@ -20,7 +20,7 @@ type TopicQuery struct {
 	Limit int
 }
 
-// TopicPage is the result of a [TopicQuery]. It ends early if it would not fit into a frame.
+// TopicPage is the result of a [TopicQuery]. It ends early if it would not fit into a protocol frame.
 type TopicPage struct {
 	Topics  []Topic
 	More    bool
@@ -71,7 +71,7 @@ func (t *Topic) size() int {
 	return n
 }
 
-// Topics opens the conversation's topics for the same reader.
+// Topics opens the conversation's topics for a search by the same reader.
 func (s *Searchable) Topics() (all []*Searchable) {
 	for _, row := range s.c.topicRows(s.c.v) {
 		if topic, refusal := OpenSearchable(s.c.v, Reader{s.c.scope.App, row.ID, s.reader}); refusal == kernel.None {

@@ -55,7 +55,8 @@ func (s People) Summaries(ctx context.Context, app wire.AppID, p Paging, onlyBan
 	return page.users, v.Close()
 }
 
-// userPage keeps the first matches after a cursor.
+// userPage collects the first Limit matching users whose ids are greater than After. The rows arrive in slot order, so
+// it sorts them as it goes.
 type userPage struct {
 	Paging
 
@@ -65,6 +66,8 @@ type userPage struct {
 	users      []UserSummary
 }
 
+// addRow adds the user whom a row belongs to, if they match and sort within the page. It drops the last user from a
+// full page.
 func (p *userPage) offer(key, value []byte) {
 	s, _, err := kernel.SplitKey(key)
 	if p.v.Fail(err); err != nil || s.Root <= string(p.After) || strings.HasPrefix(s.Root, string(Erased)) {

@@ -45,7 +45,8 @@ func OwnerOf(key []byte) (o RowOwner, ok bool) {
 	return o, ok
 }
 
-// kind returns the declaration of the row's table. For a timer it is that of the row that the timer names.
+// kind returns the entry of [rowTable] for the row's table. For a timer, it uses the table of the row that the timer
+// refers to.
 func (o *RowOwner) kind() *rowKind { return rowKindOf(o.table) }
 
 // RestorePasses is the number of passes that a restore makes over the rows.
@@ -65,10 +66,12 @@ func (o *RowOwner) Pass() int {
 	}
 }
 
-// Restore writes rows of a backup, which must all belong to the header's app. It skips conversations that already have
-// a head, and other rows that already exist. So a repeated or delayed command changes nothing.
+// Restore writes rows of a backup, which must all belong to the app in the command's header. It skips conversations
+// that already have a head (the main row, which is restored last), and other rows that already exist. So a repeated or
+// delayed command changes nothing.
 //
-// Clients may have read entries that are newer than the backup, so logs skip offsets as they do after an accepted loss.
+// Clients may have read log entries that are newer than the backup, and their offsets must not be used again. So each
+// restored log skips a range of offsets: see accept_loss_offsets.go.
 type Restore struct{ Rows []Row }
 
 func (*Restore) Kind() kernel.Kind { return kindRestore }
@@ -109,7 +112,7 @@ func checkRows(t *txn, h *kernel.Header, rows []Row) kernel.Result {
 	for _, r := range rows {
 		o, ok := OwnerOf(r.Key)
 		slot, root := kernel.KeySlot(r.Key), string(o.Conversation)+string(o.User)
-		if strings.HasPrefix(root, string(Erased)) { // such a row is in the slot of the erased id, which cannot be checked
+		if strings.HasPrefix(root, string(Erased)) { // the row stays in the slot of the erased user's former id, so its slot cannot be checked
 			root = ""
 		}
 		switch {
@@ -128,7 +131,7 @@ func (c *Restore) apply(t *txn, h *kernel.Header) kernel.Result {
 		return result
 	}
 	var last wire.ConversationID
-	var exists bool // whether the conversation in last already exists
+	var exists bool // whether the conversation lastID already exists
 	for _, r := range c.Rows {
 		o, _ := OwnerOf(r.Key)
 		content := o.Conversation != "" && !o.Timer
@@ -145,7 +148,7 @@ func (c *Restore) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// restoreRow writes one row. If it is the head of a log, the log skips lostOffsets offsets.
+// restoreRow writes one row. If it is the head of a conversation or user, their log skips the next lostOffsets offsets.
 func (t *txn) restoreRow(o *RowOwner, r Row) error {
 	switch kernel.KeyTable(r.Key) {
 	case tableHead:

@@ -4,11 +4,11 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// RetentionGrace keeps a conversation's previous retention in force for a time after it was
-// shortened, so that the change can be undone. It needs format level 16.
+// RetentionGrace keeps a conversation's previous retention (how long it keeps messages) in force for a time after the
+// retention was shortened, so that the change can be undone. It needs format level 16.
 type RetentionGrace struct {
-	Previous int64 // milliseconds; 0: for ever
-	Until    int64 // milliseconds since 1970
+	Previous int64 // the previous retention, in milliseconds; 0: for ever
+	Until    int64 // when the grace period ends, in milliseconds since 1970
 }
 
 // shorterRetention reports whether retention a is shorter than b. A retention of 0 is unlimited.
@@ -31,7 +31,8 @@ func (c *Info) expiryOf(sent int64) int64 {
 	return due
 }
 
-// graceFor returns the grace period that a new retention gets. Repeating a change does not extend it.
+// graceFor returns the grace period for a change of the retention to millis. Repeating the same change does not extend
+// it.
 func (c *conversation) graceFor(millis, graceMillis, now int64) RetentionGrace {
 	switch inForce := c.info.retentionAt(now); {
 	case graceMillis <= 0, mutant.On(mutant.NoRetentionGrace), c.head.seq == c.head.floorSeq, !shorterRetention(millis, inForce):

@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// defaultRetentionMillis is how long presets keep messages: half a year.
+// defaultRetentionMillis is how long a conversation keeps messages by default: half a year.
 const defaultRetentionMillis = 180 * dayMillis
 
 // Retain sets how long a conversation keeps its messages, including existing ones. Only the app may issue it.
@@ -65,16 +65,16 @@ func (c *Retain) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Conversation: c.Conversation}
 }
 
-// retainFromNow sets the timer for a retention that has just changed.
+// scheduleRetention sets the timer that deletes the oldest message, after the retention has changed.
 func retainFromNow(t *txn, c *conversation) {
 	if due, ok := c.nextExpiry(t); ok {
 		t.SetTimer(due, timerRetention, c.scope.Key(nil, tableHead))
 	}
 }
 
-// clearRetentionTimer deletes the timer of a retention that is about to be replaced. The timer would be harmless, but
-// would stay for up to half a year by default. A timer with another due time, such as one set before a [Trim], is not
-// found and stays.
+// clearRetentionTimer deletes the timer of a retention that is about to be replaced. The old timer would be harmless,
+// but its row would stay until it is due, by default for up to half a year. The timer is looked up by the oldest
+// message's expiry. So it is not found, and stays, if a [Trim] has deleted messages since it was set.
 func (c *conversation) clearRetentionTimer(t *txn) {
 	if !t.AtLevel(leftoversLevel) {
 		return
@@ -93,8 +93,8 @@ func (c *conversation) nextExpiry(t *txn) (due int64, ok bool) {
 	return c.info.expiryOf(sent), ok
 }
 
-// RetainOtherwise returns a page of an app's conversations that inherit their retention, and whose retention differs
-// from millis.
+// RetainOtherwise returns a page of the conversations that use the app's default retention, but whose stored copy of it
+// differs from millis.
 func (s *Listings) RetainOtherwise(app wire.AppID, after wire.ConversationID, millis int64, limit int) (found []wire.ConversationID, err error) {
 	return s.retaining(app, after, limit, func(has int64) bool { return has != millis })
 }
@@ -114,8 +114,8 @@ func (s *Listings) retaining(app wire.AppID, after wire.ConversationID, limit in
 	return found, err
 }
 
-// EachRetention calls f with each conversation of an app that inherits its retention, until f returns false. The order
-// and the meaning of after are as in [Listings.EachDetail].
+// EachRetention calls f with each conversation that uses the app's default retention, until f returns false. The order
+// and the meaning of afterID are as in [Listings.EachDetail].
 func (s *Listings) EachRetention(app wire.AppID, after wire.ConversationID, f func(id wire.ConversationID, millis int64) bool) error {
 	return s.each(app, after, func(c conversationView) bool {
 		return c.stored(c.v, c.v.Now()) != kernel.None || c.head.flags&headRetains != 0 || f(c.id(), c.info.Policy.RetentionMillis)

@@ -11,8 +11,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Trim deletes a conversation's oldest messages, and its log up to the last of them. It is for operators; retention
-// trims through timers instead. If Result.More is set, the command stopped early and must be repeated.
+// Trim deletes a conversation's oldest messages, and its log up to the last of them. The last deleted message is called
+// the floor. The command is for operators; retention trims through timers instead. If Result.More is set, the command
+// stopped early and must be repeated.
 type Trim struct {
 	Conversation wire.ConversationID
 	Upto         wire.Seq // the last message to delete
@@ -56,13 +57,14 @@ func (c *Trim) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 }
 
-// trimCopies deletes the references that other rows hold to the messages up to a sequence number: quotes, and the
-// markers of members who have hidden a message. It applies from format level 11. It stops after the message at which it
-// has changed trimmedAtOnce rows, and returns how far the messages can be trimmed.
+// trimCopies deletes the references that other rows hold to the messages up to a sequence number: quotes in replies,
+// and the rows in which members have hidden a message for themselves. It does nothing below format level 11. It stops
+// once it has changed trimmedAtOnce rows, and returns the last message that it has handled. The caller may trim up to
+// that message.
 //
-// All quotes of a message are deleted, because they sort first. If very many members have hidden it, the markers beyond
-// the limit stay until their member hides another message or leaves. They hold no content. Deleting them over several
-// commands before the trim would show the message to those members again.
+// All quotes of a message are deleted, because their keys sort first. If very many members have hidden the message, the
+// rows beyond the limit stay until their member hides another message or leaves. They hold no content. Deleting them
+// over several commands before the trim would show the message to those members again.
 func (c *conversation) trimCopies(t *txn, upto wire.Seq) wire.Seq {
 	if !t.AtLevel(11) || len(keysOf(t, asideKey(c.scope, c.head.floorSeq+1, 0), asideKey(c.scope, upto+1, 0), 1)) == 0 {
 		return upto
@@ -170,8 +172,8 @@ func keysOf(t *txn, lo, hi []byte, limit int) [][]byte {
 	return keys
 }
 
-// trimExceptions deletes each user's unread exceptions up to the new floor, except the last one. That row holds the
-// running sum at the floor.
+// trimExceptions deletes the rows that correct each user's unread count (see unread_exception.go), up to the new floor.
+// It keeps each user's last such row, which holds the running sum at the floor.
 func trimExceptions(t *txn, c *conversation, users map[wire.UserID]bool, upto wire.Seq) {
 	if !c.info.Policy.Unread {
 		return
@@ -186,7 +188,7 @@ func trimExceptions(t *txn, c *conversation, users map[wire.UserID]bool, upto wi
 	}
 }
 
-// trimDays removes the rows of days that have no message left.
+// trimDays removes the [DayRow] of each day that has no message left. It updates the row of a partly trimmed day.
 func trimDays(t *txn, c *conversation, days map[int64][]byte, upto wire.Seq) {
 	next, ok := messageTime(t, c.scope, upto+1)
 	for _, day := range slices.Sorted(maps.Keys(days)) {
@@ -198,7 +200,8 @@ func trimDays(t *txn, c *conversation, days map[int64][]byte, upto wire.Seq) {
 	}
 }
 
-// The cost of a trim, for [kernel.Txn.Spend]. Changing these values changes the result of apply.
+// The estimated CPU time of a trim, for [kernel.Txn.Spend]. These values decide where a sweep stops, so all replicas
+// must use the same ones.
 const (
 	trimWork        = 300 * time.Microsecond
 	trimMessageWork = 2 * time.Microsecond

@@ -8,27 +8,33 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The repair after a [kernel.Rewind] treats future-dated data as if it had been written now. That is later than the
-// real time of writing, so nothing expires early. The repair never changes a time that retention uses, so a rewind to a
-// wrong time cannot delete history.
+// If a clock was far ahead, a shard stores data with times in the future. A [kernel.Rewind] sets the shard's time back,
+// and this file repairs the rows afterwards.
+//
+// The repair treats future-dated data as if it had been written now. That is later than the real time of writing, so
+// nothing expires early. The repair never changes a time that retention uses, so a rewind to a wrong time cannot delete
+// history.
 //
 // A message's id depends on its timestamp, and LeanCloud's SDKs sort and page by it. So timestamps never change, and
-// never decrease within a conversation. After a future-dated message they grow by 1 ms each until the clock catches up,
-// and each message also stores its real time. So a message has three times:
+// never decrease within a conversation. After a future-dated message, each new message's timestamp is 1 ms higher than
+// the last, until the clock catches up. Such a new message also stores its real time. So a message has three times:
 //
 //   - Timestamp stays in the future. LeanCloud's protocols, queries by time, the order of search
 //     results and retention use it.
-//   - ShownTime is real for the later messages. The native protocol and webhooks use it.
-//   - Arrived is real for the later messages too. The repair sets it for disappearing messages and the
-//     newest 256. Lifetimes, the recall window, chat lists and push notifications use it.
+//   - ShownTime is the real time for messages sent after the rewind. Quorate's own protocol and webhooks use it.
+//   - Arrived is also the real time for those messages. For earlier future-dated messages, the repair sets it to the
+//     time of the repair, but only in disappearing messages and in each conversation's newest 256. Lifetimes, the
+//     recall window, chat lists and push notifications use it.
 //
-// Other data is treated by what its time means:
+// The repair of other data depends on what its time means:
 //
-//   - Durations start again: mutes, bans, invites, ringing calls, streams and a room's grace period. A mute's
-//     start is read from the log's changes. If those have future times, a mute that began after a
-//     rewind can be shortened, by at most the length of the jump.
-//   - The times in chat lists, drafts, memberships and read marks of requests move to the present.
-//     Future days of active users are added to today, which may count a user twice.
+//   - Durations start again: mutes, bans, invites, ringing calls, streamed messages, and the time for which a
+//     disconnected user stays in a room. A mute's start is read from the conversation's log. If the log's stamps are
+//     still in the future, a mute that began after a rewind can be shortened, by at most the length of the clock's
+//     jump.
+//   - These times move to the present: those in chat lists, drafts and memberships, and the time up to which a user has
+//     seen their requests.
+//   - The counts of daily active users for future days are added to today's, which may count a user twice.
 //   - Slow mode, room budgets, counters, read cursors and claims of unique values ignore a future time.
 //   - Scheduled messages, polls, audit records and an object's createdAt keep their times. The next
 //     save corrects updatedAt.
@@ -44,6 +50,8 @@ type storedRow struct {
 	rest  []byte
 }
 
+// scopedRepair adapts a function that takes a storedRow to a [kernel.RowRepair]. Both return how many other rows they
+// have read.
 func (t *txn) scopedRepair(repair func(*txn, *storedRow) int) kernel.RowRepair {
 	return func(key, value []byte) int {
 		scope, rest, err := kernel.SplitKey(key)
@@ -85,7 +93,8 @@ func (t *txn) unlessFuture(millis int64) int64 {
 	return millis
 }
 
-// repairNewestMessages redates the messages that can decide a chat's position in a list.
+// repairNewestMessages corrects the arrival time of a conversation's newest messages, which decide its position in chat
+// lists.
 func repairNewestMessages(t *txn, r *storedRow) (visited int) {
 	if h, err := decodeHead(r.Value); err != nil || !t.InFuture(h.timestamp) {
 		t.Fail(err)
@@ -151,7 +160,8 @@ func (c *conversation) repairedMuteEnd(t *txn, user wire.UserID, until int64) (_
 		if visited++; e.Kind != EntryMuted || e.Until != until || !slices.Contains(e.Users, user) {
 			return visited < muteLookBack
 		}
-		// Log entries can be stamped later than the shard's time while that time stands still, so cap the start.
+		// While the shard's time does not advance, log entries get increasing stamps that can exceed it. So the start
+		// is capped at the time from which the shard was rewound.
 		if began := min(e.Stamp, t.Jumps().From); began < until && t.InFuture(began) {
 			until += t.Stamp - began
 		}
@@ -211,7 +221,7 @@ func repairChatList(t *txn, r *storedRow) int {
 		d := openChatList(t, r.scope)
 		d.change(t, id, func(c *ChatRow) {
 			if c.Drafted = t.clampToNow(c.Drafted); t.InFuture(c.Active) {
-				c.Active, c.Cold = 0, 0 // the next reader queries the conversation
+				c.Active, c.Cold = 0, 0 // mark the row as out of date, so that the next reader queries the conversation
 			}
 		})
 		d.close(t, id)

@@ -5,13 +5,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// RepairTimer implements [kernel.Repairer]. It restarts durations that began in the future. It keeps the times that
-// users have chosen, and those of retention and expiry.
+// RepairTimer implements [kernel.Repairer]. It is called for each timer after the shard's time was set back, because a
+// clock had been ahead (see rewind_rows.go). It returns the timer's new due time, as do the functions below.
+//
+// Durations that began in the future start again now. Times that users have chosen are kept, and so are those of
+// retention and expiry.
 func (s *subjects) RepairTimer(w kernel.Timer) int64 {
 	t := &s.txn
 	switch w.Kind {
 	case timerListing, timerRemove, timerTopics, timerPeopleLog:
-		return t.Stamp // the sweep decides what is due
+		return t.Stamp // fire now: the timer's handler checks itself what is due
 	case timerCounters:
 		return repairCounters(t, w)
 	case timerDisappear:

@@ -17,8 +17,8 @@ const (
 	maxAttributeBytes = 16 << 10 // of all keys and values
 )
 
-// SetAttributes changes a conversation's attributes atomically. Attributes have the same structure as a message's
-// extensions. Result.Offset is the new version of the attributes that were set.
+// SetAttributes changes a conversation's attributes atomically. Attributes are versioned key-value pairs, and use the
+// same type as those of a message ([Extension]). Result.Offset is the new version of the attributes that were set.
 type SetAttributes struct {
 	Conversation wire.ConversationID
 	Changes      []Extension
@@ -68,7 +68,7 @@ func (c *SetAttributes) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Offset: conv.appendRoomEntry(t, h.Actor, EntryAttributes, &changes), Timestamp: t.Stamp}
 }
 
-// check refuses a malformed change, and one that expects another version.
+// check refuses a malformed change, and one whose expected version differs from the stored version.
 func (c *SetAttributes) check(old []Extension) kernel.Result {
 	for i, a := range c.Changes {
 		switch {
@@ -129,8 +129,9 @@ func attributeBelongsToUser(_ *RowOwner, value []byte, user wire.UserID) bool {
 	return decodeRow(value, &row) == nil && row.By == user
 }
 
-// logAttributeErased appends an empty entry, which makes readers reload the attributes. It leaves out the key, which
-// the erased user may have chosen.
+// logAttributeErased runs after the erasure of a user has deleted one of their attributes. It appends a log entry
+// without changes, which makes readers reload all attributes. The entry leaves out the key, which the erased user may
+// have chosen.
 func logAttributeErased(c roster, _ *RowOwner, _ []byte) {
 	if c.head.flags&headGone == 0 {
 		c.appendRoomEntry(c.t, "", EntryAttributes, &extensionList{})

@@ -5,7 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// OverBudget is the text with which a room refuses a message that exceeds its budget.
+// OverBudget is the text with which a chat room refuses a message that exceeds its budget. The budget is the room's
+// limit of messages a second.
 const OverBudget = "the room is over its message budget, and has dropped this"
 
 // BudgetUse is a leaky bucket that drains at the rate of a room's budget. The higher a message's
@@ -15,10 +16,11 @@ type BudgetUse struct {
 	Millis int64 // when it had that level
 }
 
-// Spend counts a message at a time in milliseconds, or returns false if it does not fit.
+// Spend adds one message to the bucket, at the time now (in milliseconds). It returns false, and adds nothing, if the
+// bucket is too full for the message's priority.
 func (u *BudgetUse) Spend(perSecond uint32, p Priority, now int64) bool {
 	burstMillis := [...]int64{PriorityLowest: 250, PriorityLow: 500, PriorityNormal: 1000, PriorityHigh: 2000}[p]
-	const emptyAfterMillis = 3000 // also if the budget was lowered meanwhile
+	const emptyAfterMillis = 3000 // the bucket is empty after this time, even if the budget was lowered meanwhile
 	rate, elapsed := int64(perSecond), min(max(now-u.Millis, 0), emptyAfterMillis)
 	level := max(min(u.Level, emptyAfterMillis*rate)-elapsed*rate, 0)
 	if level >= burstMillis*rate {
@@ -28,7 +30,7 @@ func (u *BudgetUse) Spend(perSecond uint32, p Priority, now int64) bool {
 	return true
 }
 
-// budgeted reports whether a budget, if there is one, applies to the user. The app and the owner are exempt.
+// isSubjectToBudget reports whether a budget, if there is one, applies to the user. The app and the owner are exempt.
 func (c *conversation) budgeted(user wire.UserID) bool {
 	return !c.info.Policy.Members && user != "" && user != c.info.Creator
 }
@@ -56,7 +58,8 @@ func (c *conversation) checkBudget(t *txn, actor wire.UserID, p Priority) (*room
 	return s, kernel.Result{}
 }
 
-// applyRateLimits applies the budget and slow mode. It counts the message, so it must be the last check of a send.
+// applyRateLimits applies the room's budget and slow mode (a minimum interval between one user's messages). It records
+// the message as sent, so it must be the last check of a send.
 func (c *conversation) applyRateLimits(t *txn, actor wire.UserID, p Priority) kernel.Result {
 	spent, r := c.checkBudget(t, actor, p)
 	if r.Refusal == kernel.None {

@@ -12,10 +12,11 @@ import (
 const (
 	maxCounters   = 20
 	maxCounterKey = 128
-	// maxViewerIncrement is the most that a user who is not a writer can add in one change.
+	// maxViewerIncrement is the most that an ordinary user can add in one change. It does not apply to the room's
+	// writers, who may set counters freely: see [ConfigureRoom].
 	maxViewerIncrement = 100
-	// counterLogMillis is the minimum interval between two [EntryCounters]. Every viewer receives each entry, so
-	// frequent changes such as likes must be batched.
+	// counterLogMillis is the minimum interval between two [EntryCounters] in a conversation's log. Every viewer
+	// receives each entry, so frequent changes such as likes must be batched.
 	counterLogMillis = 1000
 )
 
@@ -43,7 +44,7 @@ func (l *counterList) byKey() map[string]int64 {
 // DecodeCounters decodes the Changed field of an [EntryCounters], or the Result.Data of a [ChangeCounters].
 func DecodeCounters(b []byte) map[string]int64 {
 	var all counterList
-	_ = decodeRow(b, &all) // apply has written it
+	_ = decodeRow(b, &all) // cannot fail: apply encoded it
 	return all.byKey()
 }
 
@@ -51,7 +52,7 @@ func DecodeCounters(b []byte) map[string]int64 {
 type countersRow struct {
 	Counters counterList
 	Logged   int64 // when the last entry was appended, in milliseconds
-	Pending  bool  // the counters have changed since, and a timer will log them
+	Pending  bool  // the counters have changed since that entry, and a timer will log them
 }
 
 func (r *countersRow) fields(f *fieldCodec) { f.values(&r.Counters, &r.Logged, &r.Pending) }
@@ -151,7 +152,8 @@ func (c *CounterChange) applyTo(values map[string]int64, writer bool) kernel.Res
 	return kernel.Result{}
 }
 
-// save writes changed counters, and logs them now or by a timer.
+// save writes changed counters. It appends a log entry now if counterLogMillis have passed since the last one, and
+// otherwise sets a timer to do so.
 func (r *countersRow) save(t *txn, c *conversation) {
 	switch due := t.unlessFuture(r.Logged) + counterLogMillis; {
 	case t.Stamp >= due:

@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// appendRoomEntry logs a change of attributes or counters. It advances [Info.Patched], so that event delivery finds the
-// entry when it catches up, and [EndIdle] treats the conversation as active.
+// appendRoomEntry appends a change of attributes or counters to the conversation's log. It advances [Info.Patched], the
+// time of the last change. So event delivery finds the entry when it catches up, and [EndIdle] does not delete the
+// conversation as idle.
 func (c *conversation) appendRoomEntry(t *txn, actor wire.UserID, kind EntryKind, changed encodable) wire.Offset {
 	c.trimWithoutMessages(t)
 	c.info.Patched = c.info.nextChangeTime(t.Stamp)
@@ -15,10 +16,11 @@ func (c *conversation) appendRoomEntry(t *txn, actor wire.UserID, kind EntryKind
 	return c.appendAs(t, actor, &Entry{Kind: kind, Stamp: c.info.Patched, Changed: encodeRow(changed)})
 }
 
-// trimWithoutMessages expires the entries of a log that has no messages. Retention trims entries
-// together with the next message, so a room with nothing but likes would grow for ever.
+// trimWithoutMessages deletes the expired entries of a log that has no messages. Retention normally deletes entries
+// only together with a later message. So the log of a room in which only counters change would grow for ever.
 //
-// From format level 16 it leaves the deletion to a timer, because only a sweep has a trusted time.
+// From format level 16 it leaves the deletion to a timer. Only a timer's handler has [kernel.Txn.TrustedTime], which
+// keeps a wrong clock from deleting data early.
 func (c *conversation) trimWithoutMessages(t *txn) {
 	if !t.AtLevel(16) || mutant.On(mutant.RoomTrimsByStamp) {
 		const atOnce = 4 // more than the one entry being added, so that a backlog shrinks
@@ -28,7 +30,7 @@ func (c *conversation) trimWithoutMessages(t *txn) {
 	}
 }
 
-// sweepLogWithoutMessages handles the timer that trimWithoutMessages sets. Its key is that of a log entry.
+// sweepLogWithoutMessages handles the timer that trimWithoutMessages sets. The timer's key is that of a log entry.
 func sweepLogWithoutMessages(t *txn, entryKey []byte) {
 	s, _, err := kernel.SplitKey(entryKey)
 	if c := t.conversation(s); err == nil && c.live(t.TrustedTime()) == kernel.None {

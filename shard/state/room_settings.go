@@ -6,16 +6,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// maxBudget is the highest message budget, in messages a second.
+// maxBudget is the highest value of a room's budget, which is its limit of messages a second.
 const maxBudget = 10_000
 
-// roomSettings is the row that [ConfigureRoom] writes. It is separate from the info, because each
-// message under a budget rewrites it.
+// roomSettings is the row that [ConfigureRoom] writes. It is separate from the conversation's [Info], because every
+// message rewrites it if the room has a budget.
 type roomSettings struct {
-	Budget     uint32 // messages a second; 0: no limit
-	HasWriters bool   // otherwise the writers are those with [MayChange]
-	Writers    Who    // who may write attributes and counters
-	Use        BudgetUse
+	Budget     uint32    // messages a second; 0: no limit
+	HasWriters bool      // Writers is set; if false, the users with [MayChange] are the writers
+	Writers    Who       // who may write attributes and counters
+	Use        BudgetUse // how much of the budget recent messages have used
 }
 
 func (s *roomSettings) fields(f *fieldCodec) {

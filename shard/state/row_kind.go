@@ -2,11 +2,11 @@ package state
 
 import "github.com/quorate/quorate/wire"
 
-// rowKind declares what happens to the rows of one table. Tests fail if a field is missing or does not match the
-// behavior.
+// rowKind declares what erasure, export, deletion, retention and restore do to the rows of one table. Tests fail if a
+// field is missing or does not match the behavior.
 //
-// There is no column for a split or merge of shards: every row follows its slot, except those of
-// package outlet (see outlet.Inherit) and the shard's record.
+// There is no field for a split or merge of shards, because a row always moves with its slot. The exceptions are the
+// rows of event delivery (see outlet.Inherit) and the shard's own record.
 type rowKind struct {
 	name         string // the table's constant, without "table"
 	owner        owner
@@ -16,12 +16,12 @@ type rowKind struct {
 	conversation rule       // when a conversation is destroyed, expires or is erased
 	retention    rule       // when messages are trimmed, or time passes
 
-	// scrub, if set, removes copies of erased data from a value. It returns the new value, or nil if there was nothing
-	// to remove. It applies from format level 11.
+	// scrub, if set, removes from a value any copy of data that an erasure has deleted, such as a quote of an erased
+	// message. It returns the new value, or nil if there was nothing to remove. It applies from format level 11.
 	scrub func(s *scrubber, o *RowOwner, value []byte) []byte
 }
 
-// owner is the kind of subject that a row belongs to. It determines what follows the app in the row's key.
+// owner is what a row belongs to. It determines which id comes after the app's id in the row's key.
 type owner uint8
 
 const (
@@ -46,7 +46,8 @@ const (
 type userRule struct {
 	// owns reports whether the row belongs to the user. It is nil if no row of this kind does.
 	owns func(o *RowOwner, value []byte, user wire.UserID) bool
-	// remove deletes such a row from a conversation that counts these rows. nil: a plain delete.
+	// remove deletes a row that the user owns, if the conversation must also be updated, for example its member count.
+	// If remove is nil, the row is simply deleted.
 	remove func(c roster, user wire.UserID)
 	// afterRemove, if set, corrects other rows of the conversation.
 	afterRemove func(c roster, o *RowOwner, value []byte)
@@ -57,7 +58,7 @@ type userRule struct {
 	afterAnonymize func(c roster, user wire.UserID, key []byte)
 
 	mayRemain bool   // [Erase] can leave the user's id in such rows
-	note      string // the reason; required if mayRemain is set, or if owns and names are both nil
+	note      string // an explanation; required if mayRemain is set, or if the fields owns and names are both nil
 }
 
 func namesNoUser(why string) userRule { return userRule{note: why} }
@@ -71,20 +72,21 @@ type rule struct {
 type action uint8
 
 const (
-	keep action = iota + 1 // valid in both columns
+	keep action = iota + 1 // valid for both the deletion of a conversation and retention
 
-	// Deletion of a conversation. The four ways to delete write different operations, which replicas compare. A new
-	// table must use deleteIfPresent: without rows it writes nothing, just like an older release without the table.
+	// Actions for the deletion of a conversation. Replicas compare a hash of all their writes, and each way of deleting
+	// writes something different. So an existing table must keep its action. A new table must use deleteIfPresent:
+	// without rows it writes nothing, just like an older release without the table.
 	deleteAsRange       // one range deletion, even if there are no rows
 	deleteIfImported    // the same, but only in an imported conversation
 	deleteIfPresent     // deletes the rows that exist
-	deleteByOwnCode     // from level 11, a step in [conversation.deleteTables]; below that, like keepUntilErased
+	deleteByOwnCode     // [conversation.deleteTables] has a step for this table; below format level 11 it acts like keepUntilErased
 	deleteLast          // the table's only row is deleted after all other rows
 	deleteThroughOutbox // the row is in another slot, which deletes it later
-	keepUntilErased     // destroying leaves the row, and erasing deletes it
+	keepUntilErased     // destroying the conversation leaves the row, and erasing the conversation deletes it
 	keepTombstone       // the row is marked as gone
 
-	// Retention.
+	// Actions for retention.
 	trimBySequence // the key has a message's sequence number, and the row is deleted with that message
 	trimByOwnCode  // [conversation.trim] has a step for this table
 	expireByTimer
@@ -94,8 +96,9 @@ func kept(why string) rule { return rule{keep, why} }
 
 func notOfConversation() rule { return kept("it does not refer to a conversation") }
 
-// undeclaredRows has defaults for the table bytes that [rowTable] lacks. Nothing writes such rows, but [Restore]
-// accepts them, and earlier releases classify them by range. Replicas must agree on that too.
+// undeclaredRows has defaults for the table bytes that [rowTable] lacks. No command creates such rows, but [Restore]
+// accepts them from a backup. Earlier releases handle them according to the range of their table byte, so this release
+// must do the same to keep replicas equal.
 //
 //nolint:gochecknoglobals // a lookup table
 var undeclaredRows = [...]struct {

@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// scanAfter scans the rows with a prefix, and calls f with the rest of each key and its value. It starts behind the
-// name after, or at the first row if after is empty.
+// scanAfter scans the rows with a prefix, and calls f with the rest of each key and its value. It starts behind the key
+// that consists of prefix and afterName, or at the first row if afterName is empty.
 func scanAfter[S ~string](r kernel.Reader, prefix []byte, after S, f func(rest S, value []byte) bool) {
 	lo := prefix
 	if after != "" {
@@ -25,8 +25,8 @@ func countRows(r kernel.Reader, prefix []byte, limit int) (n int) {
 	return n
 }
 
-// deleteAll removes the rows with a prefix. If there are none it writes nothing, so the replica stays equal to one of
-// a release that does not know these rows.
+// deleteAll removes the rows with a prefix. If there are none it writes nothing. Replicas compare their writes, so this
+// one then stays equal to a replica on an older release, which never deletes such rows.
 func deleteAll(t *txn, prefix []byte) { deleteBetween(t, prefix, kernel.PrefixEnd(prefix)) }
 
 // marker is the value of a row whose key holds all of its data.

@@ -7,9 +7,9 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// Arguments to the interfaces [kernel.Reader] and [encodable] escape to the heap, and one message needs about a hundred
-// keys and rows. The helpers in this file let hot paths keep keys and rows on the stack, by copying them to pooled
-// memory for the call.
+// Arguments to the methods of the interfaces [kernel.Reader] and [encodable] escape to the heap, and handling one
+// message uses about a hundred keys and rows. The helpers in this file let hot paths keep keys and rows on the stack,
+// by copying them to pooled memory for the call.
 
 // keyBuffer is large enough for most keys. Appending a longer key moves it to the heap.
 type keyBuffer [192]byte
@@ -51,14 +51,14 @@ func getRow(r kernel.Reader, key []byte) []byte {
 	return r.Get(append(k[:0], key...))
 }
 
-// scanFrom scans the rows whose keys are a prefix followed by a number, starting at the number from. The prefix does
+// scanFrom scans the rows whose keys are a prefix followed by a number, starting at the number first. The prefix does
 // not escape.
 func scanFrom(r kernel.Reader, prefix []byte, from uint64, f func(key, value []byte) bool) {
 	lo, hi := keyBuffers.get(), keyBuffers.get()
 	defer keyBuffers.put(lo)
 	defer keyBuffers.put(hi)
 	end := append(hi[:0], prefix...)
-	for end[len(end)-1] == 0xff { // this ends at the table byte, which is never 0xff
+	for end[len(end)-1] == 0xff { // the loop stops at the latest at the key's table byte, which is never 0xff
 		end = end[:len(end)-1]
 	}
 	end[len(end)-1]++
@@ -71,7 +71,7 @@ type rowPool[T any, P interface {
 	encodable
 }] struct{ pool[T] }
 
-// decode is [decodeRow].
+// decode is like [decodeRow], but v does not escape.
 func (p *rowPool[T, P]) decode(b []byte, v *T) error {
 	pooled := p.get()
 	defer p.put(pooled)
@@ -81,7 +81,7 @@ func (p *rowPool[T, P]) decode(b []byte, v *T) error {
 	return err
 }
 
-// load is [loadRow].
+// load is like [loadRow], but neither key nor v escapes.
 func (p *rowPool[T, P]) load(r kernel.Reader, key []byte, v *T) bool {
 	b := getRow(r, key)
 	if b == nil {

@@ -2,10 +2,12 @@ package state
 
 import "github.com/quorate/quorate/shard/kernel"
 
-// rowTable declares every kind of row in a shard's state, indexed by the table byte of its key.
-// Erasure, export, deletion of a conversation, retention and restore are driven by it; [rowKind] explains
-// the columns. Other packages keep their table bytes unexported, so those are numbers here, and a
-// test compares them with the source.
+// rowTable declares every kind of row in a shard's state. It is indexed by the byte in a row's key that names its table
+// (see key.go). It drives the erasure and the export of a user, the deletion of a conversation, retention, and
+// restores. [rowKind] explains the fields. The strings in a declaration only document why a rule is correct.
+//
+// Other packages do not export their table bytes, so those appear here as numbers. A test compares them with those
+// packages' source.
 //
 // Changing an existing declaration needs a new format level: replicas of older releases apply the same commands and
 // must write the same bytes.

@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A scheduled message is a row of its conversation. One command deletes the row and sends the
+// A scheduled message is stored in a row of its conversation until it is due. One command deletes the row and sends the
 // message, so it is sent exactly once: see [SendScheduled].
 
 const (
@@ -41,7 +41,7 @@ func (s *ScheduleStatus) due() int64 {
 
 // ScheduleFailure returns what an [EntryScheduleFailed] reports.
 func (e *Entry) ScheduleFailure() (s ScheduleStatus) {
-	_ = decodeRow(e.Changed, &s) // apply has written it
+	_ = decodeRow(e.Changed, &s) // cannot fail: apply encoded it
 	return s
 }
 
@@ -57,8 +57,8 @@ func (s *Scheduled) fields(f *fieldCodec) {
 	nestedSend(f, &s.Send)
 }
 
-// nestedSend encodes or decodes a send inside another record. It has a length prefix, because it ends with optional
-// fields.
+// nestedSend encodes or decodes a [SendMessage] inside another record. The encoding gets a length prefix, because it
+// ends with optional fields.
 func nestedSend(f *fieldCodec, c *SendMessage) {
 	var encoded []byte
 	if f.in == nil {
@@ -73,16 +73,16 @@ func nestedSend(f *fieldCodec, c *SendMessage) {
 	}
 }
 
-// QuoteRef locates a quote in one version of a message's text. A scheduled message keeps no copy,
-// which would outlive the recall or erasure of the original.
+// QuoteRef locates a quote in one version of the quoted message's text. A scheduled message stores this reference
+// instead of the quote, because a copy would outlive the recall or erasure of the original.
 type QuoteRef struct {
-	Edited   int64
-	From, To uint32
+	Edited   int64  // the [Message.Edited] of that version
+	From, To uint32 // the quote's byte range in the text
 }
 
 func (q *QuoteRef) fields(f *fieldCodec) { f.values(&q.Edited, &q.From, &q.To) }
 
-// setSend stores a send whose quote has been checked.
+// setSend sets s.Send, and replaces the text of its quote with a [QuoteRef]. The caller must have validated the quote.
 func (s *Scheduled) setSend(t *txn, send SendMessage) {
 	s.Send, s.Quote = send, QuoteRef{}
 	if send.More == nil || send.More.Quote == "" {
@@ -97,8 +97,8 @@ func (s *Scheduled) setSend(t *txn, send SendMessage) {
 	more.Quote, s.Send.More = "", &more
 }
 
-// resolved returns the send with the text of its quote filled in, unless the quoted message was edited. If find returns
-// nil for that message, the send is no longer a reply.
+// resolved returns s.Send with the text of its quote filled in, unless the quoted message was edited. If the function
+// find returns nil for that message, the result is no longer a reply.
 func (s *Scheduled) resolved(find func(wire.MessageID) *Message) SendMessage {
 	send := s.Send
 	if send.More == nil {
@@ -119,6 +119,7 @@ func (s *Scheduled) resolved(find func(wire.MessageID) *Message) SendMessage {
 	return send
 }
 
+// usersInScheduled returns the user ids in a row, so that an erasure can replace them: see [userRule.names].
 func usersInScheduled(_ *RowOwner, value []byte) userFields {
 	var s Scheduled
 	if decodeRow(value, &s) != nil {

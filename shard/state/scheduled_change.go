@@ -9,14 +9,14 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Schedule creates or changes a scheduled message of the actor. Result.Count is its id, and Result.Timestamp is when it
-// is due.
+// Schedule creates or changes a scheduled message of the actor, the user who sends the command. Result.Count is the
+// message's id, and Result.Timestamp is when it is due.
 type Schedule struct {
 	Conversation wire.ConversationID
 	ID           uint64       // 0: create a new message
 	At           int64        // milliseconds since 1970; 0: unchanged
 	Send         *SendMessage // nil: unchanged
-	Rules        PairRules
+	Rules        PairRules    // the app's settings for direct chats
 }
 
 func (*Schedule) Kind() kernel.Kind         { return kindSchedule }
@@ -76,8 +76,8 @@ func (c *Schedule) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Count: now.ID, Timestamp: now.At}
 }
 
-// repeats reports whether the command creates a message with the same client id as the pending message s. As with
-// sends, messages count as duplicates only if their times are within a day of each other.
+// isDuplicateOf reports whether the command creates a message with the same [Carried.ClientID] as the pending message
+// s. As with ordinary sends, messages count as duplicates only if their times are within a day of each other.
 func (c *Schedule) repeats(s *Scheduled) bool {
 	if c.ID != 0 || c.Send == nil || c.Send.More == nil || s.Send.More == nil || s.Refusal != kernel.None {
 		return false

@@ -37,7 +37,8 @@ func (l *scheduleList) add(s *Scheduled) {
 	l.holdFiles(s, s.At+failedMillis)
 }
 
-// remove deletes a message. Its files can be sent for another day, like new uploads.
+// remove deletes a scheduled message. Its files then expire in a day unless another message uses them, like new
+// uploads.
 func (l *scheduleList) remove(s *Scheduled) {
 	l.all = slices.DeleteFunc(l.all, func(other *Scheduled) bool { return other == s })
 	l.t.Delete(l.key(s))
@@ -45,6 +46,7 @@ func (l *scheduleList) remove(s *Scheduled) {
 	l.holdFiles(s, l.t.Stamp+unsentMillis)
 }
 
+// setFilesExpiry sets when the message's uploaded files are deleted if they are still unsent.
 func (l *scheduleList) holdFiles(s *Scheduled, until int64) {
 	for _, id := range s.Send.Files {
 		if file := loadFile(l.t, l.scope, id); file != nil && file.Seq == 0 && !file.Dropped {
@@ -54,7 +56,8 @@ func (l *scheduleList) holdFiles(s *Scheduled, until int64) {
 	}
 }
 
-// sendOf returns a scheduled message's send, with its reply and quote resolved by the actor's current access.
+// sendOf returns the command that sends a scheduled message. If the actor can no longer see the message that it replies
+// to, the reply and the quote are dropped.
 func (l *scheduleList) sendOf(s *Scheduled) SendMessage {
 	return s.resolved(func(id wire.MessageID) *Message {
 		_, m, _ := findVisibleMessage(l.t, l.t.Header, s.Send.Conversation, id)
@@ -62,7 +65,7 @@ func (l *scheduleList) sendOf(s *Scheduled) SendMessage {
 	})
 }
 
-// notify reports a change to the sender's log, which all their devices follow.
+// notify reports a change of the list to the sender's user log, to which all their devices subscribe.
 func (l *scheduleList) notify() {
 	if l.sender != "" {
 		failed := slices.ContainsFunc(l.all, func(s *Scheduled) bool { return s.Refusal != kernel.None })
@@ -80,5 +83,6 @@ func applyScheduledChange(t *txn, o *kernel.OutboxRow) bool {
 	return true
 }
 
-// HasFailedScheduled reports whether some of the messages of an [EntryScheduleChanged] have failed.
+// HasFailedScheduled reports whether the entry is an [EntryScheduleChanged], and some of the user's scheduled messages
+// have failed. That kind of entry uses the field Expired for this flag.
 func (e *Entry) HasFailedScheduled() bool { return e.Kind == EntryScheduleChanged && e.Expired }

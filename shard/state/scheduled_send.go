@@ -13,15 +13,16 @@ import (
 // resendMillis is the interval at which a due message's timer fires until a [SendScheduled] is applied.
 const resendMillis = 5000
 
-// SendScheduled sends the actor's scheduled messages that are due, in the order of their times. It is idempotent.
+// SendScheduled sends one user's scheduled messages that are due, in the order of their times. That user is the
+// command's actor. It is idempotent.
 //
 // A timer cannot send them itself, because the app's settings and the user's ban are not in the conversation's slot.
 // The leader looks them up when the timer fires, and passes them in this command.
 type SendScheduled struct {
 	Conversation   wire.ConversationID
-	Banned, Erased bool // whether the sender is banned from the app, or erased
-	Rules          PairRules
-	Face           *Face `json:",omitempty"` // the sender's profile as it is now; needs format level 18
+	Banned, Erased bool      // whether the sender is banned from the app, or erased
+	Rules          PairRules // the app's settings for direct chats
+	Face           *Face     `json:",omitempty"` // the sender's current name and avatar; needs format level 18
 }
 
 func (*SendScheduled) Kind() kernel.Kind         { return kindSendScheduled }
@@ -101,7 +102,7 @@ func (c *SendScheduled) sendOnce(t *txn, send SendMessage) kernel.Result {
 		return apply()
 	}
 	r := t.Once(t.Scope, conversationAnswers(), ClientIDToken(t.Header.Actor, send.More.ClientID), apply)
-	if r.Again && r.Timestamp+dayMillis <= t.Stamp { // keys outlive their day while the clock is untrusted; honoring this one would drop the message silently
+	if r.Again && r.Timestamp+dayMillis <= t.Stamp { // an idempotency key can outlive its day while the clock is in doubt; honoring such a key would drop the message silently
 		return apply()
 	}
 	return r
@@ -125,7 +126,8 @@ func ScheduledSender(w kernel.Timer) (_ Reader, ok bool) {
 	return Reader{s.App, wire.ConversationID(s.Root), sender}, err == nil && in.Err() == nil
 }
 
-// sweepScheduled sets the timer of a due message again, and deletes a message that failed more than failedMillis ago.
+// sweepScheduled handles a scheduled message's timer. For a due message it only sets the timer again, so that the
+// leader retries [SendScheduled]. It deletes a message that failed more than failedMillis ago.
 func sweepScheduled(t *txn, w kernel.Timer) {
 	var s Scheduled
 	switch of, ok := ScheduledSender(w); {

@@ -13,9 +13,10 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A search filter summarizes a full block of a conversation's messages. The leader builds it, because
-// apply must not use Unicode's tables, and here it is opaque. Apply keeps one invariant: a stored
-// filter was built from the block as it is now. The row is | version (1 byte) | data |.
+// A search filter summarizes a full block of a conversation's messages, so that a search can skip blocks without a
+// match. Building one needs Unicode tables, which differ between Go releases and so must not be used while applying
+// commands. Therefore the leader builds the filter, and this package treats it as opaque data. This package keeps one
+// invariant: a stored filter was built from the block as it is now. The row is | version (1 byte) | data |.
 
 // SearchBlockMessages is how many consecutive messages share a filter.
 const SearchBlockMessages = 32
@@ -91,7 +92,7 @@ func digestOf(r kernel.Reader, s kernel.Scope, seqs SeqRange) uint64 {
 	return digest.Sum64()
 }
 
-// hasSearchFilter reports whether the block of a message has a filter. Below format level 20 none has.
+// hasSearchFilter reports whether the block of a message has a filter. No block has one below format level 20.
 func (c *conversation) hasSearchFilter(t *txn, seq wire.Seq) bool {
 	block := SearchBlockOf(seq)
 	return block.Upto <= c.head.seq && t.Get(searchFilterKey(c.scope, block.From)) != nil
@@ -103,20 +104,21 @@ func (c *conversation) dropSearchFilter(t *txn, seq wire.Seq) {
 	}
 }
 
-// dropOutdatedSearchFilter is called before a message is replaced. Reactions, votes and pins keep the filter.
+// dropOutdatedSearchFilter is called before a stored message is replaced by m. It deletes the block's filter if the
+// change can affect it. Reactions, votes and pins cannot.
 func (c *conversation) dropOutdatedSearchFilter(t *txn, m *Message) {
 	if c.hasSearchFilter(t, m.Seq) && !m.searchesLike(loadMessage(t, c.scope, m.Seq)) {
 		t.Delete(searchFilterKey(c.scope, SearchBlockOf(m.Seq).From))
 	}
 }
 
-// searchesLike compares all fields on which a filter may depend.
+// hasSameSearchFields reports whether m and old are equal in all fields on which a filter may depend.
 func (m *Message) searchesLike(old *Message) bool {
 	return old != nil && m.From == old.From && m.Timestamp == old.Timestamp && m.Deleted == old.Deleted && m.Recalled == old.Recalled &&
 		m.ContentType == old.ContentType && bytes.Equal(m.Body, old.Body) && slices.Equal(m.Targets, old.Targets)
 }
 
-// Digest identifies the stored messages of a block.
+// Digest returns a hash of the stored messages of a block.
 func (s *Searchable) Digest(block SeqRange) uint64 { return digestOf(s.c.v, s.c.scope, block) }
 
 // Filters visits the stored filters of the blocks that begin in a range, oldest first. The data is

@@ -8,12 +8,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// BroadcastContent is the content type of a wrapped broadcast.
+// BroadcastContent is the content type of a message whose body was made by [WrapBroadcast].
 const BroadcastContent = "quorate/broadcast"
 
-// Broadcast is the metadata of a message in the [BroadcastLog].
+// Broadcast is the metadata of a message in the [BroadcastLog], the conversation in which an app sends to all of its
+// users.
 type Broadcast struct {
-	Service   wire.ConversationID // the service that appears as its source
+	Service   wire.ConversationID // the system conversation (an official account of the app) that appears as its source
 	ValidTill int64               // milliseconds since 1970; users who connect later do not receive it; 0: no expiry
 }
 

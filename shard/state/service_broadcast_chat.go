@@ -5,26 +5,28 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The native protocol shows the broadcasts as one chat.
+// A broadcast is a message from the app to all of its users. Quorate's own protocol shows all broadcasts as one chat.
 //
-// Every user counts as a member of the [BroadcastLog], without a member row. A user's cursors are stored there like a
-// member's, once they first move. So a broadcast writes one message, whatever the number of users. Package chat adds
-// the conversation to every chat list, and always reads its state from the conversation (it is always warm).
+// Every user counts as a member of that conversation, the [BroadcastLog], without a member row. A user's cursors are
+// stored there like a member's, once they first move. So a broadcast writes one message, whatever the number of users.
+// Package chat adds the conversation to every chat list, and always reads its state from the conversation itself.
 //
-// LeanCloud's SDKs show each service's broadcasts separately, so they also need [PlaceBroadcasts].
+// Each broadcast names a service (an official account of the app) as its source. LeanCloud's SDKs show each service's
+// broadcasts separately, so they also need a cursor for each service: see [PlaceBroadcasts].
 
-// announcementsLevel is the format level from which the broadcasts keep cursors, and services keep a [Reach].
+// announcementsLevel is the format level from which the BroadcastLog stores users' cursors, and the messages of
+// services count their readers (see [Reach]).
 const announcementsLevel = 22
 
 func (c *conversation) isBroadcasts() bool { return c.info.Policy.Preset == PresetBroadcast }
 
-// broadcastReader returns a synthetic member of the broadcasts. It is dismissed, so that the chat is listed only if it
-// has a message.
+// broadcastReader returns a synthetic member of the BroadcastLog. Dismissed is set, so that the chat appears in a chat
+// list only if it has a message.
 func broadcastReader(user wire.UserID) Member {
 	return Member{User: user, Role: RoleMember, More: &MemberMore{Dismissed: true}}
 }
 
-// isBroadcastChat reports whether the command is about the broadcasts, at a format level that shows them as a chat.
+// isBroadcastChat reports whether c is the BroadcastLog, and the command's format level shows it as a chat.
 func (t *txn) isBroadcastChat(c *conversation) bool {
 	return c.live(t.Stamp) == kernel.None && c.isBroadcasts() && t.AtLevel(announcementsLevel)
 }
@@ -53,7 +55,8 @@ func isUnreadBroadcast(one *Message, m *Member, now int64) bool {
 	return one.isCurrentFor(m, now) && !one.Is(TraitUncounted|TraitThreadReply)
 }
 
-// keepWrapped makes an edit of a broadcast keep its service and its expiry.
+// keepBroadcastMetadata wraps the new body of an edited broadcast (see [WrapBroadcast]), so that the broadcast keeps
+// its service and its expiry.
 func (c *EditMessage) keepWrapped(t *txn, conv *conversation, m *Message) {
 	if !conv.isBroadcasts() || c.ContentType == BroadcastContent || !t.AtLevel(announcementsLevel) {
 		return

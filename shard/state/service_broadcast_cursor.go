@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// PlaceBroadcasts advances a user's cursors in the app's broadcasts. Cursors only move forward, and [PlaceBegin] keeps
-// its first value.
+// PlaceBroadcasts advances a user's cursors in the [BroadcastLog], which holds the app's messages to all of its users.
+// Each broadcast comes from a service (an official account of the app), and the user has a read cursor for each
+// service. Cursors only move forward, and [PlaceBegin] keeps its first value.
 type PlaceBroadcasts struct {
 	User   wire.UserID
 	Places []BroadcastPlace // at most 100
@@ -17,7 +18,7 @@ type PlaceBroadcasts struct {
 
 // BroadcastPlace is one of a user's cursors in the broadcasts.
 type BroadcastPlace struct {
-	Name wire.ConversationID // a service, for the read cursor of its broadcasts; or one of the names below
+	Name wire.ConversationID // the id of a service, for the read cursor of its broadcasts; or one of the names below
 	Seq  wire.Seq            // the last message that the cursor covers
 }
 

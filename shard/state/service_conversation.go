@@ -8,7 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Services carry messages between an app and its users. They use three kinds of conversation.
+// A service is an official account of an app, which exchanges messages with the app's users. Services use three kinds
+// of conversation.
 //
 // The service itself is a conversation of [PresetSystem]. Its members are its subscribers, and the app's messages in it
 // go to all of them.
@@ -20,13 +21,13 @@ import (
 // conversation. No other user may read it. Only the app can create it or change its membership.
 //
 // Messages for all users of the app are in one conversation, the [BroadcastLog] of [PresetBroadcast]. It stores no
-// members, so anybody may follow it. Each message is wrapped in a [Broadcast], which names its service and its expiry.
-// A user's cursors in this log, one for each service, are stored in the user's own slot: see [PlaceBroadcasts]. One of
-// them, [PlaceBegin], marks the broadcasts that predate the user.
+// members, so anybody may read it. Each message is wrapped in a [Broadcast], which names its service and its expiry. A
+// user's cursors in this log, one for each service, are stored in the user's own slot: see [PlaceBroadcasts]. Another
+// cursor, [PlaceBegin], marks the broadcasts that predate the user.
 //
 // A user's view of a service combines the service's own log, their service thread and the service's broadcasts, ordered
-// by time and id. The three are in different slots, so the caller merges them when it reads. The native protocol calls
-// a service an official account, and shows the three as separate chats: see service_broadcast_chat.go.
+// by time and id. The three are in different slots, so the caller merges them when it reads. Quorate's own protocol
+// shows the three as separate chats: see service_broadcast_chat.go.
 
 // Like [PresetSystem], these presets are for conversations that only the app can create.
 const (
@@ -38,7 +39,8 @@ const (
 const BroadcastLog wire.ConversationID = reservedMark + "broadcast"
 
 const (
-	// reservedMark occurs only in the ids of service threads and of the [BroadcastLog].
+	// reservedMark occurs only in ids that the server generates, such as those of service threads, of direct chats and
+	// of the [BroadcastLog].
 	reservedMark = "~"
 	// threadChars is the length of the user's hash in a service thread's id.
 	threadChars = 20
@@ -63,7 +65,7 @@ func ServiceOf(id wire.ConversationID) (wire.ConversationID, bool) {
 	return wire.ConversationID(service), ok && service != "" && len(rest) == threadChars
 }
 
-// isReserved reports whether an id is reserved for service threads and broadcasts.
+// isReserved reports whether an id contains reservedMark, so that an ordinary conversation cannot have it.
 func isReserved(id wire.ConversationID) bool { return strings.Contains(string(id), reservedMark) }
 
 // isAppOnly reports whether only the app can create conversations of the preset.
@@ -84,7 +86,7 @@ func (p Preset) allowsID(id wire.ConversationID) bool {
 	}
 }
 
-// appPolicy returns the policy of threads and of broadcasts.
+// appPolicy returns the policy of [PresetThread] or [PresetBroadcast], and false for any other preset.
 func appPolicy(p Preset) (Policy, bool) {
 	switch p {
 	case PresetThread:
@@ -99,7 +101,7 @@ func appPolicy(p Preset) (Policy, bool) {
 	}
 }
 
-// PlainContent is the stored content type of a text that a native client sent without a content type. Native clients
-// receive it without one too. The marker is needed because other protocols use the empty content type for their own
-// formats. Their clients receive such a text in their own format.
+// PlainContent is the stored content type of a text that a client of Quorate's own protocol sent without a content
+// type. Such clients receive it without one too. The marker is needed because other protocols use the empty content
+// type for their own formats. Their clients receive such a text in their own format.
 const PlainContent = "\x01"

@@ -9,19 +9,22 @@ import (
 // most broadcasts that can be unread.
 const maxAnnouncements = 100
 
-// Reach counts the users who have received and read a message of a service. Each move of a cursor adds
-// to the messages that it passes, so reading the counts costs the same for any audience. Counting the
-// cursors instead would include users who came after the message had expired, and lose those who have left.
+// Reach counts the users who have received and read a message of a service (an official account of the app). When a
+// user's delivery or read cursor moves, the counts of the messages that it passes are incremented. So reading the
+// counts costs the same for any number of users.
+//
+// Counting the cursors at query time would be wrong. It would include users who came after the message had expired, and
+// miss those who have left.
 type Reach struct{ Received, Read uint64 }
 
 func (r *Reach) fields(f *fieldCodec) { f.values(&r.Received, &r.Read) }
 
-// countsReach reports whether the conversation keeps a [Reach] for its messages. If so, it also keeps delivery cursors.
+// tracksReach reports whether the conversation keeps a [Reach] for its messages. If so, it also keeps delivery cursors.
 func (c *conversation) countsReach(t *txn) bool {
 	return c.info.Policy.Preset.isAppOnly() && t.AtLevel(announcementsLevel)
 }
 
-// addReach counts a user for the messages that their cursors have passed.
+// addReach increments the counts of the messages that a user's cursors have just passed.
 func (c *conversation) addReach(t *txn, user wire.UserID, old, now cursorRow) {
 	if !c.countsReach(t) {
 		return

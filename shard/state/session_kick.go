@@ -18,7 +18,8 @@ type Kick struct {
 	Reason string // human-readable
 }
 
-// kickLogins is the part of a [Kick] that ends logins. It sets the time and the reason in the kick's entry.
+// kickLogins is the part of a [Kick] that ends logins. It stores the time in e.Until, and the reason ([wire.EndKicked])
+// in e.Login, because an [EntryKicked] reuses those fields.
 func (u *user) kickLogins(t *txn, e *Entry) {
 	d := u.devices(t)
 	e.Until, e.Login = d.nextEnd(t.Stamp), uint64(wire.EndKicked)
@@ -29,9 +30,10 @@ func (u *user) kickLogins(t *txn, e *Entry) {
 	u.writeDevices(t, &d)
 }
 
-// EndsLogin reports whether an [EntryKicked] ends a login of a device. A login of 0 matches any login.
+// EndsLogin reports whether an [EntryKicked] ends the login that a device began at loginTime. A loginTime of 0 matches
+// any login.
 func (e *Entry) EndsLogin(device string, login int64) bool {
-	if e.Login != 0 && e.Until < login { // entries of earlier format levels have no exact time
+	if e.Login != 0 && e.Until < login { // e.Login is 0 in entries of earlier format levels, which have no exact time in e.Until
 		return false
 	}
 	if e.Device != "" {
@@ -57,8 +59,8 @@ func (c *Kick) apply(t *txn, h *kernel.Header) kernel.Result {
 	return u.closeSessions(t, e)
 }
 
-// closeSessions appends e as an [EntryKicked], which makes nodes close the affected sessions. It also releases their
-// tags. Result.Count is the number of released tags.
+// closeSessions appends e to the user's log as an [EntryKicked], which makes nodes close the affected sessions. It also
+// releases the tags that they hold (see [TagHolder]). Result.Count is the number of released tags.
 func (u *user) closeSessions(t *txn, e *Entry) kernel.Result {
 	e.Kind = EntryKicked
 	offset := u.appendAndWrite(t, e)
@@ -86,7 +88,7 @@ func (u *user) closeSessions(t *txn, e *Entry) kernel.Result {
 	return kernel.Result{Offset: offset, Timestamp: t.Stamp, Count: uint64(len(held))}
 }
 
-// KickRows is how many rows a [Kick] leaves for a user who had none: the head and one log entry.
+// KickRows is how many rows a [Kick] creates for a user who had none: the user's main row, and one log entry.
 const KickRows = 2
 
 func (*Kick) Kind() kernel.Kind { return kindKick }

@@ -6,12 +6,14 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Logout releases a session's tag, discards its will, and leaves its chat room.
+// Logout cleans up after a session that has signed out. It releases the session's tag (a label such as "mobile" that
+// only one of the user's sessions can hold). It discards the session's will (a message to send if the session is lost),
+// and leaves its chat room. Result.Count is how many of the three existed.
 type Logout struct {
 	User    wire.UserID
 	Tag     string // empty: none
 	Session string
-	Last    bool // the user has no other session, so discard the will and leave the room whichever session set them
+	Last    bool // the user has no other session, so discard the will and leave the room even if another session set them
 }
 
 func (*Logout) Kind() kernel.Kind { return kindLogout }

@@ -6,19 +6,20 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// EdgeSession is a session that has rows in this shard. If its edge is gone, it must be reported with [SessionsLost].
+// EdgeSession is a session that has rows in this shard. Its edge is the node that its client is connected to. If that
+// node is gone, the session must be reported with [SessionsLost].
 type EdgeSession struct {
 	App     wire.AppID
 	User    wire.UserID
 	Session string
-	Tag     string // the tag that it holds; empty: none
-	HasWill bool   // it set the user's will
+	Tag     string // the label, such as "mobile", that only this session of the user holds; empty: none
+	HasWill bool   // it set the user's will: the message to send when their last session is lost
 	HasRoom bool   // it is in the user's chat room
 }
 
 // SessionsElsewhere returns the orphaned sessions: those that have a tag, a will or a room in this shard, but are not
-// on one of the live nodes. No edge will report their end. A room in its grace period no longer belongs to a session.
-// The query scans the rows of all sessions in the shard.
+// on one of the live nodes. No edge will report their end. It ignores a room whose session was already reported as
+// lost, and in which the user stays only for a grace period. The query scans the rows of all sessions in the shard.
 func (s *Queries) SessionsElsewhere(liveNodes map[string]bool) ([]EdgeSession, error) {
 	v, err := s.View()
 	if err != nil {
@@ -35,7 +36,7 @@ func (s *Queries) SessionsElsewhere(liveNodes map[string]bool) ([]EdgeSession, e
 	return found.all, v.Close()
 }
 
-// nextSessionSlot returns the first slot at or after from that has a tag, a will or a room. It returns wire.Slots if
+// nextSessionSlot returns the first slot at or after start that has a tag, a will or a room. It returns wire.Slots if
 // there is none.
 func nextSessionSlot(v *kernel.View, from int) int {
 	next := wire.Slots
@@ -55,7 +56,7 @@ func nextSessionSlot(v *kernel.View, from int) int {
 type edgeSessions struct {
 	liveNodes map[string]bool
 	all       []EdgeSession
-	slot      int // the index in all of the current slot's first session
+	slot      int // the index in sessions of the current slot's first session
 }
 
 func (e *edgeSessions) endSlot() { e.slot = len(e.all) }

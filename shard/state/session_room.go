@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// roomGraceMillis is how long a user stays in their chat room after their session is lost. If they reconnect within
-// that time, they need not enter again.
+// roomGraceMillis is the grace period: how long a user stays in their chat room after their session is lost. If they
+// reconnect within that time, they need not enter again.
 const roomGraceMillis = 30 * 60 * 1000
 
 // Room is the chat room that the user is in.
@@ -46,8 +46,8 @@ func (c *EnterRoom) Decode(in *bin.Reader) {
 	}
 }
 
-// apply enters the room. Result.Conversation is the room that the user has left, if any. An entry in the user log
-// notifies their other sessions, on any edge.
+// apply enters the room. Result.Conversation is the room that the user has left, if any. An entry in the user's log
+// notifies their other sessions, on any node.
 func (c *EnterRoom) apply(t *txn, h *kernel.Header) kernel.Result {
 	if c.Conversation == "" || c.Session == "" {
 		return kernel.Refuse(kernel.Invalid, "who enters a room names the room and his session")
@@ -124,7 +124,8 @@ func (u *user) startRoomGrace(t *txn, room *roomRow) {
 	t.SetTimer(room.Deadline, timerRoom, key)
 }
 
-// sweepRoom handles a timerRoom. It removes a user who has not reconnected from their room.
+// sweepRoom handles the timer at the end of a grace period. If the user has not reconnected, it removes them from their
+// room.
 func sweepRoom(t *txn, key []byte) {
 	b := t.Get(key)
 	if b == nil {

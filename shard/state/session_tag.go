@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Login acquires a tag for a session, displacing the previous holder. With Reconnect, it is refused if another device
-// holds the tag.
+// Login acquires a tag for a session, and closes the session that held the tag before. A tag is a label such as
+// "mobile", and a user can have only one session with each tag. With Reconnect, the command is refused if another
+// device holds the tag.
 type Login struct {
 	User      wire.UserID
 	Tag       string
@@ -60,8 +61,8 @@ func loadTag(r kernel.Reader, s kernel.Scope, tag string) *tagRow {
 	return &row
 }
 
-// continues reports whether the holder of the tag is an earlier session of the same device or, from format level 22, of
-// the same client instance. That happens because a stopping node does not release its sessions' tags.
+// isSameClient reports whether the holder of the tag is an earlier session of the same device or, from format level 22,
+// of the same client instance. That happens because a stopping node does not release its sessions' tags.
 func (c *Login) continues(t *txn, holder *tagRow) bool {
 	return c.Device != "" && holder.Device == c.Device || t.AtLevel(22) && sessionname.SameClient(holder.Session, c.Session)
 }
@@ -92,7 +93,7 @@ func (c *Login) apply(t *txn, h *kernel.Header) kernel.Result {
 	row := tagRow{Login: u.head.Logins, Session: c.Session, Node: c.Node, Device: c.Device, Since: t.Stamp}
 	result := kernel.Result{Login: row.Login, Timestamp: t.Stamp}
 	if holder != nil {
-		// This entry makes the previous holder's edge close that session.
+		// This entry makes the previous holder's node close that session.
 		result.Offset = u.append(t, &Entry{Kind: EntryTagTaken, Tag: c.Tag, Login: row.Login, Device: c.Device})
 	}
 	u.write(t)
@@ -112,8 +113,8 @@ func (u *user) releaseTag(t *txn, tag, session string) bool {
 	return true
 }
 
-// endTagLogins ends the logins of the other devices that have signed in with a tag, connected or not.
-// The app's tokens stay valid, so the user can take the tag back by signing in again.
+// endTagLogins ends the logins of the other devices that have signed in with a tag, connected or not. Access tokens
+// that the app has issued stay valid, so such a device can take the tag back by signing in again.
 func (u *user) endTagLogins(t *txn, c *Login, holder *tagRow) {
 	d := u.devices(t)
 	var held *Device
@@ -139,7 +140,7 @@ func (u *user) endTagLogins(t *txn, c *Login, holder *tagRow) {
 type tagRow struct {
 	Login   uint64 // counts the user's tagged logins, so a later login has a higher number
 	Session string
-	Node    string // the edge the session is on
+	Node    string // the node that the session is connected to
 	Device  string
 	Since   int64 // milliseconds
 }

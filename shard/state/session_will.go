@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Will is the message to be sent when the user's last session is lost.
+// Will is the message to be sent when the user's last session is lost, that is, when it ends without a logout.
 type Will struct {
 	Session      string
 	Node         string
@@ -91,7 +91,7 @@ func (c *SetWill) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Timestamp: t.Stamp}
 }
 
-// fireWill moves the user's will, if there is one, to the outbox.
+// fireWill moves the user's will, if there is one, to the outbox, which delivers it to the conversation's slot.
 func (u *user) fireWill(t *txn) kernel.Refusal {
 	will := loadWill(t, u.scope)
 	if will == nil {
@@ -113,8 +113,9 @@ func (u *user) fireWill(t *txn) kernel.Refusal {
 	return kernel.None
 }
 
-// applyWill sends a user's will to the conversation as a transient message: connected readers receive it, and it is
-// not stored. Only its version is recorded, so that it is delivered at most once.
+// applyWill sends a user's will to the conversation as a transient message: connected readers receive it, and it is not
+// stored. Only the outbox row's version is recorded, so that the will is delivered at most once. applyWill reports
+// whether it was sent.
 func applyWill(t *txn, o *kernel.OutboxRow) bool {
 	s := conversationScope(o.App, o.Conversation)
 	if !t.News(&o.OutboxRef) {
@@ -146,7 +147,7 @@ func applyWill(t *txn, o *kernel.OutboxRow) bool {
 // Version 2 appends the fields of [kernel.NoteMore].
 type willRow struct {
 	Session      string // the session that set it; its logout deletes the will
-	Node         string // the edge the session is on
+	Node         string // the node that the session is connected to
 	Conversation wire.ConversationID
 	ContentType  string
 	Body         []byte

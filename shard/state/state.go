@@ -10,18 +10,18 @@ import (
 )
 
 // State is one replica's copy of a shard. It combines the kernel, which applies Raft entries to conversations, users
-// and documents, with the queries that read them.
+// and documents (an app's own objects), with the queries that read them.
 type State struct {
 	*kernel.Core
 	Queries
 
 	Documents document.Queries
-	Outlets   outlet.Queries
+	Outlets   outlet.Queries // the cursors and retry queues of event delivery
 
 	PeopleEvents PeopleEvents
 
 	Groups Groups
-	Asides Asides
+	Asides Asides // data attached to messages, such as reactions and threads
 	Calls  Calls
 	Files  Files
 	Chats  Chats

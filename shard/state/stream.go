@@ -9,8 +9,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A streamed message has two log entries: its send, and an edit that ends it. In between, its row keeps the
-// text of the send, and the rest is in tableStream. So an append writes one small row, however long the text is.
+// A streamed message is one whose sender appends its text in pieces, as an AI assistant does. It has two log entries:
+// its send, and an edit that ends the stream. In between, the message's row keeps only the first text, and the appended
+// text is in tableStream. So an append writes one small row, however long the text is.
 
 // StreamEnd is the reason why a streamed message has ended. Its values are stored, and match those of the protocol.
 type StreamEnd uint8
@@ -27,7 +28,7 @@ func (e StreamEnd) String() string { return [...]string{"", "finished", "stopped
 const (
 	// streamIdleMillis is how long a stream stays open without an append.
 	streamIdleMillis = 2 * 60 * 1000
-	// streamChunkBytes is the size at which a stream's tail moves into a row of its own.
+	// streamChunkBytes is the size at which [Stream.Tail] moves into a row of its own, a [streamChunk].
 	streamChunkBytes = 256
 )
 
@@ -35,14 +36,15 @@ const (
 type Stream struct {
 	Written  uint32 // bytes that the writer has sent
 	Shown    uint32 // bytes that readers see
-	Altered  bool   // interceptors have changed the text, so it cannot be compared with a retry
+	Altered  bool   // interceptors (such as the app's word filter) have changed the text, so it cannot be compared with a retry
 	Active   int64  // the time of the last append
 	Tail     []byte // the end of the shown text, which is in no chunk yet
-	Withheld []byte // written, and not yet shown: see [Filtered]
+	Withheld []byte // written, but held back by the interceptors: see [Filtered]
 	Ended    int64  `json:",omitempty"` // when it ended; set from format level 18
 	Barred   bool   `json:",omitempty"` // its sender was banned or blocked when it ended
 }
 
+// isExtended reports whether the row needs the newer encoding, which has Ended and Barred.
 func (s *Stream) isExtended() bool { return s.Ended != 0 || s.Barred }
 
 func (s *Stream) fields(f *fieldCodec) {
@@ -73,11 +75,12 @@ func (m *Message) Preview() *Message {
 	return &cut
 }
 
-// EndsStream reports whether an [EntryEdited] is the end of a stream.
+// EndsStream reports whether an [EntryEdited] is the end of a stream. Such an entry uses the field Expired as that
+// flag.
 func (e *Entry) EndsStream() bool { return e.Kind == EntryEdited && e.Expired }
 
-// CompletesMessage reports whether a new message has all of its content with this entry, which is when push
-// notifications and webhooks announce it.
+// CompletesMessage reports whether this entry makes a new message complete: it is an ordinary send, or the end of a
+// stream. Push notifications and webhooks announce a message at that point.
 func (e *Entry) CompletesMessage() bool {
 	return e.Message != nil && (e.Kind == EntryMessage && !e.Message.Is(TraitStreamed) || e.EndsStream())
 }
@@ -94,8 +97,9 @@ func (c *conversation) openStream(t *txn, m *Message, send *SendMore) {
 	t.SetTimer(t.Stamp+streamIdleMillis, timerStream, key)
 }
 
-// loadStreamText completes the body of a message that was just read, if it is streaming. Such a message must
-// not be written back unless its stream ends. It cannot be called during a scan.
+// loadStreamText appends the streamed text to the body of a message that was just read, if its stream is open. The
+// message must then not be written back unless its stream ends. loadStreamText must not be called from the callback of
+// a scan.
 func (c *conversation) loadStreamText(r kernel.Reader, m *Message) {
 	if m == nil || !m.Streaming() {
 		return
@@ -160,7 +164,7 @@ func sweepStream(t *txn, key []byte) {
 	c, m := t.conversation(scope), loadMessage(t, scope, wire.Seq(kernel.LastNumber(key)))
 	switch due := s.Active + streamIdleMillis; {
 	case m == nil || !m.Streaming():
-	case c == nil: // a restore has not written the conversation's head yet
+	case c == nil: // a restore has not written the conversation's main row yet
 		t.SetTimer(t.Stamp+streamIdleMillis, timerStream, key)
 	case due > t.Stamp:
 		t.SetTimer(due, timerStream, key)

@@ -11,19 +11,20 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// AppendMessage adds text to a streaming message. Result.Count is the position after that text.
+// AppendMessage adds text to a streaming message, one whose text is sent in pieces (see stream.go). Result.Count is the
+// number of bytes written up to the end of that text.
 type AppendMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
 	At           *uint32 // the expected number of bytes written so far; nil: append at the current end
 	Text         []byte
-	End          bool
-	Rules        PairRules
+	End          bool      // end the stream after this text
+	Rules        PairRules // the app's settings for direct chats
 	Filtered     *Filtered // nil: the app has no interceptors
 }
 
-// Filtered is the output of an app's interceptors. Their input is the stream's withheld text followed by the appended
-// text.
+// Filtered is the output of an app's interceptors, such as its word filter. They can withhold the end of a text until
+// more of it arrives. Their input is the text withheld so far, followed by the appended text.
 type Filtered struct {
 	Shown    []byte
 	Withheld []byte // may be the start of a blocked word; lost if the stream is stopped or times out
@@ -36,7 +37,7 @@ type Piece struct {
 	Log     LogKey
 	ID      wire.MessageID
 	Seq     wire.Seq
-	Offset  wire.Offset   // of the message
+	Offset  wire.Offset   // the log offset of the message
 	Readers []wire.UserID // for a targeted message: its targets and its sender; empty: all readers
 	At      uint32        // the length of the body before this text
 	Text    []byte
@@ -85,7 +86,7 @@ func (c *AppendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	if max(s.Written, s.Shown) > wire.MaxStreamBytes {
 		return kernel.Refuse(kernel.Limit, "a streamed text has at most 65536 bytes: end it, and continue in a new message")
 	}
-	spent, r := conv.checkBudget(t, h.Actor, m.Priority()) // a piece goes to every viewer, like a message
+	spent, r := conv.checkBudget(t, h.Actor, m.Priority()) // a piece counts toward a room's rate limit, because it goes to every viewer like a message
 	if r.Refusal != kernel.None {
 		return r
 	}
@@ -130,7 +131,7 @@ func (c *AppendMessage) advance(s *Stream) []byte {
 	return shown
 }
 
-// answerRetry handles an append that is not at the end of an open stream. It succeeds if the same append was already
+// handleRetry handles an append that is not at the end of an open stream. It succeeds if the same append was already
 // applied.
 func (c *AppendMessage) answerRetry(m *Message, s *Stream, at uint32) kernel.Result {
 	text, upto := slices.Concat(m.Body, s.Withheld), uint64(at)+uint64(len(c.Text))

@@ -5,16 +5,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A streamed message is unread from its start, but it is complete only at its end. Its push notification
-// and its recall window depend on the time of that end.
+// A streamed message, whose text is appended in pieces, is unread from its start, but it is complete only at its end.
+// The time of that end decides whether it is pushed, and how long its sender can recall it.
 
-// loadStream returns the row of a streamed message. Its Ended is 0 if it is open, or ended below format level 18.
+// loadStream returns the progress row of a streamed message. The field Ended is 0 if the stream is open, or if it ended
+// below format level 18.
 func (c *conversation) loadStream(r kernel.Reader, m *Message) (s Stream) {
 	loadRow(r, streamKey(c.scope, m.Seq), &s)
 	return s
 }
 
-// completedAt returns the time at which a message's recall window starts.
+// completedAt returns when a message became complete. The period in which its sender can recall it starts then.
 func (c *conversation) completedAt(t *txn, m *Message) int64 {
 	switch {
 	case !m.Is(TraitStreamed) || !t.AtLevel(notificationsLevel):
@@ -29,11 +30,12 @@ func (c *conversation) completedAt(t *txn, m *Message) int64 {
 // maxStreamScan is the most stream rows that one move of a read cursor scans.
 const maxStreamScan = 32
 
-// pastStreamEnds returns the time to store for a read cursor that last moved at movedAt and is confirmed at now. That
-// is normally movedAt. If a stream that the cursor covers has ended in between, it is a time after that end, because
-// the user has now seen the complete message.
+// readTimeAfterStreamEnds returns the time to store with a read cursor, when the user marks messages as read at the
+// time now. The cursor is at the message readSeq, and last moved at movedAt. The result is normally movedAt. But if a
+// stream up to readSeq has ended between the two times, the result is a time after that end, because the user has now
+// seen the complete message.
 func (c *conversation) pastStreamEnds(t *txn, read wire.Seq, movedAt, now int64) int64 {
-	if c.info.Patched < movedAt || !t.AtLevel(notificationsLevel) { // the end of a stream is an edit
+	if c.info.Patched < movedAt || !t.AtLevel(notificationsLevel) { // the end of a stream is an edit, so it advances Info.Patched
 		return movedAt
 	}
 	first, scanned, result := streamKey(c.scope, 0), 0, movedAt

@@ -6,7 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// StopMessage ends a stream. The message keeps the text that readers have already seen.
+// StopMessage ends a streamed message, so that its sender can append no more text. The message keeps the text that
+// readers have already seen.
 type StopMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
@@ -43,8 +44,8 @@ func (c *StopMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	return conv.endStream(t, m, &s, StreamStopped)
 }
 
-// mayStop reports whether a reader may stop a stream. Stopping affects all readers, so a mere viewer may stop only a
-// reply to their own message.
+// mayStop reports whether a user may stop a stream. Its sender, moderators, and stored members who may send messages
+// can do so. Stopping affects all readers, so anybody else may stop only a reply to their own message.
 func (c *conversation) mayStop(t *txn, user wire.UserID, m *Message) bool {
 	if user == m.From || c.info.Policy.Members && c.maySpeak(t, user) == kernel.None || c.may(t, user, MayRecall) == kernel.None {
 		return true

@@ -5,8 +5,9 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// tableHints names the rows that a send, a cursor move or a chat list update reads, and the tables
-// that leaders read across all slots.
+// tableHints returns the hints that tell the kernel how to speed up the reads of each table: see [kernel.TableHint].
+// They cover two groups of tables: those that a send, a cursor move or a chat list update reads, and those that leaders
+// scan across all slots.
 func tableHints() *kernel.TableHints {
 	cached, filtered := kernel.TableHint{Cached: true, Filter: kernel.FilterKey}, kernel.TableHint{Filter: kernel.FilterKey}
 	listed := kernel.TableHint{Listed: true}
@@ -16,7 +17,7 @@ func tableHints() *kernel.TableHints {
 	}
 	hints := &kernel.TableHints{
 		tableHead:       cached,
-		tableInfo:       {Cached: true}, // it is read only if there is a head
+		tableInfo:       {Cached: true}, // no filter for missing keys: this row is read only if the conversation's head row exists
 		tableMember:     cached,
 		tableMessage:    {Recent: true, Latest: true},
 		tableStream:     {Recent: true},

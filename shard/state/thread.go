@@ -8,14 +8,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A thread is a root message and its replies. Replies are ordinary messages in the same log, but are not part of the
-// conversation's unread count. Rows in tableAside, keyed by the root, list the replies and the followers. From format
-// level 18 a thread outlives its root, and those rows stay until retention removes the last reply.
+// A thread is a root message and its replies. Replies are ordinary messages in the conversation's log, but are not part
+// of the conversation's unread count. Rows in tableAside, keyed by the root, list the replies and the followers. From
+// format level 18 a thread outlives its root, and those rows stay until retention removes (trims) the last reply.
 //
-// These threads are unrelated to [PresetThread], which is a user's chat with a service.
+// These threads are unrelated to [PresetThread], which is a user's chat with one of the app's official accounts.
 
 // ThreadSummary is the summary of a thread that its root stores. It is the same for all readers, so it leaves out
-// targeted replies.
+// targeted replies, which only some members can see.
 type ThreadSummary struct {
 	Replies    uint64   // without recalled and deleted replies
 	LastSeq    wire.Seq // of the last reply, even if that is gone
@@ -43,8 +43,10 @@ func replyKey(s kernel.Scope, root, reply wire.Seq) []byte {
 	return appendSeq(asideKey(s, root, asideReply), reply)
 }
 
-// threadRow lists a thread under its last reply. Before format level 18, that is the last one without targets.
-// From level 22 a targeted reply adds a row and removes none, and [threadReader.position] chooses among them.
+// threadRow is a row of the index that orders a conversation's threads. Its key is the thread's last reply. Before
+// format level 18, that is the last reply without targets. From level 22 a targeted reply adds a row and removes none,
+// so that the thread does not move for users who cannot see the reply. [threadReader.position] chooses among those
+// rows.
 type threadRow struct{ Root wire.Seq }
 
 func (r *threadRow) fields(f *fieldCodec) { f.values(&r.Root) }
@@ -68,8 +70,8 @@ func findRoot(t *txn, c *conversation, id wire.MessageID) (*Message, kernel.Resu
 	}
 }
 
-// findAnchor is like findRoot. If the actor cannot read the root, it returns one of the thread's replies that they can
-// read.
+// findAnchor returns a message of a thread that the actor can read, called the anchor. That is the root, as in
+// findRoot, or one of the replies if the actor cannot read the root.
 func findAnchor(t *txn, c *conversation, id wire.MessageID) (*Message, kernel.Result) {
 	root, r := findRoot(t, c, id)
 	var reply *Message
@@ -77,7 +79,7 @@ func findAnchor(t *txn, c *conversation, id wire.MessageID) (*Message, kernel.Re
 	case !c.indexesThreads(t):
 	case r.Refusal == kernel.NotFound:
 		reply = c.recipient(t, t.Header.Actor).replyIn(id)
-	case r.Refusal == kernel.Gone: // the recalled root may have only replies with targets
+	case r.Refusal == kernel.Gone: // a recalled root is not marked as a root if all of its replies are targeted
 		reply = c.recipient(t, t.Header.Actor).newestReply(c.rootSeq(t, id))
 	}
 	if reply != nil {
@@ -123,7 +125,7 @@ func (c *conversation) rootSeq(r kernel.Reader, id wire.MessageID) wire.Seq {
 }
 
 // findThread sets ThreadSeq if a new message is a reply. A scheduled reply was checked when it was stored, so it is
-// accepted even if its sender has cleared the thread since.
+// accepted even if its sender has since cleared the thread's messages from their history.
 func (m *MessageMore) findThread(t *txn, c *conversation, scheduled bool) kernel.Result {
 	if m.Traits&TraitThreadReply == 0 {
 		return kernel.Result{}
@@ -228,7 +230,7 @@ func (c *conversation) logThread(t *txn, e *Entry) wire.Offset {
 	if c.head.flags&headGone != 0 {
 		return 0
 	}
-	unreported := slices.Clone(t.rewrites) // the entry does not report other changes of the root
+	unreported := slices.Clone(t.rewrites) // appendAs clears the root's pending changes, but this entry does not report them: see message_change_log.go
 	e.Stamp = max(t.Stamp, c.info.Updated, c.info.Patched)
 	offset := c.appendAs(t, "", e)
 	t.rewrites = unreported

@@ -8,13 +8,15 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ThreadCursor is one user's follow state and read position in a thread. It has an effect only while they are a member.
+// ThreadCursor is one user's read position in a thread, and whether they follow it. Only followers have unread replies.
+// The cursor has an effect only as long as the user is a member.
 type ThreadCursor struct {
 	Following bool
 	Read      wire.Seq // replies up to here are read
 	ReadAt    int64    `json:",omitempty"` // when they last read it, in milliseconds since 1970; from format level 18
 }
 
+// isExtended reports whether the row needs the newer encoding, which has ReadAt.
 func (c *ThreadCursor) isExtended() bool { return c.ReadAt != 0 }
 
 func (c *ThreadCursor) fields(f *fieldCodec) {
@@ -25,7 +27,7 @@ func (c *ThreadCursor) fields(f *fieldCodec) {
 
 // ThreadCursor returns the content of an [EntryThreadCursor].
 func (e *Entry) ThreadCursor() (c ThreadCursor) {
-	_ = decodeRow(e.Changed, &c) // apply has written it
+	_ = decodeRow(e.Changed, &c) // cannot fail: apply encoded it
 	return c
 }
 
@@ -38,9 +40,10 @@ func loadThreadCursor(r kernel.Reader, s kernel.Scope, root wire.Seq, user wire.
 	return c, found
 }
 
-// addReply updates the followers for a new reply. The root's sender (if known) and both users of a direct chat start to
-// follow, unless they have unfollowed. The reply's sender follows too, and has read the thread. A scheduled reply does
-// not change its sender's existing cursor, because they may be away when it is sent.
+// addReply updates the followers for a new reply. The sender of the thread's root message (if known) and both users of
+// a direct chat start to follow, unless they have unfollowed. The reply's sender follows too, and the thread is marked
+// as read for them. A scheduled reply does not change its sender's existing cursor, because they may be away when it is
+// sent.
 func (f *followers) addReply(reply *Message, rootSender wire.UserID, scheduled bool) {
 	byDefault := []wire.UserID{rootSender}
 	if f.indexed && IsPair(f.c.id()) {
@@ -78,8 +81,7 @@ func (f *followers) follow(user wire.UserID, reply *Message, at ThreadCursor) {
 	}
 }
 
-// editReply updates the followers after an edit of a reply. Only newly mentioned users start to follow; named lists the
-// earlier mentions.
+// editReply updates the followers after an edit of a reply. Only users who are not in oldMentions start to follow.
 func (c *conversation) editReply(t *txn, reply *Message, named []wire.UserID) {
 	if !reply.Is(TraitThreadReply) || !c.indexesThreads(t) {
 		return
@@ -127,7 +129,7 @@ func (c *MoveThreadCursor) apply(t *txn, h *kernel.Header) kernel.Result {
 }
 
 // move changes a member's cursor. It logs the change for their other devices, unless anchor is nil. The anchor is a
-// message of the thread that the member can read.
+// message of the thread that the member can read, and the log entry refers to it.
 func (f *followers) move(user wire.UserID, anchor *Message, follow Switch, upto wire.Seq) (_ wire.Offset, moved bool) {
 	old, found := f.cursor(user)
 	now := f.moved(old, follow, upto)
@@ -150,6 +152,7 @@ func (f *followers) move(user wire.UserID, anchor *Message, follow Switch, upto 
 	return f.c.logThread(f.t, &Entry{Kind: EntryThreadCursor, Target: anchor.Seq, Message: anchor, Users: []wire.UserID{user}, Changed: encodeRow(&now)}), true
 }
 
+// nextCursor returns the cursor after a [MoveThreadCursor], without storing it.
 func (f *followers) moved(old ThreadCursor, follow Switch, upto wire.Seq) ThreadCursor {
 	now, t := old, f.t
 	if now.Following = follow.of(old.Following); !now.Following {

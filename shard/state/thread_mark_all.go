@@ -9,12 +9,12 @@ import (
 // threadsMarkedAtOnce bounds the work of one [MarkThreadsRead].
 const threadsMarkedAtOnce = 100
 
-// MarkThreadsRead marks the replies of all threads that the actor follows in a conversation as read.
-// Result.More says that there may be more threads: repeat it with Result.Seq as From.
+// MarkThreadsRead marks all threads that the actor (the user who sends the command) follows in a conversation as read.
+// If Result.More is set, there may be more threads: repeat the command with From set to Result.Seq.
 type MarkThreadsRead struct {
 	Conversation wire.ConversationID
 	Upto         wire.Seq // later replies stay unread
-	From         wire.Seq // the first root to consider
+	From         wire.Seq // skip the threads whose first message has a lower sequence number
 }
 
 // Kind implements [kernel.Command].

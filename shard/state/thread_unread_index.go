@@ -9,19 +9,20 @@ import (
 )
 
 // tableUnreadThread indexes, for each member, the threads that may have unread replies, so that a chat list reads no
-// other threads. The index only narrows the search: [decide] still evaluates each reply. So recalling, deleting or
-// clearing messages need not update it. [unreadBackfill] adds replies from before format level 18.
+// other threads. A thread is identified by its root, the message that started it. The index only narrows the search:
+// [decide] still evaluates each reply. So recalling, deleting or clearing messages need not update it. [unreadBackfill]
+// adds replies from before format level 18.
 
-// maxIndexedFollowers bounds the rows that one reply writes. A thread with more followers stays listed for
-// all of them, whether they have read it or not.
+// maxIndexedFollowers bounds the rows that one reply writes. A thread with more followers is called large. It stays in
+// the index of all of them, whether they have read it or not.
 const maxIndexedFollowers = 256
 
-// alwaysListed is the [unreadThreadRow.Mentioned] of such a thread.
+// alwaysListed is the value of [unreadThreadRow.Mentioned] for a large thread.
 const alwaysListed wire.Seq = math.MaxUint64
 
 type unreadThreadRow struct {
-	Root      wire.Seq // in the key
-	Mentioned wire.Seq // no later reply mentions the member
+	Root      wire.Seq // stored in the row's key
+	Mentioned wire.Seq // an upper bound: no reply after this one mentions the member
 }
 
 func (r *unreadThreadRow) fields(f *fieldCodec) { f.values(&r.Mentioned) }
@@ -30,7 +31,7 @@ func (c *conversation) unreadThreadKey(user wire.UserID, root wire.Seq) []byte {
 	return c.scope.NameNumber(nil, tableUnreadThread, string(user), uint64(root))
 }
 
-// unreadThreadRows returns up to limit of the member's rows, from a root on.
+// unreadThreadRows returns up to limit of the member's index rows. It skips threads whose root is before firstRoot.
 func (to *recipient) unreadThreadRows(from wire.Seq, oldestFirst bool, limit int) (rows []unreadThreadRow) {
 	scan := to.r.ScanBack
 	if oldestFirst {
@@ -43,13 +44,13 @@ func (to *recipient) unreadThreadRows(from wire.Seq, oldestFirst bool, limit int
 	return rows
 }
 
-// followers are the cursors of one thread while a command changes them.
+// followers holds the followers of one thread, for a command that changes their cursors.
 type followers struct {
 	t    *txn
 	c    *conversation
 	root wire.Seq
 
-	indexed bool          // the rules of format level 18 apply
+	indexed bool          // the index is maintained: see [conversation.indexesThreads]
 	users   []wire.UserID // users with a cursor: the first maxIndexedFollowers + 1, and all whose cursor this command has written
 }
 
@@ -66,8 +67,8 @@ func (c *conversation) followers(t *txn, root wire.Seq) *followers {
 	return f
 }
 
-// indexesThreads reports whether the rules of format level 18 apply to threads. Once a conversation has used them, they
-// apply whatever the level of a later Raft entry is.
+// indexesThreads reports whether the conversation maintains the index, and the other thread data that format level 18
+// added. Once it has started to, it continues whatever the level of a later Raft entry is.
 func (c *conversation) indexesThreads(t *txn) bool {
 	return t.AtLevel(notificationsLevel) || c.head.nested&headHasThreads != 0
 }
@@ -119,7 +120,8 @@ func (f *followers) indexCursor(user wire.UserID, cursor ThreadCursor) {
 	}
 }
 
-// list writes a user's row. Its Mentioned is initial if the row is new, and is otherwise raised to atLeast.
+// putIndexRow writes a user's index row. A new row's Mentioned is set to initialMention. An existing row's is raised to
+// minMention.
 func (f *followers) list(user wire.UserID, initial, atLeast wire.Seq) {
 	var row unreadThreadRow
 	switch key := f.c.unreadThreadKey(user, f.root); {
@@ -145,7 +147,7 @@ func (c *conversation) pruneUnreadThreads(t *txn, user wire.UserID) {
 		return
 	}
 	to := c.recipient(t, user)
-	if to.member.more().Ignores { // a topic's replies count again when its community is no longer ignored
+	if to.member.more().Ignores { // keep the rows: in a topic, the replies become unread again when the member stops ignoring its parent conversation
 		return
 	}
 	var n nestedCounter

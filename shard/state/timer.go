@@ -7,14 +7,15 @@ import (
 )
 
 // The timer kinds of conversations and users; the kernel has its own. Each timer holds the key of a row. The comments
-// name that row, and then what happens when the timer fires.
+// name that row, and then what happens when the timer fires. A head is the main row of a conversation, a user or a log.
+// An undo row holds data that an import has deleted or overwritten.
 const (
 	timerExpire    kernel.TimerKind = 2  // a conversation's head: its time to live ends
-	timerRemove    kernel.TimerKind = 3  // a destroyed conversation's head: delete the next batch of its rows; or an undo row: see roster.announce
-	timerRoom      kernel.TimerKind = 4  // a user's room row: the grace period ends
+	timerRemove    kernel.TimerKind = 3  // a destroyed conversation's head: delete the next batch of its rows; or an undo row: see [roster.notifyNextMembers]
+	timerRoom      kernel.TimerKind = 4  // a user's room row: the disconnected user is removed from the room
 	timerRetention kernel.TimerKind = 5  // a conversation's head, or a log entry: trim expired data
 	timerMuted     kernel.TimerKind = 7  // a muted user's row: the mute ends
-	timerListing   kernel.TimerKind = 10 // a conversation's head: report to its members' chat lists that it is active (warm) or idle (cold)
+	timerListing   kernel.TimerKind = 10 // a conversation's head: report to its members' chat lists that it has become active or idle
 	timerBanned    kernel.TimerKind = 11 // a banned user's row, or the user's head for a ban from the app: the ban ends
 	timerInvite    kernel.TimerKind = 23 // an invite link or an invitation: it expires
 
@@ -28,7 +29,7 @@ const (
 	timerTopics    kernel.TimerKind = 17 // a community's head: log the changes of its topics
 	timerQuiet     kernel.TimerKind = 21 // a member's row, or their settings in a topic: their notification mute ends
 	timerPeopleLog kernel.TimerKind = 24 // the head of a slot's people event log: delete the delivered events
-	timerUndo      kernel.TimerKind = 13 // an undo row: the change becomes final
+	timerUndo      kernel.TimerKind = 13 // an undo row: the import's change can no longer be undone
 )
 
 // DeletesInSteps reports whether a timer may delete only part of its rows, and leave the rest to a new timer that is
@@ -37,8 +38,8 @@ func DeletesInSteps(w kernel.Timer) bool {
 	return w.Kind == timerExpire || w.Kind == timerRemove || w.Kind == timerRetention || w.Kind == timerUndo
 }
 
-// DeletesByAge reports whether a timer deletes long-lived data, and so must wait while the clock is untrusted. The
-// other timers are deadlines that users wait for, such as that of a disappearing message.
+// DeletesByAge reports whether a timer deletes long-lived data. Such a timer must wait as long as the clock may be
+// wrong. The other timers are deadlines that users wait for, such as that of a disappearing message.
 func DeletesByAge(w kernel.Timer) bool {
 	switch w.Kind {
 	case timerRetention, timerExpire, timerBanned, timerUndo:

@@ -33,13 +33,14 @@ func (c *conversation) mayHaveTopics() bool {
 
 // topicRow lists a topic in its community.
 type topicRow struct {
-	ID     wire.ConversationID // in the key
-	Marked wire.Seq            // the Seq of the topic's last [joinMark]
-	// Unlogged is the topic's first offset that the community's log does not reference yet, or 0. See
+	ID     wire.ConversationID // stored in the row's key
+	Marked wire.Seq            // the Seq of the topic's last [joinMark], which records where the topic ended when users joined
+	// Unlogged is the first offset of the topic's log that the community's log does not reference yet, or 0. See
 	// topic_activity.go.
 	Unlogged wire.Offset `json:",omitempty"`
 }
 
+// isExtended reports whether the row needs the newer encoding, which has Unlogged.
 func (r *topicRow) isExtended() bool { return r.Unlogged != 0 }
 
 func (r *topicRow) fields(f *fieldCodec) {
@@ -116,11 +117,11 @@ func (e *TopicEvent) fields(f *fieldCodec) {
 
 // Topic returns the content of an [EntryTopic].
 func (e *Entry) Topic() (event TopicEvent) {
-	_ = decodeRow(e.Changed, &event) // apply has written it
+	_ = decodeRow(e.Changed, &event) // cannot fail: apply encoded it
 	return event
 }
 
-// notifyCommunity records the change of a topic in its community. It does nothing for other conversations.
+// notifyCommunity records the change of a topic in its community's log. It does nothing for other conversations.
 func (c *conversation) notifyCommunity(t *txn, change TopicChange) {
 	if !c.isTopic() {
 		return
@@ -228,7 +229,7 @@ func (c *DeleteTopics) apply(t *txn, _ *kernel.Header) kernel.Result {
 	}
 	for _, id := range distinct(c.IDs) {
 		if topic := community.topic(t, id); topic != nil {
-			topic.destroy(t, false) // without member rows it is never refused
+			topic.destroy(t, false) // this cannot be refused, because a topic has no member rows
 		} else {
 			result.Users = append(result.Users, kernel.UserResult{User: wire.UserID(id), Refusal: kernel.NotFound})
 		}
@@ -256,7 +257,7 @@ func (p *Policy) forTopic() Policy {
 	return topic
 }
 
-// concernsMembership reports whether a change sets something that a topic leaves to its community.
+// concernsMembership reports whether a policy change sets something that only a community can have, and not its topics.
 func (c *PolicyChange) concernsMembership() bool {
 	return c.Join != 0 || c.MemberLimit != 0 || len(c.Roles) > 0 || (c.On|c.Off)&(FeatureFindable|FeatureListed|FeatureManagers|FeatureOwnerLeaves|FeatureHideMemberChanges) != 0 ||
 		slices.ContainsFunc(c.Rights, func(r Right) bool {

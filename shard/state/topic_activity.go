@@ -5,17 +5,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A community's log references the ranges of its topics' logs that have new messages, in [EntryTopicActivity] entries.
-// So one offset of the community is a position in all of its topics, and a message stream needs no row, subscription or
-// cursor component per topic. With a position for each topic, two communities would not fit into a cursor, and each
-// member's slot would have to track every topic.
+// A community is a conversation with sub-conversations, its topics, and each of them has a log. When a topic gets new
+// messages, the community's log gets an [EntryTopicActivity] that names that range of the topic's log.
 //
-// A small community logs each message at once. A larger one records in the topic's row where the unlogged messages
+// So one offset in the community's log is also a position in all of its topics. A client's message stream, which
+// delivers the messages of all its chats, then needs nothing for each topic. Otherwise the stream's cursor would need a
+// position for each topic, and two communities would exceed its size limit. Each member's slot would also have to track
+// every topic.
+//
+// A small community logs each message at once. A larger one records in the [topicRow] where the unlogged messages
 // begin, and logs them once a second.
 const (
-	topicRangeLevel = 22
-	// topicRangeEntries is the most entries in one range. A message stream cannot stop inside a range, so that many
-	// streamed messages must fit into a frame.
+	topicRangeLevel = 22 // the format level that added these ranges
+	// topicRangeEntries is the most entries in one range. A message stream cannot stop inside a range, so this many
+	// messages of the largest size must fit into one protocol frame.
 	topicRangeEntries = 4
 	// maxSweptRanges is how many ranges one timer logs. The next one logs the rest.
 	maxSweptRanges = 4096
@@ -27,8 +30,8 @@ func (e *Entry) topicRange() (r LogRange, ok bool) {
 	return r, ok
 }
 
-// completedMessage records in the community that a topic's message became complete at an offset. It does nothing
-// outside of topics.
+// logCompletedMessage records in the community that a topic's message became complete at an offset. A message whose
+// text is appended in pieces is complete only after the last piece. It does nothing outside of topics.
 func (c listing) completedMessage(offset wire.Offset) {
 	t := c.t
 	if c.head.flags&headListed != 0 || !c.isTopic() || !t.AtLevel(topicRangeLevel) {
@@ -36,7 +39,7 @@ func (c listing) completedMessage(offset wire.Offset) {
 	}
 	switch community := (listing{t.conversation(memberScope(c.scope)), t}); {
 	case community.live(t.Stamp) != kernel.None:
-	case community.head.nested&headTopicsChanged != 0: // even if the community has become small, to keep the ranges in order
+	case community.head.nested&headTopicsChanged != 0: // a timer is set; wait for it even if the community has become small, to keep the ranges in order
 		var row topicRow
 		if key := community.topicKey(c.id()); loadRow(t, key, &row) && row.Unlogged == 0 {
 			row.Unlogged = offset

@@ -5,9 +5,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A member of a topic is derived, whenever it is read, from the member row of the community. So
-// access ends with that row, and a community of 100,000 needs no rows for a new topic.
-// [loadMember] and [txn.member] do this, and code that uses them works in topics unchanged.
+// A topic is a sub-conversation of a community, and has no member rows. Each time a member of a topic is read, it is
+// derived from the community's member row. So access ends with that row, and a new topic needs no rows even in a
+// community of 100,000. [loadMember] and [txn.member] do the deriving, so code that uses them works in topics
+// unchanged.
 
 // topicSettings is a member's settings in one topic. The row is deleted when they leave the community.
 type topicSettings struct {
@@ -18,8 +19,8 @@ type topicSettings struct {
 	Ignores       bool
 	IgnoredSeq    wire.Seq
 
-	Quiet  Switch // SwitchKeep: as in the community
-	Muting Muting // its Until overrides Quiet
+	Quiet  Switch // whether push notifications are off; SwitchKeep: as in the community
+	Muting Muting // if Muting.Until is set, notifications are off whatever Quiet is
 }
 
 func (s *topicSettings) fields(f *fieldCodec) {
@@ -90,7 +91,7 @@ func adaptToTopic(r kernel.Reader, s kernel.Scope, members []Member) {
 	}
 }
 
-// followCommunity derives a cached member of a topic again if the community's member has changed.
+// refreshFromCommunity derives a topic's cached member again, if the community's member has changed.
 func (m *member) followCommunity(t *txn, topic kernel.Scope, user wire.UserID) *member {
 	if source := &t.member(memberScope(topic), user).Member; m.source == nil || *m.source != *source {
 		m.Member, m.source = *source, new(*source)
@@ -123,6 +124,7 @@ func (t *txn) writeTopicMember(topic kernel.Scope, m *Member) {
 	})
 }
 
+// setTopicNotifications stores a member's notification settings for a topic.
 func (c roster) notifyInTopic(user wire.UserID, quiet, ignores bool, muting Muting) {
 	c.t.changeTopicSettings(c.scope, user, func(own *topicSettings) {
 		switch own.Muting = c.replaceMuting(user, own.Muting, muting); {

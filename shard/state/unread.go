@@ -7,8 +7,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Mention and exception rows below a read cursor are no longer needed. They are deleted when the cursor passes a
-// multiple of pruneEvery, at most pruneRows of each kind at a time.
+// The rows that index a member's mentions, and those that correct their unread count (exceptions), are no longer needed
+// below their read cursor. They are deleted when the cursor passes a multiple of pruneEvery, at most pruneRows of each
+// kind at a time.
 const (
 	pruneEvery = 64
 	pruneRows  = 64
@@ -82,8 +83,9 @@ func unreadCount(r kernel.Reader, c *conversation, m *Member, read wire.Seq) uin
 	return n
 }
 
-// countUnread computes (C(last) − C(p)) + (E(last) − E(p)) − R(p), with p raised to the retention floor.
-// unread_exception.go explains the terms.
+// countUnread counts a user's unread messages after the sequence number p, as (C(last) − C(p)) + (E(last) − E(p)) −
+// R(p). C is the conversation's running count of messages, E is the user's running sum of exceptions to it, and R
+// counts recalled messages: see unread_exception.go. Messages that retention has deleted are not counted.
 func countUnread(v kernel.Reader, c *conversation, user wire.UserID, p wire.Seq) uint64 {
 	p = max(p, c.head.floorSeq)
 	n, ok := c.head.journal.countAfter(user, p)
@@ -92,7 +94,7 @@ func countUnread(v kernel.Reader, c *conversation, user wire.UserID, p wire.Seq)
 		if p > c.head.floorSeq {
 			m := loadMessage(v, c.scope, p)
 			if m == nil {
-				return 0 // the message is missing but was not trimmed: report 0 rather than guess
+				return 0 // the message is missing although retention has not deleted it: report 0 rather than guess
 			}
 			before = m.Count
 		}
@@ -108,8 +110,8 @@ func countUnread(v kernel.Reader, c *conversation, user wire.UserID, p wire.Seq)
 	return uint64(max(n, 0))
 }
 
-// pruneRead deletes a member's mention rows up to the read cursor, and all but the last of their exception rows up to
-// it. E is never evaluated below a read cursor.
+// pruneRead deletes a member's mention rows and exception rows up to the read cursor. It keeps the last exception row,
+// which holds the running sum at the cursor. Earlier sums are never needed again.
 func pruneRead(t *txn, s kernel.Scope, user wire.UserID, read wire.Seq) {
 	for _, table := range [...]byte{tableMention, tableException} {
 		var keys [][]byte
@@ -128,9 +130,9 @@ func pruneRead(t *txn, s kernel.Scope, user wire.UserID, read wire.Seq) {
 	}
 }
 
-// countMessage updates the unread counts for a new message that does not fit into the journal. A message for all
-// members raises C, and adds an exception of −1 for its sender. A message for some members adds an exception of +1 for
-// each of them.
+// countMessage updates the unread counts for a new message that cannot be recorded in the conversation's [journal]. A
+// message for all members raises C, and adds an exception of −1 for its sender. A message for some members adds an
+// exception of +1 for each of them.
 func (c *conversation) countMessage(t *txn, m *Message) {
 	c.flushJournal(t)
 	if len(m.addressees()) == 0 {

@@ -8,13 +8,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// unreadBackfill is one step of a [kernel.Backfill]. For threads and topics from before format level 18, it writes the
-// data that apply maintains from that level on: the rows of tableUnreadThread, the bits of head.nested, and a
-// [threadRow] under a targeted last reply. Chat lists and their totals are then updated as after any other change.
+// unreadBackfill is one step of a [kernel.Backfill], a migration that visits existing rows in batches. From format
+// level 18, commands maintain the data for counting unread threads and topics. The backfill writes that data for older
+// threads and topics:
 //
-// It visits every thread, because a head does not record whether the conversation still has unindexed threads. It finds
-// them in tableAside, because tableThread lacks the threads whose replies are all targeted. Each row is handled
-// independently, so a step can end inside a thread of any size.
+//   - the rows of tableUnreadThread, each member's index of unread threads;
+//   - the bits of head.nested, which say whether a conversation has threads or topics;
+//   - a [threadRow] for a thread whose last reply is only for some members (targeted).
+//
+// Chat lists and their totals are then updated as after any other change.
+//
+// It visits every thread, because a conversation does not record whether it still has unindexed threads. It finds them
+// through the rows of their replies and followers in tableAside, because tableThread lacks the threads whose replies
+// are all targeted. Each row is handled independently, so a step can end inside a thread of any size.
 type unreadBackfill struct {
 	t    *txn
 	work int // the cost of the current row, in rows read
@@ -22,8 +28,8 @@ type unreadBackfill struct {
 	// The conversation that was visited last.
 	scope    kernel.Scope
 	c        *conversation // nil: skip this conversation
-	chat     listing       // c, or its community
-	reported bool
+	chat     listing       // the conversation that chat lists show: c, or its community if c is a topic
+	reported bool          // an update of the chat lists was already triggered
 
 	// The thread that was visited last.
 	thread    *followers
@@ -39,6 +45,7 @@ func (s *subjects) RowBackfills() map[byte]kernel.RowRepair {
 	return map[byte]kernel.RowRepair{tableAside: b.counted(b.visitMetadata), tableTopic: b.counted(b.visitTopic)}
 }
 
+// withCost adapts visit to a [kernel.RowRepair] that returns the cost of the row.
 func (b *unreadBackfill) counted(visit func(*storedRow)) kernel.RowRepair {
 	return b.t.scopedRepair(func(_ *txn, r *storedRow) int {
 		b.work = 0
@@ -47,17 +54,17 @@ func (b *unreadBackfill) counted(visit func(*storedRow)) kernel.RowRepair {
 	})
 }
 
-// backfillRestored schedules a backfill after a conversation's head is restored, because the backup may be of any
-// format level.
+// backfillRestored schedules a backfill after a conversation's head (its main row) is restored, because the backup may
+// be of any format level.
 func (t *txn) backfillRestored(s kernel.Scope) {
 	if memberScope(s) != s || countRows(t, s.Key(nil, tableTopic), 1) > 0 || countRows(t, s.Key(nil, tableAside), 1) > 0 {
 		t.BackfillSlot(s.Slot)
 	}
 }
 
-// open reports whether a conversation can be backfilled. It cannot while a restore has yet to write the head of its
-// community or of a topic, because the counts would be wrong. Restoring each of those heads schedules the backfill
-// again.
+// open makes a conversation the current one, and reports whether it can be backfilled. It cannot if a restore has not
+// yet written the head of its community or of one of the topics, because the counts would be wrong. Restoring each of
+// those heads schedules the backfill again.
 func (b *unreadBackfill) open(s kernel.Scope) bool {
 	if b.scope == s {
 		return b.c != nil
@@ -89,7 +96,7 @@ func (b *unreadBackfill) visitTopic(r *storedRow) {
 }
 
 func (b *unreadBackfill) visitMetadata(r *storedRow) {
-	const kindAt = 8 // after the message's sequence number
+	const kindAt = 8 // the index of the row's kind in the rest of its key, after the message's sequence number
 	if len(r.rest) <= kindAt || r.rest[kindAt] != asideReply && r.rest[kindAt] != asideFollower || !b.open(r.scope) {
 		return
 	}
@@ -133,9 +140,10 @@ func (b *unreadBackfill) visitFollower(user wire.UserID) {
 	}
 }
 
-// report triggers an update of the members' chat lists. The update runs after the Raft entry, so one call is enough.
+// updateChatLists triggers an update of the members' chat lists. The update runs after the Raft entry, so one call is
+// enough.
 func (b *unreadBackfill) report() {
-	if b.reported || b.chat.live(b.t.Stamp) != kernel.None { // reviving a retracted chat updates the lists anyway
+	if b.reported || b.chat.live(b.t.Stamp) != kernel.None { // if an import has deleted the conversation, undoing that import updates the lists anyway
 		return
 	}
 	b.reported, b.work = true, b.work+backfillReportWork

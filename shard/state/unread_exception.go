@@ -14,13 +14,14 @@ import (
 //
 //	(C(last) − C(p)) + (E(last) − E(p)) − R(p)
 //
-// C is the running count of messages that are unread for all members. Each message's row stores it (Message.Count), and
-// the head stores it for the retention floor.
+// C is the running count of messages that are unread for all members. Each message's row stores it (Message.Count). The
+// conversation's head row stores it for the floor, which is the last message that retention has deleted (trimmed).
 //
-// E is a user's running sum of exceptions to C: −1 for each of their own counted messages, and +1 for each message that
-// counts for them but is not part of C. Each row, keyed (conversation, user, sequence), stores the sum up to and
-// including that message. E(p) comes from the last row at or below p, with its steps up to p. The newest exceptions
-// have no row yet: they are in the head's [journal].
+// E is a user's running sum of exceptions to C. Each of their own messages in C adds −1. Each message that is unread
+// for them but is not part of C, such as a targeted one, adds +1. A row, keyed (conversation, user, sequence), stores
+// the sum up to and including that message. It can also list some of the user's following messages as steps: see
+// [exceptionRow]. E(p) comes from the last row at or below p, with its steps up to p. The newest exceptions have no row
+// yet: they are in the head's [journal].
 //
 // R(p) is the number of recalled messages after p that had counted for the user. If the policy lets a recall lower
 // unread counts, each such message has a row, keyed (conversation, sequence). The row records for whom the message
@@ -31,11 +32,11 @@ import (
 
 // exceptions caches the running sum of a user's unread exceptions.
 type exceptions struct {
-	known  bool
+	known  bool // sum has been loaded
 	sum    int64
-	bundle kernel.Bundle
-	last   wire.Seq // of the last exception
-	steps  int      // in the bundle
+	bundle kernel.Bundle // the user's newest row, to which steps can be appended until it is written
+	last   wire.Seq      // the message of the last exception
+	steps  int           // the number of steps in the bundle
 }
 
 // exceptionRow is the decoded E row:
@@ -86,7 +87,7 @@ func decodeException(b []byte) (exceptionRow, error) {
 	return row, nil
 }
 
-// after returns the sum at the given distance after the row's own sequence number.
+// sumAt returns the sum at the given distance after the row's own sequence number.
 func (r exceptionRow) after(distance uint64) int64 {
 	for i, step := range r.steps {
 		if step > distance {
@@ -104,7 +105,7 @@ func (c *conversation) exceptionsBetween(r kernel.Reader, user wire.UserID, afte
 }
 
 // exceptionSums returns E(last) and E(p) without the journal. p must not exceed last. One backward scan finds both if
-// few rows lie between them; otherwise it seeks again for p.
+// there are few rows between them; otherwise it seeks again for p.
 func exceptionSums(r kernel.Reader, s kernel.Scope, user wire.UserID, last, p wire.Seq) (atLast, atP int64) {
 	const few = 8
 	rows := 0
@@ -148,7 +149,8 @@ func (t *txn) addException(c *conversation, user wire.UserID, delta int64) {
 func (t *txn) writeException(c *conversation, user wire.UserID, seq wire.Seq, delta int64) {
 	s := c.scope
 	e := &t.member(s, user).exceptions
-	// Rows at or below the floor may be gone: a direct chat can be destroyed and opened again.
+	// Reload the cached sum if its last row is at or below the floor. That row may be gone, because a direct chat can
+	// be destroyed and opened again.
 	if !e.known || e.last <= c.head.floorSeq && !e.bundle.Open() {
 		*e = exceptions{known: true, sum: exceptionSum(t, s, user, seq)}
 	}

@@ -5,12 +5,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// NestedUnread counts what is unread in a conversation's threads and topics.
+// NestedUnread counts what is unread for a member in a conversation's threads and topics (sub-conversations).
 type NestedUnread struct {
 	Threads          uint64 `json:",omitempty"` // followed threads with unread replies, also in topics
-	MentionedThreads uint64 `json:",omitempty"`
+	MentionedThreads uint64 `json:",omitempty"` // those of Threads in which an unread reply mentions the member
 	Topics           uint64 `json:",omitempty"` // topics with unread messages other than replies
-	MentionedTopics  uint64 `json:",omitempty"`
+	MentionedTopics  uint64 `json:",omitempty"` // those of Topics in which an unread message mentions the member
 }
 
 func (n *NestedUnread) fields(f *fieldCodec) {
@@ -20,12 +20,13 @@ func (n *NestedUnread) fields(f *fieldCodec) {
 const (
 	// maxUnreadThreads caps a chat's count of unread threads.
 	maxUnreadThreads = 100
-	// nestedWork is the most threads and replies that are scanned for that count.
+	// maxNestedWork is the most threads and replies that are scanned for that count.
 	nestedWork = 2000
 )
 
-// addNested counts a member's unread threads and topics. A chat that stays absent from the list gets no counts, so that
-// the totals cover only the listed chats.
+// addNested sets s.Nested to a member's counts of unread threads and topics. s.Absent means that the chat is not shown
+// in the member's list. An unread thread in the conversation clears that flag. If the flag stays set, the topics are
+// not counted, so that the list's totals cover only the chats that it shows.
 func (s *Standing) addNested(to *recipient) {
 	var n nestedCounter
 	n.addThreads(to)
@@ -40,7 +41,7 @@ func (s *Standing) addNested(to *recipient) {
 type nestedCounter struct {
 	NestedUnread
 
-	work int
+	work int // the threads and replies scanned so far
 }
 
 func (n *nestedCounter) addTopic(r kernel.Reader, topic *conversation, member Member) {
@@ -91,10 +92,10 @@ func (n *nestedCounter) anyReply(to *recipient, root wire.Seq, in SeqRange, want
 	return false
 }
 
-// liveTopics returns a community's live topics. It works with any reader; a [messageCache] loads them once for all
-// members.
+// liveTopics returns the topics of a community, except those that are deleted or not restored yet. It works with any
+// reader. If r is a [messageCache], the topics are loaded only once for all members.
 func (c *conversation) liveTopics(r kernel.Reader) (all []*conversation) {
-	if t, ok := r.(*txn); ok { // their heads may have unwritten changes
+	if t, ok := r.(*txn); ok { // use the transaction's cached topics, which may have unwritten changes
 		return c.topics(t)
 	}
 	cache, caches := r.(*messageCache)

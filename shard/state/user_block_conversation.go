@@ -83,11 +83,12 @@ func loadBlockRow(r kernel.Reader, key []byte) blockRow {
 	return row
 }
 
-// applyBlock records a user's block or unblock in the conversation's slot. It reports whether it stored the change.
+// applyBlock copies a user's block or unblock into the conversation's slot, when the outbox delivers it there. It
+// reports whether it stored the change.
 func applyBlock(t *txn, o *kernel.OutboxRow) bool {
 	s := conversationScope(o.App, o.Conversation)
 	if c := t.conversation(s); c != nil && c.head.flags&headGone != 0 && !c.isRetracted(t) {
-		return false // nobody can be added to it any more
+		return false // the conversation is deleted for good, so nobody can be added to it any more
 	}
 	key := s.Name(nil, tableBlocked, string(o.User))
 	if o.Version <= t.blockRow(key).Version {

@@ -14,8 +14,8 @@ type ChangeFeed uint8
 // The change feeds.
 const (
 	FeedProfile ChangeFeed = 1 // profile, presence or contacts
-	FeedChats   ChangeFeed = 2 // the chat named by the entry's Conversation; if that is empty, all chats
-	FeedEnd     ChangeFeed = 3
+	FeedChats   ChangeFeed = 2 // the chat list: the chat in the entry's Conversation has changed, or all chats if that is empty
+	FeedEnd     ChangeFeed = 3 // one more than the last feed
 )
 
 // feedData encodes the fields of a change feed's entry that are sent between nodes.
@@ -34,12 +34,12 @@ func (d feedData) fields(f *fieldCodec) {
 	}
 }
 
-// nextChange returns the number of a feed's next change. Numbering starts at the current time, so it does not go back
-// when rows are erased.
+// nextChange returns the number of a feed's next change. A feed's first number is the current time in milliseconds, so
+// the numbers do not go back if the user is erased and the feed starts again.
 func nextChange(t *txn, last uint64) uint64 { return cmp.Or(last, t.Monotonic()) + 1 }
 
-// notifyFeed increments a feed's counter and publishes the entry. The entry's offset includes the offsets that the slot
-// has skipped after an accepted loss.
+// notifyFeed increments a feed's counter and publishes the entry. The entry's offset is the counter plus the offsets
+// that the slot has skipped after a data loss (see accept_loss_offsets.go).
 func notifyFeed(t *txn, s kernel.Scope, feed ChangeFeed, count *uint64, e *Entry) {
 	if *count = nextChange(t, *count); t.report != nil {
 		e.Kind, e.Offset, e.Stamp = EntryPulse, startOffsetOf(t, s.Slot)+wire.Offset(*count), t.Stamp
@@ -48,7 +48,7 @@ func notifyFeed(t *txn, s kernel.Scope, feed ChangeFeed, count *uint64, e *Entry
 	}
 }
 
-// feedPosition is where a change feed ends.
+// feedPosition returns where a change feed ends. k.Pulse selects the feed.
 func feedPosition(r kernel.Reader, k LogKey) Position {
 	s := k.scope()
 	last := startOffsetOf(r, s.Slot)

@@ -8,7 +8,7 @@ import (
 
 // Bond is a user's view of their relationship with another user. It does not reveal whether the other user blocks them.
 type Bond struct {
-	Tie
+	Tie                    // the user's own friendship, block and request toward the other user
 	Reverse bool           `json:",omitempty"` // the user is in the other's friend list
 	Asked   *FriendRequest `json:",omitempty"` // the other's pending request
 }
@@ -18,13 +18,14 @@ func (b *Bond) fields(f *fieldCodec) {
 	nullableField(f, &b.Asked)
 }
 
-// Contact is the copy of a relationship in the user's slot, with the user's private notes about the other user.
+// Contact is the copy of a relationship in the user's slot, with the user's private notes about the other user. The
+// original is a [relationship].
 type Contact struct {
-	User    wire.UserID // the other; in the key
-	Version uint64
+	User    wire.UserID // the other user; stored in the row's key
+	Version uint64      // the version of the relationship, to detect outdated updates
 	Bond
-	Remark     string     `json:",omitempty"`
-	Labels     []uint32   `json:",omitempty"`
+	Remark     string     `json:",omitempty"` // the user's private name for the other user
+	Labels     []uint32   `json:",omitempty"` // the friend lists that contain the other user: see [Label]
 	Properties []Property `json:",omitempty"`
 }
 
@@ -50,8 +51,8 @@ type Relation uint64
 const (
 	RelationFriend Relation = 1 << iota
 	RelationBlocked
-	RelationSent
-	RelationReceived
+	RelationSent     // the user has sent a friend request
+	RelationReceived // the user has received a friend request
 )
 
 // Relation returns the relationship as a bit set.
@@ -94,6 +95,8 @@ func remarkChanged(t *txn, s kernel.Scope, other wire.UserID) {
 	}
 }
 
+// writeContact stores a contact. If notify is set, it appends an entry to the user's log and returns its offset. That
+// entry holds the [Relation] in its field Login.
 func writeContact(t *txn, u *user, c *Contact, notify bool) (offset wire.Offset) {
 	t.Put(listKey(u.scope, listContact, c.User), encodeRow(c))
 	changeProfile(t, u.scope, func(*Card) {}) // the change may affect who can see the user's presence

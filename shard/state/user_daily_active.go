@@ -10,8 +10,8 @@ import (
 // ActiveDays is the number of UTC days for which active users are counted, including today.
 const ActiveDays = 31
 
-// activeUsers counts the users of one app and slot who signed in on each of the last days. It
-// names nobody: [Devices.ActiveAt] keeps a user from being counted twice.
+// activeUsers counts the users of one app and slot who signed in on each of the last days. It stores no user ids.
+// Instead, each user's [Devices.ActiveAt] keeps them from being counted twice on one day.
 type activeUsers struct {
 	Day    int64    // the day of Counts[0], in days since 1970
 	Counts []uint32 // newest day first; at most ActiveDays
@@ -22,7 +22,7 @@ func (a *activeUsers) fields(f *fieldCodec) {
 	listField(f, &a.Counts)
 }
 
-// on returns the count of a day.
+// countOn returns the count of a day.
 func (a *activeUsers) on(day int64) uint32 {
 	if age := a.Day - day; age >= 0 && age < int64(len(a.Counts)) {
 		return a.Counts[age]
@@ -65,8 +65,8 @@ func (u *user) countActive(t *txn, d *Devices) {
 	t.Put(key, encodeRow(&row))
 }
 
-// ActiveUsers returns how many of an app's users in this shard signed in on the UTC day of a time,
-// and on each day before it. It skips the slots that have no rows.
+// ActiveUsers returns how many of an app's users in this shard signed in on each of the last ActiveDays UTC days.
+// counts[0] is the day that contains millis, counts[1] is the day before, and so on.
 func (s *State) ActiveUsers(app wire.AppID, millis int64) (counts [ActiveDays]int64, _ error) {
 	v, err := s.View()
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 // renaming or deleting a label changes no other row.
 type Label struct {
 	Number  uint32
-	Friends bool
+	Friends bool // true: a friend list; false: a chat folder
 	Name    string
 }
 
@@ -52,7 +52,8 @@ func (l *Labels) Names(numbers []uint32) (names []string) {
 	return names
 }
 
-// with returns numbers with one number added or removed. It also drops the numbers of deleted labels.
+// withLabel returns a copy of numbers in which the label number is added, or removed if include is false. It also drops
+// the numbers of deleted labels.
 func (l *Labels) with(numbers []uint32, number uint32, in bool) (kept []uint32) {
 	for _, one := range l.All {
 		if one.Number == number && in || one.Number != number && slices.Contains(numbers, one.Number) {
@@ -69,7 +70,7 @@ const maxLabels = 100
 // refused.
 type ChangeLabel struct {
 	User            wire.UserID
-	Friends         bool
+	Friends         bool // true: the label is a friend list; false: a chat folder
 	Name, Rename    string
 	Create, Destroy bool
 	Add, Remove     []wire.UserID // user ids for a friend list, conversation ids for a folder
@@ -152,7 +153,7 @@ func (c *ChangeLabel) relabel(t *txn, subject wire.UserID, change func([]uint32)
 	return nil
 }
 
-// The values of Tag in an [EntrySettingsChanged].
+// The values of Tag in an [EntrySettingsChanged]. They name which of the user's settings has changed.
 const (
 	OwnFolders      = "folders"
 	OwnFriendLists  = "lists"

@@ -10,7 +10,7 @@ import (
 
 // relationship holds the friendship, friend requests and blocks between two users. It is stored in the slot of their
 // direct chat, even if that chat does not exist. So one command updates both sides, and a block applies from the next
-// message on. Each user's own slot gets a copy through the outbox.
+// message on. Each user's own slot gets a copy later, through the outbox that delivers changes to other slots.
 type relationship struct{ Sides [2]relationshipSide }
 
 // relationshipSide is one user's half of a relationship.
@@ -22,17 +22,17 @@ type relationshipSide struct {
 // Tie is one direction of a relationship: a user's friendship, block and pending request toward the other user.
 type Tie struct {
 	Friend bool           `json:",omitempty"` // the other is in the user's friend list
-	Since  int64          `json:",omitempty"` // milliseconds since 1970
-	Source string         `json:",omitempty"`
-	Blocks bool           `json:",omitempty"`
-	Asks   *FriendRequest `json:",omitempty"`
+	Since  int64          `json:",omitempty"` // when the friendship began, in milliseconds since 1970
+	Source string         `json:",omitempty"` // where the friend was found; free text from the client
+	Blocks bool           `json:",omitempty"` // the user blocks the other
+	Asks   *FriendRequest `json:",omitempty"` // the user's pending request to the other
 }
 
 // FriendRequest is a pending friend request.
 type FriendRequest struct {
 	Text, Source string
-	Asked        int64 // milliseconds since 1970
-	OneWay       bool
+	Asked        int64 // when it was sent, in milliseconds since 1970
+	OneWay       bool  // accepting it adds only the recipient to the sender's friend list, and not the reverse
 }
 
 func (r *FriendRequest) fields(f *fieldCodec) { f.values(&r.Text, &r.Source, &r.Asked, &r.OneWay) }
@@ -77,7 +77,7 @@ const (
 	DeedAsk Deed = iota
 	DeedAccept
 	DeedRefuse
-	DeedPart // also withdraws a pending request
+	DeedPart // unfriend; also withdraws a pending request
 	DeedBlock
 	DeedUnblock
 	deedEnd
@@ -89,9 +89,9 @@ const (
 type Relate struct {
 	User, Other  wire.UserID
 	Deed         Deed
-	OneWay       bool
+	OneWay       bool // change only one of the two friend lists
 	Text, Source string
-	Befriend     Befriend // for DeedAsk: the other user's setting, which the node has read beforehand
+	Befriend     Befriend // for DeedAsk: how the other user handles friend requests, which the node has read beforehand
 }
 
 func (*Relate) Kind() kernel.Kind         { return kindRelate }
@@ -134,7 +134,8 @@ func (c *Relate) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// recordEvents records people events for the changes on both sides, starting with the acting user.
+// recordEvents records events for the app's webhook (see package peopleevent) about the changes on both sides, starting
+// with the acting user.
 func (c *Relate) recordEvents(t *txn, before, after *relationship) {
 	for _, user := range [...]wire.UserID{c.User, c.Other} {
 		was, _ := before.sides(user)

@@ -8,18 +8,20 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A user's inbox records in which order the logs of their chats have grown, so that one number is a
-// position in all of them. It holds no messages. Only users who have opened a message stream have one.
+// A user's inbox records in which order the logs of their chats have grown, so that one number is a position in all of
+// those logs. It holds no messages. It serves message streams, which deliver the new messages of all of a user's chats
+// to a client. Only users who have opened such a stream have an inbox.
 //
-// Each stored chat update appends the range of offsets that it covers, in about 50 bytes without a text
-// or a time. The newest maxInboxEntries stay, whatever their age, until the user is erased.
+// Each update of a chat in the user's list appends one entry: the range of log offsets that the update covers. An entry
+// takes about 50 bytes, and has no text or time. The newest maxInboxEntries stay, whatever their age, until the user is
+// erased.
 const (
 	maxInboxEntries = 100_000
 	inboxPage       = 200
 )
 
-// LogRange is the entries (After, Upto] of a conversation's log. In an inbox, an Upto of 0 says that
-// the user has left the conversation.
+// LogRange names the entries (After, Upto] of a conversation's log. In an inbox, an Upto of 0 says that the user has
+// left the conversation.
 type LogRange struct {
 	Conversation wire.ConversationID
 	After, Upto  wire.Offset
@@ -31,7 +33,7 @@ func (d *chatList) inboxKey(number uint64) []byte {
 	return binary.BigEndian.AppendUint64(listKey(d.scope, listInbox, ""), number)
 }
 
-// appendToInbox reports whether the user has an inbox.
+// appendToInbox appends a range to the user's inbox. It returns false, and does nothing, if the user has no inbox.
 func (d *chatList) appendToInbox(t *txn, r LogRange) bool {
 	if d.Inbox == 0 {
 		return false
@@ -73,10 +75,11 @@ func (d *chatList) readInbox(r kernel.Reader, from uint64) InboxPage {
 }
 
 // AdvanceInbox creates a user's inbox if needed, and records that some of their chats have grown up to an offset. Large
-// groups never write to their members' inboxes, so a message stream issues this command when its cursor gets long.
+// groups never write to their members' inboxes, so a message stream keeps an offset for each of them in its cursor. The
+// stream issues this command when that cursor gets long.
 type AdvanceInbox struct {
 	User  wire.UserID
-	Chats []LogRange // without After
+	Chats []LogRange // only Conversation and Upto are set
 }
 
 func (*AdvanceInbox) Kind() kernel.Kind         { return kindAdvanceInbox }

@@ -8,11 +8,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// maxUserEntries is how many entries a user log keeps. A device that has missed more must resync from the user's
-// current state.
+// maxUserEntries is how many entries a user log keeps. That log reports a user's own events to their devices, such as
+// joining a conversation. A device that has missed more entries must resync from the user's current state.
 const maxUserEntries = 10_000
 
-// user is a user's head row, loaded for one command. Code that changes the head must call write afterwards.
+// user is a user's head (their main row), loaded for one command. Code that changes the head must call [user.write]
+// afterwards.
 type user struct {
 	scope kernel.Scope
 	id    wire.UserID
@@ -85,19 +86,19 @@ const userHeadVersion = 4
 //
 // Version 3 also appends the gaps of the user log, and version 4 the details of a ban.
 type userHead struct {
-	Last       wire.Offset // of the user log
-	Floor      wire.Offset // entries up to here were trimmed
+	Last       wire.Offset // the last offset of the user log
+	Floor      wire.Offset // the entries up to here were deleted
 	ValidAfter int64       // milliseconds: session tokens issued before this time are invalid
 	Logins     uint64      // the last login number assigned
-	Wills      uint64      // wills fired; the version of the last one's outbox row
-	Blocks     uint64      // conversations blocked now
+	Wills      uint64      // how many wills (see [Will]) were sent; also the version of the last one's outbox row
+	Blocks     uint64      // how many conversations the user blocks now
 	Banned     bool        // see [userHead.bannedAt]
-	Gaps       gaps        // of the user log
+	Gaps       gaps        // the ranges of offsets that the user log has skipped after a data loss or a restore
 	Ban        UserBan
 }
 
-// skip makes the user log skip some offsets. It advances the login and will counters by the same amount, because other
-// nodes and slots compare them to find the newer one.
+// skip makes the user log skip some offsets, which lost data may have used. It advances Logins and Wills by the same
+// amount. Other nodes and slots compare those numbers to find the newer login or will, so they must not repeat either.
 func (h *userHead) skip(by wire.Offset) {
 	h.Gaps.skip(&h.Last, by)
 	h.Logins += uint64(by)
@@ -161,8 +162,8 @@ func decodeUserHead(b []byte) (userHead, error) {
 
 // UserInfo is a user's head and blocked conversations.
 type UserInfo struct {
-	Last       wire.Offset // of the user log
-	Floor      wire.Offset // entries up to here were trimmed
+	Last       wire.Offset // the last offset of the user log
+	Floor      wire.Offset // the entries up to here were deleted
 	ValidAfter int64       // milliseconds: session tokens issued before this time are invalid
 	Blocked    []wire.ConversationID
 	Banned     bool // the app has banned the user from signing in

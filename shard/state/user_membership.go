@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// applyMembership records a join or a leave in the user's slot. It reports false for a duplicate or outdated outbox
-// row.
+// applyMembership records a join or a leave in the user's slot, when the outbox delivers it from the conversation's
+// slot. It reports false for a duplicate or outdated outbox row.
 func applyMembership(t *txn, o *kernel.OutboxRow) bool {
 	u := t.user(o.App, o.User)
 	key := u.scope.Name(nil, tableMembership, string(o.Conversation))
@@ -55,14 +55,14 @@ func (u *user) membershipOrderKey(entry wire.Offset, id wire.ConversationID) []b
 // decides access.
 type Membership struct {
 	Conversation wire.ConversationID
-	JoinedOffset wire.Offset // of the conversation's log
+	JoinedOffset wire.Offset // the offset of the join in the conversation's log
 	Joined       int64       // milliseconds since 1970
 	By           wire.UserID // who added the user; empty: the app
 	Entry        wire.Offset // the user log offset that recorded the join; it orders the list
 }
 
-// UserConversations returns a page of a user's conversations, newest membership first. Unless before is 0, it returns
-// only memberships whose Entry is less than before. more reports whether another page follows.
+// UserConversations returns a page of a user's conversations, newest membership first. Unless beforeEntry is 0, it
+// returns only memberships whose Entry is less than beforeEntry. The result more reports whether there is another page.
 func (s *Queries) UserConversations(app wire.AppID, id wire.UserID, before wire.Offset, limit int) (page []Membership, more bool, err error) {
 	v, err := s.View()
 	if err != nil {
@@ -100,7 +100,7 @@ func (s *Queries) UserConversations(app wire.AppID, id wire.UserID, before wire.
 }
 
 // A membershipRow is the copy of a membership in the user's slot. It never decides access: the conversation's own
-// member row does. A row with Present unset is a tombstone, kept for its version.
+// member row does. A row with Present unset is a tombstone, whose version lets outdated outbox rows be ignored.
 //
 //	| version 1 | membership version | present | joined offset | joined at | by | entry |
 type membershipRow struct {

@@ -15,9 +15,9 @@ type Move uint8
 
 // The presence changes.
 const (
-	MoveCame    Move = iota
-	MoveWent         // the user's last session has ended
-	MoveGoodbye      // the user has signed out of a session
+	MoveCame    Move = iota // the user has come online
+	MoveWent                // the user's last session has ended
+	MoveGoodbye             // the user has signed out of a session
 	moveEnd
 )
 

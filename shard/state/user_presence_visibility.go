@@ -4,17 +4,18 @@ import "github.com/quorate/quorate/wire"
 
 // Person is a user as one reader may see them.
 type Person struct {
-	User wire.UserID
-	Card
+	User    wire.UserID
+	Card         // their profile
 	Private bool `json:",omitempty"` // the reader may not see their presence
 	Online  bool `json:",omitempty"`
 	Erased  bool `json:",omitempty"` // the user was erased, and the id has not been reused
-	// NextPulse is one more than the last offset of their [FeedProfile]. An older node leaves it 0.
+	// NextPulse is one more than the last offset of the feed that reports changes to their profile ([FeedProfile]). An
+	// older node leaves it 0.
 	NextPulse wire.Offset `json:",omitempty"`
 }
 
-// Persons returns users of the shard as a reader may see them. The empty reader is the app. widest is the app's setting
-// for the widest audience that may see presence.
+// Persons returns users of the shard as a reader may see them. The empty reader is the app. maxAudience is the app's
+// setting for who may see presence at most; each user can restrict it further.
 func (s People) Persons(app wire.AppID, reader wire.UserID, users []wire.UserID, widest Audience) ([]Person, error) {
 	v, err := s.View()
 	if err != nil {

@@ -33,8 +33,8 @@ const (
 
 // Card is a user's profile, last-seen time and status.
 type Card struct {
-	Pulse uint64 // counts the changes in [FeedProfile]
-	Face
+	Pulse      uint64     // numbers the changes that the user's [FeedProfile] reports
+	Face                  // the name and avatar
 	Properties []Property `json:",omitempty"`
 	Befriend   Befriend   `json:",omitempty"`
 	Audience   Audience   `json:",omitempty"`
@@ -46,9 +46,10 @@ type Card struct {
 	Goodbye int64  `json:"-"`          // when they last signed out of a session
 	Status  string `json:",omitempty"`
 
-	StatusLasts bool `json:",omitempty"` // see [SetStatus.Lasting]
+	StatusLasts bool `json:",omitempty"` // Status is kept when they go offline: see [SetStatus.Lasting]
 }
 
+// isExtended reports whether the row needs the newer encoding, which has StatusLasts.
 func (c *Card) isExtended() bool { return c.StatusLasts }
 
 func (c *Card) fields(f *fieldCodec) {
@@ -78,6 +79,7 @@ func changeProfile(t *txn, s kernel.Scope, update func(*Card)) {
 	t.Put(s.Key(nil, tableCard), encodeRow(&c))
 }
 
+// maxProfileProperties limits the total size of a profile's properties, in bytes.
 const maxProfileProperties = 4 << 10
 
 // SetProfile changes a user's profile.

@@ -35,7 +35,7 @@ func (c *SetStatus) apply(t *txn, h *kernel.Header) kernel.Result {
 	case len(c.Status) > MaxPersonName:
 		return kernel.Refuse(kernel.Limit, "the status is too long")
 	case !c.Lasting:
-		MoveCame.apply(t, t.Scope) // the leader may not have marked the user online yet; it reverts this if they are offline
+		MoveCame.apply(t, t.Scope) // mark the user online, in case the leader has not done so yet; the leader reverts this if they are offline
 	case isErased(t, t.Scope): // writing a profile would bring the id back into use
 		return kernel.Refuse(kernel.NotFound, "the user was erased")
 	}
@@ -44,7 +44,7 @@ func (c *SetStatus) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Timestamp: t.Stamp}
 }
 
-// endStatus removes a status that belongs to the user's sessions.
+// endStatus clears the status when the user goes online or offline, unless the status is a lasting one.
 func (c *Card) endStatus() {
 	if !c.StatusLasts {
 		c.Status = ""
