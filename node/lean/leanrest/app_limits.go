@@ -14,13 +14,14 @@ import (
 // codeAppQuota is LeanCloud's "Quota exceeded".
 const codeAppQuota = 140
 
-// checkLimits applies the limits that a user has across all protocols, and the app's storage quota.
+// checkLimits charges the request to its user's rate limits, which all protocols share, and checks the app's storage
+// quota. It records the charged user in q.limitedUser.
 func (q *request) checkLimits() (err error) {
 	limits := frontend.LimitsOf(q.host, q.app.ID)
 	if limits == nil {
 		return nil
 	}
-	use := frontend.Use{Class: ratelimit.Writes, Amount: 1, Stores: q.route.stores()}
+	use := frontend.Use{Class: ratelimit.Writes, Amount: 1, Stores: q.route.addsData()}
 	switch {
 	case q.route.method == get:
 		use.Class = ratelimit.Reads
@@ -32,11 +33,11 @@ func (q *request) checkLimits() (err error) {
 		if err != nil {
 			return err
 		}
-		if q.limited = anonymous(q.http); account != nil {
-			q.limited = wire.UserID(account.ID)
+		if q.limitedUser = anonymousID(q.http); account != nil {
+			q.limitedUser = wire.UserID(account.ID)
 		}
-		if q.limited != unknownClient { // all clients with an unknown address share this ID, so one of them could lock out the rest
-			use.User = q.limited
+		if q.limitedUser != unknownClient { // all clients with an unknown address share this ID, so one of them could lock out the rest
+			use.User = q.limitedUser
 		}
 	}
 	return limitFailure(limits.Take(q.ctx(), use), codeTooMany)
@@ -44,26 +45,29 @@ func (q *request) checkLimits() (err error) {
 
 // refundConversation refunds the charge for creating a conversation that turned out to exist already.
 func (q *request) refundConversation() {
-	if limits := frontend.LimitsOf(q.host, q.app.ID); limits != nil && q.limited != unknownClient {
-		limits.Refund(frontend.Use{User: q.limited, Class: ratelimit.Conversations, Amount: 1})
+	if limits := frontend.LimitsOf(q.host, q.app.ID); limits != nil && q.limitedUser != unknownClient {
+		limits.Refund(frontend.Use{User: q.limitedUser, Class: ratelimit.Conversations, Amount: 1})
 	}
 }
 
 // unknownClient is the ID shared by all clients that have no account and no known address.
 const unknownClient wire.UserID = "\x00"
 
-// anonymous returns the ID under which a client without an account is rate limited. It cannot collide with a user's ID.
-func anonymous(r *http.Request) wire.UserID { return unknownClient + wire.UserID(clientAddress(r)) }
+// anonymousID returns the ID under which a client without an account is rate limited. It cannot collide with a user's
+// ID.
+func anonymousID(r *http.Request) wire.UserID { return unknownClient + wire.UserID(clientAddress(r)) }
 
+// createsConversation reports whether a route is charged as the creation of a conversation. That applies to every POST
+// that an app can open to its clients (needOpen).
 func (r *route) createsConversation() bool { return r.method == post && r.need == needOpen }
 
-// stores reports whether a route adds a message, a conversation, an object or a file.
-func (r *route) stores() bool {
+// addsData reports whether a route adds a message, a conversation, an object or a file.
+func (r *route) addsData() bool {
 	if r.method != post {
 		return false
 	}
 	if r.family != familyNone {
-		return !strings.HasSuffix(r.path, "/patch/message") // this route also recalls messages
+		return !strings.HasSuffix(r.path, "/patch/message") // that route also recalls messages, which must work when the quota is used up
 	}
 	return r.createsConversation() || r.path == "/1.1/fileTokens" || strings.HasPrefix(r.path, "/1.1/files") || strings.HasPrefix(r.path, "/1.1/classes/")
 }

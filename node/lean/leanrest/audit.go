@@ -29,19 +29,21 @@ var targetParameters = [][2]string{
 	{"from_peer", "as"},
 }
 
-// beginAudit records a request that has an operator key or a master key, before it runs.
+// beginAudit records a request in the audit log before the request runs. It returns nil unless the request has an
+// operator key or a master key.
 func (q *request) beginAudit() *audit.Entry {
-	if q.role != leansign.Master || q.route.path == "/1.1/batch" || q.route.path == "/1.1/cloudQuery" { // their subrequests are recorded instead
+	if q.role != leansign.Master || q.route.path == "/1.1/batch" || q.route.path == "/1.1/cloudQuery" { // each subrequest of these two routes is recorded instead
 		return nil
 	}
 	r := q.auditRequest()
 	isSend := q.route.method == post && q.route.family == familyMessages && q.route.response != "nothing"
-	if r.Effect != audit.Reads && (!isSend || q.actor.Kind == audit.Operator) { // sends from a back end share one entry, so that they need not wait for the audit log
+	if r.Effect != audit.Reads && (!isSend || q.actor.Kind == audit.Operator) { // a back end's sends get no target, so they share one entry and need not wait for the audit log
 		r.Target = q.auditTarget()
 	}
 	return q.handler.audit.Begin(&r)
 }
 
+// endAudit records the HTTP status of a finished request in the entry from beginAudit.
 func (q *request) endAudit(entry *audit.Entry, err error) {
 	status := http.StatusOK
 	if entry != nil && err != nil {
@@ -72,6 +74,7 @@ func (q *request) auditRequest() audit.Request {
 	return r
 }
 
+// auditTarget returns the ids of the objects, conversations, messages and users that the request acts on.
 func (q *request) auditTarget() (t audit.Target) {
 	path, idName := q.route.path, "id"
 	messaging := strings.Contains(path, "/rtm/")
@@ -87,12 +90,12 @@ func (q *request) auditTarget() (t audit.Target) {
 	if q.exporting() {
 		t = t.With("export", exportSecrets)
 	}
-	if !messaging { // outside the messaging API, the body's fields are the app's own columns
+	if !messaging { // outside the messaging API, the body holds the app's own data, which is not logged
 		return t
 	}
 	for _, p := range targetParameters {
 		inBody := audit.Member(q.body, p[0])
-		if value := q.query.Get(p[0]); value != strings.Trim(string(inBody), `"`) { // the query of a GET or DELETE includes the body's fields: record them only once
+		if value := q.query.Get(p[0]); value != strings.Trim(string(inBody), `"`) { // q.query of a GET or DELETE also holds the body's fields, so avoid recording a value twice
 			t = t.With(p[1], value)
 		}
 		t = t.With(p[1], q.http.PathValue(p[0])).WithJSON(p[1], inBody)

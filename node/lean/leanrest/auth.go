@@ -69,8 +69,9 @@ func (h *handler) admit(r *http.Request, rt route) (*request, error) {
 
 // checkRoute applies the route's requirements other than the key.
 //
-// The session is checked before unsupported query parameters are refused. "leancloud fetch" samples every class with an
-// order parameter, and must be able to see that it has no access to a class at all.
+// The order of the checks matters: a missing session is reported before an unsupported query parameter. The export
+// command "leancloud fetch" queries every class with the parameter "order". For a class that it cannot access at all,
+// it must get the access error.
 func (q *request) checkRoute() (err error) {
 	if q.actor.ReadOnly {
 		if err := q.checkReadOnlyQuery(); err != nil {
@@ -137,22 +138,24 @@ func (q *request) identifyByAppKey() error {
 	return nil
 }
 
-// tryKeys calls frontend.TryKeys for the request's app. If that loads newer keys, the request keeps them.
+// tryKeys calls try with the app's keys. If they are refused, [frontend.TryKeys] may fetch the app's latest keys and
+// try again. The request then keeps the updated app.
 func (q *request) tryKeys(credential string, try func(auth.Keys) error) error {
 	app, err := frontend.TryKeys(q.ctx(), q.host, q.app, credential, try)
 	q.app = app
 	return err
 }
 
-// highestRole returns the highest role that any of the app's keys grants. For a master key it also returns the audit
-// actor.
-func highestRole(keys auth.Keys, age time.Duration, role func(leansign.Keys) leansign.Role) (leansign.Role, audit.Actor) {
+// highestRole calls roleFor with each of the app's keys, and returns the highest role that results. If that is the
+// master role, it also returns the actor that identifies the matching key in the audit log. The parameter age is the
+// maximum age of a signature made with a master key.
+func highestRole(keys auth.Keys, age time.Duration, roleFor func(leansign.Keys) leansign.Role) (leansign.Role, audit.Actor) {
 	best := leansign.Nobody
 	for _, key := range append([]string{keys.Key}, keys.OlderKeys...) {
-		best = max(best, role(leansign.Keys{Key: key}))
+		best = max(best, roleFor(leansign.Keys{Key: key}))
 	}
 	for _, master := range keys.MasterKeys() {
-		if best = max(best, role(leansign.Keys{MasterKey: master, SignAge: age})); best == leansign.Master {
+		if best = max(best, roleFor(leansign.Keys{MasterKey: master, SignAge: age})); best == leansign.Master {
 			return best, audit.MasterActor(cluster.Secret(master).ID())
 		}
 	}

@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/node/budget"
 )
 
-// batch runs several requests in order. Each runs as if it had been sent alone, with the batch's keys.
+// batch serves /1.1/batch, which runs several subrequests in order. Each runs as if it had been sent alone, with the
+// authentication headers of the batch.
 func batch(q *request) (any, error) {
 	requests, err := readSubrequests(q)
 	if err != nil {

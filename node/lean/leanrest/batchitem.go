@@ -34,7 +34,7 @@ type subrequest struct {
 
 // readSubrequests parses the subrequests in the body of a batch.
 func readSubrequests(q *request) ([]subrequest, error) {
-	list := member(q.body, "requests")
+	list := jsonField(q.body, "requests")
 	if !startsWith(list, '[') {
 		return nil, cmp.Or(decode(nullIfEmpty(list), new([]subrequest), "requests"), error(badRequest(codeMissing, "requests is missing")))
 	}
@@ -77,9 +77,9 @@ func parseSubrequest(text json.RawMessage) (b subrequest, err error) {
 	return b, err
 }
 
-// member returns the named member of a JSON object, or nil. Like package json, it ignores case and takes the last
-// match.
-func member(object []byte, name string) (found json.RawMessage) {
+// jsonField returns the value of the named field of a JSON object, or nil. Like package json, it ignores case and takes
+// the last match.
+func jsonField(object []byte, name string) (found json.RawMessage) {
 	for key, value := range jsontext.Members(object) {
 		if bytes.EqualFold(key, []byte(name)) {
 			found = value
@@ -105,7 +105,7 @@ func checkObject(value []byte, name string) error {
 	return decode(nullIfEmpty(value), new(struct{}), name)
 }
 
-// request builds the HTTP request for b. It shares the headers of the batch.
+// request builds the HTTP request for b. The new request shares the headers of q, the batch that contains b.
 func (b *subrequest) request(q *request) (*http.Request, error) {
 	if err := b.checkSize(); err != nil {
 		return nil, err
@@ -123,9 +123,9 @@ func (b *subrequest) request(q *request) (*http.Request, error) {
 	return r, nil
 }
 
-// query merges b's params into the query from its path, and returns the encoded result.
-func (b *subrequest) query(ofPath string) (string, error) {
-	query, err := url.ParseQuery(ofPath)
+// query merges b.Params into pathQuery, which is the query string of b.Path. It returns the encoded result.
+func (b *subrequest) query(pathQuery string) (string, error) {
+	query, err := url.ParseQuery(pathQuery)
 	if err != nil {
 		return "", badRequest(codeOther, "the parameters in the path are not escaped as they must be: %v", err)
 	}
@@ -169,7 +169,8 @@ func isBatch(path string) bool {
 // form.
 func isDotSegment(part string) bool { return part == "." || part == ".." }
 
-// target is the class and the object that a request is about. Either may be empty.
+// target is the stored object that a request is about: its class (LeanCloud's term for a table) and its id. Either may
+// be empty.
 type target struct{ class, id string }
 
 func targetOf(path string) target {
@@ -191,8 +192,9 @@ func targetOf(path string) target {
 // isAppClass reports whether the app defined the class. The names of system classes begin with an underscore.
 func (t target) isAppClass() bool { return t.class != "" && t.class[0] != '_' }
 
-// credit returns the work that a subrequest may do without drawing on the batch's shared budget. It covers reading,
-// saving or deleting one ordinary object. Searches and sign-ups get no credit.
+// credit returns how much work a subrequest may do for free. Further work is charged to the budget that the whole batch
+// shares (see package budget). The credit is enough to read, save or delete one ordinary object. Searches and sign-ups
+// get no credit.
 func (b *subrequest) credit(t target) int64 {
 	switch {
 	case t.class == "", strings.HasPrefix(t.class, "_Conversation"), t.id == "" && (b.Method != post || t.class == classes.UserClass):
@@ -204,9 +206,9 @@ func (b *subrequest) credit(t target) int64 {
 	}
 }
 
-// independent reports whether a subrequest may run concurrently with subrequests for other objects. It must not read
-// another object. Its cost must also be bounded by its size, or concurrent subrequests could overspend the budget
-// together.
+// independent reports whether a subrequest may run concurrently with subrequests for other objects. Two conditions must
+// hold. The subrequest must not read another object. And its cost must be bounded by its size, because concurrent
+// subrequests could otherwise overspend the budget together.
 func (b *subrequest) independent(t target, u *url.URL) bool {
 	if query := u.Query(); !t.isAppClass() || strings.ContainsAny(t.id, ",/") || query.Has("where") || query.Has("include") {
 		return false
@@ -217,15 +219,16 @@ func (b *subrequest) independent(t target, u *url.URL) bool {
 	case put:
 		return t.id != "" && !hasNestedOperation(b.Body)
 	default:
-		return t.id != "" && member(b.Body, "where") == nil && member(b.Body, "include") == nil
+		return t.id != "" && jsonField(b.Body, "where") == nil && jsonField(b.Body, "include") == nil
 	}
 }
 
-// hasNestedOperation reports whether a save has a dotted key, or an operation other than Increment and Delete. Those
-// may traverse a stored list or object.
+// hasNestedOperation reports whether the body of a save request has a dotted key such as "a.b", or an operation other
+// than Increment and Delete. Such a change may traverse a stored list or object, so the size of the body does not bound
+// its cost.
 func hasNestedOperation(body []byte) bool {
 	for name, value := range jsontext.Members(body) {
-		op := string(member(value, "__op"))
+		op := string(jsonField(value, "__op"))
 		if bytes.IndexByte(name, '.') >= 0 || op != "" && op != `"Increment"` && op != `"Delete"` {
 			return true
 		}

@@ -30,7 +30,7 @@ var errBatchResponse = errors.New("the answers of the batch have reached their s
 type batchRun struct {
 	request *request
 
-	creations []data.Creation // reserved for the next subrequests; nil if subrequests never overlap
+	creations []data.Creation // ascending ids, reserved for objects that later subrequests create; nil if subrequests never overlap
 	millis    int64           // creation time of the latest object
 	size      int             // total bytes of the responses so far
 	caller    batchCaller
@@ -42,8 +42,8 @@ type batchRun struct {
 // batchCall is a subrequest that has started.
 type batchCall struct {
 	target   target
-	name     string // key for await; empty if no later subrequest waits for this one
-	bytes    int
+	name     string // the name under which batchRun.await finds this call; empty if no later subrequest waits for it
+	bytes    int    // size of the subrequest's body
 	response *responseBuffer
 	done     func(*responseBuffer)
 }
@@ -62,9 +62,9 @@ func newBatchRun(q *request, requests []subrequest) (r *batchRun, end func()) {
 	}
 }
 
-// batchCaller caches the caller of a batch. Subrequests for the app's own classes cannot change the session or the
-// roles, so consecutive ones share one lookup. The cache is written only while no subrequests overlap, so it needs no
-// lock.
+// batchCaller caches the identity of a batch's caller: their user id and their roles. A subrequest for a class that the
+// app has defined cannot change the session or the roles, so consecutive subrequests of that kind share one lookup. The
+// cache is written only when no subrequests overlap, so it needs no lock.
 type batchCaller struct {
 	by    data.Asker
 	known bool
@@ -72,7 +72,8 @@ type batchCaller struct {
 
 type batchCallerKey struct{}
 
-// callerOf is [readCaller] with the batch's cache, if there is one.
+// callerOf returns the identity of the caller, like [readCaller]. Inside a batch, it uses the cached identity if there
+// is one.
 func callerOf(q *request) (data.Asker, error) {
 	shared, ok := q.ctx().Value(batchCallerKey{}).(*batchCaller)
 	if ok && shared.known {
@@ -111,7 +112,7 @@ func (r *batchRun) start(b *subrequest, name string, done func(*responseBuffer))
 		return r.mayContinue()
 	}
 	call.target = targetOf(inner.URL.Path)
-	hooked, credit := r.hooked(call.target.class), b.credit(call.target)
+	hooked, credit := r.hasBeforeHook(call.target.class), b.credit(call.target)
 	if hooked && credit > 0 {
 		credit += objectCredit + hookByteWork*int64(len(b.Body))
 	}
@@ -136,8 +137,9 @@ func (r *batchRun) start(b *subrequest, name string, done func(*responseBuffer))
 	return nil
 }
 
-// hooked reports whether a class may have a before-hook. Such a hook can read objects that earlier subrequests saved.
-func (r *batchRun) hooked(class string) bool {
+// hasBeforeHook reports whether a class may have a before-hook, which is code on the app's server that runs before a
+// write. Such a hook can read objects that earlier subrequests saved, so its subrequest must not overlap with them.
+func (r *batchRun) hasBeforeHook(class string) bool {
 	host, ok := r.request.host.(HookHost)
 	if !ok || class == "" {
 		return false
@@ -161,7 +163,9 @@ func (r *batchRun) mustWait(call *batchCall) bool {
 	return len(r.running) == maxConcurrent || size > maxRunningBytes
 }
 
-// contextFor returns the context for the next subrequest.
+// contextFor returns the context for the next subrequest. For a class that the app has defined, the context carries the
+// cached caller and, if one is reserved, the id and time for a new object. A subrequest for any other class clears the
+// cached caller.
 func (r *batchRun) contextFor(ctx context.Context, t target, hooked bool) context.Context {
 	if !t.isAppClass() {
 		r.caller = batchCaller{}
@@ -183,7 +187,7 @@ func (r *batchRun) run(inner *http.Request, call *batchCall, credit int64) {
 	defer part.End()
 	part.Grant(credit)
 	r.request.handler.route(call.response, inner.WithContext(ctx))
-	if credit == 0 { // otherwise the object's bytes were charged when it was read
+	if credit == 0 { // with a credit, the response is one object, whose bytes were charged when it was read
 		part.Charge(requestWork + responseByteWork*int64(call.response.body.Len()))
 	}
 }

@@ -13,11 +13,12 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// maxChildren limits the children of one object. Each child becomes a column.
+// maxChildren limits the children of one object (see [child]). Each child becomes a column, that is, a field of the
+// parent object.
 const maxChildren = 1000
 
-// child is an unsaved object that another object points to. Known is its temporary id, which the client made up. Key is
-// the parent's column for the pointer.
+// child is an unsaved object that another object, its parent, points to. The field Known holds the child's temporary
+// id, which the client made up. Key names the parent's column that will hold the pointer.
 type child struct {
 	Class string `json:"className"`
 	Known string `json:"cid"`
@@ -34,7 +35,7 @@ type batchSaver struct {
 	order        []int          // subrequest indexes in execution order, children first
 	scheduled    map[int]bool   // by subrequest: true once it is in order, false while its children are being scheduled
 
-	responses map[string]any    // by temporary id: one json.RawMessage, or the merged members of several
+	responses map[string]any    // by temporary id: one json.RawMessage, or a map with the merged fields of several responses
 	ids       map[string]string // by temporary id: the id of the saved object
 	saved     int               // number of subrequests that succeeded
 	failure   error             // error of the first subrequest that failed
@@ -79,7 +80,7 @@ func (s *batchSaver) plan() error {
 		if !startsWith(r.Body, '{') {
 			return badRequest(codeJSON, "the body of a request is no JSON object: nothing was saved")
 		}
-		if err := cmp.Or(checkMembers(r.Body), decode(nullIfEmpty(member(r.Body, "__internalId")), &s.tempIDs[i], "body.__internalId")); err != nil {
+		if err := cmp.Or(checkFieldCount(r.Body), decode(nullIfEmpty(jsonField(r.Body, "__internalId")), &s.tempIDs[i], "body.__internalId")); err != nil {
 			return err
 		}
 		if _, known := s.firstRequest[s.tempIDs[i]]; !known {
@@ -120,7 +121,7 @@ func (s *batchSaver) schedule(i int) error {
 }
 
 func childrenOf(body []byte) (children []child, err error) {
-	list, n := member(body, "__children"), 0
+	list, n := jsonField(body, "__children"), 0
 	for range jsontext.Elements(list) {
 		if n++; n > maxChildren {
 			return nil, badRequest(codeObjectTooLarge, "the object is too large: it has more than %d children, and each is a column", maxChildren)
@@ -140,7 +141,7 @@ func (s *batchSaver) save(i int) error {
 	if s.batch.await(tempID); s.failure != nil {
 		return s.failure
 	}
-	r.Body = s.columns(r.Body, children)
+	r.Body = s.bodyWithPointers(r.Body, children)
 	if r.Method == put && !pathHasID(r.Path) { // the Objective-C SDK sends the id only in the body
 		r.Path += "/" + url.PathEscape(s.id(tempID))
 	}
@@ -154,8 +155,9 @@ func (s *batchSaver) save(i int) error {
 	})
 }
 
-// columns returns the body that saves an object, with pointers to its children.
-func (s *batchSaver) columns(body []byte, children []child) []byte {
+// bodyWithPointers returns the body that saves an object. It replaces the SDK's bookkeeping fields with pointers to the
+// saved children.
+func (s *batchSaver) bodyWithPointers(body []byte, children []child) []byte {
 	out := append(make([]byte, 0, len(body)), '{')
 	add := func(name string, value []byte) {
 		if len(out) > 1 {
@@ -169,7 +171,7 @@ func (s *batchSaver) columns(body []byte, children []child) []byte {
 			add(name, value)
 		}
 	}
-	for _, c := range children { // if a name is repeated, the last member wins
+	for _, c := range children { // if the body already has this key, the pointer wins because it comes last
 		pointer, _ := json.Marshal(map[string]string{"__type": "Pointer", "className": c.Class, leandoc.ColumnID: s.id(c.Known)}) // never fails
 		add(c.Key, pointer)
 	}
@@ -193,7 +195,7 @@ func (k *responseBuffer) failure() *failure {
 // addResponse records the response for an object. If several subrequests save the same object, their responses are
 // merged.
 func (s *batchSaver) addResponse(tempID string, answer json.RawMessage) {
-	if id, ok := jsontext.Text(member(answer, leandoc.ColumnID)); ok {
+	if id, ok := jsontext.Text(jsonField(answer, leandoc.ColumnID)); ok {
 		s.ids[tempID] = id
 	}
 	switch before := s.responses[tempID].(type) {
@@ -206,7 +208,7 @@ func (s *batchSaver) addResponse(tempID string, answer json.RawMessage) {
 	}
 }
 
-// merge copies the members of a response into a map, and charges the work to the batch.
+// merge copies the fields of a JSON response into a map, and charges the work to the batch's budget.
 func (s *batchSaver) merge(into map[string]json.RawMessage, answer json.RawMessage) map[string]json.RawMessage {
 	budget.Of(s.batch.request.ctx()).Charge(responseByteWork * int64(len(answer)))
 	for name, value := range jsontext.Members(answer) {

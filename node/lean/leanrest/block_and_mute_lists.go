@@ -12,6 +12,7 @@ const (
 	maxListLimit     = 100
 )
 
+// listSilenced lists the users who are muted in a conversation, and so cannot send messages to it.
 func listSilenced(q *request) (any, error) { return q.listUsers(ask.ListMuted) }
 
 func listBlocked(q *request) (any, error) {

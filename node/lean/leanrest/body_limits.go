@@ -14,18 +14,19 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// maxBody is the default limit for a request body. It fits 500 member ids, and is many times the size of the longest
-// message. Objects and batches have higher limits: see bodyLimit.
+// maxBody is the default limit for a request body. It fits the ids of 500 conversation members, and is many times the
+// size of the longest message. Objects and batches have higher limits: see bodyLimit.
 const maxBody = 256 << 10
 
 const (
 	// maxBatchBody limits the body of a batch. LeanCloud has the same limit.
 	maxBatchBody = 20 << 20
-	// maxObjectBody limits the body of a request about objects. It fits the largest object with every non-ASCII
-	// character escaped, and a pointer to each member of a full relation.
+	// maxObjectBody limits the body of a request about stored objects. It fits the largest object, even with every
+	// non-ASCII character escaped. It also fits the largest relation (a list of other objects), written as one pointer
+	// for each object.
 	maxObjectBody = 4 << 20
-	// maxMembers limits the top-level JSON members of a body that is larger than maxBody.
-	maxMembers = 2000
+	// maxFields limits the top-level JSON fields of a body that is larger than maxBody.
+	maxFields = 2000
 )
 
 // bodyLimit returns how many bytes the body of a request may have.
@@ -69,7 +70,7 @@ func readAll(r *http.Request) ([]byte, error) {
 			return part, nil
 		case len(part) <= maxBody:
 			body := slices.Concat(parts...)
-			return body, checkMembers(body)
+			return body, checkFieldCount(body)
 		}
 		if memory == nil {
 			memory = conn.reserve()
@@ -89,15 +90,15 @@ func bodyTooLarge(r *http.Request, limit int) error {
 	return &failure{status: http.StatusRequestEntityTooLarge, code: codeTooLarge, text: fmt.Sprintf("the body has more than %d bytes", limit)}
 }
 
-// checkMembers refuses a large body with too many members, before it is decoded into a map.
-func checkMembers(body []byte) error {
+// checkFieldCount refuses a large body with too many top-level fields, before it is decoded into a map.
+func checkFieldCount(body []byte) error {
 	if len(body) <= maxBody {
 		return nil
 	}
 	n := 0
 	for range jsontext.Members(body[max(bytes.IndexByte(body, '{'), 0):]) {
-		if n++; n > maxMembers {
-			return badRequest(codeObjectTooLarge, "the object is too large: it has more than %d columns", maxMembers)
+		if n++; n > maxFields {
+			return badRequest(codeObjectTooLarge, "the object is too large: it has more than %d columns", maxFields)
 		}
 	}
 	return nil
@@ -110,7 +111,7 @@ type connection struct {
 	deadlines *http.ResponseController
 	readBy    time.Time // read deadline for the body
 	pool      *budget.Pool
-	memory    *budget.Budget // for a text/plain body, which unwrap reads before the request has a budget
+	memory    *budget.Budget // accounts for a text/plain body, which the function unwrap reads before the request has its own budget
 }
 
 type connectionKey struct{}
@@ -132,6 +133,8 @@ func connectionOf(ctx context.Context) *connection {
 	return c
 }
 
+// reserve opens a budget in the node's memory pool, for a body that is read before its request has a budget. The
+// function that withConnection returned releases it.
 func (c *connection) reserve() *budget.Budget {
 	if c == nil {
 		return nil
@@ -140,7 +143,8 @@ func (c *connection) reserve() *budget.Budget {
 	return c.memory
 }
 
-// extendDeadlines gives the client time to send the next maxBody bytes, at about 50 KB per second or more.
+// extendDeadlines gives the client time to send the next maxBody bytes. The client must send at least about 50 KB per
+// second.
 func (c *connection) extendDeadlines() {
 	const wait = 5 * time.Second
 	if c != nil && c.deadlines != nil {

@@ -16,7 +16,8 @@ import (
 // month is the default and the maximum validity of a broadcast.
 const month = 31 * 24 * time.Hour
 
-// sendBroadcast sends a message from a service conversation to all users.
+// sendBroadcast sends a message to all users of the app. The message comes from a service conversation, which is a
+// channel through which the app itself writes to its users.
 func sendBroadcast(q *request) (any, error) {
 	n, c, err := q.serviceMessage()
 	if err != nil {
@@ -43,7 +44,7 @@ func sendBroadcast(q *request) (any, error) {
 	if kinds, _ := appsettings.PushServices(q.app.Settings); err != nil || len(c.Push) == 0 || len(kinds) == 0 {
 		return answer, err
 	}
-	if _, err := q.pushBook().Add(q.ctx(), announcement.Order{Data: c.Push, Until: till}, ""); err != nil {
+	if _, err := q.pushStore().Add(q.ctx(), announcement.Order{Data: c.Push, Until: till}, ""); err != nil {
 		return nil, badRequest(codeOther, "the message was sent, but its push may not be: see /1.1/notifications, and send it alone with /1.1/push: %v", err)
 	}
 	return answer, nil
@@ -63,7 +64,7 @@ func (q *request) sendToAll(b state.Broadcast, c *state.SendMessage, transient b
 func (q *request) sendTransientToAll(b state.Broadcast, c *state.SendMessage) (any, error) {
 	m := q.transientMessage(c)
 	answer, err := q.awaitSignal(m, func(done func(error)) { frontend.SignalBroadcast(q.host, q.app.ID, b, *m, done) })
-	if failure404(err) != nil { // no user has ever existed who could receive it
+	if failure404(err) != nil { // not found means that the app has never had a user, so nobody misses the message
 		err = nil
 	}
 	return answer, err
@@ -83,7 +84,7 @@ func deleteBroadcast(q *request) (any, error) {
 
 // broadcastItem is the JSON form of a broadcast in a list.
 type broadcastItem struct {
-	item
+	messageItem
 
 	ValidTill int64 `json:"valid_till"`
 }

@@ -11,14 +11,15 @@ import (
 	"github.com/quorate/quorate/node/lean/where"
 )
 
-// The work that a request costs outside its handler, in the units of package budget. Queries and commands are charged
-// separately, by the node.
+// Each request has a budget of work, whose unit is about a nanosecond of CPU time (see package budget). These constants
+// give the work that a request costs outside its handler. The node charges queries and commands separately.
 const (
 	requestWork      = int64(50 * time.Microsecond)
 	uploadWork       = int64(10 * time.Millisecond) // to store a file on several disks
-	inputByteWork    = 100                          // a body or URL is validated, and decoded several times
-	responseByteWork = 70                           // a subrequest's response is encoded, copied and sent
-	// whereParses is the maximum number of times that the receiving node parses a where.
+	inputByteWork    = 100                          // for each byte of a body or URL, which is validated and then decoded several times
+	responseByteWork = 70                           // for each byte of a subrequest's response, which is encoded, copied and sent
+	// whereParses is the maximum number of times that the receiving node parses the query condition in the parameter
+	// "where".
 	whereParses = 3
 
 	// maxNesting limits the depth of lists and objects in a body. It fits the deepest allowed value inside an operation
@@ -29,11 +30,11 @@ const (
 	maxConcurrent = 16
 )
 
-// Credits let a request's work budget grow with the amount of data that the client uploaded. Each credit belongs to one
-// part of the request, and expires if that part does not use it.
+// A credit is work that is not charged to the budget. Credits let a request do more work if the client has uploaded
+// more data. Each credit belongs to one part of the request, and expires if that part does not use it.
 const (
 	objectCredit       = int64(1500 * time.Microsecond) // to read, save or remove an object in a batch
-	systemObjectCredit = int64(5 * time.Millisecond)    // the same for a user, role, installation or file
+	systemObjectCredit = int64(5 * time.Millisecond)    // to do the same with a user, role, installation or file
 	bodyByteCredit     = 500                            // for each byte of the object's body
 	idByteCredit       = int64(24 * time.Microsecond)   // for each byte of a deleted id, up to idBytes
 	idBytes            = 24
@@ -61,7 +62,7 @@ func handleWithinBudget(q *request) (any, error) {
 	if len(q.body) > maxBody || queried > where.MaxBytes {
 		defer q.resetTimeout(requestTimeout)()
 		if !isBatch(q.http.URL.Path) { // each subrequest of a batch waits separately
-			const partBytes, queryCopies = 16, 8 // the pool's estimates for decoded values
+			const partBytes, queryCopies = 16, 8 // estimated memory use: bytes for each decoded JSON value, and copies of the query
 			b.Hold(partBytes*leandoc.Parts(q.body) + queryCopies*int64(queried))
 			if err := b.Admit(q.ctx()); err != nil {
 				return nil, err
@@ -94,10 +95,11 @@ func queryBytes(q *request) (queried int, err error) {
 	return queried, nil
 }
 
-// chargeInput charges a request for its own bytes. In a large batch, the subrequests are charged for most of them.
+// chargeInput charges a request for the bytes of its body and its query. A batch is charged for at most maxBody bytes
+// of its body, because each subrequest is charged for its own.
 func chargeInput(q *request) {
 	b := budget.Of(q.ctx())
-	if q.route.need != needNothing { // otherwise the app is unknown
+	if q.route.need != needNothing { // a route without credentials has no app, and so no settings
 		b.Scale(q.settings.Limit.Work)
 	}
 	if q.route.raw {
@@ -158,8 +160,8 @@ func removeEach(q *request, ids []string, remove func(id string) error) error {
 	return nil
 }
 
-// budgetWriter writes a complete response. While the client reads it, the request holds only the response's memory, and
-// gives up its turn in the pool.
+// budgetWriter writes a complete response in one call. It first releases all of the request's memory except the
+// response itself, so that a client that reads slowly does not block other large requests.
 type budgetWriter struct {
 	http.ResponseWriter
 

@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// readCaller returns the identity that ACLs are checked against. With the master key, it is the app itself. Otherwise
-// it is the user of the request's session, or anonymous if there is no valid session.
+// readCaller returns the identity that the access control lists (ACLs) of objects are checked against. With the master
+// key, it is the app itself. Otherwise it is the user of the request's session, or anonymous if there is no valid
+// session.
 func readCaller(q *request) (data.Asker, error) {
 	if q.role == leansign.Master {
 		return data.Asker{Node: true}, nil
@@ -35,7 +36,7 @@ func accountOf(q *request) (*data.Object, error) {
 		account = nil
 	}
 	if errors.Is(err, people.ErrNoUser) {
-		err = nil // apps send expired tokens with every request, even with a login
+		err = nil // treat the caller as anonymous: apps keep sending an expired token, even in a login request
 	}
 	return account, err
 }
@@ -48,7 +49,8 @@ func sessionOf(q *request) string {
 	return q.http.Header.Get("X-AVOSCloud-Session-Token")
 }
 
-// anonymousVisit returns a [people.Visit] that identifies the app but no user.
+// anonymousVisit returns the description of a request that package people needs ([people.Visit]). It identifies the app
+// and the client's address, but no user.
 func anonymousVisit(q *request) *people.Visit {
 	keys := auth.KeysOf(&q.app)
 	return &people.Visit{App: q.app.ID, AppName: q.app.Name, Settings: q.settings.Users, Secret: keys.MasterKey, From: clientAddress(q.http)}

@@ -7,11 +7,12 @@ import (
 	"strings"
 )
 
-// addressOf is like clientAddress, but returns the first address of an IPv6 network instead of its prefix.
-func addressOf(r *http.Request) string { return strings.TrimSuffix(clientAddress(r), "/64") }
+// clientIP is like clientAddress, but always returns a plain IP address. For IPv6, that is the first address of the
+// client's /64 network.
+func clientIP(r *http.Request) string { return strings.TrimSuffix(clientAddress(r), "/64") }
 
-// clientAddress returns the client's IP address, or "" if it is unknown. For IPv6 it returns the /64 network, which
-// belongs to one customer.
+// clientAddress returns the client's IP address, or "" if it is unknown. For IPv6 it returns the whole /64 network,
+// because an ISP gives such a network to a single customer.
 //
 // A peer with a private or loopback address is assumed to be a proxy. The client is then the last entry of
 // X-Forwarded-For, and is unknown without that header.

@@ -46,7 +46,7 @@ func (q *request) roomPresence(publicID string) (frontend.Audience, error) {
 	return q.host.Present(q.ctx(), q.app.ID, id, q.settings.Limit.RoomSample)
 }
 
-// countTimeout is how long stats waits for the daily active users.
+// countTimeout is how long the handler stats waits for the count of today's active users.
 const countTimeout = 2 * time.Second
 
 // stats counts the users who are online, and those who have signed in today.
@@ -57,7 +57,8 @@ func stats(q *request) (any, error) {
 	}
 	result := map[string]any{"online_user_count": n}
 	query := &ask.Request{AppRequest: ask.AppRequest{ActiveUsers: &ask.ActiveUsers{Millis: q.host.Millis()}}}
-	// The online count needs no shard, so it is reported even if one is down or too old to answer.
+	// The online count does not depend on the shards. It is therefore reported even if a shard is down, or runs a
+	// release that lacks this query.
 	counting, cancel := context.WithTimeout(q.ctx(), countTimeout)
 	defer cancel()
 	if answers, err := q.host.AskAll(counting, q.app.ID, "", query); err == nil {
@@ -106,7 +107,7 @@ func (q *request) countUnread(client, publicID string) (any, error) {
 			return nil, err
 		}
 		ids = []string{string(id)}
-		if thread, ok := state.ThreadOf(id, u); ok { // a service conversation keeps messages for one user in a thread
+		if thread, ok := state.ThreadOf(id, u); ok { // a service conversation keeps its private messages with each user in a separate conversation, the thread
 			ids = append(ids, string(thread))
 		}
 	}
@@ -114,7 +115,8 @@ func (q *request) countUnread(client, publicID string) (any, error) {
 	return map[string]any{"count": count}, err
 }
 
-// subscription is a user's membership of a service conversation.
+// subscription is a user's membership of a service conversation, which is a channel through which the app itself writes
+// to its users.
 type subscription struct {
 	Timestamp    int64       `json:"timestamp"`
 	Subscriber   wire.UserID `json:"subscriber"`
@@ -139,7 +141,7 @@ func (q *request) subscriptions(client string) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	all, err := services(q.ctx(), q, u)
+	all, err := readSubscriptions(q.ctx(), q, u)
 	if err != nil {
 		return nil, err
 	}
@@ -165,8 +167,8 @@ func (q *request) subscriptions(client string) (any, error) {
 	return page, nil
 }
 
-// services returns a user's subscriptions, unsorted.
-func services(ctx context.Context, q *request, u wire.UserID) ([]subscription, error) {
+// readSubscriptions returns a user's subscriptions, unsorted.
+func readSubscriptions(ctx context.Context, q *request, u wire.UserID) ([]subscription, error) {
 	memberships, err := frontend.Memberships(ctx, q.host, q.app.ID, u, 0)
 	if err != nil {
 		return nil, err

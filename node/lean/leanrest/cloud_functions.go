@@ -14,8 +14,8 @@ import (
 	"github.com/quorate/quorate/outbound"
 )
 
-// Cloud functions run on the app's own server (leancloud.upstream). Calls to them are proxied there, as are requests
-// for LeanCloud features that Quorate does not implement.
+// Cloud functions run on the app's own server, whose URL is the setting leancloud.upstream. Calls to them are proxied
+// to that server, as are requests for LeanCloud features that Quorate does not implement.
 
 func functionRoutes() []route {
 	return []route{
@@ -34,6 +34,7 @@ func callFunction(q *request) (any, error) {
 	return rawResponse(func(rw http.ResponseWriter) error { return upstreamFailure(q.forwardUpstream(rw)) }), nil
 }
 
+// forwardUpstream proxies the request to the app's server. It refuses a subrequest of a batch.
 func (q *request) forwardUpstream(rw http.ResponseWriter) error {
 	if _, inner := rw.(*responseBuffer); inner {
 		return badRequest(codeOther, "nothing was done: ask the app's own server in a request of its own")
@@ -79,8 +80,9 @@ func upstreamURL(base string, requested *url.URL) (*url.URL, error) {
 	return to, nil
 }
 
-// upstreamHeaders returns the headers that identify the caller to the app's server, in LeanEngine's format. The
-// signature uses the newest key, even if the client sent an older one.
+// upstreamHeaders returns the headers that identify the caller to the app's server. They have the format that
+// LeanEngine, LeanCloud's framework for such servers, expects. The signature uses the app's newest key, even if the
+// client sent an older one.
 func (q *request) upstreamHeaders() http.Header {
 	keys := auth.KeysOf(&q.app)
 	header := http.Header{}
@@ -91,9 +93,10 @@ func (q *request) upstreamHeaders() http.Header {
 		"X-LC-Session": sessionOf(q),
 		"X-LC-Prod":    q.http.Header.Get("X-LC-Prod"),
 		"User-Agent":   q.http.UserAgent(),
-		// A LeanEngine without a configured hook key would accept a request without this header as a hook call.
+		// If a LeanEngine server has no hook key configured, it treats a request without this header as a trusted hook
+		// call. A dummy value prevents that.
 		"X-LC-Hook-Key": "of-no-hook",
-		"X-Real-IP":     addressOf(q.http),
+		"X-Real-IP":     clientIP(q.http),
 	} {
 		if value != "" {
 			header.Set(name, value)

@@ -14,8 +14,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// conditionOf returns the where condition of a write, or an empty value if there is none. A where that is present but
-// empty or null is an error, because ignoring it would make the write unconditional.
+// conditionOf returns the condition of a write, which is in the parameter "where". It returns an empty value if there
+// is no such parameter. A parameter that is present but empty or null is an error, because ignoring it would make the
+// write unconditional.
 func conditionOf(q *request) (json.RawMessage, error) {
 	condition := strings.TrimSpace(q.parameter("where"))
 	if q.query.Has("where") && (condition == "" || condition == "null") {
@@ -24,20 +25,21 @@ func conditionOf(q *request) (json.RawMessage, error) {
 	return json.RawMessage(condition), nil
 }
 
-// maxConditionAttempts limits how often changeIfMatches tries while a conversation keeps changing between the check and
-// the write.
+// maxConditionAttempts limits the attempts of changeIfMatches. An attempt fails if the conversation changes between the
+// check and the write.
 const maxConditionAttempts = 20
 
-// changeIfMatches calls do if the conversation matches the request's where. It uses optimistic concurrency: the shard
-// returns the version that matched, and refuses the command if the version has changed since. After such a conflict,
+// changeIfMatches calls the function change if the conversation matches the request's condition. It uses optimistic
+// concurrency. The shard returns the version of the conversation that matched ([state.Known]), and change must put that
+// version into its command. The shard refuses the command if the conversation has changed since. After such a conflict,
 // the condition is checked again.
-func (q *request) changeIfMatches(id wire.ConversationID, do func(state.Known) (kernel.Result, error)) (kernel.Result, error) {
+func (q *request) changeIfMatches(id wire.ConversationID, change func(state.Known) (kernel.Result, error)) (kernel.Result, error) {
 	condition, err := conditionOf(q)
 	if err != nil {
 		return kernel.Result{}, err
 	}
 	if len(condition) == 0 {
-		return do(state.Known{})
+		return change(state.Known{})
 	}
 	if _, err := where.Parse(condition); err != nil {
 		return kernel.Result{}, queryFailed(err)
@@ -50,15 +52,16 @@ func (q *request) changeIfMatches(id wire.ConversationID, do func(state.Known) (
 		if !a.Holds.Holds {
 			return kernel.Result{}, badRequest(codeCondition, "the conversation is not as where says: nothing was changed")
 		}
-		if result, err := do(a.Holds.Known); err != nil || result.Refusal != kernel.Conflict {
+		if result, err := change(a.Holds.Known); err != nil || result.Refusal != kernel.Conflict {
 			return result, err
 		}
 	}
 	return kernel.Result{}, &failure{status: http.StatusServiceUnavailable, code: codeInternal, text: "the conversation changes too often: nothing was changed, ask again"}
 }
 
-// reason returns the text of an error about attributes, without the prefix that package leandoc adds.
-func reason(err error) string {
+// attributeErrorText returns the text of an error about a conversation's attributes, without the prefix that package
+// leandoc adds.
+func attributeErrorText(err error) string {
 	text := err.Error()
 	if errors.Is(err, leandoc.ErrAttributes) {
 		text = strings.TrimPrefix(text, leandoc.ErrAttributes.Error()+": ")

@@ -10,10 +10,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// This file serves the class _Conversation of version 1.1, which exposes conversations of all kinds as objects.
+// This file serves the class _Conversation of API version 1.1, which exposes conversations of all kinds as stored
+// objects. The fields of an object are called columns.
 
-// createObject creates a conversation. The columns "tr" and "sys" select its kind.
-func createObject(q *request) (any, error) {
+// createConversationObject creates a conversation. The column "tr" makes it a chat room, and "sys" makes it a service
+// conversation, through which the app itself writes to its users.
+func createConversationObject(q *request) (any, error) {
 	n, err := q.newConversation()
 	if err != nil {
 		return nil, err
@@ -34,7 +36,7 @@ func createObject(q *request) (any, error) {
 	return q.savedConversation(made.Conversation, map[string]any{"objectId": made.Conversation, "createdAt": leandoc.Time(made.Timestamp)}), nil
 }
 
-func getObject(q *request) (any, error) {
+func getConversationObject(q *request) (any, error) {
 	id, err := q.conversation(codeObjectNotFound)
 	if err != nil {
 		return nil, err
@@ -46,9 +48,9 @@ func getObject(q *request) (any, error) {
 	return q.shapeDocument(document)
 }
 
-// updateObject atomically updates a conversation's columns, and applies any operations on its members and its muted
-// list.
-func updateObject(q *request) (any, error) {
+// updateConversationObject atomically updates a conversation's columns. The body may also have operations that add or
+// remove members, or that mute or unmute their notifications.
+func updateConversationObject(q *request) (any, error) {
 	columns, err := columnsOf(q)
 	if err != nil {
 		return nil, err
@@ -100,11 +102,11 @@ func parseUsers(column string, value json.RawMessage) (list []string, removed bo
 	return op.Objects, op.Op == "Remove", nil
 }
 
-// deleteObjects deletes one conversation, or several whose ids are separated by commas. In a list, ids that do not
-// exist are skipped.
-func deleteObjects(q *request) (any, error) {
+// deleteConversationObjects deletes one conversation, or several whose ids are separated by commas. In a list, ids that
+// do not exist are skipped.
+func deleteConversationObjects(q *request) (any, error) {
 	publicID := q.http.PathValue("id")
-	err := q.deleteObject(publicID) // try it as one id first, because an id may contain commas
+	err := q.deleteConversationObject(publicID) // try it as one id first, because an id may contain commas
 	if several := strings.Contains(publicID, ","); !several || failure404(err) == nil && (err == nil || len(publicID) <= wire.MaxIDBytes) {
 		return struct{}{}, err
 	}
@@ -118,24 +120,24 @@ func deleteObjects(q *request) (any, error) {
 			return nil, badRequest(codeMissing, "the conversation's id %v: nothing was changed", err)
 		}
 	}
-	var ended atomic.Bool
+	var deletedAny atomic.Bool
 	failed := removeEach(q, ids, func(id string) error {
-		found := q.deleteObject(id)
-		if found == nil {
-			ended.Store(true)
+		deleteErr := q.deleteConversationObject(id)
+		if deleteErr == nil {
+			deletedAny.Store(true)
 		}
-		if failure404(found) != nil {
-			found = nil
+		if failure404(deleteErr) != nil {
+			deleteErr = nil
 		}
-		return found
+		return deleteErr
 	})
-	if failed == nil && !ended.Load() {
+	if failed == nil && !deletedAny.Load() {
 		return nil, err
 	}
 	return struct{}{}, failed
 }
 
-func (q *request) deleteObject(publicID string) error {
+func (q *request) deleteConversationObject(publicID string) error {
 	id, err := q.conversationOf(publicID, 0, codeObjectNotFound)
 	if err == nil {
 		err = q.destroyConversation(id)

@@ -19,16 +19,16 @@ type search struct {
 	sort        string
 	skip, limit int
 	kind        state.Preset    // 0: any
-	after       json.RawMessage // exclusive start of the page: see [where.Order.Edge]
+	after       json.RawMessage // cursor of the last conversation on the previous page: see [where.Order.Edge]
 }
 
-// maxSkip is the largest skip that a search accepts.
+// maxSkip is the largest number of results that a search may skip.
 const maxSkip = ask.MaxFound - wire.MaxPageEntries
 
-// find runs a search on all shards that may have matches. It also returns the edge after which the next page starts, or
-// nil if this page is the last.
-func (q *request) find(s search) (documents []map[string]any, edge json.RawMessage, err error) {
-	found, err := frontend.Find(q.ctx(), q.host, s.doorSearch(q))
+// find runs a search on all shards that may have matches. It also returns the cursor after which the next page starts,
+// or nil if this page is the last.
+func (q *request) find(s search) (documents []map[string]any, next json.RawMessage, err error) {
+	found, err := frontend.Find(q.ctx(), q.host, s.frontendSearch(q))
 	if err != nil {
 		return nil, nil, queryFailed(err)
 	}
@@ -38,15 +38,15 @@ func (q *request) find(s search) (documents []map[string]any, edge json.RawMessa
 			return nil, nil, err
 		}
 		if i == s.limit-1 {
-			edge = s.edge(documents[i])
+			next = s.cursorAfter(documents[i])
 		}
 		stripInternalColumns(documents[i])
 	}
-	return documents, edge, nil
+	return documents, next, nil
 }
 
-// doorSearch converts the search to the form that is sent to the shards.
-func (s *search) doorSearch(q *request) frontend.Search {
+// frontendSearch converts the search to the form that is sent to the shards.
+func (s *search) frontendSearch(q *request) frontend.Search {
 	condition := s.where
 	if s.kind != 0 {
 		condition = ofKind(s.where, s.kind)
@@ -54,7 +54,9 @@ func (s *search) doorSearch(q *request) frontend.Search {
 	return frontend.Search{App: q.app.ID, Where: condition, Sort: s.sort, Limit: s.limit, Skip: s.skip, After: s.after, Stranger: q.isAnonymous()}
 }
 
-func (s *search) edge(last map[string]any) json.RawMessage {
+// cursorAfter returns the cursor that continues the search after the given document. It returns nil if the sort order
+// does not support cursors.
+func (s *search) cursorAfter(last map[string]any) json.RawMessage {
 	query, err := where.Parse(s.where)
 	if err != nil {
 		return nil
@@ -91,7 +93,8 @@ func queryFailed(err error) error {
 	return err
 }
 
-// stripInternalColumns removes the columns and default values that LeanCloud would not have stored.
+// stripInternalColumns removes from a conversation's document the fields and default values that LeanCloud would not
+// have stored.
 func stripInternalColumns(document map[string]any) {
 	delete(document, leandoc.ColumnKind)
 	for _, flag := range []string{"tr", "sys", "unique", leandoc.ColumnTemporary} {

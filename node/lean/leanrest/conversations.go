@@ -19,15 +19,15 @@ const (
 	maxQueryLimit     = 1000
 )
 
-// conversation returns the id of the conversation in the path, which must be of the route's kind. If it does not exist,
-// the error has the code missing.
-func (q *request) conversation(missing int) (wire.ConversationID, error) {
-	return q.conversationOf(q.http.PathValue("id"), q.route.kind, missing)
+// conversation returns the id of the conversation in the path, which must be of the route's kind. If the conversation
+// does not exist, the error has the LeanCloud code notFoundCode.
+func (q *request) conversation(notFoundCode int) (wire.ConversationID, error) {
+	return q.conversationOf(q.http.PathValue("id"), q.route.kind, notFoundCode)
 }
 
-// conversationOf converts a client's conversation id to the stored id, and checks that the conversation exists. Unless
-// kind is 0, it also checks the kind.
-func (q *request) conversationOf(publicID string, kind state.Preset, missing int) (wire.ConversationID, error) {
+// conversationOf converts the conversation id that a client uses to the id under which the conversation is stored. It
+// checks that the conversation exists. Unless kind is 0, it also checks the kind.
+func (q *request) conversationOf(publicID string, kind state.Preset, notFoundCode int) (wire.ConversationID, error) {
 	id, temporary := leandoc.StoredID(publicID)
 	if err := wire.ValidID(string(id)); err != nil {
 		return "", badRequest(codeMissing, "the conversation's id %v", err)
@@ -36,8 +36,8 @@ func (q *request) conversationOf(publicID string, kind state.Preset, missing int
 	switch {
 	case err != nil && failure404(err) == nil:
 		return "", err
-	case err != nil, q.hides(exposure), temporary != (found == state.PresetTemporary), found > state.PresetTemporary: // higher presets are internal: clients never get their ids
-		return "", &failure{status: http.StatusNotFound, code: missing, text: "there is no conversation " + publicID}
+	case err != nil, q.hides(exposure), temporary != (found == state.PresetTemporary), found > state.PresetTemporary: // the kinds after PresetTemporary are internal, and clients never get their ids
+		return "", &failure{status: http.StatusNotFound, code: notFoundCode, text: "there is no conversation " + publicID}
 	case kind == 0 || kind == found || kind == state.PresetBasic && found == state.PresetTemporary:
 		return id, q.checkExposure(exposure)
 	case kind == state.PresetSystem:
@@ -49,7 +49,7 @@ func (q *request) conversationOf(publicID string, kind state.Preset, missing int
 	}
 }
 
-// presetOf queries a conversation's kind and exposure.
+// presetOf queries a conversation's kind, and its exposure: how much of it is visible to non-members.
 func (q *request) presetOf(id wire.ConversationID) (state.Preset, state.Exposure, error) {
 	a, err := q.host.Ask(q.ctx(), q.app.ID, "", string(id), &ask.Request{Members: &ask.Members{Conversation: id}})
 	if err != nil {
@@ -66,8 +66,8 @@ type newConversation struct {
 	Room, System bool
 }
 
-// newConversation parses the body of a create request. Column names are case-sensitive: "c" is the creator, but "C" is
-// one of the app's own columns.
+// newConversation parses the body of a create request. The fields of the body are called columns, and their names are
+// case-sensitive: "c" is the creator, but "C" is one of the app's own columns.
 func (q *request) newConversation() (*newConversation, error) {
 	var columns map[string]json.RawMessage
 	if err := q.decode(&columns); err != nil {
@@ -100,13 +100,14 @@ func createConversation(q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	if q.route.kind != state.PresetBasic || q.writeOnly { // a unique conversation may already exist, and a write-only caller must not see its columns
+	if q.route.kind != state.PresetBasic || q.writeOnly { // the conversation may have existed already (see create), and a write-only caller must not see its columns
 		return map[string]any{"objectId": made.Conversation, "createdAt": leandoc.Time(made.Timestamp)}, nil
 	}
 	return q.document(made.Conversation)
 }
 
-// create creates a conversation, or finds the existing one if a unique conversation was requested.
+// create creates a conversation. If n.Unique is set and a unique conversation with the same members exists, it returns
+// that one instead.
 func (q *request) create(kind state.Preset, n *newConversation) (kernel.Result, error) {
 	columns, err := q.filterName(q.body)
 	if err != nil {
@@ -114,7 +115,7 @@ func (q *request) create(kind state.Preset, n *newConversation) (kernel.Result, 
 	}
 	attributes, err := leandoc.ParseAttributes(columns)
 	if err != nil {
-		return kernel.Result{}, badRequest(codeJSON, "%s", reason(err))
+		return kernel.Result{}, badRequest(codeJSON, "%s", attributeErrorText(err))
 	}
 	h := q.header()
 	if n.Creator != "" && kind != state.PresetSystem {
@@ -151,7 +152,8 @@ func (q *request) create(kind state.Preset, n *newConversation) (kernel.Result, 
 	return result, err
 }
 
-// members validates and returns the initial members. It drops ids beyond the limit, which includes the creator.
+// members validates and returns the initial members. It drops the ids beyond [wire.MaxMembersAdded]. The creator counts
+// toward that limit.
 func (n *newConversation) members(creator wire.UserID) ([]wire.UserID, error) {
 	if len(n.Members) == 0 {
 		return nil, nil
@@ -197,7 +199,7 @@ func (q *request) applyConversationUpdate(id wire.ConversationID, columns []byte
 	}
 	c, err := leandoc.Update(id, columns)
 	if err != nil {
-		return nil, badRequest(codeJSON, "%s", reason(err))
+		return nil, badRequest(codeJSON, "%s", attributeErrorText(err))
 	}
 	if c.Users = users; len(c.Changes) == 0 {
 		if c.Sent = nil; len(users.Add)+len(users.Remove)+len(users.Quiet)+len(users.Loud) == 0 {
@@ -219,8 +221,9 @@ func (q *request) applyConversationUpdate(id wire.ConversationID, columns []byte
 	return q.savedConversation(id, updated(id, result.Timestamp)), nil
 }
 
-// savedConversation returns the response to a write: short by default, or the whole conversation if the request has
-// fetchWhenSave or new. It never fails, because the write has succeeded and a client would repeat it after an error.
+// savedConversation returns the response to a write. That is the map short by default, or the whole conversation if the
+// request sets the parameter "fetchWhenSave" or "new". It never fails, because the write has succeeded and a client
+// would repeat the write after an error.
 func (q *request) savedConversation(id wire.ConversationID, short map[string]any) any {
 	for _, name := range []string{"fetchWhenSave", "new"} {
 		if whole, err := q.boolean(name); err != nil || !whole || q.writeOnly {

@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	codeCQL = 300
-	// cqlByteWork is the work of translating one byte of a statement or of its values.
+	codeCQL = 300 // LeanCloud's error code for an invalid statement in CQL, its SQL-like query language
+	// cqlByteWork is the cost of translating one byte of a statement or of its values, in the units of package budget.
 	cqlByteWork = 300
 )
 
@@ -43,7 +43,8 @@ func parseCQL(q *request, source, values string) (*cql.Statement, error) {
 	return s, nil
 }
 
-// cloudQuery runs a CQL statement through the routes of its class, so that all their checks apply.
+// cloudQuery runs a CQL statement. It translates the statement into ordinary requests to /1.1/classes, so that all
+// checks of those routes apply.
 func cloudQuery(q *request) (any, error) {
 	s, err := parseCQL(q, q.parameter("cql"), q.parameter("pvalues"))
 	if err != nil {
@@ -156,7 +157,8 @@ func (r cqlRun) send(method string, body []byte) (json.RawMessage, error) {
 	return nil, &failure{status: rw.status, code: refusal.Code, text: refusal.Error, after: time.Duration(seconds) * time.Second}
 }
 
-// devicesByCQL returns the where of a push that selects its devices with a CQL statement.
+// devicesByCQL converts the CQL statement that selects the devices for a push notification to the equivalent "where"
+// condition.
 func devicesByCQL(q *request, source string) (map[string]json.RawMessage, error) {
 	s, err := parseCQL(q, source, "")
 	if err != nil {

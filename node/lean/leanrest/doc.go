@@ -2,11 +2,11 @@
 // /1.2. App servers are its main callers, and client SDKs use some of its routes.
 //
 // The route table (routes.go) declares for each route who may call it, which feature the app must have enabled, its
-// rate limit, its parameters, its response and its handler. The OpenAPI document is generated from the same table. A
-// request is first admitted (app, key, size, rate, session) and then handled. Responses are JSON, and an error has the
-// form
+// rate limit, its parameters, its response and its handler. The OpenAPI document is generated from the same table.
+// Before a handler runs, the request's app, key, body size, rate limits and session are checked. Responses are JSON,
+// and an error has the form
 //
-//	{"code":4401,"error":"for people"}
+//	{"code":4401,"error":"a readable message"}
 //
 // with LeanCloud's codes. The package stores nothing: every change and query goes
 // through [frontend.Host].

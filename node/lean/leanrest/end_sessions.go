@@ -23,10 +23,11 @@ const (
 	maxPendingSignOuts = 1000
 )
 
-// sessionEnder ends an account's messaging sessions when the account is signed out.
+// sessionEnder ends an account's messaging sessions when the account is signed out. A messaging session is a real-time
+// connection of the user, and is separate from the account's REST session.
 type sessionEnder struct {
 	host       Host
-	retrySlots chan struct{}
+	retrySlots chan struct{} // semaphore for the background retries; its capacity is maxPendingSignOuts
 	logger     *slog.Logger
 }
 
@@ -56,7 +57,7 @@ func (s *sessionEnder) endAll(ctx context.Context, app wire.AppID, id string) {
 	})
 }
 
-// validAfter returns the time before which the account's messaging credentials are invalid.
+// validAfter returns the time, in Unix milliseconds, before which the account's messaging credentials are invalid.
 func (s *sessionEnder) validAfter(ctx context.Context, app wire.AppID, id string) (int64, error) {
 	ctx, cancel := context.WithTimeout(ctx, signOutTimeout)
 	defer cancel()

@@ -100,7 +100,7 @@ func causeOf(err error) *failure {
 		return badRequest(codeTaken, "%s (%v)", sentenceTaken, duplicate)
 	}
 	if taken, ok := errors.AsType[*data.TakenError](err); ok {
-		if strings.Contains(taken.Column, ".") { // an internal column for logins, not one of the app's
+		if strings.Contains(taken.Column, ".") { // a dotted name is the internal index of third-party logins, which the client should not see
 			return badRequest(codeTaken, "another user has this login")
 		}
 		code := map[string]int{"username": codeNameTaken, "email": codeEmailTaken, "mobilePhoneNumber": codePhoneTaken}[taken.Column]

@@ -39,7 +39,7 @@ func (q *request) exportMessages(from wire.UserID) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	items := make([]item, 0, len(found))
+	items := make([]messageItem, 0, len(found))
 	e := exporter{request: q, users: map[wire.ConversationID]wire.UserID{}}
 	for i := range found {
 		one, err := e.item(&found[i])
@@ -51,16 +51,21 @@ func (q *request) exportMessages(from wire.UserID) (any, error) {
 	return q.screenMessages(items, found)
 }
 
-// exporter converts messages from all kinds of conversations to list items.
+// exporter converts messages from all kinds of conversations to their JSON form, [messageItem].
+//
+// Two kinds need special handling. A service conversation is a channel through which the app itself writes to its
+// users. A thread is an internal conversation that holds the private messages between a service conversation and one
+// user.
 type exporter struct {
 	request *request
 
 	users map[wire.ConversationID]wire.UserID // cache for userOf, by thread
 }
 
-// item converts a message for a list that is sorted by timestamp. A message that was imported late sorts after the
-// messages that already existed, so its real send time goes into Original.
-func (e *exporter) item(m *ask.AppMessage) (item, error) {
+// item converts a message for a list that is sorted by stored timestamps. An imported message can have a stored
+// timestamp that is later than its real send time, because it must sort after the messages that already existed. The
+// real send time then goes into the field Original.
+func (e *exporter) item(m *ask.AppMessage) (messageItem, error) {
 	one, err := e.itemOf(m)
 	if sent := m.Message.Sent(); sent != m.Message.Timestamp {
 		one.Timestamp, one.Original = m.Message.Timestamp, sent
@@ -68,21 +73,21 @@ func (e *exporter) item(m *ask.AppMessage) (item, error) {
 	return one, err
 }
 
-// itemOf converts a message according to the kind of its conversation. A broadcast is attributed to its service
-// conversation (version 1.1 does not list broadcasts). A message between a user and a service gets the conversation id
+// itemOf converts a message according to the kind of its conversation. A broadcast is attributed to the service
+// conversation that sent it (API version 1.1 does not list broadcasts). A message in a thread gets its conversation id
 // from publicThreadID.
-func (e *exporter) itemOf(m *ask.AppMessage) (item, error) {
+func (e *exporter) itemOf(m *ask.AppMessage) (messageItem, error) {
 	switch m.Preset {
 	case state.PresetBroadcast:
 		b, shown, err := state.UnwrapBroadcast(m.Message)
 		if err != nil {
-			return item{}, err
+			return messageItem{}, err
 		}
 		return itemOf(shown, string(b.Service), state.PresetSystem), nil
 	case state.PresetThread:
 		user, err := e.userOf(m.Conversation)
 		if err != nil {
-			return item{}, err
+			return messageItem{}, err
 		}
 		service, _ := state.ServiceOf(m.Conversation)
 		one := itemOf(m.Message, publicThreadID(service, user), state.PresetSystem)
@@ -93,7 +98,8 @@ func (e *exporter) itemOf(m *ask.AppMessage) (item, error) {
 	}
 }
 
-// publicThreadID returns the id of a thread in message lists: an MD5 digest of the service and the user.
+// publicThreadID returns the id of a thread in message lists: an MD5 digest of the ids of its service conversation and
+// its user.
 func publicThreadID(service wire.ConversationID, user wire.UserID) string {
 	sum := md5.Sum([]byte(string(service) + ":" + string(user)))
 	return hex.EncodeToString(sum[:])

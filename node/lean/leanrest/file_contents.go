@@ -33,8 +33,8 @@ const (
 	// trickles single bytes does not.
 	chunkSize    = 16 << 10
 	chunkTimeout = 30 * time.Second
-	// After uploadGrace, an upload must average at least minUploadRate bytes per second. A slower one could occupy a
-	// transfer slot for days.
+	// After uploadGrace, an upload must average at least minUploadRate bytes per second. A node runs a limited number
+	// of transfers at once, and a slower upload could occupy one of those slots for days.
 	uploadGrace, minUploadRate = time.Minute, 4 << 10
 
 	// busyRetryAfter is the Retry-After delay when no transfer slot is free. Most images take less time to transfer.
@@ -74,7 +74,8 @@ func (c *contentServer) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// find returns the file object that the request's URL refers to.
+// find returns the file that the request's URL refers to: the stored object with its metadata, and the location of its
+// content.
 func (c *contentServer) find(r *http.Request) (*data.Object, files.Place, error) {
 	ctx, cancel := context.WithTimeout(r.Context(), requestTimeout)
 	defer cancel()
@@ -106,7 +107,7 @@ func (c *contentServer) findImported(ctx context.Context, r *http.Request) (*dat
 	}
 	key := strings.TrimLeft(r.URL.Path, "/")
 	found, err := c.host.Objects().Holder(ctx, data.Place{App: at.App, Class: files.Class}, files.ColumnKey, key, data.Asker{Node: true})
-	if bare := fileurl.Strip(key); errors.Is(err, data.ErrNotFound) && bare != key { // the key is an id URL of another cluster
+	if bare := fileurl.Strip(key); errors.Is(err, data.ErrNotFound) && bare != key { // the URL may come from another Quorate cluster, and have a token that the stored key lacks
 		found, err = c.host.Objects().Holder(ctx, data.Place{App: at.App, Class: files.Class}, files.ColumnKey, bare, data.Asker{Node: true})
 	}
 	if err != nil {
@@ -161,7 +162,8 @@ func (c *contentServer) receiveUpload(r *http.Request) error {
 }
 
 // setContent records uploaded content in the file's object. The content can be set only once, because responses for its
-// URL are cached. The exception is a replacement that an import has approved.
+// URL are cached. There is one exception: an import can approve a replacement, by storing the hash of the new content
+// in the object.
 func (c *contentServer) setContent(ctx context.Context, object *data.Object, at files.Place, got received) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
@@ -170,7 +172,7 @@ func (c *contentServer) setContent(ctx context.Context, object *data.Object, at 
 	before, arrived := files.ContentOf(object.Columns[files.ColumnContent])
 	replaces := arrived && files.Secret(object, files.SecretApprovedSum) == got.sum.String()
 	var meta map[string]json.RawMessage
-	if _ = json.Unmarshal(object.Columns["metaData"], &meta); !present(meta["size"]) || replaces && string(meta["size"]) == jsonText(before.Size) {
+	if _ = json.Unmarshal(object.Columns["metaData"], &meta); !isPresent(meta["size"]) || replaces && string(meta["size"]) == jsonText(before.Size) {
 		changes = append(changes, data.Change{Path: "metaData.size", Op: jsonop.Set, Value: json.RawMessage(jsonText(got.size))})
 	}
 	save := data.Save{Place: place, By: data.Asker{Node: true}, Mode: data.Update, Changes: changes, Where: json.RawMessage(files.NotArrived), Token: kernel.Token{Random: randomText()}}
@@ -180,7 +182,7 @@ func (c *contentServer) setContent(ctx context.Context, object *data.Object, at 
 	if got.content.Bucket != "" {
 		save.Secrets = map[string]json.RawMessage{files.SecretBucketSum: json.RawMessage(jsonText(got.sum.String()))}
 	}
-	keepUpdatedAt := save // the file keeps its updatedAt, unless it was edited meanwhile
+	keepUpdatedAt := save // first try a save that leaves updatedAt unchanged; it fails if the object was edited meanwhile
 	keepUpdatedAt.If, keepUpdatedAt.Updated, keepUpdatedAt.Token = object.Version, object.Updated, kernel.Token{Random: randomText()}
 	_, err := c.host.Objects().Save(ctx, &keepUpdatedAt)
 	if errors.Is(err, data.ErrCondition) {
@@ -205,8 +207,8 @@ func (c *contentServer) uploads() files.Uploads {
 	return files.Uploads{Store: c.host.Files(), Objects: c.host.Objects()}
 }
 
-// checkBucketSize refuses a file that was uploaded directly to a bucket and exceeds the size limit that applied to the
-// upload.
+// checkBucketSize refuses a download if the file is larger than its upload was allowed to be. That can happen when a
+// client uploads directly to an S3 bucket, where no node counts the bytes.
 func (c *contentServer) checkBucketSize(ctx context.Context, object *data.Object, at files.Place) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
@@ -225,7 +227,7 @@ type storedFile struct {
 }
 
 // isFileUpload reports whether a request's body is file content instead of JSON. A request without an app id header is
-// not an upload: it carries the id in a text/plain body (see unwrap).
+// not an upload. Such a request carries the id in a text/plain body (see unwrap).
 func isFileUpload(r *http.Request) bool {
 	named := r.Header.Get("X-LC-Id") + r.Header.Get("X-AVOSCloud-Application-Id")
 	return r.Method == http.MethodPost && strings.HasPrefix(normalizePath(r).URL.Path, "/1.1/files/") && named != ""

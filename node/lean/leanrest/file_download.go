@@ -39,8 +39,8 @@ func (c *contentServer) serve(rw http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	cacheFile, cacheLink := cacheForever, "public, max-age=1800" // shorter than the link's validity
-	if r.URL.Query().Has(fileurl.ExportParameter) {              // a CDN that ignores queries would serve the cached file without the token
+	cacheFile, cacheLink := cacheForever, "public, max-age=1800" // the redirect to a signed link must leave caches before the link expires
+	if r.URL.Query().Has(fileurl.ExportParameter) {              // a CDN that ignores query strings would serve the cached file to requests without the export token
 		cacheFile, cacheLink = "no-store", "no-store"
 	}
 	if link == "" {
@@ -59,15 +59,16 @@ func (f storedFile) headers(method string) (_ files.Served, inline bool) {
 	return files.Served{Method: method, Type: kind, Disposition: mediatype.Disposition(inline, name)}, inline
 }
 
-// repaired reports whether an import may have replaced the content.
-func (f storedFile) repaired() bool {
+// wasReplaced reports whether an import may have replaced the file's first content. An import approves a replacement by
+// storing its hash in the file's object.
+func (f storedFile) wasReplaced() bool {
 	approved := files.Secret(f.object, files.SecretApprovedSum)
 	return approved != "" && approved == files.SumOf(f.object)
 }
 
 // etag changes when the content is replaced.
 func (f storedFile) etag() string {
-	if f.repaired() {
+	if f.wasReplaced() {
 		return files.SumOf(f.object)
 	}
 	return f.object.ID
@@ -76,7 +77,7 @@ func (f storedFile) etag() string {
 // modified returns the Last-Modified time. It is zero for replaced content, so that no cache can revalidate the old
 // content by its date.
 func (f storedFile) modified() time.Time {
-	if f.repaired() {
+	if f.wasReplaced() {
 		return time.Time{}
 	}
 	return time.UnixMilli(f.object.Created)

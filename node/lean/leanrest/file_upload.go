@@ -20,8 +20,8 @@ func tooLarge(limit int) error {
 	return &failure{status: http.StatusRequestEntityTooLarge, code: codeTooLarge, text: "the file has more than " + jsonText(limit) + " bytes, which the app's setting files.size allows"}
 }
 
-// received describes content that a node has stored. The size and hash are separate fields, because a files.Content in
-// a bucket does not have them.
+// received describes content that a node has stored. The size and hash are separate fields, because a files.Content
+// does not have them if the content is in an S3 bucket.
 type received struct {
 	content files.Content
 	size    int64
@@ -53,29 +53,30 @@ func (c *contentServer) put(r *http.Request, at files.Place, u *upload) (receive
 
 // storeFailed converts an error from the file store to the failure that the client sees.
 func storeFailed(err error) error {
-	later := &failure{status: http.StatusServiceUnavailable, code: codeInternal, after: time.Second}
+	unavailable := &failure{status: http.StatusServiceUnavailable, code: codeInternal, after: time.Second}
 	switch {
 	case err == nil:
 		return nil
 	case errors.Is(err, files.ErrShare):
 		return &failure{status: http.StatusTooManyRequests, code: codeTooMany, text: "the app has too many files on their way at this node: ask again", after: busyRetryAfter}
 	case errors.Is(err, files.ErrBusy):
-		later.text, later.after = "too many files are on their way at this node: ask again", busyRetryAfter
+		unavailable.text, unavailable.after = "too many files are on their way at this node: ask again", busyRetryAfter
 	case errors.Is(err, files.ErrFull):
-		later.text = "the disks of the cluster are full"
+		unavailable.text = "the disks of the cluster are full"
 	case errors.Is(err, files.ErrNotOwner):
-		later.text = `another cluster owns the app's files, so this one does not delete them: the operator can change that with "quorate app claim-files"`
+		unavailable.text = `another cluster owns the app's files, so this one does not delete them: the operator can change that with "quorate app claim-files"`
 	case errors.Is(err, files.ErrBucket):
-		later.text = "the store with the app's files cannot be used: ask again"
+		unavailable.text = "the store with the app's files cannot be used: ask again"
 	case errors.Is(err, files.ErrTooFew), errors.Is(err, files.ErrAbsent):
-		later.text = "too few nodes can be reached: ask again"
+		unavailable.text = "too few nodes can be reached: ask again"
 	default:
 		return badRequest(codeOther, "the file did not arrive whole: nothing was stored")
 	}
-	return later
+	return unavailable
 }
 
-// createPendingFile creates the object for a file whose content has not been uploaded yet.
+// createPendingFile creates the stored object that describes a file, before the file's content has been uploaded. The
+// parameter until is the deadline for the upload.
 func (q *request) createPendingFile(id string, f *fileSpec, content files.Content, until time.Time) (*data.Object, error) {
 	content.Until = until.UnixMilli()
 	if content.Bucket != "" {
@@ -84,6 +85,8 @@ func (q *request) createPendingFile(id string, f *fileSpec, content files.Conten
 	return q.createFile(id, f, data.Change{Path: files.ColumnContent, Op: jsonop.Set, Value: content.Column()})
 }
 
+// beginFile serves /1.1/fileTokens. It creates a pending file, and returns the URL to which the client must PUT the
+// content.
 func beginFile(q *request) (any, error) {
 	f, err := q.readFileSpec()
 	if err != nil {

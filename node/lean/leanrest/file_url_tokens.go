@@ -17,16 +17,17 @@ import (
 )
 
 // A file's id is not secret, because any object that refers to the file reveals it. A download therefore needs the
-// token in the file's URL. Only callers who may read the file's own object can see that URL.
+// token in the file's URL. That URL is stored in the file's own object, so only callers who may read that object can
+// see it. Legacy files, which release 0.3.0 or earlier stored, have no token of their own.
 
 // authorize refuses a download whose URL lacks the file's token, as if the file did not exist.
 func (c *contentServer) authorize(r *http.Request, object *data.Object, at files.Place) error {
 	requested, byID := fileurl.Parse(r.URL.Path, at.ID)
-	if !byID { // it was found by its key, under one of the app's domains
+	if !byID { // the URL has no file id: the file was found by its key, under one of the app's domains
 		return nil
 	}
 	own := files.Secret(object, files.SecretURLToken)
-	stored, _ := parseURLColumn(object.Columns["url"], at.ID) // its token may come from another cluster
+	stored, _ := parseURLColumn(object.Columns["url"], at.ID) // the URL of an imported file may have a token from another cluster
 	if requested.Token != "" && (auth.SameSecret(requested.Token, own) || auth.SameSecret(requested.Token, stored.Token)) {
 		return nil
 	}
@@ -58,13 +59,13 @@ func parseURLColumn(column json.RawMessage, id string) (fileurl.URL, bool) {
 	return fileurl.Parse(text, id)
 }
 
-// The class and id of the object that stores an app's seed for legacy file tokens. The seed is one of the object's
-// secrets, and no route serves the class.
+// The class and id of the object that stores an app's seed for the tokens of legacy files. The seed is in the object's
+// Secrets, which only nodes can read, and no route serves the class.
 const seedClass, seedName = "_FileURL", "seed"
 
-// legacyURLs adds tokens to the URLs of legacy files once the app has disabled URLs without a token (files.id-urls).
-// The tokens are derived from one random seed per app, so no file has to be rewritten and the app's keys may change.
-// Each value serves one request.
+// legacyURLs adds tokens to the URLs of legacy files. That is needed once the app has turned off the setting
+// files.id-urls, which allows downloads without a token. The tokens are derived from one random seed per app, so no
+// file has to be rewritten and the app's keys may change. Each legacyURLs is used by only one request.
 type legacyURLs struct {
 	objects data.Store
 	app     wire.AppID
@@ -79,6 +80,7 @@ func (q *request) legacyURLs() *legacyURLs {
 	return q.fileURLs
 }
 
+// token returns the token of the legacy file with the given id. It creates the app's seed if there is none yet.
 func (l *legacyURLs) token(ctx context.Context, id string) (string, error) {
 	if l.seed == "" {
 		at, by := data.Place{App: l.app, Class: seedClass, ID: seedName}, data.Asker{Node: true}

@@ -7,11 +7,11 @@ import (
 	"github.com/quorate/quorate/node/classes"
 )
 
-// withFiles expands the file columns in the account or object that a sign-in or a save returns. Reads expand them while
-// they process includes.
+// withFiles replaces file references with whole file objects, in the account or object that a sign-in or a save
+// returns. Read requests do not need it, because they expand file references when they process the parameter "include".
 //
-// It never fails, because the write has already succeeded. If the files cannot be read, the response has the columns as
-// they are stored.
+// It never fails, because the write has already succeeded. If the files cannot be read, the response keeps the
+// references.
 func withFiles(q *request, answer any) any {
 	document, plain := answer.(map[string]any)
 	if found, ok := answer.(existingObject); ok {
@@ -37,7 +37,8 @@ func withFiles(q *request, answer any) any {
 	return existingObject(expanded)
 }
 
-// returnsObject reports whether a route may return an account or an object without processing includes.
+// returnsObject reports whether a route may return an account or an object, but does not process the parameter
+// "include".
 func (r *route) returnsObject() bool {
 	return r.response == "user" && !strings.Contains(r.query, "include") || strings.Contains(r.query, "new:boolean")
 }

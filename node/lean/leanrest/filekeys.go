@@ -13,11 +13,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A file's key is the last part of its URL.
+// A file's key is a relative path, such as img/logo.png, that forms the last part of the file's URL. It is unrelated to
+// the app's keys, which are credentials.
 
-// checkFileKey validates the prefix and the key of a new file. Only the master key may choose a key. A client's key is
-// discarded instead of refused, because older SDKs send a random key with every upload and then use the key in the
-// response.
+// checkFileKey validates the key of a new file, and the prefix for a generated key. Only a caller with the master key
+// may choose a file's key. If any other caller sends one, it is discarded instead of refused. Older SDKs send a random
+// file key with every upload, and then use the one from the response.
 func (q *request) checkFileKey(f *fileSpec) error {
 	if q.role != leansign.Master {
 		f.Key = ""
@@ -42,7 +43,7 @@ func isRelativePath(text string) bool {
 
 // newFile returns the id of a new file and the path at which every node serves it. It sets the file's token, key and URL.
 func (q *request) newFile(f *fileSpec) (id, served string) {
-	id = string(wire.NewConversationID(q.host.Millis()/1000, rand.Uint64())) // ids of all objects have this form
+	id = string(wire.NewConversationID(q.host.Millis()/1000, rand.Uint64())) // all objects have ids in the same format as conversations
 	f.token = fileurl.NewToken()
 	root := id + "." + f.token
 	ending, escaped := extension(f.Name), extension(f.Name)

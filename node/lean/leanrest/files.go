@@ -21,14 +21,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// This file has the file routes of version 1.1. An SDK requests an upload token, sends the content to the URL that
-// comes with the token, and reports the result. It then puts the file's URL into a message. Uploads are in
-// file_upload.go, and downloads in file_download.go.
+// This file has the file routes of API version 1.1. An SDK requests an upload token, sends the content to the URL that
+// comes with the token, and reports the result. It then puts the file's URL into a message. A file's metadata is stored
+// as an object of the class _File. Uploads are in file_upload.go, and downloads in file_download.go.
 
 // maxFileNameBytes limits the length of a file's name, MIME type, key and prefix.
 const maxFileNameBytes = 250
 
-// OpenAPI descriptions of who may use the file routes that are closed by default.
+// OpenAPI descriptions of who may use the file routes that need the master key by default.
 const (
 	whoDeletesFile = "It wants the master key, unless the permissions of the class _File grant delete and the file's ACL allows it."
 	whoFindsFiles  = "It wants the master key, unless the permissions of the class _File grant find. Without such a permission, leanmessage.rest.open opens it to any key of the app."
@@ -59,11 +59,11 @@ type fileSpec struct {
 	ACL      json.RawMessage `json:"ACL"`
 	URL      string          `json:"url"`
 	KeepName bool            `json:"keep_file_name"`
-	Key      string          `json:"key"`
+	Key      string          `json:"key"`    // the last part of the file's URL: see filekeys.go
 	Prefix   string          `json:"prefix"` // prefix for a generated key
 
 	token    string        // the token in the file's URL; empty for an external file
-	chosen   bool          // the caller chose the key, and no other file may have it
+	chosen   bool          // the caller chose Key, so it must be checked for uniqueness
 	defaults []data.Change // the class's default values: see [request.checkNewFile]
 	edits    classes.Edits // changes made by the beforeSave hook
 	uploader string        // the account of the request's session, if it has one
@@ -78,7 +78,7 @@ func (q *request) readFileSpec() (*fileSpec, error) {
 	var meta struct {
 		Size json.Number `json:"size"`
 	}
-	if present(f.Meta) {
+	if isPresent(f.Meta) {
 		if err := decode(f.Meta, &meta, "metaData"); err != nil {
 			return nil, err
 		}
@@ -89,8 +89,8 @@ func (q *request) readFileSpec() (*fileSpec, error) {
 	return f, q.checkNewFile(f)
 }
 
-// checkNewFile checks a new file against the rules of its class before anything is stored. It also sets the file's
-// defaults and uploader.
+// checkNewFile checks a new file against the permissions and rules of the class _File, before anything is stored. It
+// also sets f.defaults and f.uploader, and runs the app's beforeSave hook.
 func (q *request) checkNewFile(f *fileSpec) error {
 	if err := f.check(); err != nil {
 		return err
@@ -126,7 +126,8 @@ func (f *fileSpec) check() error {
 	return nil
 }
 
-func present(value json.RawMessage) bool { return len(value) > 0 && string(value) != "null" }
+// isPresent reports whether a JSON value is neither absent nor null.
+func isPresent(value json.RawMessage) bool { return len(value) > 0 && string(value) != "null" }
 
 // columns returns the initial columns of the file's object.
 func (f *fileSpec) columns() []data.Change {
@@ -135,10 +136,10 @@ func (f *fileSpec) columns() []data.Change {
 		return b
 	}
 	all := []data.Change{{Path: "name", Value: text(f.Name)}, {Path: "mime_type", Value: text(f.Type)}, {Path: "url", Value: text(f.URL)}}
-	if present(f.Meta) {
+	if isPresent(f.Meta) {
 		all = append(all, data.Change{Path: "metaData", Value: f.Meta})
 	}
-	if present(f.ACL) {
+	if isPresent(f.ACL) {
 		all = append(all, data.Change{Path: "ACL", Value: f.ACL})
 	}
 	for i := range all {

@@ -67,8 +67,8 @@ type handler struct {
 // Handler returns the handler for requests under /1.1/, /1.2/ and /files/. It needs no closing, because it owns no
 // goroutines between requests.
 //
-// Handler sets the fields Millis, Ended and Since of accounts itself. It uses servers to proxy requests to the apps'
-// own servers.
+// Handler overwrites accounts.Millis, accounts.Ended and accounts.Since. The parameter servers is the proxy that
+// forwards requests to the apps' own servers.
 func Handler(host Host, accounts people.Options, servers *upstream.Passage) http.Handler {
 	h := &handler{host: host, mux: http.NewServeMux(), rates: newRates(), classes: classes.New(host.Objects(), host.Millis)}
 	if accounts.Logger == nil {
@@ -97,7 +97,7 @@ func Handler(host Host, accounts people.Options, servers *upstream.Passage) http
 // ServeHTTP implements http.Handler.
 func (h *handler) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	allowOrigins(rw.Header(), r.Header.Get("Access-Control-Request-Headers"))
-	if r.Header.Get(exportHeader) != "" { // lets "leancloud fetch" detect that LeanCloud's domain now points to this cluster
+	if r.Header.Get(exportHeader) != "" { // the export command "leancloud fetch" uses this to detect that it has reached Quorate instead of LeanCloud
 		rw.Header().Set(exportHeader, "supported")
 	}
 	// The server resets the deadlines after the response. Errors are ignored, because some writers do not support
@@ -118,8 +118,8 @@ func (h *handler) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 		rw.WriteHeader(http.StatusNoContent)
 		return
 	}
-	r, answered := withConnection(r, deadlines, budget.PoolOf(h.host))
-	defer answered()
+	r, release := withConnection(r, deadlines, budget.PoolOf(h.host))
+	defer release()
 	r, err := unwrap(r)
 	if err != nil {
 		fail(rw, err)
@@ -128,7 +128,8 @@ func (h *handler) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	h.route(rw, r)
 }
 
-// route dispatches a request to its handler. A text/plain request must already be unwrapped.
+// route dispatches a request to its handler. If the request came as text/plain, the caller must have converted it with
+// unwrap.
 func (h *handler) route(rw http.ResponseWriter, r *http.Request) {
 	r = normalizePath(r)
 	if _, pattern := h.mux.Handler(r); pattern == "" {
@@ -138,8 +139,9 @@ func (h *handler) route(rw http.ResponseWriter, r *http.Request) {
 	h.mux.ServeHTTP(rw, r)
 }
 
-// Serves reports whether a path belongs to this frontend. It ignores repeated leading slashes. Other paths also belong
-// to it if the host name is a [Host.FileDomain] and nothing else serves them.
+// Serves reports whether a path belongs to this frontend. It ignores repeated leading slashes. The frontend also
+// accepts other paths, which Serves does not report: if the host name is a [Host.FileDomain], any path that nothing
+// else serves is treated as a file.
 func Serves(path string) bool {
 	path = "/" + strings.TrimLeft(path, "/")
 	return strings.HasPrefix(path, "/1.1/") || strings.HasPrefix(path, "/1.2/") || strings.HasPrefix(path, filesPath)
@@ -163,6 +165,8 @@ func normalizePath(r *http.Request) *http.Request {
 	return r
 }
 
+// serve returns the HTTP handler for a route. It sets the request's timeout and its cost limit (see package budget),
+// runs the request, and writes the response.
 func (h *handler) serve(r route) http.HandlerFunc {
 	return func(rw http.ResponseWriter, hr *http.Request) {
 		ctx, cancel := hr.Context(), context.CancelFunc(func() {})
@@ -211,13 +215,14 @@ func setLocation(header http.Header, r *route, hr *http.Request, answer any) {
 	header.Set("Location", class+"/"+url.PathEscape(fmt.Sprint(id)))
 }
 
-// execute admits a request and runs its handler.
+// execute authenticates a request, waits until the node has capacity for it, and runs its handler. It records the
+// request in the audit log if that is required.
 func (h *handler) execute(hr *http.Request, r route, inBatch bool) (any, error) {
 	q, err := h.admit(hr, r)
 	if err != nil {
 		return nil, err
 	}
-	if !inBatch { // a batch is admitted as a whole
+	if !inBatch { // a subrequest uses the permit of its batch
 		permit, err := q.awaitAdmission()
 		if err != nil {
 			return nil, err

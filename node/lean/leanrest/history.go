@@ -22,10 +22,10 @@ const (
 	maxTimestamp        = 1 << 52
 )
 
-// span is a requested range of messages. It runs from start to end, in the direction given by newer.
+// span is a requested range of messages, from start to end.
 type span struct {
 	start, end ask.Place
-	newer      bool // oldest first
+	newer      bool // read toward newer messages, so the oldest comes first
 	limit      int
 }
 
@@ -61,8 +61,8 @@ func firstFailure(errs []error) error {
 	return errs[i]
 }
 
-// item is the JSON form of a message in a list.
-type item struct {
+// messageItem is the JSON form of a message in a list.
+type messageItem struct {
 	ID           wire.MessageID `json:"msg-id"`
 	Conversation string         `json:"conv-id"`
 	To           string         `json:"to"`
@@ -79,12 +79,13 @@ type item struct {
 	MentionAll   bool           `json:"mention-all,omitempty"`
 	Mentions     []wire.UserID  `json:"mention-client-ids,omitempty"`
 
-	// Original is the real send time. It is set only in lists that are sorted by a different Timestamp.
+	// Original is the real send time of an imported message. It is set only if Timestamp holds a different time, by
+	// which the list is sorted.
 	Original int64 `json:"original-timestamp,omitempty"`
 }
 
-func itemOf(m *state.Message, publicID string, preset state.Preset) item {
-	i := item{
+func itemOf(m *state.Message, publicID string, preset state.Preset) messageItem {
+	i := messageItem{
 		ID: m.ID, Conversation: publicID, To: publicID, From: m.From, Timestamp: m.Sent(),
 		IsConv: preset != state.PresetRoom, IsRoom: preset == state.PresetRoom,
 		PatchedAt: m.Edited, Recalled: m.Recalled, MentionAll: m.MentionAll, Mentions: m.Mentions,
@@ -125,7 +126,7 @@ func (q *request) history(publicID string) (any, error) {
 		return nil, err
 	}
 	publicID = leandoc.ShownID(id, a.History.Preset)
-	items := make([]item, len(a.History.Messages))
+	items := make([]messageItem, len(a.History.Messages))
 	for i := range a.History.Messages {
 		m := &a.History.Messages[i]
 		items[i] = itemOf(m.Message, publicID, a.History.Preset)

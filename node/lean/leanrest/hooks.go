@@ -20,7 +20,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// This file connects requests to the class and account hooks in an app's LeanEngine.
+// This file calls an app's hooks. A hook is a function on the app's own server, which runs LeanCloud's framework
+// LeanEngine. A before-hook runs before an object or an account is written, and may change or refuse the write. An
+// after-hook is called later, from an event that is stored with the write.
 
 // The error codes for a hook that timed out, and for a hook that refused or is unreachable.
 const codeHookTimeout, codeHookFailed = 141, 142
@@ -28,19 +30,21 @@ const codeHookTimeout, codeHookFailed = 141, 142
 // hookRefusal is the prefix of a hook's error. Apps strip it to get the hook's own message.
 const hookRefusal = "Cloud Code validation failed. Error detail : "
 
-// hookByteWork is the work charged per byte of a hook's response. It covers previewing and encoding the object, and
-// decoding and comparing the response.
+// hookByteWork is the cost of each byte of a hook's response, in the units of package budget. It covers building and
+// encoding the object that the hook receives, and decoding the response and comparing it with that object.
 const hookByteWork = 2 * inputByteWork
 
 // HookHost is a [Host] that calls class hooks.
 type HookHost interface {
 	// ClassHooks returns an app's class hooks, or nil if it has none.
 	ClassHooks(app wire.AppID) *hooks.Classes
-	// QueuesEvents reports whether all nodes can store the events for after-hooks. If not, it logs that h is skipped.
+	// QueuesEvents reports whether all nodes can store the events for after-hooks. If not, it logs that the hook h is
+	// skipped.
 	QueuesEvents(app wire.AppID, h hooks.Hook) bool
 }
 
-// readMarks moves the marks that disable hooks from the body to q.marks. They are neither columns nor parameters.
+// readMarks moves the fields that disable hooks ([hooks.Marks]) from the body to q.marks. They must not be treated as
+// object data or as query parameters.
 func (q *request) readMarks() error {
 	names := []string{"__ignore_hooks", "__before", "__after"}
 	marked := false
@@ -78,7 +82,7 @@ type requestHooks struct {
 	request *request
 	host    HookHost
 	engine  *hooks.Classes
-	nested  bool                         // the request has the hook key, so the engine has sent it
+	nested  bool                         // the request has the app's hook key, so it comes from the app's LeanEngine server itself
 	caller  func() (*data.Object, error) // returns the account of the request's session, or nil
 }
 
@@ -114,7 +118,7 @@ func (r *requestHooks) call(ctx context.Context, call *hooks.Call) (map[string]j
 	if err := expandFiles(ctx, r.request.handler.classes, r.request.legacyURLs(), call); err != nil {
 		return nil, err
 	}
-	call.Address, call.Nested = addressOf(r.request.http), r.nested
+	call.Address, call.Nested = clientIP(r.request.http), r.nested
 	answer, err := r.engine.Before(ctx, call)
 	if errors.Is(err, hooks.ErrUndefined) {
 		return nil, nil
@@ -148,6 +152,8 @@ func (r *requestHooks) After(ctx context.Context, at data.Place, write data.Writ
 	return r.queue(ctx, at, write, stored.Notice{Hook: name, Keys: keys})
 }
 
+// queue returns a context that makes the write store an event for the after-hook. If that hook is not to be called, it
+// returns ctx unchanged.
 func (r *requestHooks) queue(ctx context.Context, at data.Place, write data.Write, notice stored.Notice) (context.Context, error) {
 	h := hooks.Hook{Class: at.Class, Name: notice.Hook}
 	if wanted, err := r.shouldCall(ctx, h); !wanted || !r.host.QueuesEvents(at.App, h) {
@@ -157,7 +163,7 @@ func (r *requestHooks) queue(ctx context.Context, at data.Place, write data.Writ
 	if caller != nil {
 		notice.User = wire.UserID(caller.ID)
 	}
-	notice.Address = addressOf(r.request.http)
+	notice.Address = clientIP(r.request.http)
 	return data.WithNotice(ctx, at, write, notice), err
 }
 
@@ -201,7 +207,7 @@ func (a accountHooks) AuthData(ctx context.Context, logins json.RawMessage) (jso
 		return nil, err
 	}
 	answer, err := a.call(ctx, &hooks.Call{Hook: h, AuthData: logins})
-	if !present(answer["result"]) {
+	if !isPresent(answer["result"]) {
 		return logins, err
 	}
 	return answer["result"], err
@@ -217,7 +223,7 @@ func (a accountHooks) Verified(ctx context.Context, at data.Place, phone bool) (
 }
 
 // loggedIn runs the ban check and the onLogin hook for an authenticated user, before they get their session. A new
-// account skips onLogin, because it has passed beforeSave.
+// account skips onLogin, because the beforeSave hook has just approved it.
 func (q userRequest) loggedIn(u *people.User, err error) (*people.User, error) {
 	u, err = q.refuseBanned(u, err)
 	r, ok := q.objects.visit.Hooks.(*requestHooks)
@@ -256,8 +262,8 @@ func hookFailure(err error) *failure {
 	}
 }
 
-// EventCall builds the after-hook call for an event. Events store no secrets, so the call has an account's current
-// session and logins, not those from the time of the event.
+// EventCall builds the after-hook call for an event. Events store no credentials. An account in the call therefore has
+// its current session token and third-party logins, not those from the time of the event.
 func EventCall(ctx context.Context, host Host, app wire.AppID, e *stored.Event) (*hooks.Call, error) {
 	store := host.Objects()
 	account := func(id string) (*data.Object, error) {
@@ -281,7 +287,7 @@ func EventCall(ctx context.Context, host Host, app wire.AppID, e *stored.Event) 
 		if now != nil {
 			o.Secrets = now.Secrets
 		}
-		if call.Object = hookAccount(o); e.Hook != hooks.VerifiedSMS && e.Hook != hooks.VerifiedEmail { // in the verification hooks, the object is the user and keeps its token
+		if call.Object = hookAccount(o); e.Hook != hooks.VerifiedSMS && e.Hook != hooks.VerifiedEmail { // only the verification hooks receive the account with its session token
 			delete(call.Object, "sessionToken")
 		}
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/node/hooks"
 )
 
-// expandFiles replaces the file references in a hook call with whole file objects. LeanEngine fails on a bare
-// reference.
+// expandFiles replaces the file references in a hook call with whole file objects. Hooks run on the app's own server,
+// in LeanCloud's framework LeanEngine, which fails on a bare reference.
 func expandFiles(ctx context.Context, c *classes.Classes, urls *legacyURLs, call *hooks.Call) error {
 	var failed error
 	if call.Hook.Class == files.Class {
@@ -29,8 +29,8 @@ func expandFiles(ctx context.Context, c *classes.Classes, urls *legacyURLs, call
 	return cmp.Or(err, failed)
 }
 
-// beforeFileSave runs the beforeSave hook of _File, before any content is stored. A file that is stored here has no URL
-// yet, and the hook cannot set its URL or its key.
+// beforeFileSave runs the beforeSave hook of the class _File, before any content is stored. If the content will be
+// stored in this cluster, the file has no URL yet, and the hook cannot set its URL or its key.
 func (q *request) beforeFileSave(r objectRequest, f *fileSpec) error {
 	changes := slices.DeleteFunc(slices.Concat(f.defaults, f.columns()), func(one data.Change) bool { return one.Path == "url" && f.URL == "" })
 	ctx, edits, err := r.classes.BeforeCreate(q.ctx(), r.visit, files.Class, changes)

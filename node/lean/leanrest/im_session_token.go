@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// session verifies the request's messaging session token, and returns its user.
+// session verifies the token of the caller's instant messaging (IM) session, and returns the token's user.
 func (q *request) session() (wire.UserID, error) {
 	token := q.http.Header.Get("X-LC-IM-Session-Token")
 	if token == "" {
@@ -25,7 +25,7 @@ func (q *request) session() (wire.UserID, error) {
 		s, err = auth.VerifyLean(q.app.ID, keys, token, time.UnixMilli(q.host.Millis()))
 		return err
 	})
-	if err == nil && s.Signer == 0 && q.settings.Sign.Login { // issued before the app required login signatures, when anyone could sign in as this user
+	if err == nil && s.Signer == 0 && q.settings.Sign.Login { // the token dates from before the app required login signatures, when anyone could sign in as this user
 		err = auth.ErrRefused
 	}
 	if err == nil {
@@ -43,7 +43,7 @@ func (q *request) session() (wire.UserID, error) {
 	return s.User, nil
 }
 
-// checkLogin returns [auth.ErrRefused] for a token whose login has ended.
+// checkLogin returns [auth.ErrRefused] if the credential has been revoked, for example by a sign-out.
 func (q *request) checkLogin(u wire.UserID, c state.Credential) error {
 	a, err := q.host.Ask(q.ctx(), q.app.ID, u, string(u), &ask.Request{Sessions: &ask.Sessions{}})
 	if err == nil && a.Sessions.Logins().Revokes(c) != wire.NotEnded {
@@ -52,7 +52,7 @@ func (q *request) checkLogin(u wire.UserID, c state.Credential) error {
 	return err
 }
 
-// sessionMemberInfos lists the roles in a conversation for one of its members.
+// sessionMemberInfos lists the roles of a conversation's members. The caller must have a session, and be a member.
 func sessionMemberInfos(q *request) (any, error) {
 	filter, err := q.readMemberInfoFilter()
 	if err != nil {
@@ -73,7 +73,8 @@ func sessionMemberInfos(q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	// The owner is omitted. Clients derive it from the creator, and some of them do not know that role.
+	// The owner is omitted. Clients assume that the creator is the owner, and some of them do not recognize the role
+	// "Owner".
 	rows := infoRows(id, all, func(m *state.Member, role string) bool {
 		return m.Role != state.RoleOwner && (filter.User == "" || filter.User == string(m.User)) && (filter.Role == "" || filter.Role == role)
 	})

@@ -19,7 +19,7 @@ func (q *request) interceptMessage(c kernel.Command, transient bool) error {
 	if chain == nil {
 		return nil
 	}
-	act := &gate.Act{App: q.app.ID, By: q.header().Actor, Address: addressOf(q.http)}
+	act := &gate.Act{App: q.app.ID, By: q.header().Actor, Address: clientIP(q.http)}
 	m := &act.Message
 	m.Transient = transient
 	switch c := c.(type) {
@@ -29,7 +29,7 @@ func (q *request) interceptMessage(c kernel.Command, transient bool) error {
 		m.Targets, m.Receipt = c.Targets, c.Receipt
 		defer func() {
 			if c.Body, c.ContentType, c.Targets = m.Body, m.ContentType, m.Targets; act.Change != nil {
-				c.Push = nil // it may contain text that an interceptor removed
+				c.Push = nil // the push notification may contain text that an interceptor removed from the message
 			}
 		}()
 	case *state.EditMessage:
@@ -38,7 +38,7 @@ func (q *request) interceptMessage(c kernel.Command, transient bool) error {
 		defer func() { c.Body, c.ContentType = m.Body, m.ContentType }()
 	case *state.RecallMessage:
 		act.Kind, act.Conversation, m.From, m.ID = gate.Recall, c.Conversation, c.From, c.ID
-	default: // silent deletes and replacements in the history are not intercepted
+	default: // deleting or replacing a message in the history notifies no client, and is not intercepted
 		return nil
 	}
 	refusal := chain.Wait(q.ctx(), act)
@@ -52,24 +52,25 @@ func (q *request) interceptMessage(c kernel.Command, transient bool) error {
 	return &failure{status: http.StatusForbidden, code: code, text: refusal.Error()}
 }
 
-// interceptLogin runs the app's sign-in interceptors before a login signature is issued.
+// interceptLogin runs the app's sign-in interceptors before the user gets the signature that opens a messaging session.
 func interceptLogin(q *request, u *people.User) error {
 	chain := q.host.Gates(q.app.ID)
 	if chain == nil {
 		return nil
 	}
-	account, err := json.Marshal(documentOf(u))
+	account, err := json.Marshal(fullAccountDocument(u))
 	if err != nil {
 		return fmt.Errorf("write an account for its gates: %w", err)
 	}
-	act := &gate.Act{Kind: gate.SignIn, App: q.app.ID, By: wire.UserID(u.ID), Address: addressOf(q.http), Attributes: account}
+	act := &gate.Act{Kind: gate.SignIn, App: q.app.ID, By: wire.UserID(u.ID), Address: clientIP(q.http), Attributes: account}
 	if refusal := chain.Wait(q.ctx(), act); refusal != nil {
 		return &failure{status: http.StatusForbidden, code: codeForbidden, text: refusal.Error()}
 	}
 	return nil
 }
 
-// filterName applies the app's word lists to the name among a conversation's columns.
+// filterName checks a conversation's name against the app's lists of forbidden words. The parameter columns is the JSON
+// object with the conversation's attributes, including the name. The result is that object after filtering.
 func (q *request) filterName(columns []byte) ([]byte, error) {
 	act := &gate.Act{Kind: gate.Name, App: q.app.ID, By: q.header().Actor, Attributes: columns}
 	if chain := q.host.Gates(q.app.ID); chain != nil {

@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// signLogin issues the signature with which a user opens a messaging session.
+// signLogin issues the signature with which a user opens a messaging session. The caller proves their identity with
+// either the session token of an account or a JSON Web Token (JWT).
 func signLogin(q *request) (any, error) {
 	var body struct {
 		Token string `json:"session_token"`
@@ -44,7 +45,7 @@ func signLogin(q *request) (any, error) {
 	}
 	if err == nil && id.User != "" {
 		credential := id.Credential()
-		credential.IssuedAt = id.Issued.UnixMilli() // the signature outlives the token, so refuse a token from the same second as a sign-out
+		credential.IssuedAt = id.Issued.UnixMilli() // do not round the time up: the signature outlives the token, so a token from the same second as a sign-out is refused
 		err = q.checkLogin(id.User, credential)
 	}
 	// Sign with the key that signed the token. A signature from the newest key would stay valid after that key is
@@ -63,12 +64,13 @@ func signedLogin(q *request, secret string, user wire.UserID, now int64) map[str
 	return map[string]any{"signature": leansign.Sign(secret, action, now, nonce), "timestamp": now, "nonce": nonce, "client_id": user}
 }
 
-// signatureTime returns the timestamp for a user's login signature, which is normally now. A leader whose clock is
-// ahead of ours may just have signed the user out. In that case it returns the time of the sign-out, provided that the
-// account's session is still valid.
+// signatureTime returns the timestamp for a user's login signature, which is normally the parameter now. However, a
+// signature is invalid if it is older than the user's last sign-out, and the shard leader that recorded the sign-out
+// may have a clock that is ahead of this node's. In that case signatureTime returns the time of the sign-out, provided
+// that the account's session is still valid.
 func signatureTime(q *request, v *people.Visit, token string, u *people.User, now int64) int64 {
 	after, err := q.validAfter(wire.UserID(u.ID))
-	if err == nil && after < u.Ended { // the node that should have ended the messaging sessions crashed first
+	if err == nil && after < u.Ended { // the account was signed out, but that node crashed before it ended the messaging sessions
 		q.handler.sessions.endAll(q.ctx(), q.app.ID, u.ID)
 		after, err = q.validAfter(wire.UserID(u.ID))
 	}

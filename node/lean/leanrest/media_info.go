@@ -17,15 +17,15 @@ import (
 // another request to the node or the bucket that has the file.
 const infoTimeout = 1500 * time.Millisecond
 
-// The queries with which the Java SDKs fetch the metadata of a file that they have just uploaded. If they cannot parse
-// the response, they do not send the message with the file.
+// The URL queries with which the Java SDKs fetch the metadata of a file that they have just uploaded. If an SDK cannot
+// parse the response, it does not send the message that contains the file.
 const (
 	imageInfoQuery = "imageInfo"
 	avInfoQuery    = "avinfo"
 )
 
-// serveInfo serves ?imageInfo and ?avinfo. Both read a bounded part of the file in constant memory, so they are not
-// queued.
+// serveInfo serves ?imageInfo and ?avinfo. Both read a bounded part of the file in constant memory. Unlike thumbnail
+// requests, they therefore need not wait in a queue.
 func (c *contentServer) serveInfo(rw http.ResponseWriter, r *http.Request, f storedFile) error {
 	from, err := c.host.Files().Open(r.Context(), f.at, f.content)
 	if err != nil {
@@ -60,7 +60,7 @@ func (t *timedReader) Read(p []byte) (int, error) {
 // mediaInfo returns the metadata of an image, audio or video file.
 func mediaInfo(query string, object *data.Object, from io.ReadSeeker) map[string]any {
 	size, err := from.Seek(0, io.SeekEnd)
-	if _, back := from.Seek(0, io.SeekStart); err != nil || back != nil {
+	if _, rewindErr := from.Seek(0, io.SeekStart); err != nil || rewindErr != nil {
 		size = 0
 	}
 	if query == imageInfoQuery {

@@ -16,11 +16,13 @@ type memberInfo struct {
 	Role   string `json:"role"`
 }
 
-// infoID returns the objectId of a member's infoRow.
+// infoID returns the objectId of the record of a member's role (see [infoRow]). It is the conversation's id followed by
+// the user's id in hex.
 func infoID(id wire.ConversationID, u wire.UserID) string {
 	return string(id) + hex.EncodeToString([]byte(u))
 }
 
+// userOfInfo is the inverse of infoID. It returns the user whose role record has the given objectId.
 func userOfInfo(id wire.ConversationID, info string) (wire.UserID, error) {
 	text, ok := strings.CutPrefix(info, string(id))
 	u, err := hex.DecodeString(text)
@@ -49,7 +51,8 @@ func (q *request) putMemberInfo(info string) (any, error) {
 	return q.setRole(info, body)
 }
 
-// setRole sets a member's role. The member is identified by the row id info or, if that is empty, by m.Client.
+// setRole sets a member's role. The parameter info identifies the member by the objectId of their role record. If info
+// is empty, m.Client identifies the member.
 func (q *request) setRole(info string, m memberInfo) (any, error) {
 	id, err := q.conversation(codeConvNotFound)
 	if err != nil {

@@ -102,6 +102,7 @@ func listMembers(q *request) (any, error) {
 	return q.listMembersWhere(func(*state.Member) bool { return true })
 }
 
+// listMutes lists the members who have turned off the conversation's push notifications.
 func listMutes(q *request) (any, error) {
 	return q.listMembersWhere(func(m *state.Member) bool { return m.Quiet })
 }
@@ -149,6 +150,7 @@ func roomCount(q *request) (any, error) {
 	return map[string]any{"result": presence.Count}, err
 }
 
+// silence prevents users from sending messages to a conversation, until unsilence is called for them.
 func silence(q *request) (any, error) {
 	_, _, err := q.applyToUsers(func(id wire.ConversationID, list []wire.UserID) kernel.Command {
 		return &state.Mute{Conversation: id, Users: list}
@@ -163,7 +165,7 @@ func unsilence(q *request) (any, error) {
 	return struct{}{}, err
 }
 
-// silenceTemporarily mutes one user for a number of seconds.
+// silenceTemporarily prevents one user from sending messages for a number of seconds.
 func silenceTemporarily(q *request) (any, error) {
 	var body struct {
 		Client string `json:"client_id"`

@@ -17,7 +17,8 @@ type messageChange struct {
 	ToClients []string `json:"to_clients"`
 }
 
-// readMessageChange parses an edit or recall of version 1.2, and looks up its message.
+// readMessageChange parses a request in API version 1.2 that edits or recalls a message. It also looks up that message
+// and its conversation.
 func (q *request) readMessageChange() (messageChange, *ask.Message, wire.ConversationID, error) { //nolint:revive // the four results belong together
 	var c messageChange
 	if err := q.decode(&c); err != nil {

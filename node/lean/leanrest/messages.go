@@ -14,14 +14,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// newMessage is the body of a send request, in version 1.2 or 1.1.
+// newMessage is the body of a send request, in API version 1.2 or 1.1.
 type newMessage struct {
 	From         string          `json:"from_client"`
 	Message      string          `json:"message"`
 	Transient    *bool           `json:"transient"`
 	NoSync       bool            `json:"no_sync"`
 	PushData     json.RawMessage `json:"push_data"`
-	Push         json.RawMessage `json:"push"` // alias of push_data, in a service's messages to many users
+	Push         json.RawMessage `json:"push"` // alias of push_data, used by the routes that send to all subscribers or all users
 	Priority     string          `json:"priority"`
 	MentionAll   bool            `json:"mention_all"`
 	Mentions     []string        `json:"mention_client_ids"`
@@ -94,10 +94,11 @@ func sendMessage(q *request) (any, error) {
 	return q.sendToConversation(c, n.Transient != nil && *n.Transient, n.NoSync || q.route.kind == state.PresetRoom)
 }
 
-// sendToConversation sends a message, and returns its id and timestamp.
-func (q *request) sendToConversation(c *state.SendMessage, transient, silent bool) (any, error) {
+// sendToConversation sends a message, and returns its id and timestamp. A transient message is delivered but not
+// stored. If noEcho is set, the sender's own devices do not receive the message.
+func (q *request) sendToConversation(c *state.SendMessage, transient, noEcho bool) (any, error) {
 	h := q.header()
-	if silent {
+	if noEcho {
 		h.Origin.Session = frontend.NoEcho
 	}
 	if err := q.interceptMessage(c, transient); err != nil {
@@ -143,6 +144,8 @@ func (q *request) transientMessage(c *state.SendMessage) *state.Message {
 	return m
 }
 
+// awaitSignal calls the function signal, which starts the delivery of the transient message m. It waits for the result,
+// and returns the response for the client.
 func (q *request) awaitSignal(m *state.Message, signal func(done func(error))) (any, error) {
 	done := make(chan error, 1)
 	signal(func(err error) { done <- err })

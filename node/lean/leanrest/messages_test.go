@@ -16,14 +16,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-func (w *world) items(path string) []item {
+func (w *world) items(path string) []messageItem {
 	w.t.Helper()
-	var list []item
+	var list []messageItem
 	w.master(get, path, "").ok(&list)
 	return list
 }
 
-func texts(items []item) string {
+func texts(items []messageItem) string {
 	var all []string
 	for _, i := range items {
 		all = append(all, i.Data)
@@ -280,7 +280,7 @@ func TestLM100_HistorySignature(t *testing.T) {
 		signature := leansign.Sign(testMaster, leansign.Action{Verb: leansign.History, App: testApp, Client: signer, Conversation: id}, at, "n")
 		return w.client(get, fmt.Sprintf("/1.2/rtm/conversations/%s/messages?client_id=%s&nonce=n&signature_ts=%d&signature=%s", id, client, at, signature), "")
 	}
-	var list []item
+	var list []messageItem
 	if read("Tom", "Tom", w.now).ok(&list); texts(list) != "hi" {
 		t.Errorf("messages %q", texts(list))
 	}

@@ -18,8 +18,8 @@ import (
 const (
 	// notificationPage is the approximate number of notifications in one response.
 	notificationPage = 100
-	// notifiedConversations limits the conversations in a response for clients that never request a second page. Those
-	// clients look up all the conversations in one query.
+	// notifiedConversations limits how many different conversations a response may mention, for clients that never
+	// request a second page. Those clients look up all the mentioned conversations in one query.
 	notifiedConversations = 100
 )
 
@@ -61,50 +61,52 @@ type missed struct {
 	incomplete bool // some events are no longer available
 }
 
-// missedEvents reads the user's own log, and then the logs of their current and former conversations.
+// missedEvents returns a user's events since a time in Unix milliseconds. It reads the user's own event log, which has
+// their joins and leaves, and then the logs of their current and former conversations.
 func (q *request) missedEvents(u wire.UserID, since int64) (missed, error) {
 	var n missed
 	a, err := q.host.Ask(q.ctx(), q.app.ID, u, string(u), &ask.Request{UserSince: &ask.UserSince{Since: since}})
 	if err != nil {
 		return n, err
 	}
-	moves := a.UserSince
-	// A cursor from a future-dated event hides real ones, so the client must reload its conversations.
-	n.incomplete = moves.Missing || since > q.host.Millis()+kernel.MaxAheadMillis
+	userLog := a.UserSince
+	// The client takes the value of since from the last event that it saw. If that event was dated in the future, newer
+	// events would be skipped, so the client must reload its conversations.
+	n.incomplete = userLog.Missing || since > q.host.Millis()+kernel.MaxAheadMillis
 	memberships, err := frontend.Memberships(q.ctx(), q.host, q.app.ID, u, 0)
 	if err != nil {
 		return n, err
 	}
-	of := map[wire.ConversationID]ask.SinceIn{}
+	conversations := map[wire.ConversationID]ask.SinceIn{}
 	for i := range memberships {
 		id := memberships[i].Conversation
-		of[id] = ask.SinceIn{Conversation: id}
+		conversations[id] = ask.SinceIn{Conversation: id}
 	}
-	for i := range moves.Entries {
-		m := &moves.Entries[i]
-		if in, ok := of[m.Conversation]; !ok || in.Left != 0 {
+	for i := range userLog.Entries {
+		m := &userLog.Entries[i]
+		if in, ok := conversations[m.Conversation]; !ok || in.Left != 0 {
 			in = ask.SinceIn{Conversation: m.Conversation}
 			if !m.Joined {
 				in.Left = m.Offset
 			}
-			of[m.Conversation] = in
+			conversations[m.Conversation] = in
 		}
 	}
-	roots := rootsOf(of)
-	for _, ban := range moves.Bans {
+	roots := sortedIDs(conversations)
+	for _, ban := range userLog.Bans {
 		roots = append(roots, string(ban.Conversation))
 	}
 	kinds, err := q.kindsOf(roots)
 	if err != nil {
 		return n, err
 	}
-	for i := range moves.Entries {
-		n.addMembershipChange(&moves.Entries[i], kinds)
+	for i := range userLog.Entries {
+		n.addMembershipChange(&userLog.Entries[i], kinds)
 	}
-	for _, ban := range moves.Bans {
+	for _, ban := range userLog.Bans {
 		n.addUserEntry(&state.Entry{Kind: ban.Kind, Conversation: ban.Conversation, Actor: ban.By, Stamp: ban.Millis}, kinds[ban.Conversation])
 	}
-	return n, q.addConversationEvents(&n, u, of, since)
+	return n, q.addConversationEvents(&n, u, conversations, since)
 }
 
 // addMembershipChange adds the event for the user joining or leaving a conversation.
@@ -145,9 +147,10 @@ func (q *request) kindsOf(all []string) (map[wire.ConversationID]ask.Kind, error
 	return kinds, nil
 }
 
-func rootsOf(of map[wire.ConversationID]ask.SinceIn) []string {
-	roots := make([]string, 0, len(of))
-	for id := range of {
+// sortedIDs returns the ids of the conversations in the map, in ascending order.
+func sortedIDs(conversations map[wire.ConversationID]ask.SinceIn) []string {
+	roots := make([]string, 0, len(conversations))
+	for id := range conversations {
 		roots = append(roots, string(id))
 	}
 	slices.Sort(roots)
@@ -155,11 +158,11 @@ func rootsOf(of map[wire.ConversationID]ask.SinceIn) []string {
 }
 
 // addConversationEvents adds the events from the conversations' logs.
-func (q *request) addConversationEvents(n *missed, u wire.UserID, of map[wire.ConversationID]ask.SinceIn, since int64) error {
-	answers, err := frontend.AskEach(q.ctx(), q.host, frontend.Caller{App: q.app.ID, User: u}, rootsOf(of), func(roots []string) *ask.Request {
+func (q *request) addConversationEvents(n *missed, u wire.UserID, conversations map[wire.ConversationID]ask.SinceIn, since int64) error {
+	answers, err := frontend.AskEach(q.ctx(), q.host, frontend.Caller{App: q.app.ID, User: u}, sortedIDs(conversations), func(roots []string) *ask.Request {
 		one := &ask.Since{Since: since}
 		for _, root := range roots {
-			one.Of = append(one.Of, of[wire.ConversationID(root)])
+			one.Of = append(one.Of, conversations[wire.ConversationID(root)])
 		}
 		return &ask.Request{Since: one}
 	})
@@ -217,8 +220,8 @@ func (s eventFormat) all(events []ask.EventIn, now int64) []map[string]any {
 	return list
 }
 
-// droppable returns the receipts, which may be incomplete, and the flag that marks the client's conversation cache as
-// stale.
+// droppable returns the part of the response that LeanCloud calls "droppable". It has the receipts, which may be
+// incomplete, and the flag that marks the client's conversation cache as stale.
 func (s eventFormat) droppable(n missed, now int64) map[string]any {
 	receipts, _ := n.page(func(e *ask.EventIn) bool { return e.Receipt != nil })
 	answer := map[string]any{"notifications": s.all(receipts, now), "invalidLocalConvCache": n.incomplete}
@@ -259,8 +262,8 @@ func (s eventFormat) one(e *ask.EventIn, now int64) map[string]any {
 	return o
 }
 
-// document embeds JSON in a notification: unchanged in the nested format, and otherwise as a string in the member
-// "data".
+// document embeds JSON text in a notification. The nested format has the JSON unchanged. The default format has it as a
+// string, in the field "data".
 func (s eventFormat) document(text []byte) any {
 	if !s.nested {
 		return map[string]any{"data": string(text)}

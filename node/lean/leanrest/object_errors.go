@@ -35,7 +35,7 @@ func objectFailure(err error) *failure {
 		return badRequest(codeWrongType, "Invalid value type for field '%s',expect type is %s,but it is '%s'.", e.Column, typeText(e.Want), typeText(e.Got))
 	}
 	if e, ok := errors.AsType[*classes.DeniedError](err); ok && e.Op != "" {
-		if f := unsupportedPath("classes/" + e.Class); f != nil { // a subquery named an unsupported class
+		if f := unsupportedPath("classes/" + e.Class); f != nil { // the query has a subquery on a LeanCloud class that is not implemented
 			return f
 		}
 		op := e.Op
@@ -53,8 +53,9 @@ func objectFailure(err error) *failure {
 	return operationFailure(err)
 }
 
-// operationFailure returns the failure for an operation on a value of the wrong type, or nil.
-// A shard reports that cause only in the text of its refusal.
+// operationFailure returns the failure for an update operation, such as Increment, on a value of the wrong type. It
+// returns nil for any other error. It has to parse the error's text, because a shard reports this cause in no other
+// way.
 func operationFailure(err error) *failure {
 	if !errors.Is(err, data.ErrInvalid) {
 		return nil
@@ -96,9 +97,9 @@ func aclFailed(at data.Place, err error) error {
 	return &failure{status: http.StatusForbidden, code: codeForbidden, text: fmt.Sprintf("Forbidden writing by object's ACL, the object id is %s.", at.ID)}
 }
 
-// missing returns the response for an object that does not exist, or that the caller may not read. The response is {},
-// or null inside a batch. It is an error only if the class does not exist.
-func (q objectRequest) missing() (any, error) {
+// missingObject returns the response for an object that does not exist, or that the caller may not read. The response
+// is {}, or null inside a batch. It returns an error only if the class does not exist.
+func (q objectRequest) missingObject() (any, error) {
 	exists, err := q.classes.Exists(q.ctx(), q.visit, q.class)
 	if err == nil && !exists {
 		err = &failure{status: http.StatusNotFound, code: codeObjectNotFound, text: sentenceNoClass}

@@ -15,7 +15,8 @@ import (
 	"github.com/quorate/quorate/node/lean/leansign"
 )
 
-// This file serves the objects of an app's own classes.
+// This file serves the objects of an app's own classes. In LeanCloud's terms, a class is a table, an object is a row,
+// and a column is a field of an object.
 
 const (
 	objectsQuery    = "where skip:integer limit:page order keys include count:boolean returnACL:boolean redirectClassNameForKey"
@@ -51,10 +52,13 @@ type objectRequest struct {
 	*request
 
 	classes *classes.Classes
-	visit   *classes.Visit
+	visit   *classes.Visit // the app, the caller and their settings, as package classes needs them
 	class   string
 }
 
+// objectsOf returns the objectRequest for the class in the request's path. It refuses system classes that these routes
+// do not serve. It also requires the master key to list or delete installations, which are the records of users'
+// devices.
 func objectsOf(q *request) (objectRequest, error) {
 	r := objectRequest{request: q, classes: q.handler.classes, class: q.http.PathValue("class")}
 	if r.class == "" {
@@ -67,7 +71,7 @@ func objectsOf(q *request) (objectRequest, error) {
 	if strings.HasPrefix(r.class, "_") && !scansFiles && !slices.Contains([]string{classes.RoleClass, classes.PermissionClass, classes.InstallationClass}, r.class) {
 		return r, noRoute(q.http)
 	}
-	if many := q.http.Method == get && q.http.PathValue("id") == "" && !q.redirected() || q.http.Method == remove; many && r.class == classes.InstallationClass && q.role != leansign.Master {
+	if many := q.http.Method == get && q.http.PathValue("id") == "" && !q.isRelationQuery() || q.http.Method == remove; many && r.class == classes.InstallationClass && q.role != leansign.Master {
 		return r, &failure{status: http.StatusForbidden, code: codeForbidden, text: "this wants the app's master key: devices can be told messages by what is known of them"}
 	}
 	return newObjectRequest(q, r.class)
@@ -94,8 +98,8 @@ func columnsOf(q *request) (map[string]json.RawMessage, error) {
 	return columns, q.decode(&columns)
 }
 
-// makeObject creates an object. It ignores a where, which SDKs send with every conditional save: the condition applies
-// to the stored object, and none exists yet.
+// makeObject creates an object. It ignores the parameter "where", which SDKs send with every conditional save: the
+// condition applies to the stored object, and none exists yet.
 func makeObject(q objectRequest) (any, error) {
 	if q.class == classes.InstallationClass && q.query.Has("where") {
 		return nil, badRequest(codeOther, "a POST may change a known installation, so it takes no where: use PUT with its id")
@@ -114,14 +118,15 @@ func makeObject(q objectRequest) (any, error) {
 	return q.saved(o, map[string]any{"objectId": o.ID, "createdAt": leandoc.Time(o.Created)}), nil
 }
 
-// saved returns the response to a write: short by default, or the whole object if the request has fetchWhenSave or new.
-// It never fails, because the write has succeeded and a client would repeat it after an error.
+// saved returns the response to a write. That is the map short by default, or the whole object if the request sets the
+// parameter "fetchWhenSave" or "new". It never fails, because the write has succeeded and a client would repeat the
+// write after an error.
 func (q objectRequest) saved(o *data.Object, short map[string]any) map[string]any {
 	for _, name := range []string{"fetchWhenSave", "new"} {
 		if whole, err := q.boolean(name); err != nil || !whole {
 			continue
 		}
-		if o.Columns == nil { // the caller may not read it
+		if o.Columns == nil { // the caller may not read the object
 			return classes.Document(o)
 		}
 		if document, err := q.document(o); err == nil {
@@ -172,7 +177,7 @@ func removeObjects(q objectRequest) (any, error) {
 func readObject(q objectRequest) (any, error) {
 	o, err := q.classes.Get(q.ctx(), q.visit, q.at(q.http.PathValue("id")))
 	if errors.Is(err, data.ErrNotFound) && q.class != classes.PermissionClass {
-		return q.missing()
+		return q.missingObject()
 	}
 	if err != nil {
 		return nil, err
@@ -184,7 +189,7 @@ func readObject(q objectRequest) (any, error) {
 	return shown[0], nil
 }
 
-// documents converts objects to response documents, and applies the parameters include, keys and returnACL.
+// documents converts objects to response documents, and applies the parameters "include", "keys" and "returnACL".
 func (q objectRequest) documents(objects ...data.Object) ([]map[string]any, error) {
 	acl, err := q.boolean("returnACL")
 	if err != nil {
@@ -206,13 +211,13 @@ func (q objectRequest) documents(objects ...data.Object) ([]map[string]any, erro
 			delete(documents[i], "ACL")
 		}
 	}
-	if exporting && !q.query.Has("include") { // an export has file columns as they are stored
+	if exporting && !q.query.Has("include") { // an export leaves file references unexpanded
 		return documents, q.selectKeys(documents...)
 	}
 	return documents, q.expand(documents...)
 }
 
-// expand applies the parameters include and keys to documents.
+// expand applies the parameters "include" and "keys" to documents.
 func (q objectRequest) expand(documents ...map[string]any) error {
 	projectionOf(q.request).dropColumns(documents)
 	if err := q.include(documents...); err != nil {
@@ -221,7 +226,8 @@ func (q objectRequest) expand(documents ...map[string]any) error {
 	return q.selectKeys(documents...)
 }
 
-// include expands file columns, and the pointers that the parameter include names.
+// include replaces references with the objects that they refer to. It does so for all files, and for the pointers that
+// are listed in the parameter "include".
 func (q objectRequest) include(documents ...map[string]any) error {
 	var failed error
 	err := q.classes.Include(q.ctx(), q.visit, documents, q.parameter("include"), func(o *data.Object) map[string]any {
@@ -256,9 +262,10 @@ func (q objectRequest) search() (*data.Search, error) {
 	return s, nil
 }
 
-// redirected reports whether a query is for the members of a relation, whose class the client does not know.
-// The path then names the owner's class, and the permissions of the members' class apply.
-func (q *request) redirected() bool { return q.query.Has("redirectClassNameForKey") }
+// isRelationQuery reports whether a query is for the objects in a relation, which is a column that lists other objects.
+// The client does not know the class of those objects, so the path names the class of the object that has the relation.
+// The query needs the permissions of the listed objects' class.
+func (q *request) isRelationQuery() bool { return q.query.Has("redirectClassNameForKey") }
 
 // find runs a search.
 func (q objectRequest) find() (any, error) {
@@ -269,7 +276,7 @@ func (q objectRequest) find() (any, error) {
 	if s.Count, err = q.boolean("count"); err != nil {
 		return nil, err
 	}
-	if q.redirected() {
+	if q.isRelationQuery() {
 		if q.class, err = q.classes.Related(q.ctx(), q.visit, s.Where); err != nil {
 			return nil, err
 		}
@@ -286,7 +293,7 @@ func (q objectRequest) find() (any, error) {
 		return nil, err
 	}
 	answer := map[string]any{"results": shown}
-	if q.redirected() {
+	if q.isRelationQuery() {
 		answer["className"] = q.class
 	}
 	if s.Count {

@@ -20,10 +20,11 @@ func (q *request) exporting() bool {
 	return q.role == leansign.Master && q.http.Header.Get(exportHeader) == exportSecrets
 }
 
-// exported returns an object as it is stored, without defaults. An account includes its secrets.
+// exported returns an object as it is stored, without the default values of its class. An account includes its password
+// hash, session token and third-party logins.
 func (q *request) exported(o *data.Object) (map[string]any, error) {
 	if o.Class == people.Class {
-		return documentOf(people.Moving(o)), nil
+		return fullAccountDocument(people.Moving(o)), nil
 	}
 	if o.Class == files.Class {
 		return fileDocument(q.ctx(), o, q.legacyURLs())

@@ -6,10 +6,10 @@ import (
 )
 
 // describe serves the OpenAPI document.
-func describe(*request) (any, error) { return document(), nil }
+func describe(*request) (any, error) { return openAPIDocument(), nil }
 
-// document builds the OpenAPI 3.1 document from the route table.
-func document() map[string]any {
+// openAPIDocument builds the OpenAPI 3.1 document from the route table.
+func openAPIDocument() map[string]any {
 	paths := map[string]map[string]any{}
 	for _, r := range routes() {
 		if paths[r.path] == nil {
@@ -46,17 +46,17 @@ func schemas() map[string]any {
 	text, number, flag := typed("string"), typed("integer"), typed("boolean")
 	texts := map[string]any{"type": "array", "items": text}
 	return map[string]any{
-		"Error": shape(map[string]any{"code": number, "error": text}, "code", "error"),
-		"Message": shape(map[string]any{
+		"Error": objectSchema(map[string]any{"code": number, "error": text}, "code", "error"),
+		"Message": objectSchema(map[string]any{
 			"msg-id": text, "conv-id": text, "to": text, "from": text, "timestamp": number, "data": text, "bin": flag, "is-conv": flag, "is-room": flag,
 			"from-ip": text, "ack-at": number, "patch-timestamp": number, "recall": flag, "mention-all": flag, "mention-client-ids": texts,
 		}, "msg-id", "conv-id", "to", "from", "timestamp", "data", "bin", "is-conv", "is-room"),
-		"Subscription": shape(map[string]any{"timestamp": number, "subscriber": text, "conv_id": text}, "timestamp", "subscriber", "conv_id"),
-		"Conversation": shape(map[string]any{
+		"Subscription": objectSchema(map[string]any{"timestamp": number, "subscriber": text, "conv_id": text}, "timestamp", "subscriber", "conv_id"),
+		"Conversation": objectSchema(map[string]any{
 			"objectId": text, "name": text, "m": texts, "mu": texts, "c": text, "attr": orNull("object"), "unique": flag, "uniqueId": text,
 			"tr": flag, "sys": flag, "lm": typed("object"), "createdAt": text, "updatedAt": text,
 		}, "objectId"),
-		"User": shape(map[string]any{
+		"User": objectSchema(map[string]any{
 			"objectId": text, "username": text, "email": text, "emailVerified": flag, "mobilePhoneNumber": text, "mobilePhoneVerified": flag,
 			"authData": typed("object"), "sessionToken": text, "createdAt": text, "updatedAt": text,
 		}, "objectId"),
@@ -67,7 +67,7 @@ func typed(name string) map[string]any { return map[string]any{"type": name} }
 
 func orNull(name string) map[string]any { return map[string]any{"type": []string{name, "null"}} }
 
-func shape(properties map[string]any, required ...string) map[string]any {
+func objectSchema(properties map[string]any, required ...string) map[string]any {
 	o := map[string]any{"type": "object", "properties": properties}
 	if len(required) > 0 {
 		o["required"] = required
@@ -91,7 +91,7 @@ func operation(r *route) map[string]any {
 			parameters = append(parameters, map[string]any{"name": strings.TrimSuffix(name, "}"), "in": "path", "required": true, "schema": typed("string")})
 		}
 	}
-	for _, p := range parse(r.query) {
+	for _, p := range parseParameters(r.query) {
 		one := map[string]any{"name": p.name, "in": "query", "schema": p.schema()}
 		if p.required {
 			one["required"] = true
@@ -102,7 +102,7 @@ func operation(r *route) map[string]any {
 		op["parameters"] = parameters
 	}
 	if r.body != "" {
-		op["requestBody"] = map[string]any{"required": strings.Contains(r.body, "!"), "content": content(fields(r.body))}
+		op["requestBody"] = map[string]any{"required": strings.Contains(r.body, "!"), "content": content(fieldsSchema(r.body))}
 	}
 	if r.raw {
 		op["requestBody"] = map[string]any{"required": true, "content": map[string]any{"*/*": map[string]any{}}}
@@ -131,14 +131,15 @@ func operationID(r *route) string {
 	return strings.ToLower(r.method) + "_" + replaced
 }
 
-// parameter is a parameter or field in the route table. It is written as "name" or "name:type". A "!" after the name
-// marks it as required.
+// parameter is a query parameter or a JSON field that the route table declares. It is written as "name" or "name:type".
+// A "!" after the name marks it as required.
 type parameter struct {
 	name, kind string
 	required   bool
 }
 
-func parse(text string) []parameter {
+// parseParameters parses a space-separated list of declarations: see [parameter].
+func parseParameters(text string) []parameter {
 	var list []parameter
 	for one := range strings.FieldsSeq(text) {
 		name, kind, _ := strings.Cut(one, ":")
@@ -149,13 +150,15 @@ func parse(text string) []parameter {
 }
 
 func (p parameter) schema() map[string]any {
-	if p.kind == "object" { // an operation object, so the limits for a list of the same name do not apply
-		return p.typed()
+	if p.kind == "object" { // the value is an update operation, so the limits of a list parameter with the same name do not apply
+		return p.typeSchema()
 	}
-	return withLimits(p.typed(), limitsOf(p.name))
+	return withLimits(p.typeSchema(), limitsOf(p.name))
 }
 
-func (p parameter) typed() map[string]any {
+// typeSchema returns the schema of the parameter's type. The types "page", "history" and "few" are page sizes with
+// different ranges.
+func (p parameter) typeSchema() map[string]any {
 	switch p.kind {
 	case "":
 		return typed("string")
@@ -174,20 +177,21 @@ func (p parameter) typed() map[string]any {
 	}
 }
 
-func fields(text string) map[string]any {
+// fieldsSchema returns the schema of an object whose fields are declared in text: see [parameter].
+func fieldsSchema(text string) map[string]any {
 	properties := map[string]any{}
 	var required []string
-	for _, p := range parse(text) {
+	for _, p := range parseParameters(text) {
 		properties[p.name] = p.schema()
 		if p.required {
 			required = append(required, p.name)
 		}
 	}
-	return shape(properties, required...)
+	return objectSchema(properties, required...)
 }
 
-// responseSchema returns the schema of a route's response. In a scan, the cursor is nullable, because the last page has
-// none.
+// responseSchema returns the schema of a route's response. For the routes under /1.1/scan/, the cursor is nullable,
+// because the last page has none.
 func responseSchema(r *route) map[string]any {
 	schema := schemaFor(r.response)
 	if properties, _ := schema["properties"].(map[string]any); properties["cursor"] != nil && strings.HasPrefix(r.path, "/1.1/scan/") {
@@ -196,6 +200,8 @@ func responseSchema(r *route) map[string]any {
 	return schema
 }
 
+// schemaFor returns the schema for the value of [route.response], which is either the name of a common response or a
+// list of fields.
 func schemaFor(answer string) map[string]any {
 	list := func(of string) map[string]any { return map[string]any{"type": "array", "items": ref(of)} }
 	switch answer {
@@ -204,7 +210,7 @@ func schemaFor(answer string) map[string]any {
 	case "boolean":
 		return typed("boolean")
 	case "results":
-		return map[string]any{"type": "array", "items": shape(map[string]any{"success": typed("object"), "error": ref("Error")})}
+		return map[string]any{"type": "array", "items": objectSchema(map[string]any{"success": typed("object"), "error": ref("Error")})}
 	case "object":
 		return ref("Conversation")
 	case "user":
@@ -214,7 +220,7 @@ func schemaFor(answer string) map[string]any {
 	case "subscriptions":
 		return list("Subscription")
 	default:
-		return fields(answer)
+		return fieldsSchema(answer)
 	}
 }
 

@@ -24,7 +24,7 @@ func TestDocument(t *testing.T) {
 	e := json.NewEncoder(&got)
 	e.SetEscapeHTML(false)
 	e.SetIndent("", "  ")
-	if err := e.Encode(document()); err != nil {
+	if err := e.Encode(openAPIDocument()); err != nil {
 		t.Fatal(err)
 	}
 	if flag.Lookup("rewrite").Value.String() == "true" {

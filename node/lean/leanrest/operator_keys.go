@@ -18,7 +18,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// operatorKeyOf returns the operator key of a request, if it has one.
+// operatorKeyOf returns the operator key of a request, if it has one. An operator key is the credential of a cluster
+// administrator, and may be read-only.
 func operatorKeyOf(r *http.Request) (string, bool) {
 	key, ok := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
 	return key, ok && operatorkey.Is(key)
@@ -46,7 +47,7 @@ func (q *request) identifyOperator(secret string) error {
 	return nil
 }
 
-// The GET routes that read-only keys may call, in addition to those that return messages.
+// The paths of the GET routes that read-only keys may call, in addition to the routes that return messages or files.
 var (
 	plainReads = regexp.MustCompile(`^/1\.1/(schemas|classes|scan|roles)(/|$)|^/1\.1/users(/\{id\})?$|` +
 		`^/1\.1/rtm/(messages/unread|transient_group|conversation)/|` +
@@ -54,16 +55,17 @@ var (
 	pushReads = regexp.MustCompile(`^/1\.1/(notifications|tables/Notifications|scheduledPushMessages)(/|$)`)
 )
 
-// effect classifies a request with the rights of the master key, for the audit log and for read-only keys.
+// effect classifies a request by what it reads or changes. The result goes into the audit log, and decides whether a
+// read-only key may make the request. It applies only to requests with the rights of the master key.
 func (q *request) effect() audit.Effect {
 	switch r := q.route; {
 	case r.path == v1+"/online", r.path == v2+"/clients/check-online":
 		return audit.Reads
 	case r.method != get:
 		return audit.Changes
-	case q.exporting(), q.http.PathValue("class") == classes.InstallationClass: // installations have push tokens
+	case q.exporting(), q.http.PathValue("class") == classes.InstallationClass: // an installation is the record of a device, and contains its push token
 		return audit.ReadsSecrets
-	case r.response == "user" && !q.actor.ReadOnly: // the account includes authData
+	case r.response == "user" && !q.actor.ReadOnly: // the account includes authData, its third-party credentials
 		return audit.ReadsSecrets
 	case r.response == "messages", pushReads.MatchString(r.path), q.readsFiles():
 		return audit.ReadsMessages
@@ -80,8 +82,8 @@ func (q *request) readsFiles() bool {
 	return strings.HasPrefix(path, "/1.1/files/") || strings.Contains(path, "/classes/"+files.Class)
 }
 
-// checkReadOnlyQuery refuses a read-only key's query if it reaches another class or uses hidden columns. The results of
-// such a query could reveal data that the key may not read.
+// checkReadOnlyQuery refuses a query by a read-only key if the query refers to another class, or filters or sorts by an
+// account's hidden fields. The results of such a query could reveal data that the key may not read.
 func (q *request) checkReadOnlyQuery() error {
 	refuse := func(what string) error {
 		return q.refuseKey(&failure{status: http.StatusForbidden, code: codeForbidden, text: "a read-only operator key cannot use " + what})
@@ -89,7 +91,7 @@ func (q *request) checkReadOnlyQuery() error {
 	if strings.Join(q.query["include"], "") != "" {
 		return refuse("include")
 	}
-	if q.redirected() {
+	if q.isRelationQuery() {
 		return refuse("redirectClassNameForKey")
 	}
 	words := slices.Concat(q.query["order"], q.query["scan_key"])
@@ -105,13 +107,14 @@ func (q *request) checkReadOnlyQuery() error {
 			}
 		}
 	}
-	if word := revealing.FindString(strings.Join(words, " ")); word != "" {
+	if word := revealingTerms.FindString(strings.Join(words, " ")); word != "" {
 		return refuse(word)
 	}
 	return nil
 }
 
-var revealing = regexp.MustCompile(`\$(select|dontSelect|inQuery|notInQuery)|sessionDigest|authDigests|authData|bcryptPassword`)
+// revealingTerms matches the subquery operators and the hidden fields that checkReadOnlyQuery refuses.
+var revealingTerms = regexp.MustCompile(`\$(select|dontSelect|inQuery|notInQuery)|sessionDigest|authDigests|authData|bcryptPassword`)
 
 // withoutSecrets removes an account's credentials if the caller has a read-only key.
 func (q *request) withoutSecrets(account map[string]any) map[string]any {

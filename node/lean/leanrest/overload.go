@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// admissionTimeout is how long a request waits for admission before it gets status 429, which the SDKs do not retry.
+// admissionTimeout is how long a request waits for an overloaded node to admit it. The request then gets status 429,
+// which the SDKs do not retry.
 const admissionTimeout = 3 * time.Second
 
 // awaitAdmission takes the request's permit from the node's admission controller. The permit may be nil.

@@ -19,7 +19,7 @@ type cursor struct {
 func (c cursor) String() string {
 	text, err := json.Marshal(c)
 	if err != nil {
-		return "" // cannot happen: an edge is valid JSON
+		return "" // cannot happen: c.After is valid JSON
 	}
 	return base64.RawURLEncoding.EncodeToString(text)
 }
@@ -30,7 +30,7 @@ func listConversations(q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	found, edge, err := q.find(s)
+	found, next, err := q.find(s)
 	if err != nil {
 		return nil, err
 	}
@@ -38,8 +38,8 @@ func listConversations(q *request) (any, error) {
 		return nil, err
 	}
 	answer := map[string]any{"results": found}
-	if edge != nil {
-		answer["cursor"] = cursor{s.sort, edge}.String()
+	if next != nil {
+		answer["cursor"] = cursor{s.sort, next}.String()
 	}
 	counted, err := q.boolean("count")
 	if err != nil {
@@ -47,20 +47,21 @@ func listConversations(q *request) (any, error) {
 	}
 	if counted {
 		s.after = nil
-		if answer["count"], err = frontend.Count(q.ctx(), q.host, s.doorSearch(q)); err != nil {
+		if answer["count"], err = frontend.Count(q.ctx(), q.host, s.frontendSearch(q)); err != nil {
 			return nil, queryFailed(err)
 		}
 	}
 	return q.screenConversations(answer, found)
 }
 
-// scanObjects pages through all conversations with a cursor. Without a scan_key, they are in creation order.
-func scanObjects(q *request) (any, error) {
+// scanConversations pages through all conversations with a cursor. They are sorted by the field that the parameter
+// "scan_key" names, and by default in creation order.
+func scanConversations(q *request) (any, error) {
 	s, err := q.conversationSearch(q.parameter("scan_key"))
 	if err != nil {
 		return nil, err
 	}
-	found, edge, err := q.find(s)
+	found, next, err := q.find(s)
 	if err != nil {
 		return nil, err
 	}
@@ -68,8 +69,8 @@ func scanObjects(q *request) (any, error) {
 		return nil, err
 	}
 	answer := map[string]any{"results": found, "cursor": nil}
-	if edge != nil {
-		answer["cursor"] = cursor{s.sort, edge}.String()
+	if next != nil {
+		answer["cursor"] = cursor{s.sort, next}.String()
 	}
 	return q.screenConversations(answer, found)
 }

@@ -16,7 +16,7 @@ func (q *request) checkParameters() error {
 	if q.http.Method != http.MethodGet && q.query.Has("where") && !q.route.takes("where") {
 		return badRequest(codeOther, "this call takes no where: nothing was done")
 	}
-	for _, p := range parse(q.route.query) {
+	for _, p := range parseParameters(q.route.query) {
 		if err := q.mergeValues(p.name); err != nil {
 			return err
 		}
@@ -30,7 +30,8 @@ func (q *request) checkParameters() error {
 	return nil
 }
 
-// checkClassQuery refuses LeanCloud's standard query parameters on a route that does not implement them.
+// checkClassQuery applies to the routes that list stored objects. It refuses any of LeanCloud's standard query
+// parameters that the route does not implement.
 func (q *request) checkClassQuery() error {
 	if !q.route.isClassQuery() {
 		return nil
@@ -43,8 +44,9 @@ func (q *request) checkClassQuery() error {
 	return nil
 }
 
-// mergeValues reduces a parameter to one value. The column lists keys, include and order may be repeated or be JSON
-// arrays, and are joined with commas. Any other parameter with two different values is an error.
+// mergeValues reduces a parameter to one value. The parameters "keys", "include" and "order" are lists of field names.
+// They may be repeated or be JSON arrays, and all their names are joined with commas. Any other parameter with two
+// different values is an error.
 func (q *request) mergeValues(name string) error {
 	values := q.query[name]
 	if len(values) == 0 {
@@ -80,18 +82,19 @@ func (r *route) isClassQuery() bool {
 
 // takes reports whether a route declares a query parameter.
 func (r *route) takes(name string) bool {
-	return slices.ContainsFunc(parse(r.query), func(p parameter) bool { return p.name == name })
+	return slices.ContainsFunc(parseParameters(r.query), func(p parameter) bool { return p.name == name })
 }
 
 func (r *route) parameterNames() string {
 	var names []string
-	for _, p := range parse(r.query) {
+	for _, p := range parseParameters(r.query) {
 		names = append(names, p.name)
 	}
 	return strings.Join(names, ", ")
 }
 
-// shapeDocuments applies keys and include to conversations or files, and expands their file columns.
+// shapeDocuments prepares conversations or files for a response. It applies the parameters "keys" and "include", and
+// replaces file references with whole file objects.
 func (q *request) shapeDocuments(documents ...map[string]any) ([]map[string]any, error) {
 	if q.parameter("include") == "" && (q.exporting() || !slices.ContainsFunc(documents, classes.NamesFile)) {
 		return documents, q.selectKeys(documents...)

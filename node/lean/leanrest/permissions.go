@@ -11,8 +11,9 @@ import (
 	"github.com/quorate/quorate/node/people"
 )
 
-// This file applies class permissions to requests. Every stored object in a response passes through
-// objectRequest.document or objectRequest.account.
+// This file applies class permissions to requests. A class is LeanCloud's term for a table of objects, and its
+// permissions say who may read or write them. Every stored object in a response passes through objectRequest.document
+// or objectRequest.account.
 
 // newObjectRequest looks up the caller, and returns the objectRequest for a class.
 func newObjectRequest(q *request, class string) (objectRequest, error) {
@@ -28,7 +29,8 @@ func objectRequestFor(q *request, class string, by data.Asker) objectRequest {
 	return objectRequest{request: q, classes: q.handler.classes, class: class, visit: visit}
 }
 
-// findOwner sets the owner for a new object if the request has both the master key and a session.
+// findOwner handles a request that has both the master key and a session. It records the session's user as the owner,
+// whom the default ACL of a new object can refer to.
 func (q objectRequest) findOwner() error {
 	if !q.visit.By.Node {
 		return nil
@@ -82,8 +84,9 @@ func accountDocument(u *people.User) map[string]any {
 	return document
 }
 
-// permitConversations applies the permissions of _Conversation to the routes that leanmessage.rest.open
-// opens to clients.
+// permitConversations checks a client's request against the permissions of the class _Conversation. It applies to the
+// routes that clients may call only if the setting leanmessage.rest.open is on. If the client may write but not read
+// conversations, it sets q.writeOnly.
 func (q *request) permitConversations() error {
 	if q.route.need != needOpen || q.role == leansign.Master {
 		return nil
@@ -97,7 +100,7 @@ func (q *request) permitConversations() error {
 		return err
 	}
 	err = permit(classes.OpGet)
-	if err != nil && !q.query.Has("where") { // a condition would reveal columns, and so would the saved object
+	if err != nil && !q.query.Has("where") { // allow the write, unless it has a condition, whose outcome would reveal the conversation's fields
 		q.writeOnly = true
 		return nil
 	}

@@ -8,9 +8,9 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// isAnonymous reports whether a request accesses conversations with only the app key, and so is not a member of any.
-// The other routes that accept the app key authenticate a user with a signature or a session, and check that user's
-// membership.
+// isAnonymous reports whether a request accesses conversations with only the app key. Such a request has no user, so it
+// is treated as a non-member of every conversation. The result is false on the other routes that accept the app key.
+// Those routes authenticate a user with a signature or a session, and check that user's membership.
 func (q *request) isAnonymous() bool {
 	if q.role == leansign.Master {
 		return false
@@ -18,11 +18,13 @@ func (q *request) isAnonymous() bool {
 	return q.route.need == needOpen || q.route.anonymous && auth.KeyIsPublic(q.app.Settings)
 }
 
-// hides reports whether a conversation with exposure e must appear nonexistent to this request.
+// hides reports whether a conversation must appear nonexistent to this request. The exposure e says how much of the
+// conversation is visible to non-members.
 func (q *request) hides(e state.Exposure) bool { return e == state.ExposurePrivate && q.isAnonymous() }
 
-// checkExposure keeps a public app key from changing a conversation of the native protocol, and
-// from listing its members.
+// checkExposure refuses an anonymous request for a conversation that is not fully visible to non-members, if the app
+// ships its key to its users. Otherwise anybody could list the members of a conversation that was created through
+// Quorate's native protocol, or change it.
 func (q *request) checkExposure(e state.Exposure) error {
 	if e == state.ExposureFull || !q.isAnonymous() || !auth.KeyIsPublic(q.app.Settings) {
 		return nil

@@ -32,12 +32,13 @@ func (t keyTree) add(path string) {
 	}
 }
 
-// projection is the parsed parameter "keys": "a,b.c" keeps only those paths, and "-a,-b.c" omits them. A path can
-// traverse objects, lists of objects and included pointers.
+// projection is the parsed parameter "keys", which selects the fields of a response: "a,b.c" keeps only those paths,
+// and "-a,-b.c" omits them. A path can traverse objects, lists of objects, and pointers that the parameter "include"
+// has replaced with their objects.
 type projection struct {
 	only, without keyTree
 	budget        *budget.Budget
-	err           error // set when the budget runs out; decoding then stops, and the documents are incomplete
+	err           error // set when the request exceeds its work budget; decoding then stops, and the documents are incomplete
 }
 
 func projectionOf(q *request) *projection {
@@ -52,7 +53,7 @@ func projectionOf(q *request) *projection {
 	return p
 }
 
-// selectKeys applies the parameter "keys" to documents whose includes are already expanded.
+// selectKeys applies the parameter "keys" to documents. The parameter "include" must have been applied already.
 func (q *request) selectKeys(documents ...map[string]any) error {
 	p := projectionOf(q)
 	p.dropColumns(documents)
@@ -71,8 +72,8 @@ func (q *request) selectKeys(documents ...map[string]any) error {
 	return p.err
 }
 
-// dropColumns removes the columns that are excluded entirely. Calling it before an include avoids reading the objects
-// that they point to.
+// dropColumns removes the top-level fields that are excluded entirely. Calling it before the parameter "include" is
+// applied avoids reading the objects that those fields point to.
 func (p *projection) dropColumns(documents []map[string]any) {
 	if len(p.only)+len(p.without) == 0 {
 		return
@@ -87,7 +88,7 @@ func (p *projection) dropColumns(documents []map[string]any) {
 	}
 }
 
-// narrow sets into[key] to the result of narrowed, or deletes the key if nothing remains.
+// narrow sets into[key] to the result of p.narrowed, or deletes the key if nothing remains.
 func (p *projection) narrow(into map[string]any, key string, value any, paths keyTree, keep bool) {
 	if narrowed, ok := p.narrowed(value, paths, keep); ok {
 		into[key] = narrowed
@@ -96,9 +97,9 @@ func (p *projection) narrow(into map[string]any, key string, value any, paths ke
 	}
 }
 
-// narrowed returns value with only the given paths if keep is true, and otherwise without them. It returns a copy,
-// because an included object is shared by all pointers to it. The result is false if nothing remains, as when keep is
-// true and the value is a scalar.
+// narrowed filters value. If keep is true, the result has only the given paths. Otherwise it has everything except
+// those paths. The result is a copy, because an included object is shared by all pointers to it. The second result is
+// false if nothing remains, for example if keep is true and value is a scalar.
 func (p *projection) narrowed(value any, paths keyTree, keep bool) (any, bool) {
 	switch value := value.(type) {
 	case json.RawMessage: // re-encode immediately, because decoded values use many times more memory

@@ -24,7 +24,8 @@ import (
 const (
 	// maxPushData is the largest payload that push services accept, in bytes.
 	maxPushData = 4096
-	// defaultPushTTL is how long a push without an expiration is retried, and is kept by push services.
+	// defaultPushTTL is the lifetime of a push notification whose request sets no expiration. Delivery is retried for
+	// that long, and push services keep the notification for that long.
 	defaultPushTTL = 7 * 24 * time.Hour
 	// maxPushTTL is the longest time that any push service keeps a notification.
 	maxPushTTL = 30 * 24 * time.Hour
@@ -48,11 +49,13 @@ func pushRoutes() []route {
 	}
 }
 
-func (q *request) pushBook() announcement.Book {
+// pushStore returns the store for the app's push notifications.
+func (q *request) pushStore() announcement.Book {
 	return announcement.Book{App: q.app.ID, Store: q.host.Objects(), Millis: q.host.Millis}
 }
 
-// pushToMatches sends a push notification to the installations that match a query.
+// pushToMatches sends a push notification to the devices that match a query. The query runs on the class _Installation,
+// which has one object for each device.
 func pushToMatches(q *request) (any, error) {
 	if q.role != leansign.Master && !q.settings.Push.Clients {
 		return nil, &failure{status: http.StatusForbidden, code: codeForbidden, text: "this wants the app's master key, or that the app sets push.clients"}
@@ -86,12 +89,12 @@ func pushToMatches(q *request) (any, error) {
 	return q.storePush(announcement.Order{Where: query})
 }
 
-// checkPushAudience checks a push that has neither where nor channels, and so would go to all devices. It refuses
-// unknown fields, which may be a misspelled filter, because a push cannot be undone.
+// checkPushAudience checks a push whose body has neither "where" nor "channels", and which would therefore go to all
+// devices. It refuses unknown fields, because such a field may be a misspelled filter and a push cannot be undone.
 func (q *request) checkPushAudience() error {
 	var unknown map[string]json.RawMessage
 	err := q.decode(&unknown)
-	for _, p := range parse(pushBody + "flow_control") {
+	for _, p := range parseParameters(pushBody + "flow_control") {
 		delete(unknown, p.name)
 	}
 	if len(unknown) > 0 {
@@ -100,7 +103,7 @@ func (q *request) checkPushAudience() error {
 	return err
 }
 
-// deviceQuery combines the where and the channels of a push into one query. An empty list of channels matches no
+// deviceQuery combines the fields "where" and "channels" of a push into one query. An empty list of channels matches no
 // device.
 func (q *request) deviceQuery(conditions map[string]json.RawMessage, channels []string) (json.RawMessage, error) {
 	var all any = conditions
@@ -124,7 +127,7 @@ func (q *request) deviceQuery(conditions map[string]json.RawMessage, channels []
 	if err != nil {
 		return nil, badRequest(codeOther, "%v", err)
 	}
-	if parsed.Backtracks() { // a push searches in the background, where no budget would stop it
+	if parsed.Backtracks() { // the query runs in the background, where no cost limit would stop a slow regular expression
 		return nil, badRequest(codeOther, "a $regex of a push cannot use lookaround, backreferences or atomic groups: use $not or $and")
 	}
 	return query, nil
@@ -219,7 +222,8 @@ func parseTime(name, text string) (int64, error) {
 	return 0, badRequest(codeOther, "%s is %.40q, want a time such as 2027-01-12T08:00:00.000Z", name, text)
 }
 
-// storePush adds the request's common fields to an order whose recipients are already set, and stores it.
+// storePush completes the push notification o with the request's common fields, and stores it for delivery. The caller
+// must have set its recipients.
 func (q *request) storePush(o announcement.Order) (any, error) {
 	var p newPush
 	if err := q.decode(&p); err != nil {
@@ -237,7 +241,7 @@ func (q *request) storePush(o announcement.Order) (any, error) {
 	if p.Rate > 0 {
 		o.Rate = max(p.Rate, minPushRate)
 	}
-	r, err := q.pushBook().Add(q.ctx(), o, p.Request)
+	r, err := q.pushStore().Add(q.ctx(), o, p.Request)
 	if errors.Is(err, announcement.ErrFull) {
 		return nil, &failure{status: http.StatusTooManyRequests, code: codeTooMany, text: err.Error(), after: time.Minute}
 	}

@@ -37,7 +37,7 @@ func (q *request) listPushRecords(w announcement.Wanted, show func(*announcement
 		return nil, err
 	}
 	w.Limit, w.Skip = int(limit), int(skip)
-	all, err := q.pushBook().List(q.ctx(), w)
+	all, err := q.pushStore().List(q.ctx(), w)
 	results := make([]any, len(all))
 	for i, r := range all {
 		results[i] = show(r)
@@ -45,9 +45,10 @@ func (q *request) listPushRecords(w announcement.Wanted, show func(*announcement
 	return map[string]any{"results": results}, err
 }
 
-// namedPushRecords returns all records with the notification id in the path. An app may use one id for several pushes.
+// namedPushRecords returns the records of all push notifications that have the notification id in the path. An app may
+// use one id for several pushes.
 func (q *request) namedPushRecords() ([]*announcement.Record, error) {
-	all, err := q.pushBook().List(q.ctx(), announcement.Wanted{Name: q.http.PathValue("push"), Limit: ask.MaxFound})
+	all, err := q.pushStore().List(q.ctx(), announcement.Wanted{Name: q.http.PathValue("push"), Limit: ask.MaxFound})
 	switch {
 	case err != nil:
 		return nil, err
@@ -62,7 +63,7 @@ func (q *request) namedPushRecords() ([]*announcement.Record, error) {
 // getPush returns the record of a push. Without the master key, it omits the payload and the recipients, because ids
 // that apps choose can be guessed.
 func getPush(q *request) (any, error) {
-	if q.role != leansign.Master && q.settings.Push.Clients { // a client could push with any where, and use the counts to query installations
+	if q.role != leansign.Master && q.settings.Push.Clients { // a client could push with any condition, and learn about other users' devices from the counts
 		return nil, &failure{status: http.StatusForbidden, code: codeForbidden, text: "this wants the app's master key while push.clients is on"}
 	}
 	all, err := q.namedPushRecords()
@@ -100,7 +101,7 @@ func (q *request) pushDocument(all ...*announcement.Record) map[string]any {
 	if r.Where != nil {
 		shown["where"] = r.Where
 	}
-	if q.actor.ReadOnly { // the where may contain push tokens
+	if q.actor.ReadOnly { // the condition that selects the devices may contain push tokens
 		shown["where"] = map[string]bool{"hidden": true}
 	}
 	if r.Sandbox {
@@ -112,7 +113,7 @@ func (q *request) pushDocument(all ...*announcement.Record) map[string]any {
 func removePush(q *request) (any, error) {
 	all, err := q.namedPushRecords()
 	for _, r := range all {
-		if err := q.pushBook().Remove(q.ctx(), r.ID); err != nil && !errors.Is(err, data.ErrNotFound) {
+		if err := q.pushStore().Remove(q.ctx(), r.ID); err != nil && !errors.Is(err, data.ErrNotFound) {
 			return nil, err
 		}
 	}
@@ -120,5 +121,5 @@ func removePush(q *request) (any, error) {
 }
 
 func removeScheduled(q *request) (any, error) {
-	return struct{}{}, q.pushBook().Remove(q.ctx(), q.http.PathValue("push"))
+	return struct{}{}, q.pushStore().Remove(q.ctx(), q.http.PathValue("push"))
 }

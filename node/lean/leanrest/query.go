@@ -11,7 +11,7 @@ import (
 )
 
 // readQuery parses the query parameters. A malformed parameter is an error instead of being skipped, because a request
-// that loses its where would apply to everything.
+// that lost its filter, the parameter "where", would apply to everything.
 func (q *request) readQuery() error {
 	all, err := url.ParseQuery(strings.ReplaceAll(q.http.URL.RawQuery, ";", "%3B"))
 	if err != nil {
@@ -35,8 +35,8 @@ func (q *request) readQuery() error {
 	return q.checkParameters()
 }
 
-// bodyAsQuery adds the body's members to the query, unless the URL has the same parameter. Some clients send their
-// parameters in the body.
+// bodyAsQuery adds each field of the JSON body to the query, unless the URL has a parameter with the same name. Some
+// clients send their parameters in the body.
 func (q *request) bodyAsQuery() error {
 	var sent map[string]json.RawMessage
 	if err := q.decode(&sent); err != nil {

@@ -18,7 +18,7 @@ type family int
 const (
 	familyNone        family = iota
 	familyMessages           // sent, edited and recalled messages
-	familySubscribers        // the same, for messages to all subscribers of a service
+	familySubscribers        // messages to all subscribers of a service conversation, and edits and recalls in such a conversation
 	familyBroadcasts         // broadcasts to all users
 )
 
@@ -67,8 +67,8 @@ func (r *rates) take(app wire.AppID, f family, s appsettings.RESTSettings, now i
 	return nil
 }
 
-// accountLimitFailure returns the response to an error of the limits on sign-ups and codes, and
-// nil for any other error.
+// accountLimitFailure converts an error from the rate limits on sign-ups and verification codes to a failure. It
+// returns nil for any other error.
 func accountLimitFailure(err error) *failure {
 	refusal, ok := errors.AsType[*ratelimit.ExceededError](err)
 	if !ok {

@@ -21,7 +21,7 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// request is an admitted HTTP request, with its app and its parsed input.
+// request is an HTTP request, with its app, its caller and its parsed input. [handler.admit] builds it.
 type request struct {
 	http     *http.Request
 	route    *route
@@ -31,12 +31,12 @@ type request struct {
 	settings appsettings.Settings
 	role     leansign.Role
 	actor    audit.Actor // zero unless the role is Master
-	query    url.Values  // for a GET or DELETE, this includes the body's members
+	query    url.Values  // for a GET or DELETE, this includes the fields of the JSON body
 	body     []byte      // JSON, or empty
 
 	sessionUser wire.UserID // the caller, on a route with needSession
-	limited     wire.UserID // the user whose rate limits apply; empty for none
-	marks       hooks.Marks // marks that disable hooks
+	limitedUser wire.UserID // the user whose rate limits apply; empty for none
+	marks       hooks.Marks // the fields of the body that disable the app's hooks
 	writeOnly   bool        // the caller may change conversations but not read them
 	fileURLs    *legacyURLs // see [request.legacyURLs]
 }
@@ -69,12 +69,12 @@ func (q *request) readBody() error {
 
 func (q *request) ctx() context.Context { return q.http.Context() }
 
-// decode unmarshals the body. An empty body leaves into unchanged.
-func (q *request) decode(into any) error {
+// decode unmarshals the body into the value that target points to. An empty body leaves that value unchanged.
+func (q *request) decode(target any) error {
 	if len(q.body) == 0 {
 		return nil
 	}
-	return decode(q.body, into, "")
+	return decode(q.body, target, "")
 }
 
 // decode unmarshals JSON, and converts errors to failures. If text is only one field of the body, name is that field's
@@ -129,7 +129,7 @@ func randomText() string {
 	return base64.RawURLEncoding.EncodeToString(b[:])
 }
 
-// users validates a non-empty list of user ids. Error messages refer to it by name.
+// users validates a non-empty list of user ids. The parameter name is what error messages call the list.
 func users(name string, ids []string) ([]wire.UserID, error) {
 	if len(ids) == 0 {
 		return nil, badRequest(codeMissing, "%s is missing", name)

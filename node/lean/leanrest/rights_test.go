@@ -254,12 +254,12 @@ func (w *rightsWorld) try(a *asker, r *route) answer {
 		}
 	}
 	query, body := url.Values{}, map[string]any{}
-	for _, p := range parse(r.query) {
+	for _, p := range parseParameters(r.query) {
 		if value := values[p.name]; p.required || value != nil && r.who() != appAlone {
 			query.Set(p.name, fmt.Sprint(value))
 		}
 	}
-	for _, p := range parse(r.body + " installationId") {
+	for _, p := range parseParameters(r.body + " installationId") {
 		if value := values[p.name]; value != nil {
 			body[p.name] = value
 		}

@@ -10,17 +10,17 @@ import (
 // route is one row of the route table.
 type route struct {
 	method, path string
-	summary      string // summary in the OpenAPI document
-	need         need
-	access       string  // OpenAPI text on who may call it, if need is not the whole rule
-	feature      feature // feature that the app must have enabled; 0 for none
-	family       family
+	summary      string       // summary in the OpenAPI document
+	need         need         // the credential that the route requires
+	access       string       // OpenAPI text on who may call the route, if the field need is not the whole rule
+	feature      feature      // feature that the app must have enabled; 0 for none
+	family       family       // the group of routes with which this one shares a rate limit
 	kind         state.Preset // required kind of the conversation in the path; 0 for any
 	query, body  string       // space-separated parameters: see [parameter]
-	response     string       // a name that schemaFor knows, or a list of fields in the same syntax as body
+	response     string       // a name that the function schemaFor recognizes, or a list of fields in the same syntax as body
 	created      bool         // success has status 201
-	raw          bool         // the body is not JSON, and handle reads it itself
-	anonymous    bool         // the app key alone may query any user: see isAnonymous
+	raw          bool         // the body is not JSON, and the handler reads it itself
+	anonymous    bool         // a caller with only the app key may query any user's data: see request.isAnonymous
 	handle       func(*request) (any, error)
 }
 
@@ -48,7 +48,7 @@ const (
 func routes() []route {
 	return slices.Concat(
 		conversationRoutes(), chatRoutes(), memberRoutes(), roomRoutes(), serviceRoutes(), serviceMessageRoutes(), reportRoutes(), clientRoutes(), appRoutes(),
-		oldRoutes(), oldServiceRoutes(), classRoutes(), objectRoutes(), cqlRoutes(), schemaRoutes(), userRoutes(), codeRoutes(), fileRoutes(), pushRoutes(), functionRoutes(), documentRoutes())
+		v1Routes(), v1ServiceRoutes(), classRoutes(), objectRoutes(), cqlRoutes(), schemaRoutes(), userRoutes(), codeRoutes(), fileRoutes(), pushRoutes(), functionRoutes(), documentRoutes())
 }
 
 // unservedRoutes returns the paths of unimplemented features that a wildcard route would otherwise match. They get the
@@ -61,7 +61,8 @@ func unservedRoutes() []route {
 	return all
 }
 
-// kinds returns the three kinds of conversation, with their base paths.
+// kinds returns the three kinds of conversation, with their base paths. A service conversation is a channel through
+// which the app itself writes to its users.
 func kinds() []struct {
 	path string
 	name string
@@ -182,7 +183,7 @@ func serviceMessageRoutes() []route {
 		{method: post, path: v1 + "/broadcast", summary: "Say something to all users, as a service", family: familyBroadcasts, body: "from_peer! conv_id! message! valid_till:integer push:object transient:boolean", response: "msg-id timestamp:integer", handle: sendBroadcast},
 		{method: remove, path: v1 + "/broadcast", summary: "Take it back from those who have not got it", query: "mid!", response: "nothing", handle: deleteBroadcast},
 		{method: get, path: v1 + "/broadcast", summary: "List what a service has said to all users and is still news", query: "conv_id! skip:integer limit:integer", response: "messages", handle: listBroadcasts},
-		{method: post, path: v1 + "/broadcast/subscriber", summary: "Send a message to all subscribers of a service", family: familySubscribers, body: "from_peer! conv_id! message! push:object", response: "msg-id timestamp:integer", handle: oldToSubscribers},
+		{method: post, path: v1 + "/broadcast/subscriber", summary: "Send a message to all subscribers of a service", family: familySubscribers, body: "from_peer! conv_id! message! push:object", response: "msg-id timestamp:integer", handle: v1ToSubscribers},
 	}
 	for i := range all {
 		all[i].need, all[i].kind = needMaster, state.PresetSystem
@@ -213,35 +214,35 @@ func appRoutes() []route {
 	}
 }
 
-// oldRoutes returns the messaging routes of version 1.1.
-func oldRoutes() []route {
+// v1Routes returns the messaging routes of API version 1.1.
+func v1Routes() []route {
 	return []route{
 		{method: post, path: v1 + "/sign", summary: "Sign for the session of the user of a token", need: needKey, access: whoSession, body: "session_token!", response: "signature nonce client_id timestamp:integer", handle: signLogin},
 		{method: get, path: v1 + "/notifications", summary: "Tell a client what it was not there for", need: needSession, query: "client_id start_ts:integer notification_type", response: "notifications:objects hasMore:boolean", handle: notifications},
-		{method: get, path: v1 + "/messages/history", summary: "Read messages of a conversation, of a sender, or of the app", need: needKey, access: whoSigns, query: "convid from peerid max_ts:integer " + historyQuery, response: "messages", handle: oldHistory},
-		{method: remove, path: v1 + "/messages/logs", summary: "Take a message out of the history, without a word to clients", need: needMaster, query: "convid! msgid! timestamp!:integer from!", response: "nothing", handle: oldDelete},
-		{method: put, path: v1 + "/messages/logs", summary: "Replace what a message says in the history, without a word to clients", need: needMaster, body: "conv-id! msg-id! timestamp!:integer from! data! bin:boolean", response: "nothing", handle: oldReplace},
-		{method: post, path: v1 + "/patch/message", summary: "Change a message, or take it back", need: needMaster, family: familyMessages, body: "conv_id! msg_id! timestamp!:integer from_peer! message recall:boolean to_peers:strings", response: "nothing", handle: oldPatch},
-		{method: post, path: v1 + "/messages", summary: "Send a message", need: needMaster, family: familyMessages, body: "from_peer! conv_id! message! transient:boolean no_sync:boolean push_data priority to_peers:strings", response: "msg-id timestamp:integer", handle: oldSend},
-		{method: get, path: v1 + "/messages/unread/{client}", summary: "Count what a user has not read", need: needKey, response: "count:integer", anonymous: true, handle: oldUnread},
-		{method: get, path: v1 + "/messages/unread/{client}/{id}", summary: "Count what a user has not read of a conversation", need: needKey, response: "count:integer", anonymous: true, handle: oldUnread},
-		{method: get, path: v1 + "/transient_group/onlines", summary: "Count who is in a chat room now", need: needKey, query: "gid!", response: "result:integer", handle: oldRoomCount},
-		{method: get, path: v1 + "/transient_group/members", summary: "Name some of those who are in a chat room now", need: needKey, query: "gid!", response: "result:strings", handle: oldRoomMembers},
-		{method: post, path: v1 + "/online", summary: "Say who of some users is online", need: needMaster, body: "peers!:strings", response: "results:strings", handle: oldOnline},
-		{method: post, path: v1 + "/conversation/blacklist", summary: "Keep a user from speaking for some seconds", need: needMaster, body: "conv_id! client_id! ttl!:integer", response: "nothing", handle: oldSilence},
-		{method: remove, path: v1 + "/conversation/blacklist", summary: "Let the user speak again", need: needMaster, body: "conv_id! client_id!", response: "nothing", handle: oldUnsilence},
-		{method: post, path: v1 + "/client/kick", summary: "End all sessions of a user", need: needMaster, body: "client_id! reason", response: "nothing", handle: oldKick},
+		{method: get, path: v1 + "/messages/history", summary: "Read messages of a conversation, of a sender, or of the app", need: needKey, access: whoSigns, query: "convid from peerid max_ts:integer " + historyQuery, response: "messages", handle: v1History},
+		{method: remove, path: v1 + "/messages/logs", summary: "Take a message out of the history, without a word to clients", need: needMaster, query: "convid! msgid! timestamp!:integer from!", response: "nothing", handle: v1Delete},
+		{method: put, path: v1 + "/messages/logs", summary: "Replace what a message says in the history, without a word to clients", need: needMaster, body: "conv-id! msg-id! timestamp!:integer from! data! bin:boolean", response: "nothing", handle: v1Replace},
+		{method: post, path: v1 + "/patch/message", summary: "Change a message, or take it back", need: needMaster, family: familyMessages, body: "conv_id! msg_id! timestamp!:integer from_peer! message recall:boolean to_peers:strings", response: "nothing", handle: v1Patch},
+		{method: post, path: v1 + "/messages", summary: "Send a message", need: needMaster, family: familyMessages, body: "from_peer! conv_id! message! transient:boolean no_sync:boolean push_data priority to_peers:strings", response: "msg-id timestamp:integer", handle: v1Send},
+		{method: get, path: v1 + "/messages/unread/{client}", summary: "Count what a user has not read", need: needKey, response: "count:integer", anonymous: true, handle: v1Unread},
+		{method: get, path: v1 + "/messages/unread/{client}/{id}", summary: "Count what a user has not read of a conversation", need: needKey, response: "count:integer", anonymous: true, handle: v1Unread},
+		{method: get, path: v1 + "/transient_group/onlines", summary: "Count who is in a chat room now", need: needKey, query: "gid!", response: "result:integer", handle: v1RoomCount},
+		{method: get, path: v1 + "/transient_group/members", summary: "Name some of those who are in a chat room now", need: needKey, query: "gid!", response: "result:strings", handle: v1RoomMembers},
+		{method: post, path: v1 + "/online", summary: "Say who of some users is online", need: needMaster, body: "peers!:strings", response: "results:strings", handle: v1Online},
+		{method: post, path: v1 + "/conversation/blacklist", summary: "Keep a user from speaking for some seconds", need: needMaster, body: "conv_id! client_id! ttl!:integer", response: "nothing", handle: v1Silence},
+		{method: remove, path: v1 + "/conversation/blacklist", summary: "Let the user speak again", need: needMaster, body: "conv_id! client_id!", response: "nothing", handle: v1Unsilence},
+		{method: post, path: v1 + "/client/kick", summary: "End all sessions of a user", need: needMaster, body: "client_id! reason", response: "nothing", handle: v1Kick},
 	}
 }
 
-func oldServiceRoutes() []route {
+func v1ServiceRoutes() []route {
 	return []route{
-		{method: post, path: v1 + "/conversation/subscription", summary: "Subscribe a user", need: needMaster, body: "conv_id! client_id!", response: "nothing", handle: oldSubscribe},
-		{method: remove, path: v1 + "/conversation/subscription", summary: "End a user's subscription", need: needMaster, body: "conv_id! client_id!", response: "nothing", handle: oldUnsubscribe},
-		{method: get, path: v1 + "/conversation/subscription", summary: "List the service conversations of a user", need: needMaster, query: "client_id! conv_id timestamp:integer limit:integer direction", response: "subscriptions", handle: oldSubscriptions},
-		{method: get, path: v1 + "/conversation/subscribers", summary: "List subscribers, by their ids", need: needMaster, query: "conv_id! limit:integer client_id", response: "subscriptions", handle: oldSubscribers},
-		{method: get, path: v1 + "/conversation/subscribers/count", summary: "Count subscribers", need: needMaster, query: "conv_id!", response: "count:integer", handle: oldSubscriberCount},
-		{method: get, path: v1 + "/conversation/subscribed", summary: "Say whether a user is subscribed", need: needMaster, query: "conv_id! client_id!", response: "boolean", handle: oldSubscribed},
+		{method: post, path: v1 + "/conversation/subscription", summary: "Subscribe a user", need: needMaster, body: "conv_id! client_id!", response: "nothing", handle: v1Subscribe},
+		{method: remove, path: v1 + "/conversation/subscription", summary: "End a user's subscription", need: needMaster, body: "conv_id! client_id!", response: "nothing", handle: v1Unsubscribe},
+		{method: get, path: v1 + "/conversation/subscription", summary: "List the service conversations of a user", need: needMaster, query: "client_id! conv_id timestamp:integer limit:integer direction", response: "subscriptions", handle: v1Subscriptions},
+		{method: get, path: v1 + "/conversation/subscribers", summary: "List subscribers, by their ids", need: needMaster, query: "conv_id! limit:integer client_id", response: "subscriptions", handle: v1Subscribers},
+		{method: get, path: v1 + "/conversation/subscribers/count", summary: "Count subscribers", need: needMaster, query: "conv_id!", response: "count:integer", handle: v1SubscriberCount},
+		{method: get, path: v1 + "/conversation/subscribed", summary: "Say whether a user is subscribed", need: needMaster, query: "conv_id! client_id!", response: "boolean", handle: v1Subscribed},
 	}
 }
 
@@ -249,14 +250,14 @@ func classRoutes() []route {
 	class := "/1.1/classes/_Conversation"
 	return []route{
 		{method: get, path: "/1.1/classes/_ConversationMemberInfo", summary: "List the roles in a conversation, for one of its members", need: needSession, feature: featureRoles, query: "client_id where cid skip:integer limit:integer", response: "results:objects", handle: sessionMemberInfos},
-		{method: post, path: class, summary: "Make a conversation of any kind", need: needOpen, query: "fetchWhenSave:boolean new:boolean", body: "name m:strings unique:boolean attr:object c tr:boolean sys:boolean", response: "objectId createdAt", created: true, handle: createObject},
+		{method: post, path: class, summary: "Make a conversation of any kind", need: needOpen, query: "fetchWhenSave:boolean new:boolean", body: "name m:strings unique:boolean attr:object c tr:boolean sys:boolean", response: "objectId createdAt", created: true, handle: createConversationObject},
 		{method: get, path: class, summary: "Look for conversations of all kinds", need: needOpen, query: pageQuery, response: pageResponse, handle: listConversations},
-		{method: get, path: "/1.1/scan/classes/_Conversation", summary: "Go through all conversations", need: needMaster, query: "where skip:integer limit:page scan_key cursor keys include", response: "results:objects cursor", handle: scanObjects},
-		{method: get, path: class + "/{id}", summary: "Read a conversation", need: needOpen, query: "keys include", response: "object", handle: getObject},
-		{method: put, path: class + "/{id}", summary: "Change columns, and members by operations", need: needOpen, query: saveQuery + " new:boolean", body: "name attr:object m:object mu:object", response: "objectId updatedAt", handle: updateObject},
-		{method: remove, path: class + "/{id}", summary: "End a conversation, or several with commas between their ids; their messages go with them", need: needOpen, query: "where", response: "nothing", handle: deleteObjects},
+		{method: get, path: "/1.1/scan/classes/_Conversation", summary: "Go through all conversations", need: needMaster, query: "where skip:integer limit:page scan_key cursor keys include", response: "results:objects cursor", handle: scanConversations},
+		{method: get, path: class + "/{id}", summary: "Read a conversation", need: needOpen, query: "keys include", response: "object", handle: getConversationObject},
+		{method: put, path: class + "/{id}", summary: "Change columns, and members by operations", need: needOpen, query: saveQuery + " new:boolean", body: "name attr:object m:object mu:object", response: "objectId updatedAt", handle: updateConversationObject},
+		{method: remove, path: class + "/{id}", summary: "End a conversation, or several with commas between their ids; their messages go with them", need: needOpen, query: "where", response: "nothing", handle: deleteConversationObjects},
 		{method: post, path: "/1.1/batch", summary: "Answer several requests in their order", need: needKey, body: "requests!:objects", response: "results", handle: batch},
-		{method: get, path: "/1.1/date", summary: "Say what time it is", need: needNothing, response: "__type iso", handle: now},
+		{method: get, path: "/1.1/date", summary: "Say what time it is", need: needNothing, response: "__type iso", handle: serverTime},
 	}
 }
 

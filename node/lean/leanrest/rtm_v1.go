@@ -8,11 +8,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// This file has the messaging handlers of version 1.1. Most are aliases for operations of version 1.2.
+// This file has the real-time messaging (RTM) handlers of API version 1.1. Most are aliases for operations of version
+// 1.2.
 
-// oldSend sends a message. In version 1.1, a message is transient by default, and a transient message has high priority
-// by default.
-func oldSend(q *request) (any, error) {
+// v1Send sends a message. In version 1.1, a message is transient (delivered but not stored) by default, and a transient
+// message has high priority by default.
+func v1Send(q *request) (any, error) {
 	n, c, err := q.serviceMessage()
 	if err != nil {
 		return nil, err
@@ -52,15 +53,15 @@ func (q *request) target(publicID string) (wire.ConversationID, state.Preset, er
 	return id, kind, err
 }
 
-// oldHistory reads messages of a conversation, of one sender, or of the app.
-func oldHistory(q *request) (any, error) {
+// v1History reads messages of a conversation, of one sender, or of the app.
+func v1History(q *request) (any, error) {
 	if publicID := q.parameter("convid"); publicID != "" {
 		return q.history(publicID)
 	}
 	return q.exportMessages(wire.UserID(q.parameter("from")))
 }
 
-func oldDelete(q *request) (any, error) {
+func v1Delete(q *request) (any, error) {
 	id, _, err := q.target(q.parameter("convid"))
 	if err != nil {
 		return nil, err
@@ -68,8 +69,8 @@ func oldDelete(q *request) (any, error) {
 	return q.removeMessage(id, q.parameter("msgid"), q.parameter("from"))
 }
 
-// oldReplace replaces the content of a message in the history. The body has the same format as a listed message.
-func oldReplace(q *request) (any, error) {
+// v1Replace replaces the content of a message in the history. The body has the same format as a listed message.
+func v1Replace(q *request) (any, error) {
 	var body struct {
 		Conversation string `json:"conv-id"`
 		ID           string `json:"msg-id"`
@@ -100,8 +101,8 @@ func oldReplace(q *request) (any, error) {
 	return struct{}{}, q.changeMessage(replace)
 }
 
-// oldPatch edits or recalls a message.
-func oldPatch(q *request) (any, error) {
+// v1Patch edits or recalls a message.
+func v1Patch(q *request) (any, error) {
 	var body struct {
 		Conversation string   `json:"conv_id"`
 		ID           string   `json:"msg_id"`
@@ -132,8 +133,9 @@ func oldPatch(q *request) (any, error) {
 	return struct{}{}, q.replaceMessage(id, m, body.Message)
 }
 
-// oldToSubscribers sends a message to all subscribers of a service.
-func oldToSubscribers(q *request) (any, error) {
+// v1ToSubscribers sends a message to all subscribers of a service conversation, which is a channel through which the
+// app itself writes to its users.
+func v1ToSubscribers(q *request) (any, error) {
 	n, c, err := q.serviceMessage()
 	if err != nil {
 		return nil, err
@@ -144,7 +146,7 @@ func oldToSubscribers(q *request) (any, error) {
 	return q.sendToConversation(c, false, false)
 }
 
-func oldUnread(q *request) (any, error) {
+func v1Unread(q *request) (any, error) {
 	return q.countUnread(q.http.PathValue("client"), q.http.PathValue("id"))
 }
 
@@ -161,7 +163,7 @@ func (q *request) readV1Params() (v1Params, error) {
 	return n, q.decode(&n)
 }
 
-func oldSubscribe(q *request) (any, error) {
+func v1Subscribe(q *request) (any, error) {
 	n, err := q.readV1Params()
 	if err != nil {
 		return nil, err
@@ -169,7 +171,7 @@ func oldSubscribe(q *request) (any, error) {
 	return q.setSubscribed(n.Conversation, n.Client, true)
 }
 
-func oldUnsubscribe(q *request) (any, error) {
+func v1Unsubscribe(q *request) (any, error) {
 	n, err := q.readV1Params()
 	if err != nil {
 		return nil, err
@@ -177,20 +179,20 @@ func oldUnsubscribe(q *request) (any, error) {
 	return q.setSubscribed(n.Conversation, n.Client, false)
 }
 
-func oldSubscriptions(q *request) (any, error) {
+func v1Subscriptions(q *request) (any, error) {
 	return q.subscriptions(q.parameter("client_id"))
 }
 
-func oldSubscribers(q *request) (any, error) {
+func v1Subscribers(q *request) (any, error) {
 	return q.subscribers(q.parameter("conv_id"))
 }
 
-func oldSubscriberCount(q *request) (any, error) {
+func v1SubscriberCount(q *request) (any, error) {
 	return q.subscriberCount(q.parameter("conv_id"))
 }
 
-// oldSubscribed reports whether a user is subscribed.
-func oldSubscribed(q *request) (any, error) {
+// v1Subscribed reports whether a user is subscribed to a service conversation.
+func v1Subscribed(q *request) (any, error) {
 	u, err := user("client_id", q.parameter("client_id"))
 	if err != nil {
 		return nil, err
@@ -203,12 +205,12 @@ func oldSubscribed(q *request) (any, error) {
 	return member, err
 }
 
-func oldRoomCount(q *request) (any, error) {
+func v1RoomCount(q *request) (any, error) {
 	presence, err := q.roomPresence(q.parameter("gid"))
 	return map[string]any{"result": presence.Count}, err
 }
 
-func oldRoomMembers(q *request) (any, error) {
+func v1RoomMembers(q *request) (any, error) {
 	presence, err := q.roomPresence(q.parameter("gid"))
 	if err != nil {
 		return nil, err
@@ -216,7 +218,7 @@ func oldRoomMembers(q *request) (any, error) {
 	return map[string]any{"result": append([]wire.UserID{}, presence.Users...)}, nil
 }
 
-func oldOnline(q *request) (any, error) {
+func v1Online(q *request) (any, error) {
 	var body struct {
 		Peers []string `json:"peers"`
 	}
@@ -226,7 +228,7 @@ func oldOnline(q *request) (any, error) {
 	return q.onlineUsers(body.Peers)
 }
 
-func oldSilence(q *request) (any, error) {
+func v1Silence(q *request) (any, error) {
 	n, err := q.readV1Params()
 	if err != nil {
 		return nil, err
@@ -238,7 +240,7 @@ func oldSilence(q *request) (any, error) {
 	return struct{}{}, q.silenceOne(id, n.Client, n.TTL)
 }
 
-func oldUnsilence(q *request) (any, error) {
+func v1Unsilence(q *request) (any, error) {
 	n, err := q.readV1Params()
 	if err != nil {
 		return nil, err
@@ -255,7 +257,7 @@ func oldUnsilence(q *request) (any, error) {
 	return struct{}{}, err
 }
 
-func oldKick(q *request) (any, error) {
+func v1Kick(q *request) (any, error) {
 	n, err := q.readV1Params()
 	if err != nil {
 		return nil, err

@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/node/lean/leandoc"
 )
 
-// scan pages through a class with a cursor. In id order, the cursor is the last id. With a scan_key, it is an encoded
-// [cursor], so objects with equal values are neither skipped nor repeated.
+// scan pages through all objects of a class with a cursor. By default the objects are sorted by id, and the cursor is
+// the last id of the previous page. The parameter "scan_key" selects another field to sort by. The cursor is then an
+// encoded [cursor], so objects with equal values are neither skipped nor repeated.
 func (q objectRequest) scan() (any, error) {
 	s, err := q.search()
 	if err != nil {
@@ -38,7 +39,8 @@ func (q objectRequest) scan() (any, error) {
 	return q.screenObjects(answer, found.Objects)
 }
 
-// resumeScan sets the order of a scan, and where its page begins.
+// resumeScan sets the order of the search s, and the position at which its page begins. The arguments key and text are
+// the request's parameters "scan_key" and "cursor".
 func resumeScan(s *data.Search, key, text string) error {
 	var from cursor
 	decoded, err := base64.RawURLEncoding.DecodeString(text)

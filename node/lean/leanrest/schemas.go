@@ -15,7 +15,8 @@ import (
 	"github.com/quorate/quorate/node/people"
 )
 
-// Classes have no declared schema. A class's schema is inferred from the columns of its objects.
+// A class is LeanCloud's term for a table of objects. Classes have no declared schema. A class's schema is inferred
+// from the columns (fields) of its objects.
 
 func schemaRoutes() []route {
 	return []route{
@@ -81,8 +82,9 @@ func getSchema(q *request) (any, error) {
 	return nil, &failure{status: http.StatusNotFound, code: codeObjectNotFound, text: "the app has no such class, or no objects of it"}
 }
 
-// scanRelation lists the members of a relation. Unlike $relatedTo, it works for any size and any target class. The
-// members are stored in the owning object, so the object size limit bounds the response.
+// scanRelation lists the ids in a relation, which is a column that refers to many other objects. Unlike a query with
+// $relatedTo, it works for a relation of any size and for any target class. The ids are stored in the object that has
+// the column, so the object size limit bounds the response.
 func scanRelation(q *request) (any, error) {
 	class, key := q.http.PathValue("class"), q.http.PathValue("key")
 	switch {

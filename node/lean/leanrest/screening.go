@@ -17,17 +17,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// screens reports whether an export has requested screening verdicts with its page: see package portable.
-func (q *request) screens() bool {
+// wantsScreening reports whether a request is an export that has requested screening. Screening adds a verdict
+// ([portable.Verdict]) for each row of the response page. The verdict says whether the row must be withheld from the
+// export, or what the row would lose in it. See package portable.
+func (q *request) wantsScreening() bool {
 	return q.route.method == get && q.exporting() && q.http.Header.Get(portable.Header) != ""
 }
 
-// exportsBans reports whether an export is reading a blacklist. That is allowed while leanmessage.blacklist is off,
-// because existing bans still apply.
-func (q *request) exportsBans() bool { return q.route.feature == featureBlacklists && q.screens() }
+// exportsBans reports whether an export is reading a list of blocked users. That is allowed even if the setting
+// leanmessage.blacklist is off, because existing bans still apply.
+func (q *request) exportsBans() bool {
+	return q.route.feature == featureBlacklists && q.wantsScreening()
+}
 
-// screened adds verdicts to a page, which is a list or an object with results.
-func screened(page any, s portable.Screening) map[string]any {
+// withVerdicts adds verdicts to a page. The page is either a list, or an object with the field "results".
+func withVerdicts(page any, s portable.Screening) map[string]any {
 	object, ok := page.(map[string]any)
 	if !ok {
 		object = map[string]any{"results": page}
@@ -36,7 +40,8 @@ func screened(page any, s portable.Screening) map[string]any {
 	return object
 }
 
-func (q *request) judge(subjects []portable.Subject) (screening.Verdicts, error) {
+// fetchVerdicts queries the shards for the verdicts on the given users, conversations or messages.
+func (q *request) fetchVerdicts(subjects []portable.Subject) (screening.Verdicts, error) {
 	host, ok := q.host.(query.Host)
 	if !ok {
 		return nil, errors.New("this host cannot screen an export")
@@ -50,19 +55,19 @@ func (q *request) judge(subjects []portable.Subject) (screening.Verdicts, error)
 
 // screenUsers screens a page whose n rows are each about one user.
 func (q *request) screenUsers(page any, n int, user func(i int) wire.UserID) (any, error) {
-	if !q.screens() {
+	if !q.wantsScreening() {
 		return page, nil
 	}
 	subjects := make([]portable.Subject, n)
 	for i := range subjects {
 		subjects[i] = portable.Subject{Root: string(user(i)), User: true}
 	}
-	verdicts, err := q.judge(subjects)
+	verdicts, err := q.fetchVerdicts(subjects)
 	var s portable.Screening
 	for _, one := range subjects {
 		s.Verdicts = append(s.Verdicts, verdicts[one])
 	}
-	return screened(page, s), err
+	return withVerdicts(page, s), err
 }
 
 // screenObjects screens a page of accounts. Other objects need no screening, because they are exported with their ACLs.
@@ -75,7 +80,7 @@ func (q objectRequest) screenObjects(page any, objects []data.Object) (any, erro
 
 // screenConversations screens a page of conversations, and removes banned users from their members.
 func (q *request) screenConversations(page any, documents []map[string]any) (any, error) {
-	if !q.screens() {
+	if !q.wantsScreening() {
 		return page, nil
 	}
 	member := func(id any) portable.Subject { return portable.Subject{Root: fmt.Sprint(id), User: true} }
@@ -87,7 +92,7 @@ func (q *request) screenConversations(page any, documents []map[string]any) (any
 			subjects = append(subjects, member(id))
 		}
 	}
-	verdicts, err := q.judge(subjects)
+	verdicts, err := q.fetchVerdicts(subjects)
 	s := portable.Screening{Needs: screening.Restrictions(q.app.Settings)}
 	banned := func(id any) bool { return verdicts[member(id)].Withheld != "" }
 	for i, d := range documents {
@@ -97,12 +102,13 @@ func (q *request) screenConversations(page any, documents []map[string]any) (any
 		}
 		s.Verdicts = append(s.Verdicts, v)
 	}
-	return screened(page, s), err
+	return withVerdicts(page, s), err
 }
 
-// screenMessages screens a page of messages. If a service is withheld, so are its private messages and broadcasts.
-func (q *request) screenMessages(items []item, found []ask.AppMessage) (any, error) {
-	if !q.screens() {
+// screenMessages screens a page of messages. A message is withheld if its conversation is. Private messages and
+// broadcasts depend in the same way on the service conversation (a channel of the app itself) that they belong to.
+func (q *request) screenMessages(items []messageItem, found []ask.AppMessage) (any, error) {
+	if !q.wantsScreening() {
 		return items, nil
 	}
 	var messages, owners []portable.Subject
@@ -114,19 +120,20 @@ func (q *request) screenMessages(items []item, found []ask.AppMessage) (any, err
 		messages = append(messages, portable.Subject{Root: string(m.Conversation), Seq: uint64(m.Message.Seq)})
 		owners = append(owners, portable.Subject{Root: owner})
 	}
-	verdicts, err := q.judge(slices.Concat(messages, owners))
+	verdicts, err := q.fetchVerdicts(slices.Concat(messages, owners))
 	var s portable.Screening
 	for i := range found {
 		v := verdicts[messages[i]]
 		v.Withheld = cmp.Or(verdicts[owners[i]].Withheld, v.Withheld)
 		s.Verdicts = append(s.Verdicts, v)
 	}
-	return screened(items, s), err
+	return withVerdicts(items, s), err
 }
 
-// screenSubscriberView screens one user's view of a service's messages. After an import, only that user sees them.
-func (q *request) screenSubscriberView(items []item, messages []ask.Message) any {
-	if !q.screens() {
+// screenSubscriberView screens the messages that one user sees in a service conversation. It withholds only
+// disappearing messages. The others are safe to export, because after an import only that user sees them.
+func (q *request) screenSubscriberView(items []messageItem, messages []ask.Message) any {
+	if !q.wantsScreening() {
 		return items
 	}
 	disappears := map[wire.MessageID]bool{}
@@ -139,5 +146,5 @@ func (q *request) screenSubscriberView(items []item, messages []ask.Message) any
 			s.Verdicts[i].Withheld = portable.Disappearing
 		}
 	}
-	return screened(items, s)
+	return withVerdicts(items, s)
 }

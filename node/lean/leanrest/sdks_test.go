@@ -53,7 +53,7 @@ func TestBytesAmongTexts(t *testing.T) {
 		{Name: "deep", Value: []byte(strings.Repeat("[", 5000) + strings.Repeat("]", 5000))},
 		{Name: "msg_timestamp", Value: []byte(`"soon"`)},
 	}})
-	var items []item
+	var items []messageItem
 	if w.master(get, "/1.2/rtm/conversations/"+id+"/messages", "").ok(&items); len(items) != 1 || !items[0].Binary || items[0].Data != "1cU=" {
 		t.Errorf("messages %+v, want bytes", items)
 	}

@@ -11,8 +11,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// This file handles the messages of service conversations. They go to selected users, to all subscribers, or to all
-// users of the app.
+// This file handles the messages of service conversations. A service conversation, or "service", is a channel through
+// which the app itself writes to its users. Its messages go to selected users, to all subscribers, or to all users of
+// the app (a broadcast). Messages for selected users are stored in threads. A thread is an internal conversation
+// between a service and one user.
 
 // serviceMessage parses and validates a send request. It accepts the field names of both API versions.
 func (q *request) serviceMessage() (*newMessage, *state.SendMessage, error) {
@@ -101,9 +103,9 @@ func sendToSubscribers(q *request) (any, error) {
 	return q.sendToConversation(c, false, false)
 }
 
-// findServiceMessage looks up a service's message in the service's own log, and then among its broadcasts. The result
-// broadcast reports where it was found.
-func (q *request) findServiceMessage(id wire.ConversationID, mid string, c *messageChange) (m *ask.Message, broadcast bool, err error) {
+// findServiceMessage looks up a service's message, first among the messages to its subscribers and then among its
+// broadcasts. The result isBroadcast reports where it was found.
+func (q *request) findServiceMessage(id wire.ConversationID, mid string, c *messageChange) (m *ask.Message, isBroadcast bool, err error) {
 	m, err = q.findMessage(id, mid, c.From, c.Timestamp)
 	if f := failure404(err); f == nil || f.code != codeMessageNotFound {
 		return m, false, err
@@ -261,7 +263,7 @@ func listForUser(q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	items := make([]item, len(page.Messages))
+	items := make([]messageItem, len(page.Messages))
 	for i := range page.Messages {
 		items[i] = itemOf(page.Messages[i].Message, string(id), state.PresetSystem)
 		items[i].AckAt = page.Messages[i].AckAt

@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// subscribe adds a user to a service conversation.
+// subscribe adds a user to a service conversation, which is a channel through which the app itself writes to its users.
 func subscribe(q *request) (any, error) {
 	var body struct {
 		Client string `json:"client_id"`

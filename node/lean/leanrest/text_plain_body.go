@@ -23,9 +23,9 @@ type envelope struct {
 	User   string `json:"_SessionToken"`
 }
 
-// isEnvelope reports whether a member of a text/plain body belongs to the envelope. Those begin with one underscore,
-// while hook marks begin with two.
-func isEnvelope(name string) bool {
+// isEnvelopeField reports whether a JSON field of a text/plain body belongs to the envelope. The names of those fields
+// begin with one underscore. Names with two underscores, such as __ignore_hooks, must stay in the body.
+func isEnvelopeField(name string) bool {
 	return strings.HasPrefix(name, "_") && !strings.HasPrefix(name, "__")
 }
 
@@ -57,7 +57,7 @@ func unwrap(r *http.Request) (*http.Request, error) {
 	if w.Master != "" {
 		r.Header.Set("X-LC-Key", w.Master+",master")
 	}
-	maps.DeleteFunc(all, func(name string, _ json.RawMessage) bool { return isEnvelope(name) })
+	maps.DeleteFunc(all, func(name string, _ json.RawMessage) bool { return isEnvelopeField(name) })
 	switch strings.ToUpper(w.Method) {
 	case "":
 	case http.MethodGet, http.MethodPut, http.MethodDelete, http.MethodPost:

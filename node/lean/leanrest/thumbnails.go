@@ -20,14 +20,14 @@ const (
 	thumbnailHeader = "X-Quorate-Thumbnail"
 )
 
-// serveThumbnail sends a thumbnail, and falls back to the original if it cannot make one. Image views can display the
-// original too, and would not retry after an error.
+// serveThumbnail sends a thumbnail. If it cannot make one, it sends the original image instead of an error. An app's
+// image view can display the original too, but would not retry after an error.
 func (c *contentServer) serveThumbnail(rw http.ResponseWriter, r *http.Request, f storedFile, wanted thumbnail.Wanted) error {
 	source := thumbnail.Source{
 		Key:  string(f.at.App) + "/" + f.content.Sum.String(),
 		Open: func(ctx context.Context) (io.ReadSeekCloser, error) { return c.host.Files().Open(ctx, f.at, f.content) },
 	}
-	if f.content.Bucket != "" { // content in a bucket has no hash
+	if f.content.Bucket != "" { // content in an S3 bucket has no hash to use as the cache key
 		source.Key = string(f.at.App) + "/" + f.content.Bucket + "/" + f.etag()
 	}
 	small, release, err := c.thumbnails.Get(r.Context(), source, wanted)
@@ -48,7 +48,8 @@ func (c *contentServer) serveThumbnail(rw http.ResponseWriter, r *http.Request, 
 	return nil
 }
 
-// thumbnailsOf returns the host's service if it has one, so that a node has one memory budget for thumbnails.
+// thumbnailsOf returns the host's thumbnail service, so that all thumbnails of a node share one memory budget. If the
+// host has none, it creates one.
 func thumbnailsOf(host Host) *thumbnail.Service {
 	if h, ok := host.(frontend.Thumbnailer[thumbnail.Service]); ok {
 		return h.Thumbnails()

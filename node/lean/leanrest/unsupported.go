@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/node/upstream"
 )
 
-// now returns the server's time. SDKs call it to check their configuration.
-func now(q *request) (any, error) { return leandoc.Date(q.host.Millis()), nil }
+// serverTime returns the server's time. SDKs call it to check their configuration.
+func serverTime(q *request) (any, error) { return leandoc.Date(q.host.Millis()), nil }
 
 // unsupportedPaths lists the path prefixes of the LeanCloud APIs that are not implemented. A "*" matches one path
 // segment.
@@ -57,14 +57,14 @@ func notImplemented(what string) *failure {
 	return &failure{status: http.StatusNotImplemented, code: codeOther, text: "not built here: " + what}
 }
 
-// noRoute returns the failure for a request without a route. It names an unimplemented feature, so that the developer
-// does not suspect a wrong key or a typo.
+// noRoute returns the failure for a request without a route. If the path belongs to an unimplemented feature, the
+// failure says so, so that the developer does not suspect a wrong key or a typo.
 func noRoute(r *http.Request) *failure {
-	path, old := strings.CutPrefix(r.URL.Path, "/1.1/")
-	if class := r.PathValue("class"); class != "" { // also covers the scan routes
+	path, isV1 := strings.CutPrefix(r.URL.Path, "/1.1/")
+	if class := r.PathValue("class"); class != "" { // the class wildcard also appears in /1.1/scan/classes/{class}
 		path = "classes/" + class
 	}
-	if f := unsupportedPath(path); f != nil && old {
+	if f := unsupportedPath(path); f != nil && isV1 {
 		return f
 	}
 	return &failure{status: http.StatusNotFound, code: codeOther, text: "there is no " + r.Method + " " + r.URL.Path + " here"}

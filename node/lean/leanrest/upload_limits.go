@@ -21,8 +21,8 @@ const (
 	// codeUploadRate is LeanCloud's "Upload files rate limit exceeded".
 	codeUploadRate = 430
 
-	// exemptParameter, in an upload URL, proves that the URL was requested with the master key.
-	// Its value is an upload token for exemptPrefix followed by the file's id.
+	// exemptParameter is a query parameter of an upload URL. It proves that the URL was requested with the master key.
+	// Its value is a signed token ([auth.IssueUpload]) whose file name is exemptPrefix followed by the file's id.
 	exemptParameter, exemptPrefix = "exempt", "master-"
 	// userParameter proves in the same way which user requested the URL.
 	userParameter, userPrefix = "user", "user-"
@@ -32,10 +32,10 @@ const (
 type upload struct {
 	contents *contentServer
 	app      wire.AppID
-	address  string
+	address  string // the client's IP address
 	settings appsettings.FileSettings
 
-	ctx    context.Context    //nolint:containedctx // the request's, for reads of its body
+	ctx    context.Context    //nolint:containedctx // the request's context, used when bytes of the body are charged
 	user   wire.UserID        // the user who is charged for the bytes; empty for none
 	limits frontend.AppLimits // nil: the app has none
 }
@@ -49,7 +49,7 @@ func (c *contentServer) upload(r *http.Request, app wire.AppID, settings appsett
 
 func (q *request) newUpload() *upload {
 	u := q.handler.contents.upload(q.http, q.app.ID, q.settings.Files, q.role == leansign.Master)
-	u.user = q.limited
+	u.user = q.limitedUser
 	return u
 }
 
@@ -70,21 +70,22 @@ func (c *contentServer) exempt(r *http.Request, app *cluster.App, id string) boo
 
 // uploadUser returns the URL parameter that charges an upload's bytes to the request's user.
 func (q *request) uploadUser(id string, until time.Time) string {
-	if q.limited == "" || q.limited == anonymous(q.http) {
+	if q.limitedUser == "" || q.limitedUser == anonymousID(q.http) {
 		return ""
 	}
-	proof := auth.IssueUpload(auth.Upload{App: q.app.ID, File: userPrefix + id + "/" + string(q.limited), Until: until}, auth.KeysOf(&q.app))
+	proof := auth.IssueUpload(auth.Upload{App: q.app.ID, File: userPrefix + id + "/" + string(q.limitedUser), Until: until}, auth.KeysOf(&q.app))
 	return "&" + userParameter + "=" + proof
 }
 
-// uploadOfPut returns the limits of a PUT. Without proof of a user it counts as anonymous.
+// uploadOfPut returns the upload that applies the limits to a PUT. If the URL has neither an exemption nor proof of a
+// user, the bytes are charged to the client's address.
 func (c *contentServer) uploadOfPut(r *http.Request, app *cluster.App, id string) *upload {
 	exempt := c.exempt(r, app, id)
 	u := c.upload(r, app.ID, appsettings.Parse(app.Settings).Files, exempt)
 	if exempt {
 		return u
 	}
-	u.user = anonymous(r)
+	u.user = anonymousID(r)
 	proof, err := auth.ReadUpload(app.ID, r.URL.Query().Get(userParameter), auth.KeysOf(app), time.UnixMilli(c.host.Millis()))
 	if user, ok := strings.CutPrefix(proof.File, userPrefix+id+"/"); ok && err == nil {
 		u.user = wire.UserID(user)
@@ -101,8 +102,9 @@ func (u *upload) begin(size int64) error {
 	return u.apply(u.contents.limits.Take, u.settings.Uploads, 1)
 }
 
-// beginWithToken counts a file whose content follows in a PUT. If the PUT goes straight to a bucket,
-// no node sees its bytes, and the size that the client has announced is counted instead.
+// beginWithToken is like begin, for a request that only obtains an upload token. The content arrives later, in a PUT.
+// If that PUT goes straight to an S3 bucket, no node sees its bytes, so the size that the client has announced is
+// charged now.
 func (u *upload) beginWithToken(metaData json.RawMessage, toBucket bool) error {
 	var meta struct {
 		Size json.Number `json:"size"`
@@ -115,9 +117,9 @@ func (u *upload) beginWithToken(metaData json.RawMessage, toBucket bool) error {
 	return u.takeBytes(size)
 }
 
-// beginPut counts a repeated PUT as a new file, because it writes another copy to disk. The first PUT was counted when
-// its token was issued. A PUT is a repeat if the content has already arrived, or if this node has seen a PUT for the
-// file within the last hour.
+// beginPut charges a repeated PUT against the upload rate like a new file, because it writes another copy to disk. The
+// first PUT is free, because it was charged when its token was issued. A PUT is a repeat if the content has already
+// arrived, or if this node has seen a PUT for the file within the last hour.
 func (u *upload) beginPut(id string, arrived bool, size int64) error {
 	if u.settings.Uploads.Off() {
 		return nil
@@ -135,22 +137,22 @@ func (u *upload) checkSize(size int64) error {
 		return tooLarge(u.settings.MaxBytes)
 	}
 	if u.limits != nil && size > 0 {
-		if err := u.limits.Check(u.bytes(size)); err != nil {
+		if err := u.limits.Check(u.userCharge(size)); err != nil {
 			return limitFailure(err, codeUploadRate)
 		}
 	}
 	return u.apply(u.contents.limits.Check, u.settings.Bytes, size)
 }
 
-// bytes returns the charge for n bytes against the user's limit. Unlike the app, the user never gets a refund for bytes
-// that have arrived.
-func (u *upload) bytes(n int64) frontend.Use {
+// userCharge returns the charge for n bytes against the user's limit. If an upload fails, the bytes that have arrived
+// are refunded to the app's limit, but never to the user's.
+func (u *upload) userCharge(n int64) frontend.Use {
 	return frontend.Use{User: u.user, Class: ratelimit.UploadBytes, Amount: n}
 }
 
 func (u *upload) takeBytes(n int64) error {
 	if u.limits != nil && n > 0 {
-		if err := u.limits.Take(u.ctx, u.bytes(n)); err != nil {
+		if err := u.limits.Take(u.ctx, u.userCharge(n)); err != nil {
 			return limitFailure(err, codeUploadRate)
 		}
 	}
@@ -164,6 +166,7 @@ func (u *upload) request(limit appsettings.RateLimit, amount int64) ratelimit.Re
 	return ratelimit.Request{Limit: limit.Limit, App: string(u.app), Address: u.address, Amount: amount}
 }
 
+// apply calls op, which is the method Take or Check of the rate limit table, and converts its refusal to a failure.
 func (u *upload) apply(op func(ratelimit.Request) *ratelimit.ExceededError, limit appsettings.RateLimit, amount int64) error {
 	if amount <= 0 {
 		return nil
@@ -186,7 +189,7 @@ type uploadBody struct {
 
 	upload  *upload
 	size    int64
-	refusal error // kept here because a store may not wrap the errors of its reader
+	refusal error // kept here because the file store might not pass on the errors of its reader
 }
 
 // Read implements io.Reader.

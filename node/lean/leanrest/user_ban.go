@@ -21,12 +21,13 @@ func (q *request) refuseBanned(u *people.User, err error) (*people.User, error) 
 	return u, nil
 }
 
-// banFailure converts the result of a ban check, and returns banned for a banned user. ErrErased is ignored: erasing a
-// user deletes their account, so an account with that id must have been imported afterwards.
-func banFailure(err, banned error) error {
+// banFailure converts err, the result of a ban check. For a banned user it returns the caller's error ifBanned. It
+// ignores [userban.ErrErased]: erasing a user deletes their account, so an account with that id must have been imported
+// afterwards.
+func banFailure(err, ifBanned error) error {
 	switch {
 	case errors.Is(err, userban.ErrBanned):
-		return banned
+		return ifBanned
 	case errors.Is(err, userban.ErrErased):
 		return nil
 	default:

@@ -48,7 +48,8 @@ var chineseMessages = map[int]string{ //nolint:gochecknoglobals // a table
 	codeLocked:     "登录失败次数超过限制，请稍候再试，或者通过忘记密码重设密码。",
 }
 
-// accountPrefixes are LeanCloud's messages for codes with several causes. The cause follows them.
+// accountPrefixes holds LeanCloud's messages for the error codes that have several causes. The specific cause is
+// appended to the message.
 var accountPrefixes = map[int]string{ //nolint:gochecknoglobals // a table
 	codeUnverified: "Mobile phone number isn't verified. ",
 	codeThirdParty: "Invalid linked session: ",
@@ -95,7 +96,8 @@ func tooManyMails(err error, chinese bool) error {
 	return f
 }
 
-// accountFailure is [causeOf] with the errors that only account routes have.
+// accountFailure converts an error of an account route to a failure. It handles the errors that only those routes have,
+// and passes the others to [causeOf]. It returns nil if err is not about accounts.
 func accountFailure(err error) *failure {
 	if err == nil || errors.As(err, new(*failure)) || cmp.Or(hookFailure(err), overBudget(err)) != nil {
 		return nil //nolint:nilerr // no error is dropped: nil means that err is not about accounts

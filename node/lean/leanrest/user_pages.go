@@ -15,8 +15,9 @@ import (
 // htmlResponse is the value of route.response for a route that serves HTML.
 const htmlResponse = "html"
 
-// mailPageRoutes serve the pages that links in mails lead to. A GET changes nothing, because
-// mail scanners open every link. The code is the only credential, so other sites cannot forge a POST.
+// mailPageRoutes returns the routes of the pages that verification and password reset e-mails link to. A GET changes
+// nothing, because mail scanners open every link. The secret code in the link is the only credential, so other sites
+// cannot forge a POST.
 func mailPageRoutes() []route {
 	const who = "Anybody with the link from a mail."
 	return []route{
@@ -32,11 +33,11 @@ func describePage(op map[string]any, r *route) {
 	page := map[string]any{"description": "A page for the user.", "content": map[string]any{"text/html": map[string]any{"schema": typed("string")}}}
 	op["responses"] = map[string]any{"200": page, "default": page}
 	if r.body != "" {
-		op["requestBody"] = map[string]any{"required": true, "content": map[string]any{"application/x-www-form-urlencoded": map[string]any{"schema": fields(r.body)}}}
+		op["requestBody"] = map[string]any{"required": true, "content": map[string]any{"application/x-www-form-urlencoded": map[string]any{"schema": fieldsSchema(r.body)}}}
 	}
 }
 
-// submission handles the form of a page whose code is valid.
+// submission handles the submitted form of a page, after the code in its link has been validated.
 type submission func(q *request, code string) (mailpage.State, error)
 
 func mailPage(kind mailpage.Kind, submit submission) func(*request) (any, error) {
@@ -62,8 +63,8 @@ func mailPage(kind mailpage.Kind, submit submission) func(*request) (any, error)
 	}
 }
 
-// openLink validates a link's code, and fills in the page: the app, the email address, and the logins that a password
-// reset would unlink.
+// openLink validates a link's code, and fills in the page: the app's name, the email address, and whether a password
+// reset would unlink third-party logins.
 func openLink(q *request, page *mailpage.Page, code string) error {
 	app, known, err := q.host.App(q.ctx(), wire.AppID(q.http.PathValue("app")))
 	if err != nil {

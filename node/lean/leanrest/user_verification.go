@@ -31,7 +31,8 @@ func codeRoutes() []route {
 	return append(needingKey(withAccountErrors(all)), mailPageRoutes()...)
 }
 
-// requesterOf describes who requests a code. The master key is exempt from rate limits.
+// requesterOf describes the caller who requests a code, for package people. A caller with the master key is marked as
+// privileged, which exempts them from the app's rate limit on codes.
 func requesterOf(q *request) *people.Visit {
 	v := anonymousVisit(q)
 	v.By.Node = q.role == leansign.Master

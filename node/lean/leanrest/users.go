@@ -15,7 +15,8 @@ import (
 	"github.com/quorate/quorate/node/people"
 )
 
-// This file serves user accounts: the class _User, and the routes that only accounts have.
+// This file serves user accounts: the routes of the class _User, in which accounts are stored as objects, and the
+// routes that only accounts have.
 
 const (
 	userBody  = "username password email mobilePhoneNumber authData:object"
@@ -57,8 +58,8 @@ type userRequest struct {
 	*request
 
 	people  *people.People
-	visit   *people.Visit
-	objects objectRequest // the same request, under the rules of the class
+	visit   *people.Visit // the app, its settings and the caller, as package people needs them
+	objects objectRequest // the same request, for the operations that treat accounts as objects and apply the permissions of _User
 }
 
 func usersOf(q *request) (userRequest, error) {
@@ -85,8 +86,9 @@ func signUp(r *request) (any, error) {
 	return q.signUpResponse(q.loggedIn(q.people.SignUp(q.ctx(), q.visit, columns, existing)))
 }
 
-// credentials parses the sign-in credentials from the body or, for the GET of old SDKs, from the query. Names must
-// match exactly. Package json ignores case, and would otherwise take an app's own column for a credential.
+// credentials parses the sign-in credentials from the body. Old SDKs send a GET, which has them in the query instead.
+// Field names must match exactly, so all other fields are removed first. Package json ignores case, and would otherwise
+// mistake an app's own field, such as "Email", for a credential.
 func (q *request) credentials() (people.Proof, error) {
 	if q.http.Method == http.MethodGet {
 		return people.Proof{
@@ -155,7 +157,7 @@ func getUser(r *request) (any, error) {
 		return nil, err
 	}
 	id := q.http.PathValue("id")
-	if id != q.visit.By.User { // users/me shows users their own account anyway
+	if id != q.visit.By.User { // users need no permission for their own account, which /1.1/users/me returns anyway
 		if err := q.objects.classes.Permit(q.ctx(), q.objects.visit, people.Class, classes.OpGet); err != nil {
 			return nil, err
 		}
@@ -174,8 +176,9 @@ func getUser(r *request) (any, error) {
 	return document, q.objects.expand(document)
 }
 
-// includedSession returns the request's own session token, if it has include=sessionToken and is signed
-// in to the account with this id. The Java SDK loses its session when a fetch returns none.
+// includedSession returns the request's own session token if the request has include=sessionToken and is signed in to
+// the account with this id. Otherwise it returns "". The Java SDK loses its session when it fetches an account and gets
+// no token.
 func includedSession(q *request, id string) (string, error) {
 	paths := strings.Split(q.parameter("include"), ",")
 	if !slices.ContainsFunc(paths, func(path string) bool { return strings.TrimSpace(path) == "sessionToken" }) {
@@ -252,9 +255,10 @@ func refreshSession(r *request) (any, error) {
 	return q.userResponse(q.people.Refresh(q.ctx(), q.visit, q.http.PathValue("id")))
 }
 
-// findUsers searches accounts. Secrets are not stored in columns, so a search cannot match them.
+// findUsers searches accounts. Passwords and tokens are stored outside the searchable fields, so a search cannot match
+// them.
 func findUsers(r *request) (any, error) {
-	if r.role != leansign.Master && !r.settings.Users.Search && !r.redirected() {
+	if r.role != leansign.Master && !r.settings.Users.Search && !r.isRelationQuery() {
 		return nil, &failure{status: http.StatusForbidden, code: codeForbidden, text: "to search users wants the app's master key, or that the app sets users.search"}
 	}
 	q, err := newObjectRequest(r, people.Class)
@@ -290,8 +294,8 @@ func (q userRequest) signUpResponse(u *people.User, err error) (any, error) {
 	return existingObject(document), err
 }
 
-// documentOf returns a whole account, for the app's own servers. Clients get [objectRequest.account] instead.
-func documentOf(u *people.User) map[string]any {
+// fullAccountDocument returns a whole account, for the app's own servers. Clients get [objectRequest.account] instead.
+func fullAccountDocument(u *people.User) map[string]any {
 	document := map[string]any{}
 	for column, value := range maps.All(u.Columns) {
 		document[column] = value
