@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// Anybody can put any phone number or e-mail address on an account. This file decides who controls the account once the
-// real owner of such an address appears.
+// Anybody can put any phone number or e-mail address on an account. This file calls both an "address", and decides who
+// controls the account once the real owner of an address appears. The parameter column names the account's field that
+// holds the address: columnPhone or columnEmail.
 
 // isProven reports whether the account's user has proved that they own an address, either by verifying it while signed
 // in or by signing in with it. A verification without a session does not count.
@@ -23,32 +24,33 @@ func isProven(o *data.Object, column string) bool {
 // isDisputed reports whether an address was proved by somebody who may no longer be the account's user. A disputed
 // address gives no access until the current user proves it again.
 func isDisputed(o *data.Object, column string) bool {
-	doubt := o.Secrets[secretDisputed+column]
-	return doubt != nil && string(doubt) == string(o.Columns[column]) && !isProven(o, column)
+	disputed := o.Secrets[secretDisputed+column]
+	return disputed != nil && string(disputed) == string(o.Columns[column]) && !isProven(o, column)
 }
 
-// signInByPhone signs in a caller who has proved that they own the account's phone number. A session or the right
-// password also proves that they are the account's current user.
+// signInByPhone signs in a caller who has proved that they own the account's phone number. If the caller also has the
+// account's session or password, they are its current user. Otherwise they may take the account over: see
+// [draft.takeOver].
 func (p *People) signInByPhone(ctx context.Context, v *Visit, o *data.Object, password string) (*User, error) {
 	if isProven(o, columnPhone) {
 		return signedIn(o), nil
 	}
-	known := v.By.User == o.ID
-	if !known && password != "" {
+	isUser := v.By.User == o.ID
+	if !isUser && password != "" {
 		switch proven, err := p.verifyPassword(ctx, v, o, password); {
 		case err == nil:
-			o, known = proven, true
+			o, isUser = proven, true
 		case errors.Is(err, ErrBusy):
 			return nil, err
 		case errors.Is(err, ErrPassword) && isDisputed(o, columnPhone):
 			return nil, errDifferentUser
 		}
 	}
-	if !known && isDisputed(o, columnPhone) {
+	if !isUser && isDisputed(o, columnPhone) {
 		return nil, ErrDoubted
 	}
 	d := newDraft()
-	d.takeOver(o, columnPhone, known)
+	d.takeOver(o, columnPhone, isUser)
 	o, err := p.save(ctx, v, o.ID, d, whereEquals(columnPhone, textOf(o.Columns[columnPhone])))
 	if err != nil {
 		return nil, err
@@ -74,19 +76,19 @@ func (p *People) releasePhone(ctx context.Context, v *Visit, o *data.Object) err
 	return err
 }
 
-// takeOver records that a caller has gained access to an account through one of its addresses. Known means that the
-// caller has also proved to be the account's user.
+// takeOver records that a caller has gained access to an account through one of its addresses. The parameter isUser
+// reports that the caller has also proved to be the account's current user.
 //
-// If neither the caller is known nor the address was proved before, all other access is revoked: the password, the
-// sessions, the third-party logins and the other address.
+// If isUser is false and the address was not proved before, all other access is revoked: the password, the sessions,
+// the third-party logins and the other address.
 //
 // There is one exception. A proven phone number stays on an account that is taken over by e-mail, because many users
-// sign up by phone and never verify their e-mail address. But an attacker may also register a victim's e-mail address
-// and wait for the victim to arrive. So the number becomes disputed: it gives access again only after a caller
-// presents both a code for it and the new password.
-func (d *draft) takeOver(o *data.Object, column string, known bool) {
+// sign up by phone and never verify their e-mail address. But the number may also belong to an attacker, who has put a
+// victim's e-mail address on their own account and waits for the victim to take it over. So the number becomes
+// disputed: it gives access again only after a caller presents both a code for it and the new password.
+func (d *draft) takeOver(o *data.Object, column string, isUser bool) {
 	d.markProven(column)
-	if known || isProven(o, column) {
+	if isUser || isProven(o, column) {
 		return
 	}
 	for name := range o.Secrets {

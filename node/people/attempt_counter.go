@@ -14,11 +14,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Attempts are counted cluster-wide, in the memory of one node: the leader of the shard that the account or address
-// hashes to. The counts restart from zero when the leader changes. While the leader is unreachable, each node counts
-// locally.
+// An attempt is an action that is locked out after too many failures, such as a password check. It is counted against
+// one or more subjects, such as an account or a client's IP address. Each subject is counted cluster-wide, in the
+// memory of one node: the leader of the shard that the subject's name hashes to. The counts restart from zero when the
+// leader changes. While the leader is unreachable, each node counts locally.
 
-// Counts sends an encoded query to the [Counter] of the node that is responsible for a name in an app.
+// Counts sends an encoded query to the [Counter] of the node that counts the named subject in an app.
 type Counts func(ctx context.Context, app wire.AppID, name string, question []byte) (answer []byte, err error)
 
 // Counter counts attempts and enforces rate limits for the whole cluster.
@@ -50,9 +51,10 @@ type countResult struct {
 }
 
 const (
+	// maxTallies limits the counters in one query, and maxKey the length of a counter's key in bytes.
 	maxTallies = 8
 	maxKey     = 64
-	// countTimeout is how long a node waits for the counting node.
+	// countTimeout is how long a node waits for the node that holds the counters.
 	countTimeout = 2 * time.Second
 )
 
@@ -106,7 +108,7 @@ type pendingAttempt struct {
 
 // attemptPart holds the counters of one subject, which are all on the same node.
 type attemptPart struct {
-	name    string
+	name    string // the subject's name
 	tallies []tally
 	local   bool // counted on this node
 }
@@ -170,7 +172,7 @@ func (t *pendingAttempt) end(ctx context.Context, how outcome) {
 	t.each(func(i int, one *attemptPart) {
 		how := how
 		if i > 0 && how == attemptPassed {
-			how = attemptAborted // success does not clear the failures of the other subjects
+			how = attemptAborted // a success resets the failures of the first subject only
 		}
 		if one.local {
 			t.people.attempts.end(one.tallies, how)
@@ -186,7 +188,7 @@ func (t *pendingAttempt) send(ctx context.Context, one *attemptPart, ended outco
 
 func (p *People) countsLocally() bool { return p.opts.Counts == nil && p.opts.Queries == nil }
 
-// queryCounter sends a query to the node that is responsible for a name.
+// queryCounter sends a query to the node that counts the named subject.
 func (p *People) queryCounter(ctx context.Context, app wire.AppID, name string, q countQuery) (countResult, error) {
 	ctx, cancel := context.WithTimeout(ctx, countTimeout)
 	defer cancel()

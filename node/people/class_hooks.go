@@ -14,15 +14,16 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// Hooks calls the app's account hooks for one request. Some methods return a context. A write made with that context
-// also queues the event for its after-hook.
+// Hooks calls the app's account hooks for one request. A hook is a function on the app's own server, which runs before
+// or after an account is written. Some methods return a context. A write made with that context also queues the event
+// that later calls the after-hook.
 type Hooks interface {
 	// BeforeCreate is [classes.Classes.BeforeCreate].
 	BeforeCreate(ctx context.Context, changes []data.Change) (context.Context, classes.Edits, error)
 	// BeforeWrite is [classes.Classes.BeforeWrite].
 	BeforeWrite(ctx context.Context, p *classes.Pending) (context.Context, error)
-	// AuthData rejects third-party logins, or returns the logins to use instead. It returns nil if the app has no such
-	// hook.
+	// AuthData calls the hook onAuthData, which either rejects third-party logins or returns the logins to use instead.
+	// It returns nil if the app has no such hook.
 	AuthData(ctx context.Context, logins json.RawMessage) (json.RawMessage, error)
 	// Verified returns the context for the write that marks a phone number or an e-mail address as verified.
 	Verified(ctx context.Context, at data.Place, phone bool) (context.Context, error)
@@ -31,7 +32,8 @@ type Hooks interface {
 // ForHook returns an account as hooks see it: with its session token and logins, but never its password hash.
 func ForHook(o *data.Object) *User { return signedIn(o) }
 
-// onAuthData passes a draft's logins through the app's hook. The hook's result is then verified like a client's input.
+// onAuthData passes the third-party logins of a pending account change ([draft]) through the app's hook. The hook's
+// result is then verified like a client's input.
 func (v *Visit) onAuthData(ctx context.Context, d *draft) error {
 	if v.Hooks == nil || len(d.logins) == 0 {
 		return nil
@@ -58,8 +60,10 @@ func (v *Visit) onAuthData(ctx context.Context, d *draft) error {
 	return nil
 }
 
-// checkHookedIDs applies when onAuthData is a login's only check. It refuses a login that has several ids if the id
-// used for the account lookup came from the client, because the hook may have checked a different one.
+// checkHookedIDs applies if the hook onAuthData is the only check of a login. The parameter sent is the login as the
+// client sent it, and l is the login that the hook returned. A login may have several different ids, but only its
+// primary id is used to find the account. Such a login is refused if its primary id is still the one from the client,
+// because the hook may have checked a different id.
 func (v *Visit) checkHookedIDs(sent json.RawMessage, l *login) error {
 	if _, weChat := v.Settings.WeChat.App(l.platform); weChat || v.By.Node || v.Settings.ThirdParty != appsettings.ThirdPartyTrusted {
 		return nil
@@ -73,8 +77,9 @@ func (v *Visit) checkHookedIDs(sent json.RawMessage, l *login) error {
 	return nil
 }
 
-// beforeSave passes a new account through its hook. The hook does not get the password, but may set
-// one. Its edits are read like the columns of the request, so they cannot mark an address as verified.
+// beforeSave passes a new account through the hook beforeSave. The hook does not get the password, but may set one. Its
+// edits are parsed with the caller's rights, so they cannot mark an address as verified unless the caller has the
+// master key.
 func (v *Visit) beforeSave(ctx context.Context, d *draft) (context.Context, error) {
 	if v.Hooks == nil {
 		return ctx, nil
@@ -93,7 +98,8 @@ func (v *Visit) beforeSave(ctx context.Context, d *draft) (context.Context, erro
 	return ctx, d.read(edits, v.By.Node)
 }
 
-// loginChanges returns the logins that a draft links or unlinks as changes of the column authData.
+// loginChanges describes the logins that a draft links or unlinks. It returns them as changes to the account's field
+// authData, which is where hooks expect them.
 func (d *draft) loginChanges() []data.Change {
 	var changes []data.Change
 	for _, name := range slices.Sorted(maps.Keys(d.secrets)) {

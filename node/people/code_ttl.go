@@ -6,6 +6,8 @@ import (
 	"time"
 )
 
+// How long a verification code is valid, if it is sent by SMS or by e-mail. A request for an SMS code can choose
+// another time with its field "ttl".
 const (
 	phoneCodeLife = 10 * time.Minute
 	mailCodeLife  = 24 * time.Hour
@@ -18,9 +20,9 @@ var ErrBadTTL = errors.New("ttl must be a number of minutes, at least 1")
 // use a long one to guess another user's code.
 const maxPhoneCodeLife = 30 * time.Minute
 
-// requestedLife returns how long an SMS code is valid. Apps send the minutes as a number or as a
-// string, and some SDKs send 0 for the default. A longer ttl gets [maxPhoneCodeLife] and is not refused,
-// since earlier releases accepted any.
+// requestedLife returns how long an SMS code is valid. Apps send the ttl in minutes, as a number or as a string, and
+// some SDKs send 0 for the default. A ttl above [maxPhoneCodeLife] is reduced to it instead of being refused, because
+// earlier releases accepted any value.
 func requestedLife(ttl json.RawMessage) (time.Duration, error) {
 	if text := string(ttl); text == "" || text == "null" || text == `""` {
 		return phoneCodeLife, nil

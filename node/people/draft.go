@@ -13,28 +13,29 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// draft collects the changes that create or update an account.
+// draft collects the changes that create or update an account. An account has columns, which are its searchable fields,
+// and secrets, which only nodes can read.
 type draft struct {
-	changes []data.Change
-	unique  []string
-	secrets map[string]json.RawMessage
-	updated int64 // update time to store; 0: now
+	changes []data.Change              // changes to columns
+	unique  []string                   // the columns whose new values must be unique among the app's accounts
+	secrets map[string]json.RawMessage // secrets to set; null removes one
+	updated int64                      // update time to store; 0: now
 
 	id       string        // id of a new account; empty: the store generates one
 	defaults []data.Change // default values of a new account, applied before changes
 
 	endSessions bool     // saving also ends the user's messaging sessions
-	imported    bool     // the account is imported, so malformed addresses are accepted
+	imported    bool     // the account is imported, so a malformed e-mail address or phone number is accepted
 	named       bool     // the draft sets a username
 	password    string   // not yet hashed
 	logins      []*login // third-party logins to verify and link
-	unlinked    []string // platforms to unlink
+	unlinked    []string // third-party platforms whose logins are to be unlinked
 }
 
 func newDraft() *draft { return &draft{secrets: map[string]json.RawMessage{}} }
 
-// claim sets a column to a string that must be unique among the app's accounts.
-func (d *draft) claim(path, text string) {
+// setUnique sets a column to a string that must be unique among the app's accounts.
+func (d *draft) setUnique(path, text string) {
 	d.set(path, jsonOf(text))
 	d.unique = append(d.unique, path)
 }
@@ -47,8 +48,8 @@ func (d *draft) remove(path string) {
 	d.changes = append(d.changes, data.Change{Path: path, Op: jsonop.Delete})
 }
 
-// readDraft parses the columns of a request, which are values or update operations. It skips read-only columns. The
-// verification flags are skipped too, unless master is set.
+// readDraft parses the columns of a request, which are values or update operations. It skips read-only columns. It also
+// skips emailVerified and mobilePhoneVerified, unless the parameter master reports that the caller has the master key.
 func readDraft(columns map[string]json.RawMessage, master bool) (*draft, error) {
 	d := newDraft()
 	return d, d.read(columns, master)
@@ -64,7 +65,7 @@ func (d *draft) read(columns map[string]json.RawMessage, master bool) error {
 		switch column {
 		case columnEmailVerified, columnPhoneVerified:
 			if master {
-				err = d.column(path, columns[path])
+				err = d.readColumn(path, columns[path])
 			}
 		case columnName, columnEmail, columnPhone:
 			err = d.readIdentifier(path, columns[path])
@@ -73,7 +74,7 @@ func (d *draft) read(columns map[string]json.RawMessage, master bool) error {
 		case columnAuthData:
 			err = d.readAuthData(inside, columns[path])
 		default:
-			err = d.column(path, columns[path])
+			err = d.readColumn(path, columns[path])
 		}
 		if err != nil {
 			return invalid("%s: %w", path, err)
@@ -87,7 +88,8 @@ func ignored(column string) bool {
 	return slices.Contains([]string{"objectId", "createdAt", "updatedAt", "sessionToken", "smsCode", "salt"}, column) || IsHidden(column)
 }
 
-func (d *draft) column(path string, value json.RawMessage) error {
+// readColumn parses the change to a column that needs no special handling.
+func (d *draft) readColumn(path string, value json.RawMessage) error {
 	if bytes.Contains(value, []byte(`Relation"`)) { // perhaps AddRelation or RemoveRelation
 		changes, err := classes.ParseChange(path, value)
 		d.changes = append(d.changes, changes...)

@@ -13,7 +13,8 @@ func Moving(o *data.Object) *User {
 	if hash := o.Secrets[secretPassword]; hash != nil {
 		u.Columns[secretPassword] = hash
 	} else if hash := o.Columns[columnBcrypt]; hash != nil && o.Secrets[secretEnded] == nil {
-		// If the sessions were ended, the account may have a new owner: see draft.takeOver.
+		// This old hash is exported only if the account's sessions were never revoked. After a revocation the account
+		// may have a new owner, and the previous owner's password must not work again: see draft.takeOver.
 		u.Columns[columnBcrypt] = hash
 	}
 	for _, column := range []string{columnEmail, columnPhone} {

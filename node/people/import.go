@@ -17,14 +17,14 @@ type Brought int
 // The outcomes.
 const (
 	BroughtIn Brought = iota // the account was created
-	Changed                  // the account existed, and the row updated it
+	Changed                  // the account existed, and the import updated it
 	Newer                    // the stored account is newer or identical, and was left unchanged
 )
 
-// Bring imports an account from a LeanCloud export, keeping its id and timestamps. Its password and session keep
-// working if the export includes them. A newer row replaces the columns of an existing account. The password, session,
-// third-party logins and ACL come from the latest row that has them, because LeanCloud's console exports them and its
-// REST API does not.
+// Bring imports an account from one row of a LeanCloud export, keeping its id and timestamps. Its password and session
+// keep working if the export includes them. If the account exists, a newer row replaces its columns. But the password,
+// session, third-party logins and ACL come from the latest row that has them. A newer row may lack them, because
+// LeanCloud's console exports them and its REST API does not.
 func (p *People) Bring(ctx context.Context, v *Visit, columns map[string]json.RawMessage) (Brought, error) {
 	row, err := merge.ReadRow(v.at(""), columns)
 	if err != nil {
@@ -34,7 +34,7 @@ func (p *People) Bring(ctx context.Context, v *Visit, columns map[string]json.Ra
 		return 0, err
 	}
 	importer := merge.Importer{Store: p.store, Millis: p.opts.Millis, Rules: ImportRules(p.opts.Unlisted)}
-	if importer.Millis == nil { // then only the store has a clock
+	if importer.Millis == nil { // this People has no clock, so use the row's own time
 		importer.Millis = func() int64 { return row.Updated }
 	}
 	result, err := importer.Import(ctx, row)
@@ -68,7 +68,7 @@ func PrepareImport(row *merge.Row) error {
 		return err
 	}
 	if string(row.Values[columnPhoneDisputed]) == "true" && row.Values[columnPhone] != nil {
-		row.Values[columnPhoneDisputed] = row.Values[columnPhone] // the secret stores the disputed number
+		row.Values[columnPhoneDisputed] = row.Values[columnPhone] // a dispute is stored as the disputed number, not as a flag: see account_takeover.go
 	} else {
 		delete(row.Values, columnPhoneDisputed)
 	}
@@ -83,6 +83,7 @@ func dropEmpty(row *merge.Row, column string) {
 	row.Drop(column, "it is no string")
 }
 
+// prepareNames validates the username, e-mail address and phone number, and normalizes their "verified" flags.
 func prepareNames(row *merge.Row) error {
 	check := &draft{imported: true}
 	for _, column := range []string{columnName, columnEmail, columnPhone} {
@@ -112,8 +113,9 @@ func prepareNames(row *merge.Row) error {
 	return nil
 }
 
-// prepareBcrypt makes bcryptPassword the row's password. A usable hash in the column password wins:
-// an account gets bcryptPassword only when it is imported, so the other one was set later.
+// prepareBcrypt moves the hash in the column "bcryptPassword" to the column "password". If "password" already has a
+// usable hash, that hash is kept instead. It must be the newer one, because an account gets "bcryptPassword" only when
+// it is imported.
 func prepareBcrypt(row *merge.Row) {
 	hash, other := textOf(row.Values[columnBcrypt]), textOf(row.Values[secretPassword])
 	if hash == "" {

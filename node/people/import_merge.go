@@ -10,18 +10,20 @@ import (
 	"github.com/quorate/quorate/node/internal/leancloud/merge"
 )
 
-// secretRehashed holds the digest of the hash that replaced an imported one at the first sign-in. While
-// it matches, the password has not been changed here.
+// secretRehashed names one of an account's secrets, the fields that only nodes can read. The first sign-in replaces an
+// imported password hash with a stronger one, and stores the digest of the new hash under this name. As long as that
+// digest matches the current hash, the password has not been changed in this cluster.
 const secretRehashed = "rehashed"
 
-// ImportRules returns the rules for merging imported rows into accounts. For unlisted, see [Options].
+// ImportRules returns the rules for merging imported rows into accounts. For the parameter unlisted, see
+// [Options.Unlisted].
 func ImportRules(unlisted bool) merge.Rules {
 	return merge.Rules{
 		Optional: []string{secretPassword, secretToken, columnAuthData},
 		Choose: map[string]merge.Chooser{
 			secretPassword: choosePassword, columnAuthData: uniteLogins, columnEmailVerified: eitherTrue, columnPhoneVerified: eitherTrue,
 		},
-		Defaults: func() merge.Values { // an account without a session could not sign in
+		Defaults: func() merge.Values { // a sign-in returns the stored session token, so every account needs one
 			return merge.Values{secretToken: jsonOf(randomString(tokenDigits)), columnAuthData: json.RawMessage("{}")}
 		},
 		Keyed:        []string{columnAuthData},
@@ -41,6 +43,8 @@ func ImportRules(unlisted bool) merge.Rules {
 	}
 }
 
+// uniqueColumn maps the path of a stored value that must be unique to the column of an imported row that the value
+// comes from. It returns "" for any other path.
 func uniqueColumn(path string) string {
 	switch {
 	case path == columnName || path == columnEmail || path == columnPhone:
@@ -57,31 +61,36 @@ var importedSecrets = map[string]string{ //nolint:gochecknoglobals // a table
 	secretPassword: secretPassword, secretToken: secretToken, columnPhoneDisputed: secretDisputed + columnPhone,
 }
 
-func readImported(o *data.Object, row *merge.Row, here *merge.Stored) {
-	maps.DeleteFunc(here.Values, func(column string, _ json.RawMessage) bool { return IsHidden(column) && column != columnBcrypt })
+// readImported fills in stored, which describes the existing account o in the columns of an imported row, so that the
+// two can be merged.
+func readImported(o *data.Object, row *merge.Row, stored *merge.Stored) {
+	maps.DeleteFunc(stored.Values, func(column string, _ json.RawMessage) bool { return IsHidden(column) && column != columnBcrypt })
 	for column, secret := range importedSecrets {
 		if value := o.Secrets[secret]; value != nil {
-			here.Values[column] = value
+			stored.Values[column] = value
 		}
 	}
-	if here.Values[columnAuthData] = ownerView(o).Columns[columnAuthData]; here.Values[columnAuthData] == nil {
-		here.Values[columnAuthData] = json.RawMessage("{}")
+	if stored.Values[columnAuthData] = ownerView(o).Columns[columnAuthData]; stored.Values[columnAuthData] == nil {
+		stored.Values[columnAuthData] = json.RawMessage("{}")
 	}
-	// Earlier releases generated a session token for an account that was imported without a password. The row may
-	// replace that token. But if the account was edited since, the token may have been renewed on purpose.
-	here.Fallback[secretToken] = o.Secrets[secretPassword] == nil && (row.Values[secretPassword] != nil || o.Updated <= row.Updated)
+	// Earlier releases generated a session token for an account that was imported without a password. Such a token is
+	// only a fallback, which the row may replace. The exception is an account that was edited after a row that has no
+	// password either: its token may have been renewed on purpose.
+	stored.Fallback[secretToken] = o.Secrets[secretPassword] == nil && (row.Values[secretPassword] != nil || o.Updated <= row.Updated)
 
 	hash, ended := textOf(o.Secrets[secretPassword]), o.Secrets[secretEnded] != nil
-	here.Reencoded = map[string]bool{secretPassword: textOf(o.Secrets[secretRehashed]) == digest(hash)}
-	here.Replaced = map[string]bool{}
+	stored.Reencoded = map[string]bool{secretPassword: textOf(o.Secrets[secretRehashed]) == digest(hash)}
+	stored.Replaced = map[string]bool{}
 	if strings.HasPrefix(hash, argonPrefix) { // replacing a password ends the sessions, and rehashing it does not
-		here.Replaced[secretPassword] = ended
+		stored.Replaced[secretPassword] = ended
 	}
 	if ended {
-		here.Replaced[secretToken] = true
+		stored.Replaced[secretToken] = true
 	}
 }
 
+// writeImported moves the merged credentials from changes to the write s, as secrets and lookup digests. The account o
+// is nil if it is new.
 func writeImported(s *data.Save, o *data.Object, changes merge.Values) error {
 	d := newDraft()
 	d.imported = true
@@ -125,12 +134,13 @@ func (d *draft) replaceLogins(o *data.Object, logins json.RawMessage) error {
 		if err := d.addLogin(l); err != nil && !errors.Is(err, ErrNoThirdID) {
 			return err
 		}
-		d.secrets[secretAuthData+"."+l.platform] = l.data // keep it even if it has no id to sign in with
+		d.secrets[secretAuthData+"."+l.platform] = l.data // keep the login even if it has no id to sign in with
 	}
 	return nil
 }
 
-// choosePassword prefers the stronger hash, which replaces LeanCloud's at the first sign-in.
+// choosePassword chooses between two password hashes. It prefers an Argon2 hash, which replaces an imported hash at the
+// first sign-in.
 func choosePassword(a, b json.RawMessage) (json.RawMessage, bool) {
 	switch strongA, strongB := strings.HasPrefix(textOf(a), argonPrefix), strings.HasPrefix(textOf(b), argonPrefix); {
 	case strongA == strongB:

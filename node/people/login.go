@@ -60,17 +60,17 @@ func (p *People) verifyPassword(ctx context.Context, v *Visit, o *data.Object, p
 	if err != nil {
 		return nil, err
 	}
-	right, old, err := p.hasher.verify(ctx, textOf(o.Secrets[secretPassword]), password)
+	matches, outdated, err := p.hasher.verify(ctx, textOf(o.Secrets[secretPassword]), password)
 	switch {
 	case err != nil:
 		attempt.end(ctx, attemptAborted)
 		return nil, err
-	case !right:
+	case !matches:
 		attempt.end(ctx, attemptFailed)
 		return nil, ErrPassword
 	}
 	attempt.end(ctx, attemptPassed)
-	if old {
+	if outdated {
 		return p.rehash(ctx, v, o, password)
 	}
 	return o, nil
@@ -95,7 +95,7 @@ func (p *People) rehash(ctx context.Context, v *Visit, o *data.Object, password 
 	case errors.Is(err, data.ErrCondition), errors.Is(err, ErrNoUser):
 		return nil, ErrBusy
 	case err != nil:
-		return o, nil //nolint:nilerr // as above
+		return o, nil //nolint:nilerr // the password was correct
 	default:
 		return changed, nil
 	}

@@ -15,21 +15,22 @@ const (
 	lockTime = 15 * time.Minute
 	// attemptTimeout is longer than any attempt. An attempt without an outcome by then is considered abandoned.
 	attemptTimeout = time.Minute
-	// maxCounters bounds the number of counters. When it is reached, the lower half of the counts is evicted.
+	// maxCounters bounds the number of counters. When it is reached, the half with the lowest counts is evicted.
 	maxCounters = 1 << 16
 )
 
-// failureLimit is the number of failures that causes a lockout. An attempt counts against each of its limits.
+// failureLimit is the number of failures that causes a lockout. An attempt, such as a password check, can have several
+// limits, and is counted against each of them.
 type failureLimit struct {
-	subject     string // an account or an address; all limits of a subject are counted on the same node
+	subject     string // an account or an IP address; all limits of a subject are counted on the same node
 	subkey      string // distinguishes the counters of one subject
 	maxFailures int
 }
 
-// tally is a failureLimit as it is sent to the counting node, with a hashed key.
+// tally is a failureLimit as it is sent to the node that holds its counter. The subject and subkey are hashed into Key.
 type tally struct {
 	Key  string `json:"key"`
-	Most int    `json:"most"`
+	Most int    `json:"most"` // failureLimit.maxFailures
 }
 
 // outcome is the result of an attempt.
@@ -121,8 +122,8 @@ func (t attemptCount) expired(now int64) bool { return now-t.lastFailure >= lock
 // abandoned reports whether the attempts in progress have timed out.
 func (t attemptCount) abandoned(now int64) bool { return now-t.began >= attemptTimeout.Milliseconds() }
 
-// evict shrinks a full table, dropping the lowest counts first. To erase a count of n, a client has to fail n times
-// under each of maxCounters/2 other keys within lockTime.
+// evict shrinks a full table, dropping the lowest counts first. That makes eviction useless for escaping a lockout. To
+// erase a count of n, a client would have to fail n times under each of maxCounters/2 other keys within lockTime.
 func (t *attemptTable) evict(now int64) {
 	if len(t.all) < maxCounters {
 		return
@@ -153,8 +154,9 @@ func (v *Visit) loginLimits(account string) []failureLimit {
 	return []failureLimit{{account, v.From, 6}, {account, "", 60}, {"from " + v.From, "", 300}}
 }
 
-// passwordLimits is like loginLimits, but counts the account's failures per password. A reset therefore unlocks the
-// account, and gives nobody another guess at a password that is still valid.
+// passwordLimits is like loginLimits, but has separate counters for each password that the account has had. A password
+// reset therefore unlocks the account. That is safe, because the earlier guesses were at a password that is no longer
+// valid.
 func (v *Visit) passwordLimits(o *data.Object) []failureLimit {
 	account := "user " + o.ID
 	limits := v.loginLimits(account)

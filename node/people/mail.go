@@ -23,7 +23,8 @@ const (
 // newEmailTimeout limits the time to send an automatic verification e-mail, so that sign-up responds in time.
 const newEmailTimeout = 5 * time.Second
 
-// mailTo sends a code to the address of a user.
+// mailTo sends a verification or reset code to a user's e-mail address. It uses the app's SMTP server, or the app's
+// webhook if no SMTP server is set.
 func (p *People) mailTo(ctx context.Context, v *Visit, u *User, purpose Purpose) error {
 	s, settings := sentCode{Column: columnEmail, To: textOf(u.Columns[columnEmail])}, &v.Settings.Mail
 	if settings.Server == "" {
@@ -63,7 +64,7 @@ func (v *Visit) message(u *User, purpose Purpose, code string) *mailer.Message {
 	})
 }
 
-// unverifiedEmail returns the address of an account, if it has one that is not verified.
+// unverifiedEmail returns an account's e-mail address if it is not verified, and otherwise "".
 func unverifiedEmail(columns map[string]json.RawMessage) string {
 	if string(columns[columnEmailVerified]) == "true" {
 		return ""
@@ -71,8 +72,9 @@ func unverifiedEmail(columns map[string]json.RawMessage) string {
 	return textOf(columns[columnEmail])
 }
 
-// verifyNewEmail sends a verification e-mail if the saved draft set a new address and the app's settings require it.
-// The change stands if sending fails, and the user can request another e-mail.
+// verifyNewEmail is called after the account change d has been saved. It sends a verification e-mail if d set a new
+// address and the app's settings require it. If sending fails, the change stays saved, and the user can request another
+// e-mail.
 func (p *People) verifyNewEmail(ctx context.Context, v *Visit, d *draft, u *User) {
 	wanted := v.Settings.VerifyEmail == appsettings.VerifyAlways || v.Settings.VerifyEmail == appsettings.VerifyRequired
 	if !wanted || d.textAt(columnEmail) == "" || unverifiedEmail(u.Columns) == "" {
@@ -80,7 +82,7 @@ func (p *People) verifyNewEmail(ctx context.Context, v *Visit, d *draft, u *User
 	}
 	ctx, cancel := context.WithTimeout(ctx, newEmailTimeout)
 	defer cancel()
-	// A failed delivery and a rate limit are logged where they happen.
+	// Only missing mail settings are logged here. Failed deliveries and rate limit refusals have been logged already.
 	if err := p.mailTo(ctx, v, u, ToVerify); errors.Is(err, mailer.ErrIncomplete) {
 		p.opts.Logger.Warn("a mail was not sent", "app", v.App, "purpose", ToVerify, "error", err)
 	}

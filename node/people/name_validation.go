@@ -17,8 +17,8 @@ var phonePattern = regexp.MustCompile(`^\+?[0-9][0-9-]{3,23}$`)
 // maxName is the maximum length of a username, e-mail address or phone number, in bytes.
 const maxName = 255
 
-// readIdentifier parses a change of the username, e-mail address or phone number. Each must be unique. Changing an
-// address resets its verification.
+// readIdentifier parses a change of the username, e-mail address or phone number. Each must be unique among the app's
+// accounts. Changing the e-mail address or the phone number marks it as unverified.
 func (d *draft) readIdentifier(path string, value json.RawMessage) error {
 	if strings.Contains(path, ".") {
 		return errors.New("it is a text, and has nothing in it")
@@ -49,7 +49,7 @@ func (d *draft) readIdentifier(path string, value json.RawMessage) error {
 	if name == "" {
 		d.remove(path)
 	} else {
-		d.claim(path, name)
+		d.setUnique(path, name)
 	}
 	return nil
 }

@@ -15,17 +15,18 @@ import (
 const (
 	bcryptPrefix = "$2"
 
-	// maxBcryptCost bounds one attempt to about half a second. Each step doubles the time.
+	// maxBcryptCost bounds one password check to about half a second. Each increment of the cost doubles the time.
 	maxBcryptCost = 13
-	// bcryptRoundWork is the work of each of the 2^cost rounds, in the units of package budget.
+	// bcryptRoundWork is the CPU time that a request is charged for each of the 2^cost rounds, in about nanoseconds
+	// (see package budget).
 	bcryptRoundWork = 60_000
 )
 
 // bcryptFormat excludes $2x$, which marks the hashes of a faulty implementation.
 var bcryptFormat = regexp.MustCompile(`^\$2[aby]\$\d\d\$[./A-Za-z0-9]{53}$`)
 
-// bcryptCost returns the cost of a hash, or why passwords cannot be checked against it.
-// The error never quotes the hash.
+// bcryptCost returns the cost of a hash, or an error that says why passwords cannot be checked against it. The error
+// never quotes the hash.
 func bcryptCost(hash string) (int, error) {
 	cost, err := bcrypt.Cost([]byte(hash))
 	if err != nil || !bcryptFormat.MatchString(hash) {
@@ -37,7 +38,7 @@ func bcryptCost(hash string) (int, error) {
 	return cost, nil
 }
 
-func isBcrypt(ctx context.Context, stored, password string) (bool, error) {
+func matchesBcrypt(ctx context.Context, stored, password string) (bool, error) {
 	cost, err := bcryptCost(stored)
 	if err != nil {
 		return false, fmt.Errorf("%w: %w", errHash, err)

@@ -17,13 +17,13 @@ import (
 	"github.com/quorate/quorate/node/internal/leancloud/passwordcost"
 )
 
-// Password hashing parameters. The cost follows RFC 9106 and OWASP's advice for servers with many users.
+// Password hashing parameters. The cost is based on RFC 9106 and on OWASP's advice for servers with many users.
 const (
 	hashPasses  = 2
 	hashThreads = 1
 	hashBytes   = 32
 	saltBytes   = 16
-	hashWork    = 50_000_000 // in the units of package budget
+	hashWork    = 50_000_000 // CPU time that a request is charged for one hash, in about nanoseconds (see package budget)
 
 	maxPassword = 1 << 10 // bytes
 	maxWaiting  = 64      // queued requests per hashing slot
@@ -41,7 +41,7 @@ var errHash = errors.New("people: a stored hash is not readable")
 // hasher hashes and verifies passwords, with bounded concurrency.
 type hasher struct {
 	slots   chan struct{} // semaphore; its capacity is the concurrency limit
-	waiting atomic.Int64
+	waiting atomic.Int64  // requests that hold a slot or wait for one
 }
 
 func newHasher(concurrency int) *hasher { return &hasher{slots: make(chan struct{}, concurrency)} }
@@ -81,7 +81,7 @@ func (h *hasher) hash(ctx context.Context, password string) (string, error) {
 
 // verify reports whether a password matches a stored hash, and whether the hash is outdated and should be replaced. No
 // password matches an empty hash.
-func (h *hasher) verify(ctx context.Context, stored, password string) (right, old bool, err error) {
+func (h *hasher) verify(ctx context.Context, stored, password string) (matches, outdated bool, err error) {
 	if stored == "" || password == "" || len(password) > maxPassword {
 		return false, false, nil
 	}
@@ -91,15 +91,15 @@ func (h *hasher) verify(ctx context.Context, stored, password string) (right, ol
 	}
 	defer done()
 	if rest, ok := strings.CutPrefix(stored, leanPrefix); ok {
-		right, err = isLean(rest, password)
-		return right, true, err
+		matches, err = matchesLeanHash(rest, password)
+		return matches, true, err
 	}
 	if strings.HasPrefix(stored, bcryptPrefix) {
-		right, err = isBcrypt(ctx, stored, password)
-		return right, true, err
+		matches, err = matchesBcrypt(ctx, stored, password)
+		return matches, true, err
 	}
 	budget.Of(ctx).Charge(hashWork)
-	return isArgon(stored, password)
+	return matchesArgon(stored, password)
 }
 
 // argon is a parsed Argon2id hash with its parameters.
@@ -114,21 +114,21 @@ func readArgon(stored string) (*argon, error) {
 	if len(parts) != 6 || !strings.HasPrefix(stored, argonPrefix) {
 		return nil, errHash
 	}
-	_, noVersion := fmt.Sscanf(parts[2], "v=%d", &version)
-	_, noCost := fmt.Sscanf(parts[3], "m=%d,t=%d,p=%d", &memory, &passes, &threads)
-	salt, noSalt := base64.RawStdEncoding.DecodeString(parts[4])
-	sum, noSum := base64.RawStdEncoding.DecodeString(parts[5])
-	if err := errors.Join(noVersion, noCost, noSalt, noSum); err != nil {
+	_, versionErr := fmt.Sscanf(parts[2], "v=%d", &version)
+	_, costErr := fmt.Sscanf(parts[3], "m=%d,t=%d,p=%d", &memory, &passes, &threads)
+	salt, saltErr := base64.RawStdEncoding.DecodeString(parts[4])
+	sum, sumErr := base64.RawStdEncoding.DecodeString(parts[5])
+	if err := errors.Join(versionErr, costErr, saltErr, sumErr); err != nil {
 		return nil, fmt.Errorf("%w: %w", errHash, err)
 	}
-	const maxFactor = 4 // multiple of the standard cost; an imported hash must not exhaust the node
+	const maxFactor = 4 // the largest accepted multiple of the standard cost, so that an imported hash cannot exhaust the node
 	if version != argon2.Version || memory > maxFactor*passwordcost.StandardKiB || passes == 0 || passes > maxFactor*hashPasses || threads == 0 || threads > maxFactor || len(sum) == 0 || len(sum) > 2*hashBytes {
 		return nil, errHash
 	}
 	return &argon{memory, passes, threads, salt, sum}, nil
 }
 
-func isArgon(stored, password string) (right, old bool, err error) {
+func matchesArgon(stored, password string) (matches, outdated bool, err error) {
 	a, err := readArgon(stored)
 	if err != nil {
 		return false, false, err
@@ -141,7 +141,7 @@ func isArgon(stored, password string) (right, old bool, err error) {
 // exports the complete hash.
 func importedHash(salt, sum string) (string, error) {
 	if rest, ok := strings.CutPrefix(sum, leanPrefix); ok {
-		_, err := isLean(rest, "")
+		_, err := matchesLeanHash(rest, "")
 		return sum, unreadable(err)
 	}
 	if strings.HasPrefix(sum, argonPrefix) {
@@ -167,7 +167,7 @@ func unreadable(err error) error {
 // leanRounds is the number of extra SHA-512 rounds in a LeanCloud hash.
 const leanRounds = 512
 
-// leanHash builds the stored form of a LeanCloud password from its exported salt and base64 digest.
+// leanHash builds the hash string to store for a LeanCloud password, from its exported salt and base64 digest.
 func leanHash(salt, sum string) (string, error) {
 	b, err := base64.StdEncoding.DecodeString(sum)
 	if err != nil || len(b) != sha512.Size {
@@ -176,11 +176,11 @@ func leanHash(salt, sum string) (string, error) {
 	return leanPrefix + base64.RawStdEncoding.EncodeToString([]byte(salt)) + "$" + base64.RawStdEncoding.EncodeToString(b), nil
 }
 
-func isLean(stored, password string) (bool, error) {
+func matchesLeanHash(stored, password string) (bool, error) {
 	first, second, _ := strings.Cut(stored, "$")
-	salt, noSalt := base64.RawStdEncoding.DecodeString(first)
-	want, noSum := base64.RawStdEncoding.DecodeString(second)
-	if noSalt != nil || noSum != nil || len(want) != sha512.Size {
+	salt, saltErr := base64.RawStdEncoding.DecodeString(first)
+	want, sumErr := base64.RawStdEncoding.DecodeString(second)
+	if saltErr != nil || sumErr != nil || len(want) != sha512.Size {
 		return false, errHash
 	}
 	sum := sha512.Sum512(append(salt, password...))

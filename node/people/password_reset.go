@@ -5,12 +5,13 @@ import (
 	"strings"
 )
 
-// ResetPassword sets a new password for the user that the code was sent to. Phone may be empty.
+// ResetPassword sets a new password for the user that a verification code was sent to. The phone number may be empty,
+// and the code alone then identifies the user.
 func (p *People) ResetPassword(ctx context.Context, v *Visit, phone, code, password string) error {
 	if password == "" {
 		return ErrNoPassword
 	}
-	if err := checkPassword(password); err != nil { // before the code is used up
+	if err := checkPassword(password); err != nil { // validate the password first, so that an invalid one does not use up the code
 		return err
 	}
 	if len(code) == mailCodeDigits {

@@ -18,7 +18,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Class is the class of accounts.
+// Class is the name of the class (table) in which accounts are stored.
 const Class = "_User"
 
 // People manages the accounts of all apps. It is safe for concurrent use.
@@ -27,7 +27,7 @@ type People struct {
 	opts     Options
 	hasher   *hasher
 	attempts *attemptTable
-	limits   *ratelimit.Table // used when the counting node is unreachable, or there is none
+	limits   *ratelimit.Table // local rate limits, used if the node that counts for the cluster is unreachable or there is none
 	sessions *sessionCache
 	weChat   *wechat.Client
 	smtp     *mailer.Sender
@@ -44,15 +44,17 @@ type Options struct {
 	// Ended is called when all sessions of an account are revoked. It must end the user's messaging sessions too. It
 	// may be nil.
 	Ended func(ctx context.Context, app wire.AppID, id string)
-	// Since returns when the user's messaging sessions were last revoked, by their shard's clock. It may be nil.
+	// Since returns when the user's messaging sessions were last revoked, in Unix milliseconds by the clock of the
+	// user's shard. It may be nil.
 	Since func(ctx context.Context, app wire.AppID, id string) (int64, error)
-	// Counts reaches the node that counts attempts for the cluster. If it and Queries are nil, attempts are counted
-	// locally.
+	// Counts sends queries to the node that counts login attempts for the cluster. If both Counts and Queries are nil,
+	// attempts are counted locally.
 	Counts Counts
-	// Queries, if set, is used instead of Counts. A node sets it.
+	// Queries, if set, is used instead of Counts. Quorate's own nodes set Queries.
 	Queries *query.Client
-	// Unlisted promises that no role stores imported accounts in a member list of its own, as older roles did. New
-	// imported accounts are then marked with [data.SecretRoles], like accounts that sign up.
+	// Unlisted may be set if no role lists an imported account among its members. Older releases stored such a list in
+	// each role, whereas now each account stores its own roles. With Unlisted, newly imported accounts are marked with
+	// [data.SecretRoles], like accounts that sign up, which declares that their own list of roles is complete.
 	Unlisted bool
 	// Hashing is the number of passwords hashed concurrently, at 19 MiB each. The default is a quarter of GOMAXPROCS.
 	// Up to 64 times as many requests wait, and further ones are refused.
@@ -118,7 +120,8 @@ var (
 // ErrBlankName is returned for a username of white space.
 var ErrBlankName = fmt.Errorf("%w: it is blank", ErrNoName)
 
-// ErrUnverified refuses a login by password, see [appsettings.VerifyRequired].
+// ErrUnverified is returned for a login by password if the app requires a verified e-mail address and the account's is
+// not verified. See [appsettings.VerifyRequired].
 var ErrUnverified = errors.New("the e-mail address is not verified")
 
 // LockedError reports a lockout after too many failed attempts. After is the remaining time.
@@ -146,8 +149,9 @@ func (p *People) findByUnique(ctx context.Context, v *Visit, column, value strin
 	return o, err
 }
 
-// notifySessionsEnded calls [Options.Ended] after a write that revokes an account's sessions, unless the write was
-// refused. Err is the write's result. After a [wire.Error] the write may have been applied, so the call is made.
+// notifySessionsEnded calls [Options.Ended] after a write that revokes an account's sessions. The parameter err is the
+// result of that write. If the write was refused, no call is made. After a [wire.Error] the write may have been
+// applied, so the call is made.
 func (p *People) notifySessionsEnded(ctx context.Context, v *Visit, id string, err error) {
 	_, unknown := errors.AsType[*wire.Error](err)
 	if p.opts.Ended != nil && (err == nil || unknown) {

@@ -11,10 +11,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Rules decides what a caller may do with accounts, based on the class permissions and the account's ACL. It does not
-// apply to signing in, ending sessions, verifying an address or resetting a password with a code.
+// Rules decides what a caller may do with accounts, based on the permissions of the class _User and on the account's
+// access control list (ACL). It does not apply to signing in, ending sessions, verifying an address or resetting a
+// password with a code.
 type Rules interface {
-	// Create refuses a sign-up, or returns the default values to apply before the caller's columns.
+	// Create returns an error if the caller may not sign up. Otherwise it returns the default values of the new
+	// account, which the caller's own values override.
 	Create(ctx context.Context, id string, columns map[string]json.RawMessage) ([]data.Change, error)
 	// Update returns an error if the caller may not change their own account.
 	Update(ctx context.Context, id string, columns map[string]json.RawMessage, condition json.RawMessage) error
@@ -22,12 +24,13 @@ type Rules interface {
 	Delete(ctx context.Context, id string, condition json.RawMessage) error
 }
 
-// authorizeSignUp checks that the rules allow a sign-up with these columns, and sets the draft's id and defaults.
+// authorizeSignUp checks that v.Rules allows a sign-up with the given columns (the account's fields). It sets the id
+// and the default values of the new account in d.
 func (p *People) authorizeSignUp(ctx context.Context, v *Visit, d *draft, columns map[string]json.RawMessage) (err error) {
 	if v.Rules == nil {
 		return nil
 	}
-	d.id = string(wire.NewConversationID(p.opts.Millis()/1000, rand.Uint64())) // ids of all objects have this form
+	d.id = string(wire.NewConversationID(p.opts.Millis()/1000, rand.Uint64())) // all objects have ids in the same format as conversations
 	d.defaults, err = v.Rules.Create(ctx, d.id, writableColumns(columns))
 	return err
 }

@@ -9,11 +9,12 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// ByPhone signs a user in with a code that was sent to their phone. If no account has the number, it creates one from
-// columns. A phone number in columns is ignored, because it has not been proved.
+// ByPhone signs a user in with a code that was sent to their phone. If no account has the number, it creates an account
+// with the fields in the map columns. A phone number in that map is ignored, because the code does not prove it.
 //
-// It also creates an account if the number is disputed and columns has a password that is not the existing account's.
-// In that case a different person took over the existing account by e-mail.
+// ByPhone can also create an account if the number is disputed, which means that its account has since been taken over
+// by e-mail (see account_takeover.go). If the caller sends a password that is not that account's, the takeover was by a
+// different person. The number is then removed from the old account, and a new account gets it.
 func (p *People) ByPhone(ctx context.Context, v *Visit, phone, code string, columns map[string]json.RawMessage) (*User, error) {
 	if err := p.checkSignUpCode(ctx, v, phone, code); err != nil {
 		return nil, err
@@ -55,7 +56,7 @@ func (p *People) signUpByPhone(ctx context.Context, v *Visit, phone string, colu
 	if err != nil {
 		return nil, err
 	}
-	d.claim(columnPhone, phone)
+	d.setUnique(columnPhone, phone)
 	d.set(columnPhoneVerified, json.RawMessage("true"))
 	if err := p.authorizeSignUp(ctx, v, d, columns); err != nil {
 		return nil, err

@@ -12,10 +12,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The rate limits on sign-ups and codes are cluster-wide. Like login attempts, they are counted in the memory of one
-// shard leader. While that leader is unreachable, each node counts locally.
+// The rate limits on sign-ups and verification codes are cluster-wide. Like login attempts, each limit is counted in
+// the memory of one shard leader. While that leader is unreachable, each node counts locally.
 
-const codeInterval = time.Minute // minimum time between two codes for one address
+const codeInterval = time.Minute // minimum time between two codes for one phone number or e-mail address
 
 // These errors come with a [ratelimit.ExceededError].
 var (
@@ -74,7 +74,8 @@ func newUsage(p *People, v *Visit, limit appsettings.RateLimit) *usage {
 	return u
 }
 
-// count applies an operation on the counting node, or locally if that fails. It logs a refusal.
+// count applies an operation to the limit, on the shard leader that counts it. If that leader does not respond, it uses
+// the local table. It logs a refusal.
 func (u *usage) count(ctx context.Context, op limitOp) *ratelimit.ExceededError {
 	if u.request.Limit.Off() {
 		return nil
@@ -96,7 +97,8 @@ func (u *usage) count(ctx context.Context, op limitOp) *ratelimit.ExceededError 
 	return refusal
 }
 
-// refund returns the app's share of the charge. Use it only if the request certainly had no effect.
+// refund gives the charge back to the app's limit. The limit of the client's IP address stays charged. Use it only if
+// the request certainly had no effect.
 func (u *usage) refund(ctx context.Context) {
 	_ = u.count(context.WithoutCancel(ctx), limitRefund) // a refund is never refused
 }
@@ -117,8 +119,8 @@ func createWithinLimit(ctx context.Context, p *People, v *Visit, d *draft) (*Use
 	return u, err
 }
 
-// checkSignUpCode is CheckCode for a code that may create an account. If the rate limit would refuse the account, the
-// code stays valid for a retry.
+// checkSignUpCode is like [People.CheckCode], for a code that may create an account. It checks the rate limit on
+// sign-ups first, so that a refused sign-up does not use up the code.
 func (p *People) checkSignUpCode(ctx context.Context, v *Visit, phone, code string) error {
 	if counted := newUsage(p, v, v.Settings.SignUps); phone != "" && !counted.request.Limit.Off() {
 		if _, err := p.findByUnique(ctx, v, columnPhone, phone); errors.Is(err, ErrNoUser) {
@@ -130,8 +132,8 @@ func (p *People) checkSignUpCode(ctx context.Context, v *Visit, phone, code stri
 	return p.CheckCode(ctx, v, phone, code)
 }
 
-// countCode counts a code against the limits of its recipient, the client address and the app. If any limit refuses the
-// code, it counts against none.
+// countCode charges one code to three limits: those of its recipient, of the client's IP address and of the app. If any
+// limit refuses the code, none is charged.
 func (p *People) countCode(ctx context.Context, v *Visit, to string) (*usage, error) {
 	sending := []failureLimit{{"sent " + to, "", 5}}
 	if v.From != "" && !v.Settings.Codes.AddressSet {
@@ -149,6 +151,6 @@ func (p *People) countCode(ctx context.Context, v *Visit, to string) (*usage, er
 		attempt.end(ctx, attemptAborted)
 		return nil, fmt.Errorf("%w: %w", ErrTooManyCodes, refusal)
 	}
-	attempt.end(ctx, attemptFailed) // every code counts: it costs the app money and disturbs the recipient
+	attempt.end(ctx, attemptFailed) // only failed attempts are counted, and every code must be: it costs the app money and disturbs the recipient
 	return counted, nil
 }

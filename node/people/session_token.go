@@ -57,8 +57,9 @@ func (p *People) Session(ctx context.Context, v *Visit, token string) (*User, er
 	return signedIn(o), nil
 }
 
-// Account returns the account that a session token belongs to, including its secrets, for the node's own use. The
-// account's id is cached, but the token is checked against the store on every call.
+// Account returns the stored account that a session token belongs to. The result includes the password hash and other
+// credentials, so it is only for the node's own use. The account's id is cached, but the token is checked against the
+// store on every call.
 func (p *People) Account(ctx context.Context, v *Visit, token string) (*data.Object, error) {
 	if token == "" {
 		return nil, ErrNoUser
@@ -80,7 +81,7 @@ func (p *People) Account(ctx context.Context, v *Visit, token string) (*data.Obj
 	return o, err
 }
 
-// sessionCache maps session tokens to user ids. Entries may be stale.
+// sessionCache maps the digests of session tokens to user ids. Entries may be stale.
 type sessionCache struct {
 	mu    sync.Mutex
 	users map[session]string // values are user ids
@@ -135,16 +136,16 @@ func (v *Visit) checkOwner(id string) error {
 // renew replaces the account's session token, which invalidates the old one.
 func (d *draft) renew(token string) {
 	d.secrets[secretToken] = jsonOf(token)
-	d.claim(columnSession, digest(token))
+	d.setUnique(columnSession, digest(token))
 }
 
-// save changes an account, if the condition holds.
+// save applies the changes in d to an account, if the account matches the condition. A nil condition always matches.
 func (p *People) save(ctx context.Context, v *Visit, id string, d *draft, condition json.RawMessage) (*data.Object, error) {
 	if d.endSessions {
 		d.secrets[secretEnded] = json.RawMessage(strconv.FormatInt(p.nextRevocationTime(ctx, v, id), 10))
 	}
 	o, err := p.store.Save(ctx, &data.Save{
-		Place: v.at(id), By: asNode(), Mode: data.Update, Changes: d.changes, Secrets: d.secrets, Unique: d.unique, Where: condition, Token: newToken(),
+		Place: v.at(id), By: asNode(), Mode: data.Update, Changes: d.changes, Secrets: d.secrets, Unique: d.unique, Where: condition, Token: newIdempotencyKey(),
 		Updated: d.updated,
 	})
 	if d.endSessions {
@@ -156,9 +157,10 @@ func (p *People) save(ctx context.Context, v *Visit, id string, d *draft, condit
 	return o, err
 }
 
-// nextRevocationTime returns the value of [User.Ended] for a revocation that happens now. Clocks differ between nodes,
-// so it is one millisecond after the last revocation that the user's shard has recorded. If the shard does not respond,
-// it is this node's time.
+// nextRevocationTime returns the value of [User.Ended] for a revocation of sessions that happens now. That value is
+// later compared with times from the user's shard, whose clock may differ from this node's. So the result is one
+// millisecond after the last revocation that the shard has recorded. If the shard does not respond, the result is this
+// node's time.
 func (p *People) nextRevocationTime(ctx context.Context, v *Visit, id string) int64 {
 	if p.opts.Since != nil {
 		if last, err := p.opts.Since(ctx, v.App, id); err == nil {
@@ -168,5 +170,5 @@ func (p *People) nextRevocationTime(ctx context.Context, v *Visit, id string) in
 	return p.opts.Millis()
 }
 
-// newToken returns an idempotency key, which makes it safe to resend a write.
-func newToken() kernel.Token { return kernel.Token{Random: randomString(tokenDigits)} }
+// newIdempotencyKey returns a random key that makes it safe to resend a write.
+func newIdempotencyKey() kernel.Token { return kernel.Token{Random: randomString(tokenDigits)} }

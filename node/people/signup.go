@@ -10,10 +10,10 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// SignUp creates an account from a request's columns. If they include a third-party login that belongs to an account,
-// it signs in to that account instead. With existing set, it never creates an account and returns [ErrNoUser] if there
-// is none.
-func (p *People) SignUp(ctx context.Context, v *Visit, columns map[string]json.RawMessage, existing bool) (*User, error) {
+// SignUp creates an account with the fields in the map columns. If they include a third-party login that belongs to an
+// account, it signs in to that account instead. If mustExist is set, it never creates an account, and returns
+// [ErrNoUser] if there is none.
+func (p *People) SignUp(ctx context.Context, v *Visit, columns map[string]json.RawMessage, mustExist bool) (*User, error) {
 	d, err := readDraft(columns, v.By.Node)
 	if err != nil {
 		return nil, err
@@ -37,7 +37,7 @@ func (p *People) SignUp(ctx context.Context, v *Visit, columns map[string]json.R
 		if o != nil {
 			return p.signInExisting(ctx, v, o, d)
 		}
-		if existing {
+		if mustExist {
 			return nil, ErrNoUser
 		}
 		if err := p.authorizeSignUp(ctx, v, d, columns); err != nil {
@@ -63,7 +63,7 @@ func (p *People) create(ctx context.Context, v *Visit, d *draft) (*User, error) 
 	final := *d
 	final.changes = slices.Concat(d.defaults, d.changes)
 	if !d.named {
-		final.claim(columnName, randomString(tokenDigits))
+		final.setUnique(columnName, randomString(tokenDigits))
 	}
 	for _, column := range []string{columnEmailVerified, columnPhoneVerified} {
 		if final.textAt(column) == "" && !final.has(column) {
@@ -71,9 +71,9 @@ func (p *People) create(ctx context.Context, v *Visit, d *draft) (*User, error) 
 		}
 	}
 	final.renew(randomString(tokenDigits))
-	final.secrets[data.SecretRoles] = json.RawMessage("true") // a new user has no roles
+	final.secrets[data.SecretRoles] = json.RawMessage("true") // marks the account's list of roles as complete, which it is because a new user has no roles
 	o, err := p.store.Save(ctx, &data.Save{
-		Place: v.at(d.id), By: asNode(), Mode: data.Create, Changes: final.changes, Secrets: final.secrets, Unique: final.unique, Token: newToken(),
+		Place: v.at(d.id), By: asNode(), Mode: data.Create, Changes: final.changes, Secrets: final.secrets, Unique: final.unique, Token: newIdempotencyKey(),
 	})
 	if err != nil {
 		return nil, err
@@ -133,9 +133,11 @@ func (p *People) signInExisting(ctx context.Context, v *Visit, o *data.Object, d
 	return signedIn(o), nil
 }
 
-// claimLogins adds the login ids in d to update, so that they find the returning user's account o. It skips a unionid
-// or a WeChat openid that belongs to another account. An openid can do so when the unionid led to the user's main
-// account.
+// claimLogins copies the lookup digests of the logins in d to update, so that those logins will find the account o.
+//
+// WeChat and similar platforms give a user one id in each app (the openid), and one id that those apps share (the
+// unionid). claimLogins skips a unionid or a WeChat openid that already belongs to another account. That can happen
+// with an openid if o was found by the unionid, and the user also has a separate account for this app.
 func (p *People) claimLogins(ctx context.Context, v *Visit, o *data.Object, d, update *draft) error {
 	weChat := slices.ContainsFunc(d.logins, func(l *login) bool { return l.weChat })
 	for _, path := range d.digestPaths() {
@@ -153,7 +155,7 @@ func (p *People) claimLogins(ctx context.Context, v *Visit, o *data.Object, d, u
 				return err
 			}
 		}
-		update.claim(path, d.textAt(path))
+		update.setUnique(path, d.textAt(path))
 	}
 	return nil
 }

@@ -26,10 +26,10 @@ const minAnonymous = 16
 // login is a user's identity at a third-party platform.
 type login struct {
 	platform string
-	data     json.RawMessage // the platform's entry in authData
+	data     json.RawMessage // the platform's entry in authData, the field in which clients send their logins
 
-	weChat bool   // the platform is configured in users.wechat.*, so its unionid follows LeanCloud's rules
-	alias  string // another confirmed id under which the platform's login may be stored
+	weChat bool   // the platform is configured in the settings users.wechat.*, so LeanCloud's rules for a unionid (an id that several apps share) apply
+	alias  string // the unionid that WeChat has confirmed; some apps have stored it as the login's id
 }
 
 // hasThirdParty reports whether the draft has a login that is not anonymous.
@@ -101,8 +101,8 @@ func (t *stringOrNumber) UnmarshalJSON(b []byte) error {
 	return nil
 }
 
-// primaryID returns the user's id at the platform, preferring uid, then openid, then id. A count above 1 means that
-// these fields disagree.
+// primaryID returns the user's id at the platform. It prefers the field "uid", then "openid", then "id". A count above
+// 1 means that these fields disagree.
 func (i loginFields) primaryID() (id string, count int) {
 	for _, name := range []string{"id", "openid", "uid"} {
 		if i[name] != "" && string(i[name]) != id {
@@ -112,7 +112,8 @@ func (i loginFields) primaryID() (id string, count int) {
 	return id, count
 }
 
-// digests returns the lookup digests of the login, keyed by the column path that stores each.
+// digests returns the hashes of the login's ids, by which its account is looked up. Each is keyed by the path of the
+// account's field that stores it.
 func (l *login) digests() (map[string]string, error) {
 	var i loginFields
 	if err := json.Unmarshal(l.data, &i); err != nil {
@@ -131,7 +132,8 @@ func (l *login) digests() (map[string]string, error) {
 	return all, nil
 }
 
-// link applies the draft's unlinks, then verifies and adds its logins.
+// link applies the login changes of a pending account change ([draft]). It first removes the logins to unlink, and then
+// verifies and adds the new ones.
 func (p *People) link(ctx context.Context, v *Visit, d *draft) error {
 	if err := v.onAuthData(ctx, d); err != nil {
 		return err
@@ -164,10 +166,10 @@ func (d *draft) addLogin(l *login) error {
 	union := l.union()
 	for _, path := range slices.Sorted(maps.Keys(digests)) {
 		if path == union.path() && (l.weChat && !union.main || d.imported && union.secondary) {
-			continue // several accounts can share this unionid, and it finds only the main one
+			continue // several accounts can share this unionid, but only the user's main account may be found by it
 		}
 		if !d.has(path) { // a user's logins at two apps of one platform share the unionid
-			d.claim(path, digests[path])
+			d.setUnique(path, digests[path])
 		}
 	}
 	d.secrets[secretAuthData+"."+l.platform] = l.data
@@ -195,7 +197,7 @@ func (p *People) verifyLogin(ctx context.Context, v *Visit, l *login) error {
 	case v.By.Node:
 		return nil
 	case v.Settings.ThirdParty == appsettings.ThirdPartyTrusted:
-		return v.mayTrust(l)
+		return v.checkTrustedLogin(l)
 	case v.Settings.ThirdParty != appsettings.ThirdPartyAsked:
 		return ErrThirdClosed
 	}
@@ -216,9 +218,9 @@ func (p *People) verifyLogin(ctx context.Context, v *Visit, l *login) error {
 	return l.keepVerifiedID()
 }
 
-// keepVerifiedID handles a login that the app's server accepted without returning authData. Only one id can be assumed
-// checked, so a login with several ids is refused. The unionid is dropped, because the server may not know that it also
-// identifies an account.
+// keepVerifiedID handles a login that the app's server accepted without returning authData. The server may have checked
+// only one id, so a login with several ids is refused. The unionid is dropped, because the server may not have checked
+// it, although it also gives access to an account.
 func (l *login) keepVerifiedID() error {
 	var i loginFields
 	if err := json.Unmarshal(l.data, &i); err != nil {
@@ -275,6 +277,7 @@ func (d *draft) digestPaths() []string {
 	return slices.DeleteFunc(slices.Clone(d.unique), func(path string) bool { return !strings.HasPrefix(path, columnAuthDigests+".") })
 }
 
+// textAt returns the string that the draft sets at a path, or "" if there is none.
 func (d *draft) textAt(path string) string {
 	for _, change := range d.changes {
 		if change.Path == path {

@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// Change updates an account if the condition holds. If it sets the password, the returned user has a new session token.
+// Change updates an account if it matches the condition. If the update sets the password, the returned user has a new
+// session token.
 func (p *People) Change(ctx context.Context, v *Visit, id string, columns map[string]json.RawMessage, condition json.RawMessage) (*User, error) {
 	if err := v.mayUpdate(ctx, id, columns, condition); err != nil {
 		return nil, err
@@ -41,22 +42,24 @@ func (p *People) Change(ctx context.Context, v *Visit, id string, columns map[st
 	return u, err
 }
 
-// skipSameAddresses drops writes that leave an address unchanged, so that resubmitting a profile form does not reset
-// its verification. Dropping only the reset would be unsafe: after a concurrent change, this address could inherit
-// another address's verification.
+// skipSameAddresses drops the writes that would leave the e-mail address or the phone number unchanged. Such a write
+// also marks the address as unverified, which should not happen when a user resubmits a profile form.
+//
+// Both the write and its "unverified" mark must be dropped. If the write stayed, it could overwrite a different address
+// that was set and verified concurrently, and inherit that verification.
 func (d *draft) skipSameAddresses(o *data.Object) {
 	for _, column := range []string{columnEmail, columnPhone} {
 		if address := d.textAt(column); address == "" || address != textOf(o.Columns[column]) {
 			continue
 		}
 		at := slices.IndexFunc(d.changes, func(c data.Change) bool { return c.Path == column })
-		d.changes = slices.Delete(d.changes, at-1, at+1) // readIdentifier put the verification reset just before it
+		d.changes = slices.Delete(d.changes, at-1, at+1) // readIdentifier put the "unverified" mark just before the write of the address
 		d.unique = slices.DeleteFunc(d.unique, func(path string) bool { return path == column })
 	}
 }
 
-// relink applies the draft's login changes to an account. A user with another way to sign
-// in is no longer anonymous, and the anonymous id no longer opens the account.
+// relink applies the changes in d to an account's third-party logins. If the user gains another way to sign in, it also
+// removes their anonymous login, so that the anonymous id no longer gives access to the account.
 func (p *People) relink(ctx context.Context, v *Visit, o *data.Object, d *draft) error {
 	changed := len(d.unlinked)+len(d.logins) > 0
 	if d.hasThirdParty() || d.named && d.password != "" && len(d.logins) == 0 {

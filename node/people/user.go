@@ -2,7 +2,7 @@ package people
 
 import "encoding/json"
 
-// The built-in columns of an account.
+// The built-in columns of an account. A column is a searchable field of the stored object.
 const (
 	columnName          = "username"
 	columnEmail         = "email"
@@ -20,14 +20,14 @@ const (
 	columnPhoneDisputed = "mobilePhoneDoubted" // only in exports and imports; see account_takeover.go
 )
 
-// The secrets of an account.
+// The secrets of an account. A secret is a field that only nodes can read, and that cannot be searched.
 const (
 	secretPassword = "password"
 	secretToken    = "sessionToken"
 	secretAuthData = "authData" // prefix, followed by a platform: "authData.weixin"
-	secretClicked  = "clicked." // prefix, followed by a column: the address was verified without a session, and not yet used to sign in
+	secretClicked  = "clicked." // prefix, followed by columnEmail or columnPhone: the address was verified without a session, and not yet used to sign in
 	secretEnded    = "ended"    // see User.Ended
-	secretDisputed = "doubted." // prefix, followed by a column: the address is disputed, see account_takeover.go
+	secretDisputed = "doubted." // prefix, followed by columnEmail or columnPhone: the address's owner may no longer be the account's user; see account_takeover.go
 )
 
 // User is an account as it is returned to a caller.
@@ -41,8 +41,9 @@ type User struct {
 	// New reports that this request created the account.
 	New bool
 	// Ended is when all of the user's sessions were last revoked, or 0 if never. It is in Unix milliseconds, by the
-	// clock of the user's shard. Messaging sessions must have been revoked at that time or later. Like Token, it is set
-	// only for the user themselves.
+	// clock of the user's shard. That shard revokes the user's messaging sessions in a separate step, and if its last
+	// revocation is older than Ended, the step is still outstanding. Like Token, Ended is set only for the user
+	// themselves.
 	Ended int64
 }
 

@@ -20,9 +20,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Purpose is the reason for sending a code. The app's server receives it to choose the message text. It does not
-// restrict the code, since any code proves ownership of its address. The one exception is a verification e-mail that a
-// node sends itself: its code cannot reset a password.
+// Purpose is the reason for sending a verification code. The app's server receives it to choose the message text. A
+// code can be used for any purpose, since every code proves ownership of its phone number or e-mail address. There is
+// one exception: if a node sends a verification e-mail itself, through SMTP, the code cannot reset a password.
 type Purpose string
 
 // The purposes.
@@ -35,7 +35,7 @@ const (
 )
 
 const (
-	codeClass = "_Code" // one object for each phone number or e-mail address
+	codeClass = "_Code" // the class (table) that stores codes, with one object for each phone number or e-mail address
 
 	phoneCodeDigits = 6
 	mailCodeDigits  = 32
@@ -44,16 +44,17 @@ const (
 
 // sentCode describes a verification code that was sent.
 type sentCode struct {
-	Column string `json:"column"` // columnPhone or columnEmail
+	Column string `json:"column"` // the kind of recipient: columnPhone or columnEmail
 	To     string `json:"to"`
-	From   string `json:"from"` // network address of the client that requested it
-	Until  int64  `json:"until"`
+	From   string `json:"from"`  // network address of the client that requested it
+	Until  int64  `json:"until"` // expiry, in Unix milliseconds
 
 	VerifyOnly bool `json:"verifyOnly,omitempty"` // it cannot reset a password
 
 	life time.Duration // lifetime of an SMS code
 }
 
+// codeAt returns the location of the object that stores the code for a recipient.
 func (v *Visit) codeAt(column, to string) data.Place {
 	return data.Place{App: v.App, Class: codeClass, ID: digest(column, to)[:32]}
 }
@@ -79,20 +80,20 @@ func (v *Visit) codeDigest(code string) string {
 }
 
 // SendCode sends a code to a phone through the app's webhook. The number must belong to an account, unless the purpose
-// is [ToCheck] or [ToChangePhone]. More holds extra request fields to forward to the webhook.
-func (p *People) SendCode(ctx context.Context, v *Visit, phone string, purpose Purpose, more map[string]json.RawMessage) error {
+// is [ToCheck] or [ToChangePhone]. The map extra holds further request fields to forward to the webhook.
+func (p *People) SendCode(ctx context.Context, v *Visit, phone string, purpose Purpose, extra map[string]json.RawMessage) error {
 	switch {
 	case phone == "":
 		return ErrNoPhone
 	case !phonePattern.MatchString(phone):
 		return ErrBadPhone
 	}
-	life, err := requestedLife(more["ttl"])
+	life, err := requestedLife(extra["ttl"])
 	if err != nil {
 		return err
 	}
 	request := map[string]any{}
-	for name, value := range more {
+	for name, value := range extra {
 		if !isReservedField(name) {
 			request[name] = value
 		}
@@ -145,7 +146,7 @@ func (p *People) delegateCode(ctx context.Context, v *Visit, s sentCode, purpose
 		request["event"], request["purpose"], request["code"], request["ttl"], request[s.Column] = "code", purpose, code, int(life/time.Second), s.To
 		status, _, err := p.callWebhook(ctx, v, request)
 		if err == nil && (status < http.StatusOK || status >= http.StatusMultipleChoices) {
-			counted.refund(ctx) // otherwise requests that fail the app's captcha would use up its limit
+			counted.refund(ctx) // the webhook may reject a request, such as for a wrong captcha, and that must not use up the app's rate limit
 			err = fmt.Errorf("%w: the app's server has answered with status %d", ErrNotSent, status)
 		}
 		return err
@@ -176,7 +177,8 @@ func (p *People) issueCode(ctx context.Context, v *Visit, s sentCode, deliver fu
 		return err
 	}
 	if err = deliver(code, life, counted); err != nil {
-		// Delete the code, or a retry would be refused for a minute. The delivery may have exhausted ctx.
+		// Delete the code, or a retry would be refused for a minute. Use a new timeout, because ctx may have expired
+		// during the delivery.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
 		defer cancel()
 		_ = p.store.Delete(ctx, at, asNode(), nil)
@@ -200,7 +202,7 @@ func (p *People) generateCode(ctx context.Context, v *Visit, s *sentCode, digits
 			code = fmt.Sprintf("%0*d", digits, n.Int64())
 		}
 		_, err = p.store.Save(ctx, &data.Save{
-			Place: v.codeAt(s.Column, s.To), By: asNode(), Mode: data.Upsert, Unique: []string{"code"}, Token: newToken(),
+			Place: v.codeAt(s.Column, s.To), By: asNode(), Mode: data.Upsert, Unique: []string{"code"}, Token: newIdempotencyKey(),
 			Changes: []data.Change{
 				{Path: "code", Op: jsonop.Set, Value: jsonOf(v.codeDigest(code))},
 				{Path: "ACL", Op: jsonop.Set, Value: json.RawMessage("{}")},
@@ -258,8 +260,9 @@ func (p *People) takeCode(ctx context.Context, v *Visit, o *data.Object, code st
 	return p.store.Delete(ctx, data.Place{App: v.App, Class: codeClass, ID: o.ID}, asNode(), json.RawMessage(`{"code":"`+want+`"}`))
 }
 
-// takeCodeByValue consumes a code whose recipient is unknown, because several SDKs do not send it. An SMS code is then
-// valid only from the client address that requested it. Otherwise one guess could match any outstanding code.
+// takeCodeByValue looks a code up by its value and consumes it. It is needed because several SDKs do not send the
+// code's recipient. An SMS code is then valid only from the IP address that requested it. Otherwise one guess could
+// match any outstanding code.
 func (p *People) takeCodeByValue(ctx context.Context, v *Visit, code string) (*sentCode, error) {
 	if len(code) == mailCodeDigits {
 		return p.takeMailedCode(ctx, v, code)

@@ -80,7 +80,7 @@ func (p *People) ChangePhone(ctx context.Context, v *Visit, phone, code string) 
 		return err
 	}
 	d := newDraft()
-	d.claim(columnPhone, phone)
+	d.setUnique(columnPhone, phone)
 	d.markProven(columnPhone)
 	ctx, err := v.verified(ctx, v.By.User, columnPhone)
 	if err != nil {

@@ -8,30 +8,32 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// IsHidden reports whether a column of an account is internal and never returned.
+// IsHidden reports whether a column (a field of the stored account) is internal and never returned.
 func IsHidden(column string) bool {
 	return column == columnSession || column == columnAuthDigests || column == columnBcrypt || column == data.ColumnRoles
 }
 
 // Shown returns an account as a caller with read access sees it. The e-mail address and phone number are included only
-// for the user themselves and for the master key, unless contacts is set.
-func Shown(o *data.Object, by *data.Asker, contacts bool) *User {
+// for the user themselves and for a caller with the master key. If showContacts is set, they are included for
+// everybody.
+func Shown(o *data.Object, by *data.Asker, showContacts bool) *User {
 	u := baseView(o)
-	if !contacts && !by.Node && (by.User == "" || by.User != o.ID) {
+	if !showContacts && !by.Node && (by.User == "" || by.User != o.ID) {
 		delete(u.Columns, columnEmail)
 		delete(u.Columns, columnPhone)
 	}
 	return u
 }
 
-// baseView returns an account without its secrets and hidden columns.
+// baseView returns an account without its credentials and hidden columns.
 func baseView(o *data.Object) *User {
 	u := &User{ID: o.ID, Created: o.Created, Updated: o.Updated, Columns: maps.Clone(o.Columns)}
 	maps.DeleteFunc(u.Columns, func(column string, _ json.RawMessage) bool { return IsHidden(column) })
 	return u
 }
 
-// ownerView returns baseView plus authData. It is only for the account's user and the master key.
+// ownerView returns baseView plus authData, the account's third-party logins. It is only for the account's user and for
+// a caller with the master key.
 func ownerView(o *data.Object) *User {
 	u, third := baseView(o), map[string]json.RawMessage{}
 	for name, value := range o.Secrets {

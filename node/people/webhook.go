@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/outbound"
 )
 
-// Asks posts a signed request to an app's webhook and returns the response.
+// Asks is a function that posts a signed request to an app's webhook and returns the response.
 type Asks func(ctx context.Context, server string, body []byte, signature string) (status int, answer []byte, err error)
 
 // HeaderSignature is the header that authenticates a webhook request. Its value is the time in milliseconds, a comma,
@@ -63,8 +63,8 @@ const (
 	maxWebhookRequests = 64 // concurrent requests per URL
 )
 
-// Servers returns an [Asks] that connects through dialer. It does not follow redirects. A response may have up to 64
-// KiB and must arrive within 5 seconds.
+// Servers returns a function that posts webhook requests through dialer. The function does not follow redirects. A
+// response may have up to 64 KiB and must arrive within 5 seconds.
 func Servers(dialer *outbound.Dialer) Asks {
 	client := outbound.NewAsker(dialer, maxWebhookResponse, 4)
 	permits := keyedsem.New[string](maxWebhookRequests)

@@ -12,12 +12,13 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// maxWeChatFailures is how many rejected logins lock a client address out. Each one uses the app's
-// quota at WeChat.
+// maxWeChatFailures is the number of rejected logins after which a client's IP address is locked out. Each rejected
+// login uses up some of the app's API quota at WeChat.
 const maxWeChatFailures = 300
 
-// verifyWithWeChat verifies a login and keeps only the ids that WeChat confirms. A caller with the master key may
-// supply ids without proof.
+// verifyWithWeChat verifies a login and keeps only the ids that WeChat confirms. WeChat gives a user one id in each app
+// (the openid), and one id that a developer's apps share (the unionid). A caller with the master key may supply ids
+// without proof.
 func (p *People) verifyWithWeChat(ctx context.Context, v *Visit, app wechat.App, l *login) error {
 	var claimed loginFields
 	var fields map[string]json.RawMessage
@@ -57,7 +58,8 @@ func (p *People) verifyWithWeChat(ctx context.Context, v *Visit, app wechat.App,
 	return nil
 }
 
-// checkClaims refuses ids that are not the user's. Some apps send the unionid as uid.
+// checkClaims refuses a login if an id that the client claims differs from the ids that WeChat has confirmed. It
+// accepts the unionid in any id field, because some apps send it as "uid".
 func checkClaims(claimed loginFields, who *wechat.Identity) error {
 	for _, name := range []string{"openid", "uid", "id"} {
 		if id := string(claimed[name]); id != "" && id != who.OpenID && id != who.UnionID {
@@ -70,8 +72,9 @@ func checkClaims(claimed loginFields, who *wechat.Identity) error {
 	return nil
 }
 
-// storedLogin returns the stored login of a user who claims a unionid that WeChat does not return. It refuses a new
-// user, because an account created without the unionid would be a permanent duplicate.
+// storedLogin returns the stored login with the given openid. It is used when the client claims a unionid but WeChat
+// returns none. It refuses a new user, because an account created without the unionid could permanently duplicate the
+// account that the user has in another app.
 func (p *People) storedLogin(ctx context.Context, v *Visit, platform, openID string) (loginFields, error) {
 	o, err := p.findByUnique(ctx, v, columnAuthDigests+"."+platform, digest(platform, openID))
 	if errors.Is(err, ErrNoUser) {
@@ -85,8 +88,10 @@ func (p *People) storedLogin(ctx context.Context, v *Visit, platform, openID str
 	return stored, nil
 }
 
-// keepStoredUnion replaces an unconfirmed unionid with the stored one. The stored one may be unconfirmed too, so it may
-// lead to a main account only if the stored login already did.
+// keepStoredUnion replaces an unconfirmed unionid in fields with the one from the stored login. The stored unionid may
+// be unconfirmed too, so it must not give access to more than before. The fields "platform" and "main_account" link a
+// unionid to the user's main account, which all their apps share. They are therefore removed unless the stored login
+// has the same platform.
 func keepStoredUnion(fields map[string]json.RawMessage, claimed, stored loginFields) {
 	if stored["unionid"] != "" {
 		fields["unionid"] = jsonOf(string(stored["unionid"]))
@@ -121,18 +126,19 @@ func (p *People) identify(ctx context.Context, v *Visit, app wechat.App, proof w
 	return who, err
 }
 
-// mayTrust prevents users.third-party=trust from giving access to WeChat accounts through an unverified unionid. Apps
+// checkTrustedLogin applies with the setting users.third-party=trust, which accepts logins without verifying them. If
+// the app also uses WeChat, it refuses a login with a unionid, which could give access to a WeChat user's account. Apps
 // choose the platform name of a unionid freely, so only "qq" and "weibo" are assumed not to be WeChat.
-func (v *Visit) mayTrust(l *login) error {
+func (v *Visit) checkTrustedLogin(l *login) error {
 	if u := l.union(); v.Settings.WeChat.Enabled() && u.id != "" && u.platform != "qq" && u.platform != "weibo" {
 		return fmt.Errorf("%w: the unionid cannot be verified, because users.wechat.* does not name the platform %s", wechat.ErrRejected, l.platform)
 	}
 	return nil
 }
 
-// weChatAccount finds the account of a verified login in LeanCloud's order: first the unionid's main account, then the
-// openid's account. The last resort is an account that has the unionid but is not marked as main. Logins through
-// users.webhook create such accounts.
+// weChatAccount finds the account of a verified login, in the same order as LeanCloud. It first tries the account that
+// is marked as the unionid's main account, and then the openid's account. The last resort is an account that has the
+// unionid but is not marked as main. Logins that the app's webhook verifies create such accounts.
 func (p *People) weChatAccount(ctx context.Context, v *Visit, l *login) (*data.Object, error) {
 	var unmarked *data.Object
 	if u := l.union(); u.id != "" {

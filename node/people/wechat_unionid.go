@@ -8,12 +8,14 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// A platform gives a user a different id in each app, plus one id that those apps share: the unionid.
+// A login platform such as WeChat gives a user a different id in each app, plus one id that those apps share: the
+// unionid. If a user has several accounts, the unionid leads to the one that is marked as their main account. Clients
+// send their logins in the field authData, keyed by platform.
 
 // unionOf returns the authData key under which LeanCloud stores a platform's unionid.
 func unionOf(platform string) string { return "_" + platform + "_unionid" }
 
-// isUnionPath reports whether a column path holds the digest of a unionid.
+// isUnionPath reports whether a path names the field of an account that holds the lookup digest of a unionid.
 func isUnionPath(path string) bool { return strings.HasPrefix(path, columnAuthDigests+"._") }
 
 // union holds the unionid fields of a login.
@@ -35,30 +37,30 @@ func (l *login) union() union {
 func (u union) path() string   { return columnAuthDigests + "." + unionOf(u.platform) }
 func (u union) digest() string { return digest(unionOf(u.platform), u.id) }
 
-// secret returns the name of the authData secret that marks the main account.
+// secret returns the name of the entry in the account's Secrets that marks it as the unionid's main account.
 func (u union) secret() string { return secretAuthData + "." + unionOf(u.platform) }
 
-// dropUnusedUnionIDs removes the unionids that none of the account's logins will have once the draft is saved. Users
-// cannot see these entries, so they could not remove them.
+// dropUnusedUnionIDs removes from the account o each unionid that none of its logins will have once the changes in d
+// are saved. Users cannot see these entries, so they could not remove them.
 func (d *draft) dropUnusedUnionIDs(o *data.Object) {
-	had, logins := d.remainingLogins(o)
+	kept, logins := d.remainingLogins(o)
 	var all map[string]json.RawMessage
 	_ = json.Unmarshal(o.Columns[columnAuthDigests], &all) // may be absent
 	for platform := range all {
 		path := columnAuthDigests + "." + platform
-		if !isUnionPath(path) || d.has(path) || had[path] && logins+len(d.logins) > 0 && !d.unlinks(o, platform) {
+		if !isUnionPath(path) || d.has(path) || kept[path] && logins+len(d.logins) > 0 && !d.unlinksUnion(o, platform) {
 			continue
 		}
 		d.remove(path)
-		if name := secretAuthData + "." + platform; o.Secrets[name] != nil { // LeanCloud stores it in authData, next to the logins
+		if name := secretAuthData + "." + platform; o.Secrets[name] != nil { // as in LeanCloud, a main account also has the unionid as an entry of authData, next to its logins
 			d.secrets[name] = json.RawMessage("null")
 		}
 	}
 }
 
-// unlinks reports whether the draft removes a main account's last login that has a certain unionid. Entry is that
-// unionid's authData key, such as _weixin_unionid.
-func (d *draft) unlinks(o *data.Object, entry string) bool {
+// unlinksUnion reports whether the draft removes the last login that links the main account o to a unionid. The
+// parameter entry is that unionid's key in authData, such as "_weixin_unionid".
+func (d *draft) unlinksUnion(o *data.Object, entry string) bool {
 	idIn := func(value json.RawMessage, name string) stringOrNumber {
 		var i loginFields
 		_ = json.Unmarshal(value, &i) // a missing login has no fields
@@ -79,10 +81,10 @@ func (d *draft) unlinks(o *data.Object, entry string) bool {
 	return id != "" && has(o.Secrets) && !has(after)
 }
 
-// remainingLogins returns the digest paths of the stored logins that the draft keeps. It also counts those logins,
-// except anonymous and unionid entries.
-func (d *draft) remainingLogins(o *data.Object) (had map[string]bool, logins int) {
-	had = map[string]bool{}
+// remainingLogins examines the stored logins that the draft keeps. It returns the paths of their lookup digests, and
+// their number. The number excludes the anonymous login and the entries for unionids.
+func (d *draft) remainingLogins(o *data.Object) (kept map[string]bool, logins int) {
+	kept = map[string]bool{}
 	for name, value := range o.Secrets {
 		platform, ok := strings.CutPrefix(name, secretAuthData+".")
 		if !ok {
@@ -97,8 +99,8 @@ func (d *draft) remainingLogins(o *data.Object) (had map[string]bool, logins int
 			logins++
 		}
 		for path := range digests {
-			had[path] = true
+			kept[path] = true
 		}
 	}
-	return had, logins
+	return kept, logins
 }
