@@ -30,27 +30,28 @@ var ErrRefused = errors.New("auth: refused")
 // errKeyRevoked rejects a session token that depends on a revoked key.
 var errKeyRevoked = fmt.Errorf("%w: a key that signed the session in is withdrawn", ErrRefused)
 
-// Identity is the authenticated content of a token.
+// Identity is the authenticated content of a token. There are two kinds of token. An app's back end signs an access
+// token, with which a user first signs in. A node then issues a session token, with which the user can sign in again.
 type Identity struct {
 	App    wire.AppID
 	User   wire.UserID   // empty: the app itself
 	Device string        // the only device that may use the token; empty: any
-	Issued time.Time     // the token is revoked if this is before the user's "valid after" time
+	Issued time.Time     // the token is revoked if all of the user's sessions were ended after this time
 	Signer cluster.KeyID // the key that signed the original access token
 
-	// Through lists the master keys that signed the session tokens leading to this one.
+	// Through lists the master keys that signed this session token and the earlier ones that it was renewed from.
 	Through []cluster.KeyID
 
 	Platform    string    // the device's platform; empty: the client states it
 	Expires     time.Time // expiry of the access token; a session token stays valid after it
-	Login       int64     // session tokens only: the login that the token belongs to; 0 in older tokens
+	Login       int64     // session tokens only: the number of the device's sign-in that the token belongs to; 0 in older tokens
 	Fingerprint uint64    // identifies an access token; 0 for a session token
 	LoggedIn    int64     // access tokens only: when the user logged in to the back end, in Unix milliseconds; 0: unknown
 }
 
-// Credential returns the fields that decide whether the token is revoked. Token times have a resolution of one second.
-// A token issued in the same second as a sign-out therefore counts as newer, unless its login or fingerprint identifies
-// it.
+// Credential returns the fields that decide whether the token is revoked. A token's issue time has a resolution of one
+// second, and is rounded up here. A token from the same second as a sign-out therefore stays valid, unless the sign-out
+// has revoked it by its Login or its Fingerprint.
 func (id *Identity) Credential() state.Credential {
 	return state.Credential{Device: id.Device, Login: id.Login, IssuedAt: id.Issued.Unix()*1000 + 999, Token: id.Fingerprint, LoggedIn: id.LoggedIn}
 }
@@ -104,9 +105,12 @@ func Verify(app wire.AppID, keys Keys, token string, now time.Time) (Identity, e
 	return Identity{}, fmt.Errorf("%w: %w", ErrRefused, causes)
 }
 
-// fingerprintOf identifies a verified token. It leaves out the signature, which has several valid spellings.
-// All tokens of one login at the back end share a fingerprint, so a sign-out also revokes those that
-// are signed later, even if the back end's clock is ahead.
+// fingerprintOf returns a hash that identifies a verified access token. The hash leaves out the signature, which has
+// several valid encodings.
+//
+// If the token has the claim login_ms, the hash covers only that time and the device. All tokens of one login at the
+// back end then share a fingerprint. So a sign-out also revokes the tokens that are signed later for that login, even
+// if the back end's clock is ahead.
 func (c *claims) fingerprintOf(token string) uint64 {
 	text := token[:strings.LastIndexByte(token, '.')]
 	if c.LoggedIn != nil {
@@ -116,8 +120,8 @@ func (c *claims) fingerprintOf(token string) uint64 {
 	return binary.BigEndian.Uint64(sum[:]) | 1
 }
 
-// addSigningMaster adds the master key that verified a session token to Through. The token's own list is not enough,
-// because a holder of that key could omit it.
+// addSigningMaster adds to c.Through the master key that verified a session token. The list in the token is not enough,
+// because somebody who holds that key could forge a token that omits the key.
 func (c *claims) addSigningMaster(master string) {
 	if len(c.Through) == 0 {
 		c.Through = []cluster.KeyID{0} // an older token: 0 is the app's original master key
@@ -158,8 +162,10 @@ func parseInto(c jwt.Claims, app wire.AppID, secret, token string, now time.Time
 	return nil
 }
 
-func (c *claims) identity(app wire.AppID, master bool) (Identity, error) {
-	if err := wire.ValidID(c.Subject); err != nil && (!master || c.Subject != "") {
+// identity validates the claims and converts them to an Identity. The subject may be empty only if isMaster reports
+// that a master key signed the token.
+func (c *claims) identity(app wire.AppID, isMaster bool) (Identity, error) {
+	if err := wire.ValidID(c.Subject); err != nil && (!isMaster || c.Subject != "") {
 		return Identity{}, fmt.Errorf("%w: subject %w", ErrRefused, err)
 	}
 	if c.IssuedAt == nil {

@@ -8,11 +8,11 @@
 // The node responds with a session token. It is signed with a key derived from the app's master key, so every node can
 // verify it and none has to store it.
 //
-// An app may have several keys of each kind. The current keys sign, and all keys verify. Anybody with a master key can
-// forge session tokens with any content. So a session depends on the key that signed its access token, and on every
-// master key that signed one of its session tokens. A session token lists these keys. The node that verifies it adds
-// the key that actually signed it, and copies the list into the next token. When any listed key is revoked, the session
-// ends and its tokens are refused.
+// An app may have several keys of each kind. The current keys sign new tokens, and all keys are accepted when tokens
+// are verified. Anybody with a master key can forge session tokens with any content. So a session depends on the key
+// that signed its access token, and on every master key that signed one of its session tokens. A session token lists
+// these keys. A node that verifies a session token adds the token's actual signing key to the list, and copies the list
+// into the next token. When any listed key is revoked, the session ends and its tokens are refused.
 //
 // Older session tokens do not list all their keys. They date from when an app had only its original app key and master
 // key, so they are taken to depend on those two. Once either is revoked, the client must sign in again, as it does

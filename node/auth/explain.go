@@ -27,8 +27,9 @@ var claimTypes = []struct { //nolint:gochecknoglobals // a constant table
 // maxSeconds is a Unix time in the year 5138. A larger value must be in milliseconds.
 const maxSeconds = 1e11
 
-// Explain returns a message for the client about why [Verify] refused a token. It has no access to keys or apps, so it
-// reveals only the node's time. A token without a visible flaw must have the wrong key or an unknown app.
+// Explain returns a message for the client about why [Verify] refused a token. It inspects only the token and has no
+// access to keys or apps, so the message reveals nothing about the node except its time. If the token has no visible
+// flaw, the message says that the key is wrong or the app is unknown.
 func Explain(app wire.AppID, token string, now time.Time) string {
 	c, flaw := readUnverified(token)
 	if flaw != "" {
@@ -108,8 +109,9 @@ func (c *claims) timeFlaw(now time.Time) string {
 	return ""
 }
 
-// loginFlaw describes a login time that is in the wrong unit or in the future. A future login time would survive every
-// forced sign-out.
+// loginFlaw checks the claim login_ms, the time at which the user logged in to the app's back end. It returns a message
+// if that time is in the wrong unit or in the future. A token with a future login time would survive every forced
+// sign-out.
 func (c *claims) loginFlaw() string {
 	switch {
 	case c.LoggedIn == nil || c.IssuedAt == nil:

@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// useLean marks a session token of the LeanMessage protocol.
+// useLean is the value of the claim "use" in a session token of LeanMessage, LeanCloud's messaging protocol.
 const useLean = "lean"
 
 // ErrExpired is returned, together with ErrRefused, for a correctly signed token that has expired.
@@ -22,14 +22,14 @@ var ErrExpired = errors.New("auth: expired")
 type LeanSession struct {
 	App    wire.AppID
 	User   wire.UserID
-	Tag    string
+	Tag    string // a label such as "mobile"; a user can have one session with each tag
 	Device string
-	Login  int64         // the device's login; 0 in older tokens
+	Login  int64         // the number of the device's sign-in that the token belongs to; 0 in older tokens
 	Bitmap int64         // the client's feature flags; -1: not in the token
-	Issued time.Time     // millisecond resolution; the token is revoked if this is before the user's "valid after" time
+	Issued time.Time     // millisecond resolution; the token is revoked if all of the user's sessions were ended after this time
 	Signer cluster.KeyID // the master key that signed the login; 0: no signature was required
 
-	// Through lists the master keys that signed the session tokens leading to this one.
+	// Through lists the master keys that signed this session token and the earlier ones that it was renewed from.
 	Through []cluster.KeyID
 }
 
@@ -41,9 +41,9 @@ type leanClaims struct {
 	Millis int64  `json:"ms"` // issue time in milliseconds; the standard claims have only seconds
 }
 
-// IssueLean creates a LeanMessage session token that is valid for life, at most [MaxLife]. It fails if the app has no
-// master key.
-func IssueLean(s LeanSession, keys Keys, life time.Duration) (string, error) {
+// IssueLean creates a LeanMessage session token. The token is valid for the given lifetime, but at most for [MaxLife].
+// IssueLean fails if the app has no master key.
+func IssueLean(s LeanSession, keys Keys, lifetime time.Duration) (string, error) {
 	secret := sessionKey(keys.MasterKey)
 	if secret == "" {
 		return "", errors.New("sign a session's token: the app has no master key")
@@ -54,7 +54,7 @@ func IssueLean(s LeanSession, keys Keys, life time.Duration) (string, error) {
 				Subject:   string(s.User),
 				Audience:  jwt.ClaimStrings{string(s.App)},
 				IssuedAt:  jwt.NewNumericDate(s.Issued),
-				ExpiresAt: jwt.NewNumericDate(s.Issued.Add(min(life, MaxLife))),
+				ExpiresAt: jwt.NewNumericDate(s.Issued.Add(min(lifetime, MaxLife))),
 			},
 			Use: useLean, Device: s.Device, Login: s.Login, Signer: s.Signer, Through: withKey(s.Through, keys.MasterKey),
 		},

@@ -9,8 +9,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ErrPublicKey is returned, as well as ErrRefused, for a token that a public app key has signed.
-// Its text may be shown to the client, which has proved that it holds that key.
+// ErrPublicKey is returned, together with ErrRefused, for a token that was signed with an app key that is public (see
+// [KeyIsPublic]). The error's text may be shown to the client, because the signature proves that the client holds the
+// key.
 var ErrPublicKey = errors.New(`the app key is public (key.public or a leanmessage.sign setting is on) and signs no token: ` +
 	`use a signing key ("quorate app key new --signing") or the master key`)
 
@@ -18,8 +19,8 @@ const (
 	// SettingKeyPublic is the setting that declares an app's key public.
 	SettingKeyPublic = "key.public"
 
-	// signSettings is the prefix of the settings that require signatures in the LeanMessage protocol. An app that uses
-	// one ships its key inside its clients.
+	// signSettings is the prefix of the settings that require signatures in the LeanMessage protocol. An app that turns
+	// on one of these settings ships its key inside its clients.
 	signSettings = "leanmessage.sign."
 )
 
@@ -37,7 +38,7 @@ func KeyIsPublic(settings map[string]string) bool {
 // IsOn reports whether the value of a boolean setting switches it on.
 func IsOn(value string) bool { return value == "on" || value == "true" || value == "1" }
 
-// signedByPublicKey reports whether a token would sign in if the app key were secret.
+// signedByPublicKey reports whether the app key is public, and the token is validly signed with it.
 func (k Keys) signedByPublicKey(app wire.AppID, token string, now time.Time) bool {
 	return k.Public && slices.ContainsFunc(k.appKeys(), func(secret string) bool {
 		_, err := parse(app, secret, token, now)

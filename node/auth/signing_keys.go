@@ -14,8 +14,8 @@ type Keys struct {
 
 	// Older keys stay valid until they are revoked.
 	OlderKeys, OlderMasterKeys []string
-	// FirstGone and FirstMasterGone report that the app's original key or master key is revoked. Session tokens that do
-	// not list their keys may depend on those.
+	// FirstGone and FirstMasterGone report that the app's original app key or original master key is revoked. Session
+	// tokens from older releases do not list their keys, and are assumed to depend on these two.
 	FirstGone, FirstMasterGone bool
 
 	// SigningKeys sign users' tokens and do nothing else.
@@ -85,9 +85,9 @@ func (k Keys) tokenKeys() []tokenKey {
 	return all
 }
 
-// Has reports whether all keys that a session depends on are still valid. Signer signed its access token, and through
-// lists the master keys that signed its session tokens. The id 0 stands for the app's original key, because older
-// tokens do not list their keys.
+// Has reports whether all keys that a session depends on are still valid. The parameter signer is the key that signed
+// the session's access token. The parameter through lists the master keys that signed its session tokens. Older tokens
+// do not list their keys, so the id 0 stands for the app's original app key or master key.
 func (k Keys) Has(signer cluster.KeyID, through ...cluster.KeyID) bool {
 	if signer == 0 {
 		return !k.FirstGone && !k.Public && k.hasMasters(through)
@@ -95,13 +95,14 @@ func (k Keys) Has(signer cluster.KeyID, through ...cluster.KeyID) bool {
 	return k.HasLean(signer, through...)
 }
 
-// HasLean is like [Keys.Has] for a LeanMessage session. Here signer 0 means no key, because login signatures are
-// optional.
+// HasLean is like [Keys.Has] for a session of the LeanMessage protocol. Here a signer of 0 means that no key signed the
+// login, because that protocol makes login signatures optional.
 func (k Keys) HasLean(signer cluster.KeyID, through ...cluster.KeyID) bool {
 	signed := func(w tokenKey) bool { return w.use == "" && cluster.Secret(w.secret).ID() == signer }
 	return (signer == 0 || slices.ContainsFunc(k.tokenKeys(), signed)) && k.hasMasters(through)
 }
 
+// hasMasters reports whether every id belongs to a master key that is still valid.
 func (k Keys) hasMasters(ids []cluster.KeyID) bool {
 	masters := k.MasterKeys()
 	return !slices.ContainsFunc(ids, func(id cluster.KeyID) bool {
@@ -112,14 +113,15 @@ func (k Keys) hasMasters(ids []cluster.KeyID) bool {
 	})
 }
 
-// MasterOf returns the one master key that an identity depends on. Anything signed with it for the same user is then
-// revoked together with the identity. Ok is false if the identity depends on any other key.
+// MasterOf returns the one master key that an identity depends on. If the caller signs another credential with that
+// key, revoking the key revokes both that credential and the identity. The result ok is false if the identity depends
+// on any other key.
 func (k Keys) MasterOf(id Identity) (secret string, ok bool) {
 	masters := k.MasterKeys()
 	for i, secret := range masters {
 		key := cluster.Secret(secret).ID()
-		other := func(through cluster.KeyID) bool { return through != key && (through != 0 || i < len(masters)-1) }
-		if key == id.Signer && !slices.ContainsFunc(id.Through, other) {
+		isOtherKey := func(through cluster.KeyID) bool { return through != key && (through != 0 || i < len(masters)-1) }
+		if key == id.Signer && !slices.ContainsFunc(id.Through, isOtherKey) {
 			return secret, true
 		}
 	}
