@@ -16,20 +16,22 @@ func (s *Service) AsUpload(app wire.AppID, user wire.UserID, work func() error) 
 	return s.uploads.run(appUser{app, user}, maxUploadsPerUser, work)
 }
 
-// Copy copies a file that a reader may see, and returns the copy's element. The command to names the destination. If a
-// step ends after until, Copy returns nil, and the next call resumes the copy.
+// Copy copies a file that a reader may see, and returns the message element that refers to the copy. The parameter
+// target is the command that creates the copy. If the deadline passes, Copy returns nil after its current step, and the
+// next call resumes the work.
 //
-// The copy has blobs of its own, because a blob is placed and removed with the row that names it.
-func (s *Service) Copy(ctx context.Context, from state.Reader, id string, to *state.BeginCopy, until time.Time) (*pb.Element, error) {
-	owner := state.Reader{App: from.App, Conversation: to.Conversation, User: from.User}
-	if file, err := s.load(ctx, owner, to.ID); err == nil && file.Finished {
+// The copy does not share the original's blobs (its content in the file store). A blob's location and lifetime are tied
+// to the one file row that names it.
+func (s *Service) Copy(ctx context.Context, from state.Reader, id string, target *state.BeginCopy, deadline time.Time) (*pb.Element, error) {
+	owner := state.Reader{App: from.App, Conversation: target.Conversation, User: from.User}
+	if file, err := s.load(ctx, owner, target.ID); err == nil && file.Finished {
 		return s.element(file), nil
 	}
 	source, err := s.load(ctx, from, id)
 	if err != nil {
 		return nil, err
 	}
-	file, err := s.beginCopy(ctx, source, from.User, to)
+	file, err := s.beginCopy(ctx, source, from.User, target)
 	if err != nil {
 		return nil, err
 	}
@@ -37,24 +39,24 @@ func (s *Service) Copy(ctx context.Context, from state.Reader, id string, to *st
 		switch err := s.copyPart(ctx, source, file); {
 		case err != nil && wire.CodeOf(err) != wire.CodeConflict: // a conflict means that an earlier attempt is still running
 			return nil, err
-		case err != nil, time.Now().After(until):
+		case err != nil, time.Now().After(deadline):
 			return nil, nil //nolint:nilerr // not done yet
 		}
 	}
-	element, err := s.Finish(ctx, owner, to.ID)
-	if time.Now().After(until) {
+	element, err := s.Finish(ctx, owner, target.ID)
+	if time.Now().After(deadline) {
 		element = nil
 	}
 	return element, err
 }
 
-func (s *Service) beginCopy(ctx context.Context, source state.FileRow, user wire.UserID, to *state.BeginCopy) (state.FileRow, error) {
-	file := state.FileRow{App: source.App, FileRef: to.FileRef, File: &state.File{Owner: user}}
+func (s *Service) beginCopy(ctx context.Context, source state.FileRow, user wire.UserID, target *state.BeginCopy) (state.FileRow, error) {
+	file := state.FileRow{App: source.App, FileRef: target.FileRef, File: &state.File{Owner: user}}
 	if !source.Finished {
 		return file, errNoFile()
 	}
-	to.Header, to.Secret, to.Copy.Author = source.FileHeader, rand.Text(), cmp.Or(source.Copy.Author, source.Owner)
-	result, err := s.record(ctx, file, to)
+	target.Header, target.Secret, target.Copy.Author = source.FileHeader, rand.Text(), cmp.Or(source.Copy.Author, source.Owner)
+	result, err := s.record(ctx, file, target)
 	if err == nil {
 		file.File, err = state.DecodeFile(result.Data)
 	}

@@ -17,7 +17,7 @@ import (
 
 // download sends a file or one of its thumbnails.
 func (s *Service) download(rw http.ResponseWriter, r *http.Request, file state.FileRow, p purpose) error {
-	if wanted, ok := thumbnail.Parse(r.URL.RawQuery); ok && p == forAnyone { // from a LeanCloud SDK
+	if wanted, ok := thumbnail.Parse(r.URL.RawQuery); ok && p == forAnyone { // a LeanCloud SDK requests a thumbnail by adding a query to the permanent link
 		if p = forLarge; wanted.Percent == 0 && max(wanted.Width, wanted.Height) <= smallSide {
 			p = forThumbnail
 		}
@@ -47,11 +47,12 @@ func (s *Service) download(rw http.ResponseWriter, r *http.Request, file state.F
 	return nil
 }
 
-// isMultiRange reports whether a request has several ranges. Each could open another blob, in a
-// goroutine that outlives the handler.
+// isMultiRange reports whether a request has several ranges. Such a request gets the whole file. Otherwise
+// http.ServeContent could open a blob for each range, in a goroutine that outlives the handler.
 func isMultiRange(r *http.Request) bool { return strings.Contains(r.Header.Get("Range"), ",") }
 
-// blobReader reads blobs as one file, and has one of them open at a time. All but the last have the same size.
+// blobReader reads a file's blobs (its parts in the file store) as one stream, and keeps one of them open at a time.
+// All blobs but the last have the same size.
 type blobReader struct {
 	open    func(state.Blob) (io.ReadSeekCloser, error)
 	blobs   []state.Blob
@@ -60,8 +61,8 @@ type blobReader struct {
 	failure error // the store's error, kept because decoders report it as an invalid file
 
 	current io.ReadSeekCloser // nil: none is open
-	index   int64             // of current
-	next    int64             // the offset in the file that current reads next
+	index   int64             // the index of the open blob
+	next    int64             // the offset in the file at which the open blob is positioned
 }
 
 func (s *Service) open(ctx context.Context, file state.FileRow, blobs []state.Blob) *blobReader {
@@ -75,7 +76,7 @@ func (s *Service) open(ctx context.Context, file state.FileRow, blobs []state.Bl
 	return r
 }
 
-// position makes current read from the offset, which must be within the file.
+// position opens the blob that contains r.offset, and seeks to that offset. The offset must be within the file.
 func (r *blobReader) position() error {
 	partSize := r.blobs[0].Size
 	if index := r.offset / partSize; r.current == nil || index != r.index {

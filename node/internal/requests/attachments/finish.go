@@ -22,12 +22,13 @@ import (
 )
 
 const (
-	// smallSide and largeSide are the shorter sides of an image's thumbnails.
+	// smallSide and largeSide are the lengths, in pixels, of the shorter side of an image's two thumbnails.
 	smallSide, largeSide = 198, 720
 	// longestSide bounds the other side, for panoramas and long screenshots.
 	longestSide = 4096
 	jpegQuality = 85
-	// playtimeTimeout bounds the search for a duration. Each header may cost a request to another node.
+	// playtimeTimeout bounds the time spent finding the duration of an audio or video file. Reading each header in the
+	// file may cost a request to another node.
 	playtimeTimeout = 3 * time.Second
 	// imageTimeout bounds the work on an image. It leaves a part of the request's time for its other steps.
 	imageTimeout = 7 * time.Second
@@ -35,7 +36,8 @@ const (
 	thumbnailBackoff = 250 * time.Millisecond
 )
 
-// Finish measures a complete file, stores its thumbnails, and returns the element that sends it.
+// Finish completes an upload whose bytes have all arrived. It measures the file's dimensions or duration, and stores
+// its thumbnails. It returns the element that a client puts into a message to send the file.
 func (s *Service) Finish(ctx context.Context, r state.Reader, id string) (*pb.Element, error) {
 	file, err := s.load(ctx, r, id)
 	switch {
@@ -67,8 +69,8 @@ func (s *Service) Finish(ctx context.Context, r state.Reader, id string) (*pb.El
 	return s.element(file), nil
 }
 
-// family returns the first part of a file's type, which says how to measure it.
-func family(file *state.File) string {
+// topLevelType returns the part of a file's media type before the slash, such as "image".
+func topLevelType(file *state.File) string {
 	name, _, _ := strings.Cut(file.Type, "/")
 	return name
 }
@@ -77,14 +79,14 @@ func family(file *state.File) string {
 // qualifies by its media type, or because its dimensions or duration could be measured.
 func elementKind(file *state.File) string {
 	if file.Width > 0 || file.Millis > 0 {
-		return family(file)
+		return topLevelType(file)
 	}
 	return mediatype.Family(file.Type)
 }
 
 // inspect measures a file. On an error, it still returns the thumbnails that it has stored.
 func (s *Service) inspect(ctx context.Context, file state.FileRow) (state.FileMedia, error) {
-	switch family(file.File) {
+	switch topLevelType(file.File) {
 	case "image":
 		return s.inspectImage(ctx, file)
 	case "audio", "video":
@@ -122,7 +124,7 @@ func (s *Service) inspectImage(request context.Context, file state.FileRow) (sta
 			wanted.Width, wanted.Height = longestSide, side
 		}
 		t, err := s.awaitThumbnail(ctx, file, wanted)
-		if errors.Is(err, thumbnail.ErrPicture) { // also if it would have more bytes than the original
+		if errors.Is(err, thumbnail.ErrPicture) { // no thumbnail can be made, or it would have more bytes than the original
 			break
 		}
 		if err != nil {
@@ -136,8 +138,9 @@ func (s *Service) inspectImage(request context.Context, file state.FileRow) (sta
 	return media, nil
 }
 
-// awaitThumbnail retries while the renderer is busy or the store fails, until ctx ends. A retry joins the job that is
-// still running. A job that has timed out is not retried, because it would time out again.
+// awaitThumbnail renders and stores a thumbnail. It retries until ctx ends if the renderer is busy or the store fails.
+// A retry shares the rendering job if that is still running. A job that has timed out is not retried, because it would
+// time out again.
 func (s *Service) awaitThumbnail(ctx context.Context, file state.FileRow, wanted thumbnail.Wanted) (state.Thumbnail, error) {
 	for {
 		t, err := s.storeThumbnail(ctx, file, wanted)

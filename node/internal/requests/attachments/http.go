@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Serve handles a request for a link. If it returns an error, it has written no response.
+// Serve handles an HTTP request to an upload or download link. If it returns an error, it has written no response.
 func (s *Service) Serve(rw http.ResponseWriter, r *http.Request) error {
 	rw.Header().Set("Cache-Control", "no-store")
 	rw.Header().Set("Access-Control-Expose-Headers", "Content-Range, Content-Disposition, Retry-After")
@@ -32,19 +32,19 @@ func (s *Service) Serve(rw http.ResponseWriter, r *http.Request) error {
 	}
 }
 
-// authorize returns the file of a valid link. Until the signature is checked, all refusals are
-// the same: otherwise a forged link would reveal who is a member.
+// authorize checks a link's token, and returns the link's file. Until the signature is checked, all refusals are the
+// same. Otherwise a forged link would reveal who is a member of a conversation.
 func (s *Service) authorize(ctx context.Context, token string) (l link, file state.FileRow, err error) {
 	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 	defer cancel()
 	l, ok := parseLink(token)
-	if !ok || !s.offers(l) || !edgescope.Allows(ctx, l.App) {
+	if !ok || !s.isOffered(l) || !edgescope.Allows(ctx, l.App) {
 		return l, file, errNoFile()
 	}
 	if l.purpose != forAnyone && s.Shards.Millis() >= l.expires {
 		return l, file, wire.Errorf(wire.CodeUnauthenticated, "", "the link has expired: request a new one")
 	}
-	file, err = s.loadAs(ctx, l.Reader, l.id, l.purpose <= forOriginal) // a permanent link has no user either, but must not get the app's access to evidence
+	file, err = s.loadAs(ctx, l.Reader, l.id, l.purpose <= forOriginal) // only temporary download links reach files that are kept for moderation reports; a permanent link also runs as the app, but must not
 	switch {
 	case err != nil && !isDenial(err):
 		return l, file, err
@@ -59,8 +59,9 @@ func (s *Service) authorize(ctx context.Context, token string) (l link, file sta
 	return l, file, err
 }
 
-// offers reports whether the link's app exists, and has links of this kind.
-func (s *Service) offers(l link) bool {
+// isOffered reports whether the link's app exists, and whether links of this kind are enabled. All links need format
+// level 12.
+func (s *Service) isOffered(l link) bool {
 	_, exists := s.Table().App(l.App)
 	return exists && cluster.KnowsOperations(s.Table()) && (l.purpose != forAnyone || s.settings(l.App).PermanentURL != "")
 }

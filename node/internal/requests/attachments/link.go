@@ -14,24 +14,24 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Path is the path prefix of all links. A token follows it.
+// Path is the path prefix of all upload and download links. The rest of the path is a signed token.
 const Path = "/v1/media/"
 
 // purpose says what a link is for. Its numbers are durable, since messages hold permanent links.
 type purpose byte
 
 const (
-	forThumbnail purpose = iota // these two are indexes of [state.FileMedia.Thumbnails]
+	forThumbnail purpose = iota // forThumbnail and forLarge are also the indexes of the small and the large thumbnail in [state.FileMedia.Thumbnails]
 	forLarge
 	forOriginal
 	forUpload
-	forAnyone // the original, for as long as it exists
+	forAnyone // a permanent link to the original, which works for as long as the file exists
 )
 
 const linkVersion, signatureBytes = 1, 16
 
-// link lets its bearer act on one file as one user. The file's own secret signs it, so it survives
-// a change of the app's keys.
+// link lets its bearer act on one file as one user. It is signed with a secret that belongs to the file, so the link
+// stays valid when the app's keys change.
 type link struct {
 	state.Reader
 	id      string
@@ -61,8 +61,9 @@ func parseLink(token string) (l link, ok bool) {
 	return l, err == nil && version == linkVersion && l.purpose <= forAnyone && len(l.User) <= wire.MaxIDBytes
 }
 
-// operatorLinkTTL bounds how long a download link outlives the operator key that got it. The link
-// cannot name the key instead, because edge nodes serve links and know no operator keys.
+// operatorLinkTTL is the longest lifetime of a download link that was requested with an operator key. It is short
+// because the link stays valid after the key is revoked. A link cannot be tied to its key, because edge nodes serve
+// links and have no operator keys.
 const operatorLinkTTL = 5 * time.Minute
 
 // Links returns download links for the files that a reader may see. Links for an operator key are short-lived.
@@ -98,8 +99,9 @@ func (s *Service) Links(ctx context.Context, r state.Reader, ids []string, opera
 	return all, nil
 }
 
-// thumbnailFor returns the thumbnail that a link is for, or nil. A small image has one for both
-// sizes. Any other image may lack the large one, and its original is then the better choice.
+// thumbnailFor returns the thumbnail that a link is for, or nil if the original should be served. A small image has a
+// single thumbnail, which is used for both sizes. If a bigger image lacks its large thumbnail, the original is a better
+// substitute than the small one.
 func thumbnailFor(file *state.File, p purpose) *state.Thumbnail {
 	switch {
 	case p > forLarge || len(file.Thumbnails) == 0:

@@ -44,7 +44,7 @@ type filesRequest struct {
 	IDs          []string
 	Now          int64
 	Parts        bool // also return each file's parts
-	Evidence     bool `json:",omitempty"` // for the app: also return the files that reports hold
+	Evidence     bool `json:",omitempty"` // if the caller is the app: also return the files that are kept only for moderation reports
 }
 
 // FilesQuery returns a file or nil for each id.
@@ -87,7 +87,8 @@ func (s *Service) load(ctx context.Context, r state.Reader, id string) (state.Fi
 	return s.loadAs(ctx, r, id, false)
 }
 
-// loadAs is like load. With evidence, the app also gets a file that is kept only for a moderation report.
+// loadAs is like load. If evidence is set and the reader is the app, it also finds a file that is kept only for a
+// moderation report.
 func (s *Service) loadAs(ctx context.Context, r state.Reader, id string, evidence bool) (state.FileRow, error) {
 	found, err := s.find(ctx, r, filesRequest{IDs: []string{id}, Parts: true, Evidence: evidence})
 	if err != nil {
@@ -99,8 +100,9 @@ func (s *Service) loadAs(ctx context.Context, r state.Reader, id string, evidenc
 	return state.FileRow{App: r.App, FileRef: state.FileRef{Conversation: r.Conversation, ID: id}, File: found[0]}, nil
 }
 
-// record proposes a command that names new blobs, and removes the blobs if the command is refused. It continues if the
-// client disconnects, because nothing would remove them from a bucket later.
+// record proposes a command that adds new blobs (content in the file store) to a file's row. It removes the blobs if
+// the command is refused. It continues even if the client disconnects, because an external bucket has no garbage
+// collection that would remove unused blobs later.
 func (s *Service) record(ctx context.Context, file state.FileRow, c kernel.Command, blobs ...state.Blob) (kernel.Result, error) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shardclient.RequestTimeout)
 	defer cancel()
@@ -112,7 +114,7 @@ func (s *Service) record(ctx context.Context, file state.FileRow, c kernel.Comma
 	return result, protocol.Refused("", result.Refusal, result.Text)
 }
 
-// discard removes blobs that no row names.
+// discard removes blobs that no file row refers to.
 func (s *Service) discard(ctx context.Context, file state.FileRow, blobs ...state.Blob) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shardclient.RequestTimeout)
 	defer cancel()
@@ -124,7 +126,7 @@ func (s *Service) discard(ctx context.Context, file state.FileRow, blobs ...stat
 	}
 }
 
-// storeError converts an error of the file store. Its text may name nodes, which clients must not see.
+// storeError converts an error of the file store for a client. It replaces the error's text, which may name nodes.
 func storeError(err error) error {
 	code, cause := wire.CodeUnavailable, "is unavailable"
 	switch {

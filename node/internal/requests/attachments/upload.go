@@ -22,7 +22,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// A part may pause for stallTimeout, and must otherwise arrive at slowestRate bytes a second.
+// A file is uploaded in parts. The transfer of a part may pause for up to stallTimeout, and must otherwise average at
+// least slowestRate bytes a second.
 const stallTimeout, slowestRate = 30 * time.Second, 4 << 10
 
 // Begin starts an upload, or finds the one that the user has started with the same key.
@@ -111,7 +112,7 @@ func checkRange(r *http.Request, file *state.File) (err error) {
 	return nil
 }
 
-// put stores a new blob.
+// put stores a new blob, which is a part or a thumbnail of a file, in the file store.
 func (s *Service) put(ctx context.Context, file state.FileRow, from io.Reader, size int64) (state.Blob, error) {
 	blob := state.Blob{Name: rand.Text(), Size: size}
 	at, _ := files.Locate(file, blob)
@@ -132,8 +133,8 @@ type partBody struct {
 	from      io.Reader
 	left      int64
 	deadlines *http.ResponseController
-	due       time.Time
-	broken    bool // kept here because a store may not wrap the errors of its reader
+	due       time.Time // when the part counts as too slow; each byte that arrives extends it
+	broken    bool      // the request body failed; recorded here because the file store may not wrap its reader's errors
 }
 
 // Read implements io.Reader.

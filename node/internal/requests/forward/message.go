@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// check refuses a message that a user can read, but not forward.
-func check(m *pb.Message, user wire.UserID) error {
+// checkForwardable returns an error for a message that a user can read, but may not forward.
+func checkForwardable(m *pb.Message, user wire.UserID) error {
 	switch {
 	case m.GetRecalled():
 		return wire.Errorf(wire.CodeGone, "", "message %s was recalled", m.GetId())
@@ -34,7 +34,7 @@ func copyOf(m *pb.Message, position wire.Seq) state.MergedMessage {
 	}
 }
 
-// Message converts a copy for a client.
+// Message converts the stored copy of a forwarded message for a client.
 func Message(m *state.MergedMessage) *pb.Message {
 	out := &pb.Message{
 		Seq: uint64(m.Position), From: string(m.From), TimestampMillis: m.Timestamp,

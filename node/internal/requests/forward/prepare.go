@@ -16,13 +16,15 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// copyTime is how long one request copies files. The rest of its timeout is for the last step.
+// copyTime is how long one request may start new steps of copying files. The rest of the request's timeout lets the
+// last step finish.
 const copyTime = 2 * time.Second
 
 // Shards reads and changes conversations.
 type Shards interface {
 	Query(ctx context.Context, caller protocol.Caller, root string, req *pb.Request) (*pb.Response, error)
 	Change(ctx context.Context, h kernel.Header, command kernel.Command) (kernel.Result, error)
+	// KeepsEditorsOfCopies reports whether the cluster's format level can store who edited a forwarded message.
 	KeepsEditorsOfCopies() bool
 }
 
@@ -33,14 +35,15 @@ type Files interface {
 	Copy(ctx context.Context, from state.Reader, id string, to *state.BeginCopy, until time.Time) (*pb.Element, error)
 }
 
-// Prepare handles prepare_forward.
+// Prepare handles prepare_forward. If the files cannot all be copied within copyTime, the response is marked as
+// pending, and the client repeats the request to continue.
 func Prepare(ctx context.Context, shards Shards, files Files, caller protocol.Caller, r *pb.PrepareForward) (*pb.PreparedForward, error) {
 	id, err := identify(&caller, r)
 	if err != nil {
 		return nil, err
 	}
 	from := &reader{shards: shards, caller: caller}
-	to := &writer{shards: shards, files: files, caller: caller, conversation: wire.ConversationID(r.GetConversation()), until: time.Now().Add(copyTime)}
+	to := &writer{shards: shards, files: files, caller: caller, conversation: wire.ConversationID(r.GetConversation()), deadline: time.Now().Add(copyTime)}
 	var prepared *pb.PreparedForward
 	err = files.AsUpload(caller.App, caller.User, func() error {
 		originals, err := from.read(ctx, r)

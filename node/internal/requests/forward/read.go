@@ -10,10 +10,11 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// The limits of one forward, including all nested messages. A merged message counts as a file.
+// The limits of one forward request, including all nested messages. A merged file (a bundle of forwarded messages)
+// counts towards maxFiles.
 const maxDepth, maxMessages, maxFiles, maxBytes = 5, 1000, 100, 4 << 20
 
-// original is a message to be copied, with the files and merged messages that its body names.
+// original is a message to be copied, with the uploaded and merged files that its body names.
 type original struct {
 	state.MergedMessage
 
@@ -32,7 +33,7 @@ type reader struct {
 	shards Shards
 	caller protocol.Caller
 
-	messages, files, bytes int // so far
+	messages, files, bytes int // the totals so far, which are checked against the limits
 }
 
 func (r *reader) read(ctx context.Context, req *pb.PrepareForward) (all []*original, _ error) {
@@ -73,7 +74,7 @@ func (r *reader) page(ctx context.Context, conversation string, ids []string) ([
 	}
 	page, n := resp.GetMessages().GetMessages(), 0
 	for ; n < min(len(page), len(ids)) && page[n].GetId() == ids[n]; n++ {
-		if err := check(page[n], r.caller.User); err != nil {
+		if err := checkForwardable(page[n], r.caller.User); err != nil {
 			return nil, err
 		}
 	}
@@ -83,8 +84,8 @@ func (r *reader) page(ctx context.Context, conversation string, ids []string) ([
 	return page[:n], nil
 }
 
-// expand collects a message's files, and reads the messages merged into it. The parameter depth counts the merged files
-// that enclose it.
+// expand collects a message's uploaded files, and reads the messages in its merged files. The parameter depth is the
+// number of merged files that enclose the message.
 func (r *reader) expand(ctx context.Context, o *original, elements []*pb.Element, depth int) error {
 	r.messages, r.bytes = r.messages+1, r.bytes+o.Size()
 	var merged []string
@@ -130,6 +131,6 @@ func (r *reader) readMerged(ctx context.Context, in *original, id string, depth 
 	return nil
 }
 
-// isMissing reports whether a file is gone, as after its author's erasure. Within a merged message
-// that is no error: the copy then lacks the file, as the original does.
+// isMissing reports whether an error means that a file is gone, for example because its author was erased. That is
+// tolerated for a file inside a merged file: the copy then lacks the file, as the original does.
 func isMissing(err error) bool { return wire.CodeOf(err) == wire.CodeNotFound }

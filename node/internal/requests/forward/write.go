@@ -27,9 +27,11 @@ type writer struct {
 	files        Files
 	caller       protocol.Caller
 	conversation wire.ConversationID
-	until        time.Time
+	deadline     time.Time // the deadline for copying files
 }
 
+// write stores the copies. If merge is set, it bundles all originals into one merged file with the given id. Otherwise
+// it copies the files of the single original, and returns that message's content.
 func (w *writer) write(ctx context.Context, id string, originals []*original, merge bool) (*pb.PreparedForward, error) {
 	if merge {
 		element := &pb.Element{What: &pb.Element_Merged{Merged: &pb.Merged{FileId: id, Count: uint32(len(originals))}}}
@@ -48,13 +50,13 @@ func (w *writer) begin(id string, origin state.FileCopy) *state.BeginCopy {
 }
 
 // copyFiles copies the files that a message's body names, and rewrites the body to name the copies. Their ids are
-// derived from seed.
-func (w *writer) copyFiles(ctx context.Context, o *original, seed, within string) error {
+// derived from seed. The parameter outerID is the id of the outermost merged file that contains the message, or empty.
+func (w *writer) copyFiles(ctx context.Context, o *original, seed, outerID string) error {
 	from := state.Reader{App: w.caller.App, Conversation: o.conversation, User: w.caller.User}
 	for _, media := range o.files {
-		to := w.begin(derive(seed, media.GetFileId()), state.FileCopy{Within: within})
-		switch element, err := w.files.Copy(ctx, from, media.GetFileId(), to, w.until); {
-		case within != "" && isMissing(err):
+		to := w.begin(derive(seed, media.GetFileId()), state.FileCopy{Within: outerID})
+		switch element, err := w.files.Copy(ctx, from, media.GetFileId(), to, w.deadline); {
+		case outerID != "" && isMissing(err):
 		case err != nil:
 			return err
 		case element == nil:
@@ -67,7 +69,7 @@ func (w *writer) copyFiles(ctx context.Context, o *original, seed, within string
 		}
 	}
 	for _, file := range o.merged {
-		to := w.begin(derive(seed, file.id), state.FileCopy{Author: o.From, Merged: true, Within: within})
+		to := w.begin(derive(seed, file.id), state.FileCopy{Author: o.From, Merged: true, Within: outerID})
 		if err := w.writeMerged(ctx, to, file.messages); err != nil {
 			return err
 		}

@@ -16,19 +16,21 @@ type Use struct {
 	Amount int64
 	// Key is the request's idempotency key, combined with its conversation. A retry of an accepted request is free.
 	Key string
-	// Stores marks a request that is refused while the app is above its storage quota.
+	// The field Stores is true for a request that adds stored data. Such a request is refused while the app is above
+	// its storage quota.
 	Stores bool
 }
 
-// SignIn returns the use of a user's new session. A frontend calls Check first, and Take only after it has verified
-// that the credentials are not revoked. Otherwise a stolen device could lock its user out.
+// SignIn returns the cost of one sign-in by a user. A frontend first passes it to [AppLimits.Check]. It calls
+// [AppLimits.Take] only after it has verified that the credentials are not revoked. Otherwise a stolen device could use
+// up the limit, and so lock its user out.
 func SignIn(user wire.UserID) Use { return Use{User: user, Class: ratelimit.SignIns, Amount: 1} }
 
 // AppLimits enforces one app's [appsettings.AbuseSettings]. Its errors are a [*wire.Error] with the code
 // "limit", and with RetryAfter if waiting helps.
 type AppLimits interface {
 	Settings() *appsettings.AbuseSettings
-	// Take counts a use, or refuses it. It may wait a moment for other nodes' counts.
+	// Take counts a use, or refuses it. It may wait briefly to learn how much other nodes have counted.
 	Take(ctx context.Context, use Use) error
 	// Check returns the error that Take would return for the use's amount, and counts nothing.
 	Check(use Use) error
@@ -36,18 +38,18 @@ type AppLimits interface {
 	Refund(use Use)
 	// Pace counts a use that must not be refused. Above the limit it waits, for up to a second.
 	Pace(ctx context.Context, use Use)
-	// Throttle counts a refusal. If the user keeps being refused, it waits for up to a second,
-	// and returns for how long. A frontend reads nothing from the connection meanwhile.
+	// Throttle records that a user's request was refused. If the user keeps being refused, Throttle waits for up to a
+	// second, and returns the time that it waited. A frontend reads nothing from the connection meanwhile.
 	Throttle(ctx context.Context, user wire.UserID) time.Duration
-	// OpenSession refuses a user's session above the app's quota.
+	// OpenSession returns an error if one more session would exceed the app's quota of sessions.
 	OpenSession() error
 }
 
-// LimitHost is a host that enforces limits against abuse.
+// LimitHost is implemented by a [Host] that enforces limits against abuse.
 type LimitHost interface {
-	// Limits returns nil for an app that has none of these settings.
+	// Limits returns an app's limits, or nil if the app has no abuse settings.
 	Limits(app wire.AppID) AppLimits
-	// CountSlowMode counts a message that slow mode has refused.
+	// CountSlowMode records, for metrics, that a message was refused by its conversation's slow mode.
 	CountSlowMode(app wire.AppID)
 }
 

@@ -15,15 +15,15 @@ import (
 // AppMessages reads a page of messages from all conversations of an app. A caller that continues from the last message
 // misses none, for two reasons:
 //
-//   - All copies of one message are on the same page.
+//   - A message that was sent to several conversations has all its copies on the same page.
 //   - In ascending order, a message is withheld while a shard may still commit an older one.
 //
 // So a short or empty page means that there are no more messages for now.
 func AppMessages(ctx context.Context, log Log, app wire.AppID, q ask.AppMessages) ([]ask.AppMessage, error) {
-	e := export{log: log, app: app, q: q}
-	for each := max(q.Limit/pageDivisor, 1); ; each *= 2 {
+	e := appMessagesReader{log: log, app: app, q: q}
+	for perShard := max(q.Limit/pageDivisor, 1); ; perShard *= 2 {
 		e.want = q.Limit - len(e.found)
-		e.q.Limit = min(e.want, each)
+		e.q.Limit = min(e.want, perShard)
 		more, err := e.queryShards(ctx)
 		if err != nil || !more || len(e.found) >= q.Limit {
 			return e.found, err
@@ -35,18 +35,18 @@ func AppMessages(ctx context.Context, log Log, app wire.AppID, q ask.AppMessages
 // page, but reading a full page from every shard would multiply the cost by the number of shards.
 const pageDivisor = 8
 
-// export reads one page from all shards.
-type export struct {
+// appMessagesReader reads one page from all shards.
+type appMessagesReader struct {
 	log      Log
 	app      wire.AppID
 	q        ask.AppMessages // the query for the rest of the page
 	want     int             // messages that the page still lacks
 	found    []ask.AppMessage
-	advanced bool // the shards' clocks were advanced, and no message has been found since
+	advanced bool // advanceClocks has run, and no message has been found since
 }
 
 // queryShards queries all shards once, and reports whether there may be more messages.
-func (e *export) queryShards(ctx context.Context) (more bool, err error) {
+func (e *appMessagesReader) queryShards(ctx context.Context) (more bool, err error) {
 	answers, err := e.log.AskAll(ctx, e.app, "", &ask.Request{AppRequest: ask.AppRequest{AppMessages: &e.q}})
 	if err != nil {
 		return false, err
@@ -75,9 +75,9 @@ func (e *export) queryShards(ctx context.Context) (more bool, err error) {
 	return true, nil
 }
 
-// merged sorts the shards' responses into one list. If a response was truncated, cut is the earliest such position, and
-// all messages beyond it are left out.
-func (e *export) merged(answers []*ask.Answer) (all []ask.AppMessage, cut *state.AppMessagesPlace) {
+// merged sorts the shards' responses into one list. If shards have truncated their responses, the result cut is the
+// first position at which one of them stopped. All messages beyond that position are left out.
+func (e *appMessagesReader) merged(answers []*ask.Answer) (all []ask.AppMessage, cut *state.AppMessagesPlace) {
 	order := state.AppMessagesPlace.Compare
 	if !e.q.Newer {
 		order = func(a, b state.AppMessagesPlace) int { return b.Compare(a) }
@@ -100,9 +100,9 @@ func (e *export) merged(answers []*ask.Answer) (all []ask.AppMessage, cut *state
 	return all[:n], cut
 }
 
-// countFinal returns how many of the messages can be returned. In ascending order, that is only the messages older than
-// any that a shard may still commit.
-func (e *export) countFinal(answers []*ask.Answer, messages []ask.AppMessage) int {
+// countFinal returns how many of the sorted messages can safely go on the page. In descending order, all of them can.
+// In ascending order, a message is safe only if no shard can still commit an older one.
+func (e *appMessagesReader) countFinal(answers []*ask.Answer, messages []ask.AppMessage) int {
 	if !e.q.Newer {
 		return len(messages)
 	}
@@ -116,9 +116,10 @@ func (e *export) countFinal(answers []*ask.Answer, messages []ask.AppMessage) in
 	return n
 }
 
-// advanceClocks advances the clock of each shard that has not passed upto. When it returns, the messages that were in
-// flight to those shards are committed.
-func (e *export) advanceClocks(ctx context.Context, answers []*ask.Answer, upto int64) error {
+// advanceClocks proposes a no-op command to each shard whose clock has not passed the time upto. That is needed because
+// a shard's clock is the time of its last command, and so stands still while the shard is idle. When advanceClocks
+// returns, the messages that were in flight to those shards are committed.
+func (e *appMessagesReader) advanceClocks(ctx context.Context, answers []*ask.Answer, upto int64) error {
 	errs := make([]error, len(answers))
 	var all sync.WaitGroup
 	for i, a := range answers {

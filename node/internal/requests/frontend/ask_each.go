@@ -14,7 +14,7 @@ type Caller struct {
 	User wire.UserID // empty: the app
 }
 
-// ConversationIDs converts the roots that [AskEach] passes to its callback.
+// ConversationIDs converts the ids that [AskEach] passes to its callback into conversation ids.
 func ConversationIDs(roots []string) []wire.ConversationID {
 	ids := make([]wire.ConversationID, len(roots))
 	for i, root := range roots {

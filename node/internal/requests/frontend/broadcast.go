@@ -10,12 +10,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxNews is the most missed broadcasts that a user gets at sign-in. They get the newest ones.
-const maxNews = 100
+// maxMissedBroadcasts is the most missed broadcasts that a user gets at sign-in. They get the newest ones.
+const maxMissedBroadcasts = 100
 
-// SendBroadcast sends a service's message to all users of the app. The header must be the app's own, without an actor.
+// SendBroadcast sends a broadcast, which is a message from a service (an official account) to all users of the app. All
+// broadcasts of an app are stored in one conversation, [state.BroadcastLog], which is created on first use. The header
+// must be the app's own, without an actor.
 func SendBroadcast(ctx context.Context, log Log, h kernel.Header, b state.Broadcast, send state.SendMessage) (kernel.Result, error) {
-	wrap(&send, b)
+	wrapAsBroadcast(&send, b)
 	r, err := log.Change(ctx, h, &send)
 	if err != nil || r.Refusal != kernel.NotFound {
 		return r, err
@@ -49,7 +51,8 @@ func EditBroadcast(ctx context.Context, log Log, h kernel.Header, edit state.Edi
 	return log.Change(ctx, h, &edit)
 }
 
-func wrap(send *state.SendMessage, b state.Broadcast) {
+// wrapAsBroadcast redirects a send to the broadcast log, and encodes the broadcast's service and expiry into the body.
+func wrapAsBroadcast(send *state.SendMessage, b state.Broadcast) {
 	send.Conversation = state.BroadcastLog
 	send.Body, send.ContentType = state.WrapBroadcast(b, send.ContentType, send.Body), state.BroadcastContent
 }
@@ -73,14 +76,15 @@ type News struct {
 	// Unread are the broadcasts that are still valid and that the user has not read, in ascending order. A new user
 	// gets at most the newest one.
 	Unread []ask.Broadcast
-	// Handed is the last broadcast delivered to the user, as recorded by [MarkBroadcastsDelivered].
+	// Handed is the sequence number of the last broadcast that was delivered to the user, as recorded by
+	// [MarkBroadcastsDelivered].
 	Handed wire.Seq
 }
 
-// OpenBroadcasts returns the broadcasts for a user who signs in at the time now, in Unix milliseconds. If the app has
-// sent any broadcast, the user's first call stores their starting position.
+// OpenBroadcasts returns the broadcasts that a user has missed. The parameter now is the time of the sign-in, in Unix
+// milliseconds. If the app has sent any broadcast, the user's first call stores their starting position.
 func OpenBroadcasts(ctx context.Context, log Log, app wire.AppID, user wire.UserID, now int64) (News, error) {
-	q := &ask.Broadcasts{ValidAt: now, Limit: maxNews}
+	q := &ask.Broadcasts{ValidAt: now, Limit: maxMissedBroadcasts}
 	a, err := log.Ask(ctx, app, user, string(state.BroadcastLog), &ask.Request{Broadcasts: q})
 	if err != nil {
 		return News{}, err
@@ -107,9 +111,11 @@ func OpenBroadcasts(ctx context.Context, log Log, app wire.AppID, user wire.User
 	return news, nil
 }
 
-// broadcastCursors returns a user's cursors in the broadcast log, and stores a starting position if there is none. A
-// new user starts just before the newest valid broadcast. A user who signed in before the first broadcast starts at the
-// beginning.
+// broadcastCursors returns a user's named cursors in the broadcast log. There is a starting position, a delivery
+// cursor, and a read cursor for each service.
+//
+// If the user has no starting position, broadcastCursors stores one. A new user starts just before the newest valid
+// broadcast. A user who signed in before the first broadcast starts at the beginning.
 func broadcastCursors(ctx context.Context, log Log, app wire.AppID, user wire.UserID, page *ask.BroadcastPage) (map[wire.ConversationID]wire.Seq, error) {
 	a, err := log.Ask(ctx, app, user, string(user), &ask.Request{BroadcastPlaces: &ask.BroadcastPlaces{}})
 	if err != nil {
@@ -137,9 +143,9 @@ func MarkBroadcastsDelivered(ctx context.Context, log Log, app wire.AppID, user 
 	return moveBothCursors(ctx, log, app, state.BroadcastPlace{Name: state.PlaceHanded, Seq: upto}, state.CursorMove{User: user, Delivered: upto})
 }
 
-// moveBothCursors moves a named broadcast cursor, and also the user's ordinary cursor in the broadcast log. Native chat
-// lists and reader counts use the ordinary cursor, which covers all services. Below format level 22 its move is
-// refused, which is not an error.
+// moveBothCursors moves one of a user's named cursors. It also moves the ordinary cursor that the user has in the
+// broadcast log, as in any conversation. The chat lists and reader counts of the native protocol use that ordinary
+// cursor, which covers all services. It exists only from format level 22 on, so a refusal to move it is not an error.
 func moveBothCursors(ctx context.Context, log Log, app wire.AppID, p state.BroadcastPlace, move state.CursorMove) error {
 	if err := moveBroadcastCursor(ctx, log, app, move.User, p); err != nil {
 		return err
@@ -158,8 +164,9 @@ func moveBroadcastCursor(ctx context.Context, log Log, app wire.AppID, user wire
 	return err
 }
 
-// ReadService records that a user has read a service's messages up to and including a position. That covers its
-// broadcasts, its messages to subscribers, and its thread with the user. The header's actor is the user.
+// ReadService records that a user has read a service's messages up to and including a position. That covers the
+// service's broadcasts, its messages to subscribers, and its private conversation with the user. The header's actor is
+// the user.
 func ReadService(ctx context.Context, log Log, h kernel.Header, service wire.ConversationID, at ask.Place) error {
 	logs := []wire.ConversationID{service, state.BroadcastLog}
 	if t, ok := state.ThreadOf(service, h.Actor); ok {

@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The interfaces in this file extend the released host interfaces, which cannot gain methods. A feature finds
-// each by type assertion, and does without it if the host lacks it. So the type that a node passes as the
-// host asserts each of them at compile time.
+// The interfaces in this file are optional extensions of [Host]. Host is a released interface, so it cannot gain
+// methods. A frontend detects each extension by type assertion, and works without it if the assertion fails. A missing
+// method would therefore go unnoticed, so the node's own host type asserts each interface at compile time.
 
 // Admitter provides the admission controller that all frontends share.
 type Admitter interface{ Admission() *admission.Controller }
@@ -22,17 +22,19 @@ type BanChecker interface {
 	IsBanned(ctx context.Context, app wire.AppID, user wire.UserID) (bool, error)
 }
 
-// BroadcastReader reads a message to all users of an app. It returns nil for one that was recalled or deleted.
+// BroadcastReader reads a broadcast, which is a message to all users of an app. It returns nil for one that was
+// recalled or deleted.
 type BroadcastReader interface {
 	Broadcast(ctx context.Context, app wire.AppID, id wire.MessageID) (*ask.Broadcast, error)
 }
 
-// SlotRouter can query the shard of a slot. Any other host must have a single shard.
+// SlotRouter can query the shard that owns a slot. A host that does not implement it must have a single shard.
 type SlotRouter interface {
 	AskSlot(ctx context.Context, q route.Query, r *ask.Request) (*ask.Answer, error)
 }
 
-// BackgroundSubmitter lets commands share the Raft rounds of others.
+// BackgroundSubmitter submits commands that are not urgent. Such a command may wait, so that it is replicated together
+// with another command.
 type BackgroundSubmitter interface {
 	SubmitBackground(h kernel.Header, c kernel.Command, done func(kernel.Result, error))
 }
@@ -43,6 +45,6 @@ type ShardShares interface{ LargestShare() float64 }
 // AppURLs lists the nodes that serve the clients of one app.
 type AppURLs interface{ ClientURLsFor(app wire.AppID) []string }
 
-// Thumbnailer provides one thumbnail service for all frontends. Its type is a parameter, so that the other features do
-// not import the image codecs.
+// Thumbnailer provides one thumbnail service for all frontends. The service's type is a type parameter, so that the
+// importers of this package do not depend on the image codecs.
 type Thumbnailer[Service any] interface{ Thumbnails() *Service }

@@ -12,8 +12,10 @@ import (
 )
 
 const (
-	// maxFullDocuments is the largest limit plus skip for which each shard returns that many full documents. Larger
-	// searches start with a smaller limit per shard and, if they skip results, with sort keys only.
+	// maxFullDocuments is the threshold between small and large searches, measured as Limit plus Skip. A document is a
+	// conversation as a search returns it. A small search requests that many documents from each shard. A large one
+	// first requests fewer. If a large search skips results, it reads only sort keys, and then fetches the documents of
+	// its page.
 	maxFullDocuments = 200
 )
 
@@ -21,7 +23,7 @@ const (
 type Search struct {
 	App   wire.AppID
 	User  wire.UserID // the caller; empty: the app
-	Where []byte      // see [where]
+	Where []byte      // the condition, in the syntax of package [where]
 	Sort  string
 	Limit int
 	Skip  int
@@ -32,12 +34,13 @@ type Search struct {
 	// Recent are conversations that the user has just joined, which their membership list may not include yet.
 	Recent []wire.ConversationID
 
-	Now     int64 // Unix milliseconds; conversations that have expired by then are left out; 0: only the shards filter
-	Private bool  // find only the user's own conversations, chat rooms and services
+	Now     int64 // Unix milliseconds; conversations that have expired by then are left out; 0: rely on the shards to leave them out
+	Private bool  // find only the user's own conversations, plus chat rooms and service conversations
 	Compact bool  // omit the members
 	Last    bool  // include the last message
 
-	// Stranger, if User is empty, searches as a member of no conversation instead of as the app.
+	// Stranger matters only if User is empty. The search then has the rights of a user without memberships, not those
+	// of the app.
 	Stranger bool
 }
 
@@ -65,7 +68,7 @@ func Find(ctx context.Context, log Log, s Search) ([]ask.Document, error) {
 	}
 	find.Where, find.After = order.Narrow(find.Where, s.After), s.After
 	find.Places = s.Skip > 0 && find.Limit > maxFullDocuments
-	found, err := s.first(ctx, log, query, order, find)
+	found, err := s.firstMatches(ctx, log, query, order, find)
 	if err != nil || !find.Places || len(found) <= s.Skip {
 		return s.page(found), err
 	}
@@ -76,10 +79,10 @@ func Find(ctx context.Context, log Log, s Search) ([]ask.Document, error) {
 	return s.page(found), nil
 }
 
-// first returns the first matches, sorted. For a large limit, it first requests only a fraction from each shard, and
-// repeats the query in full if that was too little. One shard rarely has all the matches, and reading a full page from
-// every shard would multiply the cost by the number of shards.
-func (s *Search) first(ctx context.Context, log Log, query *where.Query, order where.Order, find ask.Find) ([]match, error) {
+// firstMatches returns the first find.Limit matches, sorted. For a large limit, it first requests only a fraction from
+// each shard, and repeats the query in full if that was too little. One shard rarely has all the matches, and reading a
+// full page from every shard would multiply the cost by the number of shards.
+func (s *Search) firstMatches(ctx context.Context, log Log, query *where.Query, order where.Order, find ask.Find) ([]match, error) {
 	most := find.Limit
 	if most > maxFullDocuments {
 		find.Limit = most / pageDivisor
@@ -132,7 +135,8 @@ func (s *Search) loadDocuments(ctx context.Context, log Log, page []ask.Document
 	return found, err
 }
 
-// query parses Where. For a private search it first adds the restriction to Where itself.
+// query parses s.Where. For a private search, it first changes s.Where so that it matches only the user's own
+// conversations ("m"), chat rooms ("tr") and service conversations ("sys").
 func (s *Search) query() (*where.Query, error) {
 	query, err := where.Parse(s.Where)
 	if err != nil || !s.Private || s.User == "" {
@@ -190,7 +194,7 @@ func (s *Search) queryEach(ctx context.Context, log Log, ids []string, find *ask
 	})
 }
 
-// conversationsOf lists a user's conversations. It adds Recent, because that user may be the caller.
+// conversationsOf lists a user's conversations. It adds s.Recent, in case that user is the caller.
 func (s *Search) conversationsOf(ctx context.Context, log Log, user wire.UserID) ([]string, error) {
 	memberships, err := Memberships(ctx, log, s.App, user, 0)
 	if err != nil {
@@ -214,8 +218,9 @@ type match struct {
 	sortKey  where.Place
 }
 
-// merge sorts the shards' results into one list, without expired conversations. A shard that returned a full limit of
-// results may have more: cut is the smallest last sort key among such shards, or nil.
+// merge sorts the shards' results into one list, without expired conversations. A shard that returned as many results
+// as the limit may have more. So the list is complete only up to the smallest sort key at which such a shard stopped.
+// The result cut is that key, or nil if no shard reached the limit.
 func (s *Search) merge(answers []*ask.Answer, order where.Order, limit int) (found []match, cut *where.Place, err error) {
 	for _, a := range answers {
 		if a.Find == nil {
@@ -227,7 +232,7 @@ func (s *Search) merge(answers []*ask.Answer, order where.Order, limit int) (fou
 			if err != nil {
 				return nil, nil, err
 			}
-			sortKey := order.PlaceOf(columns) // keep only the sort key, which is much smaller than the columns
+			sortKey := order.PlaceOf(columns) // keep only the sort key, which is much smaller than the decoded document
 			if i == limit-1 && (cut == nil || order.Compare(sortKey, *cut) < 0) {
 				cut = &sortKey
 			}

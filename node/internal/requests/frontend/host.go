@@ -20,8 +20,8 @@ type Host interface {
 
 	// Self is the node's id, for the origin of commands.
 	Self() wire.NodeID
-	// Place identifies the current run of the node, and changes at each restart. It is stored with the state that
-	// sessions leave in shards.
+	// Place returns an id for the current run of the node, which changes at each restart. When a session stores state
+	// in a shard, such as its presence in a chat room, this id is stored with it.
 	Place() string
 	// Millis is the node's wall time in milliseconds since 1970.
 	Millis() int64
@@ -38,9 +38,9 @@ type Apps interface {
 	// App returns an app, or false if it does not exist. If the app is missing from the node's table, App queries the
 	// meta group first.
 	App(ctx context.Context, id wire.AppID) (cluster.App, bool, error)
-	// Newer returns the current version of an app if its keys differ from those of known, and false otherwise. Call it
-	// when the credential shown matches none of the known keys. It queries the meta group once for each such
-	// credential. See [TryKeys].
+	// Newer checks whether an app's keys have changed since the caller read known. If so, it returns the current app
+	// and true. Call it when a client's credential, the parameter shown, matches none of the known keys. It queries the
+	// meta group once for each such credential. See [TryKeys].
 	Newer(ctx context.Context, known cluster.App, shown string) (cluster.App, bool, error)
 	// Gates returns the interceptors that an app's messages pass before they are stored, or nil if it has none.
 	Gates(id wire.AppID) *gate.Line
@@ -48,11 +48,11 @@ type Apps interface {
 
 // Log changes and reads stored state.
 type Log interface {
-	// Submit sends a command to the leader of its subject's shard. Commands that are submitted one after another for
-	// one subject arrive in that order.
+	// Submit sends a command to the leader of the shard that stores the command's subject, such as a conversation or a
+	// user. Commands that are submitted one after another for one subject arrive in that order.
 	//
-	// done is called once, from any goroutine, and must not block. A refusal is reported in the result. An error is a
-	// *wire.Error, and means that the outcome is unknown, unless its code guarantees that nothing was done.
+	// The callback done is called once, from any goroutine, and must not block. A refusal is reported in the result. An
+	// error is a *wire.Error, and means that the outcome is unknown, unless its code guarantees that nothing was done.
 	Submit(h kernel.Header, c kernel.Command, done func(kernel.Result, error))
 	// Change is the blocking form of Submit.
 	Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error)
@@ -73,8 +73,8 @@ type Log interface {
 	// Follow subscribes to a log, and Unfollow ends the subscription; see [tail.Edge].
 	Follow(r tail.Request) (*tail.Subscription, error)
 	Unfollow(s *tail.Subscription)
-	// Signal sends a transient message to the conversation's subscribers, if the sender may send there. done is called
-	// once and must not block.
+	// Signal sends a transient message to the conversation's subscribers, if the sender may send there. The callback
+	// done is called once and must not block.
 	Signal(s Signal, done func(error))
 }
 
@@ -84,7 +84,7 @@ type Signal struct {
 	Conversation wire.ConversationID
 	From         wire.UserID // empty: the app, which may name any sender in Message
 	Origin       kernel.Origin
-	Message      *state.Message // has no log position, and no id unless it is Imported
+	Message      *state.Message // has no log position; has an id only if its field Imported is set
 }
 
 // Presence tracks which users are online.
@@ -111,10 +111,10 @@ type Session struct {
 	App     wire.AppID
 	User    wire.UserID
 	Name    string // unique in the cluster: 24 hex digits
-	Tag     string // the tag that the session holds; empty: none
+	Tag     string // a label such as "mobile", which only one session of a user can hold at a time; empty: none
 	Device  string // empty: the client named no device
 	Address string // the client's IP address; empty: unknown
-	HasWill bool   // the session has set the user's will
+	HasWill bool   // the session has set the user's will: a message that is sent if their last session is lost
 	InRoom  bool   // the session is in the user's chat room
 
 	// Replaced means that another session of the user has taken this session's tag. So the user was online when this
@@ -128,8 +128,8 @@ type Session struct {
 	// function counts as true.
 	IsThere func(ctx context.Context, device string) bool
 
-	// Doubt is called when the node was disconnected from the user's shard for so long that the session may have been
-	// declared lost, and its tag released. The frontend then checks whether the session still holds the tag, and
-	// retries until it gets a response. Doubt must not block, and may be nil.
+	// Doubt is a callback for when the node has been disconnected from the user's shard for a long time. The shard may
+	// have declared the session lost, and released its tag. The frontend then checks whether the session still holds
+	// the tag, and retries until it gets a response. Doubt must not block, and may be nil.
 	Doubt func()
 }

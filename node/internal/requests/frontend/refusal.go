@@ -5,8 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// RefusalOf converts the code of a host's error back to the refusal that it represents. It returns false for any other
-// code.
+// RefusalOf converts the code of an error from a [Host] back to the state machine's refusal. It returns false if the
+// code does not represent a refusal.
 func RefusalOf(c wire.Code) (kernel.Refusal, bool) {
 	r, ok := map[wire.Code]kernel.Refusal{
 		wire.CodeNotFound: kernel.NotFound, wire.CodeNotMember: kernel.NotMember, wire.CodeForbidden: kernel.Forbidden,

@@ -13,16 +13,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Each log is queried for extra messages, because those with the same timestamp as the start may turn out to sort
-// before it. If the extra messages are too few, the query is repeated with more, until maxExtraForTies is reached.
+// A history query reads some extra messages beyond its limit. Messages with the same timestamp as the query's start may
+// turn out to sort before the start, and are then discarded. If there are too many such ties, the query is repeated
+// with more extra messages, until maxExtraForTies is reached.
 const (
 	extraForTies    = 50
 	maxExtraForTies = 12_800
 )
 
-// ServiceHistory returns the history of a service as a user sees it. That includes its broadcasts, its thread with the
-// user and, if the user is a subscriber, its messages to subscribers. Messages are sorted by time, and within one
-// millisecond by log. A query by the app also names a user. q.Conversation is the service.
+// ServiceHistory returns the history of a service (an official account) as one user sees it. The service is
+// q.Conversation. Even when the app is the caller, it names a user. The history is merged from three logs:
+//
+//   - The service's broadcasts to all users.
+//   - The user's thread, which is their private conversation with the service.
+//   - The service's own log of messages to subscribers, if the user is one.
+//
+// Messages are sorted by time, and within one millisecond by log.
 func ServiceHistory(ctx context.Context, log Log, app wire.AppID, user wire.UserID, q ask.History) (*ask.HistoryPage, error) {
 	for extra := extraForTies; ; extra *= 4 {
 		view := &serviceView{History: q, log: log, app: app, user: user, extra: extra}
@@ -61,13 +67,14 @@ func (m logMessage) compare(other logMessage) int {
 	return cmp.Or(cmp.Compare(m.Timestamp, other.Timestamp), cmp.Compare(m.log, other.log), cmp.Compare(m.Seq, other.Seq))
 }
 
+// gather reads the three logs concurrently into v.messages.
 func (v *serviceView) gather(ctx context.Context) error {
 	var reading sync.WaitGroup
 	errs := make([]error, 3)
-	reading.Go(func() { errs[0] = v.conversation(ctx, v.Conversation) })
-	reading.Go(func() { errs[1] = v.broadcasts(ctx) })
+	reading.Go(func() { errs[0] = v.readConversation(ctx, v.Conversation) })
+	reading.Go(func() { errs[1] = v.readBroadcasts(ctx) })
 	if thread, ok := state.ThreadOf(v.Conversation, v.user); ok && v.user != "" {
-		reading.Go(func() { errs[2] = v.conversation(ctx, thread) })
+		reading.Go(func() { errs[2] = v.readConversation(ctx, thread) })
 	}
 	reading.Wait()
 	return errors.Join(errs...)
@@ -83,9 +90,9 @@ func (v *serviceView) ties() (n int) {
 	return n
 }
 
-// conversation reads the service's own log, or the user's thread. It adds no messages if the user is not a member, or
-// has no thread.
-func (v *serviceView) conversation(ctx context.Context, id wire.ConversationID) error {
+// readConversation reads the service's own log, or the user's thread. It adds no messages if the user is not a member,
+// or has no thread.
+func (v *serviceView) readConversation(ctx context.Context, id wire.ConversationID) error {
 	q := v.History
 	q.Conversation, q.Limit = id, v.queryLimit()
 	q.Start, q.End = v.boundIn(id, q.Start), v.boundIn(id, q.End)
@@ -106,7 +113,7 @@ func (v *serviceView) conversation(ctx context.Context, id wire.ConversationID) 
 	return nil
 }
 
-func (v *serviceView) broadcasts(ctx context.Context) error {
+func (v *serviceView) readBroadcasts(ctx context.Context) error {
 	q := &ask.Broadcasts{
 		Service: v.Conversation, Newer: v.Newer, Type: v.Type, Limit: v.queryLimit(),
 		Start: v.boundIn(state.BroadcastLog, v.Start), End: v.boundIn(state.BroadcastLog, v.End),
@@ -130,8 +137,8 @@ func (v *serviceView) queryLimit() int {
 	return v.Limit + v.extra
 }
 
-// boundIn converts a bound for a query to one log. The bound may name a message of another log. So the query includes
-// the bound's whole millisecond, and page removes the messages beyond the bound.
+// boundIn adapts the start or end of the history query to a single log. The bound may name a message of another log. So
+// the adapted bound includes the whole millisecond, and [serviceView.page] later removes the surplus messages.
 func (v *serviceView) boundIn(id wire.ConversationID, p ask.Place) ask.Place {
 	if p.Message == "" {
 		return p
@@ -183,8 +190,9 @@ func (v *serviceView) beyond(bound ask.Place, side int) func(logMessage) bool {
 	}
 }
 
-// JoinServices merges the states that a user gets at sign-in into one state for each service. It combines the service's
-// own log, its thread with the user, and its broadcasts. The states of other conversations are unchanged.
+// JoinServices takes the conversation states (unread count, newest message and so on) that a user gets at sign-in. For
+// each service, it merges the states of the service's own log, of the user's thread and of the unread broadcasts into
+// one. The states of other conversations are unchanged.
 func JoinServices(states []ask.State, news []ask.Broadcast) []ask.State {
 	var joined []ask.State
 	at := map[wire.ConversationID]int{}

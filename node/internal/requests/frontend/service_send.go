@@ -14,11 +14,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// MaxToUsers is the most users that a service's message can name as its recipients.
+// MaxToUsers is the most recipients that one call of [SendToUsers] can name.
 const MaxToUsers = 20
 
-// SendToService sends a user's message to a service. The message goes to the user's thread with the service, which is
-// created if necessary, and no other user sees it. If the service does not exist, the refusal is NotFound.
+// SendToService sends a user's message to a service (an official account). The message goes to the user's thread, which
+// is their private conversation with the service. The thread is created if necessary. If the service does not exist,
+// the refusal is NotFound.
 func SendToService(ctx context.Context, log Log, h kernel.Header, service wire.ConversationID, send *state.SendMessage) (kernel.Result, error) {
 	return sendInThread(ctx, log, h, thread{app: h.App, service: service, user: h.Actor}, send)
 }

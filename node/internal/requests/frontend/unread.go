@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Unread counts a user's unread messages in the given conversations, or in all of theirs if none is given. Each
-// conversation contributes at most perConversation. A service and the user's thread with it count as one conversation.
+// Unread counts a user's unread messages in the given conversations, or in all of the user's conversations if none is
+// given. Each conversation contributes at most perConversation. A service (an official account) and the user's private
+// conversation with that service count as one conversation.
 func Unread(ctx context.Context, log Log, by Caller, conversations []string, perConversation uint64) (uint64, error) {
 	if len(conversations) == 0 {
 		all, err := Memberships(ctx, log, by.App, by.User, 0)

@@ -10,12 +10,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// AfterHooks calls the after-hooks of objects at the apps' LeanEngines.
+// AfterHooks calls the hooks that run after a stored object is saved or deleted. They are served by each app's
+// LeanEngine, which is the app's own server in LeanCloud's terms.
 type AfterHooks struct {
 	Registry *Registry
 	// Prepare reads the accounts and files that the hook of an event is called with.
 	Prepare func(context.Context, wire.AppID, *document.Event) (*hooks.Call, error)
-	// Replacement, if not nil, gets the events of all apps instead of their engines.
+	// Replacement, if not nil, is called for the events of all apps, and no LeanEngine is.
 	Replacement func(context.Context, wire.AppID, *document.Event) error
 }
 

@@ -14,8 +14,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// QueuesEvents reports whether all nodes can store the events of after-hooks. The first time that
-// they cannot, it logs a warning that names the app and the hook.
+// QueuesEvents reports whether all nodes are new enough to queue the events for after-hooks, which run after a stored
+// object has changed. The first time that they are not, it logs a warning that names the app and the hook.
 func (r *Registry) QueuesEvents(app wire.AppID, h hooks.Hook) bool {
 	if cluster.KnowsObjectEvents(r.opts.Meta.Table()) {
 		return true
@@ -26,23 +26,25 @@ func (r *Registry) QueuesEvents(app wire.AppID, h hooks.Hook) bool {
 	return false
 }
 
-// newClassHooks returns the class hooks for an app's settings, or nil if it has no LeanEngine.
+// newClassHooks returns the caller of an app's class hooks, which run before and after changes to the objects of a
+// class (a table). It returns nil if the app has no LeanEngine, the server that implements those hooks.
 func (r *Registry) newClassHooks(app cluster.App, s *appsettings.Settings) *hooks.Classes {
 	lists := hookListStore{r.opts.Host.Objects, data.Place{App: app.ID, Class: hookListClass, ID: "engine"}, s.REST.Upstream}
 	return hooks.NewClasses(app, *s, hooks.ClassOptions{Host: r.opts.Host, Lists: lists, Dialer: r.opts.Dialer, Logger: r.opts.Logger})
 }
 
-// hookListClass has one object per app: the last known list of its engine's hooks. No route serves it.
+// hookListClass is an internal class with one object per app. The object holds the last known list of the hooks that
+// the app's LeanEngine defines. No HTTP route exposes the class.
 const hookListClass = "_HookList"
 
 // hookListStore implements [hooks.ListStore].
 type hookListStore struct {
 	objects  func() data.Store
 	at       data.Place
-	upstream string
+	upstream string // the URL of the app's LeanEngine
 }
 
-// storedHookList is the column "list" of that object.
+// storedHookList is the JSON value in the column "list" of an app's hookListClass object.
 type storedHookList struct {
 	Upstream string   `json:"upstream"`
 	Names    []string `json:"names"`

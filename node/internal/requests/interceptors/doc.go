@@ -1,10 +1,12 @@
 // Package interceptors builds each app's interceptors from its settings. An interceptor inspects a message or another
-// action before it is stored: the word filter, the LeanEngine hooks and the before-webhook. This package also holds
-// each app's hook engine and class hooks. Package gate runs a chain of interceptors.
+// action before it is stored. There are three: the word filter, the hooks on the app's LeanEngine server, and the
+// before-webhook. They form a chain, which package gate runs. This package also holds each app's clients for its
+// LeanEngine hooks, including the hooks for stored objects.
 //
 // What always holds:
 //
-//   - A lookup reflects the node's current table, or a newer one.
+//   - A lookup of an app's interceptors reflects the node's current cluster table, or a newer one.
 //   - An app's chain is rebuilt only when its settings or keys change.
-//   - While the table is unchanged, a lookup takes no lock and does not allocate. Every send does one.
+//   - As long as the table is unchanged, a lookup takes no lock and does not allocate. That matters because every send
+//     does a lookup.
 package interceptors

@@ -20,7 +20,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Host is the part of the node that interceptors use when they run. Building a chain does not call it.
+// Host is the part of the node that interceptors (hooks and word filters) use when they run. It is not called while
+// interceptors are being built.
 type Host interface {
 	hooks.Host
 	// Go runs a task that the node cancels and waits for when it stops.
@@ -52,7 +53,7 @@ type Registry struct {
 	warnOldNodes sync.Once
 }
 
-// snapshot holds the interceptors for one version of the table. It is immutable.
+// snapshot holds the interceptors for one version of the cluster table, which has the apps' settings. It is immutable.
 type snapshot struct {
 	table *cluster.Table
 	apps  map[wire.AppID]App
@@ -61,11 +62,11 @@ type snapshot struct {
 // App holds the interceptors of one app.
 type App struct {
 	Chain      *gate.Line         // nil if the app has no interceptors
-	Engine     *hooks.Engine      // nil if it has no LeanEngine with messaging hooks
+	Engine     *hooks.Engine      // nil if the app has no LeanEngine (its own server) with messaging hooks
 	Filter     *moderation.Filter // nil if it has no words to replace or refuse
-	ClassHooks *hooks.Classes     // nil if it has no LeanEngine
+	ClassHooks *hooks.Classes     // the hooks for stored objects; nil if the app has no LeanEngine
 
-	source cluster.App // the settings and keys that they were built from
+	source cluster.App // the settings and keys from which these interceptors were built
 }
 
 // NewRegistry returns a registry, which builds interceptors at the first lookup.
@@ -114,7 +115,7 @@ func (r *Registry) rebuild(table *cluster.Table) *snapshot {
 	return next
 }
 
-// build creates an app's interceptors. The new chain takes over from previous, which may be nil.
+// build creates an app's interceptors. The parameter previous is the chain that the new one replaces, or nil.
 func (r *Registry) build(source cluster.App, previous *gate.Line) App {
 	s := appsettings.Parse(source.Settings)
 	app := App{

@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// wordFilters holds the filter of each app that has word lists. When an app changes its lists, it
-// keeps its filter, which loads the new ones.
+// wordFilters holds the filter of each app that has lists of words to replace or refuse. When an app changes its lists,
+// the filter stays the same object, and loads the new lists.
 type wordFilters struct {
 	lists func() moderation.Lists
 	apps  map[wire.AppID]*moderation.Filter
@@ -18,7 +18,7 @@ func (f *wordFilters) update(id wire.AppID, s appsettings.WordSettings) *moderat
 	filter := f.apps[id]
 	if s.Replace == "" && s.Refuse == "" {
 		if filter != nil {
-			filter.Want(s) // messages in flight may still pass through it
+			filter.Want(s) // clear its lists, because messages in flight may still pass through it
 			delete(f.apps, id)
 		}
 		return nil

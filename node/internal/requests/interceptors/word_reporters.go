@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// WordReporters holds, for each app with a list of words to report, the sink that reports messages with
-// those words. It is not safe for concurrent use.
+// WordReporters holds one event sink for each app that has a list of words to report. The sink files a moderation
+// report for each message that contains such a word. WordReporters is not safe for concurrent use.
 type WordReporters struct {
 	Objects func() data.Store
 	Reports func() moderation.Reports

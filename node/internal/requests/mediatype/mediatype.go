@@ -45,7 +45,7 @@ func OfName(name string) string {
 	case ".heic", ".heif":
 		return "image/" + ext[1:]
 	}
-	if kind, _, _ := strings.Cut(mime.TypeByExtension(ext), ";"); kind != "" { // apps compare it without a charset
+	if kind, _, _ := strings.Cut(mime.TypeByExtension(ext), ";"); kind != "" { // drop the charset, because apps compare the bare type
 		return kind
 	}
 	return Binary
@@ -77,7 +77,8 @@ func Harmless(kind string) (served string, shown bool) {
 	}
 }
 
-// isDocument reports whether a type other than XML is for a program outside the browser.
+// isDocument reports whether files of a type are opened by a program outside the browser. The caller must have excluded
+// XML types.
 func isDocument(plain string) bool {
 	family, _, _ := strings.Cut(plain, "/")
 	return slices.Contains([]string{"image", "audio", "video", "font", "model"}, family) || strings.HasPrefix(plain, "application/vnd.") ||

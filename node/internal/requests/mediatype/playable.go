@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// playable lists the subtypes that phones or browsers show or play, without an "x-". Their
-// families also hold drawings, layered documents and playlists, which only special programs open.
-// Android's pickers report "*".
+// playable lists, for each top-level media type, the subtypes that phones or browsers can show or play. The prefix "x-"
+// is omitted. The top-level type alone is not enough, because it also covers drawings, layered documents and playlists,
+// which only special programs open. The subtype "*" is listed because Android's file pickers report it.
 var playable = map[string][]string{ //nolint:gochecknoglobals // a table that never changes
 	"image": {
 		"*", "apng", "avif", "bmp", "gif", "heic", "heic-sequence", "heif", "heif-sequence", "icon", "jpeg", "jpg", "jxl",

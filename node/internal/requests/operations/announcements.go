@@ -25,10 +25,11 @@ import (
 
 const (
 	maxAnnouncedUsers = 500
-	// announceConcurrency is how many groups of frontend.MaxToUsers users are sent to at once.
+	// announceConcurrency is how many batches of recipients are processed at once.
 	announceConcurrency = 5
 
-	// An announcement to everyone expires after announcementLife, unless the request says otherwise.
+	// An announcement is a message from an official account to all users, or to chosen ones. One to all users expires
+	// after announcementLife, unless the request says otherwise.
 	announcementLife    = 31 * 24 * time.Hour
 	maxAnnouncementLife = 366 * 24 * time.Hour
 )
@@ -39,6 +40,7 @@ func announcedSend(req *pb.Request) *pb.Request {
 	return &pb.Request{N: req.GetN(), AgeMillis: req.GetAgeMillis(), Op: &pb.Request_SendMessage{SendMessage: req.GetAnnounce().GetMessage()}}
 }
 
+// prepareAnnounce validates an announce request, and normalizes its message as send_message does.
 func prepareAnnounce(c *call) {
 	r := c.req.GetAnnounce()
 	m := r.GetMessage()
@@ -64,6 +66,7 @@ func prepareAnnounce(c *call) {
 	}
 }
 
+// describeAnnounce presents an announcement to the app's interceptors as a send. Kind 0 makes the request skip them.
 func describeAnnounce(act *gate.Act, req *pb.Request) {
 	if req.GetAnnounce().GetMessage() == nil {
 		act.Kind = 0
@@ -97,7 +100,7 @@ func announce(ctx context.Context, c *call) (*pb.Response, error) {
 		return nil, err
 	}
 	send.More = cmp.Or(send.More, &state.SendMore{})
-	send.More.Face = faceOf(account)
+	send.More.Face = senderProfileOf(account)
 	var out *pb.Announced
 	if r.GetEveryone() {
 		out, err = announceToAll(ctx, c, h, send)
@@ -176,7 +179,8 @@ func announceToUsers(ctx context.Context, c *call, h kernel.Header, send *state.
 	return out, nil
 }
 
-// withoutErased leaves out erased users, because the next user with the same id would read what was sent to it.
+// withoutErased separates erased users from the others. They must get no message, because a new user who is given the
+// same id could read it.
 func withoutErased(ctx context.Context, c *call, users []wire.UserID) (left []wire.UserID, erased []*pb.Skipped, _ error) {
 	var mu sync.Mutex
 	isErased := map[wire.UserID]bool{}
@@ -200,8 +204,8 @@ func withoutErased(ctx context.Context, c *call, users []wire.UserID) (left []wi
 	return left, erased, err
 }
 
-// getReach queries the conversation that holds the message: the broadcast log, the account, or each user's chat with
-// the account.
+// getReach returns how many users have received and read an announcement. It queries the conversation that holds the
+// message: the broadcast log, the account, or each user's chat with the account.
 func getReach(ctx context.Context, c *call) (*pb.Response, error) {
 	r := c.req.GetGetReach()
 	account, id := c.Conversation(r.GetAccount()), c.Message(r.GetId())
@@ -223,15 +227,16 @@ func getReach(ctx context.Context, c *call) (*pb.Response, error) {
 	return &pb.Response{Result: &pb.Response_Reach{Reach: reach}}, err
 }
 
+// reachAmong adds up the receipts of an announcement to chosen users, from each user's chat with the account.
 func reachAmong(ctx context.Context, c *call, account wire.ConversationID, id wire.MessageID, users []wire.UserID) (*pb.Reach, error) {
-	each, errs := make([]*pb.Reach, len(users)), make([]error, len(users))
+	perUser, errs := make([]*pb.Reach, len(users)), make([]error, len(users))
 	var queries errgroup.Group
 	queries.SetLimit(unreadConcurrency)
 	for i, user := range users {
 		queries.Go(func() error {
 			in, err := accountChat(account, user)
 			if err == nil {
-				each[i], err = queryReach(ctx, c, in, id)
+				perUser[i], err = queryReach(ctx, c, in, id)
 			}
 			if code := wire.CodeOf(err); code == wire.CodeNotFound || code == wire.CodeGone {
 				errs[i], err = err, nil
@@ -243,7 +248,7 @@ func reachAmong(ctx context.Context, c *call, account wire.ConversationID, id wi
 		return nil, err
 	}
 	out := &pb.Reach{}
-	for i, one := range each {
+	for i, one := range perUser {
 		if errs[i] != nil {
 			out.Skipped = append(out.Skipped, &pb.Skipped{Subject: string(users[i]), Error: refusalError(c.Op, kernel.NotFound, "the user does not have this message")})
 		}
@@ -264,7 +269,7 @@ func queryReach(ctx context.Context, c *call, in wire.ConversationID, id wire.Me
 func reachIn(c *call) query {
 	q := c.req.GetGetReach()
 	id := c.Message(q.GetId())
-	return c.about(q.GetAccount(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetAccount(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		reach, err := st.Chats.Reach(r, id)
 		return &pb.Response{Result: &pb.Response_Reach{Reach: &pb.Reach{Received: reach.Received, Read: reach.Read}}}, err
 	})

@@ -10,14 +10,15 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// targetFields lists the fields of requests that the audit log records, with their names there.
+// targetFields lists the request fields that the audit log records, each with the name under which it is recorded.
 //
 //nolint:gochecknoglobals // a lookup table
 var targetFields = []struct {
 	field protoreflect.Name
 	name  string
 }{
-	// These decide what a request does. They come first, so that a long list does not push them out.
+	// These fields decide what a request does. They come first, because an audit record has a size limit, and a long
+	// list of ids must not displace them.
 	{"lift", "lift"},
 	{"unmute", "unmute"},
 	{"unblock", "unblock"},
@@ -31,18 +32,19 @@ var targetFields = []struct {
 	{"user", "user"},
 	{"users", "user"},
 	{"log", ""},
-	{"positions", ""}, // nested messages that have these fields
+	{"positions", ""}, // "log" and "positions" are nested messages, which are searched for the fields above
 }
 
-// Describe returns what the audit log records of a known request, except for its origin.
+// Describe returns the audit log's record of a request, without the remote address. The request must be one that this
+// node supports.
 func Describe(actor audit.Actor, caller *protocol.Caller, req *pb.Request) audit.Request {
 	op := Of(req)
 	q := audit.Request{Actor: actor, App: caller.App, Effect: op.Effect, Action: op.Name, Repeated: op.Rate == Sends || op.Rate == Housekeeping}
 	if q.Effect == audit.Reads || actor.Kind != audit.Operator && (req.GetSendMessage() != nil || req.GetAppendMessage() != nil) {
-		return q // a back end's sends share one entry, so that they do not wait
+		return q // without a target, a back end's sends share one audit entry, and need not each wait for a write
 	}
 	if actor.Kind != audit.Operator && req.GetVote() != nil {
-		return q // the voter and the time, beside the poll's counts, would reveal an anonymous vote
+		return q // omit the target: with the poll's counts, the voter and the time would reveal an anonymous vote
 	}
 	m := req.ProtoReflect()
 	q.Target = withFields(q.Target.With("as", string(caller.User)), m.Get(m.Descriptor().Fields().ByName(protoreflect.Name(op.Name))).Message())

@@ -17,21 +17,22 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// call is one request on its way through a handler. Handlers validate fields with the embedded
-// Checker. Command and Query functions must not use the Dispatcher, which is nil on the shard's
-// side and in package native.
+// call is one request on its way through a handler. Handlers validate fields with the embedded Checker.
+//
+// The functions [Operation.Command] and [Operation.Query] must not use the embedded Dispatcher. It is nil when they run
+// on the shard's node, or are called from package native.
 type call struct {
 	protocol.Checker
 	*Dispatcher
 
-	op     *Operation
-	caller protocol.Caller
-	req    *pb.Request
-	to     Responder
-	limits frontend.AppLimits // nil: the app has none
-	permit *admission.Permit  // released with the response; may be nil
-	merged bool               // the request is a read mark that joins a batch, and has no permit
-	stream *gate.Stream       // set for a streaming send that has passed the interceptors
+	op      *Operation
+	caller  protocol.Caller
+	req     *pb.Request
+	to      Responder
+	limits  frontend.AppLimits // nil: the app has none
+	permit  *admission.Permit  // from the node's admission control; released with the response; may be nil
+	batched bool               // the request moves a read cursor as part of a batch, and has no permit
+	stream  *gate.Stream       // set for a streaming send that has passed the interceptors
 
 	shardTable *cluster.Table // replaces Dispatcher.Table on the shard's side; may be nil
 }
@@ -40,7 +41,7 @@ func (op *Operation) newCall(caller protocol.Caller, req *pb.Request) *call {
 	return &call{Checker: protocol.Checker{Op: op.Label}, op: op, caller: caller, req: req}
 }
 
-// session returns the session of a request whose row is SessionOnly.
+// session returns the caller's session. It may be called only for an operation that is [Operation.SessionOnly].
 func (c *call) session() *session.Session { return c.to.(*session.Session) }
 
 // userOrCaller returns the user whom a request names, or the caller if it names nobody.
@@ -85,13 +86,13 @@ func (c *call) spawn(task func(context.Context)) {
 	c.Shards.Go(func(ctx context.Context) { task(c.failFast(ctx)) })
 }
 
-func done() *pb.Response { return &pb.Response{Result: &pb.Response_Done{Done: &pb.Done{}}} }
+func doneResponse() *pb.Response { return &pb.Response{Result: &pb.Response_Done{Done: &pb.Done{}}} }
 
-// steps is a handler that waits for shards.
-type steps func(context.Context, *call) (*pb.Response, error)
+// blockingHandler is a handler that may block while it waits for shards.
+type blockingHandler func(context.Context, *call) (*pb.Response, error)
 
 // inSteps runs a handler in a goroutine of its own, within the request timeout.
-func inSteps(handler steps) func(*call) {
+func inSteps(handler blockingHandler) func(*call) {
 	return func(c *call) {
 		c.spawn(func(ctx context.Context) {
 			ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)

@@ -18,9 +18,11 @@ import (
 )
 
 const (
+	// defaultCallSeconds is how long an audio or video call rings by default. Note that the type call, which the
+	// handlers here take, is a request in progress and not such a call.
 	defaultCallSeconds = 60
-	// callContentType marks an invitation for hooks, which see it as a message. So an app's rules about
-	// who may write to whom also hold for calls.
+	// callContentType marks a call invitation for the app's hooks, which see the invitation as a message. So an app's
+	// rules about who may write to whom also hold for calls.
 	callContentType = "application/vnd.quorate.call"
 )
 
@@ -37,7 +39,7 @@ func startCall(c *call) kernel.Command {
 }
 
 // handleStartCall adds the data that the conversation's shard lacks: the caller's name, and the invitees who have
-// blocked the caller.
+// blocked the caller. The command can carry that data only from format level 18 on.
 func handleStartCall(c *call) {
 	if !cluster.KnowsNotifications(c.Table()) {
 		c.runCommand()
@@ -114,7 +116,7 @@ func cancelCall(c *call) kernel.Command {
 
 func getCall(c *call) query {
 	ref := callRef(c, c.req.GetGetCall())
-	return c.about(string(ref.Conversation), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(string(ref.Conversation), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		found, err := st.Calls.Get(r, ref.ID)
 		return &pb.Response{Result: &pb.Response_Call{Call: protocol.Call(found)}}, err
 	})
@@ -132,7 +134,7 @@ func handleListCalls(c *call) {
 }
 
 func listCalls(c *call) query {
-	return c.about(c.req.GetListCalls().GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(c.req.GetListCalls().GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		calls, err := st.Calls.Ringing(r, false)
 		return protocol.CallList(calls), err
 	})

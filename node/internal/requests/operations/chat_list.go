@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// listChats reads a page. The session's live chat list, if it has one, keeps that page current too.
+// listChats reads a page of the caller's chat list. If the session has subscribed with watch_chats, it also gets
+// updates for the chats on that page from then on.
 func listChats(ctx context.Context, c *call) (*pb.Response, error) {
 	resp, err := c.Shards.Chat(c.caller).Run(ctx, chat.Client.ListChats, c.req)
 	if s, ok := c.to.(*session.Session); ok && err == nil {
@@ -29,11 +30,14 @@ func setChats(c *call) kernel.Command {
 	}
 }
 
+// setQuiet mutes or unmutes the caller's notifications for a conversation.
 func setQuiet(c *call) kernel.Command {
 	r := c.req.GetSetQuiet()
 	return &state.Quiet{Conversation: c.Conversation(r.GetConversation()), Users: []wire.UserID{c.caller.User}, Off: !r.GetQuiet()}
 }
 
+// changeLabel changes a label, which is a chat folder or a list of friends. The request's field "shelf" says which of
+// the two it is.
 func changeLabel(c *call) kernel.Command {
 	r := c.req.GetChangeLabel()
 	if c.Enum("shelf", r.GetShelf()) == 0 {
@@ -46,25 +50,28 @@ func changeLabel(c *call) kernel.Command {
 	}
 }
 
-// markAllReadFields is the FieldLevel of mark_all_read. An older node would mark the chats instead.
-func markAllReadFields(req *pb.Request) uint32 {
+// markAllReadLevel returns the format level that a mark_all_read request needs. The request dates from level 8, and
+// level 18 added threads and topics. An older node would ignore those fields, and mark the chats instead.
+func markAllReadLevel(req *pb.Request) uint32 {
 	if r := req.GetMarkAllRead(); r.GetThreads() || r.GetTopics() {
 		return 18
 	}
 	return 8
 }
 
-// notifyFields is the FieldLevel of set_notify.
-func notifyFields(req *pb.Request) uint32 {
+// notifyLevel returns the format level that a set_notify request needs. The request dates from level 8. Level 22 added
+// notifications for mentions only, and settings that expire.
+func notifyLevel(req *pb.Request) uint32 {
 	if r := req.GetSetNotify(); r.GetNotify() == pb.Notify_NOTIFY_MENTIONS || r.GetUntilMillis() != 0 {
 		return 22
 	}
 	return 8
 }
 
-// archiveFields is the FieldLevel of list_chats and watch_chats. Excluding archived chats needs no higher level: below
-// level 22 no chat is archived, so a node that ignores the filter is still correct.
-func archiveFields(req *pb.Request) uint32 {
+// archiveLevel returns the format level that a list_chats or watch_chats request needs. Both date from level 8, and
+// level 22 added the listing of archived chats. Excluding archived chats needs no higher level: below level 22 no chat
+// is archived, so a node that ignores the filter is still correct.
+func archiveLevel(req *pb.Request) uint32 {
 	if only := pb.ArchiveFilter_ARCHIVE_FILTER_ONLY; req.GetListChats().GetArchive() == only || req.GetWatchChats().GetArchive() == only {
 		return 22
 	}

@@ -1,10 +1,11 @@
 package operations
 
-// Order says how a client keeps a request in order with others, and whether it gives it an
-// idempotency key. The client libraries are generated from it.
+// Order says how a client orders a request relative to others, and whether the request gets an idempotency key. The
+// client libraries are generated from these values. A client derives the key from a number, which it takes from a
+// counter for the conversation or for the user.
 //
-// A value other than the constants below names a queue. Its requests have no idempotency key, and the last one wins. A
-// client sends the requests of one queue one at a time.
+// Any value other than the constants below is the name of a queue in the client. A client sends the requests of one
+// queue one at a time. They have no idempotency key, and the last one wins.
 type Order string
 
 // The orders that are not queues.
@@ -14,7 +15,7 @@ const (
 	Unordered      Order = "free"         // it is safe to repeat, and has no number
 )
 
-// ClientOrder returns the row's Order, or its default.
+// ClientOrder returns op.Order, or the default if that is empty.
 func (op *Operation) ClientOrder() Order {
 	switch {
 	case op.Order != "":

@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// runCommand proposes the row's command. No goroutine waits for the result.
+// runCommand converts the request to a command with [Operation.Command], and proposes it. No goroutine waits for the
+// result: a callback sends the response.
 func (c *call) runCommand() {
 	change, err := c.encodeCommand(c.applySettings)
 	if err != nil {
@@ -24,7 +25,7 @@ func (c *call) applySettings(command kernel.Command) {
 	shardclient.ApplySettings(c.Table(), c.caller.App, command)
 }
 
-// encodeCommand converts the request, lets adjust complete the command, and encodes it.
+// encodeCommand converts the request to a command, passes it to the function adjust to be completed, and encodes it.
 func (c *call) encodeCommand(adjust func(kernel.Command)) (protocol.Change, error) {
 	return c.encode(c.op.Command(c), adjust)
 }
@@ -48,6 +49,8 @@ func (c *call) encode(command kernel.Command, adjust func(kernel.Command)) (prot
 
 func (c *call) submit(change protocol.Change) { c.submitThen(change, c.finish) }
 
+// submitThen proposes a command, and passes its result to the callback finish. A server API call fails at once if this
+// node is isolated from the shard.
 func (c *call) submitThen(change protocol.Change, finish func(kernel.Result, error)) {
 	if lost := failfast.Shard(c.failFast(c.Context), change.Slot); lost != nil {
 		finish(kernel.Result{}, lost)
@@ -68,7 +71,8 @@ func (c *call) finish(result kernel.Result, err error) {
 	c.to.Answer(c.op.ResponseTo(c.Op, c.req, result))
 }
 
-// ResponseTo converts the result of a request's command, or its refusal. Label names the request in errors.
+// ResponseTo converts the result of a request's command, which may be a refusal, into a response. The parameter label
+// names the request in errors.
 func (op *Operation) ResponseTo(label string, req *pb.Request, r kernel.Result) (resp *pb.Response) {
 	switch {
 	case r.Refusal != kernel.None:

@@ -31,7 +31,8 @@ func handleCreateConversation(c *call) {
 	runScreened(c)
 }
 
-// createWithDefaults creates a group whose preset the app has changed.
+// createWithDefaults creates a group from a preset (a predefined policy) that the app has customized. Format level 22
+// added such defaults to the command.
 func createWithDefaults(c *call, defaults *state.PolicyChange, settings map[string]string) {
 	if !cluster.Knows(c.Table(), 22) { // without the defaults, the group could be more open than the app wants
 		c.fail(wire.Errorf(wire.CodeUnavailable, c.Op, "the app has defaults for this preset: %v", cluster.ErrOldNodes))
@@ -45,8 +46,8 @@ func createWithDefaults(c *call, defaults *state.PolicyChange, settings map[stri
 	c.submitScreened(command)
 }
 
-// applyDefaults fills in the app's join policy and recall window where the client gave none.
-// They travel in the command, because apply reads no settings.
+// applyDefaults fills in the app's join policy, and its time limit for recalling messages, if the client gave none.
+// These values must be part of the command, because the state machine cannot read settings.
 func applyDefaults(r *pb.CreateConversation, settings map[string]string) {
 	if r.GetPreset() != 0 && (r.Policy == nil || r.Policy.RecallSeconds == nil) {
 		if window := appsettings.ParseChatSettings(settings).RecallMillis; window != nil {
@@ -142,6 +143,7 @@ func createdConversation(req *pb.Request, r kernel.Result) *pb.Response {
 	}}}
 }
 
+// describeCreate describes a create_conversation request for the app's interceptors (hooks and word filters).
 func describeCreate(act *gate.Act, req *pb.Request) {
 	r := req.GetCreateConversation()
 	users := slices.Concat(r.GetMembers(), r.GetManagers())
@@ -151,6 +153,7 @@ func describeCreate(act *gate.Act, req *pb.Request) {
 	act.Conversation, act.Users, act.Attributes = wire.ConversationID(r.GetId()), convertIDs[wire.UserID](users), attributes(r.GetName(), r.GetProperties(), nil)
 }
 
+// describeOpenPair describes the opening of a direct chat for the app's interceptors.
 func describeOpenPair(act *gate.Act, req *pb.Request) {
 	other := wire.UserID(req.GetOpenPair().GetUser())
 	act.Conversation, act.Users, act.Attributes = state.PairOf(act.By, other), []wire.UserID{other}, attributes("", nil, nil)

@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// createUnique finds or creates the conversation of exactly these members.
+// createUnique finds or creates a unique conversation, which is identified by its exact set of members.
 func createUnique(ctx context.Context, c *call) (*pb.Response, error) {
 	requested := c.req.GetCreateConversation()
 	resolve := ResolveUnique(&c.Checker, c.caller.User, requested)
@@ -33,8 +33,9 @@ func createUnique(ctx context.Context, c *call) (*pb.Response, error) {
 		func(id wire.ConversationID) (kernel.Result, error) {
 			create := proto.CloneOf(requested)
 			create.Id = string(id)
-			// Omit the request number: the client took it from its user's counter, not from this conversation's. A
-			// retry is harmless, because it finds the same conversation.
+			// Omit the request number, which serves as the idempotency key. The client took it from the counter for its
+			// user, so it is not valid in this conversation. A retry is harmless anyway, because it finds the same
+			// conversation.
 			attempt := c.op.newCall(c.caller, &pb.Request{Op: &pb.Request_CreateConversation{CreateConversation: create}})
 			change, err := attempt.encodeCommand(c.applySettings)
 			if err != nil {
@@ -48,8 +49,8 @@ func createUnique(ctx context.Context, c *call) (*pb.Response, error) {
 	return c.op.ResponseTo(c.Op, c.req, result), nil
 }
 
-// ResolveUnique returns the command that looks up the conversations of a set of members. A user
-// who creates one is among the members; the app is not.
+// ResolveUnique returns the command that looks up the unique conversation of a set of members. If the creator is a user
+// and not the app, they are added to the set.
 func ResolveUnique(k *protocol.Checker, creator wire.UserID, r *pb.CreateConversation) *state.ResolveUnique {
 	if r.GetId() != "" {
 		k.Fail(wire.CodeInvalid, "a unique conversation is found by its members: give it no id")

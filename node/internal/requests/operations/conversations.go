@@ -23,6 +23,7 @@ func updateConversation(c *call) kernel.Command {
 	}
 }
 
+// describeUpdate describes an update_conversation request for the app's interceptors (hooks and word filters).
 func describeUpdate(act *gate.Act, req *pb.Request) {
 	r := req.GetUpdateConversation()
 	act.Conversation, act.Attributes = wire.ConversationID(r.GetConversation()), attributes(r.GetName(), r.GetSet(), r.GetUnset())
@@ -32,11 +33,11 @@ func describeUpdate(act *gate.Act, req *pb.Request) {
 // LeanCloud's hooks expect. A removed property is null.
 func attributes(name string, set map[string][]byte, unset []string) []byte {
 	all := map[string]json.RawMessage{}
-	for _, column := range unset {
-		all[column] = json.RawMessage("null")
+	for _, property := range unset {
+		all[property] = json.RawMessage("null")
 	}
-	for column, value := range set {
-		all[column] = value
+	for property, value := range set {
+		all[property] = value
 	}
 	if name != "" {
 		all["name"], _ = json.Marshal(name) // a string always encodes
@@ -59,15 +60,15 @@ func blockConversation(c *call) kernel.Command {
 
 func getConversation(c *call) query {
 	q := c.req.GetGetConversation()
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		out, err := readConversation(c, st, r, min(int(q.GetMembers()), wire.MaxPageEntries))
 		return &pb.Response{Result: &pb.Response_Conversation{Conversation: out}}, err
 	})
 }
 
-// readConversation returns a conversation with its first members. Non-members see one only if it
-// is findable, and then without its members or activity.
-func readConversation(from *call, st *state.State, r state.Reader, members int) (*pb.Conversation, error) {
+// readConversation returns a conversation with the first memberLimit of its members. A non-member sees a conversation
+// only if its policy makes it findable or lists it in the directory, and then without its members or activity.
+func readConversation(from *call, st *state.State, r state.Reader, memberLimit int) (*pb.Conversation, error) {
 	_, denied := st.CanRead(r.App, r.Conversation, r.User)
 	if refused, ok := errors.AsType[*kernel.RefusedError](denied); denied != nil && (!ok || refused.Refusal != kernel.NotMember) {
 		return nil, denied
@@ -83,8 +84,8 @@ func readConversation(from *call, st *state.State, r state.Reader, members int) 
 		return preview(from.withJoinSetting(&c)), nil
 	}
 	out := conversation(from.withJoinSetting(&c))
-	if members > 0 {
-		page, err := st.Members(r.App, r.Conversation, "", members)
+	if memberLimit > 0 {
+		page, err := st.Members(r.App, r.Conversation, "", memberLimit)
 		if err != nil {
 			return nil, err
 		}
@@ -95,7 +96,8 @@ func readConversation(from *call, st *state.State, r state.Reader, members int) 
 	return out, nil
 }
 
-// withJoinSetting gives an imported conversation the join rule that nodes enforce.
+// withJoinSetting adjusts the join policy that is shown for an imported conversation. The app setting conversation.join
+// can close such a conversation without changing its stored policy.
 func (c *call) withJoinSetting(conv *state.Conversation) *state.Conversation {
 	if c.shardTable != nil && importedchats.FollowsSetting(&conv.Info) && importedchats.ClosedIn(c.shardTable, c.caller.App) {
 		conv.Policy.Join = state.WhoApp

@@ -27,14 +27,15 @@ type Responder interface {
 	Answer(r *pb.Response)
 	AnswerFrame(frame []byte)
 	Fail(id uint64, err error)
-	// BeginPage and EndPage bound the pages of results that wait for one client.
+	// BeginPage and EndPage enclose each query. They limit how many pages of results are held for one client at a time.
 	BeginPage(ctx context.Context) bool
 	EndPage()
 }
 
 // Sessions is what handlers need from the owner of this node's sessions.
 type Sessions interface {
-	// Incarnation identifies this run of the node. It is stored with the state that sessions leave in shards.
+	// Incarnation returns an id for this run of the node. When a session stores state in a shard, such as its presence
+	// in a chat room, this id is stored with it.
 	Incarnation() string
 	// Watches returns the sessions' live chat lists and presence subscriptions.
 	Watches() *chat.Watches
@@ -51,7 +52,7 @@ type Dispatcher struct {
 	Self     wire.NodeID
 	Table    func() *cluster.Table
 	Shards   *shardclient.Client
-	Tails    *tail.Edge
+	Tails    *tail.Edge // manages subscriptions to logs
 	Cursors  *cursors.Batcher
 	Sessions Sessions
 	Limits   frontend.LimitHost
@@ -65,10 +66,11 @@ type Dispatcher struct {
 	Export func(ctx context.Context, app wire.AppID, user wire.UserID, after string) (*pb.UserExport, error)
 	// Admission delays and refuses requests while the node is overloaded.
 	Admission *admission.Controller
-	// MaySpeakLocally checks this node's replica. Only a planted bug calls it; normally apply decides.
+	// MaySpeakLocally checks in this node's replica whether a user may send to a conversation. It is called only by a
+	// bug that tests plant on purpose (see package mutant). Normally the state machine decides.
 	MaySpeakLocally func(wire.AppID, wire.ConversationID, wire.UserID) bool
 
-	readingFiles tasks.Order[lane] // requests that wait for the files of a message
+	readingFiles tasks.Order[lane] // keeps requests in order while one of them waits for the metadata of its files
 }
 
 // Do implements [session.Backend].
@@ -91,9 +93,11 @@ func (d *Dispatcher) Do(s *session.Session, req *pb.Request) {
 	d.Dispatch(s, caller, req)
 }
 
-// Dispatch checks a request against its row of the table, passes it through the app's
-// interceptors, and starts its handler. The response goes to the responder. It blocks only to
-// slow down a user for a rate limit or an overload, and to look up the blocks of users who are to be added.
+// Dispatch checks a request against the rules of its [Operation], passes it through the app's interceptors, and starts
+// its handler. The response goes to the responder.
+//
+// Dispatch blocks in only two cases. It may slow down a user because of a rate limit or an overload. And for a request
+// that adds users to a conversation, it looks up whether they have blocked the caller.
 func (d *Dispatcher) Dispatch(to Responder, caller protocol.Caller, req *pb.Request) {
 	op := Of(req)
 	if op == nil {
@@ -120,7 +124,7 @@ func (c *call) interceptAndRun() {
 	c.run()
 }
 
-// admit applies the rules of the row that need no shard.
+// admit applies those rules of the request's [Operation] that can be checked without a shard.
 func (c *call) admit() error {
 	if _, ok := c.to.(*session.Session); c.op.SessionOnly && !ok {
 		return wire.Errorf(wire.CodeInvalid, c.Op, "this request needs a session")

@@ -9,8 +9,8 @@
 //
 //   - The actor of a command and the reader of a query are the caller.
 //   - Sizes and ids are checked before anything is sent to a shard.
-//   - Membership, roles, bans, mutes and blocks are checked by the shard, in
-//     apply or in the query. Only there are they ordered with the request.
+//   - Membership, roles, bans, mutes and blocks are checked by the shard, when it applies the command or answers the
+//     query. Only there is the check atomic with the request.
 //   - No command is proposed before every node can decode it.
 //   - Each request gets exactly one response.
 package operations

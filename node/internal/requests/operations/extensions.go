@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
+// setExtensions changes a message's extensions, which are key-value pairs that users attach to it.
 func setExtensions(c *call) kernel.Command {
 	r := c.req.GetSetExtensions()
 	command := &state.Extend{Conversation: c.Conversation(r.GetConversation()), ID: c.Message(r.GetId()), Clear: r.GetClear()}
@@ -24,7 +25,7 @@ func changedExtensions(_ *pb.Request, r kernel.Result) *pb.Response {
 func getExtensions(c *call) query {
 	q := c.req.GetGetExtensions()
 	id := c.Message(q.GetId())
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		seq, all, err := st.Asides.Extensions(r, id)
 		return &pb.Response{Result: &pb.Response_Extensions{Extensions: protocol.Extensions(id, seq, all)}}, err
 	})

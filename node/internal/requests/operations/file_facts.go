@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// A message's element describes its file, and readers trust that description. So a message with files waits for one
-// read of their metadata, and is corrected before interceptors see it.
+// A message's body states the metadata of its attached files, such as their sizes, and recipients trust it. So the node
+// reads the stored metadata of those files, and corrects the body before the app's interceptors see the message.
 
 // lane identifies the requests of one user in one conversation, which must stay in order.
 type lane struct {
@@ -37,8 +37,9 @@ func contentOf(req *pb.Request) (body *[]byte, contentType string) {
 	}
 }
 
-// awaitFiles handles a request asynchronously if it names files, or must not overtake a request that does. It reports
-// whether it has taken over the request.
+// awaitFiles takes over a request whose message names files, and continues it in a goroutine once the metadata is read.
+// It also takes over later requests in the same lane, so that they do not overtake the first. It reports whether it has
+// taken over the request.
 func (c *call) awaitFiles() bool {
 	var ids []string
 	body, contentType := contentOf(c.req)
@@ -71,8 +72,8 @@ func (c *call) awaitFiles() bool {
 	return true
 }
 
-// correctFiles corrects the file metadata in a body. It reads the files as the app; apply checks that they belong to
-// the sender.
+// correctFiles corrects the file metadata in a body. It reads the files with the app's rights. The state machine later
+// checks that they belong to the sender.
 func (c *call) correctFiles(ctx context.Context, conversation string, body []byte, ids []string) (_ []byte, err error) {
 	invalid := func(id string) bool { return wire.ValidID(id) != nil }
 	if len(ids) > state.MaxFilesPerMessage || invalid(conversation) || slices.ContainsFunc(ids, invalid) {
@@ -98,8 +99,9 @@ func (c *call) correctFiles(ctx context.Context, conversation string, body []byt
 	return facts.Correct(body), nil
 }
 
-// countMerged returns the position of a merged file's last copy, or 0 if there is no such file.
-// If the stated count is right, it reads only that copy.
+// countMerged returns the number of messages in a merged file, which is a bundle of forwarded messages. That number is
+// the position of the last message, or 0 if there is no such file. If the count that the sender stated is right,
+// countMerged reads only that one message.
 func (c *call) countMerged(ctx context.Context, conversation string, stated *pb.Merged) (last uint32, _ error) {
 	get := &pb.GetMerged{Conversation: conversation, FileId: stated.GetFileId(), FromSeq: uint64(stated.GetCount()), Limit: state.MaxMerged}
 	for get.GetFromSeq() != 0 {

@@ -20,7 +20,7 @@ const maxFileName, maxFileType = 255, 255
 
 func beginUpload(ctx context.Context, c *call) (*pb.Response, error) {
 	r := c.req.GetBeginUpload()
-	uploader, header := c.fileReader(r.GetConversation()), fileHeader(c, r)
+	uploader, header := c.callerIn(r.GetConversation()), fileHeader(c, r)
 	key := cmp.Or(c.OptionalID("key", r.GetKey()), c.caller.Key, rand.Text())
 	if c.Err != nil {
 		return nil, c.Err
@@ -43,7 +43,7 @@ func fileHeader(c *call, r *pb.BeginUpload) state.FileHeader {
 
 func finishUpload(ctx context.Context, c *call) (*pb.Response, error) {
 	r := c.req.GetFinishUpload()
-	uploader, id := c.fileReader(r.GetConversation()), c.ID("file id", r.GetFileId())
+	uploader, id := c.callerIn(r.GetConversation()), c.ID("file id", r.GetFileId())
 	if c.Err != nil {
 		return nil, c.Err
 	}
@@ -53,7 +53,7 @@ func finishUpload(ctx context.Context, c *call) (*pb.Response, error) {
 
 func getFileLinks(ctx context.Context, c *call) (*pb.Response, error) {
 	r := c.req.GetGetFileLinks()
-	reader, ids := c.fileReader(r.GetConversation()), protocol.IDs[string](&c.Checker, "file id", r.GetFileIds(), 1)
+	reader, ids := c.callerIn(r.GetConversation()), protocol.IDs[string](&c.Checker, "file id", r.GetFileIds(), 1)
 	if c.Err != nil {
 		return nil, c.Err
 	}
@@ -61,18 +61,20 @@ func getFileLinks(ctx context.Context, c *call) (*pb.Response, error) {
 	return &pb.Response{Result: &pb.Response_FileLinks{FileLinks: links}}, err
 }
 
-func (c *call) fileReader(conversation string) state.Reader {
+// callerIn checks a conversation id, and returns the caller's identity within that conversation.
+func (c *call) callerIn(conversation string) state.Reader {
 	return state.Reader{App: c.caller.App, Conversation: c.Conversation(conversation), User: c.caller.User}
 }
 
-// filesIn returns the uploads that a message's body names.
+// filesIn checks and returns the ids of the uploaded files that a message's body names.
 func filesIn(c *call, contentType string, body []byte) []string {
-	ids := protocol.FileIDs(state.ShownType(contentType), body) // interceptors leave the content type in its stored form
+	ids := protocol.FileIDs(state.ShownType(contentType), body) // interceptors may have replaced an empty content type with the one that is stored for plain text
 	if len(ids) > state.MaxFilesPerMessage {
 		c.Fail(wire.CodeLimit, "the message has %d files, expected at most %d", len(ids), state.MaxFilesPerMessage)
 	}
 	for _, id := range ids {
-		// Apply searches the body for these bytes to check whether the message still has the file.
+		// The id must appear literally, without JSON escapes. The state machine searches the body for it to check
+		// whether the message still has the file.
 		if c.ID("file id", id); !bytes.Contains(body, []byte(id)) {
 			c.Fail(wire.CodeInvalid, "a file id must be as finish_upload has returned it")
 		}
@@ -80,12 +82,12 @@ func filesIn(c *call, contentType string, body []byte) []string {
 	return ids
 }
 
-// editFields is the FieldLevel of an edit.
-func editFields(req *pb.Request) uint32 {
+// editLevel returns the format level that an edit_message request needs. Level 12 added uploaded files.
+func editLevel(req *pb.Request) uint32 {
 	if r := req.GetEditMessage(); len(protocol.FileIDs(r.GetContentType(), r.GetBody())) > 0 {
 		return 12
 	}
-	return chatFields(req)
+	return chatLevel(req)
 }
 
 func beginsFile(req *pb.Request) bool {

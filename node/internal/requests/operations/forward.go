@@ -14,10 +14,11 @@ func prepareForward(ctx context.Context, c *call) (*pb.Response, error) {
 	return &pb.Response{Result: &pb.Response_PreparedForward{PreparedForward: prepared}}, err
 }
 
+// getMerged reads a page of a merged file, which is a bundle of forwarded messages.
 func getMerged(c *call) query {
 	q := c.req.GetGetMerged()
 	id := c.ID("file id", q.GetFileId())
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		page, next, err := st.Files.Merged(r, id, wire.Seq(q.GetFromSeq()), pageSize(q.GetLimit(), defaultPage))
 		out := &pb.MessagePage{More: next != 0, NextSeq: uint64(next)}
 		for i := range page {

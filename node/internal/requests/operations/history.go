@@ -18,7 +18,7 @@ func history(c *call) query {
 	if thread != "" && q.GetWithoutReplies() {
 		c.Fail(wire.CodeInvalid, "a thread has only replies: leave out thread or without_replies")
 	}
-	read := c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	read := c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		page, err := st.History(state.HistoryQuery{
 			App: r.App, Conversation: r.Conversation, Reader: r.User, OldestFirst: q.GetOldestFirst(),
 			From: wire.Seq(q.GetFromSeq()), Upto: wire.Seq(q.GetUptoSeq()), FromTime: min(q.GetFromMillis(), maxMillis), UptoTime: min(q.GetUptoMillis(), maxMillis),
@@ -36,7 +36,7 @@ func history(c *call) query {
 func getMessages(c *call) query {
 	q := c.req.GetGetMessages()
 	ids := protocol.IDs[wire.MessageID](&c.Checker, "message", q.GetIds(), 1)
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		found, err := st.Messages(r.App, r.Conversation, ids, r.User)
 		if err != nil {
 			return nil, err

@@ -11,9 +11,10 @@ import (
 // Hook says how an app's interceptors (hooks and word filters) see a request.
 type Hook struct {
 	Kind gate.Kind
-	// describe fills in the act from the request. It sets Kind to 0 for a request that interceptors need not see.
+	// describe fills in the [gate.Act], which is the interceptors' view of the request. It sets Kind to 0 for a request
+	// that interceptors need not see.
 	describe func(*gate.Act, *pb.Request)
-	// rewrite copies the interceptors' changes back. Nil: they can only refuse.
+	// rewrite copies the interceptors' changes back into the request. If it is nil, interceptors can only refuse.
 	rewrite func(*gate.Act, *pb.Request)
 }
 
@@ -21,7 +22,7 @@ func hook(kind gate.Kind, describe func(*gate.Act, *pb.Request)) *Hook {
 	return &Hook{Kind: kind, describe: describe}
 }
 
-// intercept runs the handler once the chain has accepted the request.
+// intercept passes the request through the app's chain of interceptors, and runs the handler if they accept it.
 func (c *call) intercept(chain *gate.Line) {
 	act := c.op.Act(c.caller, c.req)
 	if act == nil {
@@ -44,13 +45,14 @@ func (c *call) intercept(chain *gate.Line) {
 	})
 }
 
-// isBehindRefusal reports whether a session's command would overtake one that its client is going to retry.
+// isBehindRefusal reports whether a session's command would overtake an earlier one that an interceptor has refused
+// temporarily, and that the client is going to retry. It also records this command's own refusal.
 func (c *call) isBehindRefusal(act *gate.Act, refusal *gate.Refusal) bool {
 	s, ok := c.to.(*session.Session)
 	if !ok || c.req.GetN() == 0 {
 		return false
 	}
-	lane := string(act.Conversation) // for a send, this saves the reflection of laneOf
+	lane := string(act.Conversation) // a lane is the scope in which commands stay in order; for a send, avoid the reflection in laneOf
 	if act.Kind != gate.Send {
 		lane = laneOf(c.req)
 	}
@@ -63,7 +65,8 @@ func (op *Operation) Act(caller protocol.Caller, req *pb.Request) *gate.Act {
 	if op.Hook == nil && op.Names == nil || op.checkCaller(&caller) != nil {
 		return nil
 	}
-	// Skip two cases: a unique conversation has no id yet, and a transient message is not a command.
+	// Validate the request by converting it to a command. Two cases cannot be converted: a unique conversation has no
+	// id yet, and a transient message is not a command.
 	if op.Command != nil && !req.GetCreateConversation().GetUnique() && !req.GetSendMessage().GetTransient() {
 		check := op.newCall(caller, req)
 		if op.Command(check); check.Err != nil {

@@ -30,7 +30,8 @@ func inviteUsers(c *call) kernel.Command {
 	}
 }
 
-// handleInviteUsers looks up who has blocked the caller. It blocks during that lookup, as runScreened does.
+// handleInviteUsers looks up which invitees have blocked the caller, and then proposes the command. It waits for that
+// lookup, so that the session's later commands cannot overtake this one.
 func handleInviteUsers(c *call) {
 	command, err := inviteUsers(c).(*state.InviteUsers), c.Err
 	if err == nil && c.caller.User != "" {
@@ -53,6 +54,8 @@ func answerInvitation(c *call) kernel.Command {
 	return &state.AnswerInvitation{Conversation: c.Conversation(r.GetConversation()), Accept: r.GetAccept()}
 }
 
+// describeAnswerInvitation presents an accepted invitation to the app's interceptors as a join. A declined one gets
+// Kind 0, and so skips them.
 func describeAnswerInvitation(act *gate.Act, req *pb.Request) {
 	r := req.GetAnswerInvitation()
 	if act.Conversation, act.Users = wire.ConversationID(r.GetConversation()), []wire.UserID{act.By}; !r.GetAccept() {
@@ -76,8 +79,8 @@ func handleListInvitations(c *call) {
 	}
 }
 
-// listInvitations queries the conversation's shard. Without a conversation it queries the user's shard, which has only
-// the conversation ids.
+// listInvitations lists the invitations of a conversation. If the request names none, it lists the caller's invitations
+// from their own shard, which has only the conversation ids.
 func listInvitations(c *call) query {
 	q := c.req.GetListInvitations()
 	p := state.Paging{After: wire.UserID(q.GetAfter()), Limit: min(pageSize(q.GetLimit(), defaultInvitationPage), protocol.MaxIDs)}
@@ -89,7 +92,7 @@ func listInvitations(c *call) query {
 			})), err
 		}}
 	}
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		page, more, err := st.Groups.Invitations(r, p)
 		if refused, ok := errors.AsType[*kernel.RefusedError](err); ok && refused.Refusal == kernel.NotMember {
 			return c.ownInvitation(st, r)
@@ -98,6 +101,7 @@ func listInvitations(c *call) query {
 	})
 }
 
+// ownInvitation returns the invitation of a caller who is not a member, with a preview of the group.
 func (c *call) ownInvitation(st *state.State, r state.Reader) (*pb.Response, error) {
 	p, err := st.Groups.PreviewInvitation(r)
 	if err != nil {
@@ -143,7 +147,8 @@ func (c *call) readInvitation(ctx context.Context, id []string) ([]*pb.Invitatio
 	if err != nil && slices.Contains([]wire.Code{wire.CodeNotFound, wire.CodeGone, wire.CodeNotMember, wire.CodeForbidden}, wire.CodeOf(err)) {
 		return nil, nil
 	}
-	// A caller who has become a member gets other users' invitations.
+	// If the caller has become a member, the query returns other users' invitations. Drop those: only the caller's own
+	// has a preview of the group.
 	return slices.DeleteFunc(resp.GetInvitations().GetInvitations(), func(i *pb.Invitation) bool { return i.GetGroup() == nil }), err
 }
 

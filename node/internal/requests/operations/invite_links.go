@@ -13,7 +13,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// A link's code is its secret, followed by its conversation's id in base64url. The id routes the request to a shard.
+// secretLength is the length of an invite link's secret. The link's code is that secret, followed by the conversation's
+// id in base64url. The id routes the request to a shard.
 const secretLength = 26 // characters of base32
 
 func linkCode(conversation wire.ConversationID, secret string) string {
@@ -55,7 +56,7 @@ func inviteLink(conversation wire.ConversationID, l *state.Invite) *pb.InviteLin
 
 func listInviteLinks(c *call) query {
 	q := c.req.GetListInviteLinks()
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		page, more, err := st.Groups.InviteLinks(r, paging(q.GetAfter(), q.GetLimit()))
 		out := &pb.InviteLinkPage{}
 		out.Links, out.Next = pageOf(page, more, func(l *state.Invite) (*pb.InviteLink, string) { return inviteLink(r.Conversation, l), l.ID })
@@ -103,8 +104,9 @@ func (c *call) readLink(ctx context.Context, code string) (*pb.Response, error) 
 	return c.Shards.Query(ctx, c.caller, string(link.Conversation), req)
 }
 
-// checkLinkCreator refuses a caller whom a link's creator has blocked. Apply cannot, because blocks
-// are in other slots. The error is that of an unknown link, so that the block stays private.
+// checkLinkCreator refuses a caller whom the link's creator has blocked. The conversation's shard cannot check that,
+// because blocks are stored with the users. The error is the same as for an unknown link, so that the block stays
+// private.
 func (c *call) checkLinkCreator(ctx context.Context, link *pb.InviteLink) error {
 	if link.GetBy() == "" || link.GetMember() || c.caller.User == "" {
 		return nil
@@ -122,8 +124,8 @@ func joinByLink(ctx context.Context, c *call) (*pb.Response, error) {
 	if refusal := wire.CodeOf(unusable); unusable != nil && refusal != wire.CodeNotFound && refusal != wire.CodeForbidden {
 		return nil, unusable
 	}
-	// If the preview was refused, apply refuses the join too, unless this is the retry of a join that has used up the
-	// link.
+	// Continue even if the preview was refused. This may be the retry of a successful join that has used up the link.
+	// In any other case, the state machine refuses the join too.
 	if err := c.checkLinkCreator(ctx, resp.GetInviteLink()); err != nil {
 		return nil, err
 	}
@@ -134,6 +136,7 @@ func joinByLink(ctx context.Context, c *call) (*pb.Response, error) {
 	return &pb.Response{Result: &pb.Response_JoinedByLink{JoinedByLink: &pb.JoinedByLink{Conversation: string(result.Conversation), Existed: result.Existed}}}, err
 }
 
+// describeJoinByLink describes the join for the app's interceptors. An invalid code gets Kind 0, and so skips them.
 func describeJoinByLink(act *gate.Act, req *pb.Request) {
 	var k protocol.Checker
 	if act.Conversation, act.Users = parseLinkCode(&k, req.GetJoinByLink().GetInviteCode()).Conversation, []wire.UserID{act.By}; k.Err != nil {

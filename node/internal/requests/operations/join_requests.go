@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
+// requestJoin returns the command with which a user applies for membership.
 func requestJoin(c *call) kernel.Command {
 	r := c.req.GetRequestJoin()
 	return &state.Apply{Conversation: c.Conversation(r.GetConversation()), Text: r.GetText()}
@@ -19,6 +20,7 @@ func requestedJoin(_ *pb.Request, r kernel.Result) *pb.Response {
 	return &pb.Response{Result: &pb.Response_Asked{Asked: &pb.Asked{Pending: r.More, Existed: r.Existed}}}
 }
 
+// describeRequestJoin presents a join request to the app's interceptors (hooks and word filters) as a join.
 func describeRequestJoin(act *gate.Act, req *pb.Request) {
 	act.Conversation, act.Users = wire.ConversationID(req.GetRequestJoin().GetConversation()), []wire.UserID{act.By}
 }
@@ -28,6 +30,8 @@ func decideJoin(c *call) kernel.Command {
 	return &state.Decide{Conversation: c.Conversation(r.GetConversation()), User: c.User(r.GetUser()), Accept: r.GetAccept(), Reason: r.GetReason()}
 }
 
+// describeDecideJoin presents an approval to the app's interceptors as the addition of a member. A rejection gets Kind
+// 0, which means that hooks do not see it.
 func describeDecideJoin(act *gate.Act, req *pb.Request) {
 	r := req.GetDecideJoin()
 	act.Conversation, act.Users = wire.ConversationID(r.GetConversation()), []wire.UserID{wire.UserID(r.GetUser())}
@@ -56,7 +60,7 @@ func handleListJoinRequests(c *call) {
 
 func listJoinRequests(c *call) query {
 	q := c.req.GetListJoinRequests()
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		page, more, err := st.Groups.Applications(r, q.GetDecided(), paging(q.GetAfter(), q.GetLimit()))
 		out := &pb.JoinRequestPage{}
 		out.Requests, out.Next = pageOf(page, more, func(a *state.Application) (*pb.JoinRequest, string) {

@@ -16,8 +16,9 @@ func addMembers(c *call) kernel.Command {
 	return &state.AddMembers{Conversation: c.Conversation(r.GetConversation()), Users: c.Users(r.GetUsers(), wire.MaxMembersAdded)}
 }
 
-// runScreened is runCommand for a request that [shardclient.Client.Screen] must see.
-// It waits for the queries, so that the session's later commands cannot overtake it.
+// runScreened is like runCommand, but first passes the command to [shardclient.Client.Screen]. Screen enforces the app
+// settings that need a query, such as that a user cannot add somebody who has blocked them. runScreened waits for those
+// queries, so that the session's later commands cannot overtake this one.
 func runScreened(c *call) { c.submitScreened(c.op.Command(c)) }
 
 func (c *call) submitScreened(command kernel.Command) {
@@ -39,6 +40,7 @@ func (c *call) submitScreened(command kernel.Command) {
 	c.submitThen(change, finish)
 }
 
+// describeAddMembers describes an add_members request for the app's interceptors (hooks and word filters).
 func describeAddMembers(act *gate.Act, req *pb.Request) {
 	r := req.GetAddMembers()
 	act.Conversation, act.Users = wire.ConversationID(r.GetConversation()), convertIDs[wire.UserID](r.GetUsers())
@@ -54,8 +56,8 @@ func removeMembers(c *call) kernel.Command {
 	}
 }
 
-// removalFields is the FieldLevel of remove_members.
-func removalFields(req *pb.Request) uint32 {
+// removalLevel returns the format level that a remove_members request needs. Level 13 added the reason.
+func removalLevel(req *pb.Request) uint32 {
 	if req.GetRemoveMembers().GetReason() != "" {
 		return 13
 	}
@@ -87,7 +89,7 @@ func setRole(c *call) kernel.Command {
 func listMembers(c *call) query {
 	q := c.req.GetListMembers()
 	role := state.Role(c.Enum("role", q.GetRole()))
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		return memberPage(st.Groups.MembersOfRank(r, role, paging(q.GetAfter(), q.GetLimit())))
 	})
 }
@@ -95,7 +97,7 @@ func listMembers(c *call) query {
 func getMembers(c *call) query {
 	q := c.req.GetGetMembers()
 	users := protocol.IDs[wire.UserID](&c.Checker, "user", q.GetUsers(), 1)
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		found, err := st.Groups.MembersNamed(r, users)
 		return memberPage(found, false, err)
 	})

@@ -6,6 +6,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
+// addLifetime copies the lifetime of a disappearing message from a send request into the message's metadata.
 func addLifetime(r *pb.SendMessage, to *state.Carried) {
 	if to.Lifetime = int64(r.GetDisappearSeconds()) * 1000; to.Lifetime != 0 {
 		to.Traits |= state.TraitDisappearing

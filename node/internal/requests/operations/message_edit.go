@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// prepareEdit turns a message's elements into its body.
+// prepareEdit encodes the elements of the new content (text, images and so on) as the message's body.
 func prepareEdit(c *call) {
 	if r := c.req.GetEditMessage(); len(r.GetElements()) > 0 {
 		r.Body, c.Err = protocol.EncodeElements(c.Op, r.GetElements(), len(r.GetBody())+len(r.GetContentType()) > 0)
@@ -30,6 +30,7 @@ func editMessage(c *call) kernel.Command {
 	}
 }
 
+// describeEdit describes an edit for the app's interceptors (hooks and word filters).
 func describeEdit(act *gate.Act, req *pb.Request) {
 	r, m := req.GetEditMessage(), &act.Message
 	act.Conversation, m.ID = wire.ConversationID(r.GetConversation()), wire.MessageID(r.GetId())
@@ -37,6 +38,7 @@ func describeEdit(act *gate.Act, req *pb.Request) {
 	m.Mentions = convertIDs[wire.UserID](r.GetMentions())
 }
 
+// rewriteEdit copies the interceptors' changes back into the request.
 func rewriteEdit(act *gate.Act, req *pb.Request) {
 	r := req.GetEditMessage()
 	r.Body, r.ContentType = act.Message.Body, act.Message.ContentType

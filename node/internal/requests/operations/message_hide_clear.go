@@ -20,9 +20,12 @@ func clearHistory(c *call) kernel.Command {
 	return &state.Clear{Conversation: c.Conversation(r.GetConversation()), Dismiss: r.GetDeleteChat()}
 }
 
-// handleClearHistory also resets the settings of a deleted chat, which are in the user's slot. It uses a second command
-// and responds only after that. An outbox row would not work, because it could arrive after the user's next draft and
-// remove it. A retry completes both steps.
+// handleClearHistory clears a conversation's history for the caller. If the request deletes the chat, a second command
+// then resets the chat's settings, such as its draft, which are stored with the user. The response is sent only after
+// both commands, and a retry completes both.
+//
+// The first command cannot trigger the reset asynchronously through the shard's outbox. The reset could then arrive
+// after the user's next draft, and remove it.
 func handleClearHistory(c *call) {
 	r := c.req.GetClearHistory()
 	reset := &state.ResetChat{User: c.caller.User, Conversation: wire.ConversationID(r.GetConversation())}

@@ -13,6 +13,7 @@ func recallMessage(c *call) kernel.Command {
 	return &state.RecallMessage{Conversation: c.Conversation(r.GetConversation()), ID: c.Message(r.GetId())}
 }
 
+// describeRecall describes a recall for the app's interceptors (hooks and word filters).
 func describeRecall(act *gate.Act, req *pb.Request) {
 	r := req.GetRecallMessage()
 	act.Conversation, act.Message.ID = wire.ConversationID(r.GetConversation()), wire.MessageID(r.GetId())

@@ -46,6 +46,8 @@ func scheduledMessage(_ *pb.Request, r kernel.Result) *pb.Response {
 	return &pb.Response{Result: &pb.Response_Scheduled{Scheduled: &pb.Scheduled{ScheduledId: r.Count, SendMillis: r.Timestamp}}}
 }
 
+// describeSchedule presents a scheduled message to the app's interceptors as a send. It adds the quoted text to
+// act.Names, the strings that word lists filter. Kind 0 makes a request skip the interceptors.
 func describeSchedule(act *gate.Act, req *pb.Request) {
 	m := req.GetScheduleMessage().GetMessage()
 	if m == nil {
@@ -56,6 +58,7 @@ func describeSchedule(act *gate.Act, req *pb.Request) {
 	describeSend(act, innerSend(req))
 }
 
+// rewriteSchedule copies the interceptors' changes back into the request.
 func rewriteSchedule(act *gate.Act, req *pb.Request) {
 	if len(act.Names) > 0 {
 		req.GetScheduleMessage().GetMessage().Quote = act.Names[0]
@@ -74,7 +77,7 @@ func listScheduled(c *call) query {
 	if err != nil {
 		c.Fail(wire.CodeInvalid, "after must be the next of the previous page")
 	}
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		page, more, err := st.Asides.Scheduled(r, after)
 		out := &pb.ScheduledPage{}
 		for _, s := range page {

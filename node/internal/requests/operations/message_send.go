@@ -14,7 +14,7 @@ import (
 
 const maxMentions = 100
 
-// prepareSend turns a message's elements into its body.
+// prepareSend encodes a message's elements (text, images and so on), or its poll, as its body.
 func prepareSend(c *call) {
 	if r := c.req.GetSendMessage(); r.GetStreaming() {
 		prepareStream(c, r)
@@ -59,7 +59,7 @@ func optionalFields(c *call, r *pb.SendMessage) *state.SendMore {
 		ReplyTo: wire.MessageID(c.OptionalID("message id", r.GetReplyTo())), Platform: c.OptionalID("platform", r.GetPlatform()),
 	}}
 	if r.GetThread() != "" {
-		more.Thread = c.thread(r.GetThread())
+		more.Thread = c.threadID(r.GetThread())
 		more.Traits |= state.TraitThreadReply
 	}
 	addPoll(c, r, &more.Carried)
@@ -73,6 +73,7 @@ func optionalFields(c *call, r *pb.SendMessage) *state.SendMore {
 	return more
 }
 
+// traitsOf converts a request's flags to the bits of [state.Trait]. The array below is in the order of those bits.
 func traitsOf(r *pb.SendMessage) (traits state.Trait) {
 	for i, has := range [...]bool{r.GetAskReceipts(), r.GetUncounted(), r.GetUnlisted(), r.GetExtensible(), r.GetForwarded()} {
 		if has {
@@ -94,6 +95,7 @@ func sentMessage(_ *pb.Request, r kernel.Result) *pb.Response {
 	}}}
 }
 
+// describeSend describes a send for the app's interceptors (hooks and word filters).
 func describeSend(act *gate.Act, req *pb.Request) {
 	r, m := req.GetSendMessage(), &act.Message
 	act.Conversation, m.Transient = wire.ConversationID(r.GetConversation()), r.GetTransient()
@@ -104,10 +106,11 @@ func describeSend(act *gate.Act, req *pb.Request) {
 	}
 }
 
+// rewriteSend copies the interceptors' changes back into the request.
 func rewriteSend(act *gate.Act, req *pb.Request) {
 	r := req.GetSendMessage()
 	if !bytes.Equal(r.GetBody(), act.Message.WholeBody()) {
-		r.Push = "" // it may quote what was removed
+		r.Push = "" // the sender's push notification may quote text that an interceptor has removed
 		if o := r.GetPushOptions(); o != nil {
 			o.Title, o.Description = "", ""
 		}

@@ -30,7 +30,8 @@ func ban(c *call) kernel.Command {
 	}
 }
 
-// describeBan shows a ban as the removal of its users, whether or not they are members now.
+// describeBan presents a ban to the app's interceptors as the removal of its users, whether or not they are members
+// now. Lifting a ban gets Kind 0, which means that hooks do not see it.
 func describeBan(act *gate.Act, req *pb.Request) {
 	r := req.GetBan()
 	act.Conversation, act.Users = wire.ConversationID(r.GetConversation()), convertIDs[wire.UserID](r.GetUsers())
@@ -41,7 +42,7 @@ func describeBan(act *gate.Act, req *pb.Request) {
 
 func listBans(c *call) query {
 	q := c.req.GetListBans()
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		page, more, err := st.Groups.Bans(r, paging(q.GetAfter(), q.GetLimit()))
 		out := &pb.BanPage{}
 		out.Bans, out.Next = pageOf(page, more, func(b *state.Ban) (*pb.Banned, string) {

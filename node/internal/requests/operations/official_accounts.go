@@ -32,6 +32,8 @@ func openAccountChat(ctx context.Context, c *call) (*pb.Response, error) {
 	return &pb.Response{Result: &pb.Response_Conversation{Conversation: chat}}, err
 }
 
+// createAccountChat creates the caller's private chat with an account. The caller must be a subscriber, unless anyone
+// may subscribe.
 func createAccountChat(ctx context.Context, c *call, account, id wire.ConversationID) (*pb.Conversation, error) {
 	info, err := officialAccount(ctx, c, account)
 	if err != nil {
@@ -60,8 +62,8 @@ func accountChat(account wire.ConversationID, user wire.UserID) (wire.Conversati
 	return id, nil
 }
 
-// officialAccount reads an account as the app. Any other conversation gives the same error as a missing one, so that
-// users cannot probe for ids.
+// officialAccount reads an official account with the app's rights. If the id belongs to another kind of conversation,
+// the error is the same as for a missing one, so that users cannot find out which ids exist.
 func officialAccount(ctx context.Context, c *call, id wire.ConversationID) (*pb.Conversation, error) {
 	info, err := queryConversation(ctx, c, "", id)
 	if err == nil && info.GetKind() != pb.Kind_KIND_SYSTEM || wire.CodeOf(err) == wire.CodeNotFound {
@@ -73,8 +75,9 @@ func officialAccount(ctx context.Context, c *call, id wire.ConversationID) (*pb.
 // maxSenderAvatar is the longest avatar URL that a message can carry, in bytes.
 const maxSenderAvatar = 512
 
-// faceOf returns an account's name and avatar, as far as a message can carry them.
-func faceOf(account *pb.Conversation) state.Face {
+// senderProfileOf returns the name and avatar that an account's messages show. It truncates a name that is too long,
+// and drops an avatar URL that is too long.
+func senderProfileOf(account *pb.Conversation) state.Face {
 	face := state.Face{Name: truncate.UTF8(account.GetName(), state.MaxPersonName)}
 	_ = json.Unmarshal(account.GetProperties()["avatar"], &face.Avatar) // an app may store any type of value in this property
 	if len(face.Avatar) > maxSenderAvatar {

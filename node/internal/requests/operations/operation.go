@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Operation declares one request of the native protocol.
+// Operation declares one request of the native protocol. Each is a row of the table in table.go.
 type Operation struct {
 	// Name is the request's field in pb.Request, such as "send_message".
 	Name string
@@ -23,8 +23,8 @@ type Operation struct {
 	// Response is the field of pb.Response that a success sets. The default is "done".
 	Response string
 
-	// Level is the format level that every node must have reached. FieldLevel, if set,
-	// returns a higher one for a request that uses fields which were added later.
+	// Level is the format level that every node must have reached before the request is accepted. FieldLevel, if set,
+	// returns a higher level for a request that uses fields which were added later.
 	Level      uint32
 	FieldLevel func(*pb.Request) uint32
 
@@ -32,11 +32,11 @@ type Operation struct {
 	Callers Callers
 	// SessionOnly marks a request that concerns a connection. The server API does not offer it.
 	SessionOnly bool
-	// StoppedBy lists the restrictions under which the request is refused and has no effect.
-	// Write what users expect: TestRules in package node checks it in every protocol.
+	// StoppedBy lists the restrictions under which the request is refused and has no effect. The field enforces
+	// nothing. It declares what users would expect, and TestRules in package node checks that in every protocol.
 	StoppedBy Restriction
-	// AllowsBanned marks the few requests that the server API still runs as a user who is banned
-	// from the app or erased: those with which a back end inspects the user or signs them out.
+	// AllowsBanned lets the server API run the request on behalf of a user who is banned from the app or erased. It is
+	// set for the few requests with which a back end inspects a user or signs them out.
 	AllowsBanned bool
 	// Hook describes the request for the app's hooks and word filters, before it runs. It may be nil.
 	Hook *Hook
@@ -55,11 +55,11 @@ type Operation struct {
 
 	// Prepare, if set, normalizes the request before hooks see it.
 	Prepare func(*call)
-	// Command converts a request that is one command. Result converts the command's result; the
-	// default is "done".
+	// Command is set for a request that consists of one command, and converts the request to that command. Result
+	// converts the command's result to a response; the default response is "done".
 	Command func(*call) kernel.Command
 	Result  func(*pb.Request, kernel.Result) *pb.Response
-	// Query converts a request that one shard answers.
+	// Query is set for a request that one shard answers, and converts the request to a query.
 	Query func(*call) query
 	// Handle runs any other request. If Command or Query is also set, Handle runs instead, and may call them.
 	Handle func(*call)
@@ -125,8 +125,9 @@ func (op *Operation) checkLevel(t *cluster.Table, req *pb.Request) error {
 	return nil
 }
 
-// chatFields is the FieldLevel of the level 1 requests that gained fields at level 8.
-func chatFields(req *pb.Request) uint32 {
+// chatLevel is the FieldLevel of the original (level 1) requests that gained fields at level 8, which introduced chat
+// lists and the features that came with them.
+func chatLevel(req *pb.Request) uint32 {
 	if req.IsChat() {
 		return 8
 	}

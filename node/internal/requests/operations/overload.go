@@ -13,12 +13,14 @@ import (
 )
 
 const (
-	// heldRetry is the longest retry delay for a command that follows a refused one. Jitter shortens it by up to half.
+	// heldRetry is the retry delay for a command that is refused only because an earlier command was. Jitter shortens
+	// it by up to half.
 	heldRetry = 200 * time.Millisecond
-	// overloadHold is how long after its retry time a refused command still holds back later commands. It must exceed
-	// the time that they can wait in the socket of a busy node.
+	// After a command is refused, the later commands of its client are refused too, until the client retries.
+	// overloadHold is how long that lasts beyond the retry delay. It must exceed the time that those later commands can
+	// wait in the socket of a busy node.
 	overloadHold = 10 * time.Second
-	// backEndTimeout is how long a call of the server API waits for admission before it gets 429.
+	// backEndTimeout is how long a call of the server API waits for admission before it gets HTTP status 429.
 	backEndTimeout = 5 * time.Second
 )
 
@@ -37,12 +39,13 @@ func (c *call) checkOverload() (err error) {
 		c.permit, err = c.Admission.Admit(c.Context, r)
 		return protocol.WithOp(c.Op, err)
 	}
-	// Marks that join a batch cost little, and must not make the session's next message wait.
+	// Cursor moves and delivery receipts that are stored in batches need no permit. They cost little, and must not make
+	// the session's next message wait.
 	mark := c.req.GetMoveCursor()
 	if mark.GetLazy() || c.req.GetMarkDelivered() != nil {
 		return nil
 	}
-	if c.merged = mark != nil && c.Admission.Overloaded(); c.merged {
+	if c.batched = mark != nil && c.Admission.Overloaded(); c.batched {
 		return nil
 	}
 	if s.Holds.Empty() && s.Shed.Empty() {
@@ -54,7 +57,7 @@ func (c *call) checkOverload() (err error) {
 }
 
 // admitInOrder admits a session's request. If it refuses a command, it also refuses the commands that the client has
-// numbered after it, until the client retries.
+// numbered after it, until the client retries. The session tracks those refusals in s.Shed, for each conversation.
 func (c *call) admitInOrder(s *session.Session, r admission.Request) (err error) {
 	n := c.req.GetN()
 	if n > 0 && !s.Shed.Empty() && s.Shed.Behind(laneOf(c.req), n) > 0 {
@@ -72,7 +75,8 @@ func (c *call) admitInOrder(s *session.Session, r admission.Request) (err error)
 	return protocol.WithOp(c.Op, err)
 }
 
-// mayBeRefused is false for the kinds of requests that released clients do not always retry. They are only delayed.
+// mayBeRefused reports whether the request may be refused during an overload. Released clients do not retry all kinds
+// of requests, so the other kinds are only delayed.
 func (c *call) mayBeRefused() bool {
 	return c.op.Rate != Housekeeping && !c.op.SessionOnly && !c.req.GetSendMessage().GetTransient()
 }

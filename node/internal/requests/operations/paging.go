@@ -14,16 +14,17 @@ func pageSize(requested uint32, byDefault int) int {
 	return int(min(requested, wire.MaxPageEntries))
 }
 
-// paging converts a page of a list that is ordered by user.
+// paging converts a request's cursor and page size, for a list that is ordered by user id.
 func paging(after string, requested uint32) state.Paging {
 	return state.Paging{After: wire.UserID(after), Limit: pageSize(requested, defaultPage)}
 }
 
-// pageOf converts a page, and returns the cursor of the next one.
-func pageOf[T, P any](page []T, more bool, one func(*T) (P, string)) (out []P, next string) {
+// pageOf converts the items of a page, and returns the cursor of the next page, or "" if there is none. The function
+// convert returns an item's converted form and its cursor.
+func pageOf[T, P any](page []T, more bool, convert func(*T) (P, string)) (out []P, next string) {
 	for i := range page {
 		var p P
-		p, next = one(&page[i])
+		p, next = convert(&page[i])
 		out = append(out, p)
 	}
 	if !more {

@@ -13,7 +13,7 @@ func pinMessage(c *call) kernel.Command {
 
 func listPinned(c *call) query {
 	q := c.req.GetListPinned()
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		found, err := st.Asides.Pinned(r)
 		if err != nil {
 			return nil, err

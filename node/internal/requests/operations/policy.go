@@ -16,15 +16,17 @@ func setPolicy(c *call) kernel.Command {
 	if command.Change.RetentionMillis == nil {
 		return command
 	}
-	// Released clients expect the change at once, so this request has a grace period only if the app sets one.
+	// A shorter retention can be delayed by a grace period, in which it can be undone. Released clients expect the
+	// change at once, so the delay applies only if the app has set it explicitly.
 	if app, ok := c.Table().App(c.caller.App); ok && app.Settings[appsettings.SettingRetentionGrace] != "" {
 		command.GraceMillis = shardclient.RetentionGrace(c.Table(), c.caller.App)
 	}
 	return command
 }
 
-// policyFields is the FieldLevel of the requests that carry a policy.
-func policyFields(req *pb.Request) uint32 {
+// policyLevel returns the format level that a request with a policy needs. Each case names a field of the policy, and
+// returns the level that added it.
+func policyLevel(req *pb.Request) uint32 {
 	switch p := policyIn(req); {
 	case p != nil && p.Listed != nil:
 		return 22
@@ -33,7 +35,7 @@ func policyFields(req *pb.Request) uint32 {
 	case p != nil && p.SlowSeconds != nil:
 		return 11
 	default:
-		return chatFields(req)
+		return chatLevel(req)
 	}
 }
 

@@ -36,7 +36,8 @@ func preparePoll(c *call, r *pb.SendMessage) {
 	}
 }
 
-// addPoll adds the rules of a poll whose text has passed the app's interceptors.
+// addPoll adds a poll's settings and its empty vote counts to a message's metadata. It runs after the app's
+// interceptors, which may have changed the poll's text.
 func addPoll(c *call, r *pb.SendMessage, to *state.Carried) {
 	p := r.GetPoll()
 	if p == nil {
@@ -70,7 +71,7 @@ func closePoll(c *call) kernel.Command {
 func listVoters(c *call) query {
 	q := c.req.GetListVoters()
 	id := c.Message(q.GetId())
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		return userPage(st.Asides.Voters(r, id, q.GetOption(), paging(q.GetAfter(), q.GetLimit())))
 	})
 }

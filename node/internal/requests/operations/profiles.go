@@ -14,19 +14,19 @@ import (
 // handleSetProfile makes sure that the session's next message shows the new name and avatar.
 func handleSetProfile(c *call) {
 	if s, ok := c.to.(*session.Session); ok {
-		c.to = refreshing{s, c.Dispatcher}
+		c.to = refreshingResponder{s, c.Dispatcher}
 	}
 	c.runCommand()
 }
 
-// refreshing reloads a session's profile before it responds.
-type refreshing struct {
+// refreshingResponder is a [Responder] that reloads the session's cached profile before it passes the response on.
+type refreshingResponder struct {
 	*session.Session
 	dispatcher *Dispatcher
 }
 
 // Answer implements [Responder].
-func (r refreshing) Answer(resp *pb.Response) {
+func (r refreshingResponder) Answer(resp *pb.Response) {
 	r.dispatcher.Shards.Go(func(context.Context) {
 		if r.Identity.User != "" {
 			r.dispatcher.Sessions.Refresh(r.Session)
@@ -43,11 +43,11 @@ func setProfile(c *call) kernel.Command {
 	}
 }
 
-// lastingStatusLevel is the format level from which the app sets statuses.
+// lastingStatusLevel is the format level that added lasting statuses, which are not tied to a session.
 const lastingStatusLevel = 22
 
-// setsLastingStatus reports whether the status is not tied to a user's session, because the app or the server API sets
-// it.
+// setsLastingStatus reports whether the request sets a lasting status. That is so if it comes from the app itself, or
+// through the server API.
 func (c *call) setsLastingStatus() bool { return c.caller.User == "" || c.caller.Key != "" }
 
 func handleSetStatus(c *call) {

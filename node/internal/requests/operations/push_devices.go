@@ -11,11 +11,11 @@ import (
 )
 
 func setDevice(ctx context.Context, c *call) (*pb.Response, error) {
-	return done(), deviceError(devicesOf(c).Set(ctx, c.req.GetSetDevice()))
+	return doneResponse(), deviceError(devicesOf(c).Set(ctx, c.req.GetSetDevice()))
 }
 
 func removeDevice(ctx context.Context, c *call) (*pb.Response, error) {
-	return done(), deviceError(devicesOf(c).Remove(ctx, c.req.GetRemoveDevice().GetId()))
+	return doneResponse(), deviceError(devicesOf(c).Remove(ctx, c.req.GetRemoveDevice().GetId()))
 }
 
 func devicesOf(c *call) push.Register {
@@ -34,8 +34,8 @@ func deviceError(err error) error {
 	}
 }
 
-// deviceFields is the FieldLevel of set_device.
-func deviceFields(req *pb.Request) uint32 {
+// deviceLevel returns the format level that a set_device request needs. Level 13 added the VoIP token.
+func deviceLevel(req *pb.Request) uint32 {
 	if req.GetSetDevice().GetVoipToken() != "" {
 		return 13
 	}

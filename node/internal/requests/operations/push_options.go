@@ -10,17 +10,18 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// The limits of a sound's name. They are strict because some push services put the name into a URI.
+// The limits on the name of a notification sound. They are strict because some push services put the name into a URI.
 const (
 	maxSoundBytes   = 64
 	soundCharacters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
 )
 
-// sendFields is the FieldLevel of send_message.
-func sendFields(req *pb.Request) uint32 { return max(soundFields(req), contentFields(req)) }
+// sendLevel returns the format level that every node must have reached for a send_message request.
+func sendLevel(req *pb.Request) uint32 { return max(soundLevel(req), contentLevel(req)) }
 
-// soundFields is the FieldLevel of the requests that have push options. An older node would play another sound.
-func soundFields(req *pb.Request) uint32 {
+// soundLevel returns the format level that a request's notification sound needs. Level 22 added custom sounds, and an
+// older node would play another sound.
+func soundLevel(req *pb.Request) uint32 {
 	o := cmp.Or(req.GetSendMessage().GetPushOptions(), req.GetScheduleMessage().GetMessage().GetPushOptions(), req.GetStartCall().GetPushOptions())
 	if o.GetSound() != "" {
 		return 22
@@ -28,7 +29,9 @@ func soundFields(req *pb.Request) uint32 {
 	return 1
 }
 
-func contentFields(req *pb.Request) uint32 {
+// contentLevel returns the format level that the other fields of a send_message request need. Level 13 added threads,
+// streaming, priorities, polls and disappearing messages. Level 12 added uploaded files, and level 11 push options.
+func contentLevel(req *pb.Request) uint32 {
 	if req.GetSendMessage().GetThread() != "" || req.GetSendMessage().GetStreaming() || req.GetSendMessage().GetPriority() != pb.Priority_PRIORITY_NORMAL {
 		return 13
 	}
@@ -41,10 +44,11 @@ func contentFields(req *pb.Request) uint32 {
 	if req.GetSendMessage().GetPushOptions() != nil {
 		return 11
 	}
-	return chatFields(req)
+	return chatLevel(req)
 }
 
-// pushData returns what a message stores about the content of its push notification.
+// pushData validates and encodes the content that the sender has chosen for a message's push notification. The result
+// is stored with the message.
 func pushData(c *call, r *pb.SendMessage) []byte {
 	o := r.GetPushOptions()
 	overrides := push.Overrides{Title: o.GetTitle(), Description: o.GetDescription(), Data: o.GetData(), Sound: o.GetSound()}

@@ -19,18 +19,18 @@ import (
 // defaultPage is the size of a page when the client gives none.
 const defaultPage = 100
 
-// query is a request that one shard answers. The row's Query function runs twice: on the client's
-// node, to check the request and find the shard, and on the shard's node, to answer.
+// query is a request that one shard answers. [Operation.Query] builds it twice: on the client's node, to check the
+// request and find the shard, and on the shard's node, to answer.
 type query struct {
 	conversation wire.ConversationID // empty: the query is about the caller
-	atLeast      wire.Offset         // any replica with this offset of the log may answer; 0: a linearizable read
+	atLeast      wire.Offset         // any replica that has reached this log offset may answer; 0: a linearizable read
 	answer       answerFunc
 }
 
 type answerFunc func(*state.State, state.Reader) (*pb.Response, error)
 
-// about returns a query about a conversation.
-func (c *call) about(conversation string, answer answerFunc) query {
+// conversationQuery checks a conversation id, and returns a query to that conversation's shard.
+func (c *call) conversationQuery(conversation string, answer answerFunc) query {
 	return query{conversation: c.Conversation(conversation), answer: answer}
 }
 
@@ -64,7 +64,8 @@ func (c *call) runQuery() {
 	})
 }
 
-// beginPage waits until both the client and the node may hold one more page.
+// beginPage reserves memory for one page of results. It waits until neither the client nor the node is at its limit of
+// buffered pages.
 func (c *call) beginPage(ctx context.Context) bool {
 	if !c.to.BeginPage(ctx) {
 		return false
@@ -81,9 +82,9 @@ func (c *call) endPage() {
 	c.Shards.ReleasePage()
 }
 
-// Execute answers an encoded request from a shard's state, with the encoded frame of the
-// response. Enough is false if the state has not reached the offset atLeast.
-func Execute(st *state.State, app wire.AppID, user wire.UserID, request []byte, atLeast wire.Offset) (frame []byte, enough bool, err error) {
+// Execute answers an encoded request from a shard's state, and returns the response as an encoded frame. The result
+// caughtUp is false if the state has not reached the log offset atLeast.
+func Execute(st *state.State, app wire.AppID, user wire.UserID, request []byte, atLeast wire.Offset) (frame []byte, caughtUp bool, err error) {
 	req := &pb.Request{}
 	if err := proto.Unmarshal(request, req); err != nil {
 		return nil, true, wire.Errorf(wire.CodeInvalid, "", "decode request: %v", err)
@@ -98,7 +99,8 @@ func Execute(st *state.State, app wire.AppID, user wire.UserID, request []byte, 
 	return frame, true, err
 }
 
-// Answer is the handler of [shardclient.NativeQuery]. Without a table, it shows policies as they are stored.
+// Answer is the handler of [shardclient.NativeQuery]. The cluster table t may be nil. Conversation policies are then
+// returned as stored, without the effect of the app's settings.
 func Answer(st *state.State, t *cluster.Table, h shardquery.Header, req *pb.Request) (none shardclient.NativeResponse, _ error) {
 	op := Of(req)
 	if op == nil || op.Query == nil {

@@ -15,12 +15,13 @@ import (
 )
 
 // checkLimits applies the node's admission control and the app's rate limits and quotas. It also refuses actions that
-// the app reserves for its back end. A user who is being slowed down holds no permit meanwhile.
+// the app reserves for its back end. A request that is delayed by a rate limit holds no admission permit during the
+// delay.
 func (c *call) checkLimits() error {
 	c.limits = frontend.LimitsOf(c.Limits, c.caller.App)
 	s, ok := c.to.(*session.Session)
-	backEnd := !ok || c.caller.User == ""                                               // perhaps on behalf of a user
-	if c.limits != nil && !backEnd && (c.op.Rate == Housekeeping || c.op.SessionOnly) { // released clients do not retry all of these
+	backEnd := !ok || c.caller.User == ""                                               // the app's back end is calling, perhaps on behalf of a user
+	if c.limits != nil && !backEnd && (c.op.Rate == Housekeeping || c.op.SessionOnly) { // delay these instead of refusing them, because released clients do not retry all of them
 		c.pace(s)
 		return c.checkOverload()
 	}
@@ -40,13 +41,17 @@ func (c *call) checkLimits() error {
 	return c.checkReserved(c.limits.Settings())
 }
 
+// pace counts a request, and waits if the user is above the rate limit. The session's holds (see takeInOrder) are
+// extended by the time waited.
 func (c *call) pace(s *session.Session) {
 	began := time.Now()
 	c.limits.Pace(c.Context, c.use())
 	s.ExtendHolds(time.Since(began))
 }
 
-// takeInOrder counts a session's request, unless an earlier command of its lane was refused.
+// takeInOrder counts a session's request against the rate limits, and keeps its commands in order. A refused command
+// places a hold on its lane (see laneOf). The hold refuses the lane's later commands, so that they cannot overtake the
+// retry.
 func (c *call) takeInOrder(holds *session.Holds) error {
 	n := c.req.GetN()
 	if n > 0 && !holds.Empty() {
@@ -82,12 +87,13 @@ func (c *call) use() frontend.Use {
 	return use
 }
 
-// laneOf returns the conversation in which a client numbers a command, or "" for the user.
+// laneOf returns a command's lane, which is the scope in which a client numbers and orders its commands. The lane is a
+// conversation id, or "" for commands that change the user.
 func laneOf(req *pb.Request) string {
 	switch op := req.GetOp().(type) {
 	case *pb.Request_CreateConversation:
 		return op.CreateConversation.GetId()
-	case *pb.Request_BlockConversation, *pb.Request_EnterRoom, *pb.Request_LeaveRoom: // they name a conversation, and change the user
+	case *pb.Request_BlockConversation, *pb.Request_EnterRoom, *pb.Request_LeaveRoom: // these name a conversation, but change the user's own state
 		return ""
 	}
 	m := req.ProtoReflect()

@@ -14,7 +14,7 @@ func react(c *call) kernel.Command {
 func listReactors(c *call) query {
 	q := c.req.GetListReactors()
 	id, emoji := c.Message(q.GetId()), c.ID("emoji", q.GetEmoji())
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		return userPage(st.Asides.Reactors(r, id, emoji, paging(q.GetAfter(), q.GetLimit())))
 	})
 }

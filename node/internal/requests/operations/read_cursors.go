@@ -14,7 +14,9 @@ import (
 // maxCursors is how many members' cursors one response lists.
 const maxCursors = 1000
 
-// moveCursor moves the caller's read and delivery cursors. Lazy moves are batched. During an overload, all moves are.
+// moveCursor moves the caller's read and delivery cursors. A move that the client has marked as lazy is acknowledged at
+// once, and stored later in a batch. During an overload other moves are batched too, but are acknowledged only once
+// they are stored.
 func moveCursor(c *call) {
 	r := c.req.GetMoveCursor()
 	move := state.CursorMove{
@@ -25,12 +27,12 @@ func moveCursor(c *call) {
 		return
 	}
 	if r.GetLazy() {
-		move.ReadAt = c.Shards.Millis() // a stream may end before the batch is stored
+		move.ReadAt = c.Shards.Millis() // record the time now, because a streaming message may end before the batch is stored
 		if err := c.Cursors.Add(c.caller.App, move); err != nil {
 			c.fail(&wire.Error{Code: wire.CodeLimit, Op: c.Op, Text: "too many cursors wait: send it again later", Err: err})
 			return
 		}
-		c.respond(done())
+		c.respond(doneResponse())
 		return
 	}
 	change, err := protocol.Encode(c.Op, r.GetConversation(), kernel.Header{App: c.caller.App, Origin: c.caller.Origin}, &state.MoveCursors{Moves: []state.CursorMove{move}})
@@ -38,14 +40,14 @@ func moveCursor(c *call) {
 		c.fail(err)
 		return
 	}
-	if !c.merged {
+	if !c.batched {
 		c.submit(change)
 		return
 	}
 	move.ReadAt = c.Shards.Millis()
 	c.Cursors.AddAndConfirm(c.caller.App, move, func(stored bool) {
 		if stored {
-			c.respond(done())
+			c.respond(doneResponse())
 		} else { // the batch failed: submit this move alone to get its own result
 			c.submit(change)
 		}
@@ -60,7 +62,7 @@ func markDelivered(c *call) {
 		c.fail(c.Err)
 		return
 	}
-	resp := done()
+	resp := doneResponse()
 	for _, id := range ids {
 		kept, err := c.Cursors.AddReceipt(c.caller.App, id, c.caller.User, wire.Seq(seqs[string(id)]))
 		if err != nil {
@@ -76,7 +78,7 @@ func markDelivered(c *call) {
 
 func getCursors(c *call) query {
 	q := c.req.GetGetCursors()
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		all, next, err := st.CursorsAfter(state.CursorQuery{
 			App: r.App, Conversation: r.Conversation, Reader: r.User, After: wire.UserID(q.GetAfter()), Limit: maxCursors,
 		})

@@ -16,7 +16,7 @@ func sendReceipts(c *call) kernel.Command {
 func getReceipts(c *call) query {
 	q := c.req.GetGetReceipts()
 	ids := protocol.IDs[wire.MessageID](&c.Checker, "message", q.GetIds(), 1)
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		all, err := st.Asides.Tallies(r, ids)
 		out := &pb.Receipts{}
 		for i := range all {
@@ -29,7 +29,7 @@ func getReceipts(c *call) query {
 func listReaders(c *call) query {
 	q := c.req.GetListReaders()
 	id := c.Message(q.GetId())
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		return userPage(st.Asides.Readers(r, id, q.GetUnread(), paging(q.GetAfter(), q.GetLimit())))
 	})
 }

@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// report needs no idempotency key, because a report's id is derived from the reporter and the reported message or user.
+// report files a moderation report about a message or a user. It needs no idempotency key, because a report's id is
+// derived from the reporter and the reported message or user.
 func report(ctx context.Context, c *call) (*pb.Response, error) {
 	r := c.req.GetReport()
 	c.Text("reason", r.GetReason(), moderation.MaxReasonBytes)
@@ -30,7 +31,7 @@ func report(ctx context.Context, c *call) (*pb.Response, error) {
 		return nil, c.Err
 	}
 	reports := moderation.Reports{Store: c.Shards.Objects(), Millis: c.Shards.Millis, Files: c.Shards}
-	return done(), protocol.FromRefusal(c.Op, store(ctx, c, reports))
+	return doneResponse(), protocol.FromRefusal(c.Op, store(ctx, c, reports))
 }
 
 // reportMessage reads the message as the caller, so that nobody reports what they cannot read.
@@ -54,7 +55,8 @@ func reportMessage(ctx context.Context, c *call, reports moderation.Reports) err
 	return err
 }
 
-// reportUser copies the user's name and avatar, which they could change before a moderator looks.
+// reportUser reports a user. The report includes their current name and avatar, because they could change those before
+// a moderator looks.
 func reportUser(ctx context.Context, c *call, reports moderation.Reports) error {
 	r := c.req.GetReport()
 	get := &pb.Request_GetPeople{GetPeople: &pb.GetPeople{Users: []string{r.GetUser()}}}

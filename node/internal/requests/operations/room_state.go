@@ -26,7 +26,7 @@ func getRoom(c *call) query {
 	q := c.req.GetGetRoom()
 	c.Count("keys", len(q.GetKeys()), 0)
 	unwanted := func(key string) bool { return len(q.GetKeys()) > 0 && !slices.Contains(q.GetKeys(), key) }
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		room, err := st.RoomState(r)
 		maps.DeleteFunc(room.Counters, func(key string, _ int64) bool { return unwanted(key) })
 		room.Attributes = slices.DeleteFunc(room.Attributes, func(a state.Extension) bool { return unwanted(a.Key) })

@@ -16,11 +16,14 @@ import (
 
 const (
 	defaultViewerPage = 30
-	// minMark leaves the lower numbers free, as Tencent's SDKs do for their own filters.
+	// minMark is the lowest mark, which is a number that tags some of a chat room's viewers so that they can be listed
+	// separately. Lower numbers stay free, because Tencent's SDKs use them for built-in filters.
 	minMark = 1000
 )
 
-// listViewers queries the room's leader, and adds names and avatars from the viewers' own shards.
+// listViewers lists the users who are currently subscribed to a chat room. It queries the leader of the room's shard,
+// and adds names and avatars from the viewers' own shards. A user does not see viewers who hide their presence from
+// that user.
 func listViewers(ctx context.Context, c *call) (*pb.Response, error) {
 	resp, err := queryViewers(ctx, c, c.req.GetListViewers().GetConversation())
 	page := resp.GetViewers()
@@ -63,13 +66,14 @@ func queryViewers(ctx context.Context, c *call, room string) (*pb.Response, erro
 // ViewersQuery carries list_viewers and mark_viewers.
 var ViewersQuery = shardquery.NewKind("viewers", shardquery.Viewers, shardquery.Proto[pb.Request](), shardquery.Proto[pb.Response]()) //nolint:gochecknoglobals // a kind of query
 
-// AnswerViewers is the handler of [ViewersQuery]. It reads the hub of the room's leader.
+// AnswerViewers is the handler of [ViewersQuery]. It runs on the room's leader, whose [tail.Hub] tracks the room's
+// subscribers.
 func AnswerViewers(st *state.State, hub *tail.Hub, q shardquery.Header, req *pb.Request, nowMillis int64) (*pb.Response, error) {
 	list, mark := req.GetListViewers(), req.GetMarkViewers()
 	reader := state.Reader{App: q.App, User: q.User, Conversation: wire.ConversationID(cmp.Or(list.GetConversation(), mark.GetConversation()))}
 	access, err := st.RoomAccess(reader)
 	count, _, known := hub.Present(logOf(reader), 0)
-	resp := done()
+	resp := doneResponse()
 	switch {
 	case err != nil:
 	case !access.IsRoom:

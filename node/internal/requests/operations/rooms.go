@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// enterRoom records on the user's shard that the session is in a chat room, so that the visit
-// ends even if this node dies.
+// enterRoom records on the user's shard that the session is in a chat room. So the user is removed from the room even
+// if this node dies.
 func enterRoom(ctx context.Context, c *call) (*pb.Response, error) {
 	id := c.Conversation(c.req.GetEnterRoom().GetConversation())
 	if c.Err != nil {
@@ -33,6 +33,7 @@ func leaveRoom(ctx context.Context, c *call) (*pb.Response, error) {
 	return changeRoom(ctx, c, &state.LeaveRoom{User: c.caller.User, Conversation: c.Conversation(c.req.GetLeaveRoom().GetConversation())}, false)
 }
 
+// changeRoom proposes a command that enters or leaves a room, and records in the session whether it is in a room.
 func changeRoom(ctx context.Context, c *call, command kernel.Command, inRoom bool) (*pb.Response, error) {
 	if c.Err != nil {
 		return nil, c.Err
@@ -45,6 +46,7 @@ func changeRoom(ctx context.Context, c *call, command kernel.Command, inRoom boo
 	return c.op.ResponseTo(c.Op, c.req, result), nil
 }
 
+// describeEnterRoom describes the request for the app's interceptors (hooks and word filters).
 func describeEnterRoom(act *gate.Act, req *pb.Request) {
 	act.Conversation, act.Users = wire.ConversationID(req.GetEnterRoom().GetConversation()), []wire.UserID{act.By}
 }

@@ -11,7 +11,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// viaSearch runs a handler of package search when it is the caller's turn.
+// viaSearch adapts a handler of package search. The handler first waits for a permit, because the node limits
+// concurrent searches.
 func viaSearch(handler func(search.Client, context.Context, *pb.Request) (*pb.Response, error)) func(*call) {
 	return inSteps(func(ctx context.Context, c *call) (*pb.Response, error) {
 		permits, by := c.Shards.TextSearches(), admission.Caller{App: c.caller.App, User: c.caller.User}
@@ -28,8 +29,9 @@ func AnswerDirectory(ctx context.Context, st *state.State, h shardquery.Header, 
 	return search.AnswerDirectory(ctx, st, h, r, preview)
 }
 
-// searchFields is the FieldLevel of search_messages.
-func searchFields(req *pb.Request) uint32 {
+// searchLevel returns the format level that a search_messages request needs. Level 12 added the request. Level 13 added
+// counting, and the search for merged (forwarded) messages.
+func searchLevel(req *pb.Request) uint32 {
 	if r := req.GetSearchMessages(); r.GetCount() || slices.Contains(r.GetTypes(), pb.MessageType_MESSAGE_TYPE_MERGED) {
 		return 13
 	}

@@ -13,7 +13,7 @@ func refreshToken(ctx context.Context, c *call) (*pb.Response, error) {
 
 func setForeground(c *call) {
 	c.session().Background.Store(!c.req.GetSetForeground().GetForeground())
-	c.respond(done())
+	c.respond(doneResponse())
 }
 
 func closeSession(c *call) { c.session().SignOut(c.req) }

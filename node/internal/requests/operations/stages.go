@@ -9,9 +9,10 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// This file runs single stages of a request without a Dispatcher. Package native exports them.
+// The functions in this file each run one stage of handling a request, without a [Dispatcher]. Package native exports
+// them.
 
-// Normalize runs the row's Prepare function.
+// Normalize runs [Operation.Prepare] on a request, if it is set.
 func (op *Operation) Normalize(req *pb.Request) error {
 	if op.Prepare == nil {
 		return nil
@@ -21,8 +22,8 @@ func (op *Operation) Normalize(req *pb.Request) error {
 	return c.Err
 }
 
-// Translate converts a request into an encoded command, after adjust has completed it. It returns
-// false for a request that is not one command.
+// Translate converts a request into a command, passes it to the function adjust to be completed, and encodes it. It
+// returns false for a request that is not one command.
 func Translate(caller protocol.Caller, req *pb.Request, adjust func(kernel.Command)) (change protocol.Change, ok bool, err error) {
 	op := Of(req)
 	if op == nil || op.Command == nil || req.GetSendMessage().GetTransient() {

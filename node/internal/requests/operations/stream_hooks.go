@@ -15,8 +15,9 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// describeAppend defers interception to the handler, which first reads the text so far. If interceptors saw only the
-// appended piece, any word could pass them one letter at a time.
+// describeAppend makes an append to a streaming message skip the usual pass through the app's interceptors. Instead,
+// handleAppendMessage reads the message's text so far, and shows them the whole. If interceptors saw only the appended
+// piece, any word could pass them one letter at a time.
 func describeAppend(act *gate.Act, _ *pb.Request) { act.Kind = 0 }
 
 func handleAppendMessage(c *call) {
@@ -39,7 +40,9 @@ func handleAppendMessage(c *call) {
 	})(c)
 }
 
-// interceptAppend shows an append to the interceptors as an edit, and puts their result into the command.
+// interceptAppend shows an append to the interceptors as an edit of the whole message, and puts their result into the
+// command. That result has two parts: the text that readers get now, and a suffix that is withheld until more text
+// arrives.
 func interceptAppend(ctx context.Context, c *call, chain *gate.Line, command *state.AppendMessage) error {
 	read := &pb.GetStream{Conversation: string(command.Conversation), Id: string(command.ID)}
 	resp, err := c.Shards.Query(ctx, c.caller, read.GetConversation(), &pb.Request{Op: &pb.Request_GetStream{GetStream: read}})
@@ -47,9 +50,9 @@ func interceptAppend(ctx context.Context, c *call, chain *gate.Line, command *st
 		return err
 	}
 	written, m := resp.GetStream().GetLength(), resp.GetStream().GetMessage()
-	command.At = cmp.Or(command.At, &written) // the interceptors' result is valid only at this position
+	command.At = cmp.Or(command.At, &written) // pin the append to the current length, because the interceptors' result is valid only there
 	switch at := *command.At; {
-	case at < written || !m.GetStreaming(): // at best a retry, which changes nothing
+	case at < written || !m.GetStreaming(): // the shard will treat this as a retry or refuse it, so no text is added
 		return nil
 	case at > written:
 		r := state.RefusePosition(at, written)

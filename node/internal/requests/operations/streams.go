@@ -11,7 +11,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// prepareStream turns the text element of a streaming send into a plain body, which appends can continue.
+// prepareStream validates the send that starts a streaming message, which is a message whose text grows by later
+// appends. It turns a text element into a plain body, so that text can be appended to it.
 func prepareStream(c *call, r *pb.SendMessage) {
 	if elements := r.GetElements(); len(elements) == 1 && len(r.GetBody()) == 0 {
 		if text, ok := elements[0].GetWhat().(*pb.Element_Text); ok {
@@ -26,7 +27,7 @@ func prepareStream(c *call, r *pb.SendMessage) {
 	}
 }
 
-// startStream makes a send the beginning of a stream.
+// startStream marks a send command as the start of a streaming message.
 func startStream(c *call, r *pb.SendMessage, more *state.SendMore) {
 	if kind := state.ShownType(r.GetContentType()); !utf8.Valid(r.GetBody()) || !wire.IsPlain(kind) && !strings.HasPrefix(kind, "text/") {
 		c.Fail(wire.CodeInvalid, "a streaming message is UTF-8, and its content type is empty or begins with text/")
@@ -58,7 +59,7 @@ func stopMessage(c *call) kernel.Command {
 func getStream(c *call) query {
 	q := c.req.GetGetStream()
 	id := c.Message(q.GetId())
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		m, s, err := st.Asides.Stream(r, id)
 		if err != nil {
 			return nil, err

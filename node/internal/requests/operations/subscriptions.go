@@ -31,10 +31,10 @@ func subscribe(c *call) {
 		c.fail(wire.Errorf(wire.CodeLimit, op, "%d positions, expected 1 to %d", n, maxPositions))
 		return
 	}
-	g := &pendingSubscribe{
+	pending := &pendingSubscribe{
 		s: s, id: req.GetId(), permit: c.permit, left: len(r.GetPositions()), positions: r.GetPositions(), logs: make([]*pb.SubscribedLog, len(r.GetPositions())),
 	}
-	g.timer = time.AfterFunc(shardclient.RequestTimeout, func() { g.timeOut(tails) })
+	pending.timer = time.AfterFunc(shardclient.RequestTimeout, func() { pending.timeOut(tails) })
 	s.Logs.Grow(len(r.GetPositions()))
 	var block []tail.Subscription
 	for i, p := range r.GetPositions() {
@@ -44,24 +44,24 @@ func subscribe(c *call) {
 		ref := p.GetLog()
 		log := state.LogKey{App: s.Identity.App, Conversation: wire.ConversationID(ref.GetConversation())}
 		if ref.GetConversation() == "" && s.Identity.User == "" {
-			g.done(i, ref, tail.Started{}, wire.Errorf(wire.CodeInvalid, op, "the app has no log of its own"))
+			pending.done(i, ref, tail.Started{}, wire.Errorf(wire.CodeInvalid, op, "the app has no log of its own"))
 			continue
 		}
 		if ref.GetConversation() == "" {
 			log.User = s.Identity.User
 		} else if err := wire.ValidID(ref.GetConversation()); err != nil {
-			g.done(i, ref, tail.Started{}, wire.Errorf(wire.CodeInvalid, op, "conversation %v", err))
+			pending.done(i, ref, tail.Started{}, wire.Errorf(wire.CodeInvalid, op, "conversation %v", err))
 			continue
 		}
 		sub, err := tails.Subscribe(tail.Request{
 			Log: log, User: s.Identity.User, After: wire.Offset(p.GetAfter()), FromEnd: p.GetFromEnd(), Sink: s, Set: &s.Logs, Into: &block[i%subscriptionBlock],
-			Done: func(started tail.Started, err error) { g.done(i, ref, started, subscribeError(op, err)) },
+			Done: func(started tail.Started, err error) { pending.done(i, ref, started, subscribeError(op, err)) },
 		})
 		if err != nil {
-			g.done(i, ref, tail.Started{}, subscribeError(op, err))
+			pending.done(i, ref, tail.Started{}, subscribeError(op, err))
 			continue
 		}
-		g.setSubscription(i, sub)
+		pending.setSubscription(i, sub)
 	}
 }
 
@@ -76,17 +76,18 @@ func unsubscribe(c *call) {
 			c.Tails.Unsubscribe(sub)
 		}
 	}
-	c.respond(done())
+	c.respond(doneResponse())
 }
 
-// watch starts, changes or stops the live chat list or the presence subscriptions of a session.
-func watch(c *call) {
+// changeWatch starts, changes or stops a session's subscription to its chat list, to its new messages, or to other
+// users' presence.
+func changeWatch(c *call) {
 	s := c.session()
 	if err := c.Sessions.Watches().Change(c.Shards.Chat(c.caller), s.ID, s, c.req); err != nil {
 		c.fail(err)
 		return
 	}
-	c.respond(done())
+	c.respond(doneResponse())
 }
 
 // subscribeError converts an error of package tail for a client.
@@ -116,65 +117,65 @@ type pendingSubscribe struct {
 	positions []*pb.Position
 
 	mu   sync.Mutex
-	logs []*pb.SubscribedLog
+	logs []*pb.SubscribedLog // the result for each position; nil: still pending
 	subs []*tail.Subscription
-	left int
-	sent bool
+	left int  // how many results are still pending
+	sent bool // the response has been sent
 }
 
-func (g *pendingSubscribe) setSubscription(i int, sub *tail.Subscription) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if g.subs == nil {
-		g.subs = make([]*tail.Subscription, len(g.logs))
+func (pending *pendingSubscribe) setSubscription(i int, sub *tail.Subscription) {
+	pending.mu.Lock()
+	defer pending.mu.Unlock()
+	if pending.subs == nil {
+		pending.subs = make([]*tail.Subscription, len(pending.logs))
 	}
-	g.subs[i] = sub
+	pending.subs[i] = sub
 }
 
 // done records one result, and responds after the last.
-func (g *pendingSubscribe) done(i int, ref *pb.LogRef, started tail.Started, err error) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if g.sent || g.logs[i] != nil {
+func (pending *pendingSubscribe) done(i int, ref *pb.LogRef, started tail.Started, err error) {
+	pending.mu.Lock()
+	defer pending.mu.Unlock()
+	if pending.sent || pending.logs[i] != nil {
 		return
 	}
-	g.logs[i] = &pb.SubscribedLog{Log: ref, Last: uint64(started.Last), After: uint64(started.After), ReadSeq: uint64(started.Read)}
+	pending.logs[i] = &pb.SubscribedLog{Log: ref, Last: uint64(started.Last), After: uint64(started.After), ReadSeq: uint64(started.Read)}
 	if err != nil {
-		g.logs[i].Error = session.EncodeError(err)
+		pending.logs[i].Error = session.EncodeError(err)
 	}
-	if g.left--; g.left == 0 {
-		g.sendLocked()
+	if pending.left--; pending.left == 0 {
+		pending.sendLocked()
 	}
 }
 
-func (g *pendingSubscribe) sendLocked() {
-	g.sent = true
-	g.timer.Stop()
-	g.permit.Release()
-	g.s.Answer(&pb.Response{Id: g.id, Result: &pb.Response_Subscribed{Subscribed: &pb.Subscribed{Logs: g.logs}}})
+func (pending *pendingSubscribe) sendLocked() {
+	pending.sent = true
+	pending.timer.Stop()
+	pending.permit.Release()
+	pending.s.Answer(&pb.Response{Id: pending.id, Result: &pb.Response_Subscribed{Subscribed: &pb.Subscribed{Logs: pending.logs}}})
 }
 
 // timeOut responds with an error for each log whose shard did not respond in time.
-func (g *pendingSubscribe) timeOut(edge *tail.Edge) {
-	g.mu.Lock()
-	if g.sent {
-		g.mu.Unlock()
+func (pending *pendingSubscribe) timeOut(edge *tail.Edge) {
+	pending.mu.Lock()
+	if pending.sent {
+		pending.mu.Unlock()
 		return
 	}
 	var waiting []*tail.Subscription
-	for i := range g.logs {
-		if g.logs[i] == nil {
-			if g.subs != nil && g.subs[i] != nil {
-				waiting = append(waiting, g.subs[i])
+	for i := range pending.logs {
+		if pending.logs[i] == nil {
+			if pending.subs != nil && pending.subs[i] != nil {
+				waiting = append(waiting, pending.subs[i])
 			}
-			g.logs[i] = &pb.SubscribedLog{
-				Log:   g.positions[i].GetLog(),
+			pending.logs[i] = &pb.SubscribedLog{
+				Log:   pending.positions[i].GetLog(),
 				Error: session.EncodeError(wire.Errorf(wire.CodeUnavailable, "log.subscribe", "the shard does not respond: retry")),
 			}
 		}
 	}
-	g.sendLocked()
-	g.mu.Unlock()
+	pending.sendLocked()
+	pending.mu.Unlock()
 	// End these subscriptions even if they are granted at this moment, because the response says that they failed.
 	for _, sub := range waiting {
 		edge.Unsubscribe(sub)

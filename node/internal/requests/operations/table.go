@@ -7,14 +7,14 @@ import (
 	"github.com/quorate/quorate/node/internal/requests/search"
 )
 
-// table declares every request of the native protocol. [Operation] explains the columns, and
-// CONTRIBUTING.md how to add a row.
+// table declares every request of the native protocol, one in each row. [Operation] explains the fields, and
+// CONTRIBUTING.md explains how to add a row. Level is the format level that added the request.
 //
 //nolint:gochecknoglobals // a lookup table
 var table = []*Operation{
 	// Conversations.
 	{
-		Name: "create_conversation", Label: "conversation.create", Response: "conversation", Level: 1, FieldLevel: policyFields, Callers: Anyone, Hook: hook(gate.Start, describeCreate), Names: names("name"), Rate: NewConversations, Order: ByConversation,
+		Name: "create_conversation", Label: "conversation.create", Response: "conversation", Level: 1, FieldLevel: policyLevel, Callers: Anyone, Hook: hook(gate.Start, describeCreate), Names: names("name"), Rate: NewConversations, Order: ByConversation,
 		Command: createConversation, Result: createdConversation, Handle: handleCreateConversation,
 	},
 	{
@@ -37,7 +37,7 @@ var table = []*Operation{
 		Name: "update_conversation", Label: "conversation.update", Level: 1, Callers: Anyone, StoppedBy: Ban | Mute, Hook: hook(gate.Update, describeUpdate), Names: names("name"), Rate: Writes,
 		Command: updateConversation,
 	},
-	{Name: "set_policy", Level: 8, FieldLevel: policyFields, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: setPolicy, Handle: runScreened},
+	{Name: "set_policy", Level: 8, FieldLevel: policyLevel, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: setPolicy, Handle: runScreened},
 	{Name: "destroy_conversation", Label: "conversation.destroy", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: destroyConversation},
 	{Name: "block_conversation", Label: "conversation.block", Level: 1, Callers: UsersOnly, Rate: Writes, Order: ByUser, Command: blockConversation},
 	{
@@ -60,11 +60,11 @@ var table = []*Operation{
 		Command: addMembers, Handle: runScreened,
 	},
 	{
-		Name: "remove_members", Label: "member.remove", Level: 1, FieldLevel: removalFields, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Remove, describeRemoveMembers), Names: names("reason"), Rate: Writes,
+		Name: "remove_members", Label: "member.remove", Level: 1, FieldLevel: removalLevel, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Remove, describeRemoveMembers), Names: names("reason"), Rate: Writes,
 		Command: removeMembers,
 	},
 	{
-		Name: "list_members", Label: "member.list", Response: "members", Level: 1, FieldLevel: chatFields, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
+		Name: "list_members", Label: "member.list", Response: "members", Level: 1, FieldLevel: chatLevel, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
 		Query: listMembers,
 	},
 	{Name: "get_members", Response: "members", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: getMembers},
@@ -112,20 +112,21 @@ var table = []*Operation{
 
 	// Messages.
 	{
-		Name: "send_message", Label: "message.send", Response: "sent", Level: 1, FieldLevel: sendFields, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeSend, rewriteSend}, Names: names("quote"), Rate: Sends,
+		Name: "send_message", Label: "message.send", Response: "sent", Level: 1, FieldLevel: sendLevel, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeSend, rewriteSend}, Names: names("quote"), Rate: Sends,
 		Prepare: prepareSend, Command: sendMessage, Result: sentMessage, Handle: handleSendMessage,
 	},
 	{
-		Name: "edit_message", Label: "message.edit", Level: 1, FieldLevel: editFields, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Edit, describeEdit, rewriteEdit}, Rate: Sends,
+		Name: "edit_message", Label: "message.edit", Level: 1, FieldLevel: editLevel, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Edit, describeEdit, rewriteEdit}, Rate: Sends,
 		Prepare: prepareEdit, Command: editMessage,
 	},
 	{Name: "recall_message", Label: "message.recall", Level: 1, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Recall, describeRecall), Rate: Writes, Command: recallMessage},
-	{Name: "history", Label: "message.history", Response: "messages", Level: 1, FieldLevel: historyFields, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: history},
+	{Name: "history", Label: "message.history", Response: "messages", Level: 1, FieldLevel: historyLevel, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: history},
 	{Name: "get_messages", Response: "messages", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: getMessages},
 	{Name: "hide_messages", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: hideMessages},
 	{Name: "clear_history", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: clearHistory, Handle: handleClearHistory},
 
-	// Streaming messages. The send counted against the rate limit, so appends are paced and not refused.
+	// Streaming messages. The initial send has already counted against the rate limit. So appends are in the class
+	// Housekeeping, whose limit delays requests instead of refusing them.
 	{
 		Name: "append_message", Response: "appended", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: hook(gate.Edit, describeAppend), Rate: Housekeeping,
 		Command: appendMessage, Result: appendedMessage, Handle: handleAppendMessage,
@@ -138,7 +139,7 @@ var table = []*Operation{
 	{Name: "close_poll", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: closePoll},
 	{Name: "list_voters", Response: "users", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listVoters},
 	{
-		Name: "schedule_message", Response: "scheduled", Level: 13, FieldLevel: soundFields, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeSchedule, rewriteSchedule}, Rate: Sends,
+		Name: "schedule_message", Response: "scheduled", Level: 13, FieldLevel: soundLevel, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeSchedule, rewriteSchedule}, Rate: Sends,
 		Prepare: prepareSchedule, Command: scheduleMessage, Result: scheduledMessage,
 	},
 	{Name: "cancel_scheduled", Level: 13, Callers: Anyone, Rate: Writes, Command: cancelScheduled},
@@ -153,7 +154,7 @@ var table = []*Operation{
 	{Name: "get_reach", Response: "reach", Level: 22, Callers: AppOnly, Rate: Reads, Effect: audit.Reads, Query: reachIn, Handle: inSteps(getReach)},
 	{Name: "open_account_chat", Response: "conversation", Level: 22, Callers: UsersOnly, Rate: NewConversations, Order: Unordered, Handle: inSteps(openAccountChat)},
 
-	// What is attached to messages.
+	// Reactions, extensions, pins and read receipts of messages.
 	{Name: "react", Level: 8, Callers: UsersOnly, StoppedBy: Ban | Mute | Block | Unfriend, Names: names("emoji"), Rate: Sends, Command: react},
 	{Name: "list_reactors", Response: "users", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listReactors},
 	{
@@ -202,14 +203,14 @@ var table = []*Operation{
 	},
 
 	// The chat list.
-	{Name: "list_chats", Response: "chats", Level: 8, FieldLevel: archiveFields, Callers: UsersOnly, AllowsBanned: true, Rate: Reads, Effect: audit.ReadsMessages, Handle: inSteps(listChats)},
-	{Name: "watch_chats", Level: 8, FieldLevel: archiveFields, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.ReadsMessages, Order: "chats", Handle: watch},
-	{Name: "watch_messages", Level: 17, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.ReadsMessages, ClientInternal: true, Handle: watch},
+	{Name: "list_chats", Response: "chats", Level: 8, FieldLevel: archiveLevel, Callers: UsersOnly, AllowsBanned: true, Rate: Reads, Effect: audit.ReadsMessages, Handle: inSteps(listChats)},
+	{Name: "watch_chats", Level: 8, FieldLevel: archiveLevel, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.ReadsMessages, Order: "chats", Handle: changeWatch},
+	{Name: "watch_messages", Level: 17, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.ReadsMessages, ClientInternal: true, Handle: changeWatch},
 	{Name: "set_chats", Level: 8, Callers: UsersOnly, Rate: Writes, Command: setChats},
 	{Name: "set_quiet", Label: "member.set_quiet", Level: 1, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: setQuiet},
-	{Name: "set_notify", Level: 8, FieldLevel: notifyFields, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.SetNotify)},
+	{Name: "set_notify", Level: 8, FieldLevel: notifyLevel, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.SetNotify)},
 	{Name: "archive_chats", Level: 22, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.ArchiveChats)},
-	{Name: "mark_all_read", Level: 8, FieldLevel: markAllReadFields, Callers: UsersOnly, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.MarkAllRead)},
+	{Name: "mark_all_read", Level: 8, FieldLevel: markAllReadLevel, Callers: UsersOnly, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.MarkAllRead)},
 	{Name: "change_label", Level: 8, Callers: UsersOnly, Rate: Writes, Command: changeLabel},
 	{Name: "list_labels", Response: "labels", Level: 8, Callers: UsersOnly, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.ListLabels)},
 
@@ -217,7 +218,7 @@ var table = []*Operation{
 	{Name: "set_profile", Level: 8, Callers: Anyone, Names: names("name"), Rate: Writes, Command: setProfile, Handle: handleSetProfile},
 	{Name: "set_status", Level: 8, Callers: Anyone, Names: names("status"), Rate: Writes, Command: setStatus, Handle: handleSetStatus},
 	{Name: "get_people", Response: "people", Level: 8, Callers: Anyone, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.GetPeople)},
-	{Name: "watch_people", Level: 8, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, Order: "people", Handle: watch},
+	{Name: "watch_people", Level: 8, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, Order: "people", Handle: changeWatch},
 	{Name: "list_contacts", Response: "people", Level: 8, Callers: UsersOnly, AllowsBanned: true, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.ListContacts)},
 	{Name: "add_friend", Response: "asked", Level: 8, Callers: UsersOnly, StoppedBy: Block, Names: names("text"), Rate: FriendRequests, Order: ByUser, Handle: viaChat(chat.Client.AddFriend)},
 	{Name: "decide_friend", Level: 8, Callers: UsersOnly, StoppedBy: Block, Rate: Writes, Order: ByUser, Handle: viaChat(chat.Client.DecideFriend)},
@@ -227,7 +228,7 @@ var table = []*Operation{
 
 	// Calls.
 	{
-		Name: "start_call", Response: "call_started", Level: 13, FieldLevel: soundFields, Callers: UsersOnly, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeStartCall, rewriteStartCall}, Names: names("data"), Rate: Sends,
+		Name: "start_call", Response: "call_started", Level: 13, FieldLevel: soundLevel, Callers: UsersOnly, StoppedBy: Ban | Mute | Block | Unfriend, Hook: &Hook{gate.Send, describeStartCall, rewriteStartCall}, Names: names("data"), Rate: Sends,
 		Command: startCall, Result: startedCall, Handle: handleStartCall,
 	},
 	{Name: "accept_call", Level: 13, Callers: UsersOnly, StoppedBy: Ban | Block | Unfriend, Names: names("data"), Rate: Writes, Command: acceptCall},
@@ -242,13 +243,13 @@ var table = []*Operation{
 	{Name: "get_merged", Response: "messages", Level: 13, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsMessages, Query: getMerged},
 
 	// Search.
-	{Name: "search_messages", Response: "found_messages", Level: 12, FieldLevel: searchFields, Callers: Anyone, StoppedBy: Ban, Rate: Searches, Effect: audit.ReadsMessages, Handle: viaSearch(search.Client.Messages)},
+	{Name: "search_messages", Response: "found_messages", Level: 12, FieldLevel: searchLevel, Callers: Anyone, StoppedBy: Ban, Rate: Searches, Effect: audit.ReadsMessages, Handle: viaSearch(search.Client.Messages)},
 	{Name: "search_friends", Response: "people", Level: 12, Callers: UsersOnly, Rate: Searches, Effect: audit.Reads, Handle: viaSearch(search.Client.Friends)},
 	{Name: "search_groups", Response: "found_groups", Level: 12, Callers: UsersOnly, Rate: Searches, Effect: audit.Reads, Handle: viaSearch(search.Client.Groups)},
 	{Name: "search_members", Response: "found_members", Level: 12, Callers: Anyone, StoppedBy: Ban, Rate: Searches, Effect: audit.Reads, Handle: viaSearch(search.Client.Members)},
 
 	// Devices and sessions.
-	{Name: "set_device", Label: "device.set", Level: 4, FieldLevel: deviceFields, Callers: UsersOnly, Rate: Writes, Order: "devices", Handle: inSteps(setDevice)},
+	{Name: "set_device", Label: "device.set", Level: 4, FieldLevel: deviceLevel, Callers: UsersOnly, Rate: Writes, Order: "devices", Handle: inSteps(setDevice)},
 	{Name: "remove_device", Label: "device.remove", Level: 4, Callers: UsersOnly, AllowsBanned: true, Rate: Writes, Order: "devices", Handle: inSteps(removeDevice)},
 	{Name: "list_devices", Response: "devices", Level: 11, Callers: Anyone, AllowsBanned: true, Rate: Reads, Effect: audit.Reads, Handle: inSteps(listDevices)},
 	{Name: "sign_out", Level: 11, Callers: Anyone, AllowsBanned: true, Rate: Writes, Command: signOut},

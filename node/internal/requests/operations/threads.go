@@ -12,11 +12,12 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// thread checks the id of a thread's root.
-func (c *call) thread(id string) wire.MessageID { return wire.MessageID(c.ID("thread", id)) }
+// threadID checks the id of a thread, which is the id of its first message.
+func (c *call) threadID(id string) wire.MessageID { return wire.MessageID(c.ID("thread", id)) }
 
-// historyFields is the FieldLevel of history. An older node would ignore the filter.
-func historyFields(req *pb.Request) uint32 {
+// historyLevel returns the format level that a history request needs. Level 13 added the filters for threads, which an
+// older node would ignore.
+func historyLevel(req *pb.Request) uint32 {
 	if q := req.GetHistory(); q.GetThread() != "" || q.GetWithoutReplies() {
 		return 13
 	}
@@ -25,12 +26,12 @@ func historyFields(req *pb.Request) uint32 {
 
 func followThread(c *call) kernel.Command {
 	r := c.req.GetFollowThread()
-	return &state.MoveThreadCursor{Conversation: c.Conversation(r.GetConversation()), Thread: c.thread(r.GetThread()), Follow: switchOf(new(!r.GetUnfollow()))}
+	return &state.MoveThreadCursor{Conversation: c.Conversation(r.GetConversation()), Thread: c.threadID(r.GetThread()), Follow: switchOf(new(!r.GetUnfollow()))}
 }
 
 func markThreadRead(c *call) kernel.Command {
 	r := c.req.GetMarkThreadRead()
-	return &state.MoveThreadCursor{Conversation: c.Conversation(r.GetConversation()), Thread: c.thread(r.GetThread()), Read: wire.Seq(cmp.Or(r.GetReadSeq(), math.MaxUint64))}
+	return &state.MoveThreadCursor{Conversation: c.Conversation(r.GetConversation()), Thread: c.threadID(r.GetThread()), Read: wire.Seq(cmp.Or(r.GetReadSeq(), math.MaxUint64))}
 }
 
 // listThreads pages through threads. Its cursor is a sequence number in base 36, which clients treat as opaque.
@@ -43,7 +44,7 @@ func listThreads(c *call) query {
 	wanted := state.ThreadQuery{
 		Root: wire.MessageID(c.OptionalID("thread", q.GetThread())), Followed: q.GetFollowed(), Unread: q.GetUnread(), From: wire.Seq(from), Limit: pageSize(q.GetLimit(), defaultHistory),
 	}
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		page, next, err := st.Asides.Threads(r, wanted)
 		out := &pb.ThreadPage{}
 		for i := range page {
@@ -58,8 +59,8 @@ func listThreads(c *call) query {
 
 func listThreadFollowers(c *call) query {
 	q := c.req.GetListThreadFollowers()
-	thread := c.thread(q.GetThread())
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	thread := c.threadID(q.GetThread())
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		page, err := st.Asides.Followers(r, thread, paging(q.GetAfter(), q.GetLimit()))
 		out := &pb.UserPage{}
 		out.Users, out.Next = pageOf(page.Members, page.More, func(m *state.Member) (string, string) { return string(m.User), string(m.User) })

@@ -15,12 +15,14 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
+// createTopic creates a topic, which is a sub-conversation of a group. That group is called the topic's community.
 func createTopic(c *call) kernel.Command {
 	r := c.req.GetCreateTopic()
 	create := &state.CreateTopic{
 		Community: c.Conversation(r.GetConversation()), Name: c.Text("name", r.GetName(), protocol.MaxNameBytes), Properties: c.Properties(r.GetProperties()),
 	}
-	// A retry generates another random key, but its idempotency key returns the first result.
+	// A retry generates a different random key here. That is harmless: the shard recognizes the retry by its
+	// idempotency key, and returns the first result.
 	key := cmp.Or(c.OptionalID("key", r.GetKey()), strconv.FormatUint(rand.Uint64(), 36))
 	if create.ID = wire.TopicID(c.caller.App, create.Community, key); create.ID == "" {
 		c.Fail(wire.CodeInvalid, "only a group whose id has at most %d bytes can have topics", wire.MaxCommunityIDBytes)
@@ -36,7 +38,8 @@ func createdTopic(req *pb.Request, r kernel.Result) *pb.Response {
 	}}}
 }
 
-// describeCreateTopic shows hooks a new conversation that has no id yet, with the attribute "community".
+// describeCreateTopic presents a new topic to the app's hooks as a conversation that has no id yet. The attribute
+// "community" names its group.
 func describeCreateTopic(act *gate.Act, req *pb.Request) {
 	r, properties := req.GetCreateTopic(), map[string][]byte{}
 	maps.Copy(properties, r.GetProperties())
@@ -57,7 +60,7 @@ func listTopics(c *call) query {
 	wanted := state.TopicQuery{
 		IDs: protocol.IDs[wire.ConversationID](&c.Checker, "topic", q.GetTopics(), 0), After: wire.ConversationID(c.OptionalID("cursor", q.GetAfter())), Limit: pageSize(q.GetLimit(), defaultPage),
 	}
-	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+	return c.conversationQuery(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		page, err := st.Groups.Topics(r, wanted)
 		out := &pb.TopicPage{}
 		out.Topics, out.Next = pageOf(page.Topics, page.More, listedTopic)
@@ -69,18 +72,19 @@ func listTopics(c *call) query {
 }
 
 func listedTopic(t *state.Topic) (_ *pb.Topic, cursor string) {
-	g := &t.Glance
-	out := &pb.Topic{Conversation: conversation(&t.Conversation), Unread: g.Unread, Mentioned: len(g.Mentions) > 0, ReadSeq: uint64(g.Read)}
-	out.UnreadThreads, out.MentionedThreads = uint32(g.Nested.Threads), uint32(g.Nested.MentionedThreads)
-	out.Notify, out.QuietUntilMillis = protocol.NotifySetting(g.Settings())
-	if g.Last != nil {
-		out.Last = protocol.Message(g.Last)
+	preview := &t.Glance
+	out := &pb.Topic{Conversation: conversation(&t.Conversation), Unread: preview.Unread, Mentioned: len(preview.Mentions) > 0, ReadSeq: uint64(preview.Read)}
+	out.UnreadThreads, out.MentionedThreads = uint32(preview.Nested.Threads), uint32(preview.Nested.MentionedThreads)
+	out.Notify, out.QuietUntilMillis = protocol.NotifySetting(preview.Settings())
+	if preview.Last != nil {
+		out.Last = protocol.Message(preview.Last)
 	}
 	return out, string(t.Conversation.ID)
 }
 
-// replicaOffset returns the offset from which any replica may answer a read. A topic's reads are always linearizable,
-// because its offsets do not show whether a replica has applied a join or a removal.
+// replicaOffset returns the log offset that a replica must have reached to answer a read, or 0 if the read must be
+// linearizable. A topic's reads always must be. Its members are those of its community, so the topic's own offsets do
+// not show whether a replica has applied a join or a removal.
 func replicaOffset(id wire.ConversationID, requested uint64) wire.Offset {
 	if id.Community() != "" {
 		return 0

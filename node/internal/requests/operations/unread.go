@@ -18,8 +18,8 @@ const (
 	unreadConcurrency = 8  // concurrent queries for one request
 )
 
-// gatherUnread queries each conversation's shard. An error for one conversation is reported in
-// its place, and does not fail the request.
+// gatherUnread handles get_unread by querying each conversation's shard. An error for one conversation is reported in
+// that conversation's item of the response, and does not fail the request.
 func gatherUnread(ctx context.Context, c *call) (*pb.Response, error) {
 	ids := c.req.GetGetUnread().GetConversations()
 	if len(ids) == 0 || len(ids) > maxUnread {

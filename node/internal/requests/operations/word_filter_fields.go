@@ -8,12 +8,12 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// names builds the value of [Operation.Names] for a row of the table.
+// names builds the value of [Operation.Names], which lists the request fields that the app's word lists filter.
 func names(fields ...protoreflect.Name) []protoreflect.Name { return fields }
 
-// namesIn returns the values of the row's Names in a request, or nil if all are empty.
+// namesIn returns a request's values for the fields in op.Names, or nil if all are empty.
 func (op *Operation) namesIn(req *pb.Request) []string {
-	if op.Names == nil || req.GetReact().GetRemove() { // a reaction from before the word was listed can be removed
+	if op.Names == nil || req.GetReact().GetRemove() { // users must be able to remove a reaction whose word was put on a list later
 		return nil
 	}
 	m, values := op.message(req), make([]string, len(op.Names))
@@ -26,9 +26,9 @@ func (op *Operation) namesIn(req *pb.Request) []string {
 	return values
 }
 
-// setNames puts filtered values back.
+// setNames writes the filtered values back into the request's fields.
 func (op *Operation) setNames(req *pb.Request, values []string) {
-	for i, value := range values[:min(len(values), len(op.Names))] { // a hook's describe may add more
+	for i, value := range values[:min(len(values), len(op.Names))] { // Hook.describe may have appended values that belong to no field
 		if m := op.message(req); value != "" {
 			m.Set(m.Descriptor().Fields().ByName(op.Names[i]), protoreflect.ValueOfString(value))
 		}

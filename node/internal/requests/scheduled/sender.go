@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	// maxQueued bounds the queue of message senders. A sender that does not fit is retried when their timer fires
-	// again.
+	// maxQueued bounds the queue of authors who have a message due. An author who does not fit into the queue is
+	// retried when their timer fires again.
 	maxQueued = 1 << 16
 	// maxRunning bounds the commands in flight.
 	maxRunning = 256
@@ -29,7 +29,8 @@ type Shards interface {
 	Go(func(context.Context))
 }
 
-// FaceSource returns a user's name and avatar. It returns nil if commands do not need them, or cannot carry them yet.
+// FaceSource returns the name and avatar (the "face") that are shown beside a user's messages. It returns nil if send
+// commands do not need a face, or if the cluster's format level is too low to store one.
 type FaceSource func(context.Context, wire.AppID, wire.UserID) (*state.Face, error)
 
 // Sender sends the due messages of the shards that this node leads.
@@ -40,9 +41,9 @@ type Sender struct {
 	logger *slog.Logger
 
 	mu      sync.Mutex
-	queue   []state.Reader
-	queued  map[state.Reader]bool
-	running int
+	queue   []state.Reader        // the authors with due messages, each identified by app, conversation and user
+	queued  map[state.Reader]bool // the same authors, as a set
+	running int                   // the number of worker goroutines
 }
 
 // NewSender returns an idle sender.
@@ -59,7 +60,7 @@ func (s *Sender) TimersFired(timers []kernel.Timer) {
 	}
 }
 
-// enqueue queues a message sender, and reports whether the caller must start another worker.
+// enqueue queues an author who has a message due. It reports whether the caller must start another worker.
 func (s *Sender) enqueue(from state.Reader) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -74,7 +75,7 @@ func (s *Sender) enqueue(from state.Reader) bool {
 	return true
 }
 
-// next returns false if the worker must end.
+// next takes the next author from the queue. It returns false if the queue is empty, and the worker must then exit.
 func (s *Sender) next() (from state.Reader, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -95,6 +96,8 @@ func (s *Sender) work(ctx context.Context) {
 	}
 }
 
+// send proposes the command that sends an author's due messages. The command includes the author's ban status, name and
+// avatar, because the conversation's shard does not store them.
 func (s *Sender) send(ctx context.Context, from state.Reader) error {
 	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()

@@ -7,16 +7,17 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// token is the hash of one feature of a message: an n-gram, a sender, a type or a reader.
+// token is the hash of one feature of a message: an n-gram of its text, its sender, its type, or a user who may read it
+// if it is a targeted message.
 type token uint64
 
-// firstWide is the code point at which the Chinese, Japanese and Korean scripts begin. In those scripts, one or two
-// characters form a word. Most emoji are also above it.
+// firstWide is the first code point of the "wide" characters: the Chinese, Japanese and Korean scripts, and most emoji.
+// In those scripts, one or two characters form a word.
 const firstWide = 0x2e80
 
-// appendGrams appends the n-gram tokens of a folded text: each wide character, each pair that includes a wide
-// character, and each run of three other characters within a word. A token depends only on its own characters, so a
-// text has all the tokens of each of its substrings.
+// appendGrams appends the n-gram tokens of a text that [appendFolded] has normalized. The n-grams are each wide
+// character, each pair that includes a wide character, and each run of three other characters within a word. A token
+// depends only on its own characters, so a text has all the tokens of each of its substrings.
 func appendGrams(tokens []token, folded []byte) []token {
 	const runeBits = 21
 	var a, b uint64 // the two previous characters; 0: none
@@ -63,14 +64,16 @@ func mix(x uint64) token {
 	return token(x ^ x>>31)
 }
 
-// filter is a Bloom filter. A token sets three bits in each of a few words, so most tests read memory once.
+// filter is a Bloom filter. A token sets three bits in each of a few 64-bit words. The first word usually rules out an
+// absent token, so most lookups read memory once.
 type filter []uint64
 
 // These give a false positive rate of about 0.2% for a single token, as in a query of one character.
 const bitsPerToken, wordsPerToken = 14, 3
 
 func newFilter(tokens []token) filter {
-	// Distinct tokens are counted by 16 of their bits, which also limits a filter to 112 KiB.
+	// Estimate the number of distinct tokens from 16 bits of each. The estimate cannot exceed 65,536, which limits a
+	// filter to 112 KiB.
 	var seen [1 << 10]uint64
 	distinct := 0
 	for _, t := range tokens {
@@ -88,7 +91,7 @@ func newFilter(tokens []token) filter {
 	return f
 }
 
-// locate returns the i-th word of a token, and its bits there.
+// locate returns the index of a token's i-th word in the filter, and the mask of the token's bits in that word.
 func (f filter) locate(t token, i int) (word, mask uint64) {
 	t = mix(uint64(t) + uint64(i))
 	word, _ = bits.Mul64(uint64(t), uint64(len(f)))

@@ -28,7 +28,7 @@ const (
 
 // Client searches for one caller.
 type Client struct {
-	// Chat identifies the caller, and reads their lists.
+	// Chat identifies the caller, and reads their lists of conversations, contacts and members.
 	Chat    chat.Client
 	Queries query.Client
 }

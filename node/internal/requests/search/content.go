@@ -35,7 +35,7 @@ func (c *content) read(m *state.Message) {
 	}
 }
 
-// readTyped reads a body that may consist of elements.
+// readTyped reads a body that may be a typed message: JSON that describes elements such as text, images and files.
 func (c *content) readTyped(body []byte) {
 	if text, ok := simpleText(body); ok {
 		c.texts = append(c.texts, string(text))
@@ -50,27 +50,27 @@ func (c *content) readTyped(body []byte) {
 	for _, e := range protocol.Elements("", body) {
 		switch e := e.GetWhat().(type) {
 		case *pb.Element_Image:
-			c.attach(pb.MessageType_MESSAGE_TYPE_IMAGE, e.Image)
+			c.addAttachment(pb.MessageType_MESSAGE_TYPE_IMAGE, e.Image)
 		case *pb.Element_Audio:
-			c.attach(pb.MessageType_MESSAGE_TYPE_AUDIO, e.Audio)
+			c.addAttachment(pb.MessageType_MESSAGE_TYPE_AUDIO, e.Audio)
 		case *pb.Element_Video:
-			c.attach(pb.MessageType_MESSAGE_TYPE_VIDEO, e.Video)
+			c.addAttachment(pb.MessageType_MESSAGE_TYPE_VIDEO, e.Video)
 		case *pb.Element_File:
-			c.attach(pb.MessageType_MESSAGE_TYPE_FILE, e.File)
+			c.addAttachment(pb.MessageType_MESSAGE_TYPE_FILE, e.File)
 		case *pb.Element_Location:
-			c.attach(pb.MessageType_MESSAGE_TYPE_LOCATION, nil)
+			c.addAttachment(pb.MessageType_MESSAGE_TYPE_LOCATION, nil)
 		case *pb.Element_Merged:
-			c.attach(pb.MessageType_MESSAGE_TYPE_MERGED, nil)
+			c.addAttachment(pb.MessageType_MESSAGE_TYPE_MERGED, nil)
 		case *pb.Element_Custom:
-			c.attach(pb.MessageType_MESSAGE_TYPE_CUSTOM, nil)
+			c.addAttachment(pb.MessageType_MESSAGE_TYPE_CUSTOM, nil)
 		}
 	}
 	if len(c.types) == 0 && typed.Type != wire.TypeText { // a type that a LeanCloud app has defined
-		c.attach(pb.MessageType_MESSAGE_TYPE_CUSTOM, nil)
+		c.addAttachment(pb.MessageType_MESSAGE_TYPE_CUSTOM, nil)
 	}
 }
 
-func (c *content) attach(t pb.MessageType, file *pb.Media) {
+func (c *content) addAttachment(t pb.MessageType, file *pb.Media) {
 	c.types, c.texts = append(c.types, t), append(c.texts, file.GetName())
 }
 

@@ -12,7 +12,8 @@ import (
 // maxMillis is later than any timestamp.
 const maxMillis = 1 << 48
 
-// position orders the messages of all conversations. A search goes from the newest to the zero position.
+// position is a message's place in the order of all messages of all conversations. A search starts at the newest
+// position, and moves towards the zero value.
 type position struct {
 	Millis       int64
 	Conversation wire.ConversationID
@@ -30,7 +31,7 @@ func (p position) newerThan(q position) bool {
 // The zero cursor is encoded as the empty string, which means the beginning in a request and the end in a response.
 type cursor struct {
 	position
-	user wire.UserID
+	user wire.UserID // the last user examined, in a search for friends or members
 }
 
 // cursorKind is the first byte of a cursor, so that a search can refuse the cursor of another kind of search.

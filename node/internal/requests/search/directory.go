@@ -19,10 +19,11 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// sortedNameBytes is the length of the name prefix that decides the order. It bounds the size of the cursor.
+// sortedNameBytes is how many bytes of a group's name are used for sorting. It bounds the size of the cursor.
 const sortedNameBytes = 128
 
-// DirectoryQuery returns the first page of one shard's part of the directory.
+// DirectoryQuery searches one shard's part of the directory, which is the public list of an app's groups. It returns
+// the first page of matches.
 //
 //nolint:gochecknoglobals // a kind of query
 var DirectoryQuery = query.NewKind("directory", query.Directory, query.Proto[pb.SearchDirectory](), query.Proto[pb.FoundGroups]())
@@ -48,8 +49,9 @@ func (c Client) Directory(ctx context.Context, req *pb.Request) (*pb.Response, e
 	return &pb.Response{Result: &pb.Response_FoundGroups{FoundGroups: s.page()}}, nil
 }
 
-// AnswerDirectory handles a [DirectoryQuery]. The function preview converts a conversation for a non-member. Only the
-// deadline bounds the scan: with a row limit, users could break the search for everybody by listing many groups.
+// AnswerDirectory handles a [DirectoryQuery]. The function preview converts a conversation to the form that a
+// non-member may see. Only the deadline bounds the scan. If the number of rows were limited, users could break the
+// search for everybody by adding many groups to the directory.
 func AnswerDirectory(ctx context.Context, st *state.State, h query.Header, r *pb.SearchDirectory, preview func(*state.Conversation) *pb.Conversation) (*pb.FoundGroups, error) {
 	s, err := newDirectorySearch(r)
 	if err != nil {
@@ -99,7 +101,8 @@ func newDirectorySearch(r *pb.SearchDirectory) (*directorySearch, error) {
 	return s, k.Err
 }
 
-// decodeProperty keeps the digits of numbers, which may be ids that a float64 cannot hold.
+// decodeProperty decodes the JSON value of a property. It keeps numbers as text, because they may be ids that a float64
+// cannot hold.
 func decodeProperty(text []byte) (value any) {
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.UseNumber()
@@ -144,8 +147,8 @@ func (s *directorySearch) offer(key string, group func() *pb.Conversation) {
 	}
 }
 
-// page returns the matches that fit a response. A shard's page and the merged one end by the same
-// rule, so the merged one never goes past a match that a shard has left out.
+// page returns the matches that fit into a response. The shards and the merging node both use this size limit. So the
+// merged page never continues past a match that a shard had to leave out.
 func (s *directorySearch) page() *pb.FoundGroups {
 	out, size := &pb.FoundGroups{}, 0
 	for _, g := range s.found {

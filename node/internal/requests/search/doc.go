@@ -2,10 +2,10 @@
 //
 // A [Client] runs on the caller's node. It sends a [ShardQuery] to the shards' leaders, and merges their results.
 //
-// Each block of 32 messages has a Bloom filter, and a search reads only the blocks that may match. All
-// replicas store the filters, so they outlast a restart, a failover, a move and a restore. A stored
-// filter is deleted when one of its messages changes or expires. The cached filter of expired messages
-// stays until it is evicted, but finds nothing.
+// Each block of 32 messages has a Bloom filter, and a search reads only the blocks that may match. All replicas store
+// the filters, so they survive a restart, a failover, a move of the replica and a restore. A stored filter is deleted
+// when one of its messages changes or expires. After an expiry, the cached copy of the filter stays until it is
+// evicted, but the expired messages are no longer found.
 //
 // Some blocks are read for every query:
 //
@@ -16,12 +16,13 @@
 //
 // What always holds:
 //
-//   - The stored rows are authoritative. Each result is read from the state, passes the access rules of history, and
-//     matches in its current form. The [Index] only says which blocks of messages need not be read.
-//   - Leaders build the filters of full blocks, and store them through the Raft log. So apply never folds text, which
-//     matters because Unicode tables differ between builds. A search builds missing filters in memory.
-//   - All searches compare the same folded form of a text. A stored filter names its format, so a release may change
-//     that form.
-//   - The [WorkingSet] only warms the caches of followers, and of a replica that starts.
+//   - The stored rows are authoritative. Each result is read from the shard's state, is checked by the same access
+//     rules as a history query, and matches with its current text. The [Index] only says which blocks of messages need
+//     not be read.
+//   - All searches compare folded text, which is normalized for case, accents and width. A stored filter names its
+//     format, so a release may change the folding rules.
+//   - Leaders build the filters of full blocks, and store them through the Raft log. So the state machine never folds
+//     text, which matters because Unicode tables differ between builds. A search builds missing filters in memory.
+//   - The [WorkingSet] affects no result. It only warms the caches of followers, and of a replica that starts.
 //   - A request does bounded work. If it stops early, its cursor says where, and nothing is skipped.
 package search

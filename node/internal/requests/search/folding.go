@@ -10,9 +10,9 @@ import (
 	"golang.org/x/text/unicode/rangetable"
 )
 
-// variants lists, for a folded form, the characters that people type in its place although Unicode
-// does not decompose them to it. web/react/src/search-folding.ts has the same table and rules, and
-// both are tested with testdata/spellings.json.
+// variants maps a folded (normalized) text to the characters that fold to it, in cases where Unicode has no such
+// decomposition. For example, people type "ss" to find "ß". web/react/src/search-folding.ts has the same table and
+// rules, and both are tested with testdata/spellings.json.
 //
 //nolint:gochecknoglobals // a lookup table
 var variants = map[string]string{
@@ -36,9 +36,10 @@ var variants = map[string]string{
 	"\u05d5\u05d5": "\u05f0", "\u05d5\u05d9": "\u05f1", "\u05d9\u05d9": "\u05f2",
 }
 
-// appendFolded appends a text in the folded form that searches compare. This form is looser than that of word lists: it
-// drops case, width, accents, optional vowel points and invisible characters, and each run of white space becomes one
-// space. It is composed (NFC), so that a letter does not match a part of another.
+// appendFolded appends a text in the folded form that searches compare. Folding drops case, width, accents, optional
+// vowel points and invisible characters, and turns each run of white space into one space. That is looser than the
+// normalization for moderation word lists. The result is composed (NFC), so that a letter does not match a part of
+// another.
 func appendFolded(folded []byte, text string) []byte {
 	start, table := len(folded), foldings()
 	for _, r := range text {
@@ -105,6 +106,7 @@ var foldings = sync.OnceValue(func() map[rune]string {
 	return table
 })
 
+// foldCharacter returns the folded form of one character. The map listed is the inverse of variants.
 func foldCharacter(r rune, listed map[rune]string) string {
 	if folded, ok := listed[r]; ok { // check first: ´ would decompose to a space and an accent
 		return folded

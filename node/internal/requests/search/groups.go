@@ -28,6 +28,7 @@ func (c Client) Groups(ctx context.Context, req *pb.Request) (*pb.Response, erro
 	return &pb.Response{Result: &pb.Response_FoundGroups{FoundGroups: &pb.FoundGroups{Conversations: found, Next: s.at.encode(groupsCursor)}}}, err
 }
 
+// findGroups returns the next page of groups whose id or name matches, and advances the cursor s.at.
 func (c Client) findGroups(ctx context.Context, s *nameSearch, all []wire.ConversationID) (found []*pb.Conversation, _ error) {
 	for ids := range slices.Chunk(all, conversationsPerQuery) {
 		if s.remaining == 0 || !s.step() {

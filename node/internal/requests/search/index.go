@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// blockMessages is how many consecutive messages share a filter.
+	// blockMessages is the size of a block: how many consecutive messages share a Bloom filter.
 	blockMessages = state.SearchBlockMessages
 
 	// The memory use of a block and of a conversation, excluding filters, in bytes.
@@ -25,22 +25,24 @@ type conversationKey struct {
 	id  wire.ConversationID
 }
 
-// block summarizes some messages of a conversation. Only standby changes once it is in an index.
+// block summarizes a run of consecutive messages in a conversation. Once it is in an index, only its field standby
+// changes.
 type block struct {
 	state.SeqRange        // shorter than blockMessages at the end of a conversation
-	oldest         int64  // the oldest timestamp in the block; no earlier message has a later one
-	reloads        uint64 // the state's reload count before the rows were read; a snapshot invalidates all blocks
-	targeted       bool   // a message has targets
+	oldest         int64  // the oldest timestamp in the block; no message of an earlier block is newer
+	reloads        uint64 // state.Reloads() before the messages were read; the block is stale once a snapshot changes that count
+	targeted       bool   // the block has a targeted message (one for only some members)
 	filter         filter
 
 	owner        *Index
 	conversation conversationKey
-	standby      bool // it was loaded for a working set, and no search has used it; guarded by the cache's lock
+	standby      bool // it was preloaded for a [WorkingSet], and no search has used it; guarded by the cache's lock
 }
 
 func (b *block) bytes() int64 { return int64(blockOverhead + 8*len(b.filter)) }
 
-// Standby blocks may displace blocks in use from up to 1/standbyShare of a full cache.
+// Standby blocks are preloaded blocks that no search has used yet. In a full cache, they may take up to 1/standbyShare
+// of the memory from blocks that searches have used.
 const standbyShare = 4
 
 // Cache bounds the memory of all indexes of a node. It evicts the least recently used blocks.
@@ -117,11 +119,12 @@ type Index struct {
 	blocks map[conversationKey]map[wire.Seq]*list.Element
 
 	// A search may read a block, and try to add it after an edit has invalidated it. To detect that, these fields hold
-	// the Raft index of the last invalidation: blockChanged by a hash of the block, and allChanged for all blocks.
+	// Raft indexes. The array blockChanged has the last invalidation of single blocks, indexed by a hash of the block.
+	// The field allChanged has the last invalidation of all blocks.
 	blockChanged [256]uint64
 	allChanged   uint64
 
-	backlog backlog
+	backlog backlog // the conversations that still need stored filters
 }
 
 // NewIndex returns an empty index. The replica's state must call [Index.Invalidate].
@@ -129,7 +132,8 @@ func NewIndex(cache *Cache) *Index {
 	return &Index{WorkingSet: newWorkingSet(), cache: cache, blocks: map[conversationKey]map[wire.Seq]*list.Element{}}
 }
 
-func (x *Index) changed(id wire.ConversationID, start wire.Seq) *uint64 {
+// lastChange returns a block's element of blockChanged.
+func (x *Index) lastChange(id wire.ConversationID, start wire.Seq) *uint64 {
 	return &x.blockChanged[(uint64(hash(string(id)))+uint64(start/blockMessages))%uint64(len(x.blockChanged))]
 }
 
@@ -140,7 +144,7 @@ func (x *Index) Invalidate(what state.Invalidation) {
 	key := conversationKey{what.App, what.Conversation}
 	switch {
 	case what.Seq != 0:
-		*x.changed(key.id, blockStart(what.Seq)) = what.Index
+		*x.lastChange(key.id, blockStart(what.Seq)) = what.Index
 		x.cache.remove(x.blocks[key][blockStart(what.Seq)])
 		x.backlog.addBlock(key, what.Seq)
 	case what.Conversation != "":
@@ -204,12 +208,13 @@ func (x *Index) find(key conversationKey, seq wire.Seq, reloads uint64) *list.El
 	return nil
 }
 
-// put adds a block that was read at a Raft index, unless its messages may have changed since.
+// put adds a block that was read at the Raft index applied. It does nothing if the block's messages may have changed
+// since.
 func (x *Index) put(key conversationKey, b *block, applied uint64) {
 	c := x.cache
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if applied < max(x.allChanged, *x.changed(key.id, b.From)) || b.standby && x.find(key, b.Upto, b.reloads) != nil {
+	if applied < max(x.allChanged, *x.lastChange(key.id, b.From)) || b.standby && x.find(key, b.Upto, b.reloads) != nil {
 		return
 	}
 	if c.remove(x.blocks[key][b.From]); x.blocks[key] == nil {

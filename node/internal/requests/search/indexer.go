@@ -10,14 +10,14 @@ import (
 )
 
 const (
-	// maxBacklog bounds the conversations that wait for filters. One that is dropped gets its filters
-	// when it next fills a block or is searched.
+	// maxBacklog bounds the conversations that wait for the Bloom filters of their message blocks to be built. A
+	// conversation that does not fit is queued again when it next fills a block or is searched.
 	maxBacklog = 100_000
 
-	// batchWork bounds the work of one [Index.NextFilters], and so also the time that apply takes to check its
-	// commands.
+	// batchWork bounds the estimated processor time of one call of [Index.NextFilters]. So it also bounds the time that
+	// the state machine takes to check the resulting commands.
 	batchWork = 3 * time.Millisecond
-	// blocksPerTurn is how many blocks of a conversation one turn examines.
+	// blocksPerTurn is how many blocks of a conversation are examined before the next conversation gets its turn.
 	blocksPerTurn = 64
 	// commandWork is the estimated cost of opening a conversation and replicating a command.
 	commandWork = 200 * time.Microsecond
@@ -92,8 +92,8 @@ type Filters struct {
 	Command *state.StoreSearchFilters
 }
 
-// NextFilters builds a few missing filters, and returns the commands that store them, with the estimated
-// work. It drops the conversations of apps that are not wanted.
+// NextFilters builds a few missing filters. It returns the commands that store them, and the estimated processor time
+// that it has used. It drops the conversations of apps for which the function wanted returns false.
 func (x *Index) NextFilters(st *state.State, wanted func(wire.AppID) bool) (all []Filters, work time.Duration, _ error) {
 	if x.Backlog() == 0 {
 		return nil, 0, nil
@@ -147,7 +147,7 @@ func (s *scan) buildFilters(c *state.Searchable, u unindexed) (filters []state.S
 			continue
 		}
 		b := &block{SeqRange: state.SearchBlockOf(rest.From)}
-		b.oldest, b.targeted = s.read(&remainder{Searchable: c, first: b.Upto + 1}, b.SeqRange, true) // an empty remainder has no hits
+		b.oldest, b.targeted = s.read(&remainder{Searchable: c, first: b.Upto + 1}, b.SeqRange, true) // this remainder is empty, so the read only collects tokens and finds no hits
 		b.filter = newFilter(s.tokens)
 		filters = append(filters, state.SearchFilter{First: b.From, Digest: c.Digest(b.SeqRange), Data: b.encode()})
 	}

@@ -27,7 +27,8 @@ func (c Client) Members(ctx context.Context, req *pb.Request) (*pb.Response, err
 	return &pb.Response{Result: &pb.Response_FoundMembers{FoundMembers: &pb.FoundMembers{Members: found, Next: s.at.encode(membersCursor)}}}, err
 }
 
-// findMembers searches conversations in turn. Strict is as in [shardQuery].
+// findMembers searches the members of each conversation in turn. If the caller may not read a conversation, findMembers
+// skips it, or fails if strict is set.
 func (c Client) findMembers(ctx context.Context, s *nameSearch, ids []wire.ConversationID, strict bool) (found []*pb.FoundMember, _ error) {
 	for len(ids) > 0 {
 		if s.at.Conversation != ids[0] {

@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// pageBytes bounds the results of a page, so that it fits into a frame.
+// pageBytes bounds the size of a page's results, so that the response fits into one frame of the client protocol.
 const pageBytes = wire.MaxPageBytes / 2
 
 // hit is a message that matches.
@@ -41,7 +41,7 @@ func (p *page) add(h hit) {
 	}
 }
 
-// endAt leaves a position and all older ones to the next page.
+// endAt moves the end of the page, so that the given position and all older ones are left for the next page.
 func (p *page) endAt(at position) {
 	if at.newerThan(p.Next) {
 		p.Next = at

@@ -15,23 +15,23 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// The estimated processor time of each step. Work is counted instead of timed, so that a query makes the same progress
-// on a busy node.
+// The estimated processor time of each step of a search. A search adds up these estimates instead of reading a clock,
+// so that it makes the same progress on a busy node.
 const (
-	filterWork  = 500 * time.Nanosecond
+	filterWork  = 500 * time.Nanosecond // for testing the Bloom filter of one block of messages
 	seekWork    = 10 * time.Microsecond
 	messageWork = 2 * time.Microsecond
 	byteWork    = 60 * time.Nanosecond
 	opaqueWork  = time.Nanosecond // for a byte of a stored filter, or of a body that is not text
 
-	// conversationWork is extra budget for each conversation. The cursor falls inside one block of every conversation,
-	// and hardly advances until all those blocks are read.
+	// conversationWork is extra budget for each conversation. The search cursor is a time, which falls inside one block
+	// of every conversation. It hardly advances until all those blocks are read.
 	conversationWork = 200 * time.Microsecond
 )
 
 // messageQuery is the part of a message search that is sent to a shard.
 type messageQuery struct {
-	Query        string // not folded yet, because the node that builds the filters must fold it the same way
+	Query        string // not yet folded (normalized), because it must be folded by the same node as the filters
 	MatchAny     bool
 	Senders      []wire.UserID
 	Types        []pb.MessageType
@@ -40,10 +40,10 @@ type messageQuery struct {
 	Start position // the newest position that may be returned
 	Limit int
 	Work  time.Duration
-	Count bool `json:",omitempty"` // only a conversation's newest hit needs its message
+	Count bool `json:",omitempty"` // the caller wants counts, so only a conversation's newest hit needs to include its message
 }
 
-// remainder is the part of a conversation that has yet to be searched: from first to newest.Seq.
+// remainder is the part of a conversation that has yet to be searched: the sequence numbers r.first to r.newest.Seq.
 type remainder struct {
 	*state.Searchable
 	first  wire.Seq
@@ -69,8 +69,11 @@ func (q *messageQuery) remainderOf(c *state.Searchable) *remainder {
 
 func (r *remainder) empty() bool { return r.newest.Seq < r.first }
 
-// mustRead reports whether a block is read whatever the query is. Reading uses up work, which shows
-// in the cursor, so it must not depend on the words of messages that the reader may not see.
+// mustRead reports whether a block must be read regardless of the query. That is so if the block begins before the
+// searched range, or has a targeted message that the reader may see.
+//
+// The decision to read a block must not depend on the words of messages that the reader may not see. Reading uses up
+// the work budget, so the returned cursor would reveal those words.
 func (r *remainder) mustRead(b *block) bool {
 	return b.From < r.first || b.targeted && (r.Reader() == "" || b.filter.mayHave(readerToken(r.Reader())))
 }
@@ -99,7 +102,7 @@ type scan struct {
 	cold  int           // conversations with a block that was not in memory
 
 	loaded  atomic.Int64 // stored filters that the scan has read
-	standby bool         // the scan only warms the cache, so it loads standby blocks
+	standby bool         // the scan only warms the cache, so its blocks are marked as not used yet
 
 	termTokens   []termGrams
 	senderTokens []token
@@ -216,8 +219,8 @@ func (s *scan) loadBlock(r *remainder, key conversationKey) *block {
 	return b
 }
 
-// read adds the matches in a range to the page, and returns the range's oldest timestamp and whether
-// a message has targets. With tokenize, it leaves the tokens of all its messages in s.tokens.
+// read adds the matches in a range to the page. It returns the range's oldest timestamp, and whether the range has a
+// targeted message. If tokenize is set, it also leaves the filter tokens of all the range's messages in s.tokens.
 func (s *scan) read(r *remainder, seqs state.SeqRange, tokenize bool) (oldest int64, targeted bool) {
 	s.work -= seekWork
 	s.tokens, oldest = s.tokens[:0], maxMillis
@@ -234,13 +237,14 @@ func (s *scan) read(r *remainder, seqs state.SeqRange, tokenize bool) (oldest in
 			s.addTokens(m, text)
 		}
 		if r.first <= m.Seq && m.Seq <= r.newest.Seq && s.matches(m.From, s.content.types, text) && r.Shows(m) {
-			s.found(r, m)
+			s.addHit(r, m)
 		}
 	}
 	return oldest, targeted
 }
 
-// addTokens adds the tokens of the message in s.content. A targeted message adds only the tokens of its readers.
+// addTokens adds the filter tokens of a message, which must have been read into s.content. For a targeted message, it
+// adds only the tokens of the users who may read it.
 func (s *scan) addTokens(m *state.Message, folded []byte) {
 	if len(m.Targets) > 0 {
 		s.tokens = append(s.tokens, readerToken(m.From))
@@ -268,7 +272,8 @@ func (s *scan) matches(from wire.UserID, types []pb.MessageType, folded []byte) 
 		satisfied(s.query.Types, true, func(t pb.MessageType) bool { return slices.Contains(types, t) })
 }
 
-func (s *scan) found(r *remainder, m *state.Message) {
+// addHit adds a matching message to the page, unless it belongs on a later page.
+func (s *scan) addHit(r *remainder, m *state.Message) {
 	at := position{m.Timestamp, r.ID(), m.Seq}
 	if !s.page.wants(at) {
 		s.page.endAt(at)

@@ -16,11 +16,12 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// roundWork is the processor time that the queries of one round share. Other searches get their
-// turn at a shard between two rounds.
+// roundWork is the budget of processor time for one round. A search runs in rounds, each of which queries the shards
+// once and divides this budget among the queries. Between two rounds, other searches get their turn at a shard.
 const roundWork = 100 * time.Millisecond
 
-// maxRounds bounds the processor time of a request whose shards work in parallel.
+// maxRounds is the most rounds of one request. The time limit alone would not bound processor time, because shards work
+// in parallel.
 const maxRounds = 12
 
 // Messages handles search_messages.
@@ -80,7 +81,8 @@ func parseMessageQuery(r *pb.SearchMessages) (messageQuery, error) {
 	return q, k.Err
 }
 
-// gather queries the shards in rounds. A shard drops out when its remaining messages are all too old for the page.
+// gather queries the shards in rounds. It stops querying a shard once that shard's remaining messages are all too old
+// for the page.
 func (c Client) gather(ctx context.Context, conversation string, q messageQuery, b budget) (*page, error) {
 	ids, err := c.conversations(ctx, conversation)
 	if err != nil {
@@ -117,8 +119,8 @@ type part struct {
 	next position // where the search of their messages continues
 }
 
-// round searches each part once, and adds the hits to found. It returns the parts with their next positions. After a
-// shard split it returns more parts than it was given.
+// round searches each part once, and adds the hits to the page found. It returns the parts with their next positions.
+// After a shard split it returns more parts than it was given.
 func (c Client) round(ctx context.Context, open []part, q messageQuery, strict bool, found *page) (rest []part, err error) {
 	groups := make([][]wire.ConversationID, len(open))
 	for i, p := range open {

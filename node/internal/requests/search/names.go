@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// maxListPages is how many pages of a list one request reads.
+// maxListPages is how many pages of friends, groups or members one request reads.
 const maxListPages = 100
 
 // nameRequest is what the searches for friends, groups and members have in common.
@@ -22,7 +22,8 @@ type nameRequest interface {
 	GetLimit() uint32
 }
 
-// nameSearch filters a list that the caller could also page through, so it needs no access rules of its own.
+// nameSearch is a search for friends, groups or members by name. It only filters a list that the caller could also read
+// page by page, so it needs no access rules of its own.
 type nameSearch struct {
 	budget
 	terms  *terms
@@ -32,8 +33,9 @@ type nameSearch struct {
 	remaining, bytes int // how many more results the page can take, and the size of its results so far
 }
 
-// newNameSearch validates a request. It accepts the search fields up to and including last.
-func newNameSearch(k *protocol.Checker, r nameRequest, kind cursorKind, last pb.SearchField) *nameSearch {
+// newNameSearch validates a request. The request may name only the values of pb.SearchField up to and including
+// lastField.
+func newNameSearch(k *protocol.Checker, r nameRequest, kind cursorKind, lastField pb.SearchField) *nameSearch {
 	s := &nameSearch{
 		budget: budget{steps: maxListPages}, terms: parseTerms(k, r.GetQuery(), r.GetMatchAny()), fields: r.GetFields(),
 		at: parseCursor(k, kind, r.GetAfter()), remaining: pageLimit(r.GetLimit()),
@@ -43,14 +45,15 @@ func newNameSearch(k *protocol.Checker, r nameRequest, kind cursorKind, last pb.
 	}
 	k.Count("fields", len(s.fields), 0)
 	for _, f := range s.fields {
-		if f < pb.SearchField_SEARCH_FIELD_ID || f > last {
+		if f < pb.SearchField_SEARCH_FIELD_ID || f > lastField {
 			k.Fail(wire.CodeInvalid, "this search has no field %v", f)
 		}
 	}
 	return s
 }
 
-// match tests an item's values, which are in the order of pb.SearchField.
+// match reports whether an item matches the search. The item's values must be in the order of pb.SearchField. Fields
+// that the request has not chosen are ignored.
 func (s *nameSearch) match(values ...string) bool {
 	for i := range values {
 		if len(s.fields) > 0 && !slices.Contains(s.fields, pb.SearchField(i+1)) {

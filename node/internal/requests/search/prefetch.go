@@ -12,21 +12,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Data that is not in memory may cost several disk reads, which a search would wait for one by one. So once a search is
-// known to need much of that data, it is prefetched concurrently. No result depends on this.
+// Loading a Bloom filter or a conversation that is not in memory may cost several disk reads, which a search would wait
+// for one by one. So once a search is known to need much of that data, the data is prefetched concurrently. No result
+// depends on this.
 const (
 	prefetchers = 8
 	// Prefetching starts after coldConversations conversations were slow to open, or had no filters in memory.
 	coldConversations = 8
 	slowOpen          = 100 * time.Microsecond
 
-	prefetchBlocks   = 32 // for each position
+	prefetchBlocks   = 32 // blocks of messages whose filters are loaded from one starting position
 	prefetchMessages = prefetchBlocks * blockMessages
-	deepPositions    = 32 // within one long conversation
+	deepPositions    = 32 // starting positions that are prefetched at once within one long conversation
 	maxPrefetchBytes = 32 << 20
 )
 
-// concurrently calls read for each number below n, on several goroutines. Each goroutine has its own view.
+// concurrently calls the function read for each number below n, on several goroutines. Each goroutine has its own view
+// of the shard's state.
 func (s source) concurrently(n int, read func(view *kernel.View, i int)) {
 	tasks.ForEach(min(prefetchers, n), prefetchers, func(worker int) {
 		view, err := s.state.View()
@@ -47,7 +49,7 @@ func (s source) prefetchAccess(ids []wire.ConversationID, user wire.UserID) {
 	})
 }
 
-// prefetchWide loads the newest filters of the conversations that are left.
+// prefetchWide loads the newest filters of the conversations that the scan has not finished.
 func (s *scan) prefetchWide(left remainders) {
 	var cold []position
 	for _, r := range left {
@@ -67,8 +69,8 @@ func (s *scan) prefetchDeep(r *remainder) {
 	s.work -= opaqueWork * time.Duration(s.prefetch(positions))
 }
 
-// Warm loads some of the filters that the working set lists. It returns their size and the estimated work, which is 0
-// if nothing was left to load.
+// Warm loads some of the filters that the [WorkingSet] lists. It returns their size and the estimated processor time.
+// That time is 0 if nothing was left to load.
 func (x *Index) Warm(st *state.State) (bytes int64, work time.Duration) {
 	app, positions := x.WorkingSet.nextPending(prefetchers)
 	s := &scan{source: source{state: st, index: x, reloads: st.Reloads(), app: app}, standby: true}
@@ -99,7 +101,7 @@ func (s *scan) prefetchFrom(view *kernel.View, at position) (bytes int64) {
 	}
 	newest := state.SearchBlockOf(at.Seq)
 	if last, _ := c.Last(); newest.Upto > last {
-		c.Digest(newest) // this block has no filter, so read its messages into the store's cache
+		c.Digest(newest) // the block is not full, so it has no filter; this call only pulls its messages into the store's cache
 	}
 	oldest := newest.From - min(newest.From-1, (prefetchBlocks-1)*blockMessages)
 	c.Filters(state.SeqRange{From: oldest, Upto: newest.From}, func(first wire.Seq, data []byte) {

@@ -16,8 +16,9 @@ import (
 // shardQuery is a search in some conversations of one shard.
 type shardQuery struct {
 	Conversations []wire.ConversationID
-	// Strict fails the query if the user may not read one of the conversations. Otherwise that conversation is left
-	// out, because the user's list of memberships lags behind the conversations.
+	// Strict fails the query if the user may not read one of the conversations. Without Strict, that conversation is
+	// left out. This suits ids from the user's list of memberships, which may still name a conversation that they have
+	// left.
 	Strict bool
 	// Messages searches the conversations' messages. If it is nil, the query returns their names.
 	Messages *messageQuery
@@ -54,12 +55,12 @@ func (q *shardQuery) execute(st *state.State, index *Index, app wire.AppID, user
 	return result, cmp.Or(failure, err)
 }
 
-// source is what a query reads.
+// source holds the parts of a replica that one query reads.
 type source struct {
 	state   *state.State
 	view    *kernel.View
 	index   *Index
-	reloads uint64
+	reloads uint64 // state.Reloads() before the view was opened; cached blocks with another count are stale
 	app     wire.AppID
 }
 
@@ -79,7 +80,7 @@ func (q *shardQuery) answer(from source, user wire.UserID) (result shardResult, 
 		}
 	}
 	if q.Messages != nil {
-		for i, named := 0, len(readable); i < named && !q.Strict; i++ { // add topics, which membership lists do not include
+		for i, named := 0, len(readable); i < named && !q.Strict; i++ { // add each group's topics (sub-conversations), which membership lists do not include
 			if readable = append(readable, readable[i].Topics()...); len(readable) > maxConversations {
 				return result, wire.Errorf(wire.CodeLimit, "", "the user has more than %d topics: search in one at a time", maxConversations)
 			}

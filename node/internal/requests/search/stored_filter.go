@@ -12,12 +12,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A stored filter is
+// formatName identifies everything that determines the bits of a stored Bloom filter. A filter of another format counts
+// as missing. Raise the leading number with any change to text folding, tokens or hashing.
 //
-//	| format (8 bytes) | oldest timestamp | targeted (1 byte) | words, 8 each, little-endian |
+// A filter covers one block of messages, and is stored as:
 //
-// The format identifies everything that determines a filter's bits. A filter of another format counts as missing. Raise
-// the number here with any change to folding, tokens or hashing.
+//	| hash of formatName (8 bytes) | oldest timestamp | targeted (1 byte) | filter words (8 bytes each, little-endian) |
 const formatName = "1 " + unicode.Version + " " + norm.Version
 
 func (b *block) encode() []byte {
@@ -59,8 +59,8 @@ type readAhead struct {
 	window wire.Seq // how many messages the next read covers
 }
 
-// block returns the stored filter of a full block, or nil, and how many bytes it has read for that.
-// Each call must name an older block than the last.
+// block returns the full block that starts at the given sequence number, or nil if it has no stored filter. It also
+// returns how many bytes it has read from the store. Each call must name an older block than the previous call.
 func (a *readAhead) block(c *state.Searchable, first wire.Seq) (b *block, read int) {
 	if a.from == 0 || first < a.from {
 		a.window = max(a.window, minAheadBlocks*blockMessages)
@@ -83,7 +83,8 @@ func (a *readAhead) block(c *state.Searchable, first wire.Seq) (b *block, read i
 	return b, read
 }
 
-// isDeep reports whether a block needs another read, and at least two earlier reads have found filters.
+// isDeep reports whether the search goes deep enough into the conversation for prefetching to pay off. That is so if
+// the block needs another read, and at least two earlier reads have found filters.
 func (a *readAhead) isDeep(first wire.Seq) bool {
 	return first < a.from && a.window >= 4*minAheadBlocks*blockMessages
 }

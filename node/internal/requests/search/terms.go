@@ -24,11 +24,13 @@ var (
 	// Single quotes are also apostrophes, so they count only as a pair around whole words.
 	queryPart = regexp.MustCompile(`"([^"]*)"?|['‘’‚]([^"]+?)['‘’](?: |$)|([^ "]+)`)
 
-	// hebrewAcronym matches a quote before the last letter of a Hebrew word, where it stands for a gershayim.
+	// hebrewAcronym matches a quote before the last letter of a Hebrew word. Such a quote marks an acronym (a
+	// gershayim), and does not start a phrase.
 	hebrewAcronym = regexp.MustCompile(`([\x{5d0}-\x{5ea}])"([\x{5d0}-\x{5ea}](?:[^\x{5d0}-\x{5ea}]|$))`)
 )
 
-// term holds the folded spellings of a word or a phrase. A text matches if it contains any of them.
+// term holds the spellings of a word or a phrase, each folded (normalized) by [appendFolded]. A text matches if it
+// contains any of them.
 type term [][]byte
 
 // terms is a parsed query. It is not safe for concurrent use.
@@ -63,6 +65,7 @@ func splitTerms(query string, matchAny bool) *terms {
 	return t
 }
 
+// plainSeparator maps all white space to a space, and all double quotes to the ASCII one.
 func plainSeparator(r rune) rune {
 	switch {
 	case unicode.IsSpace(r):
@@ -73,7 +76,8 @@ func plainSeparator(r rune) rune {
 	return r
 }
 
-// newTerm folds a word or a phrase. Where Persian has a zero-width non-joiner, people also type nothing or a space.
+// newTerm folds a word or a phrase. In place of the zero-width non-joiner of Persian, people also type nothing or a
+// space. So a text with that character gets both spellings.
 func newTerm(text string) term {
 	spellings := term{bytes.TrimSpace(appendFolded(nil, text))}
 	if spaced := strings.ReplaceAll(text, "\u200c", " "); spaced != text {
@@ -82,7 +86,8 @@ func newTerm(text string) term {
 	return spellings
 }
 
-// fold joins folded texts with line breaks, which no term has. The result is valid until the next call.
+// fold folds texts, and joins them with line breaks. No term contains a line break, so no match spans two texts. The
+// result is valid until the next call.
 func (t *terms) fold(texts ...string) []byte {
 	t.buffer = t.buffer[:0]
 	for _, text := range texts {
@@ -91,14 +96,14 @@ func (t *terms) fold(texts ...string) []byte {
 	return t.buffer
 }
 
-// match reports whether a result of fold has the terms.
+// match reports whether a text from [terms.fold] contains all terms or, with matchAny, one of them.
 func (t *terms) match(folded []byte) bool {
 	return satisfied(t.folded, t.matchAny, func(spellings term) bool {
 		return slices.ContainsFunc(spellings, func(spelling []byte) bool { return bytes.Contains(folded, spelling) })
 	})
 }
 
-// grams returns the tokens of each spelling of each term.
+// grams returns the Bloom filter tokens (hashed n-grams) of each spelling of each term.
 func (t *terms) grams() []termGrams {
 	all := make([]termGrams, len(t.folded))
 	for i, spellings := range t.folded {
@@ -112,7 +117,7 @@ func (t *terms) grams() []termGrams {
 // termGrams holds the tokens of each spelling of a term.
 type termGrams [][]token
 
-// mayBeIn is false if no text in a filter has the term.
+// mayBeIn reports whether the texts that a filter covers may contain the term. False is certain.
 func (g termGrams) mayBeIn(f filter) bool {
 	return slices.ContainsFunc(g, func(grams []token) bool { return satisfied(grams, false, f.mayHave) })
 }

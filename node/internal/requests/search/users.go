@@ -20,7 +20,8 @@ type UserFilter struct {
 	Limit  int
 }
 
-// UsersQuery returns one shard's first users after the cursor. It returns one more than the limit if there are more.
+// UsersQuery returns the first matching users of one shard whose ids are above [UserFilter.After]. It returns up to
+// Limit+1 users, so that the caller can tell whether another page follows.
 //
 //nolint:gochecknoglobals // a kind of query
 var UsersQuery = query.NewKind("users", query.Users, query.JSON[UserFilter](), query.JSON[[]state.UserSummary]())
@@ -37,7 +38,7 @@ func (f UserFilter) matcher() (func(string) bool, error) {
 		k.Fail(wire.CodeInvalid, "the limit must be at least 1")
 	}
 	words := parseTerms(&k, f.Text, false)
-	if len(words.folded) == 0 { // an id may consist of characters that folding drops
+	if len(words.folded) == 0 { // normalization has dropped all characters, but an id may consist of those, so compare literally
 		return func(text string) bool { return strings.Contains(text, f.Text) }, k.Err
 	}
 	return func(text string) bool { return words.match(words.fold(text)) }, k.Err
@@ -53,7 +54,7 @@ func Users(ctx context.Context, shards query.Client, app wire.AppID, f UserFilte
 	}
 	users = slices.Concat(pages...)
 	slices.SortFunc(users, func(a, b state.UserSummary) int { return cmp.Compare(a.ID, b.ID) })
-	users = slices.CompactFunc(users, func(a, b state.UserSummary) bool { return a.ID == b.ID }) // shards may have merged
+	users = slices.CompactFunc(users, func(a, b state.UserSummary) bool { return a.ID == b.ID }) // remove duplicates, which can occur after shards have merged
 	if len(users) > f.Limit {
 		users, next = users[:f.Limit], users[f.Limit-1].ID
 	}

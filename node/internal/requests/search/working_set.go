@@ -15,10 +15,11 @@ import (
 )
 
 const (
-	// maxWorkingSet is how many conversations a working set keeps, the most recently searched.
+	// maxWorkingSet is how many conversations a working set keeps. It keeps those that were searched most recently.
 	maxWorkingSet = 4096
 
-	// slowFilters is how many stored filters a search must read to be recorded in the working set.
+	// A search counts as slow, and is recorded in the working set, if it reads at least slowFilters Bloom filters from
+	// the disk.
 	slowFilters = 128
 
 	workingSetVersion = 1
@@ -28,22 +29,23 @@ const (
 type searched struct {
 	conversationKey
 	state.SeqRange
-	order uint64 // a logical clock that is never behind the Raft index, so that a new leader continues it
+	order uint64 // the value of WorkingSet.clock when the range was recorded
 }
 
-// WorkingSet lists what a shard's slow searches have read from the disk. A leader sends it to its followers
-// and each replica saves it, so that the cache is warm after a failover or a restart. It is only a hint:
-// no result depends on it, it is in neither the Raft log nor a backup, and an erasure clears it.
-// Until a search uses them, the filters that it loads displace at most a quarter of the cache.
+// WorkingSet lists the message ranges whose filters a shard's slow searches have read from the disk. A leader sends the
+// set to its followers, and each replica saves it, so that the filter cache is warm after a failover or a restart.
+//
+// The set is only a hint. No result depends on it, and it is in neither the Raft log nor a backup. The erasure of a
+// user clears it. Filters that are loaded for it displace at most a quarter of the cache until a search uses them.
 type WorkingSet struct {
 	changed chan struct{}
 
 	mu      sync.Mutex
 	entries map[conversationKey]searched
-	clock   uint64
+	clock   uint64 // a logical clock that is never behind the Raft index of a recorded search, so that a new leader can continue it
 	cleared uint64 // the clock at the last Clear
 	unsaved bool
-	pending []searched // not loaded yet, the most recent last
+	pending []searched // ranges whose filters are not loaded yet, the most recent last
 }
 
 func newWorkingSet() *WorkingSet {
@@ -106,7 +108,7 @@ func (w *WorkingSet) changedLocked() {
 	tasks.Signal(w.changed)
 }
 
-// sinceLocked returns the entries after a value of the clock, the most recent last.
+// sinceLocked returns the entries that were recorded after the given clock value, the most recent last.
 func (w *WorkingSet) sinceLocked(clock uint64) (all []searched) {
 	for _, s := range w.entries {
 		if s.order > clock {
@@ -119,7 +121,8 @@ func (w *WorkingSet) sinceLocked(clock uint64) (all []searched) {
 	return all
 }
 
-// Since encodes the entries after a value of the clock, and returns its present value. It returns nil if there are none.
+// Since encodes the entries that were recorded after the given clock value. The encoding is nil if there are none.
+// Since also returns the current clock value. The encoding is:
 //
 //	| version 1 | count | app | conversation | from | up to | order | ...
 func (w *WorkingSet) Since(clock uint64) (encoded []byte, now uint64) {
@@ -148,8 +151,8 @@ func (w *WorkingSet) TakeUnsaved() (unsaved bool) {
 	return unsaved
 }
 
-// Merge adds a result of Since. Entries that are newer than the known ones and belong to the given slots are queued for
-// [Index.Warm].
+// Merge adds entries that [WorkingSet.Since] has encoded. It takes only entries that are newer than the known ones and
+// belong to the given slots, and queues them for [Index.Warm].
 func (w *WorkingSet) Merge(encoded []byte, slots wire.SlotRange) error {
 	if len(encoded) == 0 {
 		return nil

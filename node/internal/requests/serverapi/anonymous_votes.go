@@ -9,8 +9,9 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// errLogAsUser is returned when a read-only key reads a conversation's log as one of its members. Omitting that
-// member's anonymous votes would not be enough: page boundaries would reveal which change of the counts was theirs.
+// errLogAsUser is returned when a read-only operator key reads a conversation's log on behalf of a member. That log
+// includes the member's own votes in anonymous polls. Omitting those entries would not be enough: page boundaries would
+// reveal which change of a poll's counts was caused by the member.
 var errLogAsUser = wire.Errorf(wire.CodeForbidden, "read_log",
 	"a read-only operator key cannot read a conversation's log as a user, because it has their anonymous votes: omit X-Quorate-User")
 

@@ -110,8 +110,8 @@ func (s *Server) call(op api.Operation, rw http.ResponseWriter, r *http.Request)
 	return body, err
 }
 
-// encoderOf returns the encoding that a request asks for. Empty lists are not the default, since
-// a program may test whether a list such as "skipped" is present.
+// encoderOf returns the response encoder that a request's URL selects. By default, empty lists are omitted from the
+// JSON, because existing programs may test whether a list such as "skipped" is present.
 func encoderOf(op api.Operation, query url.Values) (func(*pb.Response) ([]byte, error), error) {
 	value := cmp.Or(query.Get(api.EmptyListsParameter), "false")
 	switch include, err := strconv.ParseBool(value); {
@@ -124,7 +124,8 @@ func encoderOf(op api.Operation, query url.Values) (func(*pb.Response) ([]byte, 
 	}
 }
 
-// Effect returns the effect of an operation, which the caller of [Server.Handler] must check.
+// Effect returns whether an operation reads or changes data. The code that mounts [Server.Handler] must check that the
+// request's key permits this effect.
 func Effect(op api.Operation) audit.Effect {
 	for _, row := range operations.All() {
 		if row.Name == op.Name {
@@ -134,7 +135,8 @@ func Effect(op api.Operation) audit.Effect {
 	return audit.Changes
 }
 
-// Read runs a query as the app, for a route that has authorized and recorded it. It needs only the Dispatcher.
+// Read runs a query as the app. The calling HTTP route must have authorized the query, and recorded it in the audit
+// log. Read uses only s.Dispatcher, so the other fields may be nil.
 func (s *Server) Read(ctx context.Context, app wire.AppID, req *pb.Request) (*pb.Response, error) {
 	return s.dispatch(ctx, "", protocol.Caller{App: app, Operator: audit.ActorOf(ctx).Kind == audit.Operator}, req)
 }
@@ -160,9 +162,10 @@ func (s *Server) dispatch(ctx context.Context, op string, caller protocol.Caller
 	}
 }
 
-// caller returns on whose behalf a request runs, and adds what a client library would have added.
+// caller returns the identity on whose behalf a request runs. It also supplies the values that a client library would:
+// an idempotency key, and the id of a new conversation.
 func (s *Server) caller(ctx context.Context, r *http.Request, user wire.UserID, req *pb.Request) (_ protocol.Caller, err error) {
-	key := rand.Text() // needed even without the header, since the node may propose twice
+	key := rand.Text() // the fallback without an Idempotency-Key header; a key is needed because the node may propose a command twice
 	// The same key with a different body counts as a new request. Otherwise it would be acknowledged but not run.
 	encoded, _ := proto.MarshalOptions{Deterministic: true}.Marshal(req) // it was decoded, so it encodes
 	caller := protocol.Caller{
@@ -201,7 +204,7 @@ func (s *Server) checkUser(ctx context.Context, caller *protocol.Caller, op *ope
 }
 
 // userOf returns the user on whose behalf the app acts. Only a request that names no user runs as the app itself. An
-// empty name is an error, so that a back end that passes one on does not grant the app's rights by accident.
+// empty header is an error. So a back end that forwards an empty user id does not grant the app's rights by accident.
 func userOf(op api.Operation, h http.Header, inBody wire.UserID) (wire.UserID, error) {
 	named := h.Values("X-Quorate-User")
 	if len(named) == 0 {
