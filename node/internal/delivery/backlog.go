@@ -8,27 +8,28 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxEvents is the most events that one backlog holds. A dispatcher whose cursor is older than the backlog scans all
-// conversations instead.
+// maxEvents is the most events that one backlog holds. If a sink's cursor is older than all of them, its [dispatcher]
+// scans all conversations instead.
 const maxEvents = 50_000
 
 // event records that an entry was appended to a conversation's log.
 type event struct {
 	index  uint64 // index of the Raft entry
-	stamp  int64
+	stamp  int64  // the Raft entry's time, in Unix milliseconds
 	id     wire.ConversationID
-	before wire.Offset
+	before wire.Offset // the log's last offset before the entry
 	offset wire.Offset
 	gone   *state.Entry // set if this entry destroyed the conversation, whose log can no longer be read
 }
 
-// backlog holds the recent events of one [source] in Raft log order. It is safe for concurrent use.
+// backlog holds the recent events of one [source] in Raft log order, so that dispatchers can find the logs that have
+// new entries. It is safe for concurrent use.
 type backlog struct {
 	mu         sync.Mutex
 	from       uint64 // the backlog has every event after this Raft index
 	startIndex uint64 // with startStamp, the shard's position when tracking began
 	startStamp int64
-	reloads    uint64 // the state's reload count when tracking began
+	reloads    uint64 // state.Reloads() when tracking began; the count changes when a snapshot replaces the state
 	events     []event
 }
 
@@ -36,7 +37,7 @@ type backlog struct {
 func (b *backlog) add(a *state.Applied, e *state.Appended, reloads uint64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.followLocked(reloads, a.Index-1, a.Stamp)
+	b.startTrackingLocked(reloads, a.Index-1, a.Stamp)
 	ev := event{index: a.Index, stamp: a.Stamp, id: e.Log.Conversation, before: e.After, offset: e.Offset}
 	if e.Entry != nil && e.Entry.Kind == state.EntryDestroyed {
 		ev.gone = e.Entry
@@ -47,15 +48,15 @@ func (b *backlog) add(a *state.Applied, e *state.Appended, reloads uint64) {
 	}
 }
 
-// follow starts tracking at a Raft index. If tracking has started already, it restarts only if the state was reloaded
-// since, because the backlog lacks the events of the reloaded state.
-func (b *backlog) follow(reloads, applied uint64, stamp int64) {
+// startTracking starts tracking at a Raft index. If tracking has started already, it restarts only if the state was
+// reloaded since, because the backlog lacks the events of the reloaded state.
+func (b *backlog) startTracking(reloads, applied uint64, stamp int64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.followLocked(reloads, applied, stamp)
+	b.startTrackingLocked(reloads, applied, stamp)
 }
 
-func (b *backlog) followLocked(reloads, applied uint64, stamp int64) {
+func (b *backlog) startTrackingLocked(reloads, applied uint64, stamp int64) {
 	if b.reloads != reloads {
 		b.reloads, b.from, b.events = reloads, applied, nil
 		b.startIndex, b.startStamp = applied, stamp

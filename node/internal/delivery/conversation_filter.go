@@ -7,7 +7,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// filterBatch is the approximate number of events that one call of an [eventsink.Filter] covers.
+// filterBatch is the approximate number of events that one call of an [eventsink.Filter] covers. A Filter is a sink
+// that selects the conversations whose events it wants.
 const filterBatch = 10_000
 
 // filterResult holds the conversations that a filter selected from the events up to a Raft index.
@@ -16,15 +17,15 @@ type filterResult struct {
 	wanted map[wire.ConversationID]bool
 }
 
-// next returns the events of the next round, and the subset that the sink wants. It returns false if the backlog does
-// not reach back to the cursor.
+// next returns the next batch of events after the sink's cursor, and the subset that the sink wants. It returns false
+// if the backlog does not reach back to the cursor.
 func (t *dispatcher) next(ctx context.Context, b *backlog) (all, wanted []event, ok bool) {
 	filter, filters := t.sink.(eventsink.Filter)
 	if !filters {
-		all, ok = b.after(t.cursor.Upto, roundSize, t.r.state.Reloads())
+		all, ok = b.after(t.cursor.Upto, roundSize, t.owner.state.Reloads())
 		return all, all, ok
 	}
-	if all, ok = b.after(t.cursor.Upto, filterBatch, t.r.state.Reloads()); len(all) == 0 {
+	if all, ok = b.after(t.cursor.Upto, filterBatch, t.owner.state.Reloads()); len(all) == 0 {
 		return nil, nil, ok
 	}
 	if last := all[len(all)-1]; all[0].index > t.filtered.upto {

@@ -26,11 +26,12 @@ type ConversationOptions struct {
 	Counts *Counts // nil: it allocates its own counters
 	// Tracer records the spans of messages. Nil: tracing is off.
 	Tracer *tracing.Tracer
-	// Sure returns the apps' current sinks, including changes that have not reached Want yet. A nil map means that the
-	// sinks are unknown.
+	// Sure returns the apps' up-to-date sinks, including changes that have not been passed to [Conversations.Want] yet.
+	// A nil map means that the sinks are unknown.
 	Sure func(context.Context) (map[wire.AppID][]eventsink.Sink, error)
-	// Background saves a cursor that has caught up with the newest event, and may delay that until the shard's next
-	// Raft entry. If it is nil, such a cursor is proposed like any other command.
+	// Background proposes a command that is not urgent, and may delay it until the shard's next Raft entry. It is used
+	// to save a sink's cursor that has caught up with the newest event. If it is nil, such a cursor is saved like any
+	// other.
 	Background Propose
 }
 
@@ -45,7 +46,7 @@ type Propose func(ctx context.Context, app wire.AppID, c kernel.Command) error
 //     become a dead letter.
 //   - When a conversation is destroyed, its undelivered entries are dropped and only the destruction is
 //     delivered. Imported entries are not delivered.
-//   - The sink of package peopleevent gets that package's logs in place of conversations.
+//   - One special sink gets the logs of events about people (see package peopleevent) instead of conversations.
 //
 // Every replica tracks the recently active conversations in a [backlog]. The leader runs a [dispatcher] for
 // each sink.
@@ -59,33 +60,33 @@ type Conversations struct {
 	sinks       map[wire.AppID][]eventsink.Sink
 	leads       bool
 	propose     Propose // nil before Begin and after Close
-	dispatchers map[key]*running
-	ending      map[key]<-chan struct{} // for each stopped dispatcher, a channel that closes when it has exited
-	cursors     map[key]uint64          // each sink's cursor as a Raft index, as applied on this replica
-	since       map[key]kernel.Record   // the shard's position when this node learned of each sink
+	dispatchers map[sinkKey]*runningDispatcher
+	ending      map[sinkKey]<-chan struct{} // for each stopped dispatcher, a channel that closes when it has exited
+	cursors     map[sinkKey]uint64          // each sink's cursor as a Raft index, as applied on this replica
+	since       map[sinkKey]kernel.Record   // the shard's position when this node learned of each sink
 	all         sync.WaitGroup
 
 	stopCleanup context.CancelFunc // cancels the latest cleanup of stale cursors; nil if none has started
 }
 
-type key struct {
+type sinkKey struct {
 	app  wire.AppID
 	name string
 }
 
-// source is the logs that some sinks of an app share: its conversations, or its events about people.
+// source identifies a set of logs that sinks read: either an app's conversations, or its logs of events about people.
 type source struct {
 	app    wire.AppID
 	people bool
 }
 
-func (k key) source() source { return source{k.app, k.name == peopleevent.SinkName} }
+func (k sinkKey) source() source { return source{k.app, k.name == peopleevent.SinkName} }
 
 // backlog returns the backlog of a source, or nil if no sink reads it.
 func (r *Conversations) backlog(s source) *backlog { return (*r.backlogs.Load())[s] }
 
-// running is a started dispatcher.
-type running struct {
+// runningDispatcher is a dispatcher whose goroutine has been started.
+type runningDispatcher struct {
 	*dispatcher
 
 	sink  eventsink.Sink
@@ -98,7 +99,7 @@ func NewConversations(st *state.State, opts ConversationOptions) *Conversations 
 	if opts.Counts == nil {
 		opts.Counts = &Counts{}
 	}
-	r := &Conversations{state: st, opts: opts, dispatchers: map[key]*running{}, ending: map[key]<-chan struct{}{}, cursors: map[key]uint64{}}
+	r := &Conversations{state: st, opts: opts, dispatchers: map[sinkKey]*runningDispatcher{}, ending: map[sinkKey]<-chan struct{}{}, cursors: map[sinkKey]uint64{}}
 	r.backlogs.Store(&map[source]*backlog{})
 	return r
 }
@@ -112,16 +113,16 @@ func (r *Conversations) Want(sinks map[wire.AppID][]eventsink.Sink) {
 	backlogs := map[source]*backlog{}
 	for app, all := range sinks {
 		for _, o := range all {
-			s := key{app, o.Name()}.source()
+			s := sinkKey{app, o.Name()}.source()
 			backlogs[s] = cmp.Or(r.backlog(s), &backlog{})
 		}
 	}
 	r.backlogs.Store(&backlogs)
-	now := r.follow() // every entry applied from here on reaches the new backlogs
-	since := map[key]kernel.Record{}
+	now := r.startTracking() // every entry applied from here on reaches the new backlogs
+	since := map[sinkKey]kernel.Record{}
 	for app, all := range sinks {
 		for _, o := range all {
-			k := key{app, o.Name()}
+			k := sinkKey{app, o.Name()}
 			since[k] = now
 			if known, ok := r.since[k]; ok {
 				since[k] = known
@@ -132,12 +133,12 @@ func (r *Conversations) Want(sinks map[wire.AppID][]eventsink.Sink) {
 	r.reconcile()
 }
 
-// follow starts the new backlogs, and restarts all of them if the state was reloaded. It returns the shard's current
-// position.
-func (r *Conversations) follow() kernel.Record {
+// startTracking starts the new backlogs, and restarts all of them if a snapshot has replaced the state. It returns the
+// shard's current position.
+func (r *Conversations) startTracking() kernel.Record {
 	reloads, record := r.state.Reloads(), r.state.Record()
 	for _, b := range *r.backlogs.Load() {
-		b.follow(reloads, record.Applied, record.Stamp)
+		b.startTracking(reloads, record.Applied, record.Stamp)
 	}
 	return record
 }
@@ -153,7 +154,8 @@ func (r *Conversations) Applied(a state.Applied) {
 	}
 }
 
-// addToBacklogs adds what a Raft entry has appended to the logs of one kind, and wakes their sinks.
+// addToBacklogs records the log entries that a Raft entry has appended, and wakes their dispatchers. The parameter
+// people is as in [source].
 func (r *Conversations) addToBacklogs(a *state.Applied, appended []state.Appended, people bool) {
 	var last source
 	for i := range appended {
@@ -180,7 +182,7 @@ func isDeliverable(id wire.ConversationID) bool { return id != "" && id != state
 func (r *Conversations) cursorMoved(m state.OutletMoved) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if t := r.dispatchers[key{m.App, m.Name}]; t != nil && m.Decided {
+	if t := r.dispatchers[sinkKey{m.App, m.Name}]; t != nil && m.Decided {
 		t.lettersChanged.Store(true)
 		t.retryNow.Store(true)
 		t.wake()
@@ -188,11 +190,11 @@ func (r *Conversations) cursorMoved(m state.OutletMoved) {
 	if m.Upto == 0 {
 		return
 	}
-	moved := key{m.App, m.Name}
+	moved := sinkKey{m.App, m.Name}
 	r.cursors[moved] = m.Upto
 	least := m.Upto
 	for _, o := range r.sinks[m.App] {
-		if k := (key{m.App, o.Name()}); k.source() == moved.source() {
+		if k := (sinkKey{m.App, o.Name()}); k.source() == moved.source() {
 			least = min(least, r.cursors[k])
 		}
 	}
@@ -209,7 +211,7 @@ func (r *Conversations) wake(s source) {
 		return
 	}
 	for _, o := range r.sinks[s.app] {
-		if t := r.dispatchers[key{s.app, o.Name()}]; t != nil && t.key.source() == s {
+		if t := r.dispatchers[sinkKey{s.app, o.Name()}]; t != nil && t.key.source() == s {
 			t.wake()
 		}
 	}
@@ -245,11 +247,11 @@ func (r *Conversations) Close() {
 // reconcile starts and stops dispatchers, so that a leader runs one for each sink and a follower runs none. The caller
 // holds r.mu.
 func (r *Conversations) reconcile() {
-	wanted := map[key]eventsink.Sink{}
+	wanted := map[sinkKey]eventsink.Sink{}
 	if r.leads && r.propose != nil {
 		for app, sinks := range r.sinks {
 			for _, o := range sinks {
-				wanted[key{app, o.Name()}] = o
+				wanted[sinkKey{app, o.Name()}] = o
 			}
 		}
 	}
@@ -334,9 +336,9 @@ func staleNames(names map[wire.AppID][]string, sinks map[wire.AppID][]eventsink.
 }
 
 // start starts a dispatcher, which first waits for the sink's previous dispatcher to exit. The caller holds r.mu.
-func (r *Conversations) start(k key, o eventsink.Sink) {
+func (r *Conversations) start(k sinkKey, o eventsink.Sink) {
 	ctx, stop := context.WithCancel(context.Background())
-	t := &running{newDispatcher(r, k, o, r.propose), o, stop, make(chan struct{})}
+	t := &runningDispatcher{newDispatcher(r, k, o, r.propose), o, stop, make(chan struct{})}
 	before := r.ending[k]
 	delete(r.ending, k)
 	r.dispatchers[k] = t
@@ -353,7 +355,7 @@ func (r *Conversations) start(k key, o eventsink.Sink) {
 const errorDelay = time.Second
 
 // loadCursor reads a sink's stored cursor and retry queue.
-func (r *Conversations) loadCursor(k key) (outlet.Place, []outlet.Late, error) {
+func (r *Conversations) loadCursor(k sinkKey) (outlet.Place, []outlet.Late, error) {
 	p, err := r.state.Outlets.Place(k.app, k.name)
 	if err != nil || p.Late == 0 {
 		return p, nil, err

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/shard/outlet"
 )
 
-// Entries become dead letters when the retry queue gives up on them: see [dispatcher.postpone].
-// They stay until an operator redelivers or drops them.
+// A dead letter is a range of a conversation's log entries whose delivery has been given up: see [dispatcher.postpone].
+// It stays until an operator redelivers or drops it.
 
 const (
 	// maxRetryAge is how long a conversation is retried before all its undelivered entries become a dead letter.
@@ -25,7 +25,7 @@ func (t *dispatcher) redeliveries() ([]*task, error) {
 	}
 	var all []*task
 	for last := (outlet.LetterID{}); ; {
-		letters, err := t.r.state.Outlets.Letters(t.key.app, t.key.name, last, roundSize)
+		letters, err := t.owner.state.Outlets.Letters(t.key.app, t.key.name, last, roundSize)
 		if err != nil || len(letters) == 0 {
 			return all, err
 		}
@@ -43,8 +43,8 @@ func (t *dispatcher) redeliveries() ([]*task, error) {
 	}
 }
 
-// settleLetter records the result of redelivering a dead letter.
-func (t *dispatcher) settleLetter(k *task, m *outlet.Move) {
+// recordRedelivery adds the result of redelivering a dead letter to m, the command that saves the sink's progress.
+func (t *dispatcher) recordRedelivery(k *task, m *outlet.Move) {
 	l := *k.letter
 	l.After = k.delivered
 	switch {
@@ -58,13 +58,13 @@ func (t *dispatcher) settleLetter(k *task, m *outlet.Move) {
 		return
 	}
 	before := outlet.LetterID{Conversation: l.Conversation, Upto: l.Upto - 1}
-	if there, err := t.r.state.Outlets.Letters(t.key.app, t.key.name, before, 1); err == nil && len(there) == 1 && there[0].LetterID == l.LetterID {
-		m.Letters = append(m.Letters, l) // otherwise an operator has dropped it in the meantime
+	if stored, err := t.owner.state.Outlets.Letters(t.key.app, t.key.name, before, 1); err == nil && len(stored) == 1 && stored[0].LetterID == l.LetterID {
+		m.Letters = append(m.Letters, l) // store it again only if it still exists, because an operator may have dropped it meanwhile
 	}
 }
 
 // backOff counts a failed attempt and starts the next backoff. An attempt does not count if it began during the
-// backoff, or if its request is still open.
+// backoff, or if the sink is still waiting for the receiver's response.
 func (l *retryState) backOff(k *task) {
 	if k.began.Before(l.backoffEnd) || errors.Is(k.err, eventsink.ErrPending) {
 		return
@@ -72,8 +72,9 @@ func (l *retryState) backOff(k *task) {
 	l.Tries++
 	wait := backoffAfter(l.Tries)
 	if errors.Is(k.err, eventsink.ErrRefused) {
-		// The receiver is reachable again, so an earlier outage must not lengthen the delay. Short delays also let a
-		// new leader, which counts refusals from zero, reach the limit soon.
+		// A refusal shows that the receiver is reachable, so base the delay on the refusals alone, and not on an
+		// earlier outage. Short delays also let a new leader, which counts refusals from zero, reach maxEntryRefusals
+		// soon.
 		l.refused++
 		wait = backoffAfter(uint32(l.refused))
 	}
@@ -85,7 +86,7 @@ func (l *retryState) backOff(k *task) {
 func (t *dispatcher) postpone(k *task, m *outlet.Move) {
 	l := k.retry
 	if l == nil || k.delivered > l.After || l.Since == 0 { // this entry has not failed before
-		l = &retryState{Late: outlet.Late{Conversation: k.id, Trouble: outlet.Trouble{Since: t.r.opts.Millis()}}}
+		l = &retryState{Late: outlet.Late{Conversation: k.id, Trouble: outlet.Trouble{Since: t.owner.opts.Millis()}}}
 	}
 	saved := l.Late
 	l.After, l.Reason, l.running, l.wantsNew = k.delivered, reason(k.err), false, k.wantsNew
@@ -93,13 +94,13 @@ func (t *dispatcher) postpone(k *task, m *outlet.Move) {
 	l.next = k.nextAttempt(l.backoffEnd)
 	t.retries[k.id] = l
 	letter := outlet.Letter{LetterID: outlet.LetterID{Conversation: k.id}, After: l.After, Trouble: l.Trouble}
-	alone := l.refused >= maxEntryRefusals && k.next != 0
-	all := time.Duration(t.r.opts.Millis()-l.Since)*time.Millisecond > maxRetryAge
+	giveUpEntry := l.refused >= maxEntryRefusals && k.next != 0
+	giveUpAll := time.Duration(t.owner.opts.Millis()-l.Since)*time.Millisecond > maxRetryAge
 	switch {
-	case !alone && !all:
+	case !giveUpEntry && !giveUpAll:
 	case int(t.cursor.Letters)+len(m.Letters) >= outlet.MaxLetters:
 		l.next = time.Now().Add(maxRetryDelay) // no more dead letters fit until an operator clears some
-	case alone:
+	case giveUpEntry:
 		letter.Upto = k.next
 		m.Letters = append(m.Letters, letter)
 		l.After, l.Trouble, l.next, l.refused = k.next, outlet.Trouble{}, time.Now(), 0
@@ -108,7 +109,7 @@ func (t *dispatcher) postpone(k *task, m *outlet.Move) {
 		m.Letters = append(m.Letters, letter)
 		delete(t.retries, k.id)
 		k.delivered = max(k.delivered, k.upto)
-		t.proceed(k, m)
+		t.recordProgress(k, m)
 		return
 	}
 	if l != k.retry || l.Late != saved {

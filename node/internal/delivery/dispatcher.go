@@ -21,30 +21,32 @@ import (
 )
 
 const (
-	// roundSize is the number of events, or of conversations in a search, that one round handles before it saves its
-	// progress. A round may exceed it to finish a packed Raft entry.
+	// roundSize is how many events one round of delivery handles before it saves its progress. In a search, it counts
+	// conversations instead. A round may exceed it, so that the events of one Raft entry stay together.
 	roundSize = 250
 	// maxRedeliveries is the most dead letters that are redelivered concurrently.
 	maxRedeliveries = 64
 )
 
-// dispatcher delivers a shard's events to one sink of one app. A send writes nothing for the sinks, because
-// the conversation's log already has the event:
+// dispatcher delivers a shard's events to one sink of one app. Sending a message stores nothing extra for the sinks,
+// because the conversation's log already has the event. Delivery works like this:
 //
-//  1. Every replica remembers in memory which conversations have had entries recently.
+//  1. Every replica remembers in memory which conversations have had entries recently (the [backlog]).
+//
 //  2. In each round, the leader reads their logs and delivers the entries.
-//  3. It then advances the sink's cursor, with one command for hundreds of conversations.
 //
-// A new leader continues from the cursor. If its memory does not reach back that far, it searches for
-// conversations that have grown since. So a crash repeats a few events and loses none.
+//  3. It then advances the sink's cursor with a "move" ([outlet.Move]), one command for hundreds of conversations.
 //
-// A conversation whose delivery fails, or takes longer than slowAfter, goes into the retry queue, and
-// the cursor moves on without it. Retries run beside the rounds, so they delay no other conversation.
+// A new leader continues from the cursor. If its backlog does not reach back that far, it searches for conversations
+// that have grown since. So a crash repeats a few events and loses none.
+//
+// A conversation whose delivery fails, or takes longer than slowAfter, goes into the retry queue, and the cursor moves
+// on without it. Retries run in the background, so they delay no other conversation.
 //
 // The goroutine that calls run owns all mutable fields, except the atomics and channels.
 type dispatcher struct {
-	r              *Conversations
-	key            key
+	owner          *Conversations
+	key            sinkKey
 	sink           eventsink.Sink
 	logs           logs
 	propose        Propose
@@ -62,7 +64,7 @@ type dispatcher struct {
 	running    sync.WaitGroup
 	finished   chan *task
 	background background
-	done       []*task // background tasks that have ended and are not settled yet
+	done       []*task // background tasks that have ended, and whose outcomes are not in a move yet
 }
 
 // logs reads the logs of a [source].
@@ -75,12 +77,12 @@ type logs interface {
 // deliveredOffset is a conversation's delivery progress, kept while it may be ahead of the cursor.
 type deliveredOffset struct {
 	offset wire.Offset
-	index  uint64 // Raft entries after this index append nothing at or below offset
+	index  uint64 // a Raft index; once the cursor reaches it, the cursor covers offset and this record can go
 }
 
 // newDispatcher must be called with r.mu held.
-func newDispatcher(r *Conversations, k key, o eventsink.Sink, propose Propose) *dispatcher {
-	t := &dispatcher{r: r, key: k, sink: o, logs: r.state, propose: propose, since: r.since[k], wakeup: make(chan struct{}, 1)}
+func newDispatcher(r *Conversations, k sinkKey, o eventsink.Sink, propose Propose) *dispatcher {
+	t := &dispatcher{owner: r, key: k, sink: o, logs: r.state, propose: propose, since: r.since[k], wakeup: make(chan struct{}, 1)}
 	if k.source().people {
 		t.logs = r.state.PeopleEvents
 	}
@@ -102,7 +104,7 @@ func (t *dispatcher) run(ctx context.Context) {
 		if ctx.Err() != nil {
 			return
 		}
-		t.r.opts.Logger.Warn("what is new in a shard is not told outside; that is tried again in a moment",
+		t.owner.opts.Logger.Warn("what is new in a shard is not told outside; that is tried again in a moment",
 			"app", t.key.app, "outlet", t.key.name, "error", err)
 		_ = clock.Sleep(ctx, errorDelay)
 	}
@@ -110,7 +112,7 @@ func (t *dispatcher) run(ctx context.Context) {
 
 // lead loads the stored cursor and retry queue, and runs rounds until an error occurs or ctx is done.
 func (t *dispatcher) lead(ctx context.Context) error {
-	cursor, rows, err := t.r.loadCursor(t.key)
+	cursor, rows, err := t.owner.loadCursor(t.key)
 	if err != nil {
 		return err
 	}
@@ -124,7 +126,7 @@ func (t *dispatcher) lead(ctx context.Context) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer t.running.Wait()
 	defer stop()
-	if b := t.r.backlog(t.key.source()); b != nil && t.cursor.Moves == 0 { // a new sink starts where this node learned of it
+	if b := t.owner.backlog(t.key.source()); b != nil && t.cursor.Moves == 0 { // a new sink starts where this node learned of it
 		upto, stamp := b.startPosition()
 		if err := t.move(ctx, &outlet.Move{Upto: max(upto, t.since.Applied), Time: max(stamp, t.since.Stamp)}); err != nil {
 			return err
@@ -134,7 +136,7 @@ func (t *dispatcher) lead(ctx context.Context) error {
 		if err := t.storeTypes(ctx); err != nil {
 			return err
 		}
-		more, err := t.work(ctx)
+		more, err := t.runRound(ctx)
 		if err != nil {
 			return err
 		}
@@ -145,15 +147,15 @@ func (t *dispatcher) lead(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// storeTypes stores the event types that a [peopleevent.Sink] has selected, so that the shard records those events. It
-// compares with the stored cursor, not the cached one: if the stored cursor were missing, no event would be recorded,
-// so no delivery would detect that.
+// storeTypes stores the event types that a [peopleevent.Sink] has selected, so that the shard records those events. The
+// types are stored with the sink's cursor. storeTypes compares with the stored cursor, not the cached one. If the
+// stored cursor had been deleted, the shard would record no events, and no delivery would ever notice the loss.
 func (t *dispatcher) storeTypes(ctx context.Context) error {
 	sink, ok := t.sink.(peopleevent.Sink)
 	if !ok {
 		return nil
 	}
-	stored, err := t.r.state.Outlets.Place(t.key.app, t.key.name)
+	stored, err := t.owner.state.Outlets.Place(t.key.app, t.key.name)
 	if err != nil || stored.Types == sink.Types() {
 		return err
 	}
@@ -180,15 +182,15 @@ func (t *dispatcher) wait(ctx context.Context) {
 	}
 }
 
-// work runs one round: it settles finished retries, starts those that are due, and delivers new events. It reports
-// whether more events may be waiting.
-func (t *dispatcher) work(ctx context.Context) (more bool, err error) {
+// runRound runs one round: it records the outcomes of finished retries, starts the retries that are due, and delivers
+// new events. It reports whether more events may be waiting.
+func (t *dispatcher) runRound(ctx context.Context) (more bool, err error) {
 	m := &outlet.Move{}
 	if err := t.retry(ctx, m); err != nil {
 		return false, err
 	}
 	var tasks []*task
-	if b := t.r.backlog(t.key.source()); b != nil && !t.full() {
+	if b := t.owner.backlog(t.key.source()); b != nil && !t.full() {
 		events, wanted, ok := t.next(ctx, b)
 		if !ok {
 			if err := t.runAndSave(ctx, nil, m); err != nil {
@@ -198,15 +200,16 @@ func (t *dispatcher) work(ctx context.Context) (more bool, err error) {
 		}
 		tasks = t.tasks(wanted)
 		if n := len(events); n > 0 {
-			m.Upto, m.Time, m.Edge, more = events[n-1].index, events[n-1].stamp, edge(events, &t.cursor), true
+			m.Upto, m.Time, m.Edge, more = events[n-1].index, events[n-1].stamp, boundaryOffsets(events, &t.cursor), true
 		}
 	}
 	return more, t.runAndSave(ctx, tasks, m)
 }
 
-// edge returns the last offset of each conversation that had an event in the round's last millisecond. That millisecond
-// may have begun in the previous round. A new leader that searches by time uses these offsets to avoid duplicates.
-func edge(events []event, before *outlet.Place) []outlet.Reached {
+// boundaryOffsets returns the last offset of each conversation that had an event in the round's last millisecond. That
+// millisecond may have begun in the previous round. A new leader that searches by time uses these offsets to avoid
+// duplicates.
+func boundaryOffsets(events []event, before *outlet.Place) []outlet.Reached {
 	of := map[wire.ConversationID]wire.Offset{}
 	if before.Time == events[len(events)-1].stamp {
 		for _, r := range before.Edge {
@@ -275,15 +278,16 @@ func (t *dispatcher) tasks(events []event) []*task {
 
 // recordDelivered remembers a conversation's progress until the cursor passes it.
 func (t *dispatcher) recordDelivered(k *task) {
-	t.delivered[k.id] = deliveredOffset{k.delivered, t.r.state.Record().Applied}
+	t.delivered[k.id] = deliveredOffset{k.delivered, t.owner.state.Record().Applied}
 }
 
 // search scans for the app's conversations that have grown since the cursor's time, and delivers their new entries. It
 // is the fallback when the backlog does not reach back to the cursor.
 func (t *dispatcher) search(ctx context.Context) error {
-	now, upto := t.r.follow(), t.cursor.Upto
-	for _, part := range t.cursor.Told(t.r.state.Slots()) {
-		// Entries after a rewind have earlier times than a cursor from before it.
+	now, upto := t.owner.startTracking(), t.cursor.Upto
+	for _, part := range t.cursor.Told(t.owner.state.Slots()) {
+		// If the shard's clock was set back, newer entries have earlier times than the cursor. So search from the time
+		// to which the clock was set.
 		rewound := now.Jumps.To != 0 && (part.Time > now.Stamp || upto <= now.Jumps.Index)
 		if rewound && !mutant.On(mutant.CursorStaysAhead) { // a planted bug, see package mutant
 			part.Time = min(part.Time, now.Jumps.To)
@@ -333,32 +337,33 @@ func (t *dispatcher) searchIn(ctx context.Context, part outlet.Part) error {
 // caughtUp reports whether a move only advances the cursor to the newest event. Such a move can wait, and share the
 // Raft entry of the next event.
 func (t *dispatcher) caughtUp(m *outlet.Move) bool {
-	b := t.r.backlog(t.key.source())
+	b := t.owner.backlog(t.key.source())
 	if b == nil || m.Upto == 0 || m.After == 0 || len(t.retries)+len(m.Late)+len(m.Told)+len(m.Letters)+len(m.Arrived) > 0 {
 		return false
 	}
-	events, known := b.after(m.Upto, 1, t.r.state.Reloads())
+	events, known := b.after(m.Upto, 1, t.owner.state.Reloads())
 	return known && len(events) == 0
 }
 
 // move proposes a change of the sink's cursor, retry queue and dead letters. It retries until the outcome is known,
 // because giving up would deliver the same events again.
 func (t *dispatcher) move(ctx context.Context, m *outlet.Move) error {
-	m.Shard, m.Name, m.After = t.r.state.Slots().First, t.key.name, t.cursor.Moves
+	m.Shard, m.Name, m.After = t.owner.state.Slots().First, t.key.name, t.cursor.Moves
 	propose := t.propose
-	// After a crash, the events beyond the stored cursor are delivered again. Users would see such duplicates from a
-	// push sink, so a filtering sink saves its cursor at once. It saves few cursors anyway.
-	if _, filters := t.sink.(eventsink.Filter); !filters && t.r.opts.Background != nil && t.caughtUp(m) {
-		propose = t.r.opts.Background
+	// After a crash, the events beyond the stored cursor are delivered again. Users would notice duplicate push
+	// notifications. So a sink that filters, as push sinks do, saves its cursor at once. Such a sink saves its cursor
+	// rarely anyway.
+	if _, filters := t.sink.(eventsink.Filter); !filters && t.owner.opts.Background != nil && t.caughtUp(m) {
+		propose = t.owner.opts.Background
 	}
-	for unclear := false; ; unclear = true {
+	for mayHaveApplied := false; ; mayHaveApplied = true {
 		err := propose(ctx, t.key.app, m)
-		cursor, failed := t.r.state.Outlets.Place(t.key.app, t.key.name)
-		if failed != nil {
-			return failed
+		cursor, readErr := t.owner.state.Outlets.Place(t.key.app, t.key.name)
+		if readErr != nil {
+			return readErr
 		}
 		refused, _ := errors.AsType[*kernel.RefusedError](err)
-		ours := refused != nil && refused.Refusal == kernel.Conflict && unclear && cursor.Moves == m.After+1 && cursor.Upto >= m.Upto
+		ours := refused != nil && refused.Refusal == kernel.Conflict && mayHaveApplied && cursor.Moves == m.After+1 && cursor.Upto >= m.Upto
 		if err == nil || ours {
 			t.setCursor(cursor)
 			maps.DeleteFunc(t.delivered, func(_ wire.ConversationID, r deliveredOffset) bool { return r.index <= cursor.Upto })

@@ -1,14 +1,14 @@
 // Package delivery owns event delivery: it takes what shards have committed to sinks outside the cluster, such
 // as an app's webhook, its LeanEngine and push services, with retries and dead letters.
 //
-// A node has one [Manager], which gives every replica a [Shard]. Only the leader's delivers. A Shard has two
-// queues: [Conversations] reads events from the logs, and [HookQueue] delivers the events that writes of
-// objects have queued. Package eventsink has the interface of a sink.
+// A node has one [Manager], which gives every replica a [Shard]. Only the Shard of a leader delivers events. A Shard
+// has two queues: [Conversations] reads events from the conversations' logs, and [HookQueue] delivers the events that
+// are queued when stored objects change. Package eventsink has the interface of a sink.
 //
 // What always holds:
 //
 //   - Every event is delivered at least once, and in order for each conversation or object. If a leader
 //     dies after a delivery and before recording it, the next leader repeats it.
-//   - Delivery delays no acknowledgement, and no sink delays another.
+//   - Event delivery never delays the response to a write, and no sink delays another.
 //   - An event that keeps failing becomes a dead letter, which an operator redelivers or drops.
 package delivery

@@ -9,14 +9,15 @@ import (
 	"github.com/quorate/quorate/shard/document"
 )
 
-// An event becomes a dead letter after maxRefusals refusals, or when it fails and is at least maxAge old.
+// An event for an app's hook becomes a dead letter after the app's server has refused it maxRefusals times. It also
+// becomes one if it fails in any way when it is at least maxAge old.
 const maxRefusals, maxAge = 5, 24 * time.Hour
 
-// failed counts a failed delivery, and reports whether it turned the event into a dead letter.
-func (c *hookCaller) failed(ctx context.Context, o *object, e *document.Event, cause error) bool {
+// recordFailure counts a failed delivery, and reports whether it turned the event into a dead letter.
+func (c *hookCaller) recordFailure(ctx context.Context, o *object, e *document.Event, cause error) bool {
 	c.opts.Counts.Failed.Add(1)
-	if o.head != e.Number {
-		o.head, o.tries, o.refusals = e.Number, 0, 0
+	if o.failedEvent != e.Number {
+		o.failedEvent, o.tries, o.refusals = e.Number, 0, 0
 	}
 	if o.tries++; errors.Is(cause, eventsink.ErrRefused) {
 		o.refusals++

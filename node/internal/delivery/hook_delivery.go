@@ -13,7 +13,8 @@ import (
 )
 
 const (
-	// pageBytes is how much of an object's events is read at a time, plus one event.
+	// pageBytes is how many bytes of a stored object's queued events are read at a time. A read may exceed it by one
+	// event.
 	pageBytes = 256 << 10
 	// timeSlice is how long one object's events are delivered before they are acknowledged and other objects get their
 	// turn.
@@ -22,7 +23,7 @@ const (
 	maxHookReason = 200
 )
 
-// hookCaller delivers the events of one app's objects.
+// hookCaller calls an app's hooks with the events that were queued when its stored objects changed.
 type hookCaller struct {
 	app  wire.AppID
 	rows hookRows
@@ -60,7 +61,7 @@ func (c *hookCaller) deliver(ctx context.Context, o *object) hookResult {
 	} else if err != nil {
 		r.unreachable = !errors.Is(err, eventsink.ErrRefused)
 		r.reached = r.reached || !r.unreachable
-		if r.retry = !c.failed(ctx, o, events[delivered], err); r.retry {
+		if r.retry = !c.recordFailure(ctx, o, events[delivered], err); r.retry {
 			r.reason = reasonOf(err)
 		}
 	}
@@ -71,6 +72,7 @@ func reasonOf(cause error) string {
 	return truncate.UTF8(cause.Error(), maxHookReason)
 }
 
+// settle proposes the outcome of some of an object's events, which removes them from its queue.
 func (c *hookCaller) settle(ctx context.Context, o *object, s *document.Settle, events []*document.Event) error {
 	s.Class, s.ID = o.key.Class, o.key.ID
 	for _, e := range events {

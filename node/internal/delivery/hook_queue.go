@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// hookRows reads the events of a shard: see [document.Queries].
+// hookRows reads the hook events that are queued in a shard: see [document.Queries].
 type hookRows interface {
 	Queues(app wire.AppID, f func(document.Key) bool) error
 	Events(key document.Key, mostBytes int) ([]*document.Event, error)
@@ -23,7 +23,7 @@ type hookOptions struct {
 	// Deliver calls an event's hook. [eventsink.ErrRefused] means that the server rejected this event. Any other error
 	// means that the app's server is unreachable.
 	Deliver func(ctx context.Context, app wire.AppID, e *document.Event) error
-	// Settle proposes the outcome of events to the shard.
+	// Settle proposes the outcome of some events, delivered or failed, which removes them from the queue.
 	Settle func(ctx context.Context, app wire.AppID, c *document.Settle) error
 	Millis func() int64 // the wall clock
 	Logger *slog.Logger
@@ -36,17 +36,18 @@ type HookCounts struct {
 	Waiting                    atomic.Int64 // objects with events, in the shards that the node leads
 }
 
-// HookQueue delivers the events that one shard has queued for the after-hooks of objects, while its replica
-// leads. Its methods may be called from any goroutine, and only Close blocks.
+// HookQueue delivers the events that one shard has queued for after-hooks, while its replica leads. An after-hook is a
+// function on the app's server that is called after a stored object has changed. Each class (table) of objects has its
+// own hooks. The methods may be called from any goroutine, and only Close blocks.
 //
-// Unlike conversations, objects have no log to read later. So a write with an after-hook queues its event
-// under the object's slot, in the same command. A write without one stores nothing extra.
+// Unlike conversations, objects have no log to read later. So a write with an after-hook queues its event under the
+// object's slot, in the same command. A write without one stores nothing extra.
 //
 //   - An event is deleted only after it was delivered.
 //   - The events of one object are delivered one at a time, in the order of its changes.
-//   - An object whose events fail holds up no other. An event that is refused five times, or still fails
-//     after a day, becomes a dead letter, and the object's next event follows.
-//   - While an app's server is unreachable, a shard probes it with one event of each class at a time.
+//   - An object whose events fail delays no other object. An event that is refused five times, or still fails after a
+//     day, becomes a dead letter. Delivery then continues with the object's next event.
+//   - While an app's server is unreachable, a shard sends it only one event of each class at a time.
 //   - A class whose hooks hang or fail delays no other class.
 //   - Nothing runs for an app that has no server.
 type HookQueue struct {
@@ -81,11 +82,12 @@ func (r *HookQueue) Close() {
 	r.running.Wait()
 }
 
-// change calls apply under the lock, and then starts and stops dispatchers so that each app that needs one has one.
-func (r *HookQueue) change(apply func()) {
+// change calls the function update under the lock. It then starts and stops dispatchers, so that a leader runs one for
+// each app that has a server.
+func (r *HookQueue) change(update func()) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	apply()
+	update()
 	var wanted []wire.AppID
 	if r.leads && r.begun {
 		wanted = r.apps
@@ -133,7 +135,7 @@ func (r *HookQueue) Applied(a *state.Applied) {
 	}
 	for _, app := range a.Hurried {
 		if d := r.dispatchers[app]; d != nil {
-			d.hurry()
+			d.endBackoffs()
 		}
 	}
 }

@@ -12,12 +12,13 @@ import (
 )
 
 const (
-	// maxHookCalls is the most objects of one class whose events a shard delivers concurrently.
+	// maxHookCalls is the most objects of one class (table) whose hook events a shard delivers concurrently.
 	maxHookCalls = 16
 	// maxTracked is the most objects of one class that a dispatcher keeps in memory, at about 300 bytes each. When half
 	// of them are done, it scans the store for more.
 	maxTracked = 20_000
-	// outageAfter is the number of consecutive failed events after which the server is considered down.
+	// outageAfter is the number of consecutive failed events after which the app's server is considered down. Only one
+	// delivery at a time, a "probe", then tests whether the server is back.
 	outageAfter = 4
 	// A retry comes after firstBackoff, and each further one after twice as long, up to maxBackoff.
 	firstBackoff, maxBackoff = 500 * time.Millisecond, 30 * time.Second
@@ -33,9 +34,9 @@ type object struct {
 	grown bool   // an event was queued after the current delivery began
 
 	// Owned by the goroutine that delivers the object's events.
-	head     uint64 // the number of the event that failed last
-	tries    uint32 // failed attempts of that event
-	refusals int    // how many of those attempts were refusals
+	failedEvent uint64 // the number of the event whose delivery failed last
+	tries       uint32 // failed attempts of that event
+	refusals    int    // how many of those attempts were refusals
 }
 
 // schedule is a heap of the objects that are not being delivered, ordered by due time.
@@ -57,18 +58,18 @@ func (s *schedule) Pop() any {
 	return o
 }
 
-// lane holds the objects of one class. Each class has its own hooks, so each has its own limits and backoff.
-type lane struct {
+// classQueue holds the objects of one class. Each class has its own hooks, so each has its own limits and backoff.
+type classQueue struct {
 	schedule  schedule
-	tracked   int
-	active    int
+	tracked   int       // objects in memory
+	active    int       // deliveries in progress
 	untracked bool      // the store may have objects with events that are not tracked
 	outages   int       // failed events and probes since a hook last responded
 	paused    time.Time // no probe is sent before this time
 }
 
 // wait returns how long it is until the next delivery may begin.
-func (l *lane) wait() time.Duration {
+func (l *classQueue) wait() time.Duration {
 	if len(l.schedule) == 0 || l.active >= maxHookCalls || l.outages >= outageAfter && l.active > 0 {
 		return maxBackoff
 	}
@@ -84,17 +85,17 @@ type hookDispatcher struct {
 
 	mu        sync.Mutex
 	tracked   map[document.Key]*object
-	lanes     map[string]*lane // by class; only classes with after-hooks have events
+	classes   map[string]*classQueue // by class; only classes with after-hooks have events
 	order     uint64
 	unscanned bool    // the store has not been scanned yet, or the scan failed
 	failing   *object // the object whose event failed last
-	reason    string  // why it failed; empty once that event is settled
+	reason    string  // why it failed; empty once that event is delivered or is a dead letter
 }
 
 func newHookDispatcher(app wire.AppID, rows hookRows, opts hookOptions, stop context.CancelFunc) *hookDispatcher {
 	return &hookDispatcher{
 		hookCaller: hookCaller{app, rows, opts}, stop: stop, wake: make(chan struct{}, 1), tracked: map[document.Key]*object{},
-		lanes: map[string]*lane{}, unscanned: true,
+		classes: map[string]*classQueue{}, unscanned: true,
 	}
 }
 
@@ -109,10 +110,10 @@ func (d *hookDispatcher) signal() {
 func (d *hookDispatcher) queued(key document.Key) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	l := d.lanes[key.Class]
+	l := d.classes[key.Class]
 	if l == nil {
-		l = &lane{}
-		d.lanes[key.Class] = l
+		l = &classQueue{}
+		d.classes[key.Class] = l
 	}
 	switch o := d.tracked[key]; {
 	case o != nil:
@@ -124,22 +125,23 @@ func (d *hookDispatcher) queued(key document.Key) {
 		d.tracked[key] = o
 		l.tracked++
 		d.opts.Counts.Waiting.Add(1)
-		d.plan(o, 0)
+		d.scheduleLocked(o, 0)
 		d.signal()
 	}
 }
 
-func (d *hookDispatcher) plan(o *object, after time.Duration) {
+// scheduleLocked schedules an object's next delivery after a delay.
+func (d *hookDispatcher) scheduleLocked(o *object, after time.Duration) {
 	d.order++
 	o.due, o.order = time.Now().Add(after), d.order
-	heap.Push(&d.lanes[o.key.Class].schedule, o)
+	heap.Push(&d.classes[o.key.Class].schedule, o)
 }
 
-// hurry ends all backoffs.
-func (d *hookDispatcher) hurry() {
+// endBackoffs ends all backoffs.
+func (d *hookDispatcher) endBackoffs() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	for _, l := range d.lanes {
+	for _, l := range d.classes {
 		l.paused = time.Time{}
 		for _, o := range l.schedule {
 			o.due = time.Time{}
@@ -174,12 +176,12 @@ func (d *hookDispatcher) run(ctx context.Context) {
 	d.opts.Counts.Waiting.Add(-int64(len(d.tracked)))
 }
 
-// scan searches the store for untracked objects, if there may be any and their lane has capacity.
+// scan searches the store for untracked objects, if there may be any and their class is well below maxTracked.
 func (d *hookDispatcher) scan(ctx context.Context) {
 	d.mu.Lock()
 	wanted := d.unscanned
 	d.unscanned = false
-	for _, l := range d.lanes {
+	for _, l := range d.classes {
 		if l.untracked && l.tracked <= maxTracked/2 {
 			wanted, l.untracked = true, false
 		}
@@ -206,7 +208,7 @@ func (d *hookDispatcher) next() (_ *object, probe bool, wait time.Duration) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	wait = maxBackoff
-	for _, l := range d.lanes {
+	for _, l := range d.classes {
 		if wait = min(wait, l.wait()); wait <= 0 {
 			o := heap.Pop(&l.schedule).(*object)
 			o.grown = false
@@ -222,7 +224,7 @@ func (d *hookDispatcher) done(o *object, probe bool, r hookResult) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	defer d.signal()
-	l := d.lanes[o.key.Class]
+	l := d.classes[o.key.Class]
 	l.active--
 	if r.reason != "" || d.failing == o {
 		d.failing, d.reason = o, r.reason
@@ -238,9 +240,9 @@ func (d *hookDispatcher) done(o *object, probe bool, r hookResult) {
 	}
 	switch {
 	case r.retry:
-		d.plan(o, retryDelay(max(int(o.tries), 1)))
+		d.scheduleLocked(o, retryDelay(max(int(o.tries), 1)))
 	case r.more || o.grown:
-		d.plan(o, 0)
+		d.scheduleLocked(o, 0)
 	default:
 		delete(d.tracked, o.key)
 		l.tracked--
@@ -248,7 +250,8 @@ func (d *hookDispatcher) done(o *object, probe bool, r hookResult) {
 	}
 }
 
-// lastFailure returns the reason of the latest failure, or "" once that event is settled.
+// lastFailure returns the reason of the latest failure. It returns "" once the failed event is delivered or is a dead
+// letter.
 func (d *hookDispatcher) lastFailure() string {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// maxAhead is how many of a conversation's newest entries an [eventsink.LookAheader] gets. It has seen the older ones
-// in earlier attempts.
+// maxAhead is how many of a conversation's newest entries an [eventsink.LookAheader] gets. That is a sink which wants
+// to see later entries while an earlier one is failing. It has seen the older ones in earlier attempts.
 const maxAhead = retryPages * pageSize
 
 // lookAhead passes the entries after a task's failed entry to the sink, if it is an [eventsink.LookAheader].
@@ -20,7 +20,7 @@ func (t *dispatcher) lookAhead(ctx context.Context, k *task) {
 	if !ok || k.next == 0 || k.letter != nil || ctx.Err() != nil {
 		return
 	}
-	defer t.recoverSink(new(error)) // the task has failed already
+	defer t.recoverSink(new(error)) // discard the error from a panic, because the task has failed already
 	delay, wantsNew := sink.LookAhead(ctx, k.id, k.next, t.laterEntries(k))
 	k.retryBy, k.wantsNew = time.Now().Add(delay), wantsNew
 }
@@ -30,12 +30,12 @@ func (t *dispatcher) lookAhead(ctx context.Context, k *task) {
 func (t *dispatcher) laterEntries(k *task) iter.Seq[*state.Entry] {
 	return func(yield func(*state.Entry) bool) {
 		log := state.LogKey{App: t.key.app, Conversation: k.id}
-		end, err := t.r.state.Last(log)
+		end, err := t.owner.state.Last(log)
 		if err != nil {
 			return
 		}
 		for after := max(k.next, end.Last-min(end.Last, maxAhead)); after < end.Last; {
-			p, err := t.r.state.ReadLog(state.LogQuery{Log: log, After: after, Limit: pageSize, Onward: true})
+			p, err := t.owner.state.ReadLog(state.LogQuery{Log: log, After: after, Limit: pageSize, Onward: true})
 			if err != nil || p.Upto <= after {
 				return
 			}

@@ -24,7 +24,8 @@ type Options struct {
 	// Sinks returns the sinks of each app. It must return equal sinks while their settings are unchanged.
 	// The manager never makes two calls at once.
 	Sinks func(*cluster.Table) map[wire.AppID][]eventsink.Sink
-	// HasHooks reports whether the after-hooks of an app's objects can be called, and CallHook calls one.
+	// HasHooks reports whether an app's after-hooks can be called, which run after a stored object has changed.
+	// CallHook calls one.
 	HasHooks func(wire.AppID) bool
 	CallHook func(context.Context, wire.AppID, *document.Event) error
 
@@ -38,8 +39,9 @@ type Options struct {
 	Wall   clock.Wall
 }
 
-// Manager keeps the delivery of all replicas on a node supplied with the apps' current sinks. An update from
-// an older table never overtakes one from a newer table. It is safe for concurrent use.
+// Manager passes the apps' current event sinks to all replicas on a node. It derives them from the cluster table, which
+// has the apps' settings. Sinks from an older table never replace those from a newer one. A Manager is safe for
+// concurrent use.
 type Manager struct {
 	// EventCounts and HookCounts are the totals of all replicas, for metrics.
 	EventCounts Counts
@@ -95,6 +97,8 @@ func (m *Manager) Start(id wire.ShardID, s *Shard) {
 	})
 }
 
+// saveCursor proposes a sink's cursor as a background command, which may wait to share a Raft entry with another
+// command.
 func (m *Manager) saveCursor(ctx context.Context, app wire.AppID, c kernel.Command) error {
 	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()
@@ -102,7 +106,8 @@ func (m *Manager) saveCursor(ctx context.Context, app wire.AppID, c kernel.Comma
 	return err
 }
 
-// SettleHookEvents proposes the outcome of some events of an object, and returns how many events it affected.
+// SettleHookEvents proposes the outcome, such as delivered or failed, of some of an object's hook events. It returns
+// how many events that affected.
 func SettleHookEvents(ctx context.Context, router *route.Router, app wire.AppID, c *document.Settle) (int, error) {
 	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()

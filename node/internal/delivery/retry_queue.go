@@ -16,7 +16,7 @@ const (
 	// failure, up to maxRetryDelay.
 	firstRetryDelay = time.Second
 	maxRetryDelay   = 10 * time.Minute
-	// retryPages is the most pages that one retry delivers.
+	// retryPages is the most pages of log entries that one retry delivers.
 	retryPages = 5
 	// maxReason is the maximum stored length of a failure reason, in bytes.
 	maxReason = 120
@@ -26,9 +26,9 @@ const (
 type retryState struct {
 	outlet.Late
 
-	next       time.Time
-	backoffEnd time.Time // only a sink that looks ahead is retried earlier, and those attempts do not count
-	refused    int       // refusals of the next entry since this replica became the leader
+	next       time.Time // when the next attempt is due
+	backoffEnd time.Time // only an [eventsink.LookAheader] is retried earlier, and those attempts do not count
+	refused    int       // how often the first undelivered entry was refused since this replica became the leader
 
 	more     bool // entries were appended after the last attempt began, so another attempt follows
 	wantsNew bool // new entries cause an attempt during the backoff
@@ -63,8 +63,8 @@ func (w retryQueue) next(b *background) (first time.Time, some bool) {
 	return first, some
 }
 
-// hurry ends the backoffs of some conversations, and those of the sink.
-func (t *dispatcher) hurry(these retryQueue) {
+// endBackoffs ends the backoffs of some conversations, and the sink's own backoff if it has one.
+func (t *dispatcher) endBackoffs(these retryQueue) {
 	for _, l := range these {
 		l.next, l.backoffEnd, l.hurried = time.Time{}, time.Time{}, l.running
 	}
@@ -73,22 +73,23 @@ func (t *dispatcher) hurry(these retryQueue) {
 	}
 }
 
-// retry settles the tasks that have ended in the background, and starts those that are due.
+// retry handles the background tasks. It adds the outcomes of finished ones to m, the command that saves the sink's
+// progress. It then starts the retries and redeliveries that are due.
 func (t *dispatcher) retry(ctx context.Context, m *outlet.Move) error {
 	for len(t.finished) > 0 {
 		t.receive(<-t.finished)
 	}
 	settledLetter := false
 	for _, k := range t.done {
-		t.settle(k, m)
+		t.recordOutcome(k, m)
 		settledLetter = settledLetter || k.letter != nil
 		if l := t.retries[k.id]; l != nil && k.retry != nil && k.retry.hurried {
-			t.hurry(retryQueue{k.id: l})
+			t.endBackoffs(retryQueue{k.id: l})
 		}
 	}
 	t.done = nil
 	if t.retryNow.Swap(false) {
-		t.hurry(t.retries)
+		t.endBackoffs(t.retries)
 	}
 	now := time.Now()
 	for _, l := range t.retries {
@@ -98,7 +99,7 @@ func (t *dispatcher) retry(ctx context.Context, m *outlet.Move) error {
 		}
 	}
 	if settledLetter {
-		t.wake() // reread the dead letters only after the move is applied
+		t.wake() // reread the dead letters in the next round, after m is applied
 		return nil
 	}
 	letters, err := t.redeliveries()
@@ -113,21 +114,21 @@ func (t *dispatcher) startRetry(ctx context.Context, k *task) {
 	t.start(ctx, k)
 }
 
-// settle adds the outcome of a finished task to a move.
-func (t *dispatcher) settle(k *task, m *outlet.Move) {
+// recordOutcome adds the outcome of a finished task to m.
+func (t *dispatcher) recordOutcome(k *task, m *outlet.Move) {
 	switch {
 	case k.letter != nil:
-		t.settleLetter(k, m)
+		t.recordRedelivery(k, m)
 	case k.err != nil:
 		t.postpone(k, m)
 	default:
-		t.proceed(k, m)
+		t.recordProgress(k, m)
 	}
 }
 
-// proceed records a task's progress. The conversation is in the retry queue afterwards only if it has more entries to
-// deliver.
-func (t *dispatcher) proceed(k *task, m *outlet.Move) {
+// recordProgress records how far a task has delivered. The conversation is in the retry queue afterwards only if it has
+// more entries to deliver.
+func (t *dispatcher) recordProgress(k *task, m *outlet.Move) {
 	if k.delivered < k.upto || k.retry != nil && k.retry.more { // the remaining entries wait in the retry queue
 		l := &retryState{Late: outlet.Late{Conversation: k.id, After: k.delivered}}
 		t.retries[k.id] = l

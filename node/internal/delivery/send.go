@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// pageSize is the most entries that one call of a sink gets.
+// pageSize is the most log entries that are passed to a sink in one call.
 const pageSize = 100
 
 // task is one attempt to deliver a range of a conversation's log, and its outcome.
@@ -34,7 +34,7 @@ type task struct {
 	next      wire.Offset // the first entry that the sink did not accept; 0: none
 	err       error
 
-	retryBy  time.Time // when a sink that looked ahead wants the next attempt; zero if it did not look ahead
+	retryBy  time.Time // when an [eventsink.LookAheader] wants the next attempt; zero for other sinks
 	wantsNew bool      // that sink also wants an attempt for each new entry
 }
 
@@ -94,7 +94,7 @@ func isImported(e *state.Entry) bool { return e.Kind == state.EntryMessage && e.
 func (t *dispatcher) skipUnreadable(ctx context.Context, k *task, refused *kernel.RefusedError) error {
 	switch refused.Refusal {
 	case kernel.StartOver: // the log was trimmed in the meantime
-		p, err := t.r.state.Last(state.LogKey{App: t.key.app, Conversation: k.id})
+		p, err := t.owner.state.Last(state.LogKey{App: t.key.app, Conversation: k.id})
 		if err != nil {
 			return err
 		}
@@ -106,7 +106,7 @@ func (t *dispatcher) skipUnreadable(ctx context.Context, k *task, refused *kerne
 		end := k.gone
 		if end == nil {
 			var err error
-			if end, err = t.r.state.Ended(t.key.app, k.id); err != nil {
+			if end, err = t.owner.state.Ended(t.key.app, k.id); err != nil {
 				return err
 			}
 		}
@@ -126,9 +126,9 @@ func (t *dispatcher) skipUnreadable(ctx context.Context, k *task, refused *kerne
 // deliverEntries passes entries to the sink and updates the metrics. It returns how many the sink accepted.
 func (t *dispatcher) deliverEntries(ctx context.Context, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	n, err := t.callSink(ctx, id, entries)
-	t.r.opts.Counts.Told.Add(uint64(n))
+	t.owner.opts.Counts.Told.Add(uint64(n))
 	if n < len(entries) && ctx.Err() == nil && !errors.Is(err, eventsink.ErrPending) {
-		t.r.opts.Counts.Failed.Add(1)
+		t.owner.opts.Counts.Failed.Add(1)
 	}
 	return n, err
 }
@@ -137,7 +137,7 @@ func (t *dispatcher) deliverEntries(ctx context.Context, id wire.ConversationID,
 // triggers a panic would crash this node, and then each new leader.
 func (t *dispatcher) recoverSink(err *error) {
 	if fault := recover(); fault != nil {
-		t.r.opts.Logger.Error("an outlet has failed", "app", t.key.app, "outlet", t.key.name, "panic", fault, "stack", string(debug.Stack()))
+		t.owner.opts.Logger.Error("an outlet has failed", "app", t.key.app, "outlet", t.key.name, "panic", fault, "stack", string(debug.Stack()))
 		*err = fmt.Errorf("%w: a fault of Quorate, see the node's log", eventsink.ErrRefused)
 	}
 }
@@ -145,7 +145,7 @@ func (t *dispatcher) recoverSink(err *error) {
 // callSink passes entries to the sink, and records their trace spans.
 func (t *dispatcher) callSink(ctx context.Context, id wire.ConversationID, entries []*state.Entry) (_ int, err error) {
 	defer t.recoverSink(&err)
-	tracer, log := t.r.opts.Tracer, state.LogKey{App: t.key.app, Conversation: id}
+	tracer, log := t.owner.opts.Tracer, state.LogKey{App: t.key.app, Conversation: id}
 	start := tracer.Now()
 	n, err := t.sink.Tell(ctx, t.key.app, id, entries)
 	tracer.Notified(log, entries[:n], start, t.key.name, nil)

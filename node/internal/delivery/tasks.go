@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	// maxConcurrent is the most conversations that a round delivers concurrently. Retries of failed conversations have
-	// a separate limit of the same size.
+	// maxConcurrent is the most conversations whose events are delivered concurrently in one round, which is one batch
+	// of new events. Retries of failed conversations have a separate limit of the same size.
 	maxConcurrent = 32
 	// slowAfter is how long a round waits for one conversation before it continues without it.
 	slowAfter = time.Second
@@ -19,7 +19,8 @@ const (
 	maxSlow = 128
 )
 
-// background counts the tasks that run outside of rounds.
+// background counts the tasks that run outside of rounds: slow deliveries, retries of failed ones, and redeliveries of
+// dead letters.
 type background struct{ slow, failed, letters int }
 
 // counter returns the counter for a background task, which is a retry or a redelivery.
@@ -52,14 +53,14 @@ func (t *dispatcher) start(ctx context.Context, k *task) {
 	})
 }
 
-// receive collects a finished background task. The next round settles it.
+// receive collects a finished background task. The next round records its outcome.
 func (t *dispatcher) receive(k *task) {
 	*t.background.counter(k)--
 	t.done = append(t.done, k)
 }
 
-// runTasks runs the tasks of a round, and adds their outcomes to a move. A slow task enters the retry queue and
-// continues in the background, so that the cursor can pass it.
+// runTasks runs the tasks of a round, and adds their outcomes to m, the command that saves the sink's progress. A slow
+// task enters the retry queue and continues in the background, so that the sink's cursor can advance without it.
 func (t *dispatcher) runTasks(ctx context.Context, tasks []*task, m *outlet.Move) {
 	var active []*task // oldest first
 	timer := time.NewTimer(slowAfter)
@@ -78,7 +79,7 @@ func (t *dispatcher) runTasks(ctx context.Context, tasks []*task, m *outlet.Move
 				t.receive(k)
 			} else {
 				active = slices.Delete(active, i, i+1)
-				t.settle(k, m)
+				t.recordOutcome(k, m)
 			}
 		case <-timer.C:
 			k := active[0]

@@ -12,16 +12,16 @@ import (
 )
 
 const (
-	// maxBacklogBytes bounds the unpublished chats and, separately, the unstored ones. A chat that is dropped at this
-	// limit keeps its dirty mark, so a later scan finds it.
+	// maxBacklogBytes bounds the memory of a [backlog]'s unpublished chats and, separately, of its unstored ones. A
+	// chat that is dropped at this limit keeps its dirty mark in the store, so a later scan of the marks finds it.
 	maxBacklogBytes = 16 << 20
-	// The maximum memory use of a chat and of a member's note, assuming the longest ids.
+	// The maximum memory use of a chat and of a [state.MemberNote], assuming the longest ids.
 	chatBytes = 640
 	noteBytes = 192
-	// A change that affects more members than this is treated as affecting all members.
+	// A change that affects more than maxNamedUsers members is treated as affecting all members.
 	maxNamedUsers = 4
 
-	// A conversation may publish publishBurst times without delay, and then once per publishInterval.
+	// A chat is published up to publishBurst times without delay, and then once per publishInterval.
 	publishBurst    = 10
 	publishInterval = 50 * time.Millisecond
 )
@@ -33,7 +33,12 @@ type chatKey struct {
 
 func keyOf(m state.DirtyMark) chatKey { return chatKey{m.App, m.Conversation} }
 
-// backlog is a leader's dirty chats. Each is first unpublished, and then unstored.
+// backlog holds a leader's dirty chats: the conversations with a change that their members' chat lists still lack. Each
+// has a dirty mark ([state.DirtyMark]) in the store, and goes through two stages:
+//
+//   - Unpublished: the updates have not been sent to the members' sessions yet.
+//   - Unstored: the updates have been sent, but not written to the members' chat lists. The part of an update that must
+//     be written is called a note.
 type backlog struct {
 	changed chan struct{} // capacity 1: there may be something to publish
 	filled  chan struct{} // capacity 1: there may be something to store
@@ -45,8 +50,10 @@ type backlog struct {
 	bytes       int       // memory use of the unstored chats
 	repeats     []chatKey // unstored chats to publish again
 
-	// While these counts differ, the store may have marks that the backlog lacks. A change for one member is then
-	// published for all members, because clearing its mark would also clear the mark of an unknown change.
+	// The field losses counts how often the backlog has lost track of marks, and scannedLosses is the count that the
+	// last complete scan has repaired. As long as they differ, the store may have marks that the backlog lacks. A
+	// change for one member is then published for all members. A chat has only one mark, so clearing it could otherwise
+	// hide an unknown change.
 	losses, scannedLosses uint64
 }
 
@@ -56,8 +63,8 @@ type unstored struct {
 	notes     []state.MemberNote
 	since     time.Time
 	rateClock time.Time // rate limit state: each publication moves it forward by publishInterval
-	failed    bool
-	repeat    bool // the chat is in backlog.repeats
+	failed    bool      // the last attempt to store the notes failed
+	repeat    bool      // the chat is in backlog.repeats
 }
 
 func (u *unstored) size() int { return chatBytes + len(u.notes)*noteBytes }
@@ -106,8 +113,8 @@ func mergeUsers(a, b []wire.UserID) []wire.UserID {
 	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
 }
 
-// lose records that the backlog has lost track of some marks, which triggers a scan.
-func (b *backlog) lose() {
+// recordLoss records that the backlog has lost track of some marks, which triggers a scan.
+func (b *backlog) recordLoss() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.losses++
@@ -133,8 +140,8 @@ func (b *backlog) hasScanSpaceLocked() bool {
 	return b.bytes+len(b.order)*chatBytes < maxBacklogBytes/2
 }
 
-// addScanned queues a page of scanned marks. With the last page, repaired is the loss count that the scan has repaired.
-// Otherwise it is 0.
+// addScanned queues a page of scanned marks. For the last page, the parameter repaired is the loss count that the scan
+// has repaired. For other pages it is 0.
 func (b *backlog) addScanned(marks []state.DirtyMark, repaired uint64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -147,15 +154,16 @@ func (b *backlog) addScanned(marks []state.DirtyMark, repaired uint64) {
 // addForAllLocked queues a chat to be published to all its members.
 func (b *backlog) addForAllLocked(m state.DirtyMark) {
 	if had := b.unpublished[keyOf(m)]; had != nil {
-		had.Users = nil // it keeps its nonce, which may be the newer one
+		had.Users = nil // keep the queued mark, which may be newer than m
 	} else {
 		b.insertLocked(state.DirtyChat{DirtyMark: m})
 	}
 }
 
-// repeat requests that an unstored chat is published again. The chat is queued only in the next call of take. Until
-// then, the publisher may be about to pass a newer mark to published, and the older mark would replace it.
-func (b *backlog) repeat(key chatKey) {
+// republish requests that an unstored chat be published again. The chat is queued only in the next call of take. If it
+// were queued now, the publisher might be about to record a newer mark with recordPublished, and the older mark would
+// then replace that one.
+func (b *backlog) republish(key chatKey) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if u := b.unstored[key]; u != nil && !u.repeat {
@@ -175,7 +183,7 @@ func (b *backlog) queueRepeatsLocked() {
 }
 
 // take appends the next chats to publish, up to the capacity of batch, and reports whether more work is waiting. Each
-// chat must be passed to published before the next call.
+// chat must be passed to recordPublished before the next call.
 func (b *backlog) take(batch []state.DirtyChat) (_ []state.DirtyChat, waiting bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -213,8 +221,8 @@ func (b *backlog) dropFailedLocked() {
 	})
 }
 
-// published records the notes of a chat's published updates, to be stored later.
-func (b *backlog) published(mark state.DirtyMark, updates []state.ChatUpdate) {
+// recordPublished records the notes of a chat's published updates, to be stored later.
+func (b *backlog) recordPublished(mark state.DirtyMark, updates []state.ChatUpdate) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	u, now := b.unstored[keyOf(mark)], time.Now()
@@ -236,8 +244,8 @@ func (b *backlog) published(mark state.DirtyMark, updates []state.ChatUpdate) {
 	}
 }
 
-// copies returns copies of the unstored chats that match wanted.
-func (b *backlog) copies(wanted func(*unstored) bool) (chats []unstored) {
+// copyUnstored returns copies of the unstored chats for which the function wanted returns true.
+func (b *backlog) copyUnstored(wanted func(*unstored) bool) (chats []unstored) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, u := range b.unstored {
@@ -248,8 +256,9 @@ func (b *backlog) copies(wanted func(*unstored) bool) (chats []unstored) {
 	return chats
 }
 
-// stored records the outcome of storing chats that copies returned. It returns the marks that can be cleared.
-func (b *backlog) stored(chats []unstored) (marks []state.DirtyMark) {
+// recordStored records the outcome of storing chats that came from copyUnstored. It returns the marks that can be
+// cleared.
+func (b *backlog) recordStored(chats []unstored) (marks []state.DirtyMark) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for i := range chats {

@@ -9,12 +9,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// delivery holds the records for the users of one local shard.
+// delivery holds the chat list updates ([record]) for the users of one shard that this node leads.
 type delivery struct {
 	shard   wire.ShardID
 	records []record
 
-	// refs and updates cover only the records that have a subscriber.
+	// The fields refs and updates are buffers for [Shard.deliver]. They cover only the records that it passes on to
+	// subscribers.
 	refs    []state.ChatRef
 	updates []tail.EncodedChatUpdate
 }
@@ -31,7 +32,7 @@ func (ds *deliveries) add(shard wire.ShardID, r *record) {
 	at := slices.IndexFunc(ds.all, func(d delivery) bool { return d.shard == shard })
 	if at < 0 {
 		at = len(ds.all)
-		ds.all = slices.Grow(ds.all, 1)[:at+1] // append would lose the memory of an earlier delivery
+		ds.all = slices.Grow(ds.all, 1)[:at+1] // reslice, because append would overwrite the element and lose its reusable buffers
 		ds.all[at].shard = shard
 	}
 	ds.all[at].records = append(ds.all[at].records, *r)

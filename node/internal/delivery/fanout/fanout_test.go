@@ -225,7 +225,7 @@ func TestBacklogIsBounded(t *testing.T) {
 		}
 		for dirty, _ := b.take(batch); len(dirty) > 0; dirty, _ = b.take(batch) {
 			for _, d := range dirty {
-				if b.published(d.DirtyMark, []state.ChatUpdate{{User: "ann"}, {User: "tom"}}); d.Users != nil {
+				if b.recordPublished(d.DirtyMark, []state.ChatUpdate{{User: "ann"}, {User: "tom"}}); d.Users != nil {
 					t.Fatal("after a loss, a change is published for one member only")
 				}
 			}
@@ -233,11 +233,11 @@ func TestBacklogIsBounded(t *testing.T) {
 		if _, needed := b.needsScan(); needed || len(b.order) == 0 {
 			t.Error("a full backlog scans or publishes")
 		}
-		chats := b.copies(func(*unstored) bool { return true })
+		chats := b.copyUnstored(func(*unstored) bool { return true })
 		for i := range chats {
 			chats[i].failed = true
 		}
-		if marks := b.stored(chats); len(marks) > 0 {
+		if marks := b.recordStored(chats); len(marks) > 0 {
 			t.Errorf("%d marks of unstored chats are cleared", len(marks))
 		}
 		b.take(batch)
@@ -250,16 +250,16 @@ func TestBacklogIsBounded(t *testing.T) {
 func TestScanPassesChatsThatCannotBeStored(t *testing.T) {
 	b := newBacklog()
 	for i := 0; b.bytes < maxBacklogBytes/2; i++ {
-		b.published(state.DirtyMark{Conversation: wire.ConversationID(fmt.Sprint(i))}, []state.ChatUpdate{{User: "ann"}})
+		b.recordPublished(state.DirtyMark{Conversation: wire.ConversationID(fmt.Sprint(i))}, []state.ChatUpdate{{User: "ann"}})
 	}
 	if _, needed := b.needsScan(); needed {
 		t.Error("the scan goes on without room")
 	}
-	chats := b.copies(func(*unstored) bool { return true })
+	chats := b.copyUnstored(func(*unstored) bool { return true })
 	for i := range chats {
 		chats[i].failed = true
 	}
-	b.stored(chats)
+	b.recordStored(chats)
 	if losses, needed := b.needsScan(); !needed || losses == 1 {
 		t.Errorf("the scan goes on: %t, with %d losses; want it to, and the dropped chats to count", needed, losses)
 	}

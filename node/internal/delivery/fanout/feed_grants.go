@@ -7,17 +7,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// GrantedListLevel is the first format level at which hubs support [tail.Request.WithList].
+// GrantedListLevel is the first format level at which leaders support [tail.Request.WithList]. With that option, the
+// grant (the leader's response to a new subscription) includes a summary of the user's chat list, which saves a query.
 const GrantedListLevel = 20
 
-// maxGrantedRows bounds the rows that a grant carries. If a list has more warm and pending chats, the subscriber
-// queries it instead.
+// maxGrantedRows bounds the chat list rows that a grant carries. It carries the rows whose stored values are not
+// reliable: [state.ChatRows.Warm] and [state.ChatRows.Pending]. If there are more of those, the grant has no list, and
+// the subscriber queries it instead.
 const maxGrantedRows = 32
 
-// GrantedList is the codec of [tail.Started.List], which holds the response to a list query that requests no page.
+// GrantedList is the codec of [tail.Started.List]. That field holds the result of an empty [state.ChatListQuery], which
+// has the list's totals but no page of chats.
 var GrantedList = query.Binary[state.ChatRows]() //nolint:gochecknoglobals // a codec
 
-// FeedGrants implements [tail.FeedGrants].
+// FeedGrants implements [tail.FeedGrants]. It returns a grant for each subscription to the changes of a user's profile
+// or chat list.
 func (s *Shard) FeedGrants(logs []state.LogKey) ([]tail.Grant, error) {
 	grants := make([]tail.Grant, len(logs))
 	var profiles []state.LogKey
@@ -42,8 +46,8 @@ func (s *Shard) FeedGrants(logs []state.LogKey) ([]tail.Grant, error) {
 	return grants, err
 }
 
-// listGrant returns the grant for a user's chat list. It does not wait, so the grant has no list while a new leader is
-// still recovering unstored updates.
+// listGrant returns the grant for a user's chat list. A new leader must first recover the updates that are not stored
+// yet. listGrant does not wait for that, and returns a grant without a list meanwhile.
 func (s *Shard) listGrant(app wire.AppID, user wire.UserID) (tail.Grant, error) {
 	var pending map[wire.ConversationID]uint64
 	if t := s.currentTerm(); t != nil {

@@ -12,32 +12,34 @@ import (
 )
 
 const (
-	// chatsPerRound is how many chats are read from one view of the state.
+	// chatsPerRound is how many chats one iteration of [publisher.run] reads, all from the same view of the state.
 	chatsPerRound = 128
-	// sendBytes is how many bytes a round encodes before it sends them.
+	// sendBytes is how many bytes of updates are encoded before they are sent.
 	sendBytes = 64 << 10
-	// rescanDelay is the delay after a scan during which marks were dropped again. While a shard is down, each scan
-	// would only publish the same chats again.
+	// rescanDelay is the delay before the next scan, if the backlog overflowed again during the last one. A scan reads
+	// the stored dirty marks, to find the changed chats that the backlog has dropped. As long as a shard is down, each
+	// scan would only publish the same chats again.
 	rescanDelay = 10 * time.Second
 )
 
-// publisher computes and sends the updates of one leader's dirty chats.
+// publisher computes the chat list updates for one leader's changed (dirty) conversations, and sends them to the
+// members.
 type publisher struct {
 	chats   state.Chats
 	backlog *backlog
 	send    func([]record) // must not retain the records' update bytes
 	logger  *slog.Logger
 
-	scanFrom   []byte // nil: no scan is under way
-	scanLosses uint64
+	scanFrom   []byte    // the key at which the scan continues; nil: no scan is under way
+	scanLosses uint64    // backlog.losses when the scan began
 	nextScan   time.Time // no scan begins before this time
 
 	records []record
 	encoded []byte // the buffer that holds the records' updates
 }
 
-// run publishes until ctx is done. It calls scanned whenever no scan is under way.
-func (p *publisher) run(ctx context.Context, scanned func()) {
+// run publishes until ctx is done. It calls onScanned after each iteration in which no scan is under way.
+func (p *publisher) run(ctx context.Context, onScanned func()) {
 	batch := make([]state.DirtyChat, 0, chatsPerRound)
 	for ctx.Err() == nil {
 		err := p.scan()
@@ -48,12 +50,12 @@ func (p *publisher) run(ctx context.Context, scanned func()) {
 		}
 		if err != nil {
 			p.logger.Warn("cannot read chat updates", "error", err)
-			p.backlog.lose()
+			p.backlog.recordLoss()
 			_ = clock.Sleep(ctx, propose.RetryDelay) // the loop ends with ctx
 			continue
 		}
 		if p.scanFrom == nil {
-			scanned()
+			onScanned()
 		}
 		if len(dirty) < chatsPerRound {
 			p.wait(ctx, waiting)
@@ -103,7 +105,7 @@ func (p *publisher) scan() error {
 }
 
 func (p *publisher) publish(mark state.DirtyMark, updates []state.ChatUpdate) {
-	p.backlog.published(mark, updates) // first, so that a new leader of a member either gets the update or recovers it
+	p.backlog.recordPublished(mark, updates) // before sending, so that a new leader of a member's slot either gets the update or recovers it
 	for i := range updates {
 		u, begin := &updates[i], len(p.encoded)
 		p.encoded = state.AppendPeerValue(p.encoded, u)

@@ -8,8 +8,9 @@ import (
 )
 
 const (
-	// keepRecent is the minimum time that an update is remembered, unless maxRecentBytes of newer updates arrive. It is
-	// longer than the delay before the update is stored, plus a failover of its sender.
+	// keepRecent is the minimum time that a chat list update is remembered, unless maxRecentBytes of newer updates
+	// arrive. It must exceed the time until the update is stored, even if the shard that sent it has a failover
+	// meanwhile.
 	keepRecent     = 8 * time.Second
 	maxRecentBytes = 8 << 20
 	recentOverhead = 160 // the bytes of an entry, excluding its ids
@@ -25,8 +26,9 @@ type revision struct {
 	number       uint64
 }
 
-// recent remembers which chats of the shard's users have had updates, so that a read of a list does not
-// trust rows that are about to change. It has two generations. The zero value is empty.
+// recent remembers which chats of the shard's users have had updates lately. A read of a chat list uses it to recognize
+// stored rows that are about to change. Entries are kept in two generations, and expire when the older one is dropped.
+// The zero value is empty.
 type recent struct {
 	mu           sync.Mutex
 	newer, older map[member][]revision

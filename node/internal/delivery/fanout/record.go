@@ -7,17 +7,19 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A frame between nodes is | version (1 byte) | record ... |.
+// frameVersion is the first byte of a frame, which carries records between nodes:
+//
+//	| version (1 byte) | record ... |
 const frameVersion = 1
 
-// record is one member's update on its way to the leader of their slot:
+// record is an update of one member's chat list, on its way to the leader of that member's slot. It is encoded as:
 //
 //	| app | user | conversation | peer | revision | forwarded (1 byte) | update |
 type record struct {
 	state.ChatRef
 	revision  uint64
 	forwarded bool   // a node that did not lead the slot has forwarded it
-	update    []byte // an encoded [state.ChatUpdate]; empty in a recovery
+	update    []byte // an encoded [state.ChatUpdate]; empty in the response of [Service.ServeRecovery]
 }
 
 func (r *record) slot() wire.Slot { return wire.SlotOf(r.App, string(r.User)) }

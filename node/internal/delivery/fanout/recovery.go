@@ -13,11 +13,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// recoveryTimeout is how long reads of chat lists wait for an unresponsive node. That node's shards get new leaders,
-// which send their updates again.
+// recoveryTimeout is how long a new leader waits for an unresponsive node before it serves chat lists. Giving up is
+// safe: that node's shards get new leaders, which send their updates again.
 const recoveryTimeout = 300 * time.Millisecond
 
-// recoverRecent queries all nodes for the unstored updates of a new leader's users. The request is
+// recoverRecent runs when this node becomes a shard's leader. It queries all nodes for the chat list updates that were
+// sent to the shard's users but are not stored yet. The request is:
 //
 //	| version (1 byte) | first slot | last slot |
 func (s *Service) recoverRecent(ctx context.Context, slots wire.SlotRange, t *term) {
@@ -30,7 +31,7 @@ func (s *Service) recoverRecent(ctx context.Context, slots wire.SlotRange, t *te
 	request := bin.AppendUvarint(bin.AppendUvarint([]byte{frameVersion}, uint64(slots.First)), uint64(slots.Last))
 	s.logLoss(tasks.All(s.cluster.Publishers(), func(_ int, node wire.NodeID) (err error) {
 		var frame []byte
-		if node == s.self { // it may not serve RPCs yet
+		if node == s.self { // call it directly, because this node may not serve RPCs yet
 			frame, err = s.ServeRecovery(ctx, node, request)
 		} else {
 			frame, err = s.cluster.Call(ctx, node, route.MethodChatRecovery, request)
@@ -44,8 +45,9 @@ func (s *Service) recoverRecent(ctx context.Context, slots wire.SlotRange, t *te
 	}))
 }
 
-// ServeRecovery responds to a new leader with a frame of the unstored updates for its slots, without their content. It
-// also publishes them again, because the previous leader may not have passed them on.
+// ServeRecovery handles the request of recoverRecent. The response lists the unstored updates for the new leader's
+// slots, with their revisions but without their content. ServeRecovery also publishes those updates again, because the
+// previous leader may not have passed them on to the sessions.
 func (s *Service) ServeRecovery(ctx context.Context, leader wire.NodeID, request []byte) (frame []byte, _ error) {
 	in := bin.NewReader(request)
 	kernel.CheckVersion(in, frameVersion)
@@ -61,14 +63,14 @@ func (s *Service) ServeRecovery(ctx context.Context, leader wire.NodeID, request
 		if t == nil {
 			continue
 		}
-		t.await(ctx, t.scanned) // if the scan takes longer, its results are published as usual
-		for _, c := range t.backlog.copies(func(*unstored) bool { return true }) {
+		t.await(ctx, t.scanned) // wait for the term's first scan of changed chats; after a timeout, its results are published as usual
+		for _, c := range t.backlog.copyUnstored(func(*unstored) bool { return true }) {
 			for _, n := range c.notes {
 				r := record{ChatRef: state.ChatRef{App: c.mark.App, User: n.User, Conversation: c.mark.Conversation}, revision: n.Revision}
 				if !slots.Contains(r.slot()) {
 					continue
 				}
-				if t.backlog.repeat(keyOf(c.mark)); len(frame) < maxFrameBytes {
+				if t.backlog.republish(keyOf(c.mark)); len(frame) < maxFrameBytes {
 					frame = r.appendTo(frame)
 				}
 			}

@@ -11,14 +11,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Cluster is what the fan-out needs of its node.
+// Cluster is the interface through which a [Service] uses its node.
 type Cluster interface {
 	peer.Caller
 	// Leader returns the shard of a slot, and the node that most likely leads it.
 	Leader(slot wire.Slot) (wire.ShardID, wire.NodeID, bool)
 	// Elected records a slot's new leader, which Leader returns from then on.
 	Elected(slot wire.Slot, leader wire.NodeID)
-	// Local returns this node's part of a shard, or nil. AllLocal returns those of all shards.
+	// Local returns the fan-out state of this node's replica of a shard, or nil. AllLocal returns that of every
+	// replica.
 	Local(id wire.ShardID) *Shard
 	AllLocal() []*Shard
 	// Publishers returns the nodes that may have sent updates.
@@ -27,31 +28,33 @@ type Cluster interface {
 	Propose(ctx context.Context, c kernel.Command) error
 }
 
-// Service is the fan-out of one node.
+// Service propagates the changes of small conversations to their members' chat lists. A node has one.
 //
-// A change of a small conversation writes only its dirty mark, and then takes these steps:
+// A chat list has one stored row for each of the user's conversations. A change of a conversation does not write those
+// rows. It writes only a dirty mark ([state.DirtyMark]), and these steps follow:
 //
-//  1. The publisher at the conversation's leader computes each member's preview, counts and new
-//     messages. The service sends them to the leaders of the members' slots, in one frame for each
-//     node.
-//  2. Those add the member's own settings, and pass the update to the nodes with the member's sessions.
-//     They remember its revision, so that a read of the list does not trust the row.
-//  3. The watch sends the chat, with the stored totals corrected by the chats that are ahead of their
-//     rows.
-//  4. After storeDelay the storer writes the rows, and then clears the mark unless it was set again.
-//     Both commands are batched, and join other Raft entries.
+//  1. The [publisher] at the conversation's leader computes each member's update: the preview, unread counts and new
+//     messages. The service sends the updates to the leaders of the members' slots, in one frame for each node.
+//
+//  2. Each of those leaders adds the member's own settings, and passes the update to the nodes with the member's
+//     sessions. It remembers the update's revision, so that a read of the list recognizes the stored row as stale.
+//
+//  3. A session's watch (its subscription to the chat list) sends the chat to the client. It also sends the total
+//     unread counts, corrected for the updates that are not stored yet.
+//
+//  4. After storeDelay, the [storer] writes the rows. It then clears the mark, unless the mark was set again. Both
+//     commands are batched, and share Raft entries with other commands.
 //
 // Any step may fail:
 //
-//   - If an update is lost, the user's change feed reports the stored row with a newer revision, and
-//     the watch reads the chat. A loss in that feed shows in its offsets, and the watch resumes from
-//     its last event.
-//   - A new leader of the conversation publishes all marks again.
-//   - A new leader of the user's slot asks all nodes for the unstored revisions before it serves lists.
-//     After recoveryTimeout it goes on without a node, whose changes may be missing from totals and
+//   - If an update is lost, the user's change feed later reports a stored row with a newer revision, and the watch then
+//     reads the chat. A loss in that feed shows as a gap in its offsets, and the watch resumes from its last event.
+//   - A new leader of the conversation publishes all marked conversations again.
+//   - A new leader of the user's slot queries all nodes for the unstored revisions before it serves lists. After
+//     recoveryTimeout it stops waiting for a node. That node's changes may then be missing from a list's totals and
 //     order until they are stored.
-//   - A full backlog drops chats, first those whose members' shard is down, and finds them again by
-//     their marks.
+//   - A full [backlog] drops conversations, starting with those that have a member whose shard is down. It later finds
+//     them again by their marks.
 type Service struct {
 	self    wire.NodeID
 	cluster Cluster
@@ -68,7 +71,7 @@ type queue struct {
 	sending bool
 }
 
-// maxFrameBytes bounds a queue. Further updates are dropped.
+// maxFrameBytes bounds the frame that waits in a queue. Further updates are dropped.
 const maxFrameBytes = 2 << 20
 
 // New returns the service of a node.
@@ -113,23 +116,23 @@ func (s *Service) ServeUpdates(body []byte) error {
 
 func (s *Service) send(records []record) { s.route(records, false) }
 
-// route sends records to the leaders of their users' slots. A node that is no longer the leader forwards them, but each
-// record is forwarded at most once.
-func (s *Service) route(records []record, received bool) {
+// route sends records to the leaders of their users' slots. If the records came from another node (fromPeer) and this
+// node is no longer the leader, it forwards them. Each record is forwarded at most once.
+func (s *Service) route(records []record, fromPeer bool) {
 	local := newDeliveries()
 	defer local.release()
 	const usualNodes = 8
-	idle := make([]*queue, 0, usualNodes)
+	toFlush := make([]*queue, 0, usualNodes)
 	for _, r := range records {
 		switch shard, node, ok := s.cluster.Leader(r.slot()); {
 		case ok && node == s.self:
 			local.add(shard, &r)
 		case ok && !r.forwarded:
-			r.forwarded = received
-			idle = s.enqueue(idle, node, &r)
+			r.forwarded = fromPeer
+			toFlush = s.enqueue(toFlush, node, &r)
 		}
 	}
-	for _, q := range idle {
+	for _, q := range toFlush {
 		s.flush(q)
 	}
 	for i := range local.all {
@@ -139,8 +142,9 @@ func (s *Service) route(records []record, received bool) {
 	}
 }
 
-// enqueue appends a record to a node's queue. If the caller must flush that queue, enqueue adds it to idle.
-func (s *Service) enqueue(idle []*queue, node wire.NodeID, r *record) []*queue {
+// enqueue appends a record to a node's queue. If no frame is in flight to that node, enqueue adds the queue to the list
+// toFlush, and the caller must flush it.
+func (s *Service) enqueue(toFlush []*queue, node wire.NodeID, r *record) []*queue {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	q := s.queues[node]
@@ -152,10 +156,10 @@ func (s *Service) enqueue(idle []*queue, node wire.NodeID, r *record) []*queue {
 		q.frame = r.appendTo(q.frame)
 	}
 	if q.sending {
-		return idle
+		return toFlush
 	}
 	q.sending = true
-	return append(idle, q)
+	return append(toFlush, q)
 }
 
 func (s *Service) flush(q *queue) {
@@ -173,7 +177,7 @@ func (s *Service) flush(q *queue) {
 	})
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if q.frame == nil && cap(frame) <= sendBytes { // the call has copied it
+	if q.frame == nil && cap(frame) <= sendBytes { // reuse the buffer, which CallAsync has copied
 		q.frame = frame[:0]
 	}
 }

@@ -12,25 +12,25 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Shard is the fan-out's part of one replica.
+// Shard is one replica's state for propagating changes to chat lists. See [Service].
 type Shard struct {
 	chats   state.Chats
 	people  state.People
-	hub     *tail.Hub
+	hub     *tail.Hub           // tracks the sessions' subscriptions
 	elected chan struct{}       // capacity 1
-	storing *semaphore.Weighted // each job holds a permit while it stores members' rows
+	storing *semaphore.Weighted // each goroutine of the storer holds a permit while it writes chat list rows
 
 	mu   sync.Mutex
 	term *term // nil: the replica does not lead
 }
 
-// term is the soft state of one leadership term.
+// term is the in-memory state of one leadership term.
 type term struct {
 	backlog *backlog // changes of the shard's conversations
 	recent  recent   // updates for the shard's users
 
-	scanned   chan struct{} // closed when the marks of earlier leaders are published
-	recovered chan struct{} // closed when recent has the updates that were sent to earlier leaders
+	scanned   chan struct{} // closed when the changes that earlier leaders left unstored are published
+	recovered chan struct{} // closed when the field recent has the updates that were sent to earlier leaders
 	ended     chan struct{}
 }
 
@@ -58,7 +58,7 @@ func (s *Shard) currentTerm() *term {
 	return s.term
 }
 
-// Applied queues the dirty chats of a Raft entry. It does not block.
+// Applied queues the conversations whose change in a Raft entry affects chat lists. It does not block.
 func (s *Shard) Applied(dirty []state.DirtyChat) {
 	if len(dirty) == 0 {
 		return
@@ -91,7 +91,7 @@ func (t *term) await(ctx context.Context, event <-chan struct{}) bool {
 	return false
 }
 
-// Pause waits until no members' rows are being stored, and stores none until Resume.
+// Pause waits until this replica is not writing any member's chat list row, and prevents further writes until Resume.
 func (s *Shard) Pause(ctx context.Context) error { return s.storing.Acquire(ctx, storeJobs) }
 
 // Resume undoes a successful Pause.
@@ -111,7 +111,7 @@ func (s *Shard) deliver(d *delivery) error {
 	if t == nil {
 		return nil // the next leader recovers them
 	}
-	t.recent.add(d.records) // first, so that a new watch either gets an update or reads its chat
+	t.recent.add(d.records) // before sending, so that a new subscriber either gets the update or sees that the chat's row is stale
 	keeps := s.hub.KeepsChatUpdates()
 	for i := range d.records {
 		r := &d.records[i]

@@ -20,16 +20,19 @@ import (
 )
 
 const (
-	// storeDelay is how long a change waits to be stored, so that one write covers a message and its read mark. A lost
-	// update reaches a session after storeDelay plus storeInterval.
+	// storeDelay is how long a change waits before it is written to the members' chat lists. So one write usually
+	// covers both a new message and the member's reading of it. If the live update was lost, the session gets the
+	// change after storeDelay plus storeInterval.
 	storeDelay    = 1500 * time.Millisecond
 	storeInterval = 250 * time.Millisecond
-	// perCommand is the most rows or marks in one command. It is small because sends wait while the command is applied.
+	// perCommand is the most chat list rows or dirty marks in one command. It is small because messages wait while the
+	// command is applied.
 	perCommand = 200
-	storeJobs  = 2
+	storeJobs  = 2 // the goroutines that store: run and runRetries
 )
 
-// storer stores the members' rows of one leader's published chats. Retries have a job of their own, so
+// storer writes the changes that one leader has published to the members' chat list rows. It then clears the
+// conversations' dirty marks, which record that such writes are outstanding. Retries run in a separate goroutine, so
 // that an unavailable shard does not delay the others.
 type storer struct {
 	cluster Cluster
@@ -67,19 +70,21 @@ func sleepAfter(ctx context.Context, signal <-chan struct{}, delay time.Duration
 	}
 }
 
+// round stores the chats that have waited for storeDelay. If retry is set, it instead stores the chats whose last
+// attempt failed.
 func (s *storer) round(ctx context.Context, retry bool) {
 	if s.permits.Acquire(ctx, 1) != nil {
 		return
 	}
 	defer s.permits.Release(1)
 	b, due := s.backlog, time.Now().Add(-storeDelay)
-	chats := b.copies(func(u *unstored) bool { return u.failed == retry && (retry || !u.since.After(due)) })
+	chats := b.copyUnstored(func(u *unstored) bool { return u.failed == retry && (retry || !u.since.After(due)) })
 	undelivered := s.deliverNotes(ctx, chats, retry)
-	err := tasks.All(slices.Collect(slices.Chunk(b.stored(chats), perCommand)), func(_ int, marks []state.DirtyMark) error {
+	err := tasks.All(slices.Collect(slices.Chunk(b.recordStored(chats), perCommand)), func(_ int, marks []state.DirtyMark) error {
 		return s.cluster.Propose(ctx, &state.ClearDirty{Marks: marks})
 	})
 	if err != nil {
-		b.lose()
+		b.recordLoss()
 	}
 	if err := errors.Join(undelivered, err); err != nil {
 		s.logger.Debug("chat lists were not stored", "error", err)
@@ -87,7 +92,7 @@ func (s *storer) round(ctx context.Context, retry bool) {
 	}
 }
 
-// noteRef is one note of a chat.
+// noteRef is a note and the chat that it belongs to. A note is the change to one member's chat list row.
 type noteRef struct {
 	chat *unstored
 	note *state.MemberNote

@@ -10,18 +10,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ring starts the push notifications for a call, if the entry starts one.
+// ring starts the push notifications for an audio or video call, if the log entry starts one.
 func (h *Host) ring(app *push.App, appended *state.Appended) {
 	if e := appended.Entry; e != nil && e.Kind == state.EntryCallStarted {
 		id, _ := e.CallStep()
 		log := appended.Log
 		app.Ring(e.Stamp, func() (push.Ringing, error) {
-			return h.ringing(log.App, state.CallRef{Conversation: log.Conversation, ID: id})
+			return h.ringingCall(log.App, state.CallRef{Conversation: log.Conversation, ID: id})
 		})
 	}
 }
 
-func (h *Host) ringing(app wire.AppID, ref state.CallRef) (push.Ringing, error) {
+// ringingCall reads a call, and the invitees to be notified of it, from the local replica. A call that has ended is not
+// an error.
+func (h *Host) ringingCall(app wire.AppID, ref state.CallRef) (push.Ringing, error) {
 	r := h.replicaOf(app, string(ref.Conversation))
 	if r == nil {
 		return push.Ringing{}, replicas.NotLeader(nil)

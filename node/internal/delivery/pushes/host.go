@@ -32,9 +32,9 @@ type Queries interface {
 	Face(ctx context.Context, app wire.AppID, user wire.UserID) (*state.Face, error)
 }
 
-// Host implements [push.Node].
+// Host gives package push access to the node's data. It implements [push.Node].
 type Host struct {
-	// Queries is looked up at each call, because the host is created first.
+	// Queries is a function because the Host is created before the value that it returns.
 	Queries func() Queries
 
 	Wall    clock.Wall
@@ -108,12 +108,13 @@ func (h *Host) Logins(ctx context.Context, app wire.AppID, users []wire.UserID) 
 	return all, err
 }
 
-// Totals implements [push.Node]. It makes the same request as a client, so both get the same count. The request names
-// the changed conversation, which is then read directly, in case its change has not reached the chat list yet.
+// Totals implements [push.Node]. It returns a user's total unread counts, for the badge on the app's icon. It makes the
+// same request as a client, so both get the same counts. The request names the changed conversation, so that this
+// conversation is read directly. Its change may not have reached the user's chat list yet.
 func (h *Host) Totals(ctx context.Context, app wire.AppID, user wire.UserID, changed wire.ConversationID) (push.Totals, error) {
 	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 	defer cancel()
-	if !cluster.KnowsChats(h.Meta.Table()) { // there is no chat list yet
+	if !cluster.KnowsChats(h.Meta.Table()) { // the cluster's format level is too low for chat lists
 		count, err := frontend.Unread(ctx, h.Queries(), frontend.Caller{App: app, User: user}, nil, math.MaxInt32)
 		return push.Totals{Unread: int(count), Unmuted: int(count)}, err
 	}
@@ -165,7 +166,8 @@ func (h *Host) Leads(at data.Place) bool {
 	return r != nil && r.Leads()
 }
 
-// replicaOf returns the local replica that stores a root, such as a conversation, or nil.
+// replicaOf returns the local replica that stores a root, or nil. A root is the id that determines a row's shard, such
+// as a conversation id.
 func (h *Host) replicaOf(app wire.AppID, root string) *replicas.Replica {
 	route, _ := h.Meta.Table().Route(wire.SlotOf(app, root))
 	return h.Replica(route.Shard)

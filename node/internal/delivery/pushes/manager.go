@@ -30,8 +30,8 @@ type Manager struct {
 	apps map[wire.AppID]*push.App
 }
 
-// NewManager returns a manager without apps. services returns the endpoints of the push services, and is called once
-// for each app.
+// NewManager returns a manager without apps. The function services returns the endpoints of the push services, and is
+// called once for each app.
 func NewManager(host *Host, services func() *push.Options, logger *slog.Logger) *Manager {
 	return &Manager{host: host, services: services, logger: logger, added: make(chan struct{}, 1), apps: map[wire.AppID]*push.App{}}
 }
@@ -108,7 +108,7 @@ func (m *Manager) Applied(a state.Applied, leads bool) {
 			}
 		}
 	}
-	m.revoked(a.Revoked)
+	m.withdrawRevoked(a.Revoked)
 	for i := range a.Cursors {
 		c := &a.Cursors[i]
 		if app := m.get(c.App); app != nil {
@@ -129,8 +129,8 @@ func (m *Manager) BecameLeader() {
 	}
 }
 
-// Sinks applies an app's settings, given both raw and parsed, and returns the sinks that send its
-// push notifications. offlineHook may be nil.
+// Sinks applies an app's settings, given both raw and parsed, and returns the event sinks that send its push
+// notifications. The parameter offlineHook is the app's hook for messages to offline users, or nil.
 func (m *Manager) Sinks(id wire.AppID, raw map[string]string, s appsettings.PushSettings, offlineHook hooks.Away) []eventsink.Sink {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -160,8 +160,9 @@ func (m *Manager) Close() error {
 	return nil
 }
 
-// revoked withdraws a topic's notifications from the users who have left its community.
-func (m *Manager) revoked(all []state.Revocation) {
+// withdrawRevoked withdraws the notifications of users who have lost access to a topic (a sub-conversation) by leaving
+// its group.
+func (m *Manager) withdrawRevoked(all []state.Revocation) {
 	for _, r := range all {
 		if app := m.get(r.Log.App); app != nil {
 			app.MessagesChanged(r.Log.Conversation)

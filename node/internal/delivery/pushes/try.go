@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Try sends a test notification to all devices of a user; ok is false if the app has no push
-// services. It uses connections of its own, and closes them.
+// Try sends a test notification to all devices of a user. The result ok is false if the app has no push services. Try
+// opens its own connections to the push services, and closes them before it returns.
 func (m *Manager) Try(ctx context.Context, app *cluster.App, user wire.UserID, text string) (devices []push.Tried, ok bool, err error) {
 	own := NewManager(m.host, m.services, m.logger)
 	defer func() { _ = own.Close() }()

@@ -68,10 +68,11 @@ type hookResponse struct {
 	Typed  json.RawMessage `json:"typed,omitempty" help:"replaces the whole message, in the JSON of LeanCloud's SDKs"`
 }
 
-// Waits implements [gate.Gate].
+// Waits implements [gate.Gate]. It returns true because Pass blocks on the app's server.
 func (*Before) Waits() bool { return true }
 
-// Pass implements [gate.Gate].
+// Pass implements [gate.Gate]. It calls the hook for a user's action, and applies the response. If the hook fails, the
+// app's settings decide whether the action is allowed.
 func (b *Before) Pass(ctx context.Context, a *gate.Act) *gate.Refusal {
 	if a.By == "" || hookTypes[a.Kind] == "" {
 		return nil
@@ -160,7 +161,8 @@ func (s *hookResponse) apply(a *gate.Act) error {
 	return nil
 }
 
-// withText returns a message body with its text replaced. A typed message of a LeanMessage SDK keeps its other fields.
+// withText returns a message body with its text replaced. If the body is a typed message (the JSON format of
+// LeanCloud's SDKs), its other fields are kept.
 func withText(body []byte, text string) []byte {
 	if _, ok := wire.ParseTyped(body); !ok {
 		return []byte(text)

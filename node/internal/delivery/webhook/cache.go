@@ -13,9 +13,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Cache holds the webhooks of all apps. A webhook stays the same object while its settings are unchanged,
-// so its delivery is not restarted and it keeps its connections. A Cache is not safe for concurrent use:
-// the delivery manager lists the sinks one pass at a time.
+// Cache holds the webhooks of all apps. A webhook stays the same object as long as its settings are unchanged, so its
+// delivery is not restarted and it keeps its connections.
+//
+// The cache is used in passes. Each pass requests the webhooks of all apps, and then calls [Cache.EndPass]. A Cache is
+// not safe for concurrent use, so passes must not overlap.
 type Cache struct {
 	Dialer  *outbound.Dialer // connects to the apps' servers
 	Wall    clock.Wall
@@ -52,8 +54,8 @@ func (c *Cache) Get(app wire.AppID, s appsettings.EventSettings) *Webhook {
 	return w
 }
 
-// Sinks returns the sinks of an app's webhook: one for conversations, and one for events about people if
-// the app has turned some on.
+// Sinks returns the event sinks of an app's webhook. There is one for the events of conversations. There is a second
+// one if the app has enabled events about people, such as profile changes and friendships.
 func (c *Cache) Sinks(table *cluster.Table, app wire.AppID, s appsettings.EventSettings) []eventsink.Sink {
 	w := c.Get(app, s)
 	if w == nil {

@@ -17,7 +17,7 @@ import (
 //nolint:gochecknoglobals // a table
 var roles = map[state.Role]string{state.RoleMember: "member", state.RoleManager: "manager", state.RoleOwner: "owner"}
 
-// event is the body of a request.
+// event is the JSON body of a webhook request.
 type event struct {
 	Type      string    `json:"type"`
 	Timestamp time.Time `json:"timestamp"`
@@ -50,7 +50,7 @@ type reaction struct {
 	Count uint32 `json:"count" help:"how many users had this reaction afterwards"`
 }
 
-// message uses the same JSON keys as the command line's output.
+// message is a chat message within an event. It uses the same JSON keys as the output of the quorate command.
 type message struct {
 	ID          wire.MessageID  `json:"id" help:"the message's id; empty in the hook message.send"`
 	Seq         wire.Seq        `json:"seq" help:"its position among the conversation's messages; 0 in a hook"`
@@ -72,7 +72,7 @@ type message struct {
 	Bytes       []byte          `json:"bytes,omitempty" help:"the body, if it is not UTF-8"`
 }
 
-// encode returns the request body for an entry, or nil if the entry causes no event.
+// encode returns the request body for an entry of a conversation's log, or nil if the entry causes no event.
 func encode(app wire.AppID, id wire.ConversationID, e *state.Entry) ([]byte, error) {
 	name, _ := eventsink.TypeOf(e)
 	if name == "" {
@@ -101,7 +101,7 @@ func encode(app wire.AppID, id wire.ConversationID, e *state.Entry) ([]byte, err
 	if e.EndsStream() {
 		d.Message.Edited = e.Message.Edited != e.Stamp
 	}
-	d.addTimed(e)
+	d.addPollOrTimerDetails(e)
 	var b strings.Builder
 	encoder := json.NewEncoder(&b)
 	encoder.SetEscapeHTML(false)
@@ -109,8 +109,8 @@ func encode(app wire.AppID, id wire.ConversationID, e *state.Entry) ([]byte, err
 	return []byte(strings.TrimSuffix(b.String(), "\n")), err
 }
 
-// changesOf returns the changes of an update, with null for each removed property. If a LeanCloud SDK made the update,
-// the removed properties appear only in the change as it was sent.
+// changesOf returns the properties that an update has changed, with null for each removed one. If a LeanCloud SDK made
+// the update, e.Changed lacks the removed properties. They are then taken from e.Sent, the update as the SDK sent it.
 func changesOf(e *state.Entry) json.RawMessage {
 	if e.Kind == state.EntryAttributes || e.Kind == state.EntryCounters {
 		return roomChanges(e)

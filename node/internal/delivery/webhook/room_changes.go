@@ -6,7 +6,8 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// roomChanges returns all counters, or the changed attributes with null for each removed one.
+// roomChanges returns the JSON for a log entry that changes a chat room's counters or attributes. For counters, it has
+// all their values. For attributes, it has the changed ones, with null for each removed one.
 func roomChanges(e *state.Entry) json.RawMessage {
 	changed := map[string]any{}
 	if e.Kind == state.EntryCounters {

@@ -27,8 +27,8 @@ func pollOf(m *state.Message) *poll {
 	return out
 }
 
-// addTimed decodes the details of entries about polls, scheduled messages and disappearing messages.
-func (d *eventData) addTimed(e *state.Entry) {
+// addPollOrTimerDetails decodes the details of log entries about polls, scheduled messages and disappearing messages.
+func (d *eventData) addPollOrTimerDetails(e *state.Entry) {
 	switch e.Kind {
 	case state.EntryVoted:
 		d.Options = e.Choices().Options()
@@ -40,5 +40,5 @@ func (d *eventData) addTimed(e *state.Entry) {
 	default:
 		return
 	}
-	d.Changed = nil // it is not JSON
+	d.Changed = nil // for these kinds, the entry's field Changed is not JSON
 }

@@ -8,14 +8,14 @@ import "reflect"
 // Webhook describes the requests to one URL of an app. Each is a Standard Webhooks event, with a type,
 // a timestamp and data.
 //
-// The fields of its structs have the tags json and help. A field that holds a struct also has the tag schema, which
-// names that struct. A field without omitempty is required.
+// The Go structs that Data and Response name must have the tags json and help on their fields. A field that holds a
+// struct also has the tag schema, which names that struct. A field without omitempty is required.
 type Webhook struct {
 	Title, Description string
 	Schema             string            // names the request's schema
 	Types              map[string]string // a summary for each type of request
 	Data               Object
-	Response           Object // zero: only the status counts
+	Response           Object // zero if only the response's HTTP status matters
 }
 
 // Object describes a JSON object.
