@@ -10,7 +10,7 @@ import (
 
 // AbuseSettings limit what an app's users can do, in all protocols. The zero value limits nothing.
 type AbuseSettings struct {
-	PerUser  [ratelimit.Classes]int64 // per period of each class; 0: no limit
+	PerUser  [ratelimit.Classes]int64 // the limit for each class of requests, per that class's period; 0: no limit
 	Exempt   string                   // the users to whom PerUser does not apply, separated by commas
 	Storage  int64                    // the app's storage quota in bytes; 0: no limit
 	Sessions int64                    // the quota of user sessions; 0: no limit
@@ -18,7 +18,7 @@ type AbuseSettings struct {
 	AppChoosesIDs     bool // clients can only propose generated ids for new conversations
 	AppListsGroups    bool // clients cannot put a conversation into the directory
 	AppWritesProfiles bool // clients cannot change their user's name, avatar and properties
-	AppCreatesClasses bool // clients can create objects only in classes that exist
+	AppCreatesClasses bool // clients can create stored objects only in classes (tables) that already exist
 }
 
 // The names of the quota settings. [ratelimit.Class.Setting] returns the names of the rate limits.
@@ -42,13 +42,13 @@ const (
 func ParseAbuseSettings(texts map[string]string) (s AbuseSettings) {
 	for _, o := range s.all() {
 		if text, ok := texts[o.Name]; ok {
-			_ = o.parse(text) // it sets nothing if it fails
+			_ = o.parse(text) // a bad value leaves the field unchanged
 		}
 	}
 	return s
 }
 
-// Limit returns the limit of a class for each user, or 0.
+// Limit returns the per-user limit for a class of requests, or 0 for no limit.
 func (s *AbuseSettings) Limit(c ratelimit.Class) int64 {
 	if c == ratelimit.Transients {
 		c = ratelimit.Sends

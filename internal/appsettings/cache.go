@@ -8,16 +8,16 @@ import (
 	"time"
 )
 
-// maxCachedSettings is the most versions of settings that are cached, across all apps. Beyond it, a new version evicts
-// an arbitrary one.
+// maxCachedSettings is the most versions that are cached, across all apps. A version is one distinct set of setting
+// names and values. Beyond this limit, a new version evicts an arbitrary one.
 const maxCachedSettings = 4096
 
 // settingsIdleTime is the minimum time that a version stays cached after its last use.
 const settingsIdleTime = time.Minute
 
-// settingsCache memoizes parsing, which takes hundreds of allocations. Its key is the texts themselves, so
-// a change takes effect at once, apps with equal settings share an entry, and nobody has to invalidate it.
-// A new version evicts those that are no longer used.
+// settingsCache memoizes the parsing of settings, which takes hundreds of allocations. Its key is the unparsed settings
+// themselves. So a change takes effect at once, apps with equal settings share an entry, and no invalidation is needed.
+// Versions that are no longer used are evicted when a new one is added.
 type settingsCache struct {
 	seed maphash.Seed
 
@@ -26,7 +26,7 @@ type settingsCache struct {
 	swept    time.Time
 }
 
-// cachedSettings is one parsed version. Goroutines share it, so only idle may change.
+// cachedSettings is one parsed version. Goroutines share it, so only the field idle may change.
 type cachedSettings struct {
 	texts map[string]string
 	all   Settings
@@ -40,8 +40,8 @@ func newSettingsCache() *settingsCache {
 	return &settingsCache{seed: maphash.MakeSeed(), versions: map[uint64]*cachedSettings{}}
 }
 
-// of returns the parsed texts, which the caller must not change.
-func (c *settingsCache) of(texts map[string]string) *cachedSettings {
+// get returns the parsed form of an app's settings. The caller must not change it.
+func (c *settingsCache) get(texts map[string]string) *cachedSettings {
 	var hash uint64
 	for name, text := range texts {
 		hash += maphash.Comparable(c.seed, [2]string{name, text})
@@ -53,7 +53,7 @@ func (c *settingsCache) of(texts map[string]string) *cachedSettings {
 		s = &cachedSettings{texts: maps.Clone(texts), all: parseSettings(texts), chats: parseChatSettings(texts)}
 		c.add(hash, s)
 	}
-	if s.idle.Load() { // most calls write no shared memory
+	if s.idle.Load() { // check first, so that most calls write no shared memory
 		s.idle.Store(false)
 	}
 	return s

@@ -28,11 +28,11 @@ func TestSettingsAreParsedOnce(t *testing.T) {
 func TestSupersededSettingsLeaveTheCache(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newSettingsCache()
-		steady := c.of(nil)
+		steady := c.get(nil)
 		for i := range 10 {
 			time.Sleep(settingsIdleTime)
-			c.of(map[string]string{settingMaxDevices: strconv.Itoa(i)})
-			if kept := c.of(nil) == steady; !kept || len(c.versions) > 3 {
+			c.get(map[string]string{settingMaxDevices: strconv.Itoa(i)})
+			if kept := c.get(nil) == steady; !kept || len(c.versions) > 3 {
 				t.Fatalf("change %d: %d entries, with the one in use: %t", i, len(c.versions), kept)
 			}
 		}
@@ -45,7 +45,7 @@ func TestSettingsCacheIsBounded(t *testing.T) {
 		c.add(hash, new(cachedSettings))
 	}
 	for i := range 10 {
-		if got := c.of(map[string]string{settingMaxDevices: strconv.Itoa(i)}).all.Devices.Max; got != i || len(c.versions) != maxCachedSettings {
+		if got := c.get(map[string]string{settingMaxDevices: strconv.Itoa(i)}).all.Devices.Max; got != i || len(c.versions) != maxCachedSettings {
 			t.Errorf("version %d is read as %d, with %d entries", i, got, len(c.versions))
 		}
 	}

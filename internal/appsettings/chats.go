@@ -6,14 +6,15 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// ChatSettings configure presence, direct chats, and conversations with a preset.
+// ChatSettings configure presence, direct chats, and conversations that are created from a preset (a predefined
+// policy).
 type ChatSettings struct {
-	Presence     state.Audience // the widest audience that users can choose; with nobody, presence is not stored
-	Pairs        state.PairRules
-	RecallMillis *int64 // the recall window of new conversations; nil: the preset's default
+	Presence     state.Audience  // the widest audience to which users can show that they are online; if it is "nobody", presence is not stored
+	Pairs        state.PairRules // the rules for direct chats
+	RecallMillis *int64          // how long messages in new conversations can be recalled; nil: the preset's default
 
 	BlocksStopAdds bool // a user cannot add somebody who has blocked them to a conversation
-	Announced      bool // the app has sent a broadcast, so chat lists include broadcasts
+	Announced      bool // the app has sent a message to all users, so chat lists include such broadcasts
 }
 
 // The names of these settings.
@@ -33,7 +34,7 @@ const onlyUnblocked = "unblocked"
 // ParseChatSettings returns the chat settings without copying all settings.
 func ParseChatSettings(texts map[string]string) (s ChatSettings) {
 	if len(texts[settingPresence])+len(texts[settingWriters])+len(texts[settingBlocked])+len(texts[settingRecall])+len(texts[settingAdders]) > 0 {
-		s = parsedSettings.of(texts).chats
+		s = parsedSettings.get(texts).chats
 	}
 	s.Announced = texts[SettingAnnounced] != ""
 	return s
@@ -43,7 +44,7 @@ func ParseChatSettings(texts map[string]string) (s ChatSettings) {
 func parseChatSettings(texts map[string]string) (s ChatSettings) {
 	for _, o := range s.all() {
 		if text, ok := texts[o.Name]; ok {
-			_ = o.parse(text) // it sets nothing if it fails
+			_ = o.parse(text) // a bad value leaves the field unchanged
 		}
 	}
 	return s

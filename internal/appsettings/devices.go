@@ -8,9 +8,9 @@ import (
 // DeviceSettings bound a user's devices and sessions.
 type DeviceSettings struct {
 	Max    int  // devices on which a user can be signed in; 0: no limit
-	Expire bool // a native session ends when the app's token expires
+	Expire bool // a session of the native protocol ends when its access token expires
 
-	onPlatform [len(platforms)]int
+	onPlatform [len(platforms)]int // like Max, for each element of platforms
 }
 
 // otherPlatform stands for the platforms that have no limit of their own.
@@ -31,7 +31,7 @@ func (s *DeviceSettings) MaxOn(platform string) int {
 
 // ParseDeviceSettings returns the Devices field of the result of [Parse].
 func ParseDeviceSettings(texts map[string]string) DeviceSettings {
-	return parsedSettings.of(texts).all.Devices
+	return parsedSettings.get(texts).all.Devices
 }
 
 const (

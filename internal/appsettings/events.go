@@ -21,7 +21,7 @@ type EventSettings struct {
 type BeforeHookSettings struct {
 	URL      string
 	Patience time.Duration // the timeout of one call
-	Down     string        // [HookDownRefuse]: a request is refused if the hook gives no response
+	Down     string        // if the hook gives no response: [HookDownPass] allows the request, [HookDownRefuse] refuses it
 }
 
 // CheckEventSecret validates a webhook secret. Its error does not repeat the secret.

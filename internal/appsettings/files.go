@@ -12,10 +12,10 @@ import (
 type FileSettings struct {
 	MaxBytes int    // maximum size of one file
 	URL      string // base URL of files; empty: the address at which the client requested the upload
-	Domains  string // the domains that served the files before their import, separated by spaces
+	Domains  string // the domains that served the files before they were imported from LeanCloud, separated by spaces
 	IDURLs   bool   // files stored by release 0.3.0 or earlier can be downloaded by their id alone
 
-	Uploads, Bytes RateLimit
+	Uploads, Bytes RateLimit // the limits on the number of new files, and on uploaded bytes
 
 	LinkTTL      time.Duration // lifetime of the links to message attachments
 	PermanentURL string        // base URL of permanent links to attachments; empty: there are none

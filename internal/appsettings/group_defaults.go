@@ -8,7 +8,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// defaultsSetting returns the name of the setting that changes a preset.
+// defaultsSetting returns the name of the setting with which an app customizes a preset, which is a predefined policy
+// for new groups.
 func defaultsSetting(preset state.Template) string {
 	return "conversation.defaults." + strings.ToLower(strings.TrimPrefix(pb.Preset(preset).String(), "PRESET_"))
 }
@@ -28,7 +29,8 @@ func GroupDefaults(texts map[string]string, preset state.Template) *state.Policy
 
 const noDefaults = "{}"
 
-// groupDefaults lists the settings that change presets. [GroupDefaults] parses the one that a new group needs.
+// groupDefaults lists the settings that customize presets. They only validate the text. [GroupDefaults] parses it when
+// a group is created.
 func (s *Settings) groupDefaults() (all []setting) {
 	for preset := state.TemplateWork; preset < state.TemplatePair; preset++ {
 		help := "Changes to " + pb.Preset(preset).String() + " for new groups. A creator's own policy overrides them, unless they set \"configure\" to WHO_APP."

@@ -15,7 +15,8 @@ type Hardening struct {
 	To      string `json:"to"`
 	Effect  string `json:"effect"`
 
-	// Open says what users can do without the change. It is empty if the change only lowers a limit.
+	// The field Open describes what users can do as long as the change is not made. It is empty if the change only
+	// lowers an existing limit.
 	Open string `json:"-"`
 }
 

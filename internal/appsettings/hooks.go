@@ -7,17 +7,18 @@ import (
 	"time"
 )
 
-// HookSettings configure the hooks that nodes call on the app's own server.
+// HookSettings configure the hooks that nodes call on the app's own server, which LeanCloud calls a LeanEngine.
 type HookSettings struct {
 	Names    string        // the LeanEngine hooks to call, separated by spaces
 	Key      string        // the hook key, which the engine gets as LEANCLOUD_APP_HOOK_KEY
 	Patience time.Duration // the timeout of one call
 	Down     string        // HookDownPass or HookDownRefuse: the outcome of a request whose hook does not respond
-	Services string        // URL of the webhook that receives users' messages to service conversations; empty: none
+	Services string        // URL of the webhook that receives users' messages to service conversations (official accounts); empty: none
 	Classes  string        // ClassHooksOn or ClassHooksOff
 }
 
-// Whether the class and account hooks that an app's LeanEngine lists are called.
+// The values of [HookSettings.Classes]. They say whether nodes call the LeanEngine's hooks for stored objects and user
+// accounts.
 const (
 	ClassHooksOn  = "on"
 	ClassHooksOff = "off"

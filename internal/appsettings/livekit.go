@@ -13,7 +13,7 @@ type LiveKitSettings struct{ URL, Key, Secret string }
 
 // ParseLiveKitSettings returns the LiveKit field of the result of [Parse].
 func ParseLiveKitSettings(texts map[string]string) LiveKitSettings {
-	return parsedSettings.of(texts).all.LiveKit
+	return parsedSettings.get(texts).all.LiveKit
 }
 
 func (s *LiveKitSettings) all() []setting {
@@ -37,7 +37,8 @@ func checkLiveKitURL(text string) error {
 	return nil
 }
 
-// checkLiveKitSecret refuses a short secret, which any user could guess offline from their token.
+// checkLiveKitSecret refuses a short secret. Users get call tokens that are signed with the secret, so they could find
+// a short one by brute force.
 func checkLiveKitSecret(text string) error {
 	if len(text) < 32 || strings.ContainsFunc(text, unicode.IsSpace) {
 		return errors.New("must have at least 32 characters, and no spaces")

@@ -10,13 +10,17 @@ import (
 	"github.com/quorate/quorate/node/auth"
 )
 
-func toggle(name string, at *bool, help string) setting {
+// toggle returns an on/off setting that is off by default. Like the other constructors in this file, it takes a pointer
+// to the field in which the parsed value is stored.
+//
+// The functions toggle, number and duration put settingPrefix before the name. The others do not.
+func toggle(name string, field *bool, help string) setting {
 	return setting{Setting{settingPrefix + name, "off", "on, off", help}, func(text string) error {
 		switch {
 		case auth.IsOn(text):
-			*at = true
+			*field = true
 		case text == "off", text == "false", text == "0":
-			*at = false
+			*field = false
 		default:
 			return fmt.Errorf("is %q, expected on or off", text)
 		}
@@ -24,18 +28,19 @@ func toggle(name string, at *bool, help string) setting {
 	}}
 }
 
-func number(name string, at *int, l limits, help string) setting {
+func number(name string, field *int, l limits, help string) setting {
 	values := fmt.Sprintf("%d to %d", l.least, l.most)
 	return setting{Setting{settingPrefix + name, strconv.Itoa(l.def), values, help}, func(text string) error {
 		n, err := strconv.Atoi(text)
 		if err != nil || n < l.least || n > l.most {
 			return fmt.Errorf("is %q, expected a number from %s", text, values)
 		}
-		*at = n
+		*field = n
 		return nil
 	}}
 }
 
+// bounds are the default and the allowed range of a duration setting.
 type bounds struct {
 	def         string
 	least, most time.Duration
@@ -53,31 +58,31 @@ func formatDuration(d time.Duration) string {
 	return text
 }
 
-func duration(name string, at *time.Duration, b bounds, help string) setting {
+func duration(name string, field *time.Duration, b bounds, help string) setting {
 	values := formatDuration(b.least) + " to " + formatDuration(b.most)
 	return setting{Setting{settingPrefix + name, b.def, values, help}, func(text string) error {
 		d, err := time.ParseDuration(text)
 		if err != nil || d < b.least || d > b.most {
 			return fmt.Errorf("is %q, expected a duration such as 90s or 24h, from %s", text, values)
 		}
-		*at = d
+		*field = d
 		return nil
 	}}
 }
 
-func count(name string, at *int64, help string) setting {
+func count(name string, field *int64, help string) setting {
 	values := "0 to " + strconv.Itoa(maxCount)
 	return setting{Setting{name, "0", values, help}, func(text string) error {
 		n, err := strconv.ParseInt(text, 10, 64)
 		if err != nil || n < 0 || n > maxCount {
 			return fmt.Errorf("is %q, expected a number from %s", text, values)
 		}
-		*at = n
+		*field = n
 		return nil
 	}}
 }
 
-func size(name string, at *int64, help string) setting {
+func size(name string, field *int64, help string) setting {
 	const values = "bytes, or a size such as 500MB or 10GiB"
 	return setting{Setting{name, "0", values, help}, func(text string) error {
 		digits := strings.TrimRight(text, "kKMGTiB")
@@ -86,13 +91,13 @@ func size(name string, at *int64, help string) setting {
 		if err != nil || unit == 0 || n < 0 || n > maxBytes/unit {
 			return fmt.Errorf("is %q, expected %s, up to 1024TiB", text, values)
 		}
-		*at = n * unit
+		*field = n * unit
 		return nil
 	}}
 }
 
-// numbered returns a setting with one of several values, and passes the chosen value's index to choose. The first value
-// is the default.
+// numbered returns a setting with one of several values. Its parser calls the function choose with the index of the
+// chosen value. The first value is the default.
 func numbered(name string, choose func(int), help string, values ...string) setting {
 	all := strings.Join(values, ", ")
 	return setting{Setting{name, values[0], all, help}, func(text string) error {
@@ -106,16 +111,16 @@ func numbered(name string, choose func(int), help string, values ...string) sett
 }
 
 // checked returns a string setting that is validated by check. Its default is stored as the empty string.
-func checked(s Setting, at *string, check func(string) error) setting {
+func checked(s Setting, field *string, check func(string) error) setting {
 	return setting{s, func(text string) error {
 		if text == s.Default {
-			*at = ""
+			*field = ""
 			return nil
 		}
 		if err := check(text); err != nil {
 			return err
 		}
-		*at = text
+		*field = text
 		return nil
 	}}
 }
@@ -125,13 +130,13 @@ const anyText = "any text"
 func acceptAny(string) error { return nil }
 
 // choice returns a setting with one of several values. The first value is the default.
-func choice(name string, at *string, values []string, help string) setting {
+func choice(name string, field *string, values []string, help string) setting {
 	list := strings.Join(values, ", ")
 	return setting{Setting{name, values[0], list, help}, func(text string) error {
 		if !slices.Contains(values, text) {
 			return fmt.Errorf("is %q, expected one of %s", text, list)
 		}
-		*at = text
+		*field = text
 		return nil
 	}}
 }

@@ -17,7 +17,7 @@ type PushSettings struct {
 	Clients  bool   // clients may send push notifications without a message
 
 	PerUser      bool   // a session in the foreground silences all of its user's devices
-	Placeholders string // a JSON object of texts, by the kind of element
+	Placeholders string // a JSON object with the text that a notification shows for each kind of attachment, such as "[Photo]"
 
 	VerifiedSender bool // if a user sets a notification's content, its title is that user's name
 }
@@ -26,8 +26,9 @@ const (
 	pushNotice         = "push.notice"
 	pushVerifiedSender = "push.verified_sender"
 
-	// pushServices lists the push services for which an app has credentials, and the version of those credentials. It
-	// changes only together with the credentials.
+	// pushServices is the name of an internal setting. Its value lists the push services for which the app has
+	// credentials, followed by versionMark and the version of those credentials. It changes only together with the
+	// credentials.
 	pushServices = "push.services"
 	versionMark  = "@"
 

@@ -8,12 +8,12 @@ import (
 	"github.com/quorate/quorate/node/ratelimit"
 )
 
-// RateLimit is a pair of hourly limits: per client address and per app. A limit that the app has not set has its
-// default if the app's key is public, and is off otherwise.
+// RateLimit is a pair of hourly limits: per client address and per app. If the app has not set a limit, the default
+// applies only if the app's key is public, which means embedded in its clients. Otherwise there is no limit.
 type RateLimit struct {
 	ratelimit.Limit
 
-	AddressSet, AppSet bool
+	AddressSet, AppSet bool // whether the app has set each limit explicitly
 }
 
 const (
@@ -30,12 +30,12 @@ func (l *RateLimit) settings(name string, address, app int64, what string) []set
 	}
 }
 
-func hourly(name string, at *int64, set *bool, usual int64, help string) setting {
+func hourly(name string, at *int64, set *bool, defaultLimit int64, help string) setting {
 	values := rateLimitAuto + ", or 0 to " + strconv.FormatInt(maxRateLimit, 10)
-	help += " 0: no limit. auto: " + strconv.FormatInt(usual, 10) + " if the app key is public, otherwise no limit."
+	help += " 0: no limit. auto: " + strconv.FormatInt(defaultLimit, 10) + " if the app key is public, otherwise no limit."
 	return setting{Setting{name, rateLimitAuto, values, help}, func(text string) error {
 		if text == rateLimitAuto {
-			*at, *set = usual, false
+			*at, *set = defaultLimit, false
 			return nil
 		}
 		n, err := strconv.ParseInt(text, 10, 64)
@@ -49,7 +49,7 @@ func hourly(name string, at *int64, set *bool, usual int64, help string) setting
 
 // resolveRateLimits applies the defaults that depend on other settings.
 func (s *Settings) resolveRateLimits(texts map[string]string) {
-	// A default never rules out a file that files.size allows.
+	// Raise the default byte limits, if necessary, so that the largest file that files.size allows can be uploaded.
 	s.Files.Bytes.mapDefaults(func(n int64) int64 { return max(n, int64(s.Files.MaxBytes)) })
 	if auth.KeyIsPublic(texts) {
 		return

@@ -12,14 +12,15 @@ import (
 // SettingRetention sets how long an app's conversations keep their messages.
 const SettingRetention = "messages.retention"
 
-// SettingRetentionGrace sets how long a shortened retention can be undone.
+// SettingRetentionGrace sets the grace period: how long a shortened retention waits before it takes effect. It can be
+// undone during that time.
 const SettingRetentionGrace = SettingRetention + "-grace"
 
 // SettingIdle sets the period of inactivity after which an app's conversations are deleted.
 const SettingIdle = settingPrefix + "idle"
 
-// PendingSuffix is appended to SettingRetention or SettingIdle to name the hidden setting that records its grace
-// period.
+// PendingSuffix is appended to SettingRetention or SettingIdle to form the name of a hidden setting. That setting
+// records a change whose grace period is running.
 const PendingSuffix = ".pending"
 
 func retentionGrace(at *time.Duration) setting {

@@ -2,7 +2,7 @@ package appsettings
 
 import "fmt"
 
-// SettingSearchIndex says whether shards store search filters for an app's messages.
+// SettingSearchIndex says whether shards store the Bloom filters that speed up searches in an app's messages.
 const SettingSearchIndex = "search.index"
 
 // IndexesMessages reports whether [SettingSearchIndex] is on, without parsing all settings.

@@ -15,12 +15,12 @@ import (
 
 // Settings are an app's parsed settings. [Parse] creates them, and [List] gives the name and meaning of each.
 type Settings struct {
-	Invited   bool // users cannot join new basic conversations on their own
-	KeyPublic bool // only the explicit setting; [auth.KeyIsPublic] also checks the settings that imply it
+	Invited   bool // users cannot join new basic (ordinary group) conversations unless they are added
+	KeyPublic bool // the app key is declared to be embedded in clients; [auth.KeyIsPublic] also checks the settings that imply this
 
 	RetentionGrace time.Duration // how long a shortened retention or idle limit can be undone
 
-	Defaults [state.TemplatePair]string // changes to each preset, in JSON
+	Defaults [state.TemplatePair]string // the app's changes to each preset (predefined group policy), in JSON
 
 	Sign  SignSettings
 	Allow AllowSettings
@@ -41,7 +41,7 @@ type Settings struct {
 	Push    PushSettings
 }
 
-// SignSettings say which actions need a signature.
+// SignSettings say which actions of LeanCloud's SDKs need a signature from the app's server.
 type SignSettings struct {
 	Login, Conversation, History, Blacklist bool
 	Loose                                   bool // the signature for creating a conversation may omit the members
@@ -52,7 +52,7 @@ type AllowSettings struct {
 	Roles, Blacklist, Edit, Recall bool
 	StrictIDs                      bool   // user ids have only letters, digits, _ and -, and do not begin with a digit
 	Enabled                        bool   // LeanMessage SDKs can open sessions
-	PrivateQueries                 bool   // conversation queries find only the user's own conversations, chat rooms and services
+	PrivateQueries                 bool   // conversation queries find only the user's own conversations, chat rooms and services (official accounts)
 	Origins                        string // allowed origins of web pages, separated by spaces; empty: any
 }
 
@@ -71,7 +71,7 @@ type LimitSettings struct {
 	Recipients          int // named recipients of a service message, and mentions in a message sent over REST
 	UnreadConversations int // conversations with unread messages that are reported at sign-in
 	UnreadMessages      int // the highest unread count that is reported for one conversation
-	Replay              int // missed messages per conversation that are replayed in the old offline mode
+	Replay              int // missed messages per conversation that are resent at sign-in to SDKs that use the old offline mode
 	ConversationPage    int
 	RoomSample          int // users in the member list of a chat room
 	SubscriberPage      int
@@ -94,10 +94,10 @@ type RateSettings struct {
 
 // RESTSettings configure the REST frontend.
 type RESTSettings struct {
-	SignAge     time.Duration // maximum age of a master key digest; 0: no limit
+	SignAge     time.Duration // maximum age of a request signature that was made with the master key; 0: no limit
 	Open        bool          // the app's key is enough to change conversations
 	Upstream    string        // base URL of the app's own server, for cloud functions and unimplemented APIs; empty: none
-	Wrapped     bool          // sends through version 1.1 wrap their response in "result"
+	Wrapped     bool          // the response to a send through version 1.1 of the API is wrapped in "result"
 	PerMinute   int           // messages sent, edited and recalled per minute; 0: no limit
 	Subscribers int           // messages per minute to all subscribers of a service
 	Broadcasts  int           // broadcasts per minute to all users
@@ -111,7 +111,7 @@ type Setting struct {
 	Help    string `json:"help"`   // full sentences; docs/reference/settings.md is generated from them
 }
 
-// settingPrefix is the prefix of the settings that concern only the LeanMessage frontends.
+// settingPrefix is the prefix of the settings that concern only LeanMessage, the protocol of LeanCloud's SDKs.
 const settingPrefix = "leanmessage."
 
 // The setting that decides who can join new basic conversations, in all protocols, and its values.
@@ -165,14 +165,14 @@ func Redact(texts map[string]string) map[string]string {
 // values that only a newer node accepts. [Check] validates values when they are set.
 //
 // Results are cached, so Parse is cheap enough to call for each request.
-func Parse(texts map[string]string) Settings { return parsedSettings.of(texts).all }
+func Parse(texts map[string]string) Settings { return parsedSettings.get(texts).all }
 
 func parseSettings(texts map[string]string) Settings {
 	var s Settings
 	for _, o := range s.all() {
 		_ = o.parse(o.Default) // a test checks that every default parses
 		if text, ok := texts[o.Name]; ok {
-			_ = o.parse(text) // it sets nothing if it fails
+			_ = o.parse(text) // a bad value leaves the default in place
 		}
 	}
 	s.resolveRateLimits(texts)
@@ -330,4 +330,5 @@ func origins(name string, at *string, help string) setting {
 	}}
 }
 
+// limits are the default and the allowed range of a numeric setting.
 type limits struct{ def, least, most int }

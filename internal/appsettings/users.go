@@ -15,9 +15,9 @@ type UserSettings struct {
 	Search     bool   // clients may search the accounts
 	Contacts   bool   // clients may read other users' e-mail addresses and phone numbers
 
-	SignUps, Codes RateLimit
+	SignUps, Codes RateLimit // the limits on new accounts, and on verification codes sent
 
-	Language    string // of mails, their pages and some errors: "en" or "zh"
+	Language    string // the language of mails, of the web pages that they link to, and of some errors: "en" or "zh"
 	VerifyEmail string // VerifyOnRequest, VerifyAlways or VerifyRequired
 	Mail        mailer.Settings
 	WeChat      WeChatSettings

@@ -10,8 +10,11 @@ import (
 	"github.com/quorate/quorate/internal/wechat"
 )
 
-// WeChatSettings say which platforms of authData are verified with WeChat. AppIDs and secrets are lists of
-// PLATFORM=VALUE. A value without a platform applies to the default platform of LeanCloud's SDKs.
+// WeChatSettings say which third-party logins are verified with WeChat. In LeanCloud's API, such a login names its
+// platform in the field authData.
+//
+// The fields with ids and secrets are space-separated lists of PLATFORM=VALUE. A value without a platform applies to
+// the default platform of LeanCloud's SDKs.
 type WeChatSettings struct {
 	API string // base URL; empty: WeChat's own
 
@@ -19,7 +22,7 @@ type WeChatSettings struct {
 	AppIDs, AppSecrets   string // mobile apps and websites
 }
 
-// The platform names that the SDKs use.
+// The default platform names of LeanCloud's SDKs: for mini programs, and for mobile apps and websites.
 const (
 	platformMini = "lc_weapp"
 	platformApp  = "weixin"
@@ -39,20 +42,21 @@ func (w *WeChatSettings) App(platform string) (app wechat.App, ok bool) {
 	return app, app.ID != ""
 }
 
-func byPlatform(list, usual, platform string) string {
+// byPlatform returns a platform's value from a list of PLATFORM=VALUE entries, or "".
+func byPlatform(list, defaultPlatform, platform string) string {
 	for entry := range strings.FieldsSeq(list) {
-		if name, value := splitEntry(entry, usual); name == platform {
+		if name, value := splitEntry(entry, defaultPlatform); name == platform {
 			return value
 		}
 	}
 	return ""
 }
 
-func splitEntry(entry, usual string) (platform, value string) {
+func splitEntry(entry, defaultPlatform string) (platform, value string) {
 	if name, rest, ok := strings.Cut(entry, "="); ok {
 		return name, rest
 	}
-	return usual, entry
+	return defaultPlatform, entry
 }
 
 var (
@@ -67,31 +71,32 @@ func (w *WeChatSettings) all() []setting {
 	api := baseURL(weChatPrefix+"api", &w.API, "https://wechat-proxy.example.com", "Base URL of a proxy for WeChat's API. The proxy sees the AppSecrets. none: "+wechat.DefaultAPI+".")
 	list := []setting{api}
 	for _, kind := range []struct {
-		name, usual, what string
-		ids, secrets      *string
+		name, defaultPlatform, what string
+		ids, secrets                *string
 	}{
 		{"mini", platformMini, "mini programs", &w.MiniIDs, &w.MiniSecrets},
 		{"app", platformApp, "mobile apps and websites", &w.AppIDs, &w.AppSecrets},
 	} {
 		list = append(list,
 			checked(Setting{
-				Name: weChatPrefix + kind.name, Default: "none", Values: "an AppID for the platform " + kind.usual + ", and PLATFORM=APPID for others, separated by spaces",
+				Name: weChatPrefix + kind.name, Default: "none", Values: "an AppID for the platform " + kind.defaultPlatform + ", and PLATFORM=APPID for others, separated by spaces",
 				Help: "The AppIDs of the " + kind.what + " whose logins are verified with WeChat.",
-			}, kind.ids, checkPlatforms(kind.usual, weChatIDs, "an AppID (wx and 16 letters or digits)")),
+			}, kind.ids, checkPlatforms(kind.defaultPlatform, weChatIDs, "an AppID (wx and 16 letters or digits)")),
 			checked(Setting{
-				Name: weChatPrefix + kind.name + secretSuffix, Default: "none", Values: "an AppSecret for the platform " + kind.usual + ", and PLATFORM=APPSECRET for others, separated by spaces",
+				Name: weChatPrefix + kind.name + secretSuffix, Default: "none", Values: "an AppSecret for the platform " + kind.defaultPlatform + ", and PLATFORM=APPSECRET for others, separated by spaces",
 				Help: "The AppSecrets of the " + kind.what + ". They are never shown.",
-			}, kind.secrets, checkPlatforms(kind.usual, weChatSecrets, "an AppSecret (32 letters or digits)")))
+			}, kind.secrets, checkPlatforms(kind.defaultPlatform, weChatSecrets, "an AppSecret (32 letters or digits)")))
 	}
 	return list
 }
 
-// checkPlatforms does not repeat an entry in its errors, since it may be a secret.
-func checkPlatforms(usual string, values *regexp.Regexp, what string) func(string) error {
+// checkPlatforms returns a validator for a list of PLATFORM=VALUE entries. Its errors do not quote an entry, which may
+// be a secret.
+func checkPlatforms(defaultPlatform string, values *regexp.Regexp, what string) func(string) error {
 	return func(text string) error {
 		seen := map[string]bool{}
 		for i, entry := range strings.Fields(text) {
-			platform, value := splitEntry(entry, usual)
+			platform, value := splitEntry(entry, defaultPlatform)
 			switch {
 			case !values.MatchString(value):
 				return fmt.Errorf("entry %d must be %s, alone or after PLATFORM=", i+1, what)

@@ -4,10 +4,11 @@ import (
 	"errors"
 )
 
-// WordSettings hold the active version of each of an app's word lists. An empty version means that there is no list.
+// WordSettings hold the active version of each of an app's three moderation word lists. Each field is named for what
+// happens to a message with a listed word. An empty version means that there is no list.
 type WordSettings struct{ Replace, Refuse, Report string }
 
-// SettingWords is the prefix of the word list settings. The list's action follows it.
+// SettingWords is the prefix of the word list settings. The rest of each name is "refuse", "replace" or "report".
 const SettingWords = "moderation."
 
 const noWords = "none"

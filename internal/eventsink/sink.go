@@ -13,7 +13,7 @@ import (
 // Sink receives the entries that are appended to an app's conversations. Its methods may be called from
 // any goroutine. Sinks are compared with ==, and delivery restarts when a sink is replaced by an unequal one.
 type Sink interface {
-	// Name identifies the sink's stored cursor, so it must never change.
+	// Name is the key under which the sink's delivery progress is stored, so it must never change.
 	Name() string
 	// Tell delivers entries of one conversation in order, and returns how many the receiver accepted.
 	// The same entries may be delivered again.
@@ -26,9 +26,10 @@ var ErrRefused = errors.New("refused")
 
 // Filter is a sink that ignores most conversations. Delivery does not read the logs of ignored conversations.
 type Filter interface {
-	// Sift selects the conversations that the sink wants from ids, which had entries up to the time until, in Unix
-	// milliseconds. If in doubt, it must include a conversation. It may delay its result, so that more entries share
-	// the next round. The sink may still receive conversations that it left out.
+	// Sift selects the conversations whose entries the sink wants. The candidates are in ids, and their new entries are
+	// no later than the parameter until, in Unix milliseconds. If in doubt, Sift must include a conversation. It may
+	// delay its result, so that more entries are delivered in one batch. The sink may still receive conversations that
+	// it left out.
 	Sift(ctx context.Context, ids []wire.ConversationID, until int64) map[wire.ConversationID]bool
 }
 

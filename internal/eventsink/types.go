@@ -12,7 +12,7 @@ import (
 // AllDefaults stands for all of [DefaultTypes] in the setting events.types.
 const AllDefaults = "all"
 
-// types has the type of event for each kind of entry. Other kinds cause no event.
+// types maps each kind of log entry to the type of event that it causes. Other kinds cause no event.
 //
 //nolint:gochecknoglobals // a table
 var types = map[state.EntryKind]struct{ name, summary string }{

@@ -16,8 +16,8 @@ type Caller struct {
 	Instance [16]byte    // identifies the client instance; with the request's number it forms the idempotency key
 	Origin   kernel.Origin
 
-	Device string // of the caller's session; empty without a session, or if it names none
-	Login  int64  // of the caller's session, see [state.Devices.Login]; 0 without a session
+	Device string // the device of the caller's session; empty without a session, or if the session names none
+	Login  int64  // the number of the session's login, see [state.Devices.Login]; 0 without a session
 
 	Key  string      // the idempotency key of a caller without a session
 	Face *state.Face // the name and avatar of the user's profile; nil without a profile
@@ -25,10 +25,13 @@ type Caller struct {
 	Operator bool // an operator key has authenticated the request
 }
 
-// Asker is the released name of [Caller]. Structs that embed it keep that field name.
+// Asker is an alias of [Caller], kept because it was released. A struct that embeds it has a field named Asker.
 type Asker = Caller
 
 // Header returns the header of the command for a request, with its idempotency key.
+//
+// A session's key is usually the request's number. The client takes that number from a counter for the conversation, or
+// from one for its user. The number is valid as a key only for commands on that conversation or user.
 func Header(c *Caller, req *pb.Request) kernel.Header {
 	h := kernel.Header{App: c.App, Actor: c.User, Origin: c.Origin, Age: uint64(req.GetAgeMillis())}
 	switch id := req.GetSendMessage().GetClientId(); {
@@ -51,8 +54,8 @@ func Idempotent(req *pb.Request) bool {
 	return req.GetSendReceipts() != nil
 }
 
-// FollowUpHeader is [Header] for a command that changes the caller's own rows, although the client took its number from
-// a conversation's counter.
+// FollowUpHeader is like [Header], for a request that was numbered in a conversation but whose command changes the
+// caller's own data. It derives a key from the number and the conversation's id.
 func FollowUpHeader(c Caller, req *pb.Request, id wire.ConversationID) kernel.Header {
 	h := Header(&c, req)
 	if h.Token.N != 0 {
@@ -61,8 +64,8 @@ func FollowUpHeader(c Caller, req *pb.Request, id wire.ConversationID) kernel.He
 	return h
 }
 
-// ForeignHeader is [Header] for a command that changes rows other than the caller's own, although the client took its
-// number from the user's counter.
+// ForeignHeader is like [Header], for a request that was numbered in the user's counter but whose command changes other
+// data, such as a conversation. It derives a key from the number.
 func ForeignHeader(c Caller, req *pb.Request) kernel.Header {
 	h := Header(&c, req)
 	if h.Token.N != 0 {

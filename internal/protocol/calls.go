@@ -5,7 +5,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Call converts a call, which may be nil.
+// Call converts an audio or video call for a client. It returns nil for nil.
 func Call(c *state.Call) *pb.Call {
 	if c == nil {
 		return nil
@@ -29,6 +29,7 @@ func CallList(calls []*state.Call) *pb.Response {
 	return &pb.Response{Result: &pb.Response_Calls{Calls: list}}
 }
 
+// callStep converts a log entry that changes the state of a call.
 func callStep(e *state.Entry) *pb.LogEntry_CallStep {
 	id, now := e.CallStep()
 	return &pb.LogEntry_CallStep{CallStep: &pb.CallStep{CallId: id, State: pb.CallState(now), Users: stringsOf(e.Users)}}

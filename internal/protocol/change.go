@@ -9,7 +9,7 @@ import (
 // Change is an encoded command, ready to be proposed.
 type Change struct {
 	Op      string      // names the request in errors
-	Root    string      // the conversation or user it concerns, which is its key in the leader's fair queue
+	Root    string      // the conversation or user that the command concerns; the leader queues commands fairly by this id
 	Actor   wire.UserID // empty for the back end
 	Slot    wire.Slot
 	Encoded []byte

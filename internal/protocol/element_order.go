@@ -6,16 +6,19 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// A body has one text field, so that hooks, word lists, search and LeanCloud's SDKs see all of its text. Several text
-// elements are joined with line breaks. The field Order then has one item for each element: one of these constants for
-// an attachment, or the number of lines for a text.
+// A message consists of elements: texts and attachments. Its JSON body ([typed]) has only one text field, so that
+// hooks, word lists, search and LeanCloud's SDKs see all of its text. Several text elements are therefore joined with
+// line breaks.
+//
+// The field typed.Order records how to split them again. It has one item for each element. For a text, the item is its
+// number of lines. For an attachment, it is one of these constants.
 const (
-	orderFirst = -1 // the attachment at the top level
-	orderMore  = 0  // the next attachment in More
+	orderFirst = -1 // the attachment in the body's top-level fields
+	orderMore  = 0  // the next attachment in typed.More
 )
 
-// inOrder returns the elements as they were sent. It returns nil if there is no order, or if it
-// does not fit, as after a hook has replaced the text.
+// inOrder returns the elements in the order in which they were sent. It returns nil if t.Order is empty or does not
+// match the body, which happens after a hook has replaced the text.
 func (t *typed) inOrder() (all []*pb.Element) {
 	if len(t.Order) == 0 {
 		return nil

@@ -13,9 +13,9 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// typed is the JSON body of a message that consists of elements. It has the form that LeanCloud's
-// SDKs send, so both protocols, word lists and push notifications read one form. Elements that do
-// not fit into that form are in More.
+// typed is the JSON body of a message that consists of elements, such as texts, images and locations. It has the format
+// that LeanCloud's SDKs send. So the native protocol, LeanCloud's protocol, word lists and push notifications all read
+// one format. That format allows only one attachment, so further elements are in the field More.
 type typed struct {
 	Type     int64          `json:"_lctype"`
 	Text     string         `json:"_lctext,omitempty"`
@@ -27,6 +27,7 @@ type typed struct {
 	Order    []int          `json:"_order,omitempty"` // see [typed.inOrder]
 }
 
+// typedMerged refers to a merged file, which is a bundle of forwarded messages.
 type typedMerged struct {
 	ID    string `json:"_upload"`
 	Count uint32 `json:"count"`

@@ -20,7 +20,7 @@ func EncodeBatch(b *tail.Batch) ([]byte, error) {
 	return EncodeEvents(&pb.Events{Logs: []*pb.LogBatch{log}})
 }
 
-// EncodeCursor encodes the frame that says where a member's cursors are.
+// EncodeCursor encodes the frame that reports how far a member has read and received a conversation.
 func EncodeCursor(c tail.Cursor) ([]byte, error) {
 	return EncodeEvents(&pb.Events{Cursors: []*pb.CursorMoved{{
 		Conversation: string(c.Log.Conversation), User: string(c.User),
@@ -31,7 +31,7 @@ func EncodeCursor(c tail.Cursor) ([]byte, error) {
 // EncodeTransient encodes the frame of a transient message.
 func EncodeTransient(t *tail.Transient) ([]byte, error) {
 	convert := Message
-	if t.Log.Conversation == state.BroadcastLog { // a transient message has no id that would identify it as a broadcast
+	if t.Log.Conversation == state.BroadcastLog { // Message recognizes a broadcast (a message to all users) by its id, which a transient message lacks
 		convert = broadcast
 	}
 	m := convert(t.Message)
@@ -44,7 +44,7 @@ func EncodeReceipt(t state.Tally) ([]byte, error) {
 	return EncodeEvents(&pb.Events{Receipts: []*pb.Receipt{Receipt(&t)}})
 }
 
-// EncodePiece encodes the frame that continues a streaming message.
+// EncodePiece encodes the frame with a piece of text that was appended to a streaming message.
 func EncodePiece(p *state.Piece) ([]byte, error) {
 	return EncodeEvents(&pb.Events{Pieces: []*pb.Piece{{
 		Conversation: string(p.Log.Conversation), Id: string(p.ID), Seq: uint64(p.Seq), At: p.At, Text: string(p.Text),

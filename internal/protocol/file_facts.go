@@ -16,10 +16,10 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// FileFacts is the stored metadata of the files that a body names, by file id.
+// FileFacts is the stored metadata of the files that a message's body names, by file id.
 type FileFacts struct {
 	Uploads map[string]*pb.Media // as finish_upload returns them
-	Counts  map[string]uint32    // the number of messages in each merged file
+	Counts  map[string]uint32    // the number of messages in each merged file (a bundle of forwarded messages)
 }
 
 // Correct replaces the file metadata in a body with the stored values. Fields that the sender omitted stay omitted, and
@@ -36,7 +36,7 @@ func (f FileFacts) Correct(body []byte) []byte {
 }
 
 func (f *typedFile) correct(known *pb.Media) {
-	if known == nil { // apply refuses it, unless the upload is finished by then
+	if known == nil { // an unknown upload: drop its metadata; the shard refuses the message unless the upload is finished by then
 		*f = typedFile{ID: f.ID, ObjectID: f.ID}
 		return
 	}
@@ -54,6 +54,7 @@ func (f *typedFile) correct(known *pb.Media) {
 	correct(&m.Duration, known.GetSeconds())
 }
 
+// correct replaces a value that the sender stated with the known one, unless either is zero.
 func correct[T comparable](stated *T, known T) {
 	if *stated != *new(T) {
 		*stated = cmp.Or(known, *stated)
@@ -71,8 +72,8 @@ func IsFileName(name string) bool {
 	return strings.Trim(name, ". ") != "" && !strings.ContainsAny(name, "/\\\u202d\u202e") && !strings.ContainsFunc(name, unicode.IsControl)
 }
 
-// WithoutFiles returns a plain body without its references to uploaded and merged files, except in
-// the elements to keep. An attachment keeps its URL.
+// WithoutFiles removes the references to uploaded and merged files from a JSON body. The elements in the parameter keep
+// are left unchanged. An attachment that loses its reference still has its URL.
 func WithoutFiles(body []byte, keep []*pb.Element) []byte {
 	if len(FileIDs("", body)) == 0 {
 		return body
@@ -87,12 +88,13 @@ func WithoutFiles(body []byte, keep []*pb.Element) []byte {
 	})
 }
 
-// rewriteParts calls change for each part of a body that can be an element. If nothing changes, it returns the original
-// bytes. Otherwise it encodes the body again, and keeps the app's own top-level keys.
+// rewriteParts calls the function change for the top level of a JSON body, and for each of its further elements. If
+// nothing changes, it returns the original bytes. Otherwise it encodes the body again, and keeps the top-level keys
+// that the app has added.
 func rewriteParts(body []byte, change func(*typed)) []byte {
 	var t typed
-	_ = json.Unmarshal(body, &t)  // as in Elements
-	before, _ := marshalPlain(&t) // it was JSON
+	_ = json.Unmarshal(body, &t)  // ignore errors: an app may store values of other types in these fields
+	before, _ := marshalPlain(&t) // it was decoded from JSON, so it encodes
 	change(&t)
 	for i := range t.More {
 		change(&t.More[i])
@@ -113,8 +115,8 @@ func rewriteParts(body []byte, change func(*typed)) []byte {
 	return slices.Concat(after[:len(after)-1], []byte(","), rest[1:])
 }
 
-// elementsOf returns a message's elements. The text of an open stream has not passed the file checks, so it gets no
-// elements if it could name a file.
+// elementsOf returns a message's elements. A message that is still streaming gets none if its text could name a file,
+// because the right to that file has not been checked.
 func elementsOf(m *state.Message) []*pb.Element {
 	if m.Streaming() && state.MayNameFiles(m.Body) {
 		return nil

@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Entry converts an entry of a conversation's or a user's log. An entry whose message
-// has expired carries only its offset.
+// Entry converts an entry of a conversation's or a user's log for a client. An entry whose message has expired has no
+// content. The kinds of entries are spread over several functions, each of which passes the kinds that it does not
+// handle to the next.
 func Entry(e *state.Entry) *pb.LogEntry {
 	out := &pb.LogEntry{Offset: uint64(e.Offset), TimestampMillis: e.Stamp, Actor: string(e.Actor)}
 	switch e.Kind {
@@ -74,7 +75,7 @@ func userEntry(out *pb.LogEntry, e *state.Entry) {
 		out.What = &pb.LogEntry_TagTaken{TagTaken: &pb.TagTaken{Tag: e.Tag, Login: e.Login, Device: e.Device}}
 	case state.EntryKicked:
 		kicked := &pb.Kicked{Device: e.Device, Reason: e.Reason, Except: e.KeptDevice()}
-		if reason := e.EndReason(); reason != wire.EndKicked { // a plain kick keeps the frame format of earlier releases
+		if reason := e.EndReason(); reason != wire.EndKicked { // omit the reason for a plain kick, so that the frame is the same as in earlier releases
 			kicked.Ended = pb.EndReason(reason)
 		}
 		out.What = &pb.LogEntry_Kicked{Kicked: kicked}
@@ -89,7 +90,8 @@ func userEntry(out *pb.LogEntry, e *state.Entry) {
 	}
 }
 
-// groupEntry converts the entries about bans, policies and what is attached to messages.
+// groupEntry converts the entries about bans, policies and members, and about changes to messages such as reactions,
+// pins and deletions.
 func groupEntry(out *pb.LogEntry, e *state.Entry) {
 	var id string
 	if e.Message != nil {
@@ -163,6 +165,6 @@ func personEntry(out *pb.LogEntry, e *state.Entry) {
 			Folders: e.Tag == state.OwnFolders, FriendLists: e.Tag == state.OwnFriendLists, RequestsRead: e.Tag == state.OwnRequestsRead,
 		}}
 	default:
-		timedEntry(out, e)
+		pollOrTimerEntry(out, e)
 	}
 }

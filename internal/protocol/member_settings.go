@@ -5,7 +5,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// ShowSettings writes a member's settings into a chat for a client.
+// ShowSettings copies a member's notification and archive settings into an item of their chat list.
 func ShowSettings(out *pb.Chat, s state.MemberSettings) {
 	out.Notify, out.QuietUntilMillis = NotifySetting(s)
 	out.Archived = s.Archived

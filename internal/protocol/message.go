@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// StoredType returns a content type as it is stored. A body without one is plain text.
+// StoredType converts a client's content type to the one that is stored. An empty type means plain text.
 func StoredType(contentType string) string {
 	if contentType == "" {
 		return state.PlainContent
@@ -20,19 +20,20 @@ func Message(m *state.Message) *pb.Message { return MessageInto(new(pb.Message),
 // MessageInto is like [Message], but overwrites out instead of allocating.
 func MessageInto(out *pb.Message, m *state.Message) *pb.Message {
 	if m.ContentType == state.BroadcastContent {
-		if _, ok := m.ID.Seq(state.BroadcastLog); ok { // elsewhere, it is a user's own content type
+		if _, ok := m.ID.Seq(state.BroadcastLog); ok { // only the broadcast log has real broadcasts; elsewhere, a user has merely chosen this content type
 			return broadcastInto(out, m)
 		}
 	}
 	return message(out, m)
 }
 
-// broadcast converts a message to all users, whose stored body also has its account and its expiry.
+// broadcast converts a message that an official account has sent to all users. The stored body of such a message wraps
+// the real body together with the account and the expiry.
 func broadcast(m *state.Message) *pb.Message { return broadcastInto(new(pb.Message), m) }
 
 func broadcastInto(out *pb.Message, m *state.Message) *pb.Message {
 	b, shown, err := state.UnwrapBroadcast(m)
-	if err != nil { // it was recalled, or the app has sent it unwrapped
+	if err != nil { // the body is not wrapped: the message was recalled, or the app wrote it to the broadcast log directly
 		if message(out, m); m.Recalled {
 			out.ContentType = ""
 		}
@@ -50,7 +51,7 @@ func message(out *pb.Message, m *state.Message) *pb.Message {
 	}
 	if m.More != nil {
 		addOptionalFields(out, m)
-		addTimedFields(out, m)
+		addPollAndExpiry(out, m)
 	}
 	return out
 }
@@ -79,7 +80,7 @@ func addOptionalFields(out *pb.Message, m *state.Message) {
 	}
 }
 
-// Extensions converts a message's Extensions.
+// Extensions converts a message's extensions, which are key-value pairs attached to it.
 func Extensions(id wire.MessageID, seq wire.Seq, all []state.Extension) *pb.Extensions {
 	out := &pb.Extensions{Id: string(id), Seq: uint64(seq)}
 	for _, e := range all {

@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// ParseDefaults reads an app's changes to a preset: a policy in the JSON of the server API.
+// ParseDefaults parses an app's changes to a preset, which is a predefined policy for groups. The text is a policy in
+// the JSON format of the server API.
 func ParseDefaults(preset state.Template, text string) (*state.PolicyChange, error) {
 	var p pb.Policy
 	if err := protojson.Unmarshal([]byte(text), &p); err != nil {
@@ -26,7 +27,7 @@ func ParseDefaults(preset state.Template, text string) (*state.PolicyChange, err
 	return &change, preset.CheckDefaults(&change)
 }
 
-// PolicyChange converts the policy in a request. Nil changes nothing.
+// PolicyChange converts the conversation policy in a request. A nil policy yields an empty change.
 func (k *Checker) PolicyChange(p *pb.Policy) (c state.PolicyChange) {
 	if p == nil {
 		return c
@@ -102,7 +103,7 @@ func rights(p *pb.Policy) []*pb.Who {
 	}
 }
 
-// features returns the field of each feature.
+// features maps each feature to a pointer to its optional field in p.
 func features(p *pb.Policy) map[state.Feature]**bool {
 	return map[state.Feature]**bool{
 		state.FeaturePast: &p.Past, state.FeatureUnread: &p.Unread, state.FeatureFindable: &p.Findable, state.FeatureReceipts: &p.Receipts,

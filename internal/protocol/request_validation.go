@@ -28,8 +28,8 @@ const (
 	maxContentTypeBytes = 128
 )
 
-// reservedTypes is the prefix of the reserved content types, by which hooks distinguish a call invitation from a
-// message.
+// reservedTypes is the prefix of the content types that clients may not use. Hooks rely on such a type to distinguish a
+// call invitation from a message.
 const reservedTypes = "application/vnd.quorate."
 
 // Checker validates the fields of a request while they are converted, and keeps
@@ -46,20 +46,20 @@ func (k *Checker) Fail(code wire.Code, format string, args ...any) {
 	}
 }
 
-// ID checks an id. The parameter what names it in the error.
-func (k *Checker) ID(what, id string) string {
+// ID checks an id. The parameter label names the id in the error.
+func (k *Checker) ID(label, id string) string {
 	if err := wire.ValidID(id); err != nil {
-		k.Fail(wire.CodeInvalid, "%s %v", what, err)
+		k.Fail(wire.CodeInvalid, "%s %v", label, err)
 	}
 	return id
 }
 
 // OptionalID checks an id that may be empty.
-func (k *Checker) OptionalID(what, id string) string {
+func (k *Checker) OptionalID(label, id string) string {
 	if id == "" {
 		return ""
 	}
-	return k.ID(what, id)
+	return k.ID(label, id)
 }
 
 // Conversation checks the id of a conversation.
@@ -90,44 +90,44 @@ func (k *Checker) Users(ids []string, limit int) []wire.UserID {
 	return users
 }
 
-// Count checks that n is between least and [MaxIDs].
-func (k *Checker) Count(what string, n, least int) {
-	if n < least || n > MaxIDs {
-		k.Fail(wire.CodeLimit, "%d %s, expected %d to %d", n, what, least, MaxIDs)
+// Count checks that n is between minCount and [MaxIDs].
+func (k *Checker) Count(label string, n, minCount int) {
+	if n < minCount || n > MaxIDs {
+		k.Fail(wire.CodeLimit, "%d %s, expected %d to %d", n, label, minCount, MaxIDs)
 	}
 }
 
-// IDs checks a list of ids, whose length must be between least and [MaxIDs].
-func IDs[S ~string](k *Checker, what string, texts []string, least int) (all []S) {
-	k.Count(what+"s", len(texts), least)
+// IDs checks a list of ids, whose length must be between minCount and [MaxIDs].
+func IDs[S ~string](k *Checker, label string, texts []string, minCount int) (all []S) {
+	k.Count(label+"s", len(texts), minCount)
 	for _, text := range texts {
-		all = append(all, S(k.ID(what, text)))
+		all = append(all, S(k.ID(label, text)))
 	}
 	return all
 }
 
 // CheckIDs checks a list of 1 to [MaxIDs] ids, for a handler that checks nothing else.
-func CheckIDs[S ~string](what string, texts []string) ([]S, error) {
+func CheckIDs[S ~string](label string, texts []string) ([]S, error) {
 	var k Checker
-	all := IDs[S](&k, what, texts, 1)
+	all := IDs[S](&k, label, texts, 1)
 	return all, k.Err
 }
 
 // Enum returns the number of an enum's value, and refuses one that this node does not know.
-func (k *Checker) Enum(what string, e protoreflect.Enum) uint8 {
+func (k *Checker) Enum(label string, e protoreflect.Enum) uint8 {
 	if e.Descriptor().Values().ByNumber(e.Number()) == nil {
-		k.Fail(wire.CodeInvalid, "no such %s: %d", what, e.Number())
+		k.Fail(wire.CodeInvalid, "no such %s: %d", label, e.Number())
 		return 0
 	}
 	return uint8(e.Number())
 }
 
 // Text checks that a text is UTF-8 of at most limit bytes.
-func (k *Checker) Text(what, text string, limit int) string {
+func (k *Checker) Text(label, text string, limit int) string {
 	if len(text) > limit {
-		k.Fail(wire.CodeLimit, "%s has %d bytes, but the limit is %d", what, len(text), limit)
+		k.Fail(wire.CodeLimit, "%s has %d bytes, but the limit is %d", label, len(text), limit)
 	} else if !utf8.ValidString(text) {
-		k.Fail(wire.CodeInvalid, "%s is not UTF-8", what)
+		k.Fail(wire.CodeInvalid, "%s is not UTF-8", label)
 	}
 	return text
 }
@@ -192,7 +192,8 @@ func (k *Checker) PropertyChange(set map[string][]byte, unset []string) state.Pr
 	return state.PropertyChange{Set: sorted, Unset: unset}
 }
 
-// CheckWill checks the message that a client leaves to be sent if its session is lost.
+// CheckWill checks a will: a message that a client registers, and that the cluster sends if the client's session is
+// lost.
 func CheckWill(w *pb.Will) error {
 	k := Checker{Op: "session.open"}
 	k.Conversation(w.GetConversation())

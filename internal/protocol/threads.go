@@ -5,7 +5,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// threadSummary returns the summary of a thread's root, or nil for another message.
+// threadSummary returns the reply count and last reply of the thread that a message has started. It returns nil if the
+// message is not the root (first message) of a thread.
 func threadSummary(m *state.Message) *pb.ThreadSummary {
 	if !m.Is(state.TraitThreadRoot) {
 		return nil
@@ -19,7 +20,7 @@ func Thread(t *state.Thread) *pb.Thread {
 	return &pb.Thread{Root: Message(t.Root), RootUnavailable: t.RootUnavailable, Following: t.Following, ReadSeq: uint64(t.Read), Unread: t.Unread, Mentioned: t.Mentioned}
 }
 
-// threadEntry converts the entries about threads and topics.
+// threadEntry converts the log entries about threads and about topics (sub-conversations of a group).
 func threadEntry(out *pb.LogEntry, e *state.Entry) {
 	switch root := e.Message; {
 	case e.Kind == state.EntryTopic:

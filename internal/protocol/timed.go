@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// addTimedFields adds a message's poll and the time at which it disappears.
-func addTimedFields(out *pb.Message, m *state.Message) {
+// addPollAndExpiry adds a message's poll and the time at which it disappears.
+func addPollAndExpiry(out *pb.Message, m *state.Message) {
 	out.DisappearsMillis = m.Disappears()
 	if p := m.More.Poll; p != nil {
 		out.Poll, out.PollResults = &pb.Poll{Multiple: p.Multiple, Anonymous: p.Anonymous, ClosesMillis: p.Closes}, pollResults(p)
@@ -29,15 +29,15 @@ func Scheduled(s state.ScheduleStatus) *pb.Scheduled {
 	return out
 }
 
-// timedEntry converts the entries about polls, scheduled messages and disappearing messages.
-func timedEntry(out *pb.LogEntry, e *state.Entry) {
+// pollOrTimerEntry converts the log entries about polls, scheduled messages and disappearing messages.
+func pollOrTimerEntry(out *pb.LogEntry, e *state.Entry) {
 	switch e.Kind {
 	case state.EntryVoted, state.EntryOwnVote:
 		out.What = &pb.LogEntry_Voted{Voted: pollChanged(e)}
 	case state.EntryPollClosed:
 		out.What = &pb.LogEntry_PollClosed{PollClosed: pollChanged(e)}
 	case state.EntryDisappeared:
-		if e.Message != nil { // as a recall, so that older clients empty their copy too
+		if e.Message != nil { // send it as a recall, so that older clients also remove the content
 			m := Message(e.Message)
 			m.Disappeared, out.What = true, &pb.LogEntry_Recalled{Recalled: m}
 		}
