@@ -14,7 +14,8 @@ import (
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 )
 
-// ACME reads and changes which names get public certificates, and from which CA.
+// ACME reads and changes which domain names get public TLS certificates, and which certificate authority (CA) issues
+// them.
 type ACME struct{ meta *cluster.Meta }
 
 // NewACME returns the handler.
@@ -23,8 +24,9 @@ func NewACME(meta *cluster.Meta) *ACME { return &ACME{meta: meta} }
 func (h *ACME) get(rw http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), 2*time.Second)
 	defer cancel()
-	// A stale table without an account could lead the caller to choose another CA, so that case needs a successful
-	// refresh. Any other status is useful even without a quorum.
+	// If this node's copy of the cluster's metadata is stale, it may show no ACME account although one exists. The
+	// caller might then choose another CA. So "no account" is reported only after a successful refresh. Any other
+	// status is useful even if the refresh fails.
 	if err := h.meta.Refresh(ctx); err != nil && h.meta.Table().ACMEAccount().Directory == "" {
 		unavailable(rw, err)
 		return
@@ -47,7 +49,7 @@ func (h *ACME) update(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// describeACME records the names and the CA's host.
+// describeACME adds the domain names and the CA's host from a request's body to its audit log entry.
 func describeACME(body []byte, q *audit.Request) {
 	fields("add", "remove", "renew", "agree_tos")(body, q)
 	var account adminapi.ACMEAccount

@@ -16,8 +16,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// consoleLevel is the format level at which nodes report their activity and backups, and follow the
-// cluster's backup schedule.
+// consoleLevel is the format level (the version of the cluster's durable formats) that added the admin console's
+// features. From this level on, nodes report their activity and backups, and run the cluster's backup schedule.
 const consoleLevel = 14
 
 // needLevel reports whether all nodes have reached a format level. If not, it responds with 409.
@@ -42,14 +42,15 @@ func NewActivity(table func() *cluster.Table, send peer.Transport, storage func(
 	return &Activity{table: table, send: send, storage: storage, wall: wall}
 }
 
+// history responds with the merged activity samples of all nodes, or of one node, for the requested time window.
 func (h *Activity) history(rw http.ResponseWriter, r *http.Request) {
-	window, only := cmp.Or(r.URL.Query().Get("window"), "10m"), wire.NodeID(r.URL.Query().Get("node"))
-	nodes := slices.DeleteFunc(peer.MembersAndEdges(h.table()), func(n cluster.Node) bool { return only != "" && n.ID != only })
+	window, onlyNode := cmp.Or(r.URL.Query().Get("window"), "10m"), wire.NodeID(r.URL.Query().Get("node"))
+	nodes := slices.DeleteFunc(peer.MembersAndEdges(h.table()), func(n cluster.Node) bool { return onlyNode != "" && n.ID != onlyNode })
 	switch step := monitor.ActivitySteps()[window]; {
 	case step == 0:
 		httpjson.Error(rw, http.StatusBadRequest, fmt.Errorf("window is %q, expected 10m, 1h or 24h", window))
 	case len(nodes) == 0:
-		httpjson.Error(rw, http.StatusNotFound, fmt.Errorf("there is no node %q", only))
+		httpjson.Error(rw, http.StatusNotFound, fmt.Errorf("there is no node %q", onlyNode))
 	case needLevel(rw, h.table(), consoleLevel):
 		now := h.wall()
 		samples, missing := peer.Gather[[]adminapi.Sample](r.Context(), h.send, nodes, route.MethodActivity, window)
@@ -57,6 +58,7 @@ func (h *Activity) history(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
+// appUsage responds with the number of sessions of the caller's app and, if it was measured, the size of its data.
 func (h *Activity) appUsage(rw http.ResponseWriter, r *http.Request) {
 	if !needLevel(rw, h.table(), consoleLevel) {
 		return

@@ -45,8 +45,8 @@ func (h *AppSettings) update(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// preview reports what an update would delete, and changes nothing. It has a route of its own, because an older node
-// would ignore a dry-run flag and make the change.
+// preview reports which data an update would delete by shortening a retention limit. It changes nothing. It has a route
+// of its own, because an older node would ignore a dry-run flag and make the change.
 func (h *AppSettings) preview(rw http.ResponseWriter, r *http.Request) {
 	if _, shortened, ok := h.plan(rw, r); ok {
 		h.respond(rw, r, shortened)
@@ -59,8 +59,8 @@ func (h *AppSettings) respond(rw http.ResponseWriter, r *http.Request, shortened
 	httpjson.Write(rw, http.StatusOK, info)
 }
 
-// plan returns the settings to store, and the retention limits that they shorten. On failure, it writes the error
-// response.
+// plan reads the requested change. It returns the settings to store, and a description of each retention limit that
+// gets shorter. On failure, it writes the error response.
 func (h *AppSettings) plan(rw http.ResponseWriter, r *http.Request) (_ map[string]string, shortened []adminapi.Shortening, ok bool) {
 	var change adminapi.AppChange
 	if !httpjson.Read(rw, r, &change) {
@@ -76,7 +76,7 @@ func (h *AppSettings) plan(rw http.ResponseWriter, r *http.Request) (_ map[strin
 	ctx, cancel := context.WithTimeout(r.Context(), countTimeout)
 	defer cancel()
 	if change.Settings[appsettings.SettingRetention]+change.Settings[appsettings.SettingIdle] != "" {
-		if err := h.meta.Refresh(ctx); err != nil { // with a stale table, a shorter limit could look like a longer one
+		if err := h.meta.Refresh(ctx); err != nil { // with stale settings, a shorter limit could look like a longer one
 			httpjson.Error(rw, http.StatusServiceUnavailable, err)
 			return nil, nil, false
 		}
@@ -97,14 +97,14 @@ func (h *AppSettings) plan(rw http.ResponseWriter, r *http.Request) (_ map[strin
 	return settings, shortened, true
 }
 
-// needEventTypes is like [needLevel], for the setting events.types. An older node would ignore a list with an unknown
-// event type, and deliver all events.
+// needEventTypes reports whether all nodes understand the value of the setting events.types. If not, it responds with
+// 409. An older node would ignore a list that has an unknown event type, and deliver all events.
 func needEventTypes(rw http.ResponseWriter, table *cluster.Table, settings map[string]string) bool {
 	list := settings["events.types"]
 	isNew := peopleevent.Select(list) != 0 || list != "all" && slices.Contains(strings.Fields(list), "all")
 	return !isNew || needLevel(rw, table, peopleevent.Level)
 }
 
-// countTimeout bounds the queries that count the data a change would delete. It leaves time to apply the change before
-// the client times out.
+// countTimeout bounds the queries that count how much data a change would delete. It leaves time to apply the change
+// before the client times out.
 const countTimeout = 5 * time.Second

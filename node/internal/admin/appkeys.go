@@ -15,7 +15,8 @@ import (
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 )
 
-// keyPrefixLen is how many characters of a key are listed. The shortest keys have 16.
+// keyPrefixLen is how many leading characters of a key are shown in the list of keys. The shortest keys have 16
+// characters.
 const keyPrefixLen = 4
 
 // AppKeys rotates the keys of an app.
@@ -29,6 +30,8 @@ func NewAppKeys(meta *cluster.Meta, wall clock.Wall) *AppKeys {
 	return &AppKeys{meta: meta, wall: wall}
 }
 
+// describe lists the keys of the caller's app, without their secrets. A read-only caller does not get their first
+// characters either.
 func (h *AppKeys) describe(r *http.Request) []adminapi.AppKey {
 	app := callerApp(h.meta.Table(), r)
 	keys := []adminapi.AppKey{}

@@ -22,7 +22,8 @@ import (
 // noOperatorWarning is returned to an ordinary app that creates another app before an operator app has been chosen.
 const noOperatorWarning = `this request used the master key of an app that is not the operator's. That works only until you choose the operator's app with "quorate app operator ID"`
 
-// Apps creates, lists and deletes apps, and chooses the operator's app.
+// Apps creates, lists and deletes apps. It also chooses the operator's app, which is the app whose master key may
+// manage the cluster.
 type Apps struct {
 	meta     *cluster.Meta
 	apps     frontend.Apps
@@ -31,7 +32,8 @@ type Apps struct {
 	logger   *slog.Logger
 }
 
-// NewApps returns the handler. validate checks the id and the keys of a migrated app.
+// NewApps returns the handler. The function operator returns the id of the operator's app. The function validate checks
+// the id and the keys of an app that is migrated from another service.
 func NewApps(meta *cluster.Meta, apps frontend.Apps, operator func() wire.AppID, validate func(id wire.AppID, key, masterKey string) error, logger *slog.Logger) *Apps {
 	return &Apps{meta: meta, apps: apps, operator: operator, validate: validate, logger: logger}
 }
@@ -56,6 +58,7 @@ func (h *Apps) list(rw http.ResponseWriter, r *http.Request) {
 	httpjson.Write(rw, http.StatusOK, map[string][]adminapi.AppInfo{"apps": all})
 }
 
+// describeClosed describes an app that serves no requests, because it is being deleted or restored.
 func (h *Apps) describeClosed(r *http.Request, closed cluster.ClosedApp) adminapi.AppInfo {
 	info := h.describe(r, closed.App)
 	if info.State = "restoring"; closed.Deleting {
@@ -121,7 +124,8 @@ func (h *Apps) create(rw http.ResponseWriter, r *http.Request) {
 	httpjson.Write(rw, http.StatusOK, info)
 }
 
-// keepCredentials gives a migrated app the id and the keys that it had before.
+// keepCredentials gives a migrated app the id and the keys that it had before, if the request names them. On failure,
+// it returns the HTTP status for the error.
 func (h *Apps) keepCredentials(ctx context.Context, request *adminapi.NewApp, app *cluster.App) (status int, err error) {
 	if request.ID == "" && request.Key == "" && request.MasterKey == "" {
 		return 0, nil
@@ -161,7 +165,7 @@ func explainSettings(rw http.ResponseWriter, _ *http.Request) {
 }
 
 // redactedSettings returns an app's settings without secrets. A read-only key sees only the scheme and host of a URL,
-// because the rest often holds a token.
+// because the rest of a URL often holds an access token.
 func redactedSettings(r *http.Request, settings map[string]string) map[string]string {
 	shown := appsettings.Redact(settings)
 	if !audit.ActorOf(r.Context()).ReadOnly {

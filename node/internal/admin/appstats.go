@@ -37,13 +37,14 @@ type AppStats struct {
 	support func(context.Context) importedchats.Support
 }
 
-// NewAppStats returns the handler.
+// NewAppStats returns the handler. The function support reports how many nodes are unreachable, or too old to restrict
+// who joins an imported conversation.
 func NewAppStats(queries query.Client, shards Querier, wall clock.Wall, support func(context.Context) importedchats.Support) *AppStats {
 	return &AppStats{queries: queries, shards: shards, wall: wall, support: support}
 }
 
-// get reports the daily statistics. It counts messages only on request, because that reads rows of every active
-// conversation.
+// get reports the daily statistics. It counts messages only if the query parameter "messages" is true, because counting
+// reads rows of every active conversation.
 func (h *AppStats) get(rw http.ResponseWriter, r *http.Request) {
 	withMessages, err := parseFlag(r, "messages")
 	if err != nil {

@@ -19,13 +19,15 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// maxDescribedBytes is the largest body that a [Describer] sees. Its route must not accept a larger one.
+// maxDescribedBytes is the size of the largest request body that a [Describer] sees. A route with a Describer must not
+// accept a larger body.
 const maxDescribedBytes = 64 << 10
 
 // Describer adds details from a request's body to its audit log entry. The body is a valid JSON object.
 type Describer func(body []byte, q *audit.Request)
 
-// describe returns the audit record of a request, without its target.
+// describe returns the audit record of a request. It leaves out the record's target, which names the things that the
+// request acts on.
 func (a *Auth) describe(r *http.Request, route Route) *audit.Request {
 	q := &audit.Request{
 		Actor: audit.ActorOf(r.Context()), Source: audit.AppAdmin, App: callerApp(a.Table(), r).ID,
@@ -66,7 +68,8 @@ func (r Route) describeTarget(request *http.Request, q *audit.Request) {
 	}
 }
 
-// fields returns a Describer that records the named members of the body. They must not hold secrets or message content.
+// fields returns a Describer that records the named top-level fields of the JSON body. Those fields must not hold
+// secrets or message content.
 func fields(names ...string) Describer {
 	return func(body []byte, q *audit.Request) {
 		for _, name := range names {
@@ -75,7 +78,8 @@ func fields(names ...string) Describer {
 	}
 }
 
-// describeAppSettings records the names of settings, and the valid values that are neither secrets nor URLs.
+// describeAppSettings records the name of each changed setting. It records the value only if that is valid, and is
+// neither a secret nor a URL.
 func describeAppSettings(body []byte, q *audit.Request) {
 	var change adminapi.AppChange
 	_ = json.Unmarshal(body, &change) // the handler reports a malformed body
@@ -97,13 +101,15 @@ func describeClusterSettings(body []byte, q *audit.Request) {
 	q.Target = withSettings(q.Target, settings, func(name, value string) bool { return cluster.CheckPolicy(name, value) == nil })
 }
 
-func withSettings(t audit.Target, settings map[string]string, public func(name, value string) bool) audit.Target {
+// withSettings adds settings to the target t, in the order of their names. It hides each value for which isPublic
+// returns false.
+func withSettings(t audit.Target, settings map[string]string, isPublic func(name, value string) bool) audit.Target {
 	for _, name := range slices.Sorted(maps.Keys(settings)) {
 		switch value := settings[name]; {
 		case t.Full():
 		case value == "":
 			t = t.With(name, "(default)")
-		case public(name, value):
+		case isPublic(name, value):
 			t = t.With(name, value)
 		default:
 			t = t.With(name, "(hidden)")
@@ -112,7 +118,7 @@ func withSettings(t audit.Target, settings map[string]string, public func(name, 
 	return t
 }
 
-// describeDoctor classifies a doctor run without repairs as a read.
+// describeDoctor records a run of "quorate doctor". A run without repairs is classified as a read.
 func describeDoctor(body []byte, q *audit.Request) {
 	var request adminapi.Examination
 	if json.Unmarshal(body, &request) == nil && !request.Fix {

@@ -19,8 +19,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// errNotOperator is returned when an operator route is called with the master key of an ordinary app. Released versions
-// of the CLI match on its text to add a hint.
+// errNotOperator is returned when a route that needs [Operator] access is called with the master key of an ordinary
+// app. Released versions of the CLI match on its text to add a hint.
 var errNotOperator = errors.New("this wants the master key of the operator's app")
 
 var errWrongKey = wire.Errorf(wire.CodeUnauthenticated, "", "send X-Quorate-App and Authorization: Bearer with its master key")
@@ -31,13 +31,13 @@ type Auth struct {
 	Apps      frontend.Apps
 	Operators audit.Authenticator
 	Audit     *audit.Recorder
-	// FirstApp is the first app in the node's configuration.
+	// FirstApp is the first app in the node's configuration. It is the default for [Auth.Operator].
 	FirstApp wire.AppID
 	// Removed reports whether the node was removed from the cluster. A removed node refuses all routes that need a key.
 	Removed func() bool
 }
 
-// Mount registers routes with mux, each behind the checks that it declares.
+// Mount registers routes with mux. It wraps each handler in the checks that its [Route] declares.
 func (a *Auth) Mount(mux *http.ServeMux, routes []Route) {
 	for _, declared := range routes {
 		if declared.Access == Anyone {
@@ -94,7 +94,8 @@ func (a *Auth) serve(rw http.ResponseWriter, r *http.Request, route Route) {
 	}
 }
 
-// authenticate checks that the request has an operator key, or a master key of its app.
+// authenticate checks that the request has an operator key (a named key that belongs to no app), or a master key of the
+// app that X-Quorate-App names.
 func (a *Auth) authenticate(r *http.Request, route Route) (audit.Actor, error) {
 	key, ok := bearerKey(r)
 	if ok && operatorkey.Is(key) {
@@ -121,8 +122,8 @@ func (a *Auth) authenticate(r *http.Request, route Route) (audit.Actor, error) {
 	return audit.MasterActor(cluster.Secret(key).ID()), err
 }
 
-// authenticateOperator checks an operator key. If the request names no app, it sets X-Quorate-App to the moderated app
-// for a moderator's key, and otherwise to the operator app.
+// authenticateOperator checks an operator key. If the request names no app, it sets the header X-Quorate-App. For a
+// moderator's key, the header gets the app that the key moderates. For any other key, it gets the operator's app.
 func (a *Auth) authenticateOperator(r *http.Request, route Route, secret string) (audit.Actor, error) {
 	key, err := a.Operators(r.Context(), secret)
 	if err != nil {
@@ -156,8 +157,8 @@ func (a *Auth) allows(access Access, r *http.Request) bool {
 	return access == MasterKey || access == Operator && isOperator(r, a.Operator())
 }
 
-// Operator returns the operator's app. Until one is chosen, it is the first app
-// in this node's configuration.
+// Operator returns the operator's app, which is the app whose master key may manage the cluster. Until one is chosen,
+// it is the first app in this node's configuration.
 func (a *Auth) Operator() wire.AppID {
 	return cmp.Or(wire.AppID(a.Table().Setting(adminapi.SettingOperator)), a.FirstApp)
 }

@@ -27,6 +27,7 @@ func NewBackupSchedule(meta *cluster.Meta, send peer.Transport) *BackupSchedule 
 	return &BackupSchedule{meta: meta, send: send}
 }
 
+// collect returns the cluster's schedule, and the state of the backup jobs on all storage nodes.
 func (h *BackupSchedule) collect(ctx context.Context) adminapi.Backups {
 	table := h.meta.Table()
 	responses, missing := peer.Gather[backups.Response](ctx, h.send, peer.Members(table), route.MethodBackups, backups.Request{})
@@ -74,7 +75,8 @@ func (h *BackupSchedule) set(rw http.ResponseWriter, r *http.Request) {
 		httpjson.Error(rw, http.StatusBadRequest, err)
 		return
 	}
-	// Check the nodes one at a time, so that only one creates the key of a shared location.
+	// Each node that will write backups first tests the location. The nodes do so one at a time, so that only one of
+	// them creates the key of a shared location.
 	for _, id := range backups.Writers(h.meta.Table(), &schedule) {
 		switch response, err := h.call(r.Context(), id, backups.Request{Check: &schedule}); {
 		case err != nil:

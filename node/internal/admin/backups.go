@@ -17,9 +17,11 @@ import (
 )
 
 const (
-	// restoreTimeout bounds one request of a restore, except a replay of memberships and the upload of a file.
+	// restoreTimeout bounds one request of a restore. It does not apply to the replay of memberships, or to the upload
+	// of a file.
 	restoreTimeout = time.Minute
-	// replayTimeout bounds the step that replays all memberships of an app.
+	// replayTimeout bounds the replay of memberships. That step of a restore adds each of the app's conversations to
+	// the conversation lists of its members.
 	replayTimeout = 6 * time.Hour
 	// streamIdleTimeout is how long a client may take to read one MiB of a long response.
 	streamIdleTimeout = 2 * time.Minute
@@ -31,7 +33,7 @@ type Restorer interface {
 	Step(ctx context.Context, s *backup.Step) error
 	// Begun returns an error unless a restore of the app is in progress.
 	Begun(ctx context.Context, app wire.AppID) error
-	// Rows writes a frame of the app's rows.
+	// Rows writes a batch of the app's rows. The batch is encoded as one frame of the backup stream.
 	Rows(ctx context.Context, app wire.AppID, frame []byte) error
 }
 
@@ -53,6 +55,7 @@ func NewBackups(source backup.Source, restorer Restorer, store FileStore, logger
 	return &Backups{source: source, restorer: restorer, files: store, logger: logger}
 }
 
+// copyShards streams a snapshot of all shards. The request's body is the catalog of the previous backup.
 func (h *Backups) copyShards(rw http.ResponseWriter, r *http.Request) {
 	var previous backup.Catalog
 	if !httpjson.ReadUpTo(rw, r, backup.MaxFrameBytes, &previous) {

@@ -24,7 +24,7 @@ func (h *ClusterSettings) list(rw http.ResponseWriter, _ *http.Request) {
 	httpjson.Write(rw, http.StatusOK, map[string]any{"settings": all})
 }
 
-// update validates all settings before it changes any.
+// update changes the settings in the request. It validates all of them before it changes any.
 func (h *ClusterSettings) update(rw http.ResponseWriter, r *http.Request) {
 	var settings map[string]string
 	if !httpjson.Read(rw, r, &settings) {
@@ -44,7 +44,7 @@ func (h *ClusterSettings) update(rw http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(settings)) { // sorted, so that edges get edges.domains (their certificates) before edges.keys changes
+	for _, name := range slices.Sorted(maps.Keys(settings)) { // sorted, so that edge nodes get the certificates of edges.domains before edges.keys changes
 		value := settings[name]
 		if name == cluster.SettingReplicas && value == "" { // store the default: replicas are removed only if the number is set explicitly
 			value = strconv.Itoa(cluster.DefaultReplicas)
@@ -56,7 +56,7 @@ func (h *ClusterSettings) update(rw http.ResponseWriter, r *http.Request) {
 	h.list(rw, r)
 }
 
-// needsUpgrade reports whether some node would ignore a setting.
+// needsUpgrade reports whether some node runs a version that is too old for a setting, and would ignore it.
 func needsUpgrade(t *cluster.Table, name, value string) bool {
 	return name == cluster.SettingReplicas && !cluster.KnowsOperations(t) || cluster.IsKeylessSetting(name) && value != "" && !cluster.KnowsKeyless(t)
 }

@@ -9,8 +9,9 @@ import (
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 )
 
-// ConfirmTime serves "quorate cluster confirm-time". It returns an error if the caller's time disagrees with the
-// cluster's.
+// ConfirmTime serves "quorate cluster confirm-time", with which an operator confirms that the cluster's time is
+// correct, for example after it has jumped. The function returns an error if callerTime disagrees with the cluster's
+// time.
 type ConfirmTime func(ctx context.Context, callerTime time.Time) error
 
 func (confirm ConfirmTime) run(rw http.ResponseWriter, r *http.Request) {

@@ -27,8 +27,9 @@ type Querier interface {
 	AskAll(ctx context.Context, app wire.AppID, user wire.UserID, r *ask.Request) ([]*ask.Answer, error)
 }
 
-// DeadLetters lists, retries and drops the events that an app's sinks and
-// after-hooks have not accepted.
+// DeadLetters lists, retries and drops an app's dead letters. A dead letter is an event that could not be delivered,
+// and is kept for an operator. Its destination is a sink (an app's receiver of conversation events) or an after-hook (a
+// hook that runs after an object has changed).
 type DeadLetters struct {
 	table  func() *cluster.Table
 	shards Querier
@@ -41,6 +42,7 @@ func NewDeadLetters(table func() *cluster.Table, shards Querier, router *route.R
 	return &DeadLetters{table: table, shards: shards, router: router, settle: settle}
 }
 
+// querySinks returns each shard's report on the app's sinks, with one page of dead letters for each sink.
 func (h *DeadLetters) querySinks(ctx context.Context, app wire.AppID, q ask.Outlets) ([]*ask.OutletList, error) {
 	q.Letters = deadLetterPage
 	answers, err := h.shards.AskAll(ctx, app, "", &ask.Request{AppRequest: ask.AppRequest{Outlets: &q}})
@@ -119,7 +121,8 @@ func (h *DeadLetters) decide(rw http.ResponseWriter, r *http.Request) {
 	httpjson.Write(rw, http.StatusOK, decided)
 }
 
-// decidePage applies d to the next page of each shard and sink, and advances the cursors.
+// decidePage applies the decision d to the next page of dead letters of each shard and sink. It advances the cursors,
+// and adds its counts to decided.
 func (h *DeadLetters) decidePage(ctx context.Context, app wire.AppID, d *adminapi.DeadLetterDecision, cursors map[string]outlet.LetterID, decided *adminapi.DeadLettersDecided) (more bool, err error) {
 	lists, err := h.querySinks(ctx, app, ask.Outlets{Conversation: d.Conversation, After: cursors})
 	if err != nil {

@@ -11,10 +11,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// classHooksSink is the name under which the events of after-hooks are listed among the sinks.
+// classHooksSink is the name under which after-hooks appear in the list of an app's event sinks. An after-hook runs
+// after an object has changed. A hook event is one queued call of such a hook.
 const classHooksSink = "class-hooks"
 
-// SettleFunc proposes the outcome of hook events, and returns how many it changed.
+// SettleFunc proposes a command that sets the outcome of hook events, such as requeued or dropped. It returns how many
+// events it changed.
 type SettleFunc func(ctx context.Context, app wire.AppID, c *document.Settle) (int, error)
 
 // queryHookEvents queries all shards for an app's hook events. It returns nil until all nodes support hook events.
@@ -32,7 +34,7 @@ func (h *DeadLetters) queryHookEvents(ctx context.Context, app wire.AppID, q *as
 	return lists, err
 }
 
-// addHookEvents adds the undelivered events of after-hooks, if there are any.
+// addHookEvents adds the app's undelivered hook events, if there are any, to the response all.
 func (h *DeadLetters) addHookEvents(ctx context.Context, app wire.AppID, all *adminapi.DeadLetters) error {
 	lists, err := h.queryHookEvents(ctx, app, &ask.HookEvents{})
 	info := adminapi.SinkInfo{Name: classHooksSink}
@@ -54,7 +56,8 @@ func (h *DeadLetters) addHookEvents(ctx context.Context, app wire.AppID, all *ad
 	return err
 }
 
-// decideHookEvents requeues or drops the dead letters of after-hooks, each once.
+// decideHookEvents requeues or drops the dead letters of after-hooks, which are the hook events whose delivery was
+// given up. It handles each of them once.
 func (h *DeadLetters) decideHookEvents(ctx context.Context, app wire.AppID, d *adminapi.DeadLetterDecision, decided *adminapi.DeadLettersDecided) error {
 	if d.Conversation != "" || d.Outlet != "" && d.Outlet != classHooksSink {
 		return nil
@@ -88,8 +91,8 @@ func (h *DeadLetters) decideHookEvents(ctx context.Context, app wire.AppID, d *a
 	return nil
 }
 
-// settleCommands returns one command for each object with dead letters. When requeuing, it adds a command that ends the
-// shard's retry backoffs.
+// settleCommands returns one command for each object that has dead letters. If the outcome is to requeue them, it adds
+// a command that makes the shard retry its other waiting events at once.
 func settleCommands(list *ask.HookEventList, outcome document.Outcome) (all []*document.Settle) {
 	for _, l := range list.Letters {
 		if n := len(all); n == 0 || all[n-1].Class != l.Class || all[n-1].ID != l.ID {

@@ -10,8 +10,8 @@ import (
 
 var errOnEdge = errors.New("this is an edge node, which has no admin API: send the request to a storage node")
 
-// EdgeRoutes returns the admin API of an edge node. It answers the probes, and refuses all other
-// routes without looking at the caller's key.
+// EdgeRoutes returns the admin API of an edge node, which serves clients and stores no data. It serves the health
+// checks, such as /readyz. It refuses all other routes without looking at the caller's key.
 func EdgeRoutes(probes *Probes) []Route {
 	routes := (&Handlers{Probes: probes}).Routes()
 	for i, r := range routes {

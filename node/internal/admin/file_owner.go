@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// FileOwner makes this cluster the one that deletes an app's files in a bucket.
+// FileOwner makes this cluster the owner of an app's files in an S3 bucket. Several clusters can share those files, for
+// example after a restore, and only the owner deletes them.
 type FileOwner struct {
 	table    func() *cluster.Table
 	takeOver func(ctx context.Context, app wire.AppID, bucket string) error

@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	// importTimeout bounds one batch. The client resends what was not imported by then.
+	// importTimeout bounds the import of one batch. The client resends the items that were not imported by then.
 	importTimeout = 20 * time.Second
 	// batchOverhead is the number of bytes allowed for the fields of a batch other than its items.
 	batchOverhead = 64 << 10
@@ -36,6 +36,7 @@ type Import struct {
 // NewImport returns the handler.
 func NewImport(meta *cluster.Meta, host intake.Host) *Import { return &Import{meta: meta, host: host} }
 
+// batch imports the batch of items in the request's body.
 func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 	var batch intake.Batch
 	if !httpjson.ReadUpTo(rw, r, intake.MaxBytes+batchOverhead, &batch) {
@@ -80,8 +81,8 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 	httpjson.Write(rw, http.StatusOK, result)
 }
 
-// destinationID identifies the app and the disks that hold its data. It changes
-// when a lost disk is replaced.
+// destinationID returns a string that identifies the destination of an import: the app, and the disks that hold its
+// data. The string changes when a lost disk is replaced.
 func destinationID(t *cluster.Table, app wire.AppID) string {
 	parts := []string{t.ClusterID(), string(app)}
 	for _, n := range t.Nodes() {

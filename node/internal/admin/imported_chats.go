@@ -13,6 +13,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+// importedPage is one page of the report on imported conversations. Only the first page has Support, which counts the
+// nodes that are unreachable or too old to restrict who joins such conversations.
 type importedPage struct {
 	importedchats.Page
 	importedchats.Support
@@ -20,19 +22,19 @@ type importedPage struct {
 
 // importedChats returns one page of the report on imported conversations.
 func (h *AppStats) importedChats(rw http.ResponseWriter, r *http.Request) {
-	var at importedchats.Request
+	var cursor importedchats.Request
 	members, err := parseFlag(r, "members")
-	if after := r.URL.Query().Get("after"); after != "" && (json.Unmarshal([]byte(after), &at) != nil || !at.Valid(callerID(r))) {
+	if after := r.URL.Query().Get("after"); after != "" && (json.Unmarshal([]byte(after), &cursor) != nil || !cursor.Valid(callerID(r))) {
 		err = wire.Errorf(wire.CodeInvalid, "", "%.100q is not the cursor of a page", after)
 	}
 	if err != nil {
 		httpjson.Error(rw, http.StatusBadRequest, err)
 		return
 	}
-	at.Members = members
+	cursor.Members = members
 	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
 	defer cancel()
-	switch page, err := importedchats.Read(ctx, h.queries, callerID(r), at); {
+	switch page, err := importedchats.Read(ctx, h.queries, callerID(r), cursor); {
 	case errors.Is(err, cluster.ErrOldNodes):
 		httpjson.Error(rw, http.StatusConflict, err)
 	case err != nil:

@@ -21,8 +21,8 @@ import (
 // maxJoinTokenTTL bounds how long a join token is valid.
 const maxJoinTokenTTL = 7 * 24 * time.Hour
 
-// maxScopeNames limits the number of apps, and of domains, in an edge's scope. Every node stores the scope in its
-// cluster table.
+// maxScopeNames limits the number of apps, and the number of domains, in a scope. A scope lists the apps and domains
+// that an edge node may serve. Every node stores it in its copy of the cluster's metadata.
 const maxScopeNames = 32
 
 // JoinTokens creates the tokens with which new nodes join.
@@ -78,6 +78,7 @@ func (h *JoinTokens) create(rw http.ResponseWriter, r *http.Request) {
 	httpjson.Write(rw, http.StatusOK, adminapi.JoinToken{Seconds: request.Seconds, Token: token.Text(), Role: cmp.Or(request.Role, adminapi.RoleStorage), Scope: request.Scope})
 }
 
+// register creates a join token for the requested role, and records it in the cluster.
 func (h *JoinTokens) register(ctx context.Context, request *adminapi.JoinToken) (membership.JoinToken, error) {
 	lifetime := time.Duration(request.Seconds) * time.Second
 	if request.Role == adminapi.RoleEdge {

@@ -23,7 +23,7 @@ func NewMail(table func() *cluster.Table, dialer *outbound.Dialer) *Mail {
 	return &Mail{table: table, dialer: dialer}
 }
 
-// test sends a test mail. It returns the SMTP server's error, which end users never see.
+// test sends a test mail. If that fails, it responds with the SMTP server's error, which end users never see.
 func (h *Mail) test(rw http.ResponseWriter, r *http.Request) {
 	var request adminapi.MailTest
 	if !httpjson.Read(rw, r, &request) {

@@ -15,12 +15,12 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Limits on the evidence for one report. Anything beyond them is omitted. The reported message's files and merged
-// messages are collected first.
+// Limits on the evidence for one moderation report. Anything beyond them is omitted. The files and merged messages of
+// the reported message are collected first. A merged message is a bundle that holds copies of other messages.
 const (
 	neighbours = 5   // messages on each side of the reported one
 	maxCopies  = 600 // total of the copies inside all merged messages
-	maxMerged  = 20
+	maxMerged  = 20  // merged messages
 	maxFiles   = 300
 
 	maxLinksPerQuery = 100 // the limit of get_file_links
@@ -31,10 +31,10 @@ type EvidenceReader interface {
 	Read(ctx context.Context, app wire.AppID, req *pb.Request) (*pb.Response, error)
 }
 
-// collectEvidence returns a report's evidence, without the parts that were deleted.
+// collectEvidence returns the content that a moderator needs to decide a report, without the parts that were deleted.
 //
-// It reads as the app, but the report alone decides what is read. Giving moderators the server API's
-// history and get_file_links instead would open every conversation to them.
+// It reads with the app's full rights, but only the data that the report refers to. The alternative, to let moderators
+// call the server API's history and get_file_links, would open every conversation to them.
 func collectEvidence(ctx context.Context, reader EvidenceReader, app wire.AppID, report *moderation.Report, withContext bool) (*adminapi.Evidence, error) {
 	out := &adminapi.Evidence{Report: report}
 	if report.User != nil {
@@ -50,20 +50,21 @@ func collectEvidence(ctx context.Context, reader EvidenceReader, app wire.AppID,
 	return out, c.err
 }
 
+// copyOf converts a report's copy of the reported message to the protocol's message type.
 func copyOf(m *moderation.Reported) *pb.Message {
 	body := []byte(cmp.Or(string(m.Typed), string(m.Bytes), m.Text))
 	return protocol.Message(&state.Message{ID: m.ID, From: m.From, Timestamp: m.Timestamp, ContentType: protocol.StoredType(m.ContentType), Body: body})
 }
 
-// collector reads from one conversation. After an error it reads nothing more.
+// collector reads the evidence from one conversation. After an error it reads nothing more.
 type collector struct {
 	reader       EvidenceReader
 	app          wire.AppID
 	conversation string
 
-	merged map[string]json.RawMessage
-	copies int
-	files  []string
+	merged map[string]json.RawMessage // the contents of each merged message, by its file id
+	copies int                        // number of copies that were read from merged messages
+	files  []string                   // ids of the files that the messages refer to
 	err    error
 }
 
@@ -87,8 +88,8 @@ func (c *collector) encode(operation string, resp *pb.Response) json.RawMessage 
 	return encoded
 }
 
-// name returns the conversation's name. If it has at most two members, the result includes them, because a direct chat
-// is shown by its members.
+// name returns the conversation's name. If the conversation has at most two members, the result also lists them,
+// because a direct chat is displayed with the names of its members.
 func (c *collector) name(ctx context.Context) json.RawMessage {
 	get := &pb.GetConversation{Conversation: c.conversation, Members: 2}
 	whole := c.read(ctx, &pb.Request{Op: &pb.Request_GetConversation{GetConversation: get}}).GetConversation()
@@ -102,8 +103,8 @@ func (c *collector) name(ctx context.Context) json.RawMessage {
 	return c.encode("get_conversation", &pb.Response{Result: &pb.Response_Conversation{Conversation: shown}})
 }
 
-// around returns the reported message and its neighbours. For a reply, the neighbours come from its thread. Neighbours
-// that are targeted messages are omitted, unless the reporter sent or received them.
+// around returns the reported message and the messages before and after it. For a reply, those come from its thread. A
+// neighbouring message that is addressed to only some members is omitted, unless the reporter sent or received it.
 func (c *collector) around(ctx context.Context, report *moderation.Report) (all []*pb.Message) {
 	id, reporter := string(report.Message.ID), string(report.By)
 	get := &pb.GetMessages{Conversation: c.conversation, Ids: []string{id}}
@@ -139,6 +140,7 @@ func (c *collector) page(ctx context.Context, messages []*pb.Message) json.RawMe
 	return c.encode("history", &pb.Response{Result: &pb.Response_Messages{Messages: &pb.MessagePage{Messages: messages}}})
 }
 
+// expand reads the contents of the merged message with the given file id, within the limits.
 func (c *collector) expand(ctx context.Context, id string) {
 	if _, seen := c.merged[id]; seen || len(c.merged) >= maxMerged || c.copies >= maxCopies {
 		return
@@ -146,10 +148,11 @@ func (c *collector) expand(ctx context.Context, id string) {
 	get := &pb.GetMerged{Conversation: c.conversation, FileId: id, Limit: uint32(maxCopies - c.copies)}
 	copies := c.read(ctx, &pb.Request{Op: &pb.Request_GetMerged{GetMerged: get}}).GetMessages().GetMessages()
 	c.copies += len(copies)
-	c.merged[id] = nil // reserve the slot first, so that nested merged messages see it
+	c.merged[id] = nil // add the key first, so that nested merged messages find it and count it
 	c.merged[id] = c.page(ctx, copies)
 }
 
+// links returns the download links of all collected files.
 func (c *collector) links(ctx context.Context) json.RawMessage {
 	all := &pb.FileLinks{}
 	for ids := range slices.Chunk(c.files, maxLinksPerQuery) {

@@ -63,7 +63,8 @@ func parseCount(text string, fallback, limit int) (int, error) {
 	return n, nil
 }
 
-// get returns a report with its evidence. A moderator's key can read messages only through reports.
+// get responds with a report and its evidence: the reported message, its files and, on request, the messages around it.
+// This is the only way in which a moderator's key can read the messages of a conversation.
 func (h *Reports) get(rw http.ResponseWriter, r *http.Request) {
 	withContext, err := parseFlag(r, "context")
 	if err != nil {
@@ -96,8 +97,9 @@ func (h *Reports) decide(rw http.ResponseWriter, r *http.Request) {
 	respondReport(rw, report, err)
 }
 
-// apply records a verdict. It then recalls the message if the verdict is to remove it, and decides the related reports
-// if d.All is set. These follow-up steps can fail, so a verdict that has any may be submitted again.
+// apply records a verdict. If the verdict is to remove the message, it then recalls (retracts) the message. If d.All is
+// set, it also decides the other reports of the same message or user. These follow-up steps can fail. So the same
+// verdict may be submitted again, provided that it has a follow-up step.
 func (h *Reports) apply(ctx context.Context, app wire.AppID, id string, d adminapi.ReportDecision) (*moderation.Report, error) {
 	report, err := h.reports.Get(ctx, app, id)
 	switch {
@@ -142,7 +144,7 @@ func validateDecision(d *adminapi.ReportDecision) error {
 	}
 }
 
-// recall recalls a reported message. One that is already gone is not an error.
+// recall retracts a reported message. It is not an error if the message is already gone.
 func (h *Reports) recall(ctx context.Context, app wire.AppID, report *moderation.Report) error {
 	result, err := h.shards.Change(ctx, kernel.Header{App: app}, &state.RecallMessage{
 		Conversation: report.Conversation, ID: report.Message.ID, From: report.Message.From,

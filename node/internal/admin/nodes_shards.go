@@ -18,7 +18,7 @@ import (
 type Planner interface {
 	// World collects the current state of all nodes and shards.
 	World(ctx context.Context) cluster.World
-	// Propose carries out the commands in order.
+	// Propose proposes commands to the Raft group that holds the cluster's metadata, in order.
 	Propose(ctx context.Context, commands []cluster.Command) error
 }
 
@@ -30,8 +30,9 @@ type Operations struct {
 	remainingClients func(context.Context, wire.NodeID) int
 }
 
-// NewOperations returns the handler. remainingClients returns the number of clients still on a draining edge, or of
-// tunnels still on a draining storage node.
+// NewOperations returns the handler. For an edge node that is being drained, remainingClients returns the number of
+// clients that are still connected to it. For a storage node, it returns the number of clients that edge nodes still
+// tunnel to it.
 func NewOperations(meta *cluster.Meta, planner Planner, remainingClients func(context.Context, wire.NodeID) int) *Operations {
 	return &Operations{meta: meta, planner: planner, remainingClients: remainingClients}
 }
@@ -56,7 +57,7 @@ func (h *Operations) step(rw http.ResponseWriter, r *http.Request) {
 	}
 	err = h.planner.Propose(ctx, progress.Commands)
 	switch refused, _ := errors.AsType[*cluster.RefusedError](err); {
-	case err == nil, refused != nil && refused.Refusal == cluster.RefusedConflict: // on a conflict, the planner has already made the change
+	case err == nil, refused != nil && refused.Refusal == cluster.RefusedConflict: // after a conflict, the background planner has already made the change
 		httpjson.Write(rw, http.StatusOK, progress)
 	case refused != nil:
 		httpjson.Error(rw, http.StatusConflict, errors.New(refused.Text))
@@ -65,6 +66,7 @@ func (h *Operations) step(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
+// next returns the progress of the operation op, with the commands for its next step.
 func (h *Operations) next(ctx context.Context, op cluster.Wish) (cluster.Progress, error) {
 	if table := h.meta.Table(); table.IsEdge(op.Node) || table.IsEdge(op.To) {
 		return op.NextForEdge(table, h.remainingClients(ctx, op.Node))
@@ -81,7 +83,7 @@ func (h *Operations) next(ctx context.Context, op cluster.Wish) (cluster.Progres
 	return progress, err
 }
 
-// endsDrain reports whether a step declares a storage node drained, or removes it.
+// endsDrain reports whether the next step of op would report a storage node as drained, or would remove the node.
 func endsDrain(op cluster.Wish, progress cluster.Progress) bool {
 	return op.Do == cluster.Drain && !op.Cancel && progress.Done || slices.ContainsFunc(progress.Commands, func(c cluster.Command) bool {
 		change, ok := c.(cluster.SetNodeState)

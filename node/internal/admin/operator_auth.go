@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// OperatorAuth checks the keys of operators and moderators. No such key is accepted at an edge node, or in a
-// request that an edge has tunneled.
+// OperatorAuth checks the keys of operators and moderators. An edge node, which only serves clients, accepts no such
+// key. Neither does a storage node, if the request came to it through an edge node.
 type OperatorAuth struct {
 	Edge bool // this node is an edge
 	Apps *apps.Directory
@@ -27,7 +27,8 @@ func (a OperatorAuth) OperatorOrModerator(ctx context.Context, secret string) (c
 	return a.Apps.OperatorKey(ctx, secret, a.Wall.Millis())
 }
 
-// Operator is the [audit.Authenticator] of the frontends that have nothing for moderators.
+// Operator is the [audit.Authenticator] of the protocol frontends, which offer no operations for moderators. It refuses
+// a moderator's key.
 func (a OperatorAuth) Operator(ctx context.Context, secret string) (cluster.OperatorKey, error) {
 	key, err := a.OperatorOrModerator(ctx, secret)
 	if key.Moderates != "" {

@@ -31,7 +31,8 @@ type OperatorKeys struct {
 	wall     clock.Wall
 }
 
-// NewOperatorKeys returns the handler. operator returns the operator app.
+// NewOperatorKeys returns the handler. The function operator returns the id of the app whose master key may manage the
+// cluster.
 func NewOperatorKeys(meta *cluster.Meta, operator func() wire.AppID, wall clock.Wall) *OperatorKeys {
 	return &OperatorKeys{meta: meta, operator: operator, wall: wall}
 }
@@ -52,6 +53,7 @@ func (h *OperatorKeys) whoami(rw http.ResponseWriter, r *http.Request) {
 	})
 }
 
+// list responds with the keys that have not expired. It omits keys with a parent, which belong to sign-in links.
 func (h *OperatorKeys) list(rw http.ResponseWriter, _ *http.Request) {
 	keys := []adminapi.OperatorKey{}
 	for _, k := range h.meta.Table().OperatorKeys() {
@@ -66,7 +68,7 @@ func (h *OperatorKeys) create(rw http.ResponseWriter, r *http.Request) {
 	var request struct {
 		adminapi.NewOperatorKey
 
-		Moderates *wire.AppID `json:"moderates"` // an empty id must not create a full key
+		Moderates *wire.AppID `json:"moderates"` // a pointer, so that an empty id is refused and does not create an unrestricted key
 	}
 	if !readStrict(rw, r, &request, `with "name", and may have "read_only", "moderates" and "seconds"`) {
 		return
@@ -92,7 +94,7 @@ func (h *OperatorKeys) create(rw http.ResponseWriter, r *http.Request) {
 func (h *OperatorKeys) needApp(rw http.ResponseWriter, r *http.Request, app wire.AppID) bool {
 	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
 	defer cancel()
-	if err := h.meta.Refresh(ctx); err != nil { // another node may have just created it
+	if err := h.meta.Refresh(ctx); err != nil { // another node may have just created the app
 		unavailable(rw, err)
 		return false
 	}
@@ -103,8 +105,9 @@ func (h *OperatorKeys) needApp(rw http.ResponseWriter, r *http.Request, app wire
 	return exists
 }
 
-// readStrict decodes a JSON body and rejects unknown fields. Otherwise a misspelled "read_only" would create a full
-// key, and a misspelled "seconds" a permanent ban. On failure, it writes the error response.
+// readStrict decodes a JSON body and rejects unknown fields. Otherwise a misspelled "read_only" would create an
+// unrestricted key, and a misspelled "seconds" would create a permanent ban. On failure, it writes an error response,
+// in which the text expected describes a valid body.
 func readStrict(rw http.ResponseWriter, r *http.Request, into any, expected string) bool {
 	var body json.RawMessage
 	if !httpjson.Read(rw, r, &body) {
@@ -133,7 +136,7 @@ func (h *OperatorKeys) add(rw http.ResponseWriter, r *http.Request, key cluster.
 	}
 }
 
-// revoke removes a key, which ends its sessions. It responds with the remaining keys.
+// revoke removes a key, which ends the sessions that signed in with it. It responds with the remaining keys.
 func (h *OperatorKeys) revoke(rw http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
 	defer cancel()

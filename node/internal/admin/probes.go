@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Probes answers load balancers and process supervisors.
+// Probes serves the health checks of load balancers and process supervisors.
 type Probes struct {
 	node      wire.NodeID
 	cluster   string
@@ -16,7 +16,8 @@ type Probes struct {
 	writes    http.Handler
 }
 
-// NewProbes returns the probes of a node.
+// NewProbes returns the health checks of a node. The handler readiness serves /readyz. The handler writes serves
+// /healthz, which checks that the node could commit a write.
 func NewProbes(node wire.NodeID, clusterName string, readiness, writes http.Handler) *Probes {
 	return &Probes{node: node, cluster: clusterName, readiness: readiness, writes: writes}
 }

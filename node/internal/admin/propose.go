@@ -15,14 +15,14 @@ import (
 // changeTimeout bounds a request that proposes one change.
 const changeTimeout = 10 * time.Second
 
-// Proposer proposes a command to a shard, and waits until it is applied. A
-// refusal is in the result, not in the error.
+// Proposer proposes a command to a shard, and waits until it is applied. If the shard refuses the command, the result
+// says so, and the error is nil.
 type Proposer interface {
 	Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error)
 }
 
-// proposeMeta proposes a command to the meta group, and waits until this node has
-// applied it. If that fails, it responds with the error and returns false.
+// proposeMeta proposes a command to the meta group, which is the Raft group that holds the cluster's metadata. It waits
+// until this node has applied the command. If that fails, it responds with the error and returns false.
 func proposeMeta(rw http.ResponseWriter, r *http.Request, meta *cluster.Meta, c cluster.Command) bool {
 	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
 	defer cancel()

@@ -18,8 +18,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// PushTester sends a test notification to all devices of a user. configured is
-// false if the app has no push services.
+// PushTester sends a test notification to all devices of a user. The result configured is false if the app has no push
+// services.
 type PushTester func(ctx context.Context, app *cluster.App, user wire.UserID, text string) (devices []push.Tried, configured bool, err error)
 
 // Push manages an app's credentials for push services, and tests them.
@@ -68,8 +68,9 @@ func (h *Push) remove(rw http.ResponseWriter, r *http.Request) {
 	h.publish(rw, r)
 }
 
-// publish copies the list of the app's push services into its settings, which all nodes watch, and responds with the
-// list. It loops until the settings match the stored credentials, because a concurrent request may change them.
+// publish copies the list of the app's push services into the app's settings, so that all nodes notice the change. It
+// then responds with the list. It loops until the settings match the stored credentials, because a concurrent request
+// may change the credentials.
 func (h *Push) publish(rw http.ResponseWriter, r *http.Request) {
 	for {
 		all, version, err := h.credentials(r).List(r.Context())

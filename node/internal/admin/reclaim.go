@@ -10,14 +10,16 @@ import (
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 )
 
-// Reclaimer frees the space of deleted data.
+// Reclaimer frees the disk space of deleted data.
 type Reclaimer interface {
 	ReclaimAll(ctx context.Context, request adminapi.ReclaimRequest) []adminapi.Reclaimed
-	// BackupStored releases the log entries that were kept for the previous backup.
+	// BackupStored records that the backup taken at the time at is complete. That releases the Raft log entries that
+	// were kept since the backup taken at the time previous.
 	BackupStored(ctx context.Context, at, previous time.Time)
 }
 
-// Reclaim serves "quorate cluster reclaim", and the last request of a backup.
+// Reclaim serves "quorate cluster reclaim". It also serves the request with which a client reports that a backup is
+// complete.
 type Reclaim struct{ reclaimer Reclaimer }
 
 // NewReclaim returns the handler.

@@ -16,8 +16,8 @@ func unavailable(rw http.ResponseWriter, err error) {
 	httpjson.Error(rw, http.StatusServiceUnavailable, err)
 }
 
-// respondIdempotent responds to a request that is safe to repeat. A refusal gets 409. Any other error gets a retryable
-// 503.
+// respondIdempotent responds to a request that is safe to repeat. It responds with 409 if the cluster has refused the
+// request, and with a retryable 503 after any other error.
 func respondIdempotent(rw http.ResponseWriter, result any, err error) {
 	switch {
 	case err == nil:

@@ -53,6 +53,7 @@ func (h *Retention) set(rw http.ResponseWriter, r *http.Request) {
 	respondIdempotent(rw, response, err)
 }
 
+// preview reports which data the new retention would delete. It changes nothing.
 func (h *Retention) preview(rw http.ResponseWriter, r *http.Request) {
 	if response, c := h.plan(rw, r); c != nil {
 		httpjson.Write(rw, http.StatusOK, response)
@@ -82,7 +83,7 @@ func (h *Retention) plan(rw http.ResponseWriter, r *http.Request) (request admin
 	case err != nil && cluster.KnowsSafeguards(h.table()):
 		respondIdempotent(rw, request, err)
 		return request, nil
-	case err != nil && keep > 0: // a leader of an older release cannot count the affected messages
+	case err != nil && keep > 0: // if the shard's leader runs an older release, it cannot count the affected messages
 		request.Shortened = new(retention.Change{Setting: ownRetention, Keep: keep, Previous: -1}.Describe(h.wall(), &adminapi.Deletes{AtLeast: true}))
 	}
 	return request, c
@@ -91,7 +92,8 @@ func (h *Retention) plan(rw http.ResponseWriter, r *http.Request) (request admin
 // ownRetention is the setting name that responses use for a conversation's own retention.
 const ownRetention = "retention"
 
-// shortening describes what the command would delete. It returns nil if the retention does not get shorter.
+// shortening describes the messages that the command c would delete. It returns nil if the retention does not get
+// shorter.
 func (h *Retention) shortening(ctx context.Context, app wire.AppID, c *state.Retain) (*adminapi.Shortening, error) {
 	now := h.wall()
 	query := state.ExpiryQuery{Conversation: c.Conversation, Millis: c.Millis, GraceMillis: c.GraceMillis, At: now.UnixMilli()}
@@ -114,6 +116,8 @@ func expiryRequest(q state.ExpiryQuery) *ask.Request {
 	return &ask.Request{AppRequest: ask.AppRequest{Expiry: &ask.Expiry{ExpiryQuery: q}}}
 }
 
+// sumDeletes adds up how much data the shards would delete. If a shard's count is missing or partial, the sum is marked
+// as a lower bound.
 func sumDeletes(answers ...*ask.Answer) *adminapi.Deletes {
 	sum := new(adminapi.Deletes)
 	for _, a := range answers {

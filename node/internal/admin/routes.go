@@ -14,9 +14,10 @@ type Access int
 const (
 	// Anyone needs no credentials.
 	Anyone Access = iota + 1
-	// MasterKey needs an operator key, or a master key of the app that X-Quorate-App names.
+	// MasterKey needs a master key of the app that the header X-Quorate-App names. It also accepts an operator key,
+	// which is a named key that belongs to no app.
 	MasterKey
-	// Operator needs an operator key, or a master key of the operator's app.
+	// Operator needs an operator key, or a master key of the app that was chosen to manage the cluster.
 	Operator
 )
 
@@ -27,10 +28,11 @@ type Route struct {
 	Pattern string
 	Access  Access
 	Handle  http.HandlerFunc
-	// Moderators admits moderators' keys, for their own app. All other routes refuse them.
+	// Moderators is true if a moderator's key may call the route, for the app that the key moderates. All other routes
+	// refuse such keys.
 	Moderators bool
-	// AfterUpgrade refuses the request with 409 until all nodes run a version that
-	// can carry it out; see cluster.KnowsLife.
+	// AfterUpgrade is true if the request gets 409 until all nodes run a version that supports joins, moves, splits,
+	// restores and erasures; see cluster.KnowsLife.
 	AfterUpgrade bool
 
 	// Effect determines whether read-only keys may call the route, and whether the audit log records it. The default is
@@ -45,7 +47,7 @@ type Route struct {
 	RecordsItself bool
 }
 
-// Handlers has one handler for each subject of the admin API.
+// Handlers has one handler for each area of the admin API.
 type Handlers struct {
 	Probes      *Probes
 	Status      *Status
@@ -79,7 +81,7 @@ type Handlers struct {
 	Audit       *AuditLog
 }
 
-// Routes returns the table of the admin API.
+// Routes returns all routes of the admin API.
 //
 //nolint:funlen // a table
 func (h *Handlers) Routes() []Route {

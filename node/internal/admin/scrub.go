@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 )
 
-// Scrub runs scrubs on request, one at a time.
+// Scrub runs scrubs on request, one at a time. A scrub reads all data back from the disks, and compares the replicas.
 type Scrub struct {
 	scrub   func(context.Context) (report any, err error)
 	running atomic.Bool

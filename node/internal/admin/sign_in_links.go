@@ -17,8 +17,8 @@ import (
 // linkTTL is how long a console sign-in link is valid.
 const linkTTL = 24 * time.Hour
 
-// createLink creates a temporary key for a sign-in link. The link stays in the browser's history, so it must not
-// contain the operator's own key, which signing out does not revoke.
+// createLink creates a temporary operator key for a link that signs in to the admin console. The link stays in the
+// browser's history. So it must not contain the operator's own key, which stays valid after they sign out.
 func (h *OperatorKeys) createLink(rw http.ResponseWriter, r *http.Request) {
 	var request adminapi.NewLink
 	if !readStrict(rw, r, &request, `that may have "read_only"`) {

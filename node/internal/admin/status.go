@@ -20,8 +20,8 @@ type Status struct {
 	wasRemoved func(context.Context) bool
 }
 
-// NewStatus returns the handler. serving is false while the node starts or stops.
-// wasRemoved reports whether the node was removed, and may query its peers.
+// NewStatus returns the handler. The function serving returns false while the node starts or stops. The function
+// wasRemoved reports whether the node was removed from the cluster, and may query the node's peers.
 func NewStatus(collect func(context.Context, wire.AppID) adminapi.Status, operator func() wire.AppID, serving func() bool, wasRemoved func(context.Context) bool) *Status {
 	return &Status{collect: collect, operator: operator, serving: serving, wasRemoved: wasRemoved}
 }
@@ -33,8 +33,8 @@ func (h *Status) get(rw http.ResponseWriter, r *http.Request) {
 	if !isOperator(r, h.operator()) {
 		tenant = callerID(r)
 	}
-	// A node that was removed, or has closed its connections, sees all other nodes as down. It must not report that as
-	// the cluster's status.
+	// A node that was removed, or has closed its connections, sees all other nodes as down. It must not report that
+	// view as the cluster's status.
 	switch s := h.collect(ctx, tenant); {
 	case !s.Healthy && h.wasRemoved(r.Context()):
 		unavailable(rw, membership.ErrRemoved)

@@ -23,8 +23,8 @@ import (
 )
 
 const (
-	// moderationLevel is the format level that adds moderators' keys, ban details, and the queries for users and daily
-	// messages.
+	// moderationLevel is the format level (the version of the cluster's durable formats) that added moderators' keys
+	// and the details of bans. It also added the queries that list users and count daily messages.
 	moderationLevel = userban.DetailsLevel
 
 	maxBanSeconds = 3650 * 24 * 60 * 60
@@ -37,7 +37,7 @@ type Users struct {
 	summary func(context.Context, wire.AppID, wire.UserID) (state.UserSummary, error)
 }
 
-// NewUsers returns the handler. summary must work at any format level.
+// NewUsers returns the handler. The function summary looks up one user, and must work at any format level.
 func NewUsers(shards Proposer, queries query.Client, summary func(context.Context, wire.AppID, wire.UserID) (state.UserSummary, error)) *Users {
 	return &Users{shards: shards, queries: queries, summary: summary}
 }
@@ -149,7 +149,8 @@ func (h *Users) unban(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// change runs a command, and returns its timestamp. On failure, it writes the error response.
+// change proposes a command to its shard, and returns the timestamp at which it was applied. On failure, it writes the
+// error response.
 func (h *Users) change(rw http.ResponseWriter, r *http.Request, c kernel.Command) (millis int64, ok bool) {
 	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
 	defer cancel()

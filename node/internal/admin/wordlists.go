@@ -20,12 +20,13 @@ import (
 const (
 	// wordListsTimeout bounds a change of an app's word lists.
 	wordListsTimeout = 20 * time.Second
-	// maxWordListsBytes bounds the body of such a request: all words of all lists, as JSON.
+	// maxWordListsBytes bounds the body of a request that changes word lists. The body has all words of all lists, as
+	// JSON.
 	maxWordListsBytes = 4 * moderation.MaxListBytes
 )
 
-// WordLists reads and replaces the word lists of an app. The lists are stored as
-// objects, and the app's settings name them.
+// WordLists reads and replaces the word lists with which an app filters messages. The lists are stored as objects, and
+// the app's settings refer to those objects.
 type WordLists struct {
 	meta   *cluster.Meta
 	lists  moderation.Lists
@@ -37,7 +38,7 @@ func NewWordLists(meta *cluster.Meta, objects data.Store, logger *slog.Logger) *
 	return &WordLists{meta: meta, lists: moderation.Lists{Store: objects}, logger: logger}
 }
 
-// listSettings returns the settings that name the app's word lists.
+// listSettings returns the setting values that refer to the app's word lists, by the action that is taken on a match.
 func listSettings(app *cluster.App) map[words.Action]string {
 	return moderation.ListsOf(appsettings.Parse(app.Settings).Words)
 }
@@ -56,7 +57,7 @@ func (h *WordLists) get(rw http.ResponseWriter, r *http.Request) {
 	httpjson.Write(rw, http.StatusOK, all)
 }
 
-// update replaces the lists in the request. An empty list is removed.
+// update replaces the word lists that the request names. An empty list in the request removes the stored list.
 func (h *WordLists) update(rw http.ResponseWriter, r *http.Request) {
 	var lists adminapi.WordLists
 	if !httpjson.ReadUpTo(rw, r, maxWordListsBytes, &lists) {
@@ -107,7 +108,8 @@ func validateWordLists(lists adminapi.WordLists) error {
 	return nil
 }
 
-// deleteReplaced deletes the lists that the app had before. A failure only wastes space.
+// deleteReplaced deletes the old versions of the replaced lists. The parameter before is the app as it was before the
+// change. A failure only wastes space.
 func (h *WordLists) deleteReplaced(ctx context.Context, before *cluster.App, replaced adminapi.WordLists) {
 	for action, setting := range listSettings(before) {
 		if _, ok := replaced[action.String()]; !ok {

@@ -5,8 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// SettingOperator is the cluster setting that holds the id of the operator's app.
-// It is unset only in clusters that were created before the setting existed.
+// SettingOperator is the cluster setting that holds the id of the operator's app, whose master key may manage the
+// cluster. It is unset only in clusters that were created before the setting existed.
 const SettingOperator = cluster.SettingOperator
 
 // AppInfo describes an app to the holder of its master key. The keys are
@@ -23,8 +23,8 @@ type AppInfo struct {
 	State string `json:"state,omitempty"`
 	// Warning is set if the request succeeded, but relies on a permission that is only temporary.
 	Warning string `json:"warning,omitempty"`
-	// Shortened lists the retention limits that the request shortens. In the response to a GET, it lists the shortened
-	// limits that are still in their grace period.
+	// Shortened lists the retention limits that the request shortens. A shorter limit takes effect after a grace
+	// period. In the response to a GET, Shortened lists the limits that are still in that period.
 	Shortened []Shortening `json:"shortened,omitempty"`
 }
 
@@ -42,7 +42,7 @@ type NewApp struct {
 // AppChange is the request to change an app's settings.
 type AppChange struct {
 	Settings map[string]string `json:"settings"`      // an empty value restores the default
-	Now      bool              `json:"now,omitempty"` // skips the grace period of a shorter retention or idle limit
+	Now      bool              `json:"now,omitempty"` // applies a shorter limit for messages or idle conversations at once, without the grace period
 }
 
 // NewOperator is the request to choose the operator's app.

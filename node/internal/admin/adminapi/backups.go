@@ -6,13 +6,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// BackupSchedule says where and how often backups are made. The meta group stores it in this form.
+// BackupSchedule says where and how often backups are made. The cluster's metadata stores it as the same JSON.
 type BackupSchedule struct {
 	To             string        `json:"to"`    // an absolute directory on the nodes, or s3://bucket/prefix
 	Every          string        `json:"every"` // a duration such as 6h
 	Keep           int           `json:"keep"`
 	PassphraseFile string        `json:"passphrase_file,omitempty"` // a path on the nodes
-	Nodes          []wire.NodeID `json:"nodes,omitempty"`           // default: the first three by name
+	Nodes          []wire.NodeID `json:"nodes,omitempty"`           // the nodes that make the backups; default: the first three by name
 }
 
 // Backups is the state of a cluster's scheduled backups.

@@ -2,11 +2,11 @@ package adminapi
 
 import "github.com/quorate/quorate/wire"
 
-// SinkInfo is the backlog of one of an app's event sinks.
+// SinkInfo is the backlog of one event sink. A sink is a destination to which an app's events are delivered.
 type SinkInfo struct {
 	Name    string `json:"name"`
 	Late    int    `json:"late"`    // conversations in the retry queue
-	Letters int    `json:"letters"` // dead letters
+	Letters int    `json:"letters"` // dead letters: see [DeadLetter]
 
 	Reason string `json:"reason,omitempty"` // the last error of one conversation in the retry queue
 }
@@ -21,7 +21,8 @@ type DeadLetter struct {
 	Tries        uint32              `json:"tries"`
 	Reason       string              `json:"reason"`
 
-	// An after-hook event has Object and Hook instead of a conversation and offsets.
+	// The event of an after-hook, which runs after an object has changed, has Object and Hook instead of a conversation
+	// and offsets.
 	Object string `json:"object,omitempty"` // as CLASS/ID
 	Hook   string `json:"hook,omitempty"`
 }

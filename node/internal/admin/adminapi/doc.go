@@ -1,11 +1,10 @@
 // Package adminapi defines the JSON request and response bodies of the admin
 // API, which package admin serves.
 //
-// The JSON keys are released, and nodes of different versions exchange the
-// status types with each other: add keys, but never rename or remove one.
-// Package node exports these types as aliases.
+// Released versions depend on the JSON keys, and nodes of different versions exchange the status types with each other.
+// So add keys, but never rename or remove one. Package node exports these types as aliases.
 package adminapi
 
-// HeaderDone is "no" in the response of a node that has not started the request.
-// The client can retry, also at another node, without running it twice.
+// HeaderDone is a response header. Its value is "no" if the node has not started to run the request. The client can
+// then retry, at this node or at another, and the request will not run twice.
 const HeaderDone = "X-Quorate-Done"

@@ -9,14 +9,14 @@ import (
 type Erased struct {
 	state.Erasure
 	Rows    int           `json:"rows"`    // rows that were deleted or changed
-	Checked int           `json:"checked"` // rows of the app that the last pass read without finding a match
-	Purged  []wire.NodeID `json:"purged"`  // nodes that rewrote their stores after the last pass
+	Checked int           `json:"checked"` // rows of the app that the last scan read without finding a match
+	Purged  []wire.NodeID `json:"purged"`  // nodes that rewrote their stores after the last scan
 
-	// NothingFound means that the app had no data to erase, except perhaps a ban, which is kept. Rows then counts only
-	// the rows that the erasure itself created.
+	// NothingFound means that the app had no data to erase. The user may have had a ban, which an erasure keeps. The
+	// field Rows then includes only the rows that the erasure itself created.
 	NothingFound bool `json:"nothing_found,omitempty"`
 
-	// OldNodes means that some node is below format level 11, so copies such as quotes, and
-	// uploads, may remain. Erase again after the upgrade.
+	// OldNodes means that some node runs a version that is too old (below format level 11) for a full erasure. Uploaded
+	// files may remain, and so may copies of messages, such as quotes. Erase again after the upgrade.
 	OldNodes bool `json:"old_nodes,omitempty"`
 }

@@ -7,10 +7,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// LinkFault is a peer to which a node has had no direct connection for some seconds.
+// LinkFault names a peer to which a node has had no direct connection for some seconds.
 type LinkFault struct {
 	Peer wire.NodeID `json:"peer"`
-	Via  wire.NodeID `json:"via,omitempty"` // the relay; empty if the peer is unreachable
+	Via  wire.NodeID `json:"via,omitempty"` // the node that relays the traffic; empty if the peer is unreachable
 }
 
 // Cut is a pair of running nodes that cannot connect.
@@ -27,14 +27,14 @@ func (c Cut) String() string {
 	return text
 }
 
-// Cuts returns the cut links between storage nodes, and then those of edges.
+// Cuts returns the pairs of storage nodes that cannot connect, and then the pairs of an edge node and a storage node.
 func Cuts(s *Status) []Cut { return append(nodeCuts(s.Nodes), edgeCuts(s)...) }
 
 // CutLinks describes each pair of running storage nodes that cannot connect.
 func CutLinks(nodes []ProcessStatus) []string { return describe(nodeCuts(nodes)) }
 
-// CutEdgeLinks describes each running edge that cannot connect to a running storage node. Storage
-// nodes do not watch these links.
+// CutEdgeLinks describes each running edge node that cannot connect to a running storage node. Only the edge reports
+// such a fault, because storage nodes do not monitor these links.
 func (s *Status) CutEdgeLinks() []string { return describe(edgeCuts(s)) }
 
 // nodeCuts returns the faults that both ends of a link report. That excludes a node that has just started.
@@ -54,13 +54,13 @@ func nodeCuts(nodes []ProcessStatus) (cuts []Cut) {
 	return cuts
 }
 
-// settledMS is how long a node must have run before an edge is expected to have a link to it.
-const settledMS = 5000
+// minUptimeMS is how long a storage node must have run before an edge is expected to have a link to it.
+const minUptimeMS = 5000
 
 func edgeCuts(s *Status) (cuts []Cut) {
 	for i := range s.Edges {
 		for _, f := range s.Edges[i].LinkFaults {
-			if slices.ContainsFunc(s.Nodes, func(n ProcessStatus) bool { return n.ID == f.Peer && n.UptimeMS > settledMS }) {
+			if slices.ContainsFunc(s.Nodes, func(n ProcessStatus) bool { return n.ID == f.Peer && n.UptimeMS > minUptimeMS }) {
 				cuts = append(cuts, Cut{s.Edges[i].ID, f})
 			}
 		}

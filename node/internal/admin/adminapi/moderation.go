@@ -25,16 +25,16 @@ type NewBan struct {
 type User struct {
 	UserInfo
 
-	Since int64  `json:"since,omitempty"`
-	By    string `json:"by,omitempty"` // the name of the key that issued the ban
+	Since int64  `json:"since,omitempty"` // when the ban began
+	By    string `json:"by,omitempty"`    // the name of the key that issued the ban
 	Name  string `json:"name,omitempty"`
-	Seen  int64  `json:"seen,omitempty"`
+	Seen  int64  `json:"seen,omitempty"` // when the user last went online or offline
 }
 
 // UserList is a page of users, in the order of their ids.
 type UserList struct {
 	Users []User      `json:"users"`
-	Next  wire.UserID `json:"next,omitempty"` // the next page's "after"
+	Next  wire.UserID `json:"next,omitempty"` // the value of the parameter "after" for the next page
 }
 
 // WordLists are an app's word lists, by the action taken on a matching message:
@@ -64,8 +64,8 @@ type ReportDecision struct {
 type Evidence struct {
 	Report       *moderation.Report         `json:"report"`
 	Conversation json.RawMessage            `json:"conversation,omitempty"` // only its name and identifying fields; absent if it was deleted
-	Reported     json.RawMessage            `json:"reported,omitempty"`     // a page with the report's copy of the message
-	Context      json.RawMessage            `json:"context,omitempty"`      // a page with the current message and its neighbours, oldest first
-	Merged       map[string]json.RawMessage `json:"merged,omitempty"`       // the contents of each merged message, by its file id
+	Reported     json.RawMessage            `json:"reported,omitempty"`     // a page of messages with the report's copy of the message
+	Context      json.RawMessage            `json:"context,omitempty"`      // a page with the message as it is now and the messages around it, oldest first
+	Merged       map[string]json.RawMessage `json:"merged,omitempty"`       // the contents of each merged message (a bundle of copied messages), by its file id
 	Files        json.RawMessage            `json:"files,omitempty"`        // download links for the files in all these messages
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// OperatorKey describes a named operator key.
+// OperatorKey describes an operator key, which is a named key for the admin API that belongs to no app.
 type OperatorKey struct {
 	ID        string    `json:"id"`
 	Name      string    `json:"name"`
@@ -33,7 +33,7 @@ type NewOperatorKey struct {
 	Moderates wire.AppID `json:"moderates,omitempty"` // makes it a moderator's key for this app
 }
 
-// NewLink requests the key for a sign-in link.
+// NewLink requests a temporary key for a link that signs in to the admin console.
 type NewLink struct {
 	ReadOnly bool `json:"read_only,omitempty"`
 }

@@ -4,7 +4,7 @@ import "github.com/quorate/quorate/wire"
 
 // ReclaimRequest asks nodes to free the space of deleted data.
 type ReclaimRequest struct {
-	// IgnoreBackups also drops the log entries that a point-in-time restore needs.
+	// IgnoreBackups also drops the Raft log entries that a point-in-time restore needs.
 	IgnoreBackups bool `json:"ignore_backups,omitempty"`
 }
 
@@ -13,6 +13,6 @@ type Reclaimed struct {
 	Node        wire.NodeID `json:"node"`
 	Freed       uint64      `json:"freed_bytes"`
 	Reclaimable uint64      `json:"reclaimable_bytes"`
-	Held        uint64      `json:"held_for_backup_bytes"`
+	Held        uint64      `json:"held_for_backup_bytes"` // Raft log entries that are kept until the next backup
 	Error       string      `json:"error,omitempty"`
 }

@@ -3,7 +3,7 @@ package adminapi
 // Retention is how long one conversation keeps its messages.
 type Retention struct {
 	Keep string `json:"keep"`          // in the format of appsettings.ParseRetention
-	Now  bool   `json:"now,omitempty"` // skips the grace period
+	Now  bool   `json:"now,omitempty"` // applies a shorter retention at once, without the grace period in which it can be undone
 
 	// Shortened is set in the response if the retention gets shorter.
 	Shortened *Shortening `json:"shortened,omitempty"`

@@ -11,7 +11,7 @@ const (
 	RoleEdge    = "edge"
 )
 
-// CheckRole returns an error for an unknown role. The empty one is RoleStorage.
+// CheckRole returns an error for an unknown role. An empty role means RoleStorage.
 func CheckRole(role string) error {
 	if role != "" && role != RoleStorage && role != RoleEdge {
 		return fmt.Errorf("role is %q, expected %s or %s", role, RoleStorage, RoleEdge)
@@ -22,7 +22,8 @@ func CheckRole(role string) error {
 // NoEdgeWarning is the warning to show when [Status.EdgesRefuseClients] is true.
 const NoEdgeWarning = "every edge is down or draining, so clients must reach the storage nodes"
 
-// EdgesRefuseClients reports whether there are edges, and none of them takes new clients.
+// EdgesRefuseClients reports whether the cluster has edge nodes, which only serve clients, and none of them accepts new
+// clients.
 func (s *Status) EdgesRefuseClients() bool {
 	return len(s.Edges) > 0 && !slices.ContainsFunc(s.Edges, func(e ProcessStatus) bool { return e.State == "up" })
 }

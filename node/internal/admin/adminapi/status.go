@@ -26,10 +26,12 @@ type Status struct {
 	Shards []ShardStatus   `json:"shards"`
 	Meta   MetaStatus      `json:"meta"`
 
-	// Edges are not among Nodes, and one that is down does not make the cluster unhealthy.
+	// Edges are the nodes that only serve clients. They are not among Nodes. An edge that is down does not make the
+	// cluster unhealthy.
 	Edges []ProcessStatus `json:"edges,omitempty"`
 
-	// FormatLevel is the level that the cluster writes. It does not rise while UpgradeHeld is true.
+	// FormatLevel is the version of the durable formats that the cluster writes. It does not rise while UpgradeHeld is
+	// true.
 	FormatLevel uint32 `json:"format_level,omitempty"`
 	UpgradeHeld bool   `json:"upgrade_held,omitempty"`
 
@@ -49,11 +51,11 @@ type ProcessStatus struct {
 	Zone        string      `json:"zone,omitempty"`
 	Error       string      `json:"error,omitempty"`
 	HTTP        string      `json:"http"`
-	URL         string      `json:"url,omitempty"` // HTTP with its scheme
+	URL         string      `json:"url,omitempty"` // the field HTTP with its URL scheme
 	QUIC        string      `json:"quic,omitempty"`
 	Sessions    int         `json:"sessions"`
-	TunnelsLeft int         `json:"tunnels_left,omitempty"`
-	Leads       int         `json:"leads"` // number of shards that it leads
+	TunnelsLeft int         `json:"tunnels_left,omitempty"` // clients that edges still pass to this node, which keep its drain from finishing
+	Leads       int         `json:"leads"`                  // number of shards that it leads
 	StorageFull bool        `json:"storage_full"`
 	DiskFree    uint64      `json:"disk_free_bytes"`
 	DiskSize    uint64      `json:"disk_size_bytes"`
@@ -74,7 +76,7 @@ type ProcessStatus struct {
 
 	// SyncLatency is the recent median duration of a log sync. It is 0 on an idle node.
 	SyncLatency time.Duration `json:"sync_latency_ns,omitempty"`
-	// SlowDisk and ClockSkewed are reasons why the node hands over its leaderships.
+	// SlowDisk and ClockSkewed are reasons why the node transfers the leadership of its shards to other nodes.
 	SlowDisk    bool `json:"slow_disk,omitempty"`
 	ClockSkewed bool `json:"clock_skewed,omitempty"`
 
@@ -92,13 +94,14 @@ func (s *ProcessStatus) Disk() cluster.DiskSpace {
 	return cluster.DiskSpace{Free: s.DiskFree, Size: s.DiskSize, Reserve: s.DiskReserve}
 }
 
-// MetaStatus is the state of the meta group, as one node sees it.
+// MetaStatus is the state of the meta group, as one node sees it. The meta group is the Raft group that holds the
+// cluster's metadata.
 type MetaStatus struct {
 	Leader  wire.NodeID   `json:"leader,omitempty"`
 	Term    uint64        `json:"term"`
 	Applied uint64        `json:"applied"`
 	Digest  string        `json:"digest"`
-	Index   uint64        `json:"index,omitempty"` // the index of the table that Digest covers
+	Index   uint64        `json:"index,omitempty"` // the Raft log index of the metadata that Digest covers
 	Voters  []wire.NodeID `json:"voters,omitempty"`
 	NoVote  bool          `json:"no_vote,omitempty"`
 }
@@ -114,23 +117,23 @@ type ReplicaStatus struct {
 	LastIndex   uint64             `json:"last_index"`
 	CommitIndex uint64             `json:"commit_index"`
 	Applied     uint64             `json:"applied"`
-	Chain       string             `json:"chain"`
-	Lag         uint64             `json:"lag"` // entries behind the most advanced replica
+	Chain       string             `json:"chain"` // a running hash of everything that the replica has written
+	Lag         uint64             `json:"lag"`   // entries behind the most advanced replica
 	Checkpoints []shard.Checkpoint `json:"checkpoints,omitempty"`
 
-	// Differs is set if the replica has diverged and is not clearly the correct one. It names the replicas that
-	// disagree, and the entry at which they diverge.
+	// Differs is set if the replica's data has diverged from that of other replicas, unless a majority agrees with this
+	// replica. It names the replicas that disagree, and the entry at which they diverge.
 	Differs *shard.Difference `json:"differs,omitempty"`
 	// OutOfService means that the replica is quarantined because it diverged. It does not vote, lead or serve queries.
 	OutOfService bool `json:"out_of_service,omitempty"`
-	// NoVote means that it is new and still catching up, or about to be removed.
+	// NoVote means that the replica does not vote. It is new and still catching up, or about to be removed.
 	NoVote bool `json:"no_vote,omitempty"`
 	// Trusted means that an operator declared it correct after it was quarantined.
 	Trusted bool `json:"trusted,omitempty"`
 
-	Since      uint64 `json:"since,omitempty"`      // see cluster.Life
+	Since      uint64 `json:"since,omitempty"`      // distinguishes shards that have had the same id; see cluster.Life
 	Generation uint32 `json:"generation,omitempty"` // see raftnet.Server; older versions omit it
-	Follows    uint64 `json:"follows,omitempty"`    // see cluster.ShardView
+	Follows    uint64 `json:"follows,omitempty"`    // the version of the shard's placement that the leader has applied; see cluster.ShardView
 	Load       Load   `json:"load,omitzero"`        // only on the leader
 	FileBytes  uint64 `json:"file_bytes,omitempty"` // size of the uploaded files, as of the last hourly scan
 }
@@ -152,12 +155,12 @@ type ShardStatus struct {
 	Leader   wire.NodeID     `json:"leader,omitempty"`
 	Term     uint64          `json:"term"`
 	Healthy  bool            `json:"healthy"`
-	Chains   string          `json:"chains"`             // "agree", "behind" (not comparable right now) or "forked"
-	AgreeAt  uint64          `json:"agree_at,omitempty"` // the newest entry at which all replicas are known to agree
-	Forked   uint64          `json:"forked_at,omitempty"`
+	Chains   string          `json:"chains"`              // how the replicas' hashes compare: "agree", "behind" (not comparable right now) or "forked" (diverged)
+	AgreeAt  uint64          `json:"agree_at,omitempty"`  // the newest entry at which all replicas are known to agree
+	Forked   uint64          `json:"forked_at,omitempty"` // the earliest entry at which replicas are known to differ
 	Replicas []ReplicaStatus `json:"replicas"`
 
-	Since  uint64        `json:"since,omitempty"` // see cluster.Life
+	Since  uint64        `json:"since,omitempty"` // distinguishes shards that have had the same id; see cluster.Life
 	Voters []wire.NodeID `json:"voters"`
 	Target []wire.NodeID `json:"target,omitempty"` // the nodes that it is moving to
 	Load   Load          `json:"load"`
@@ -174,7 +177,7 @@ func (s *ShardStatus) Missing() []wire.NodeID {
 type Load struct {
 	Bytes    uint64  `json:"bytes"`    // size on disk, excluding data that is still in memory
 	Commands float64 `json:"commands"` // per second, over the last full minute
-	Busy     float64 `json:"busy"`     // the fraction of that minute spent in apply
+	Busy     float64 `json:"busy"`     // the fraction of that minute spent applying Raft entries
 }
 
 // BackupStatus is the state of a node's scheduled backups.

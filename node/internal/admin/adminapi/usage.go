@@ -17,7 +17,7 @@ type Memory struct {
 	Goroutines int         `json:"goroutines"`
 	CPUSeconds float64     `json:"cpu_seconds"`       // since the process started
 	Applied    uint64      `json:"applied"`           // the sum of the replicas' applied indexes, which grows while there is work
-	Loading    bool        `json:"loading,omitempty"` // the key filter is still loading, for example after a start
+	Loading    bool        `json:"loading,omitempty"` // the in-memory filter of existing row keys is still loading, for example after a start
 }
 
 // Usage is the resources that a node's process has used since it started. A
@@ -35,5 +35,5 @@ type Usage struct {
 	Files       files.Health     `json:"files"`
 
 	StateBytes     uint64 `json:"state_disk_bytes"`            // disk space used by the state store
-	CompactionDebt uint64 `json:"state_compaction_debt_bytes"` // bytes that it still has to compact
+	CompactionDebt uint64 `json:"state_compaction_debt_bytes"` // bytes that the state store still has to compact
 }

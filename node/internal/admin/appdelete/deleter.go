@@ -21,27 +21,29 @@ import (
 )
 
 const (
-	// drainDelay exceeds the time that a request or an outbox row takes to reach its shard. It also exceeds the time
-	// between an upload storing its content and saving its object.
+	// drainDelay exceeds the time that a request takes to reach its shard. The same holds for an outbox row, which one
+	// shard sends to another. drainDelay also exceeds the time between an upload storing its content and saving its
+	// object.
 	drainDelay = 15 * time.Second
 	// maxCacheTTL is the longest time for which a node caches data from an app's rows. The cache of roles has this TTL.
 	maxCacheTTL = time.Minute
 	// retryDelay is the time between two attempts at a deletion.
 	retryDelay = 5 * time.Second
-	// catchUpPolls is how many times an attempt waits [propose.RetryDelay] for a node.
+	// catchUpPolls is how many times an attempt waits for a node that is down or behind. Each wait lasts
+	// [propose.RetryDelay].
 	catchUpPolls = 5
 )
 
 // Poller queries all nodes for their status.
 type Poller interface {
-	// World returns the table, with the leader of each shard.
+	// World returns the cluster's metadata, with the leader of each shard.
 	World(ctx context.Context) cluster.World
 	Statuses(ctx context.Context) []adminapi.ProcessStatus
 }
 
-// Deleter coordinates deletions on the leader of the meta group. A deletion begins when the meta group
-// closes the app: nodes treat it as unknown, and its id stays reserved. The Deleter then takes these
-// steps, which a new leader repeats from the start:
+// Deleter coordinates the deletion of apps. It runs on the leader of the meta group, which is the Raft group that holds
+// the cluster's metadata. A deletion begins when the meta group closes the app: nodes treat the app as unknown, and its
+// id stays reserved. The Deleter then takes these steps, which a new leader repeats from the start:
 //
 //  1. It waits until all nodes have closed the app, and drainDelay more for requests in flight.
 //  2. It removes the files, while their objects still reference them.
@@ -143,7 +145,7 @@ func (d *Deleter) deleteFiles(ctx context.Context, app cluster.ClosedApp) error 
 	}
 }
 
-// HasData reports whether an app has any data. Rows that sign-ins create do not count.
+// HasData reports whether an app has any data. It ignores the rows that sign-ins create.
 func (d *Deleter) HasData(ctx context.Context, id wire.AppID) (bool, error) {
 	found, err := d.callLeaders(ctx, Request{Step: stepFindData, App: id})
 	return found.Data, err

@@ -4,9 +4,9 @@
 //
 // Invariants:
 //
-//   - Rows are deleted only while the meta group lists their app as a [cluster.ClosedApp].
+//   - Rows are deleted only while the cluster's metadata lists their app as a [cluster.ClosedApp].
 //   - That entry is the only state of a deletion, so any node can repeat it from the start.
 //   - A file's content is removed before the row that references it.
-//   - The id is released only when no row is left, and no request or outbox row can add one.
+//   - The app's id is released for reuse only when no row is left, and nothing that is still in transit can add one.
 //   - Raft logs are not truncated, so the next backup still allows a restore to before the deletion.
 package appdelete

@@ -21,7 +21,8 @@ import (
 )
 
 const (
-	// slotsPerCommand bounds how long one command keeps a shard from serving other apps.
+	// slotsPerCommand is how many slots (hash buckets of rows) one command deletes. It bounds how long the command
+	// keeps a shard from serving other apps.
 	slotsPerCommand = 16
 	// filesPerCall bounds the hashes in one peer RPC.
 	filesPerCall = 10_000
@@ -36,11 +37,11 @@ const (
 	stepPurgeFiles  = "purge_files"
 )
 
-// Request is the peer RPC.
+// Request is the request of the RPC with which a [Deleter] runs one step of an app's deletion on another node.
 type Request struct {
 	Step   string        `json:"step"`
 	App    wire.AppID    `json:"app"`
-	Closed uint64        `json:"closed,omitempty"` // the index of the [cluster.ClosedApp]
+	Closed uint64        `json:"closed,omitempty"` // the Index of the app's [cluster.ClosedApp], which identifies this deletion
 	Shard  cluster.Life  `json:"shard"`
 	After  string        `json:"after,omitempty"`   // list only the hashes after this one
 	Files  []string      `json:"files,omitempty"`   // sorted hashes of contents
@@ -108,9 +109,10 @@ func findData(ctx context.Context, r *replicas.Replica, q Request) (found Respon
 
 // deleteRows deletes the rows of a closed app.
 //
-// A stalled call must not delete the rows of a later app with the same id. The id is released only after another call
-// has succeeded on this shard. That call cannot run on this node, which allows one call at a time. If it ran on another
-// node, the Raft term has changed, and this call proposes only in the term in which it started.
+// A stalled call must not delete the rows of a later app with the same id. The id can be reused only after a second
+// call has succeeded on this shard. The second call cannot run on this node, which allows one call at a time. If it ran
+// on another node, the Raft term has changed. The stalled call then stops, because it proposes only in the term in
+// which it started.
 func (s *Server) deleteRows(ctx context.Context, r *replicas.Replica, q Request) (found Response, _ error) {
 	key := [2]any{q.Shard, q.App}
 	if _, busy := s.deleting.LoadOrStore(key, true); busy {
@@ -143,7 +145,7 @@ func (s *Server) deleteRows(ctx context.Context, r *replicas.Replica, q Request)
 	return Response{Deleted: len(slots) > 0}, nil
 }
 
-// stillClosed fails if the request is outdated: the id was released, or a restore has begun.
+// stillClosed returns an error if the request is outdated: the app's id was released for reuse, or a restore has begun.
 func (s *Server) stillClosed(ctx context.Context, q Request) (cluster.ClosedApp, error) {
 	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()
@@ -175,8 +177,8 @@ func slotsOf(ctx context.Context, r *replicas.Replica, app wire.AppID) (slots []
 	return slots, cmp.Or(view.Close(), ctx.Err())
 }
 
-// listFiles returns the next hashes of the app's files on the nodes' disks. The call for the first
-// page also removes the files in a bucket, which no two objects share.
+// listFiles returns the next page of content hashes of the app's files on the nodes' disks. The call for the first page
+// also removes the app's files in an S3 bucket, because no two files share content there.
 func (s *Server) listFiles(ctx context.Context, r *replicas.Replica, q Request) (Response, error) {
 	var sums []string
 	err := eachFile(ctx, r, q.App, func(id string, content files.Content) error {
@@ -196,14 +198,15 @@ func (s *Server) listFiles(ctx context.Context, r *replicas.Replica, q Request) 
 	return Response{Files: firstPage(sums)}, err
 }
 
+// firstPage sorts the hashes, removes duplicates, and returns the first filesPerCall of them.
 func firstPage(sums []string) []string {
 	slices.Sort(sums)
 	sums = slices.Compact(sums)
 	return sums[:min(len(sums), filesPerCall)]
 }
 
-// sharedFiles returns the requested hashes that another app references. During a restore it returns all of them,
-// because a restore stores files long before their objects.
+// sharedFiles returns the hashes in q.Files that another app references. During a restore it returns all of them,
+// because a restore stores a file's content long before the object that references it.
 func (s *Server) sharedFiles(ctx context.Context, r *replicas.Replica, q Request) (Response, error) {
 	if _, err := s.stillClosed(ctx, q); err != nil {
 		return Response{}, err

@@ -39,7 +39,8 @@ func MasterActor(id cluster.KeyID) Actor {
 // valid, or "unavailable" if the node cannot check it.
 type Authenticator func(ctx context.Context, secret string) (cluster.OperatorKey, error)
 
-// Host is implemented by a frontend host that provides an audit log and operator keys.
+// Host is an optional interface of the node that a protocol frontend runs in. It gives the frontend access to the audit
+// log and to operator keys.
 type Host interface {
 	Audit() (*Recorder, Authenticator)
 }
@@ -55,7 +56,7 @@ const (
 	ReadsMessages               // recorded
 	Reads                       // recorded only if the key is refused
 	ChangesOwnKey               // allowed to read-only keys, because it grants no new rights; recorded
-	Exports                     // like ReadsSecrets, but a back end's exports use the admin API's policy, so entries name each user
+	Exports                     // like ReadsSecrets, but always recorded in at least as much detail as the admin API, so that entries name each exported user
 )
 
 // ErrReadOnly is the response to a request that [Actor.May] refuses.

@@ -7,25 +7,26 @@ import (
 )
 
 const (
-	// maxBacklog limits the entries that await replication. Its second half is reserved for operator keys and the admin
-	// API.
+	// maxBacklog limits the backlog, which holds the audit entries that await replication. Its second half is reserved
+	// for requests with operator keys, and for the admin API.
 	maxBacklog = 10_000
-	// maxOpen limits the entries in one window. Beyond it, requests share one entry for each key and action.
+	// maxOpen limits the entries in one [window]. Beyond it, all requests with the same credential and action share one
+	// entry.
 	maxOpen = 10_000
 	// overflowAction is the action of the entry that counts the requests that arrived while the backlog was full.
 	overflowAction = "audit.overflow"
 )
 
-// window holds the entries of one class that are open for coalescing: until it ends, an identical request increments an
-// existing entry.
+// window is a period in which requests are coalesced. Until it ends, a request that is identical to an earlier one
+// increments the count of that request's entry. There is one window for each category of entries ([state.AuditClass]).
 type window struct {
 	ends    time.Time
 	entries map[state.AuditRequest]*Entry
 	targets map[state.AuditRequest]int // number of entries in each group; see groupOf
 }
 
-// find returns the existing entry that should count a request. If there is none, it returns nil and the request to
-// store in a new entry. That request has wildcards if a limit on entries was reached.
+// find returns the existing entry to which the request q should be added. If there is none, it returns nil and the
+// request to store in a new entry. That request has wildcards in some fields if a limit on entries was reached.
 func (w *window) find(q state.AuditRequest, p policy) (*Entry, state.AuditRequest) {
 	if now := time.Now(); !now.Before(w.ends) {
 		*w = window{ends: now.Add(p.window), entries: map[state.AuditRequest]*Entry{}, targets: map[state.AuditRequest]int{}}
@@ -48,8 +49,9 @@ func (w *window) add(e *Entry) {
 	w.targets[groupOf(e.data.AuditRequest)]++
 }
 
-// groupOf returns the key of a request's group. A group shares one quota of entries. It consists of the requests that
-// differ only in their target, or of all requests with a wrong key.
+// groupOf returns the map key of a request's group. The requests of a group share one quota of entries. Requests that
+// differ only in their target (the thing that they act on) form a group. All requests with invalid credentials form one
+// more group.
 func groupOf(q state.AuditRequest) state.AuditRequest {
 	if q.ActorKind == Unknown {
 		return state.AuditRequest{Actor: q.Actor, ActorKind: Unknown, Action: wildcard, Remote: wildcard, Node: q.Node}
@@ -58,8 +60,8 @@ func groupOf(q state.AuditRequest) state.AuditRequest {
 	return q
 }
 
-// entryForLocked returns the entry that counts a request. It returns nil if a new entry is needed and the backlog is
-// full.
+// entryForLocked returns the entry to which the request q must be added, and creates it if necessary. It returns nil if
+// a new entry is needed and the backlog is full.
 func (r *Recorder) entryForLocked(q state.AuditRequest, p policy) (e *Entry) {
 	w := &r.windows[p.class]
 	if p.window > 0 {

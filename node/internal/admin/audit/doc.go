@@ -4,8 +4,9 @@
 // Invariants:
 //
 //   - A request runs only after an entry that covers it is stored. Its outcome is recorded later.
-//   - Auditing never fails a request. While the log's shard accepts no writes, entries are spooled to a local file. If
-//     that fails too, or on an edge node, they stay in memory and are written to the node's logger.
+//   - Auditing never makes a request fail. While the audit log's shard accepts no writes, entries are saved to a local
+//     file. If that fails too, or on an edge node, they stay in memory and are written to the node's logger.
 //   - An entry contains only explicitly listed fields, so it has no secrets and no message bodies.
-//   - The zero [Effect] is refused to read-only keys and is recorded, so a new route is safe by default.
+//   - A request with the zero [Effect] is recorded, and read-only keys may not make it. So a new route is safe by
+//     default.
 package audit

@@ -17,14 +17,14 @@ const pageTimeout = 5 * time.Second
 // Log reads the cluster's audit log, and removes the ids of erased users from it.
 type Log struct {
 	Recorder *Recorder
-	// Query runs [Answer] on the leader of the log's shard.
+	// Query runs [Answer] on the leader of the shard that stores the audit log.
 	Query func(context.Context, *Query) (state.AuditPage, error)
 	// Propose commits a command about an app.
 	Propose func(context.Context, wire.AppID, kernel.Command) error
 }
 
-// Read returns a page of entries. It first flushes this node's backlog, so the page includes this node's entries unless
-// the shard accepts no writes.
+// Read returns a page of entries. It first sends the entries that this node has buffered (its backlog) to the shard. So
+// the page includes this node's entries, unless the shard accepts no writes.
 func (l *Log) Read(ctx context.Context, q *Query) (page state.AuditPage, _ error) {
 	if !l.Recorder.opts.Enabled() {
 		return page, cluster.ErrOldNodes
@@ -52,7 +52,7 @@ func (l *Log) Waiting() int {
 	return len(r.backlog)
 }
 
-// Pseudonymize replaces a user's id in all entries of an app. It is safe to repeat.
+// Pseudonymize replaces a user's id with a pseudonym in all entries of an app. It is safe to repeat.
 func (l *Log) Pseudonymize(ctx context.Context, app wire.AppID, user wire.UserID) error {
 	if user == "" || !l.Recorder.opts.Enabled() {
 		return nil

@@ -22,7 +22,7 @@ const (
 	KindRead   = "read"
 )
 
-// Query selects entries. An empty filter matches all.
+// Query selects entries of the audit log. An empty field matches all entries.
 type Query struct {
 	state.AuditRange
 
@@ -45,8 +45,8 @@ func KindOf(e *state.AuditEntry) string {
 	return KindChange
 }
 
-// Outcomes returns the outcomes of an entry's requests, in the order OK, Unknown, Failed, Refused. There is at least
-// one.
+// Outcomes returns the distinct outcomes of the requests that an entry covers, in the order OK, Unknown, Failed,
+// Refused. There is at least one.
 func Outcomes(e *state.AuditEntry) (all []string) {
 	names := [...]string{OK, Unknown, Failed, Refused}
 	for i, had := range [...]bool{e.OK > 0, e.OK+e.Failed+e.Refused < max(e.Count, 1), e.Failed > 0, e.Refused > 0} {

@@ -17,17 +17,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// replicationWait is how long a request waits for the shard before its entry goes to the spool.
-// After one timeout, later requests skip the wait until the shard accepts a write again.
+// replicationWait is how long a request waits until the audit log's shard has stored its entry. After that, the entry
+// is saved to a local file, the [Spool]. After one timeout, later requests skip the wait until the shard accepts a
+// write again.
 const replicationWait = time.Second
 
 // Options configures a [Recorder].
 type Options struct {
 	Self wire.NodeID
 	Edge bool // the node is an edge node
-	// Enabled reports whether all nodes can store entries. Until then, they go only to the logger.
+	// Enabled reports whether all nodes run a version that can store audit entries. Until then, entries go only to the
+	// logger.
 	Enabled func() bool
-	// Append commits entries to the log's shard.
+	// Append commits entries to the shard that stores the audit log.
 	Append func(context.Context, []state.AuditEntry) error
 	// Lost, if set, returns an error while that shard is known to be unavailable. Requests then do not wait for it.
 	Lost   func() error
@@ -36,22 +38,23 @@ type Options struct {
 	Logger *slog.Logger
 }
 
-// Recorder writes a node's entries. A nil Recorder records nothing.
+// Recorder writes a node's audit entries. A nil Recorder records nothing.
 type Recorder struct {
 	opts Options
 
 	changed  chan struct{} // signals that the backlog has grown
-	urgent   chan struct{} // signals a new entry or a first outcome, which is flushed without delay
+	urgent   chan struct{} // signals a new entry, or the outcome of an entry's only request; both are flushed without delay
 	save     chan struct{} // signals that the spool should be rewritten
 	stopped  chan struct{}
 	degraded atomic.Bool // the shard accepts no writes
 
+	// mu guards the fields below, and those of all entries.
 	mu       sync.Mutex
-	enabled  bool
+	enabled  bool // the last result of Options.Enabled
 	serial   uint64
-	windows  [state.AuditTokens + 1]window
-	backlog  []*Entry // entries that are missing from the shard, or have outdated counts there
-	overflow *Entry
+	windows  [state.AuditTokens + 1]window // for each category of entries, those that identical requests can still share
+	backlog  []*Entry                      // entries that are missing from the shard, or have outdated counts there
+	overflow *Entry                        // the entry that counts the requests that did not fit in the backlog
 }
 
 // Entry is the audit entry of one or more requests that have begun. The recorder's mutex guards its fields.
@@ -114,9 +117,11 @@ func (r *Recorder) Refuse(q *Request, status string) {
 	r.end(e, &e.data.Refused, status)
 }
 
+// count adds a request to a new or an existing entry, and returns that entry. The result stored is true if the entry is
+// already stored, so that the request need not wait.
 func (r *Recorder) count(q *Request) (_ *Entry, stored bool) {
-	request, p, now := q.stored(r.opts.Self), q.policy(), r.opts.Wall.Millis()
-	if r.opts.Edge { // the shard rejects a lower class from an edge, which would block all later entries
+	request, p, now := q.toEntry(r.opts.Self), q.policy(), r.opts.Wall.Millis()
+	if r.opts.Edge { // the shard rejects the more privileged categories from an edge node, which would block all later entries
 		p.class = max(p.class, state.AuditCommandLine)
 	}
 	enabled := r.opts.Enabled()
@@ -141,6 +146,8 @@ func (r *Recorder) count(q *Request) (_ *Entry, stored bool) {
 	return e, stored
 }
 
+// await blocks until the entry e is stored in the shard or, failing that, until it has been saved to the spool or
+// logged.
 func (r *Recorder) await(e *Entry) {
 	if r.opts.Lost != nil {
 		if err := r.opts.Lost(); err != nil {
@@ -196,6 +203,7 @@ func (r *Recorder) End(e *Entry, err error) {
 	}
 }
 
+// end records the outcome of one request. The parameter counter points to the field of e that counts that outcome.
 func (r *Recorder) end(e *Entry, counter *uint64, status string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -154,7 +154,7 @@ func TestErasureWaitsForTheBacklog(t *testing.T) {
 
 func TestSpoolFormat(t *testing.T) {
 	s := NewSpool(vfs.NewMem(), "/")
-	err := s.save([]state.AuditEntry{{ID: state.AuditID{Time: 1000, Serial: 7}, AuditRequest: read(1).stored("n1")}})
+	err := s.save([]state.AuditEntry{{ID: state.AuditID{Time: 1000, Serial: 7}, AuditRequest: read(1).toEntry("n1")}})
 	data, unread := s.read()
 	golden.Check(t, "spool", hex.Dump(data))
 	if err := errors.Join(err, unread, s.replace(data[:len(data)-1])); err != nil {

@@ -12,13 +12,15 @@ import (
 
 const (
 	batchEntries = 100
-	// flushInterval is how long updated counts are batched before a flush. It is also the retry delay.
+	// flushInterval is how long changes to the request counts of existing entries are batched before a flush. It is
+	// also the retry delay.
 	flushInterval = time.Second
 	appendTimeout = 5 * time.Second
 	stopTimeout   = 300 * time.Millisecond
 )
 
-// Run replicates the backlog until ctx is done. It then saves any unreplicated entries to the spool.
+// Run replicates the backlog until ctx is done. The backlog holds the entries that the audit log's shard lacks, or has
+// with outdated counts. At the end, Run saves any unreplicated entries to a local file, the [Spool].
 func (r *Recorder) Run(ctx context.Context) error {
 	defer close(r.stopped)
 	var replicating sync.WaitGroup
@@ -59,6 +61,7 @@ func (r *Recorder) replicate(ctx context.Context) {
 	}
 }
 
+// degrade notes that the shard accepts no writes, so that requests stop waiting for it.
 func (r *Recorder) degrade(cause error) {
 	if !r.degraded.Swap(true) {
 		r.opts.Logger.Warn("the audit log's shard takes no writes: this node keeps its entries until it does", "error", cause)
@@ -113,6 +116,8 @@ func (r *Recorder) commit(ctx context.Context, data []state.AuditEntry) error {
 	return nil
 }
 
+// acknowledge marks entries as replicated, and unblocks their requests. An entry stays in the backlog if its counts
+// have changed since it was sent.
 func (r *Recorder) acknowledge(entries []*Entry, sent []state.AuditEntry) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -9,13 +9,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Source is the API through which a request arrived. It selects the policy for requests without an operator key.
+// Source is the API through which a request arrived. For a request without an operator key, it selects the [policy] by
+// which the request is recorded.
 type Source uint8
 
 // The sources.
 const (
 	BackEnd      Source = iota // an API that apps use in normal operation
-	Interactive                // the same APIs, but probably from a person
+	Interactive                // the same APIs, but probably called by a person
 	AppAdmin                   // the admin API
 	ClusterAdmin               // the admin API, as the operator app
 )
@@ -29,18 +30,19 @@ type Request struct {
 	Action string // a route's pattern or an operation's name, never text from the caller
 	Target Target
 	Remote string // host:port
-	// Repeated marks a request that one CLI command sends many times. Such requests are coalesced, like reads.
+	// Repeated marks a request that one CLI command sends many times. Such requests are coalesced, as reads are:
+	// identical ones share one entry of the audit log.
 	Repeated bool
 }
 
 // wildcard replaces a field in an entry that covers requests with different values of that field.
 const wildcard = "*"
 
-// policy determines how requests are coalesced.
+// policy determines the category of a request's entry, and how similar requests are coalesced.
 type policy struct {
 	class   state.AuditClass
 	window  time.Duration // how long identical requests share an entry; 0 disables coalescing
-	targets int           // number of targets that get their own entry in a window, per key, address and action
+	targets int           // how many different targets get their own entry in one window, for each credential, address and action
 }
 
 const (
@@ -77,8 +79,9 @@ func (q *Request) policy() policy {
 	return p
 }
 
-// stored converts the request to its stored form. It drops the remote port, which differs for each connection.
-func (q *Request) stored(self wire.NodeID) state.AuditRequest {
+// toEntry converts the request to the fields of an audit log entry. It drops the remote port, which differs for each
+// connection.
+func (q *Request) toEntry(self wire.NodeID) state.AuditRequest {
 	host, _, err := net.SplitHostPort(q.Remote)
 	if err != nil {
 		host = q.Remote

@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Session records the requests of one native protocol session. The sessions of ordinary users are not audited.
+// Session records the requests of one session of the native client protocol in the audit log. The sessions of ordinary
+// users are not audited.
 type Session struct {
 	Recorder *Recorder
 	Actor    Actor
@@ -18,7 +19,7 @@ type Session struct {
 	Key      cluster.OperatorKey // zero without an operator key
 
 	mu   sync.Mutex
-	open map[uint64]*Entry // by request id; the session bounds the requests in flight
+	open map[uint64]*Entry // the entries of the requests in flight, by request id; the client's session limits their number
 }
 
 // Begin fills in the request's actor, source and remote address, and records it. It returns an error if the session's

@@ -21,8 +21,8 @@ const spoolName = "audit-backlog"
 
 var errNoSpool = errors.New("the shard takes no writes, and an edge node stores nothing")
 
-// Spool is the file in which a storage node keeps entries while the log's shard accepts no writes. The file holds a
-// CRC-32 followed by the entries, each with its version. Every save replaces the whole file.
+// Spool is the file in which a storage node keeps audit entries while the audit log's shard accepts no writes. The file
+// holds a CRC-32 followed by the entries, each with its version. Every save replaces the whole file.
 type Spool struct {
 	fs     vfs.FS
 	dir    string

@@ -19,8 +19,8 @@ const (
 	omitted = " …"
 )
 
-// Target identifies what a request acts on, as space-separated NAME=VALUE pairs. A user's id must have the name "user"
-// or "as", or an erasure will not find it.
+// Target identifies what a request acts on, as space-separated NAME=VALUE pairs. A user's id must be recorded under the
+// name "user" or "as". Otherwise the erasure of that user will not find the id.
 type Target string
 
 // With returns the target with one more pair, unless the value is empty.

@@ -9,7 +9,8 @@ import (
 // maxPassphraseBytes bounds a passphrase file that was named through the admin API.
 const maxPassphraseBytes = 64 << 10
 
-// CheckPaths refuses a destination or a passphrase file that would harm the node with that data directory.
+// CheckPaths returns an error if the paths of a backup schedule could harm the node. The destination must be outside
+// the node's data directory, dataDir. The passphrase file, if it exists, must be a small regular file.
 func CheckPaths(destination, passphraseFile, dataDir string) error {
 	dataDir, err := filepath.Abs(dataDir)
 	if err != nil {

@@ -18,8 +18,8 @@ import (
 // SettingSchedule is the cluster setting that holds an [adminapi.BackupSchedule] as JSON.
 const SettingSchedule = backup.SettingSchedule
 
-// defaultWriters is how many nodes run a schedule that names no nodes. With a location on the local disk, each of them
-// reads all data, so the number must not grow with the cluster.
+// defaultWriters is how many nodes make backups if the schedule names no nodes. If the backups go to a local disk, each
+// of these nodes reads all data. So the number must not grow with the cluster.
 const defaultWriters = 3
 
 // StoredSchedule returns the cluster's schedule, or nil.
@@ -52,7 +52,7 @@ func StoreSchedule(table *cluster.Table, s *adminapi.BackupSchedule) (command cl
 	return cluster.PutSetting{Key: SettingSchedule, Value: string(text)}, err
 }
 
-// Writers returns the nodes that run a schedule.
+// Writers returns the nodes that make the backups of a schedule.
 func Writers(table *cluster.Table, s *adminapi.BackupSchedule) (ids []wire.NodeID) {
 	if len(s.Nodes) > 0 {
 		return s.Nodes

@@ -21,27 +21,28 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// snapshotTimeout bounds how long outboxes are paused while a backup opens its views of all shards.
+// snapshotTimeout bounds how long outboxes are paused while a backup opens a view (a consistent read) of each shard. A
+// shard's outbox holds the rows that wait for delivery to other shards.
 const snapshotTimeout = 5 * time.Second
 
-// An outbox row is written at its target and then deleted at its source, so views of the two shards
-// from different moments could both lack it. A snapshot therefore takes three rounds, and all
-// leaders finish one before any begins the next.
+// An outbox row is first written at its target shard, and then deleted at its source shard. If the views of the two
+// shards were opened at different moments, both could lack the row. A snapshot therefore takes three rounds. All shard
+// leaders finish one round before any of them begins the next.
 const (
 	roundPause   = iota // the leaders have stopped delivering their outboxes
 	roundView           // the leaders open their views
 	roundConfirm        // the leaders confirm that they still lead, and resume delivery
-	rounds
+	rounds              // the number of rounds
 )
 
 // Poller queries all nodes for their status.
 type Poller interface {
-	// World returns the table, with the leader of each shard.
+	// World returns the cluster's metadata, with the leader of each shard.
 	World(ctx context.Context) cluster.World
 	Statuses(ctx context.Context) []adminapi.ProcessStatus
 }
 
-// LogKeeper keeps the log entries that the next backup needs.
+// LogKeeper keeps the Raft log entries that the next backup needs.
 type LogKeeper interface {
 	BackupBegun(ctx context.Context, catalog *backup.Catalog)
 	BackupStored(ctx context.Context, at, previous time.Time)
@@ -49,10 +50,10 @@ type LogKeeper interface {
 
 // Source implements [backup.Source] for the running cluster.
 //
-// It streams rows and not store files, so a backup can be restored into any number of shards. Package backup cuts the
-// rows into chunks at boundaries that depend on their keys, so backups share unchanged chunks. A restore is a series of
-// commands. It skips 2³² offsets in each log, so that clients do not mistake new entries for ones that they have
-// already seen.
+// It streams rows, and not the files of the storage engine, so a backup can be restored into any number of shards.
+// Package backup cuts the rows into chunks at boundaries that depend on their keys, so backups share unchanged chunks.
+// A restore is a series of commands. It skips 2³² offsets in the log of each conversation and user, so that clients do
+// not mistake new entries for ones that they have already seen.
 type Source struct {
 	Meta  *cluster.Meta
 	Nodes Poller
@@ -73,17 +74,19 @@ func (s *Source) Finish(ctx context.Context, at, previous time.Time) {
 func (s *Source) Catalog() backup.Catalog { return backup.CatalogOf(s.Meta.Table()) }
 
 // Copy implements [backup.Source].
-func (s *Source) Copy(ctx context.Context, after []backup.Shard) (io.ReadCloser, error) {
+func (s *Source) Copy(ctx context.Context, previous []backup.Shard) (io.ReadCloser, error) {
 	snap := &snapshot{}
-	if err := s.open(ctx, snap, after); err != nil {
+	if err := s.open(ctx, snap, previous); err != nil {
 		return nil, errors.Join(err, snap.Close())
 	}
 	snap.stop = context.AfterFunc(ctx, snap.closeStreams)
 	return snap, nil
 }
 
-// open makes the leaders of all shards open views that are consistent with each other.
-func (s *Source) open(ctx context.Context, snap *snapshot, after []backup.Shard) error {
+// open makes the leaders of all shards open views that are consistent with each other. It then queues the catalog,
+// which describes the backup, as the first frame of snap. The parameter previous holds the Raft log positions of the
+// previous backup.
+func (s *Source) open(ctx context.Context, snap *snapshot, previous []backup.Shard) error {
 	ctx, cancel := context.WithTimeout(ctx, snapshotTimeout)
 	defer cancel()
 	if err := s.Meta.Refresh(ctx); err != nil {
@@ -93,8 +96,8 @@ func (s *Source) open(ctx context.Context, snap *snapshot, after []backup.Shard)
 	catalog := backup.CatalogOf(world.Table)
 	for _, sh := range world.Table.Shards() {
 		request := backup.Shard{Life: sh.Life(), First: sh.First, Last: sh.Last}
-		if i := slices.IndexFunc(after, func(a backup.Shard) bool { return a.Life == request.Life }); i >= 0 {
-			request.Index = after[i].Index
+		if i := slices.IndexFunc(previous, func(a backup.Shard) bool { return a.Life == request.Life }); i >= 0 {
+			request.Index = previous[i].Index
 		}
 		stream, err := peer.OpenStream(ctx, s.Mux, world.Shards[sh.ID].Leader, route.MethodCopy, request)
 		if err != nil {
@@ -108,12 +111,12 @@ func (s *Source) open(ctx context.Context, snap *snapshot, after []backup.Shard)
 			return err
 		}
 	}
-	if err := s.Meta.Refresh(ctx); err != nil { // the level may have risen before the views were opened
+	if err := s.Meta.Refresh(ctx); err != nil { // the format level may have risen before the views were opened
 		return err
 	}
 	catalog.Level = max(catalog.Level, cluster.ReachedLevel(s.Meta.Table()))
 	catalog.Time = s.Wall().UTC()
-	if err := s.addChanges(&catalog, after); err != nil {
+	if err := s.addChanges(&catalog, previous); err != nil {
 		return err
 	}
 	s.Logs.BackupBegun(ctx, &catalog)
@@ -121,10 +124,10 @@ func (s *Source) open(ctx context.Context, snap *snapshot, after []backup.Shard)
 	return errors.Join(err, backup.WriteFrame(&snap.unread, append([]byte{backup.FrameCatalog}, text...)))
 }
 
-// addChanges adds the changes of apps and settings since the previous backup, if the meta group's
-// log has them and they fit into the catalog's frame.
-func (s *Source) addChanges(catalog *backup.Catalog, after []backup.Shard) error {
-	i := slices.IndexFunc(after, func(a backup.Shard) bool { return a.Shard == wire.MetaShard })
+// addChanges adds to the catalog the changes of apps and settings since the previous backup. It adds them only if the
+// Raft log of the cluster's metadata still has them all, and they fit into the catalog's frame.
+func (s *Source) addChanges(catalog *backup.Catalog, previous []backup.Shard) error {
+	i := slices.IndexFunc(previous, func(a backup.Shard) bool { return a.Shard == wire.MetaShard })
 	if i < 0 {
 		return nil
 	}
@@ -133,9 +136,9 @@ func (s *Source) addChanges(catalog *backup.Catalog, after []backup.Shard) error
 		return err
 	}
 	const spare = 1 << 10
-	changes, complete, err := s.Meta.AppChanges(after[i].Index, catalog.Meta.Index, backup.MaxFrameBytes-len(text)-spare)
+	changes, complete, err := s.Meta.AppChanges(previous[i].Index, catalog.Meta.Index, backup.MaxFrameBytes-len(text)-spare)
 	if complete {
-		catalog.Changes, catalog.ChangesAfter = changes, after[i].Index
+		catalog.Changes, catalog.ChangesAfter = changes, previous[i].Index
 	}
 	return err
 }
@@ -153,12 +156,12 @@ func (s *Source) File(ctx context.Context, f backup.File) (io.ReadCloser, error)
 type snapshot struct {
 	streams []*mux.Stream // to the leader of each shard
 	current int           // the index of the stream that is being read
-	unread  bytes.Buffer
-	stop    func() bool
+	unread  bytes.Buffer  // frames that Read has not returned yet
+	stop    func() bool   // stops the callback that closes the streams when the context is done
 }
 
-// round makes all leaders take their next step. Each responds with the index of its view, or 0
-// before it has one.
+// round makes all leaders run their next round. Each leader responds with the Raft log index of its view, or with 0
+// before it has a view. The indexes are stored in shards.
 func (s *snapshot) round(shards []backup.Shard) error {
 	for _, stream := range s.streams {
 		_ = stream.Send([]byte{1}) // the Receive below reports any failure

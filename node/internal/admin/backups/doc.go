@@ -7,7 +7,8 @@
 //
 // Invariants:
 //
-//   - A snapshot has every outbox row that was in transit, at its source, at its target or at both.
+//   - A snapshot contains every row that was in transit from one shard to another. The row is in the source shard's
+//     outbox, at the target shard, or in both places.
 //   - A restore overwrites no data, and each of its steps can be repeated.
 //   - An app that is being restored into the cluster is invisible until the last step.
 package backups

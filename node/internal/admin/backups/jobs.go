@@ -14,11 +14,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// checkTimeout bounds the check of a location. It is shorter than the RPC timeout, so that the caller receives the real
-// error.
+// checkTimeout bounds the test of a backup location. It is shorter than the RPC timeout, so that the caller receives
+// the real error.
 const checkTimeout = 6 * time.Second
 
-// Request is the peer RPC that lists a node's jobs. It can first trigger one action.
+// Request is the request of the RPC that lists a node's backup jobs. It can also make the node test a location or start
+// a backup first.
 type Request struct {
 	Check *adminapi.BackupSchedule `json:"check,omitempty"` // test this schedule's location
 	Start bool                     `json:"start,omitempty"` // begin a backup
@@ -35,8 +36,8 @@ type Response struct {
 type Jobs struct {
 	Self wire.NodeID
 	Meta *cluster.Meta
-	// Configured is the scheduler for the node's configuration, or nil if that has no schedule. The node runs it, not
-	// Jobs.
+	// Configured is the scheduler for the schedule in the node's configuration, or nil if there is no such schedule.
+	// [Jobs.Run] does not run this scheduler: the node does.
 	Configured *Scheduler
 	// New creates a scheduler without starting it.
 	New func(*adminapi.BackupSchedule) *Scheduler
@@ -54,7 +55,7 @@ func (j *Jobs) Run(ctx context.Context) error {
 		if assigned != "" {
 			s := j.New(StoredSchedule(table))
 			j.clusterScheduler.Store(s)
-			running.Go(func() { _ = s.Run(current) }) // it reports failures in its status
+			running.Go(func() { _ = s.Run(current) }) // the scheduler reports failures in its status
 		}
 		err := j.Meta.WaitFor(ctx, func(t *cluster.Table) bool { return j.assignment(t) != assigned })
 		cancel()
@@ -69,7 +70,7 @@ func (j *Jobs) Run(ctx context.Context) error {
 	}
 }
 
-// assignment returns the stored schedule if this node must run it, and otherwise "".
+// assignment returns the cluster's schedule as JSON if this node must run it. Otherwise it returns "".
 func (j *Jobs) assignment(table *cluster.Table) string {
 	if s := StoredSchedule(table); s == nil || !slices.Contains(Writers(table, s), j.Self) {
 		return ""
@@ -81,8 +82,8 @@ func (j *Jobs) schedulers() []*Scheduler {
 	return slices.DeleteFunc([]*Scheduler{j.Configured, j.clusterScheduler.Load()}, func(s *Scheduler) bool { return s == nil })
 }
 
-// Status returns the outcome of the last attempt and its schedule's interval, or nil before the first attempt. If the
-// node has two schedules, a failing one takes precedence.
+// Status returns the outcome of the last backup attempt, and the interval of its schedule. The status is nil before the
+// first attempt. If the node has two schedules, a failing one takes precedence.
 func (j *Jobs) Status() (status *adminapi.BackupStatus, interval time.Duration) {
 	for _, s := range j.schedulers() {
 		if last := s.Status(); last != nil && (status == nil || last.Error != "") {

@@ -22,10 +22,11 @@ import (
 // Limits of one restore command. A single row may exceed maxCommandBytes.
 const maxCommandRows, maxCommandBytes = 1000, 120 << 10
 
-// EmptyApps prepares an existing app for a restore.
+// EmptyApps prepares an app that exists, but has no data, to be replaced by a restore.
 type EmptyApps interface {
 	HasData(ctx context.Context, app wire.AppID) (bool, error)
-	// Clear closes an app and deletes its remaining rows. It returns false if the app has data.
+	// Clear closes an app, so that it serves no requests, and deletes the rows that sign-ins have created. It returns
+	// false if the app has any other data.
 	Clear(ctx context.Context, app wire.AppID) (bool, error)
 }
 
@@ -38,11 +39,11 @@ type MemberReplayer interface {
 // Restorer restores an app, or one conversation, from a backup. During a restore, a cluster setting
 // names the backup, so any node can take the next step.
 type Restorer struct {
-	// AdaptSettings converts an app's backed-up settings for this release. saved is the time of the backup, or zero if
-	// unknown.
+	// AdaptSettings converts an app's backed-up settings for this release. The parameter saved is the time of the
+	// backup, or zero if that is unknown.
 	AdaptSettings func(settings map[string]string, saved time.Time) map[string]string
-	// MarkCopy records that an app is a copy from another cluster, which still owns the app's files in a bucket. It is
-	// idempotent.
+	// MarkCopy records that an app is a copy of an app in another cluster. That cluster still owns the app's files in
+	// an S3 bucket. MarkCopy is idempotent.
 	MarkCopy func(ctx context.Context, app wire.AppID, original string) error
 
 	meta    *cluster.Meta
@@ -57,7 +58,7 @@ func NewRestorer(meta *cluster.Meta, router *route.Router, apps EmptyApps, membe
 	return &Restorer{meta: meta, router: router, apps: apps, members: members, logger: logger}
 }
 
-// Step runs one of the steps that precede or follow the rows of a restore.
+// Step runs one step of a restore. The steps come before or after the rows, which [Restorer.Rows] writes.
 func (r *Restorer) Step(ctx context.Context, s *backup.Step) error {
 	if err := r.meta.Refresh(ctx); err != nil {
 		return err
@@ -71,12 +72,12 @@ func (r *Restorer) Step(ctx context.Context, s *backup.Step) error {
 	case s.Do == backup.StepOperatorKeys || s.Do == backup.StepAudit:
 		return r.restoreAdmin(ctx, table, s)
 	default:
-		// An empty app is not marked as a copy. The mark counts as data, so it would block a later restore from another
-		// backup.
+		// An empty app is not marked as a copy. The mark is stored as data of the app, so it would block a later
+		// restore from another backup.
 		if err := r.appStep(ctx, table, s); err != nil || s.Do != backup.StepBegin || s.Empty || isOwnBackup(table, s) {
 			return err
 		}
-		return r.MarkCopy(ctx, s.App.ID, s.Cluster) // no row is sent until this step succeeds
+		return r.MarkCopy(ctx, s.App.ID, s.Cluster) // the client sends no rows until this step succeeds
 	}
 }
 
@@ -87,6 +88,8 @@ func isOwnBackup(table *cluster.Table, s *backup.Step) bool {
 	return s.Cluster == own.Cluster && slices.ContainsFunc(s.Disks, func(disk string) bool { return slices.Contains(own.Disks, disk) })
 }
 
+// appStep runs a step that concerns one app. It refuses the step if the app is being deleted, or is being restored from
+// another backup.
 func (r *Restorer) appStep(ctx context.Context, table *cluster.Table, s *backup.Step) error {
 	_, appExists := table.App(s.App.ID)
 	switch inProgress := table.Setting(cluster.RestoreSetting(s.App.ID)); {
@@ -124,8 +127,11 @@ func (r *Restorer) begin(ctx context.Context, table *cluster.Table, s *backup.St
 	return propose.Meta(ctx, r.meta, cluster.PutSetting{Key: cluster.RestoreSetting(s.App.ID), Value: s.Name})
 }
 
-// takeEmptyApp refuses an app that has data. For [backup.StepBegin], it closes and clears the app. An app that an
-// interrupted restore left closed skips the first check, so that Clear can reopen it if it has data.
+// takeEmptyApp returns an error if the existing app has data. For [backup.StepBegin], it also closes and clears the
+// app.
+//
+// An interrupted restore may have left the app closed. Such an app is not checked with HasData. Clear checks it
+// instead, and reopens it if it has data.
 func (r *Restorer) takeEmptyApp(ctx context.Context, s *backup.Step, open bool) error {
 	if !cluster.KnowsOperations(r.meta.Table()) {
 		return adminapi.Conflict("the cluster has app %s already: %w", s.App.ID, cluster.ErrOldNodes)
@@ -173,7 +179,8 @@ func (r *Restorer) restoreSettings(ctx context.Context, settings map[string]stri
 	return nil
 }
 
-// finish makes the app visible. A single restored conversation is first added to its members' lists.
+// finish makes the app visible. If only one conversation was restored, finish first adds it to the conversation lists
+// of its members.
 func (r *Restorer) finish(ctx context.Context, s *backup.Step, appExists bool) (err error) {
 	if s.Conversation != "" {
 		if err := r.members.ReplayConversation(ctx, s.App.ID, s.Conversation); err != nil {
@@ -192,8 +199,8 @@ func (r *Restorer) finish(ctx context.Context, s *backup.Step, appExists bool) (
 	return err
 }
 
-// finishWithOldNodes completes a restore with commands that exist below format level 12. It restores only the newest
-// keys.
+// finishWithOldNodes completes a restore while some node is too old for [cluster.RestoreApp], which format level 12
+// added. It uses older commands, which restore only the app's newest keys.
 func (r *Restorer) finishWithOldNodes(ctx context.Context, s *backup.Step, appExists bool) error {
 	if !appExists {
 		app := s.App
@@ -218,7 +225,7 @@ func (r *Restorer) Begun(ctx context.Context, app wire.AppID) error {
 	return adminapi.Conflict("app %s is not being restored", app)
 }
 
-// Rows writes a frame of an app's rows to their shards.
+// Rows writes a batch of an app's rows to their shards. The batch is encoded as one frame of the backup stream.
 func (r *Restorer) Rows(ctx context.Context, app wire.AppID, frame []byte) error {
 	var rows []state.Row
 	if err := backup.EachRow(frame, func(key, value []byte) error {

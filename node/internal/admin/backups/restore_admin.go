@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// restoreAdmin adds the operator keys and the audit entries of a step.
+// restoreAdmin restores the operator keys and the audit log entries that the restore step s carries.
 func (r *Restorer) restoreAdmin(ctx context.Context, table *cluster.Table, s *backup.Step) error {
 	if err := r.refuseClusterInUse(ctx, table); err != nil && !mutant.On(mutant.AuditRestoredInUse) {
 		return err
@@ -26,7 +26,7 @@ func (r *Restorer) restoreAdmin(ctx context.Context, table *cluster.Table, s *ba
 	for in := bin.NewReader(s.Audit); in.Len() > 0; {
 		c := new(state.AppendAudit)
 		if cluster.KnowsSafeguards(table) {
-			c.Trusted = 1 // a restore must not expire any entry
+			c.Trusted = 1 // the earliest possible time, so that the command expires no entry by age
 		}
 		for in.Len() > 0 && len(c.Entries) < maxCommandRows {
 			if c.Entries = append(c.Entries, state.ReadAuditEntry(in)); in.Err() != nil {

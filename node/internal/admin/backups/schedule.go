@@ -17,7 +17,8 @@ import (
 
 // Schedule says where and how often backups are made.
 type Schedule struct {
-	// Destination names the archive in logs, and Open opens it.
+	// Destination is the archive's name in log messages. Open opens the archive, which is the location that holds the
+	// backups.
 	Destination string
 	Open        func(context.Context, backup.Options) (*backup.Archive, error)
 	Interval    time.Duration
@@ -25,7 +26,7 @@ type Schedule struct {
 	Keep int
 }
 
-// Cluster is what a scheduler backs up.
+// Cluster is the cluster that a scheduler backs up.
 type Cluster interface {
 	backup.Source
 	// Catalog identifies this cluster's backups in a location that several clusters share.
@@ -42,10 +43,10 @@ type Scheduler struct {
 
 	started time.Time
 	cache   backup.Cache
-	orphans map[string]time.Time // when each chunk was first found without a manifest
+	orphans map[string]time.Time // when each chunk of data was first found to belong to no backup
 
 	status    atomic.Pointer[adminapi.BackupStatus]
-	listed    atomic.Pointer[[]adminapi.BackupInfo]
+	listed    atomic.Pointer[[]adminapi.BackupInfo] // the newest backups in the archive, as of the last attempt
 	running   atomic.Bool
 	requested chan struct{} // signals a request for an immediate backup
 }
@@ -55,7 +56,8 @@ func NewScheduler(schedule Schedule, source Cluster, trusted clock.Trusted, logg
 	return &Scheduler{schedule: schedule, source: source, clock: trusted, logger: logger, started: time.Now(), requested: make(chan struct{}, 1)}
 }
 
-// wall returns the cluster's time, even if it is unconfirmed. Backups must not wait for a confirmation.
+// wall returns the cluster's time, even if that is in doubt, as it is after a jump of the clocks. Backups must not wait
+// until the time is confirmed.
 func (s *Scheduler) wall() time.Time {
 	now, _ := s.clock()
 	return now
@@ -89,8 +91,8 @@ func (s *Scheduler) Run(ctx context.Context) error {
 	}
 }
 
-// backUpIfDue makes a backup and prunes old ones, unless the newest is recent or another is being
-// written. It updates status.Last.
+// backUpIfDue makes a backup and prunes old ones. It does nothing if the newest backup is younger than minAge, or if
+// another backup is being written. It updates status.Last.
 func (s *Scheduler) backUpIfDue(ctx context.Context, minAge time.Duration, status *adminapi.BackupStatus) error {
 	archive, err := s.open(ctx)
 	if err != nil {

@@ -12,17 +12,18 @@ import (
 
 // Both delays are measured on the monotonic clock, and restart when the scheduler restarts.
 const (
-	// shortenDelay is the grace period in which a new scheduler does not prune backups that were meant to be kept
-	// longer. It also covers manual backups, and backups by releases that did not record their schedule. This leaves
-	// time to correct a mistyped interval or count.
+	// shortenDelay is a grace period after a scheduler starts. During it, the scheduler does not prune backups that
+	// were made under a schedule that kept them longer. Nor does it prune manual backups, or backups by releases that
+	// did not record their schedule. This leaves time to correct a mistyped interval or count.
 	shortenDelay = 24 * time.Hour
-	// orphanDelay is how long a chunk without a manifest is kept. It may belong to a copy in progress.
+	// orphanDelay is how long an orphan is kept. An orphan is a chunk of data that no backup's manifest lists. It may
+	// belong to a backup that is still being copied.
 	orphanDelay = 12 * time.Hour
 )
 
-// minSparedAge is the minimum age of a backup that [shortenDelay] protects. A younger backup is nearly the same as its
-// successor.
-const minSparedAge = time.Hour
+// minProtectedAge is the minimum age of a backup that [shortenDelay] protects. A younger backup is nearly the same as
+// its successor.
+const minProtectedAge = time.Hour
 
 // span returns how long the schedule keeps a backup.
 func (s Schedule) span() time.Duration {
@@ -44,19 +45,21 @@ func (s *Scheduler) prune(ctx context.Context, archive *backup.Archive, id strin
 	if len(own.Backups) == 0 {
 		return errors.Join(errors.New("the location does not return the backup that was just written"), inventory.Unreadable[id])
 	}
-	_, err = archive.PruneCluster(ctx, backup.Retention{Cluster: own.Name, Keep: max(s.schedule.Keep, 1), Now: now, Spare: s.spares, Orphans: s.oldOrphans})
+	_, err = archive.PruneCluster(ctx, backup.Retention{Cluster: own.Name, Keep: max(s.schedule.Keep, 1), Now: now, Spare: s.isProtected, Orphans: s.oldOrphans})
 	if errors.Is(err, backup.ErrBusy) {
 		return nil
 	}
 	return err
 }
 
-func (s *Scheduler) spares(m *backup.Manifest) bool {
+// isProtected reports whether [shortenDelay] keeps a backup from being pruned.
+func (s *Scheduler) isProtected(m *backup.Manifest) bool {
 	shortened := (m.KeepFor == 0 || m.KeepFor > s.schedule.span()) && time.Since(s.started) < shortenDelay
-	return shortened && s.wall().Sub(backup.TimeOf(m.ID)) >= minSparedAge && !mutant.On(mutant.ShortScheduleAtOnce)
+	return shortened && s.wall().Sub(backup.TimeOf(m.ID)) >= minProtectedAge && !mutant.On(mutant.ShortScheduleAtOnce)
 }
 
-// oldOrphans returns the named chunks that have had no manifest in every prune for at least [orphanDelay].
+// oldOrphans takes the names of the current orphans. It returns those that every prune has found to be orphans for at
+// least [orphanDelay].
 func (s *Scheduler) oldOrphans(names []string) (old []string) {
 	before := s.orphans
 	s.orphans = make(map[string]time.Time, len(names))

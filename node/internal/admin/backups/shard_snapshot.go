@@ -17,11 +17,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// frameBytes is the size at which a frame is sent. Small frames avoid bursts of work on each node that handles them,
-// and let a link reuse its buffer.
+// frameBytes is the size at which a frame (a batch of rows) is sent. Small frames avoid bursts of work on each node
+// that handles them, and let a connection between nodes reuse its buffer.
 const frameBytes = 64 << 10
 
-// ServeShard is a shard leader's side of [Source.Copy].
+// ServeShard streams a snapshot of one shard for a backup. It is the shard leader's side of [Source.Copy].
 func ServeShard(ctx context.Context, set *replicas.Set, body []byte, stream *mux.Stream) {
 	var request backup.Shard
 	_ = json.Unmarshal(body, &request) // an invalid request matches no shard, and is refused below
@@ -44,7 +44,9 @@ func ServeShard(ctx context.Context, set *replicas.Set, body []byte, stream *mux
 	}
 }
 
-// openView runs the leader's side of the three snapshot rounds. It may return a view together with an error.
+// openView opens a view (a consistent read) of the shard's rows. It runs the leader's side of the three rounds, from
+// roundPause to roundConfirm, that keep the views of all shards consistent with each other. It may return a view
+// together with an error.
 func openView(ctx context.Context, r *replicas.Replica, stream *mux.Stream) (view *kernel.View, err error) {
 	ctx, cancel := context.WithTimeout(ctx, snapshotTimeout)
 	defer cancel()
@@ -78,8 +80,8 @@ func openView(ctx context.Context, r *replicas.Replica, stream *mux.Stream) (vie
 	return view, err
 }
 
-// sendShard sends the log entries after an index, as far as the log still has them, and then the
-// rows of the view. The last frame says whether the entries are complete.
+// sendShard sends the Raft log entries that come after the index in the parameter after, as far as the log still has
+// them. It then sends the rows of the view. The last frame says whether the entries are complete.
 func sendShard(r *replicas.Replica, view *kernel.View, after uint64, out *frameWriter) (err error) {
 	complete := false
 	if after > 0 {
@@ -123,5 +125,5 @@ func (w *frameWriter) flush() error {
 	if err := w.stream.Send(w.frame); err != nil {
 		return err
 	}
-	return w.pace(throttle.Streaming(w.rows, len(w.frame)) * 2) // hashing and parity make it cost more than a snapshot
+	return w.pace(throttle.Streaming(w.rows, len(w.frame)) * 2) // doubled, because a backup also computes hashes and parity for the rows
 }

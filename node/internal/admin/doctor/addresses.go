@@ -22,10 +22,10 @@ type Address struct {
 
 type dialFunc func(ctx context.Context, network, address string) (net.Conn, error)
 
-// unreachable returns the addresses that accept no TCP connection. It must dial them, because the configuration does
-// not show whether a proxy or a container's port forwards to the node.
+// unreachable returns the addresses that accept no TCP connection. It has to dial them, because the configuration does
+// not show whether a proxy or a container runtime forwards an address to the node.
 func unreachable(ctx context.Context, dial dialFunc, addresses []Address) []Address {
-	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout/2) // finish before the doctor's request for the vitals times out
+	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout/2) // finish before the doctor's request for this node's [Vitals] times out
 	defer cancel()
 	tried := slices.Clone(addresses)
 	_ = tasks.All(addresses, func(i int, a Address) error {

@@ -34,7 +34,8 @@ func keyFindings(apps []cluster.App) (found []adminapi.Finding) {
 	return found
 }
 
-// servesSDKs reports whether an app has a setting that only clients with the app key need.
+// servesSDKs reports whether an app appears to serve LeanCloud's SDKs, which embed the app key. It looks for settings
+// that only such clients need.
 func servesSDKs(s *appsettings.Settings) bool {
 	return s.Allow.Enabled || s.REST.Open || s.REST.Upstream != "" || s.Files.Domains != "" ||
 		s.Users.Search || s.Users.Webhook != "" || s.Users.ThirdParty != appsettings.ThirdPartyOff

@@ -19,7 +19,8 @@ const (
 	maxSyncP99 = 100 * time.Millisecond
 )
 
-// examination turns what the nodes have reported into findings.
+// examination is one run of the doctor's checks. It turns the statuses and diagnostics that the nodes have reported
+// into findings.
 type examination struct {
 	self   wire.NodeID
 	status adminapi.Status
@@ -28,7 +29,7 @@ type examination struct {
 	found  []adminapi.Finding
 
 	replicas int  // the configured number of replicas
-	brief    bool // zones, links and shards get one finding for each cause
+	brief    bool // report one finding for each cause, and not one for each affected node, link or shard
 }
 
 // nodes returns the storage nodes, and then the edges.
@@ -47,7 +48,7 @@ func (e *examination) report() adminapi.Examination {
 	return x
 }
 
-// run returns the findings, grouped by check.
+// run runs the checks, and returns all findings, grouped by check. A check that found nothing gets one "ok" finding.
 func (e *examination) run() (all []adminapi.Finding) {
 	e.checkNodes()
 	e.checkLinks()
@@ -96,6 +97,7 @@ func (e *examination) checkNodes() {
 	}
 }
 
+// checkLinks reports the running nodes that cannot connect to each other.
 func (e *examination) checkLinks() {
 	texts := append(adminapi.CutLinks(e.status.Nodes), e.status.CutEdgeLinks()...)
 	if e.brief {
@@ -188,7 +190,8 @@ func (e *examination) checkDirectory(node wire.NodeID, v *Vitals) {
 	}
 }
 
-const forkedAdvice = `a replica that differs from most others is rebuilt automatically; see "quorate cluster status"`
+// divergedAdvice is the advice for a shard whose replicas have diverged.
+const divergedAdvice = `a replica that differs from most others is rebuilt automatically; see "quorate cluster status"`
 
 func (e *examination) checkShards() {
 	if e.brief {
@@ -205,7 +208,7 @@ func (e *examination) summarizeShards() {
 	s := health.SummarizeShards(&e.status)
 	for _, f := range [][2]string{
 		{s.Leaderless, "a majority of each shard's replicas must be running" + list},
-		{s.Forked, forkedAdvice},
+		{s.Forked, divergedAdvice},
 		{s.Short, "do not stop another node until they are back" + list},
 	} {
 		if f[0] != "" {
@@ -220,7 +223,7 @@ func (e *examination) checkEachShard() {
 		case s.Leader == "":
 			e.problem("shards", "", fmt.Sprintf("shard %d has no leader, and accepts no commands", s.ID), fmt.Sprintf("a majority of %v must be running", s.Voters))
 		case s.Forked > 0:
-			e.problem("shards", "", fmt.Sprintf("shard %d has replicas that differ", s.ID), forkedAdvice)
+			e.problem("shards", "", fmt.Sprintf("shard %d has replicas that differ", s.ID), divergedAdvice)
 		case len(s.Missing()) > 0:
 			e.problem("shards", "", fmt.Sprintf("shard %d lacks its replica on %v", s.ID, s.Missing()), "do not stop another node until it is back")
 		}

@@ -1,9 +1,8 @@
 // Package doctor runs the checks of "quorate doctor". It finds current and imminent problems in a cluster, and suggests
 // fixes.
 //
-// Every check appears in the result, as "ok" if it found nothing. The doctor
-// changes nothing unless it is asked to fix, and then only the permissions of data
-// directories.
+// Every check appears in the result, as "ok" if it found nothing. The doctor changes nothing unless the caller requests
+// repairs. Even then it changes only the permissions of data directories.
 package doctor
 
 import (
@@ -23,9 +22,10 @@ import (
 
 // Doctor examines a cluster from one of its nodes.
 type Doctor struct {
-	// Survey is nil in a simulation, which has no sockets.
+	// Survey checks which process responds at each address that the nodes advertise. It is nil in a simulation, which
+	// has no sockets.
 	Survey *Survey
-	// Shards must be set before Examine.
+	// Shards queries the shards. It must be set before Examine is called.
 	Shards query.Client
 
 	self   wire.NodeID
@@ -40,7 +40,7 @@ func New(self wire.NodeID, status func(context.Context) adminapi.Status, table f
 	return &Doctor{self: self, status: status, table: table, peers: peers, wall: wall}
 }
 
-// Examine runs all checks. With fix, each node first repairs what is safe to repair.
+// Examine runs all checks. If fix is true, each node first makes the repairs that are safe.
 func (d *Doctor) Examine(ctx context.Context, fix bool) adminapi.Examination {
 	nodes := peer.MembersAndEdges(d.table())
 	responders := d.Survey.start(ctx, nodes)

@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// checkEdges warns of settings that do not suit a cluster with edge nodes.
+// checkEdges warns of settings that do not suit a cluster with edge nodes, which serve clients and store no data.
 func (e *examination) checkEdges(table *cluster.Table) {
 	if len(table.Edges()) == 0 {
 		return
@@ -39,8 +39,8 @@ func (e *examination) checkDownEdge(edge *adminapi.ProcessStatus) {
 	e.warn("nodes", edge.ID, "this edge is not serving: "+edge.Error, advice)
 }
 
-// checkEdgeExpiry checks the certificate that an offline edge last presented. The result may be stale, because the edge
-// may have renewed the certificate while that connection was open.
+// checkEdgeExpiry checks the certificate that an offline edge presented when it last connected. The result may be
+// stale, because the edge may have renewed the certificate during that connection.
 func (e *examination) checkEdgeExpiry(edge *adminapi.ProcessStatus) (expired bool) {
 	for _, c := range edge.Certificates {
 		switch text := c.Warning(edge.ID, e.now); {
@@ -56,6 +56,8 @@ func (e *examination) checkEdgeExpiry(edge *adminapi.ProcessStatus) (expired boo
 	return expired
 }
 
+// checkEdgeKeys warns if edges hold the apps' keys in memory. A keyless edge holds none: it passes its clients on to
+// storage nodes.
 func (e *examination) checkEdgeKeys(table *cluster.Table) {
 	if !slices.ContainsFunc(table.Edges(), func(edge cluster.Edge) bool { return !table.Keyless(edge.ID) }) {
 		return
@@ -77,7 +79,8 @@ func (e *examination) checkEdgeKeys(table *cluster.Table) {
 	}
 }
 
-// checkEdgeDomains warns about domains that may point to a keyless edge that does not get their certificate.
+// checkEdgeDomains warns about each domain whose certificate no keyless edge gets. The domain's DNS records may still
+// point to such an edge.
 func (e *examination) checkEdgeDomains(table *cluster.Table) {
 	if table.Setting(cluster.SettingEdgesKeys) != "off" {
 		return
@@ -88,8 +91,8 @@ func (e *examination) checkEdgeDomains(table *cluster.Table) {
 	}
 }
 
-// unassignedDomains returns the ACME domains that belong to no storage node, and whose certificate no keyless edge
-// would get.
+// unassignedDomains returns the domains with an ACME certificate that no node would serve. Such a domain is not the
+// address of a storage node, and no keyless edge would get its certificate.
 func unassignedDomains(table *cluster.Table) (names []string) {
 	for _, d := range table.Domains() {
 		ofStorage := slices.ContainsFunc(table.Nodes(), func(n cluster.Node) bool {

@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// findIDURLs records the apps that have files on this node which can be downloaded by their id alone. Its short timeout
-// leaves time for the other vitals.
+// findIDURLs looks on this node for files that anyone can download who knows their id. It records the apps of those
+// files in v. Its short timeout leaves time to measure the other fields of v.
 func (p *Probe) findIDURLs(ctx context.Context, v *Vitals) {
 	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout/4)
 	defer cancel()

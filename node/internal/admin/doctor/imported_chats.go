@@ -15,27 +15,27 @@ import (
 	"github.com/quorate/quorate/transport/mux"
 )
 
-// importFindings counts the imported conversations that strangers can join. If it runs out of time
-// before it finds one, [openFindings] still warns about the setting.
+// importFindings reports, for each app, how many imported conversations strangers can join. It may time out before it
+// finds one. In that case [openFindings] still warns about the setting conversation.join.
 func (d *Doctor) importFindings(ctx context.Context, apps []cluster.App) (found []adminapi.Finding) {
 	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout/2)
 	defer cancel()
 	for i := 0; i < len(apps) && ctx.Err() == nil; i++ {
-		following, open, bound := 0, 0, ""
-		for at := new(importedchats.Request); at != nil; {
-			page, err := importedchats.Read(ctx, d.Shards, apps[i].ID, *at)
+		usingAppSetting, open, qualifier := 0, 0, ""
+		for cursor := new(importedchats.Request); cursor != nil; {
+			page, err := importedchats.Read(ctx, d.Shards, apps[i].ID, *cursor)
 			if err != nil {
-				bound = "at least "
+				qualifier = "at least "
 				break
 			}
-			following, open, at = following+page.Following, open+len(page.Open), page.Next
+			usingAppSetting, open, cursor = usingAppSetting+page.Following, open+len(page.Open), page.Next
 		}
 		add := func(level string, n int, why, advice string) {
-			text := fmt.Sprintf("in app %s, strangers can join and read %s%d of the imported conversations, because of %s", apps[i].ID, bound, n, why)
+			text := fmt.Sprintf("in app %s, strangers can join and read %s%d of the imported conversations, because of %s", apps[i].ID, qualifier, n, why)
 			found = append(found, adminapi.Finding{Level: level, Check: "apps", Text: text, Advice: advice})
 		}
-		if following > 0 && !appsettings.ByInvitation(apps[i].Settings) {
-			add(adminapi.FindingWarning, following, "conversation.join", `run "quorate app harden" for that app`)
+		if usingAppSetting > 0 && !appsettings.ByInvitation(apps[i].Settings) {
+			add(adminapi.FindingWarning, usingAppSetting, "conversation.join", `run "quorate app harden" for that app`)
 		}
 		if open > 0 {
 			add(adminapi.FindingOK, open, "their own policy", `"quorate app harden --dry-run --list-imported" names them, and set_policy closes one`)
@@ -44,8 +44,8 @@ func (d *Doctor) importFindings(ctx context.Context, apps []cluster.App) (found 
 	return found
 }
 
-// checkImportedJoins names the nodes and edges that ignore conversation.join=invited. It does not depend on
-// [Doctor.importFindings], because such nodes cannot count imported conversations.
+// checkImportedJoins warns about each node or edge that ignores conversation.join=invited for imported conversations.
+// It is separate from [Doctor.importFindings], because such a node is also too old to count those conversations.
 func (e *examination) checkImportedJoins(apps []cluster.App) {
 	if !slices.ContainsFunc(apps, func(app cluster.App) bool { return appsettings.ByInvitation(app.Settings) }) {
 		return
@@ -57,8 +57,8 @@ func (e *examination) checkImportedJoins(apps []cluster.App) {
 	}
 }
 
-// ImportedJoinSupport queries all nodes and edges for whether they apply conversation.join to imported conversations.
-// The format level does not indicate this.
+// ImportedJoinSupport checks whether all nodes and edges apply the setting conversation.join to imported conversations.
+// It has to query each of them, because the cluster's format level does not show whether they do.
 func ImportedJoinSupport(ctx context.Context, peers *mux.Mux, table *cluster.Table) importedchats.Support {
 	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 	defer cancel()

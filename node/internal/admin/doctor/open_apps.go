@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 )
 
-// openFindings lists the settings that leave each app open to abuse. They are defaults, so none is reported as a
-// problem. A setting that many apps need is reported as "ok", not as a warning.
+// openFindings lists the settings that leave each app open to abuse. These settings are defaults, so the findings are
+// at most warnings, and never problems. A setting that many apps need gets the level "ok".
 func openFindings(apps []cluster.App) (found []adminapi.Finding) {
 	for i := range apps {
 		app := &apps[i]

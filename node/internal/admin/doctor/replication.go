@@ -34,8 +34,8 @@ func (e *examination) checkReplicaCount() {
 	e.warn("shards", "", fmt.Sprintf("%d shards have fewer than %s replicas, and tolerate %s", short, want, tolerated), advice)
 }
 
-// checkZones warns of each zone whose failure would cost a group its quorum. Nodes without a zone
-// count as one zone, as they do for placement.
+// checkZones warns of each zone whose failure would leave a Raft group without a quorum. All nodes without a zone are
+// treated as one zone, as they are when replicas are placed.
 func (e *examination) checkZones() {
 	zones := map[string][]wire.NodeID{}
 	for i := range e.status.Nodes {
@@ -53,22 +53,22 @@ func (e *examination) checkZones() {
 		}
 		shards := 0
 		for i := range e.status.Shards {
-			if quorumNeeds(e.status.Shards[i].Voters, zones[zone]) {
+			if losesQuorum(e.status.Shards[i].Voters, zones[zone]) {
 				shards++
 			}
 		}
 		if shards > 0 {
 			e.warn("shards", "", fmt.Sprintf("a failure of %s would leave %d shards without a majority of their replicas", name, shards), advice)
 		}
-		if quorumNeeds(e.status.Meta.Voters, zones[zone]) {
+		if losesQuorum(e.status.Meta.Voters, zones[zone]) {
 			e.warn("shards", "", fmt.Sprintf("a failure of %s would leave the meta group without a majority of its voters", name), advice)
 		}
 	}
 }
 
-// quorumNeeds reports whether a group would lose its quorum if the given nodes failed. It returns false for a group
-// that is too small to tolerate any failure.
-func quorumNeeds(voters, nodes []wire.NodeID) bool {
+// losesQuorum reports whether a Raft group would lose its quorum if the given nodes failed. It returns false for a
+// group that is too small to tolerate any failure.
+func losesQuorum(voters, nodes []wire.NodeID) bool {
 	rest := slices.DeleteFunc(slices.Clone(voters), func(id wire.NodeID) bool { return slices.Contains(nodes, id) })
 	return len(voters) >= cluster.DefaultReplicas && len(rest) <= len(voters)/2
 }

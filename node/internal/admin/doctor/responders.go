@@ -11,12 +11,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// addressCheck evaluates the results of a [Survey].
+// addressCheck evaluates the results of a [Survey], which finds out which process responds at each advertised address.
 //
-// A peer address must reach the node that advertises it. A client address may belong to a load balancer, so any node of
-// the cluster may respond there, and UDP may be unavailable. A TCP address that does not respond is not reported here,
-// because firewalls may block storage nodes from client ports and edges. The link checks and [Vitals.Unreachable] cover
-// that case.
+// A node's peer address, which other nodes dial, must reach that node. An address for clients may belong to a load
+// balancer. So any node of the cluster may respond there, and UDP may be unavailable.
+//
+// A TCP address that does not respond is not reported here, because firewalls may keep storage nodes from reaching
+// client ports and edge nodes. [examination.checkLinks] and [Vitals.Unreachable] cover that case.
 type addressCheck struct {
 	cluster  string
 	nodes    []cluster.Node
@@ -24,7 +25,8 @@ type addressCheck struct {
 	found    map[wire.NodeID]*Responders
 }
 
-// checkResponders reports the addresses at which the wrong process responds.
+// checkResponders reports the addresses at which the wrong process responds. For this node's own addresses, it prefers
+// the results that other nodes have reported.
 func (e *examination) checkResponders(nodes []cluster.Node, found map[wire.NodeID]*Responders) {
 	for _, v := range e.vitals[:len(e.status.Nodes)] {
 		if v != nil && v.Witnessed[e.self] != nil && v.Witnessed[e.self].HTTP.Node != "" {
@@ -63,8 +65,8 @@ func (e *examination) wrongAddress(level string, node wire.NodeID, setting, addr
 	}
 }
 
-// wrongResponder describes the responder if it is not the expected one, and otherwise returns "". An exclusive address
-// must reach its owner. For any other address, only another cluster counts as wrong.
+// wrongResponder describes the process r if it should not respond at an address of the node owner. Otherwise it returns
+// "". If exclusive is true, the address must reach owner itself. If not, only a node of another cluster is wrong.
 func (c *addressCheck) wrongResponder(owner wire.NodeID, r *Responder, exclusive bool) string {
 	switch {
 	case r.Cluster != "" && r.Cluster != c.cluster:
@@ -109,13 +111,14 @@ func (c *addressCheck) direct(n *cluster.Node, address string) bool {
 	return !c.proxied(n) && hostOf(address) == hostOf(n.Addresses.Peer)
 }
 
+// wrongHTTPResponder is [addressCheck.wrongResponder] for a node's HTTP address.
 func (c *addressCheck) wrongHTTPResponder(n *cluster.Node) string {
 	r := &c.found[n.ID].HTTP
 	return c.wrongResponder(n.ID, r, c.direct(n, n.Addresses.HTTP) || !r.Balanced && !c.shared(n) && c.swapped(n.ID, r.Node))
 }
 
-// wrongQUICResponder identifies the responder by its certificate. It cannot identify a node whose certificate other
-// nodes also present.
+// wrongQUICResponder is [addressCheck.wrongResponder] for a node's QUIC address. It identifies the responder by its
+// certificate, so it cannot tell apart nodes that present the same certificate.
 func (c *addressCheck) wrongQUICResponder(n *cluster.Node) string {
 	r := c.found[n.ID].QUIC
 	var holders []wire.NodeID
@@ -124,7 +127,7 @@ func (c *addressCheck) wrongQUICResponder(n *cluster.Node) string {
 			if own.For != certs.ForClients || own.Issuer != r.Certificate.Issuer {
 				continue
 			}
-			r.Cluster = c.cluster // tls.client may come from any CA, even another cluster's
+			r.Cluster = c.cluster // the issuer is one that this cluster uses; the setting tls.client may name any CA, even another cluster's
 			if own.Subject == r.Certificate.Subject && own.Ends.Equal(r.Certificate.Ends) {
 				holders = append(holders, c.statuses[i].ID)
 			}

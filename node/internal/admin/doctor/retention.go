@@ -7,7 +7,8 @@ import (
 	"github.com/quorate/quorate/node/internal/shards/retention"
 )
 
-// checkRetention reports the shortened limits that can still be undone.
+// checkRetention warns about each app that has shortened how long its data is kept, as long as that change can still be
+// undone.
 func (e *examination) checkRetention(apps []cluster.App) {
 	for i := range apps {
 		for _, change := range retention.Pending(apps[i].Settings, e.now) {

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// checkShardTimes reports shards whose time is ahead of the cluster's. canRewind is true if the format level lets their
-// leaders correct that.
+// checkShardTimes reports the shards whose time is ahead of the cluster's time. A shard's time is the timestamp of its
+// last Raft entry. canRewind is true if all nodes are new enough for a shard's leader to set that time back.
 func (e *examination) checkShardTimes(canRewind bool) {
 	shards := map[wire.ShardID]time.Duration{}
 	for _, v := range e.vitals {

@@ -25,13 +25,15 @@ import (
 )
 
 const (
-	// surveyTimeout is short enough for a witness to return its vitals before the doctor's request times out.
+	// surveyTimeout bounds a survey. It is short enough that another node can run one and still respond before the
+	// doctor's request times out.
 	surveyTimeout = peer.StatusTimeout * 2 / 3
 	// httpSamples is how many consecutive responses must come from the same wrong node to rule out a load balancer.
 	httpSamples = 6
 	// maxResponse limits the bytes read from an HTTP response, including its header.
 	maxResponse = 16 << 10
-	// witnesses is how many other nodes probe the examining node's addresses. There are two, because one may be down.
+	// witnesses is how many other nodes probe the addresses of the node that runs the doctor. There are two, because
+	// one may be down.
 	witnesses = 2
 )
 
@@ -46,7 +48,7 @@ type Responder struct {
 	Balanced bool   `json:"balanced,omitempty"` // several nodes responded, or the samples are incomplete
 
 	// Only for QUIC, which does not identify the node before a sign-in.
-	Silent      bool              `json:"silent,omitempty"`
+	Silent      bool              `json:"silent,omitempty"` // the connection attempt timed out
 	Certificate certs.Certificate `json:"certificate,omitzero"`
 }
 
@@ -57,8 +59,8 @@ type Responders struct {
 	QUIC Responder `json:"quic,omitzero"`
 }
 
-// Survey probes advertised addresses to find out which process responds there. It needs no cooperation from the nodes
-// that own them, which may be partitioned or run an earlier version.
+// Survey probes (connects to) the addresses that nodes advertise, to find out which process responds there. It needs no
+// cooperation from the nodes that own the addresses, which may be partitioned or run an earlier version.
 //
 // It verifies no certificate, because it must also identify unknown servers. For that reason it sends no credentials
 // and follows no redirect, and its results are only shown to the operator.
@@ -67,8 +69,9 @@ type Survey struct {
 	BaseURL func(address string) string
 }
 
-// Witnessed returns the examining node if self is one of the witnesses that probe its addresses. A node cannot test its
-// own addresses, because its packets to itself bypass the firewall.
+// Witnessed returns the nodes whose addresses the node self must probe. The node examiner runs the doctor, and cannot
+// test its own addresses, because its packets to itself bypass the firewall. So the first few other nodes test them.
+// Witnessed returns the examiner if self is one of those nodes, and otherwise nil.
 func Witnessed(table *cluster.Table, self, examiner wire.NodeID) []cluster.Node {
 	others := slices.DeleteFunc(peer.Members(table), func(n cluster.Node) bool { return n.ID == examiner })
 	i := slices.IndexFunc(others, func(n cluster.Node) bool { return n.ID == self })

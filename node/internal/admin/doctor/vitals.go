@@ -20,10 +20,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// minSyncs is how many syncs it takes to report a 99th percentile.
+// minSyncs is the minimum number of disk syncs for which a 99th percentile of their latency is reported.
 const minSyncs = 100
 
-// Vitals are the diagnostics that a node reports to the doctor, in addition to its status.
+// Vitals are the diagnostics that a node reports to the doctor, in addition to its status. In the comments below, "it"
+// is the reporting node.
 type Vitals struct {
 	Now       time.Time              `json:"now"`
 	Version   string                 `json:"version"`
@@ -31,17 +32,17 @@ type Vitals struct {
 	UDPBuffer int                    `json:"udp_buffer"` // 0 if it has no sockets
 	OpenFiles uint64                 `json:"open_files"`
 	Exposed   string                 `json:"exposed,omitempty"` // its directory, if other users can access it
-	Aside     []string               `json:"aside,omitempty"`   // quarantined directories, each with the reason
-	Alone     bool                   `json:"alone,omitempty"`   // without its disk it would create a new cluster
+	Aside     []string               `json:"aside,omitempty"`   // directories of old data that it has set aside, each with the reason
+	Alone     bool                   `json:"alone,omitempty"`   // its configuration names no other node, so without its disk it would create a new cluster
 	Backup    *adminapi.BackupStatus `json:"backup,omitempty"`
 	Scheduled bool                   `json:"scheduled,omitempty"` // it has a backup schedule, even if that has not run yet
-	Fixed     []string               `json:"fixed,omitempty"`
+	Fixed     []string               `json:"fixed,omitempty"`     // the repairs that it has just made
 
 	Clock clustertime.Reading `json:"clock,omitzero"`
 
 	Unreachable []Address `json:"unreachable,omitempty"` // its advertised addresses that it cannot connect to
 
-	Witnessed map[wire.NodeID]*Responders `json:"witnessed,omitempty"` // the responders at the examining node's addresses
+	Witnessed map[wire.NodeID]*Responders `json:"witnessed,omitempty"` // the processes that it found at the addresses of the node that runs the doctor
 
 	ShardsAhead map[wire.ShardID]time.Duration `json:"shards_ahead,omitempty"` // how far each replica's time is ahead of the cluster's
 
@@ -50,7 +51,7 @@ type Vitals struct {
 
 	ClosesImported bool `json:"closes_imported,omitempty"` // it applies conversation.join to imported conversations; from release 0.6.0
 
-	skew time.Duration // a lower bound of its clock's offset from the examining node's
+	skew time.Duration // a lower bound on how far its clock differs from that of the node that runs the doctor
 }
 
 // Probe measures the vitals of this node.
@@ -73,15 +74,16 @@ type Probe struct {
 	Alone bool
 	// Addresses are dialed for [Vitals.Unreachable].
 	Addresses []Address
-	// Survey probes the addresses of the Witnessed nodes, for [Vitals.Witnessed].
+	// Survey checks which processes respond at the addresses of the nodes in the field Witnessed, for
+	// [Vitals.Witnessed].
 	Survey    *Survey
 	Witnessed []cluster.Node
-	// Apps are searched with HasLegacyFiles, for [Vitals.IDURLs]. An edge has none.
+	// Apps are searched with HasLegacyFiles, for [Vitals.IDURLs]. The list is empty on an edge node.
 	Apps           []cluster.App
 	HasLegacyFiles func(context.Context, wire.AppID) (bool, error)
 }
 
-// Measure returns the vitals. With fix, it also removes other users' access to the data directory.
+// Measure returns the vitals. If fix is true, it also removes other users' access to the data directory.
 func (p *Probe) Measure(ctx context.Context, fix bool) (Vitals, error) {
 	v := Vitals{Now: p.Wall(), Clock: p.Clock, Version: p.Version, Backup: p.Backup, Scheduled: p.Scheduled, ClosesImported: true}
 	if syncs := p.Syncs.Counts(); syncs.Total() >= minSyncs {

@@ -21,18 +21,23 @@ import (
 )
 
 const (
-	// maxSweeps bounds the rounds of an erasure, which would never end for a user who keeps writing.
+	// maxSweeps bounds how often an erasure sweeps the shards. Without a bound, the erasure of a user who keeps writing
+	// would never end.
 	maxSweeps = 30
 	// jobQueue names the proposal queue of erasures.
 	jobQueue = "erase"
 )
 
-// Eraser coordinates erasures.
+// Eraser coordinates erasures. An erasure first sweeps: each shard scans its rows, and erases those that match. It then
+// purges: each node rewrites its files without the deleted data.
 //
-// It ends a user's sessions before the sweeps, and fails if new rows still appear after 30 sweeps.
-// shard/state/row_table.go defines what a sweep does to each kind of row. It also defines which copies, such as quotes,
-// are scrubbed once their source is gone. TestErasureLeavesNoMarker is the end-to-end check: it writes a marker into
-// every text field of every operation, erases the user, and searches all rows, files and responses.
+// The Eraser ends a user's sessions before the sweeps, and fails if new rows still appear after 30 sweeps.
+// shard/state/row_table.go defines what a sweep does to each kind of row. Some rows hold a copy of other data, such as
+// a quote of a message. That file also defines which copies are scrubbed (removed from their row) once the original is
+// gone.
+//
+// TestErasureLeavesNoMarker is the end-to-end check: it writes a marker into every text field of every operation,
+// erases the user, and searches all rows, files and responses.
 type Eraser struct {
 	table   func() *cluster.Table
 	world   func(context.Context) cluster.World
@@ -46,7 +51,7 @@ func NewEraser(table func() *cluster.Table, world func(context.Context) cluster.
 	return &Eraser{table: table, world: world, router: router, mux: peers, objects: objects}
 }
 
-// Erase erases a user, whose sessions it ends first, or a conversation.
+// Erase erases a user or a conversation. For a user, it first ends their sessions.
 func (e *Eraser) Erase(ctx context.Context, target state.Erasure) (adminapi.Erased, error) {
 	proof := adminapi.Erased{Erasure: target}
 	ownRows := 0 // rows that may exist only because of this erasure
@@ -55,7 +60,7 @@ func (e *Eraser) Erase(ctx context.Context, target state.Erasure) (adminapi.Eras
 		if err != nil {
 			return proof, err
 		}
-		if kicked.Count == 0 { // no session held a tag
+		if kicked.Count == 0 { // the kick found no session with a tag (a device label such as "mobile")
 			ownRows = state.KickRows
 		}
 	}
@@ -76,13 +81,13 @@ func (e *Eraser) Erase(ctx context.Context, target state.Erasure) (adminapi.Eras
 
 // sweepUntilClean repeats the sweep until it finds no matching rows, and returns the last sweep's results.
 //
-// It does not wait for a sweep that scrubs nothing, because other users can orphan copies, such as quotes, at any time.
-// The first sweep without matches scrubs all copies that this erasure orphaned. If it scrubbed any, one more sweep
-// runs, so that the log index given to the purge covers those writes.
+// It does not wait for a sweep that scrubs nothing, because other users can delete the original of a copy at any time.
+// The first sweep without matches scrubs all copies whose originals this erasure deleted. If that sweep scrubbed any,
+// one more sweep runs. The Raft log index that is passed to the purge then covers those writes too.
 func (e *Eraser) sweepUntilClean(ctx context.Context, request Sweep, proof *adminapi.Erased) ([]Sweep, error) {
 	wasClean := false
 	for range maxSweeps {
-		if err := clock.Sleep(ctx, propose.RetryDelay/2); err != nil { // let sessions end and outboxes drain
+		if err := clock.Sleep(ctx, propose.RetryDelay/2); err != nil { // let sessions end, and let rows in transit between shards arrive
 			return nil, err
 		}
 		sweeps, err := e.sweepAll(ctx, request)
@@ -102,11 +107,12 @@ func (e *Eraser) sweepUntilClean(ctx context.Context, request Sweep, proof *admi
 	return nil, adminapi.Conflict("new rows keep coming: have the app stop writing for them, and erase again")
 }
 
-// purge cleans the disks of all nodes after a clean sweep. It reports whether more files may await a purge.
+// purge removes the deleted data from the disks of all nodes, after a sweep that found no matches. It reports whether
+// more uploaded files may await a purge.
 func (e *Eraser) purge(ctx context.Context, request Sweep, sweeps []Sweep, proof *adminapi.Erased) (more bool, err error) {
 	swept := time.Now()
 	if request.Files, more = tombstonesIn(sweeps); len(request.Files) > 0 {
-		if err := clock.Sleep(ctx, uploadGracePeriod); err != nil { // afterwards, all content stored before swept has an object that references it
+		if err := clock.Sleep(ctx, uploadGracePeriod); err != nil { // wait until every upload that stored its content before the time swept has also saved its object
 			return false, err
 		}
 		if sweeps, err = e.sweepUntilClean(ctx, request, proof); err != nil {
@@ -135,7 +141,7 @@ func (e *Eraser) sweepAll(ctx context.Context, request Sweep) ([]Sweep, error) {
 }
 
 // purgeAll purges the nodes one at a time, because a purge uses much of a disk's bandwidth. It returns the nodes that
-// succeeded. Files that were stored after swept are kept.
+// succeeded. Uploaded files that were stored after the time swept are kept.
 func (e *Eraser) purgeAll(ctx context.Context, sweeps []Sweep, swept time.Time) (purged []wire.NodeID, _ error) {
 	for i := range sweeps {
 		sweeps[i].Shared, sweeps[i].Tombstones = nil, nil

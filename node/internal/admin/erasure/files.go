@@ -13,13 +13,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// On the nodes' disks, file content is addressed by its hash, and objects of any user or app may share it. So the sweep
-// that deletes a file's object first leaves a tombstone with the hash. A later sweep looks for other objects that
-// reference the content. If there are none, the purge removes the content. Finally the tombstone is deleted. If an
-// erasure fails, the next one finds its tombstones.
+// An uploaded file consists of an object, which describes it, and its content. On the nodes' disks, content is
+// addressed by its hash, and objects of any user or app may share it. So an erasure removes a file in these steps:
+//
+//   - A sweep (a scan of a shard's rows) saves a tombstone with the hash, and then deletes the file's object.
+//   - A later sweep looks for other objects that reference the content.
+//   - If there are none, the purge (the cleanup of each node's disk) removes the content.
+//   - The tombstone is deleted.
+//
+// If an erasure fails, the next one finds its tombstones.
 
 const (
-	// tombstoneClass holds one empty object for each content hash that awaits a purge. The object's id is the hash.
+	// tombstoneClass is the object class (the collection) of tombstones. A tombstone is an empty object whose id is the
+	// hash of content that awaits a purge.
 	tombstoneClass = "_ErasedFile"
 	// filesPerPurge limits the hashes in one peer RPC. An erasure with more files runs several purges.
 	filesPerPurge = 10_000
@@ -31,8 +37,8 @@ func tombstone(app wire.AppID, sum string) data.Place {
 	return data.Place{App: app, Class: tombstoneClass, ID: sum}
 }
 
-// eraseFile deletes a file's object. It first deletes content in a bucket, or leaves a tombstone for content on the
-// nodes' disks.
+// eraseFile deletes a file's object. If the content is in an S3 bucket, it deletes the content first. If the content is
+// on the nodes' disks, it first saves a tombstone.
 func eraseFile(ctx context.Context, uploads files.Uploads, at data.Place) error {
 	file, err := uploads.Objects.Get(ctx, at, data.Asker{Node: true})
 	if err != nil {
@@ -51,7 +57,8 @@ func saveTombstone(ctx context.Context, objects data.Store, app wire.AppID, sum 
 	return err
 }
 
-// eraseBlob removes a part or a thumbnail of a message's file from its bucket, or marks it for the purge.
+// eraseBlob erases a blob, which is one part or the thumbnail of a file in a message. It removes a blob in an S3 bucket
+// at once, and saves a tombstone for any other.
 func (w *Sweeper) eraseBlob(ctx context.Context, at files.Place, content files.Content) error {
 	if content.Bucket != "" {
 		return w.files.Remove(ctx, at, content)
@@ -59,8 +66,9 @@ func (w *Sweeper) eraseBlob(ctx context.Context, at files.Place, content files.C
 	return saveTombstone(ctx, w.objects, at.App, content.Sum)
 }
 
-// noteFile adds a row to s.Tombstones if it is one of the app's tombstones. If the row, in any app, references content
-// in s.Files, it adds the hash to s.Shared.
+// noteFile examines one row during a sweep. If the row is one of the app's tombstones, noteFile adds its hash to
+// s.Tombstones. If the row references content that s.Files lists, noteFile adds that hash to s.Shared, whichever app
+// the row belongs to.
 func (s *Sweep) noteFile(key, value []byte) {
 	at, ok := document.KeyOfRow(key)
 	switch {
@@ -84,7 +92,7 @@ func tombstonesIn(sweeps []Sweep) (sums []string, more bool) {
 	return sums[:min(len(sums), filesPerPurge)], len(sums) >= filesPerPurge
 }
 
-// unshared returns the hashes that no sweep found referenced by an object.
+// unshared returns the hashes in sums that no object references, according to the sweeps.
 func unshared(sums []string, sweeps []Sweep) []string {
 	shared := map[string]bool{}
 	for _, s := range sweeps {

@@ -13,8 +13,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// matchUndoRecord returns the import undo record in a row, if the erasure applies to it. Records of the app's own
-// objects match if they point to the user: the app erases those objects itself, but cannot access their undo records.
+// matchUndoRecord returns the undo record in a row, if the erasure applies to it. An undo record holds the state of an
+// object before an import, so that the import can be undone.
+//
+// The undo record of an app-defined object matches if the object points to the user. The app erases such objects
+// itself, but it cannot access their undo records.
 func matchUndoRecord(e *state.Erasure, key, value []byte) *undo.Record {
 	r, d := undo.InRow(e.App, key, value)
 	if r == nil || !matchDocument(e, r.Class, d) && (r.Class == people.Class || !r.PointsTo(e.User)) {
@@ -28,9 +31,10 @@ func matchUndoRecord(e *state.Erasure, key, value []byte) *undo.Record {
 func (w *Sweeper) eraseUndoRecord(ctx context.Context, app wire.AppID, r *undo.Record) error {
 	journal := undo.Journal{Store: w.objects, App: app}
 	if tombstones, ok := w.objects.(data.Tombstones); ok && r.Kind == undo.Object {
-		// The tombstone marks a missing object as deleted in this cluster. That stops a concurrent undo that has
-		// already read this record from restoring it. It also disables the object's other undo records, which do not
-		// name the user if the import's source anonymized the object.
+		// The tombstone marks a missing object as deleted in this cluster. A concurrent undo may already have read this
+		// record, and the tombstone stops it from restoring the object. The tombstone also disables the object's other
+		// undo records. Those may not name the user, because the service that the data was imported from may have
+		// anonymized the object.
 		err := tombstones.SetTombstone(ctx, data.Place{App: app, Class: r.Class, ID: r.ID}, 0, &document.Tombstone{})
 		if content, retained := r.Content(); retained && err == nil {
 			err = w.eraseBlob(ctx, files.Place{App: app, ID: r.ID}, content)

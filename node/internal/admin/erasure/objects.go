@@ -18,8 +18,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Classes returns the classes whose objects an erasure covers. These are the built-in classes: a user's account,
-// devices, files and pushes, and reports.
+// Classes returns the object classes (collections of objects) that an erasure covers. These are the built-in classes
+// for accounts, devices, push channels, moderation reports, files and push notifications.
 func Classes() []string {
 	return []string{people.Class, classes.InstallationClass, classes.ChannelClass, moderation.ReportClass, files.Class, announcement.Class}
 }
@@ -33,6 +33,7 @@ func matchObject(e *state.Erasure, key, value []byte) (_ data.Place, matches boo
 	return data.Place{App: at.App, Class: at.Class, ID: at.ID}, matchDocument(e, at.Class, d)
 }
 
+// matchDocument reports whether the erasure e covers the object d, which belongs to the given class.
 func matchDocument(e *state.Erasure, class string, d *document.Document) (matches bool) {
 	column := func(name string, into any) {
 		if i := slices.IndexFunc(d.Columns, func(c document.Column) bool { return c.Name == name }); i >= 0 {
@@ -57,7 +58,7 @@ func matchDocument(e *state.Erasure, class string, d *document.Document) (matche
 	return matches || e.User != "" && slices.Contains(users, e.User)
 }
 
-// eraseObject erases an object that [matchObject] has matched. It may be gone by now.
+// eraseObject erases an object that [matchObject] has matched. It is not an error if the object is gone by now.
 func (w *Sweeper) eraseObject(ctx context.Context, at data.Place, user wire.UserID) (err error) {
 	switch at.Class {
 	case classes.InstallationClass:
@@ -91,7 +92,8 @@ func eraseAccount(ctx context.Context, objects data.Store, at data.Place) error 
 	return objects.Delete(ctx, at, by, nil)
 }
 
-// eraseDevice deletes a device. If the device has other channels too, it only removes the user's channel.
+// eraseDevice deletes a device that subscribes to the user's push channel. If the device subscribes to other channels
+// too, eraseDevice only removes the user's channel from it.
 func eraseDevice(ctx context.Context, objects data.Store, at data.Place, user wire.UserID) error {
 	by := data.Asker{Node: true}
 	device, err := objects.Get(ctx, at, by)
@@ -107,9 +109,11 @@ func eraseDevice(ctx context.Context, objects data.Store, at data.Place, user wi
 	return err
 }
 
-// matchHookEvent returns the command that erases a user from a queued after-hook event, or nil if the row is not an
-// event that involves the user. Events about their account, and about files that they changed or own, are dropped. In
-// other events that they caused, their id and IP address are removed.
+// matchHookEvent returns the command that erases a user from a hook event, which is a queued call of a hook that runs
+// after an object has changed. It returns nil if the row is not an event that involves the user.
+//
+// The command drops an event about the user's account, or about a file that they changed or own. From any other event
+// that they caused, it removes their id and IP address.
 func matchHookEvent(e *state.Erasure, key, value []byte) *document.Settle {
 	at, event := document.EventInRow(key, value)
 	if event == nil || at.App != e.App || e.User == "" {

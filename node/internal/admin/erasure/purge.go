@@ -14,7 +14,8 @@ import (
 	"github.com/quorate/quorate/node/internal/shards/replicas"
 )
 
-// catchUpPolls is how many times a purge waits [propose.RetryDelay] for a replica to catch up.
+// catchUpPolls is how many times a purge checks whether a replica has caught up. It waits [propose.RetryDelay] before
+// each check.
 const catchUpPolls = 10
 
 // Stores are the node's Raft log store and state store.
@@ -31,13 +32,15 @@ type Purger struct {
 	quarantined func() []string
 }
 
-// NewPurger returns a purger. quarantined lists the quarantined data directories, which a purge cannot clean.
+// NewPurger returns a purger. The function quarantined lists the directories of old data that the node has set aside. A
+// purge cannot clean those.
 func NewPurger(set *replicas.Set, stores Stores, steward *files.Steward, quarantined func() []string) *Purger {
 	return &Purger{replicas: set, stores: stores, files: steward, quarantined: quarantined}
 }
 
-// Purge removes erased uploads, drops the Raft logs up to the given sweeps and rewrites the stores.
-// After it has succeeded, no file of the node holds anything that was deleted before those sweeps.
+// Purge runs after the sweeps, in which the shards deleted the rows of an erasure. It removes the erased uploads,
+// truncates each Raft log up to the index of its shard's sweep, and rewrites the stores. After it has succeeded, no
+// file of the node holds anything that was deleted before those sweeps.
 func (p *Purger) Purge(ctx context.Context, sweeps []Sweep) (bool, error) {
 	if err := purgeFiles(p.files, sweeps); err != nil {
 		return false, err

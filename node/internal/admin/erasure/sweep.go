@@ -28,18 +28,20 @@ type Sweep struct {
 	cluster.Life
 	Read  int    `json:"read"`  // number of the app's rows that were scanned
 	Found int    `json:"found"` // number of rows that matched
-	Index uint64 `json:"index"` // a log index after all entries that changed rows before the pass
+	Index uint64 `json:"index"` // a Raft log index that comes after all entries that changed rows before the pass
 
-	// Thorough is set from format level 11. The fields below are used only if it is set.
+	// Thorough is true if all nodes can also erase uploaded files and copies of data, such as quotes. Format level 11
+	// added that. The fields below are used only if Thorough is true.
 	Thorough bool `json:"thorough,omitempty"`
 	Scrubbed int  `json:"scrubbed,omitempty"` // number of rows from which a copy was removed; see [state.Erasure.Scrubs]
 
-	// Files are sorted content hashes. A sweep returns in Shared the ones that an object still references. A purge
-	// removes the content in Files, unless it was stored within FilesMinAge.
+	// Files are the sorted hashes of the contents of erased uploads. A sweep returns in Shared those hashes that an
+	// object still references. A purge, which cleans a node's disk after the sweeps, removes the contents in Files. It
+	// keeps any content that is younger than FilesMinAge.
 	Files       []string      `json:"files,omitempty"`
 	FilesMinAge time.Duration `json:"files_min_age,omitempty"`
 	Shared      []string      `json:"shared,omitempty"`
-	Tombstones  []string      `json:"tombstones,omitempty"` // hashes that await a purge
+	Tombstones  []string      `json:"tombstones,omitempty"` // hashes of contents that await a purge
 }
 
 // Sweeper is a shard leader's side of an erasure.
@@ -102,8 +104,9 @@ func (w *Sweeper) Sweep(ctx context.Context, s Sweep) (_ Sweep, err error) {
 	return s, cmp.Or(view.Close(), related.Close(), ctx.Err())
 }
 
-// sweepRow counts a row if it matches. It erases objects, undo records, files and hook events directly. For any other
-// row, it reports whether the row needs a [state.Erase] command.
+// sweepRow examines one row, and adds to the counts in s if the row matches. It erases the row directly if it holds an
+// object, the undo record of an import, a file or a queued hook event. For any other row, it reports whether the row
+// needs a [state.Erase] command.
 func (w *Sweeper) sweepRow(ctx context.Context, s *Sweep, related kernel.Reader, key, value []byte) (needsCommand bool, _ error) {
 	if s.Thorough {
 		s.noteFile(key, value)

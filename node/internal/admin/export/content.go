@@ -12,9 +12,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// addContent writes the next piece of a file, and reports whether it was the last.
+// addContent writes the next piece of a file's content to the page, and reports whether it was the last piece. The
+// content consists of one or more parts, called blobs.
 func (p *page) addContent(ctx context.Context, item *Item) (done bool, _ error) {
-	blobs, offset := item.Blobs, p.at.Offset
+	blobs, offset := item.Blobs, p.cursor.Offset
 	for len(blobs) > 1 && offset >= blobs[0].Content.Size {
 		blobs, offset = blobs[1:], offset-blobs[0].Content.Size
 	}
@@ -32,8 +33,8 @@ func (p *page) addContent(ctx context.Context, item *Item) (done bool, _ error) 
 	case err != nil:
 		return false, wire.Errorf(wire.CodeUnavailable, "", "read a file of the user: %v", err)
 	}
-	p.write(fmt.Sprintf("files/%d-%s", p.at.Count, safeName(item.Name)), piece)
-	p.at.Offset += int64(len(piece))
+	p.write(fmt.Sprintf("files/%d-%s", p.cursor.Count, safeName(item.Name)), piece)
+	p.cursor.Offset += int64(len(piece))
 	return last && len(blobs) == 1, nil
 }
 
@@ -61,8 +62,8 @@ func (p *page) read(ctx context.Context, b Blob, offset int64) (piece []byte, la
 
 // noteMissing records that the current file is incomplete, both in the response and as a note in the archive.
 func (p *page) noteMissing(why string) {
-	path := fmt.Sprintf("files/%d.missing.txt", p.at.Count)
-	p.write(path, fmt.Appendf(nil, "The file that %d.json describes is missing or incomplete: %s.\n", p.at.Count, why))
+	path := fmt.Sprintf("files/%d.missing.txt", p.cursor.Count)
+	p.write(path, fmt.Appendf(nil, "The file that %d.json describes is missing or incomplete: %s.\n", p.cursor.Count, why))
 	p.out.Missing = append(p.out.Missing, path)
 }
 

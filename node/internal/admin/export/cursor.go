@@ -12,7 +12,7 @@ import (
 // extra access.
 type cursor struct {
 	User    wire.UserID `json:"u"`
-	Section int         `json:"s"`
+	Section int         `json:"s"`           // an index into [state.ExportSections]
 	From    []byte      `json:"k"`           // the key of the next row
 	Count   int         `json:"n,omitempty"` // number of the section's records that were started
 
@@ -25,6 +25,7 @@ type cursor struct {
 // firstKey returns a key that sorts before all rows.
 func firstKey() []byte { return []byte{0, 0} }
 
+// midway reports whether the previous page ended in the middle of a row.
 func (c *cursor) midway() bool { return c.Offset > 0 || c.InContent }
 
 func (c *cursor) moveTo(key []byte) { c.From, c.Offset, c.Digest, c.InContent = key, 0, 0, false }

@@ -17,10 +17,12 @@ import (
 )
 
 const (
-	// A page ends once it reaches pageBytes, and grows by at most pieceBytes at a time, so it always fits in a frame.
+	// A page ends once it reaches pageBytes, and grows by at most pieceBytes at a time. So it always fits in one frame
+	// of the client protocol.
 	pageBytes  = 256 << 10
 	pieceBytes = 512 << 10
-	// pageTime limits the time spent on one page, so that a sparse scan returns well before the request's timeout.
+	// pageTime limits the time spent on one page, so that a scan that finds few rows returns well before the request's
+	// timeout.
 	pageTime = 2 * time.Second
 
 	// A query returns about as many items as fit in a page. Any surplus is wasted, because the next page reads it
@@ -36,9 +38,12 @@ var readme []byte
 
 // Exporter serves the pages of exports.
 //
-// An export is a sequence of pieces, each to be appended to a path. Each section of [state.ExportSections] is one scan
-// of its tables across all shards, in key order, and becomes one JSON list. The pieces of a path are therefore
-// adjacent, and a caller can stream them into an archive. A single scan for all sections would have to buffer them.
+// An export is a set of files. It is sent as a sequence of pieces, and the caller appends each piece to the file at the
+// piece's path.
+//
+// The data is divided into the sections of [state.ExportSections]. Each section is one scan of its rows across all
+// shards, in key order, and becomes one JSON list. The pieces of a path are therefore adjacent, and a caller can stream
+// them into an archive. A single scan for all sections would have to buffer the pieces.
 //
 // An export is not a snapshot: each row is read once, at some time during the export.
 type Exporter struct {
@@ -46,22 +51,23 @@ type Exporter struct {
 	Files   files.Store
 }
 
-// Page returns the page of a user's export that follows a cursor, or the first.
+// Page returns one page of a user's export. The parameter after is the cursor from the previous page, or empty for the
+// first page.
 func (x *Exporter) Page(ctx context.Context, app wire.AppID, user wire.UserID, after string) (*pb.UserExport, error) {
 	at, err := parseCursor(user, after)
 	if err != nil {
 		return nil, err
 	}
-	p, sections := &page{Exporter: x, app: app, at: at, out: new(pb.UserExport)}, state.ExportSections()
+	p, sections := &page{Exporter: x, app: app, cursor: at, out: new(pb.UserExport)}, state.ExportSections()
 	if after == "" {
 		p.write("README.txt", readme)
 	}
-	for began := time.Now(); p.at.Section < len(sections); {
+	for began := time.Now(); p.cursor.Section < len(sections); {
 		if p.full() || time.Since(began) > pageTime {
-			p.out.Next = p.at.encode()
+			p.out.Next = p.cursor.encode()
 			break
 		}
-		if err := p.fill(ctx, sections[p.at.Section]); err != nil {
+		if err := p.fill(ctx, sections[p.cursor.Section]); err != nil {
 			return nil, err
 		}
 	}
@@ -72,10 +78,10 @@ func (x *Exporter) Page(ctx context.Context, app wire.AppID, user wire.UserID, a
 type page struct {
 	*Exporter
 
-	app  wire.AppID
-	at   cursor
-	out  *pb.UserExport
-	size int
+	app    wire.AppID
+	cursor cursor
+	out    *pb.UserExport
+	size   int
 }
 
 func (p *page) full() bool { return p.size >= pageBytes }
@@ -91,8 +97,8 @@ func (p *page) write(path string, data []byte) {
 
 // fill runs one query, and adds as many of its items as fit in the page.
 func (p *page) fill(ctx context.Context, section string) error {
-	q := Request{User: p.at.User, Section: section, From: p.at.From, Limit: recordsPerQuery}
-	if p.at.midway() {
+	q := Request{User: p.cursor.User, Section: section, From: p.cursor.From, Limit: recordsPerQuery}
+	if p.cursor.midway() {
 		q.Limit = 1
 	} else if section == filesSection {
 		q.Limit = filesPerQuery
@@ -101,23 +107,23 @@ func (p *page) fill(ctx context.Context, section string) error {
 	if err != nil {
 		return err
 	}
-	if p.at.midway() && (len(found.Items) == 0 || !bytes.Equal(found.Items[0].Key, q.From)) {
-		if !p.at.InContent {
+	if p.cursor.midway() && (len(found.Items) == 0 || !bytes.Equal(found.Items[0].Key, q.From)) {
+		if !p.cursor.InContent {
 			return errChanged
 		}
 		p.noteMissing("it was deleted during the export")
-		p.at.moveTo(q.From)
+		p.cursor.moveTo(q.From)
 	}
 	for i := range found.Items {
-		if !p.at.midway() {
-			p.at.moveTo(found.Items[i].Key)
+		if !p.cursor.midway() {
+			p.cursor.moveTo(found.Items[i].Key)
 		}
 		if done, err := p.add(ctx, section, &found.Items[i]); !done {
 			return err
 		}
-		p.at.moveTo(append(bytes.Clone(p.at.From), 0))
+		p.cursor.moveTo(append(bytes.Clone(p.cursor.From), 0))
 	}
-	if p.at.moveTo(found.Next); found.Next == nil {
+	if p.cursor.moveTo(found.Next); found.Next == nil {
 		p.endSection(section)
 	}
 	return nil
@@ -130,51 +136,53 @@ func (p *page) add(ctx context.Context, section string, item *Item) (done bool, 
 	if p.full() {
 		return false, nil
 	}
-	if !p.at.InContent {
+	if !p.cursor.InContent {
 		if done, err = p.addRecord(section, item.JSON); !done || len(item.Blobs) == 0 {
 			return done, err
 		}
-		if p.at.InContent, p.at.Offset = true, 0; p.full() {
+		if p.cursor.InContent, p.cursor.Offset = true, 0; p.full() {
 			return false, nil
 		}
 	}
 	return p.addContent(ctx, item)
 }
 
+// addRecord writes the next piece of a JSON record, and reports whether the record is complete.
 func (p *page) addRecord(section string, text []byte) (done bool, _ error) {
 	digest, separator := crc32.ChecksumIEEE(text), ""
 	switch {
-	case p.at.Offset > 0 && (digest != p.at.Digest || p.at.Offset >= int64(len(text))):
+	case p.cursor.Offset > 0 && (digest != p.cursor.Digest || p.cursor.Offset >= int64(len(text))):
 		return false, errChanged
-	case p.at.Offset > 0:
-	case p.at.Count == 0:
+	case p.cursor.Offset > 0:
+	case p.cursor.Count == 0:
 		separator = "[\n  "
 	default:
 		separator = ",\n  "
 	}
-	if p.at.Offset == 0 {
-		p.at.Count++
+	if p.cursor.Offset == 0 {
+		p.cursor.Count++
 		p.out.Records++
 	}
 	path := section + ".json"
 	if section == filesSection { // one path for each record, because file contents come between the records
-		path, separator = fmt.Sprintf("files/%d.json", p.at.Count), ""
+		path, separator = fmt.Sprintf("files/%d.json", p.cursor.Count), ""
 	}
-	rest := text[p.at.Offset:]
+	rest := text[p.cursor.Offset:]
 	piece := rest[:min(len(rest), pieceBytes)]
 	p.write(path, []byte(separator))
 	p.write(path, piece)
-	p.at.Offset, p.at.Digest = p.at.Offset+int64(len(piece)), digest
+	p.cursor.Offset, p.cursor.Digest = p.cursor.Offset+int64(len(piece)), digest
 	return len(piece) == len(rest), nil
 }
 
+// endSection closes the section's JSON list, and moves the cursor to the next section.
 func (p *page) endSection(section string) {
 	switch {
 	case section == filesSection:
-	case p.at.Count == 0:
+	case p.cursor.Count == 0:
 		p.write(section+".json", []byte("[]\n"))
 	default:
 		p.write(section+".json", []byte("\n]\n"))
 	}
-	p.at = cursor{User: p.at.User, Section: p.at.Section + 1, From: firstKey()}
+	p.cursor = cursor{User: p.cursor.User, Section: p.cursor.Section + 1, From: firstKey()}
 }

@@ -21,7 +21,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// classRecords maps each of [erasure.Classes] to the function that converts its objects to records.
+// classRecords maps each object class (collection) in [erasure.Classes] to the function that converts its objects to
+// the JSON records of an export.
 //
 //nolint:gochecknoglobals // a lookup table
 var classRecords = map[string]func(d *document.Document, user wire.UserID) record.Record{
@@ -33,8 +34,9 @@ var classRecords = map[string]func(d *document.Document, user wire.UserID) recor
 	announcement.Class:        pushRecord,
 }
 
-// describeObject is describeRow for objects, their undo records and their hook events. With wantFiles it returns only
-// file objects, and otherwise only the other objects.
+// describeObject returns the export record of a row that concerns the user, or nil. It handles three kinds of rows: an
+// object, the state of an object before an import, and a queued hook event about an object. If wantFiles is true, it
+// skips the objects that are not files. Otherwise it skips the files.
 func describeObject(user *state.Erasure, wantFiles bool, row state.Row) (item Item, r record.Record, _ error) {
 	at, isObject := document.KeyOfRow(row.Key)
 	if about, event := document.EventInRow(row.Key, row.Value); event != nil && erasure.Concerns(user, row.Key, row.Value) {
@@ -66,6 +68,8 @@ func describeObject(user *state.Erasure, wantFiles bool, row state.Row) (item It
 	return item, r.With("created", record.Time(d.Created), "updated", record.Time(d.Updated), "before_an_import", former != nil), nil
 }
 
+// fileItem returns the name and the content's location of the file object d. The parameter former is set if d is the
+// file's state before an import.
 func fileItem(app wire.AppID, d *document.Document, former *undo.Record) (item Item) {
 	content, ok := files.ContentOf(d.Column(files.ColumnContent))
 	if former != nil {
@@ -77,7 +81,8 @@ func fileItem(app wire.AppID, d *document.Document, former *undo.Record) (item I
 	return item
 }
 
-// columnsExcept returns the columns of an object. Its ACL, which may name other users, is always left out.
+// columnsExcept returns the columns (fields) of an object, except those for which omit returns true. The object's ACL,
+// which may name other users, is always left out.
 func columnsExcept(d *document.Document, omit func(name string) bool) (r record.Record) {
 	for _, c := range d.Columns {
 		if c.Name != "ACL" && !omit(c.Name) {
@@ -97,7 +102,7 @@ func accountRecord(d *document.Document, _ wire.UserID) record.Record {
 			continue
 		}
 		maps.DeleteFunc(ids, func(name string, _ json.RawMessage) bool {
-			return platform == "anonymous" || !slices.Contains([]string{"uid", "openid", "unionid"}, name) // an anonymous id is a password
+			return platform == "anonymous" || !slices.Contains([]string{"uid", "openid", "unionid"}, name) // the id of an anonymous login serves as its password
 		})
 		logins = logins.With(platform, record.Record{"linked", true, "ids", ids})
 	}
@@ -121,10 +126,11 @@ func fileRecord(d *document.Document, _ wire.UserID) record.Record {
 	}))
 }
 
-// reportRecord describes a report. The reporter sees only their reason, and the reported user only their own content.
+// reportRecord describes a moderation report. If the user made the report, the record has their reason, but not the
+// reported content. If the user was reported, the record has only content of their own.
 func reportRecord(d *document.Document, user wire.UserID) record.Record {
 	var report moderation.Report
-	_ = json.Unmarshal(d.Column(moderation.ColumnReport), &report) // erasure has matched it by this column
+	_ = json.Unmarshal(d.Column(moderation.ColumnReport), &report) // cannot fail: erasure.Concerns has already matched the report by this column
 	m := &report.Message
 	which := record.Record{"time", record.Time(report.At), "conversation", report.Conversation, "message", m.ID}
 	if report.By == user {
@@ -142,7 +148,7 @@ func reportRecord(d *document.Document, user wire.UserID) record.Record {
 	return r
 }
 
-// pushRecord leaves out the other recipients.
+// pushRecord describes a push notification. It leaves out the other recipients.
 func pushRecord(d *document.Document, _ wire.UserID) record.Record {
 	order := announcement.OrderOf(d)
 	return record.Of("push_notification", "data", order.Data, "scheduled", record.Time(order.At))

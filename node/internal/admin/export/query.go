@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Query reads the next records of a section from the shard that owns the key [Request.From].
+// Query reads the next records of one section of a user's export. It goes to the shard that owns the key
+// [Request.From].
 var Query = query.NewKind("export", query.Export, query.Binary[Request](), query.Binary[Response]()) //nolint:gochecknoglobals // a kind of query
 
 // Request is the request of [Query].
@@ -73,7 +74,8 @@ func Answer(st *state.State, h query.Header, q Request) (out Response, _ error) 
 	return out, cmp.Or(scanned.Close(), related.Close())
 }
 
-// describeRow returns the record of a row in a section, or nil. For a file, item has the location of its content.
+// describeRow returns the export record of a row, or nil if the row is not exported in this section. For a file, the
+// result item has the location of the file's content.
 func describeRow(user *state.Erasure, related kernel.Reader, section string, row state.Row) (item Item, _ record.Record, _ error) {
 	r := user.Export(related, row.Key, row.Value)
 	if r == nil {

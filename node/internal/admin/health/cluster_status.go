@@ -22,8 +22,8 @@ import (
 type Collector struct {
 	cluster string
 	local   *Local
-	visit   peer.Transport // also reaches nodes that have not been admitted yet
-	linked  func(wire.NodeID) bool
+	visit   peer.Transport         // also reaches nodes that are still waiting for their startup checks
+	linked  func(wire.NodeID) bool // reports whether this node has a connection to another node
 	baseURL func(address string) string
 }
 
@@ -71,14 +71,14 @@ func (c *Collector) Nodes(ctx context.Context) []adminapi.ProcessStatus {
 	return c.queryAll(ctx, peer.Members(c.local.Table()), nil)
 }
 
-// Neighbours queries this node and those that share a Raft group with it. Jobs that run on every node
-// use it, because their traffic must not grow with the cluster.
+// Neighbours queries this node and the nodes that share a Raft group with it. Periodic jobs that run on every node use
+// it instead of Nodes, because their traffic must not grow with the cluster.
 func (c *Collector) Neighbours(ctx context.Context) []adminapi.ProcessStatus {
 	return c.queryBrief(ctx, neighbours(c.local.Table(), c.local.ID))
 }
 
-// neighbours returns self, and the nodes that share a shard with it or are about to. If self is a voter of the meta
-// group, it includes the other voters. The relation is symmetric.
+// neighbours returns the node self, and the nodes that share a shard with it or are about to. If self is a voter of the
+// meta group, which holds the cluster's metadata, the result includes the other voters. The relation is symmetric.
 func neighbours(table *cluster.Table, self wire.NodeID) []cluster.Node {
 	near := map[wire.NodeID]bool{self: true}
 	add := func(group []wire.NodeID) {
@@ -114,8 +114,8 @@ func (c *Collector) queryAll(ctx context.Context, members []cluster.Node, reques
 // transferPoll, for up to transferWait.
 const transferPoll, transferWait = 100 * time.Millisecond, time.Second
 
-// settledNodes is like Nodes, but waits for leadership transfers in progress to finish.
-func (c *Collector) settledNodes(ctx context.Context) []adminapi.ProcessStatus {
+// nodesAfterTransfers is like Nodes, but waits for leadership transfers in progress to finish.
+func (c *Collector) nodesAfterTransfers(ctx context.Context) []adminapi.ProcessStatus {
 	nodes := c.Nodes(ctx)
 	ctx, cancel := context.WithTimeout(ctx, transferWait)
 	defer cancel()
@@ -127,7 +127,7 @@ func (c *Collector) settledNodes(ctx context.Context) []adminapi.ProcessStatus {
 	return nodes
 }
 
-// mayBeTransferring reports whether a shard has all its voters, and yet no leader.
+// mayBeTransferring reports whether some shard has all its voters, and yet no leader.
 func mayBeTransferring(table *cluster.Table, nodes []adminapi.ProcessStatus) bool {
 	return slices.ContainsFunc(ShardStatuses(table, nodes), func(s adminapi.ShardStatus) bool { return s.Leader == "" && len(s.Missing()) == 0 })
 }
@@ -140,8 +140,8 @@ func (c *Collector) Cluster(ctx context.Context) adminapi.Status { return c.Clus
 func (c *Collector) ClusterFor(ctx context.Context, tenant wire.AppID) adminapi.Status {
 	edges := make(chan []adminapi.ProcessStatus, 1)
 	go func() { edges <- c.edges(ctx) }()
-	s := adminapi.Status{Cluster: c.cluster, SeenFrom: c.local.ID, Healthy: true, Nodes: c.settledNodes(ctx)}
-	table := c.local.Table() // read before waiting for the edges, so that it matches the nodes' responses
+	s := adminapi.Status{Cluster: c.cluster, SeenFrom: c.local.ID, Healthy: true, Nodes: c.nodesAfterTransfers(ctx)}
+	table := c.local.Table() // read the metadata before waiting for the edges, so that it matches the nodes' responses
 	s.Edges = <-edges
 	if tenant != "" {
 		hideOtherApps(s.Nodes, tenant)

@@ -5,12 +5,14 @@ import (
 	"github.com/quorate/quorate/shard"
 )
 
-// Divergence compares a replica with the other replicas of its shard. It returns a difference if at least as many
-// replicas disagree with it as agree, counting itself, and otherwise nil. In a tie the correct side is unknown, so both
-// sides count as diverged.
+// Divergence compares the replica own with the other replicas of its shard. It compares their checkpoints, which are
+// recent values of a running hash (the chain) of everything that a replica has written.
 //
-// A quarantined replica is ignored unless it was quarantined in a tie. Even then, it does not count against a replica
-// that an operator has declared correct.
+// It returns a difference if the replicas that disagree with own are at least as many as those that agree, including
+// own itself. Otherwise it returns nil. In a tie the correct side is unknown, so both sides are treated as diverged.
+//
+// A replica that was quarantined (taken out of service) is ignored, unless it was quarantined in a tie. It is always
+// ignored if an operator has declared own correct.
 func Divergence(own *adminapi.ReplicaStatus, nodes []adminapi.ProcessStatus) *shard.Difference {
 	agreeing := 1
 	var d shard.Difference
@@ -38,8 +40,8 @@ func Divergence(own *adminapi.ReplicaStatus, nodes []adminapi.ProcessStatus) *sh
 	return &d
 }
 
-// compareChains compares each replica's hash chain with that of the first, and
-// marks the replicas that have diverged.
+// compareChains compares the checkpoints of each replica with those of the shard's first replica. It records the result
+// in s, and marks the replicas that have diverged.
 func compareChains(s *adminapi.ShardStatus, nodes []adminapi.ProcessStatus) {
 	if len(s.Replicas) == 0 {
 		return
@@ -49,14 +51,14 @@ func compareChains(s *adminapi.ShardStatus, nodes []adminapi.ProcessStatus) {
 		r := &s.Replicas[i]
 		if i > 0 {
 			a := shard.Compare(s.Replicas[0].Checkpoints, r.Checkpoints)
-			recordFork(s, a.Forked)
+			recordDivergence(s, a.Forked)
 			agree = min(agree, a.Upto)
 		}
 		if r.Differs == nil {
 			r.Differs = Divergence(r, nodes)
 		}
 		if r.Differs != nil {
-			recordFork(s, r.Differs.At)
+			recordDivergence(s, r.Differs.At)
 		}
 	}
 	if agree > 0 && s.Forked == 0 {
@@ -64,8 +66,9 @@ func compareChains(s *adminapi.ShardStatus, nodes []adminapi.ProcessStatus) {
 	}
 }
 
-// recordFork keeps the earliest entry at which two replicas differ. 0 means none.
-func recordFork(s *adminapi.ShardStatus, at uint64) {
+// recordDivergence notes in s that two replicas differ at the given Raft log index. It keeps the lowest such index. An
+// index of 0 means that they do not differ.
+func recordDivergence(s *adminapi.ShardStatus, at uint64) {
 	if at > 0 && (s.Forked == 0 || at < s.Forked) {
 		s.Chains, s.Forked = "forked", at
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// edges queries all edge nodes concurrently. It uses only the edge's own runtime state from a response, and takes the
-// rest from the cluster table.
+// edges queries all edge nodes concurrently. From each response it uses only the edge's own runtime state, such as its
+// number of sessions. It takes the other fields from the cluster's metadata.
 func (c *Collector) edges(ctx context.Context) []adminapi.ProcessStatus {
 	table := c.local.Table()
 	if len(table.Edges()) == 0 {
@@ -23,7 +23,7 @@ func (c *Collector) edges(ctx context.Context) []adminapi.ProcessStatus {
 		ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 		defer cancel()
 		reported := adminapi.ProcessStatus{Error: "it has no connection to node " + string(c.local.ID), Certificates: c.local.Certs.LastSeen(e.ID)}
-		if c.linked(e.ID) { // never dial an edge: it opens the connection, and a firewall may drop our dial
+		if c.linked(e.ID) { // never dial an edge: the edge opens the connection, and a firewall may drop our attempt
 			reported = c.Node(ctx, e.ID)
 		}
 		all[i] = adminapi.ProcessStatus{
@@ -38,7 +38,7 @@ func (c *Collector) edges(ctx context.Context) []adminapi.ProcessStatus {
 
 func edgeDownWarning(id wire.NodeID) string { return "edge " + string(id) + " is not serving" }
 
-// warnOfEdges adds warnings, and never makes the cluster unhealthy.
+// warnOfEdges adds the warnings about edge nodes to s. They never make the cluster unhealthy.
 func warnOfEdges(s *adminapi.Status, now time.Time) {
 	for i := range s.Edges {
 		e := &s.Edges[i]

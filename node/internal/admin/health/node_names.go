@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxNamed is how many items a summary names before it counts the rest.
+// maxNamed is how many items of a long list a summary names. It gives only the number of the other items.
 const maxNamed = 3
 
 // abbreviate returns "a, b and c", or "a, b, c and 7 more".

@@ -20,7 +20,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Meta is the node's copy of the meta group.
+// Meta is the node's copy of the meta group, which is the Raft group that holds the cluster's metadata.
 type Meta interface {
 	Status() (cluster.Status, error)
 	IsLeader() bool
@@ -44,9 +44,9 @@ type Local struct {
 	Links     *connectivity.Monitor
 	Admission *admission.Controller
 	Sessions  func() int
-	Tunnels   func() int // number of tunnels that block this node's drain; may be nil
+	Tunnels   func() int // number of clients that edge nodes still pass to this node, which block its drain; may be nil
 
-	// These are nil on an edge.
+	// These are nil on an edge node, which stores no data.
 	Meta    Meta
 	Disk    *disk.Guard
 	Files   Files
@@ -106,15 +106,16 @@ func replicaStatus(r *replicas.Replica) adminapi.ReplicaStatus {
 	}
 }
 
-// Leaderships are the Raft groups that a node leads. A leader that has lost its
-// quorum steps down within half a second, so leading implies having one.
+// Leaderships are the Raft groups that a node leads. A leader that has lost its quorum steps down within half a second.
+// So each of these groups can be assumed to have a quorum.
 type Leaderships struct {
 	Shards []wire.ShardID `json:"shards,omitempty"`
 	Meta   bool           `json:"meta,omitempty"` // it leads the meta group
 	Full   bool           `json:"full,omitempty"` // it refuses commands, because its own disk or those of a quorum are full
 }
 
-// Leaderships returns what this node leads, without sealed shards. It does not block.
+// Leaderships returns the Raft groups that this node leads. It omits shards that are sealed for a split or merge,
+// because they accept no commands. It does not block.
 func (l *Local) Leaderships() Leaderships {
 	led := Leaderships{Meta: l.Meta != nil && l.Meta.IsLeader(), Full: l.diskFull()}
 	for _, r := range l.Replicas.All() {

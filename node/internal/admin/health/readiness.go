@@ -13,27 +13,28 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// firstReadyTimeout is how long a newly started node waits to reach all leaders before it reports ready anyway. Without
-// a bound, restarts during a partial outage would take one node after another out of service.
+// firstReadyTimeout is how long a newly started node waits to reach the leaders of all Raft groups. After that it
+// reports ready anyway. Without a bound, restarts during a partial outage would take one node after another out of
+// service.
 const firstReadyTimeout = 30 * time.Second
 
 // Readiness answers /readyz: whether a load balancer should send clients to this node.
 //
-// A node first becomes ready when it can reach all leaders, so that a rolling restart waits for it. After that, the
-// probe fails only when another node would serve clients better. It does not fail for a shard without a quorum or for a
-// full disk, because those affect the clients of all nodes alike.
+// A node first becomes ready when it can reach the leaders of all Raft groups, so that a rolling restart waits for it.
+// After that, the check fails only when another node would serve clients better. It does not fail for a shard without a
+// quorum or for a full disk, because those affect the clients of all nodes alike.
 type Readiness struct {
 	local    *Local
 	writes   *WriteCheck
 	wasReady atomic.Bool
 }
 
-// NewReadiness returns the probe.
+// NewReadiness returns the handler of /readyz.
 func NewReadiness(local *Local, writes *WriteCheck) *Readiness {
 	return &Readiness{local: local, writes: writes}
 }
 
-// Run detects when the node first becomes ready, even if nothing probes it at that time.
+// Run detects when the node first becomes ready, even if no request for /readyz arrives at that time.
 func (r *Readiness) Run(ctx context.Context) error {
 	deadline := time.Now().Add(firstReadyTimeout)
 	for !r.wasReady.Load() && clock.Sleep(ctx, checkTTL) == nil {
@@ -49,7 +50,7 @@ func (r *Readiness) Run(ctx context.Context) error {
 func (r *Readiness) ServeHTTP(rw http.ResponseWriter, request *http.Request) {
 	if !r.wasReady.Load() || mutant.On(mutant.ReadyNeedsLeaders) {
 		if problem := r.writes.result(request.Context()).leaderless; problem != "" && !mutant.On(mutant.ReadyAtOnce) {
-			respond(rw, r.local, cmp.Or(r.problem(), problem)) // report isolation first, because it explains the missing leaders
+			respond(rw, r.local, cmp.Or(r.problem(), problem)) // prefer this node's own problem, such as being cut off from its peers, because it explains the missing leaders
 			return
 		}
 		r.wasReady.Store(true)
@@ -60,6 +61,7 @@ func (r *Readiness) ServeHTTP(rw http.ResponseWriter, request *http.Request) {
 // Ready reports whether the node is ready. It does not block.
 func (r *Readiness) Ready() bool { return r.wasReady.Load() && r.problem() == "" }
 
+// problem returns why this node should get no clients, or "".
 func (r *Readiness) problem() string {
 	if !r.writes.serving() {
 		return notServing

@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/raftnet"
 )
 
-// ShardStatuses combines what the nodes report about each shard, in the order of the table. It ignores
-// replicas of another incarnation of a shard, and those that are no longer members.
+// ShardStatuses combines the nodes' reports into one status for each shard, in the order of table.Shards. It ignores
+// replicas that are no longer members of their shard. It also ignores replicas from before or after a split or merge,
+// whose shard may have the same id.
 func ShardStatuses(table *cluster.Table, nodes []adminapi.ProcessStatus) (all []adminapi.ShardStatus) {
 	reported := map[cluster.Life][]adminapi.ReplicaStatus{}
 	for i := range nodes {

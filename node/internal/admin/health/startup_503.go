@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// StartupHandler answers all HTTP requests until the node serves: /livez with 200,
-// and the others with 503 and the node's progress. meta returns nil until the meta
-// group is open.
+// StartupHandler responds to all HTTP requests while the node is starting. A request for /livez gets 200, and any other
+// gets 503 with the node's progress. The function meta returns nil until the node has opened its copy of the cluster's
+// metadata.
 func StartupHandler(self wire.NodeID, wait *startup.Wait, meta func() *cluster.Meta) http.Handler {
 	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/livez" {

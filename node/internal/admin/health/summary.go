@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Summarize describes a cluster's problems, with one sentence for each cause and the worst first. It covers all
+// Summarize describes a cluster's problems. It returns one sentence for each cause, the worst first. It covers all
 // warnings, and everything that makes the cluster unhealthy.
 func Summarize(s *adminapi.Status) (texts []string) {
 	zones := DownZones(s)
@@ -74,7 +74,8 @@ func DownZones(s *adminapi.Status) map[string]string {
 	return texts
 }
 
-// ShardSummary has one sentence for each kind of shard fault. A field is empty if no shard has that fault.
+// ShardSummary has one sentence for each kind of shard fault: no leader (Leaderless), replicas that have diverged
+// (Forked), and missing replicas (Short). A field is empty if no shard has that fault.
 type ShardSummary struct{ Leaderless, Forked, Short string }
 
 // SummarizeShards counts each unhealthy shard once, under its worst fault.
@@ -108,14 +109,16 @@ func (g *shardGroup) add(id wire.ShardID, missing []wire.NodeID) {
 	g.ids, g.missing = append(g.ids, id), append(g.missing, missing...)
 }
 
-func (g *shardGroup) describe(r *roster, ofOne, ofMany string) string {
+// describe returns a sentence about the group's shards, or "" if it has none. The parameters singular and plural
+// describe the fault for one shard and for several.
+func (g *shardGroup) describe(r *roster, singular, plural string) string {
 	if len(g.ids) == 0 {
 		return ""
 	}
 	slices.Sort(g.ids)
-	text := fmt.Sprintf("%d shards (%s) %s", len(g.ids), abbreviate(g.ids), ofMany)
+	text := fmt.Sprintf("%d shards (%s) %s", len(g.ids), abbreviate(g.ids), plural)
 	if len(g.ids) == 1 {
-		text = fmt.Sprintf("shard %d %s", g.ids[0], ofOne)
+		text = fmt.Sprintf("shard %d %s", g.ids[0], singular)
 	}
 	if len(g.missing) > 0 {
 		text += ", without the replicas on " + r.describe(g.missing)
@@ -123,8 +126,8 @@ func (g *shardGroup) describe(r *roster, ofOne, ofMany string) string {
 	return text
 }
 
-// SummarizeLinks describes the cut links between running nodes, grouped by the zones at their ends.
-// If that takes too many sentences, it ignores the zones.
+// SummarizeLinks describes the cuts, which are the pairs of running nodes that cannot connect. It groups them by the
+// zones of the two nodes. If that takes too many sentences, it ignores the zones.
 func SummarizeLinks(s *adminapi.Status) []string {
 	r, cuts := newRoster(s), adminapi.Cuts(s)
 	texts := describeCuts(r, cuts, func(id wire.NodeID) location { return r.location[id] })
@@ -134,6 +137,8 @@ func SummarizeLinks(s *adminapi.Status) []string {
 	return texts
 }
 
+// describeCuts returns one sentence for each group of cuts. Cuts are grouped by the locations that locate returns for
+// their two nodes, and by whether a third node relays their traffic.
 func describeCuts(r *roster, cuts []adminapi.Cut, locate func(wire.NodeID) location) (texts []string) {
 	type key struct {
 		from, to location
@@ -144,7 +149,8 @@ func describeCuts(r *roster, cuts []adminapi.Cut, locate func(wire.NodeID) locat
 		count[c.From]++
 		count[c.Peer]++
 	}
-	// Both directions between two zones are one group. Within a zone, the node with more cuts is the likely cause.
+	// Order the two nodes of a cut, so that both directions between two zones fall into one group. Within a zone, the
+	// node with more cuts comes first, because it is the likely cause.
 	oriented := func(c adminapi.Cut) (from, to wire.NodeID) {
 		a, b := locate(c.From), locate(c.Peer)
 		if cmp.Or(cmp.Compare(a.role, b.role), cmp.Compare(a.zone, b.zone), count[c.Peer]-count[c.From]) > 0 {
@@ -208,7 +214,7 @@ func Group(s *adminapi.Status, findings []adminapi.Finding) (merged []adminapi.F
 	return merged
 }
 
-// mask replaces the names of nodes and all words with digits.
+// mask replaces each node name in text, and each word that contains a digit, with "#".
 func (r *roster) mask(text string) string {
 	return word.ReplaceAllStringFunc(text, func(w string) string {
 		if _, isNode := r.location[wire.NodeID(w)]; isNode || strings.ContainsAny(w, "0123456789") {
@@ -229,7 +235,7 @@ func (r *roster) firstNamed(text string) wire.NodeID {
 	return ""
 }
 
-// groupBy returns the items with equal keys, in the order in which the keys first appear.
+// groupBy groups the items by key. The groups are in the order in which their keys first appear.
 func groupBy[T any, K comparable](items []T, key func(T) K) (groups [][]T) {
 	index := map[K]int{}
 	for _, item := range items {

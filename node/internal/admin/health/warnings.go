@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 )
 
-// NoOperatorWarning is in the status of a cluster with several apps, none of which
-// was chosen as the operator's.
+// NoOperatorWarning appears in the status of a cluster that has several apps, if none of them was chosen as the app
+// that manages the cluster.
 const NoOperatorWarning = `the master key of every app can create other apps: choose the operator's app with "quorate app operator ID"`
 
 func warn(s *adminapi.Status, format string, args ...any) {
@@ -42,7 +42,8 @@ func warnOfFiles(s *adminapi.Status, node *adminapi.ProcessStatus) {
 	}
 }
 
-// warnOfUnfitLeader warns if a node avoids leadership. It still votes, so the cluster stays healthy.
+// warnOfUnfitLeader warns if a node avoids leading shards, because its disk is slow or its clock is wrong. The node
+// still votes, so the cluster stays healthy.
 func warnOfUnfitLeader(s *adminapi.Status, node *adminapi.ProcessStatus) {
 	if node.SlowDisk {
 		warn(s, "node %s has a slow disk, and hands over its leaderships until that has stayed fast: a sync now takes %v", node.ID, node.SyncLatency.Round(time.Millisecond))
@@ -65,8 +66,8 @@ func warnOfShedding(s *adminapi.Status, node *adminapi.ProcessStatus) {
 	}
 }
 
-// warnOfNoVote warns if a node that has lost its disk does not count towards a
-// quorum yet.
+// warnOfNoVote warns if a node does not vote yet in some of its Raft groups. That happens while it catches up after
+// losing its disk.
 func warnOfNoVote(s *adminapi.Status, node *adminapi.ProcessStatus, table *cluster.Table) {
 	var groups []string
 	if slices.Contains(table.MetaVoters(), node.ID) && node.Meta != nil && node.Meta.NoVote {
@@ -87,8 +88,8 @@ func warnOfNoVote(s *adminapi.Status, node *adminapi.ProcessStatus, table *clust
 	}
 }
 
-// warnOfCutLinks names the running nodes that cannot connect. Even with a relay the cluster is
-// unhealthy, because it may not survive the loss of that relay.
+// warnOfCutLinks names the running nodes that cannot connect to each other. The cluster is unhealthy even if a third
+// node relays their traffic, because it may not survive the loss of that node.
 func warnOfCutLinks(s *adminapi.Status) {
 	cut := adminapi.CutLinks(s.Nodes)
 	s.Warnings = append(s.Warnings, cut...)

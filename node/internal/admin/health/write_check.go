@@ -20,8 +20,8 @@ import (
 )
 
 const (
-	// checkTTL is how long a result is cached. However many load balancers
-	// probe, the peers are queried only once in that time.
+	// checkTTL is how long the result of a check is cached. The peers are queried only once in that time, regardless of
+	// how many load balancers request the check.
 	checkTTL = time.Second
 	// checkTimeout bounds the queries to peers. A leader that takes longer is of
 	// no use to clients either.
@@ -30,7 +30,8 @@ const (
 	notServing = "the node is starting or stopping"
 )
 
-// obstacles holds the reasons why a command could not be committed now. Both are empty if it could.
+// obstacles holds the reasons why a command could not be committed now: a Raft group has no reachable leader, or a disk
+// is full. Both fields are empty if a command could be committed.
 type obstacles struct{ leaderless, full string }
 
 // WriteCheck answers /healthz: whether a command could be committed through this
@@ -48,7 +49,7 @@ type WriteCheck struct {
 	}
 }
 
-// NewWriteCheck returns the probe. serving is false while the node starts or stops.
+// NewWriteCheck returns the handler of /healthz. The function serving returns false while the node starts or stops.
 func NewWriteCheck(local *Local, peers peer.Caller, serving func() bool) *WriteCheck {
 	return &WriteCheck{local: local, peers: peers, serving: serving}
 }
@@ -59,7 +60,7 @@ func (r *WriteCheck) ServeHTTP(rw http.ResponseWriter, request *http.Request) {
 	respond(rw, r.local, cmp.Or(found.full, found.leaderless))
 }
 
-// respond answers a probe, which passes if problem is empty.
+// respond writes the response to a health check. The check passes if problem is empty.
 func respond(rw http.ResponseWriter, local *Local, problem string) {
 	if problem != "" {
 		httpjson.Write(rw, http.StatusServiceUnavailable, map[string]string{"status": problem})
@@ -109,8 +110,8 @@ func (r *WriteCheck) refresh() obstacles {
 	return found
 }
 
-// check queries every node for the groups that it leads. It returns early once it has found a leader for each shard and
-// for the meta group.
+// check queries every node for the Raft groups that it leads. It returns early once it has found a leader for each
+// shard, and for the meta group, which holds the cluster's metadata.
 func (r *WriteCheck) check() obstacles {
 	self, table := r.local.ID, r.local.Table()
 	type response struct {
@@ -162,7 +163,7 @@ func (r *WriteCheck) check() obstacles {
 // leaderSearch tracks the Raft groups whose leader has not been found yet.
 type leaderSearch struct {
 	shards map[wire.ShardID]bool
-	meta   bool
+	meta   bool        // the meta group's leader has not been found yet
 	full   wire.NodeID // a leader whose disk is full
 }
 
@@ -186,7 +187,7 @@ func (s *leaderSearch) record(node wire.NodeID, led Leaderships) {
 
 func (s *leaderSearch) done() bool { return len(s.shards) == 0 && !s.meta }
 
-// problem describes the groups whose leader was not found. silent holds the nodes that have not responded.
+// problem describes the groups whose leader was not found. The set silent holds the nodes that have not responded.
 func (s *leaderSearch) problem(silent map[string]bool) string {
 	var groups []string
 	if len(s.shards) > 0 {

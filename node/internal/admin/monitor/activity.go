@@ -19,7 +19,8 @@ const (
 	shortestStep     = 5 * time.Second
 )
 
-// ActivitySteps returns the length of a step in each window.
+// ActivitySteps returns the length of a step in each window. A window is the time range of a plot, such as "1h". It has
+// one sample for each step.
 func ActivitySteps() map[string]time.Duration {
 	return map[string]time.Duration{"10m": shortestStep, "1h": 30 * time.Second, "24h": 12 * time.Minute}
 }
@@ -42,6 +43,7 @@ type Activity struct {
 	windows map[string]*window
 }
 
+// window holds the samples of one time range, and the reading at the end of its last step.
 type window struct {
 	last    ActivityReading
 	samples []adminapi.Sample
@@ -71,12 +73,13 @@ func (h *Activity) record(r ActivityReading) {
 		case end.After(w.last.At):
 			oldest := end.Add(-samplesPerWindow * step).Unix()
 			w.samples = slices.DeleteFunc(w.samples, func(s adminapi.Sample) bool { return s.Time <= oldest })
-			w.samples, w.last = append(w.samples, between(&w.last, &r, end)), r
+			w.samples, w.last = append(w.samples, sampleBetween(&w.last, &r, end)), r
 		}
 	}
 }
 
-func between(a, b *ActivityReading, end time.Time) adminapi.Sample {
+// sampleBetween returns the sample for the step between the readings a and b.
+func sampleBetween(a, b *ActivityReading, end time.Time) adminapi.Sample {
 	seconds := b.At.Sub(a.At).Seconds()
 	timing := func(c histogram.Counts) adminapi.Timing {
 		return adminapi.Timing{

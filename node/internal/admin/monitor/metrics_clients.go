@@ -34,21 +34,23 @@ func CollectShedding(v *metrics.Values, c *admission.Controller, apps []cluster.
 	}
 }
 
-// CollectSessions writes the number of sessions, and of their pending pages and cursors.
+// CollectSessions writes the number of sessions. It also writes how many pages of results wait to be sent to them, and
+// how many of their read positions (cursors) wait to be stored.
 func CollectSessions(v *metrics.Values, sessions, pages, cursors int) {
 	v.Gauge("sessions", "Signed-in sessions of native clients.", float64(sessions))
 	v.Gauge("pages_pending", "Pages that are being read, or are waiting to be written to a client.", float64(pages))
 	v.Gauge("cursors_pending", "Read cursors that are waiting to be proposed in a batch.", float64(cursors))
 }
 
-// CollectTails writes the subscriptions for live delivery.
+// CollectTails writes how many logs of conversations and users this node's sessions subscribe to for live delivery, and
+// the number of those subscriptions.
 func CollectTails(v *metrics.Values, edge *tail.Edge) {
 	logs, subscriptions := edge.Follows()
 	v.Gauge("tail_logs", "Logs that this node's sessions follow.", float64(logs))
 	v.Gauge("tail_subscriptions", "Subscriptions of this node's sessions to logs.", float64(subscriptions))
 }
 
-// CollectRequests writes the commands and queries that entered the cluster at this node.
+// CollectRequests writes the metrics of the commands and queries that entered the cluster at this node.
 func CollectRequests(v *metrics.Values, router *route.Router) {
 	v.Gauge("commands_pending", "Commands received by this node that have no outcome yet.", float64(router.Pending()))
 	took := router.Took()

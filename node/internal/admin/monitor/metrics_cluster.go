@@ -21,7 +21,8 @@ func CollectProcess(v *metrics.Values, version string, started time.Time, certif
 	}
 }
 
-// CollectCluster writes the state of the meta group and the cluster table, as this node sees them.
+// CollectCluster writes the state of the meta group (the Raft group that holds the cluster's metadata), and the numbers
+// of nodes and shards, as this node sees them.
 func CollectCluster(v *metrics.Values, meta *cluster.Meta) {
 	if s, err := meta.Status(); err == nil {
 		v.Flag("meta_has_leader", "Whether the node knows a leader of the meta group.", s.Leader != "")

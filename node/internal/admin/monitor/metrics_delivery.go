@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/node/push"
 )
 
-// CollectSinks writes the event delivery of the shards that this node leads.
+// CollectSinks writes the metrics of event delivery to apps' servers, for the shards that this node leads.
 func CollectSinks(v *metrics.Values, set *replicas.Set, counts *delivery.Counts) {
 	retrying, dead := 0, 0
 	for _, r := range set.All() {
@@ -20,7 +20,7 @@ func CollectSinks(v *metrics.Values, set *replicas.Set, counts *delivery.Counts)
 	v.Count("outlets_failed_total", "Failed deliveries to apps' servers.", counts.Failed.Load())
 }
 
-// CollectClassHooks writes the delivery of events to after-hooks.
+// CollectClassHooks writes the metrics of event delivery to after-hooks, which run after an object has changed.
 func CollectClassHooks(v *metrics.Values, counts *delivery.HookCounts) {
 	v.Gauge("class_hooks_waiting", "Objects whose events are waiting for an after-hook.", float64(counts.Waiting.Load()))
 	v.Count("class_hooks_delivered_total", "Events delivered to after-hooks.", counts.Delivered.Load())
@@ -28,7 +28,7 @@ func CollectClassHooks(v *metrics.Values, counts *delivery.HookCounts) {
 	v.Count("class_hooks_letters_total", "Events for after-hooks that have become dead letters.", counts.Letters.Load())
 }
 
-// CollectPush writes the push notifications of all apps together.
+// CollectPush writes the counts of push notifications, summed over all apps.
 func CollectPush(v *metrics.Values, apps []*push.App) {
 	counts := map[push.Count]uint64{}
 	for _, app := range apps {

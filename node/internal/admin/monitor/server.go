@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/node/metrics"
 )
 
-// Handler serves /metrics with what collect writes, and /debug/pprof.
+// Handler serves /metrics and /debug/pprof. It calls collect to write the metrics.
 func Handler(collect func(*metrics.Values)) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics", metrics.Handler(collect))

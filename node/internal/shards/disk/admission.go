@@ -9,22 +9,24 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// inFlightBytes is how many bytes an exhausted disk still accepts for shards that have stopped accepting commands.
-// Their in-flight entries must commit, or they would block later elections and moves.
+// inFlightBytes is how many bytes of Raft entries a follower still accepts when its disk is [Exhausted]. The allowance
+// is for shards that have stopped accepting commands. Their in-flight entries must commit, or they would block later
+// elections and moves of replicas.
 const inFlightBytes = 4 << 20
 
-// Level is how full a disk is. A higher level allows fewer commands.
+// Level is how full a disk is. A higher level allows fewer commands. A node keeps a reserve of free space, and its disk
+// is full when less than the reserve is free.
 type Level int32
 
 // The levels.
 const (
 	Normal    Level = iota // all commands are allowed
 	Full                   // only the commands that [state.MayUseReserve] accepts
-	Exhausted              // no commands
+	Exhausted              // no commands; half of the reserve is used
 )
 
-// LevelOf returns the level of a disk. full is a separate argument because it has hysteresis, and so cannot be derived
-// from space.
+// LevelOf returns the level of a disk. The argument full cannot be derived from the argument space, because it has
+// hysteresis.
 func LevelOf(full bool, space cluster.DiskSpace) Level {
 	switch {
 	case !full:
@@ -38,9 +40,9 @@ func LevelOf(full bool, space cluster.DiskSpace) Level {
 
 // Quorum describes the disks of a shard's voters. The zero value stands for unknown.
 type Quorum struct {
-	// Level is the best level that a majority of the voters has.
+	// Level is the lowest level such that a majority of the voters is at that level or below.
 	Level Level
-	// HasRoom is set if the shard commits without its replicas on full disks.
+	// HasRoom is true if the shard can commit without those of its replicas that are on full disks.
 	HasRoom bool
 }
 
@@ -56,9 +58,9 @@ type Quorum struct {
 //   - An incoming snapshot does not begin on a full disk, and is abandoned when the disk becomes full.
 //   - A compaction is discarded when three eighths of the reserve are left, and tried again later.
 //
-// Votes, heartbeats and membership changes need almost no space and always pass, so a full shard can
-// elect a leader and move. A node whose disk is full notifies the others, and all then poll their
-// neighbours once a second.
+// Votes, heartbeats and membership changes need almost no space and are always allowed, so a full shard can elect a
+// leader and move. A node whose disk is full notifies the others. Each node then polls the nodes that share a Raft
+// group with it, once a second.
 type Admission struct {
 	level    func() Level
 	quorums  atomic.Pointer[map[wire.ShardID]Quorum]
@@ -80,10 +82,10 @@ func (a *Admission) SetQuorums(quorums map[wire.ShardID]Quorum) {
 	}
 }
 
-// Of returns the admission of one shard's replica.
+// Of returns the part of the Admission that decides for one shard's replica.
 func (a *Admission) Of(id wire.ShardID) ShardAdmission { return ShardAdmission{a, id} }
 
-// ShardAdmission decides for one replica. It implements raftnet.Space.
+// ShardAdmission decides what one replica may write. It implements raftnet.Space.
 type ShardAdmission struct {
 	node *Admission
 	id   wire.ShardID
@@ -96,7 +98,7 @@ func (s ShardAdmission) level() Level { return max(s.node.level(), s.quorum().Le
 // Full reports whether the replica, as leader, must refuse ordinary commands.
 func (s ShardAdmission) Full() bool { return s.level() != Normal }
 
-// AdmitCommand reports whether the leader may propose a command in spite of Full.
+// AdmitCommand reports whether the leader may propose a command although [ShardAdmission.Full] returns true.
 func (s ShardAdmission) AdmitCommand(command []byte) bool {
 	return (s.level() != Exhausted || mutant.On(mutant.ReserveUsedUp)) && state.MayUseReserve(command)
 }

@@ -28,7 +28,7 @@ type Options struct {
 	Dir string
 	// Measure returns the free and the total bytes of the disk under a directory, as [Space] does.
 	Measure func(dir string) (free, total uint64, err error)
-	// The reserve is ReservePercent of the disk, and at least ReserveBytes.
+	// The reserve is the space that the node keeps free. It is ReservePercent of the disk, and at least ReserveBytes.
 	ReservePercent uint64
 	ReserveBytes   uint64
 	// Fatal is called when the directory has disappeared.
@@ -53,7 +53,7 @@ func NewGuard(opts Options) *Guard {
 	return g
 }
 
-// Level returns the level at the last measurement.
+// Level returns how full the disk was at the last measurement.
 func (g *Guard) Level() Level { return Level(g.level.Load()) }
 
 // Full reports whether the free space is below the reserve.
@@ -65,17 +65,18 @@ func (g *Guard) Space() cluster.DiskSpace {
 }
 
 // CompactionRoom returns how many more bytes compactions may write. Compactions free space, so they may use more of the
-// reserve than commands do. With the default reserve, the remainder is enough to flush a memtable.
+// reserve than commands do. They leave three eighths of it free. With the default reserve, that is enough to flush a
+// memtable.
 func (g *Guard) CompactionRoom() uint64 {
 	free, total, err := g.opts.Measure(g.opts.Dir)
-	if err != nil { // Run reports it
+	if err != nil { // Run logs such errors
 		free, total = g.Free(), g.Size()
 	}
 	return free - min(free, g.reserve(total)/8*3)
 }
 
-// NearlyFull reports whether file uploads must be refused. They stop at twice the reserve, so that users can still send
-// messages after uploads have filled the disk.
+// NearlyFull reports whether file uploads must be refused. They stop when less than twice the reserve is free, so that
+// users can still send messages after uploads have filled the disk.
 func (g *Guard) NearlyFull() bool {
 	return g.Full() || g.Free() < 2*g.reserve(g.Size())
 }

@@ -9,8 +9,8 @@ import (
 const (
 	// reclaimInterval is how often a node with a full disk tries to free space.
 	reclaimInterval = 5 * time.Second
-	// slowReclaimInterval replaces reclaimInterval for a disk that is filling but not yet full. It also spaces Raft log
-	// truncations.
+	// slowReclaimInterval replaces reclaimInterval for a disk that is filling but not yet full. It is also the minimum
+	// time between two truncations of the Raft logs.
 	slowReclaimInterval = 20 * time.Second
 )
 
@@ -20,12 +20,13 @@ type Reclaimer interface {
 	Reclaim(ctx context.Context, headroom uint64) error
 	// ReclaimState frees the space of deleted rows, if that is at least minBytes.
 	ReclaimState(ctx context.Context, minBytes uint64) error
-	// CanFlush reports whether the stores can afford an optional flush.
+	// CanFlush reports whether an optional flush is safe: there is enough free space, and compactions are keeping up.
 	CanFlush() bool
 }
 
-// RunReclaim frees space whenever the disk is filling or full, until ctx is done. Without it, the stores would free
-// space only as a side effect of further writes. truncate deletes the Raft log entries that no replica needs.
+// RunReclaim frees space whenever the disk is nearly full or full, until ctx is done. Without it, the stores would free
+// space only as a side effect of further writes. The function truncate deletes the Raft log entries that no replica
+// needs.
 func (g *Guard) RunReclaim(ctx context.Context, stores Reclaimer, truncate func(context.Context) error) error {
 	ticks := time.NewTicker(reclaimInterval)
 	defer ticks.Stop()

@@ -15,14 +15,16 @@ const (
 	// latencySamples is the number of one-second samples whose median is the sync latency.
 	latencySamples = 11
 
-	// A disk counts as slow when, for slowAfter, its latency exceeds both slowLatency and slowRatio times its peers'
-	// median. It recovers when its latency is below half of the higher limit.
+	// A disk becomes slow when its latency has exceeded two limits for the duration slowAfter. One limit is
+	// slowLatency. The other is slowRatio times the median latency of the peers. The disk is fast again when its
+	// latency is below half of the higher limit.
 	slowLatency = 100 * time.Millisecond
 	slowRatio   = 4
 	slowAfter   = 4 * time.Second
 
-	// A slow disk must stay fast for minRecovery before it counts as recovered. It may be slow only under a leader's
-	// load, so that time doubles with each relapse within maxRecovery.
+	// A slow disk must stay fast for minRecovery before it is treated as recovered. A disk may be slow only under a
+	// leader's load, and look fast otherwise. So the required time doubles, up to maxRecovery, whenever the disk
+	// becomes slow again within maxRecovery of its last recovery.
 	minRecovery, maxRecovery = time.Minute, 32 * time.Minute
 )
 
@@ -44,9 +46,9 @@ type LatencyMonitor struct {
 	suspect atomic.Bool // some node's disk may be slow
 
 	// Only Compare uses these fields.
-	contradictedSince time.Time // when the latency began to contradict the slow flag; zero if they agree
-	recovered         time.Time
-	recovery          time.Duration
+	contradictedSince time.Time     // when the latency began to contradict the slow flag; zero if they agree
+	recovered         time.Time     // when the disk last recovered
+	recovery          time.Duration // how long the disk must stay fast to recover
 }
 
 // NewLatencyMonitor returns a monitor of a disk that is not slow.
@@ -57,7 +59,7 @@ func NewLatencyMonitor(log Log, logger *slog.Logger) *LatencyMonitor {
 // Latency returns the recent median duration of a sync, or 0 if there were too few.
 func (m *LatencyMonitor) Latency() time.Duration { return time.Duration(m.latency.Load()) }
 
-// Slow reports whether the disk is too slow to lead.
+// Slow reports whether the disk is so slow that this node should not lead shards.
 func (m *LatencyMonitor) Slow() bool { return m.slow.Load() }
 
 // Run samples the latency each second until ctx is done. While any node's disk may be slow, an idle node makes extra
@@ -75,7 +77,8 @@ func (m *LatencyMonitor) Run(ctx context.Context) error {
 			mean = max((sum-total)/time.Duration(n-count), 1)
 			count, total = n, sum
 		}
-		// A long sync counts as several samples, but never enough to decide the median alone.
+		// A sync that takes several seconds adds one sample for each second, but never enough samples to decide the
+		// median alone.
 		for range min(time.Since(began)/time.Second, latencySamples/2) {
 			samples = append(samples[1:], mean)
 		}
@@ -124,7 +127,7 @@ func (m *LatencyMonitor) contradicts(own time.Duration, peers []time.Duration) b
 	if m.Slow() {
 		return own > 0 && own < limit/2
 	}
-	// Require a latency from every peer. A peer without one may be just as slow, or may run an older version that would
-	// hand the leaderships back.
+	// Require a latency from every peer. A peer without one may be just as slow. It may also run an older version,
+	// which would transfer the leadership of shards back to this node.
 	return own > limit && len(peers) > 0 && !slices.Contains(peers, 0)
 }

@@ -7,8 +7,9 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// CollectionTime returns the clock for the garbage collection of unreferenced files. It reports the time as untrusted
-// during a restore, which pauses collection: a restore stores files long before the rows that reference them.
+// CollectionTime returns the clock for the garbage collection of unreferenced files. During a restore, the clock
+// reports the time as untrusted, which pauses the collection. That is needed because a restore stores files long before
+// the rows that reference them.
 func CollectionTime(trusted clock.Trusted, restoring func() bool) clock.Trusted {
 	return func() (time.Time, bool) {
 		now, ok := trusted()

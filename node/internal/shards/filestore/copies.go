@@ -17,24 +17,28 @@ import (
 )
 
 const (
+	// The class (collection), the id and the column (field) of the hidden object that stores an app's copy id.
 	copyClass, copyObject, copyColumn = "_RestoredCopy", "v1", "copy"
 	// legacyCopyID is the copy id of an app that was restored by release 0.4.0 or earlier.
 	legacyCopyID = "restored"
 )
 
-// Copies records which apps were restored from another cluster's backup.
+// Copies records which apps are copies, which means that they were restored from another cluster's backup. The other
+// cluster may still own such an app's files in an S3 bucket.
 //
-// Each such app has a hidden object with a random copy id. It is an object and not a setting, because an object needs
-// no format level, edges can read it, and it survives the app's deletion until the files are handled. A restore creates
-// the object before any row, and never overwrites a row. A copy of a copy therefore gets its own id, while an app that
-// is rolled back in its own cluster keeps its previous state.
+// Each copy has a hidden object with a random copy id. The id is in an object and not in a setting for three reasons.
+// An object needs no new data format. Edge nodes can read it. And during the app's deletion, it remains until the app's
+// files have been handled.
+//
+// A restore creates the object before any row, and never overwrites a row. A copy of a copy therefore gets its own id.
+// An app that is restored from its own cluster's backup keeps the id that it had, or has none.
 type Copies struct {
 	Objects func() data.Store
 	Table   func() *cluster.Table
 	// Audit is used to find restores by earlier releases. It is nil on an edge, which may not read the audit log.
 	Audit *audit.Log
 
-	legacyApps atomic.Pointer[[]audit.Target]
+	legacyApps atomic.Pointer[[]audit.Target] // the apps that earlier releases restored, according to the audit log; nil until first needed
 }
 
 func copyPlace(app wire.AppID) data.Place {
@@ -72,12 +76,13 @@ func (c *Copies) legacyID(ctx context.Context, app wire.AppID) (string, error) {
 	if !slices.Contains(*c.legacyApps.Load(), audit.Target("").With("app", string(app))) {
 		return "", nil
 	}
-	if _, open := c.Table().App(app); !open { // a closed app may be in deletion, which must leave no row
+	if _, open := c.Table().App(app); !open { // the app may be in the middle of its deletion, which must leave no row
 		return legacyCopyID, nil
 	}
 	return legacyCopyID, c.create(ctx, app, legacyCopyID)
 }
 
+// mark gives an app a new random copy id, unless it already has one.
 func (c *Copies) mark(ctx context.Context, app wire.AppID) error {
 	return c.create(ctx, app, rand.Text()[:12])
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Objects scans the file objects in the node's replicas.
+// Objects scans the node's replicas for the objects (rows) that describe uploaded files.
 type Objects struct {
 	meta     *cluster.Meta
 	replicas *replicas.Set
@@ -42,7 +42,8 @@ func (o *Objects) Each(visit func(files.Place, files.Content) bool) error {
 	return nil
 }
 
-// eachIn visits the files of one replica. A complete scan records their size, for the planner.
+// eachIn visits the files of one replica. After a complete scan it records their total size, which the cluster uses to
+// place shards.
 func (o *Objects) eachIn(r *replicas.Replica, visit func(files.Place, files.Content) bool) (more bool, err error) {
 	if err := checkInService(r); err != nil {
 		return false, err
@@ -109,10 +110,11 @@ func (o *Objects) EachBegun(visit func(at files.Place, until int64) bool) error 
 	return nil
 }
 
-// HasLegacyFiles reports whether the node's replicas hold any file of the app that lacks a URL token.
+// HasLegacyFiles reports whether the node's replicas hold any file of the app whose download URL lacks a secret token.
+// Early releases stored files in that way.
 func (o *Objects) HasLegacyFiles(ctx context.Context, app wire.AppID) (found bool, err error) {
 	for _, r := range o.replicas.All() {
-		if checkInService(r) != nil { // the shard's other replicas check the same files
+		if checkInService(r) != nil { // the nodes with the shard's other replicas check the same files
 			continue
 		}
 		var stopped error

@@ -25,7 +25,8 @@ const (
 )
 
 // Orphans deletes the files whose message was deleted or never sent, in the shards that the node leads. It deletes only
-// files that nobody can read any more and that no report retains. Set all fields before use.
+// files that nobody can read any more, and that are not kept as evidence for a moderation report. Set all fields before
+// use.
 type Orphans struct {
 	Replicas *replicas.Set
 	Router   *route.Router
@@ -54,8 +55,8 @@ func (o *Orphans) Run(ctx context.Context) error {
 	return nil
 }
 
-// releaseHolds releases the files that are still retained for a report that was erased, or that was decided without
-// releasing them.
+// releaseHolds releases the files that are still kept for a moderation report that no longer needs them. Such a report
+// was erased, or was decided without its files being released.
 func (o *Orphans) releaseHolds(ctx context.Context, r *replicas.Replica) error {
 	if !r.Leads() {
 		return nil
@@ -73,6 +74,7 @@ func (o *Orphans) releaseHolds(ctx context.Context, r *replicas.Replica) error {
 	return err
 }
 
+// collect deletes one batch of orphaned files in a shard, and reports whether there may be more.
 func (o *Orphans) collect(ctx context.Context, r *replicas.Replica) (more bool, failed error) {
 	var onDisks, inBucket []state.FileRow // disks first, so that a failing bucket does not block them
 	if err := r.State.Files.EachOrphan(o.Trusted.OrEpoch().UnixMilli(), func(file state.FileRow) bool {

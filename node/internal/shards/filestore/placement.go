@@ -28,7 +28,8 @@ func NewPlacement(self wire.NodeID, table func() *cluster.Table, peers *mux.Mux,
 // Self implements [files.Nodes].
 func (p *Placement) Self() wire.NodeID { return p.self }
 
-// Of implements [files.Nodes]. It returns the voters of the shard that holds the file's object.
+// Of implements [files.Nodes]. It returns the nodes that should store a file. These are the Raft voters of the shard
+// that holds the file's metadata.
 func (p *Placement) Of(at files.Place) []wire.NodeID {
 	r, _ := p.table().Route(at.Slot())
 	return r.Voters
@@ -41,7 +42,8 @@ func (p *Placement) Others(at files.Place) (others []wire.NodeID) {
 		if p.mux.IsEdge(peer.Node) {
 			continue
 		}
-		// A draining node may have the only copy, so no file counts as lost while it is unreachable.
+		// A node that is being drained may have the only copy. Include it even if it is unreachable, so that the file
+		// is not declared lost meanwhile.
 		if n, _ := p.table().Node(peer.Node); (peer.Connected || n.State == cluster.NodeDraining) && !slices.Contains(voters, peer.Node) {
 			others = append(others, peer.Node)
 		}

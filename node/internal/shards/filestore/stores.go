@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// disclaimTimeout keeps an unresponsive bucket from blocking a restore.
+// disclaimTimeout bounds [files.S3.Disclaim], so that an unresponsive bucket cannot block a restore.
 const disclaimTimeout = 5 * time.Second
 
 // Stores are the file stores of a node. The caller runs their background jobs.
@@ -21,7 +21,7 @@ type Stores struct {
 
 	// Disks stores files on the nodes' own disks.
 	Disks *files.Cluster
-	// Steward repairs, checks and collects the files on this node's disk.
+	// Steward repairs, verifies and garbage-collects the files on this node's disk.
 	Steward *files.Steward
 	// Bucket is nil unless S3 is configured.
 	Bucket *files.S3
@@ -38,10 +38,11 @@ type Options struct {
 	Objects files.Objects
 	// S3 is not used if its URL is empty.
 	S3 files.S3Options
-	// Cluster is the name under which files in the bucket are claimed.
+	// Cluster is the name under which this cluster claims the ownership of files in the bucket. Only the owner deletes
+	// them.
 	Cluster string
 	Copies  *Copies
-	// Generation is the generation of the node's store.
+	// Generation increases each time that the node replaces a lost disk.
 	Generation uint32
 	Wall       clock.Wall
 	Logger     *slog.Logger
@@ -63,8 +64,8 @@ func New(opts Options) (Stores, error) {
 	return s, nil
 }
 
-// MarkCopy records that an app is restored from another cluster's backup. It does so without a
-// bucket too, because one may be configured afterwards.
+// MarkCopy records that an app is restored from a backup of another cluster, whose name is original. It records that
+// even if this cluster has no bucket, because one may be configured afterwards.
 func (s Stores) MarkCopy(ctx context.Context, app wire.AppID, original string) error {
 	if err := s.copies.mark(ctx, app); err != nil || s.Bucket == nil {
 		return err
@@ -77,7 +78,8 @@ func (s Stores) MarkCopy(ctx context.Context, app wire.AppID, original string) e
 	return nil
 }
 
-// TakeOver is [files.S3.TakeOver] for the admin API.
+// TakeOver makes this cluster the owner of an app's files in a bucket. It wraps [files.S3.TakeOver] with errors for the
+// admin API.
 func (s Stores) TakeOver(ctx context.Context, app wire.AppID, bucket string) error {
 	if s.Bucket == nil {
 		return adminapi.Conflict("this node has no bucket for files: set files.s3 in its configuration first")

@@ -1,8 +1,10 @@
 // Package memberreplay repairs users' conversation lists from the member lists of conversations.
 //
-// A conversation's shard sends each membership to the user's shard through its outbox, and deletes the outbox row once
-// it is delivered. After an accepted data loss, or the restore of a single conversation, the user's shard may lack the
-// membership. Replaying a membership that the user's shard already has changes nothing.
+// A conversation's shard sends each membership to the user's shard through its outbox, which is a queue of rows for
+// other shards. It deletes the outbox row once that is delivered. The user's shard may later lack the membership: after
+// an operator has accepted the loss of data, or after the restore of a single conversation. A replay sends the
+// memberships again. Replaying a membership that the user's shard already has changes nothing.
 //
-// Blocks and the entries of unique conversations also go through the outbox, but are not replayed.
+// Two other things go through the outbox, but are not replayed: users' blocks of other users, and the entries with
+// which a unique conversation is found by its members.
 package memberreplay

@@ -16,10 +16,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// QueryFunc sends a request to the shard of the query's slot.
+// QueryFunc sends a request to the shard that owns the query's slot (hash bucket).
 type QueryFunc func(context.Context, route.Query, *ask.Request) (*ask.Answer, error)
 
-// Replayer delivers memberships to users' shards again.
+// Replayer sends memberships from the shards of conversations to the shards of their members again. That repairs the
+// users' conversation lists.
 type Replayer struct {
 	table  func() *cluster.Table
 	query  QueryFunc
@@ -93,7 +94,8 @@ func (r *Replayer) ReplayConversation(ctx context.Context, app wire.AppID, id wi
 	return nil
 }
 
-// replayPage replays and returns the page of memberships that follows after, in the shard of a slot.
+// replayPage reads the next page of memberships from the shard that owns slot, replays them, and returns them. The
+// parameter after is the last membership of the previous page.
 func (r *Replayer) replayPage(ctx context.Context, app wire.AppID, slot wire.Slot, after state.Joined) ([]state.Joined, error) {
 	queryCtx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()

@@ -23,8 +23,8 @@ import (
 // Options name a bucket and the keys for it.
 type Options struct {
 	URL, Bucket string // the endpoint, such as https://s3.example.org
-	// Region is the region used in signatures. If empty, it is the region that the store reports, else the one in the
-	// endpoint, else us-east-1.
+	// Region is the region used in signatures. If it is empty, the region that the store reports is used. Failing that,
+	// the region in the endpoint's host name is used, and finally us-east-1.
 	Region string
 	// Addressing is one of [Auto], [Path], [Virtual] and [Domain]. Empty means Auto.
 	Addressing                         string
@@ -36,21 +36,21 @@ type Options struct {
 
 // Bucket is a bucket of a store. It is safe for concurrent use.
 type Bucket struct {
-	*session
+	*storeClient
 
 	name string
 }
 
-// session holds the state that all buckets of one store share.
-type session struct {
+// storeClient holds the state that all buckets of one store share.
+type storeClient struct {
 	options  Options
 	endpoint endpoint
 
 	mu        sync.Mutex
 	client    *minio.Client
 	region    string
-	probed    bool // a region probe has finished, possibly without success
-	confirmed bool // the region needs no further probe
+	probed    bool // a request to discover the region has finished, possibly without success
+	confirmed bool // the region is known, and needs no further discovery
 }
 
 // probeTimeout bounds the request that discovers the region.
@@ -62,14 +62,14 @@ func Open(o Options) (*Bucket, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &session{options: o, endpoint: e, region: cmp.Or(o.Region, e.region, "us-east-1"), confirmed: o.Region != "" || e.fixedRegion}
+	s := &storeClient{options: o, endpoint: e, region: cmp.Or(o.Region, e.region, "us-east-1"), confirmed: o.Region != "" || e.fixedRegion}
 	if s.client, err = s.newClient(s.region); err != nil {
 		return nil, fmt.Errorf("use the S3 store at %s: %w", o.URL, err)
 	}
 	return &Bucket{s, cmp.Or(e.label, o.Bucket)}, nil
 }
 
-func (s *session) newClient(region string) (*minio.Client, error) {
+func (s *storeClient) newClient(region string) (*minio.Client, error) {
 	o := s.options
 	return minio.New(s.endpoint.host, &minio.Options{
 		Creds: credentials.NewStaticV4(o.AccessKey, o.SecretKey, o.SessionToken), Secure: s.endpoint.secure, Region: region,
@@ -81,16 +81,19 @@ func (s *session) newClient(region string) (*minio.Client, error) {
 func (b *Bucket) Sibling(name string) (*Bucket, error) {
 	switch {
 	case name == b.options.Bucket:
-		return &Bucket{b.session, cmp.Or(b.endpoint.label, name)}, nil
+		return &Bucket{b.storeClient, cmp.Or(b.endpoint.label, name)}, nil
 	case b.endpoint.label != "":
 		return nil, fmt.Errorf("%s is the domain of the bucket %q, and does not reach %q", b.options.URL, b.options.Bucket, name)
 	}
-	return &Bucket{b.session, name}, nil
+	return &Bucket{b.storeClient, name}, nil
 }
 
-// connect returns a client for the bucket's region, and discovers that region if necessary. Signing a URL needs no
-// connection, so with signing it waits only for the first probe. URLs can then be signed while the store is down.
-func (s *session) connect(ctx context.Context, signing bool) *minio.Client {
+// connect returns a client for the bucket's region. If the region is not confirmed yet, it first sends a request to
+// discover it.
+//
+// If signing is true, the caller only signs a URL, which needs no connection. In that case connect sends no request if
+// an earlier one has finished, even without success. So URLs can be signed while the store is down.
+func (s *storeClient) connect(ctx context.Context, signing bool) *minio.Client {
 	s.mu.Lock()
 	client, known := s.client, s.confirmed || signing && s.probed
 	s.mu.Unlock()
@@ -109,7 +112,7 @@ func (s *session) connect(ctx context.Context, signing bool) *minio.Client {
 			s.client, s.region, s.confirmed = moved, region, true
 		}
 	}
-	s.confirmed = s.confirmed || exists || Status(err) == http.StatusForbidden // a key may lack the right to list
+	s.confirmed = s.confirmed || exists || Status(err) == http.StatusForbidden // 403 also confirms the region, because an access key may lack the right to list
 	return s.client
 }
 
@@ -133,7 +136,7 @@ func (b *Bucket) Check(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// Exists reports whether the bucket exists. The key needs permission to list it.
+// Exists reports whether the bucket exists. The access key needs permission to list the bucket.
 func (b *Bucket) Exists(ctx context.Context) (bool, error) {
 	exists, err := b.connect(ctx, false).BucketExists(ctx, b.name)
 	return exists, b.explain(err)
@@ -156,7 +159,7 @@ func (b *Bucket) Put(ctx context.Context, key string, u Upload) error {
 	return b.explain(err)
 }
 
-// Open returns a reader of an object, after one request that finds it.
+// Open returns a reader of an object. It first makes one request to check that the object exists.
 func (b *Bucket) Open(ctx context.Context, key string) (io.ReadSeekCloser, error) {
 	o, err := b.connect(ctx, false).GetObject(ctx, b.name, key, minio.GetObjectOptions{})
 	if err != nil {

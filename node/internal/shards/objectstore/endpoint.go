@@ -33,8 +33,9 @@ type endpoint struct {
 	host   string
 	secure bool
 	lookup minio.BucketLookupType
-	// label replaces the bucket name with Domain addressing. It is the domain without its last component, which is in
-	// host. The client library joins the two again.
+	// label is set only with [Domain] addressing, and is passed to the client library as the bucket name. It is the
+	// domain without its last component, such as "files.example". The field host then holds the last component, such as
+	// "org". The client library joins the two again.
 	label string
 	// hasBucket is set if the host starts with a bucket name. That is a common mistake, because vendors' consoles show
 	// the endpoint that way.
@@ -85,13 +86,14 @@ func (e endpoint) withAddressing(style string) (endpoint, error) {
 			return endpoint{}, fmt.Errorf("addressing %q needs a domain such as files.example.org, with 3 to 63 characters before its last dot, not %q", style, e.host)
 		}
 		e.label, e.host, e.lookup = e.host[:dot], e.host[dot+1:], minio.BucketLookupDNS
-		e.quirks = quirks{fixedType: true, plainUploads: true, listsV1: true} // a domain hides the vendor
+		e.quirks = quirks{fixedType: true, plainUploads: true, listsV1: true} // assume all quirks, because a custom domain does not reveal the vendor
 	default:
 		return endpoint{}, fmt.Errorf("addressing is %q, want %q, %q, %q or %q", style, Auto, Path, Virtual, Domain)
 	}
 	return e, nil
 }
 
+// vendorOf returns the quirks, the addressing and the region that a URL's host name implies.
 func vendorOf(u *url.URL) endpoint {
 	host := u.Hostname()
 	if strings.HasSuffix(host, ".aliyuncs.com") {
@@ -107,7 +109,8 @@ func vendorOf(u *url.URL) endpoint {
 	return endpoint{region: s3utils.GetRegionFromURL(*u)}
 }
 
-// regionIn returns the region in a host name. Accelerated endpoints serve all regions and name none.
+// regionIn returns the region that the given part of a host name stands for. It returns "" for an accelerated endpoint,
+// which serves all regions.
 func regionIn(part string) string {
 	if strings.HasPrefix(part, "accelerate") {
 		return ""

@@ -38,6 +38,7 @@ func (b *Bucket) Advice(err error) string {
 	return ""
 }
 
+// explain appends the result of [Bucket.Advice] to err, if there is any.
 func (b *Bucket) explain(err error) error {
 	if err == nil {
 		return nil

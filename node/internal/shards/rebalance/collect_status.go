@@ -12,17 +12,18 @@ import (
 )
 
 const (
-	// IdleInterval is how often placements, members and leaders are checked while nothing changes.
+	// IdleInterval is how often the placement of replicas, the members of Raft groups and their leaders are checked
+	// while nothing changes.
 	IdleInterval = 5 * time.Second
 	// pollTimeout is how long planning waits for a node's status.
 	pollTimeout = time.Second
-	// maxLag is how many entries a replica may be behind and still count as caught up. It receives the missing entries
-	// during a leadership transfer.
+	// maxLag is how many Raft entries a replica may be behind and still be treated as caught up. If it is chosen as the
+	// next leader, it receives the missing entries during the leadership transfer.
 	maxLag = 1000
 )
 
-// StatusFunc returns the status of every node, or of this node's neighbours. A node that has not responded when ctx is
-// done counts as down.
+// StatusFunc returns the status of every node, or only of the nodes that share a Raft group with this one. A node that
+// has not responded when ctx is done is reported as down.
 type StatusFunc func(ctx context.Context) []adminapi.ProcessStatus
 
 // poll calls f with a short timeout.
@@ -39,7 +40,7 @@ func worldOf(table *cluster.Table, nodes []adminapi.ProcessStatus) cluster.World
 		o := &nodes[i]
 		w.Nodes[o.ID] = cluster.NodeView{Up: o.Up, Full: o.StorageFull, LacksFiles: o.LacksFiles, Disk: o.Disk(), SlowDisk: o.SlowDisk, ClockSkewed: o.ClockSkewed}
 		if o.Meta != nil && o.Meta.Leader == o.ID {
-			w.MetaVoters = append(o.Meta.Voters, o.ID) // a leader counts until its demotion is committed
+			w.MetaVoters = append(o.Meta.Voters, o.ID) // a leader is still a voter until its demotion is committed
 		}
 	}
 	for _, s := range health.ShardStatuses(table, nodes) {
@@ -48,6 +49,7 @@ func worldOf(table *cluster.Table, nodes []adminapi.ProcessStatus) cluster.World
 	return w
 }
 
+// viewOf converts a shard's status to the input of the planning functions.
 func viewOf(s adminapi.ShardStatus) cluster.ShardView {
 	view := cluster.ShardView{Leader: s.Leader, Bytes: s.Load.Bytes, Commands: s.Load.Commands, Busy: s.Load.Busy}
 	for _, r := range s.Replicas {

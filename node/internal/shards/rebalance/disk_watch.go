@@ -21,21 +21,22 @@ const diskPollInterval = time.Second
 // DiskWatchOptions configure a [DiskWatch].
 type DiskWatchOptions struct {
 	Table     func() *cluster.Table
-	Statuses  StatusFunc // must cover this node's neighbours
+	Statuses  StatusFunc // must cover this node's neighbours: the nodes that share a Raft group with it
 	Disk      Disk
 	Admission *disk.Admission
 	// Notify makes another node call [DiskWatch.Wake]. It must not block, and may fail silently.
 	Notify func(wire.NodeID)
 }
 
-// DiskWatch updates this node's [disk.Admission] with the state of the other nodes' disks. A node with a full disk
-// wakes the others, so there is no polling while all disks have free space.
+// DiskWatch tracks whether the other nodes' disks are full. It passes that to this node's [disk.Admission], which
+// decides what the replicas may write. A node with a full disk wakes the others, so there is no polling while all disks
+// have free space.
 type DiskWatch struct {
 	opts DiskWatchOptions
 	wake chan struct{} // capacity 1
 }
 
-// NewDiskWatch returns a watch.
+// NewDiskWatch returns a DiskWatch.
 func NewDiskWatch(opts DiskWatchOptions) *DiskWatch {
 	return &DiskWatch{opts: opts, wake: make(chan struct{}, 1)}
 }
@@ -43,13 +44,14 @@ func NewDiskWatch(opts DiskWatchOptions) *DiskWatch {
 // Wake triggers an immediate poll of the nodes. It does not block.
 func (w *DiskWatch) Wake() { tasks.Signal(w.wake) }
 
-// Run watches until ctx is done.
+// Run tracks the disks until ctx is done.
 func (w *DiskWatch) Run(ctx context.Context) error {
 	var notified, woken time.Time
 	var level disk.Level
 	for poll := false; ; poll = true {
 		changed := w.opts.Disk.Changed()
-		// The notification is repeated for nodes that were down.
+		// Notify the other nodes when this disk's level (how full it is) changes. While the disk is full, repeat the
+		// notification for the sake of nodes that were down.
 		if now := w.opts.Disk.Level(); now != level || now != disk.Normal && time.Since(notified) >= IdleInterval {
 			level, notified, poll = now, time.Now(), true
 			for _, n := range peer.Members(w.opts.Table()) {
@@ -59,8 +61,8 @@ func (w *DiskWatch) Run(ctx context.Context) error {
 			}
 		}
 		var again <-chan time.Time
-		// Keep polling for a while after a notification: a shard move can make the full node a neighbour before it
-		// notifies again.
+		// Keep polling for a while after a notification, even if no neighbour is full. The move of a shard can make the
+		// full node a neighbour before that node sends its next notification.
 		if poll && (w.refresh(ctx) || time.Since(woken) < IdleInterval) {
 			again = time.After(diskPollInterval)
 		}
@@ -92,12 +94,12 @@ func (w *DiskWatch) refresh(ctx context.Context) bool {
 
 func levelOf(n cluster.NodeView) disk.Level { return disk.LevelOf(n.Full, n.Disk) }
 
-// quorumOf evaluates the disks of a shard's voters. A voter that is down or far behind cannot help to commit, so it
-// counts as exhausted.
+// quorumOf reports how full the disks of a majority of a shard's voters are. A voter that is down or far behind cannot
+// help to commit, so it is treated as if its disk were [disk.Exhausted].
 func quorumOf(w cluster.World, sh *cluster.Shard) disk.Quorum {
 	view, voters := w.Shards[sh.ID], sh.Placement.Voters
 	if !slices.ContainsFunc(voters, func(id wire.NodeID) bool { return w.Nodes[id].Full }) {
-		return disk.Quorum{HasRoom: view.Follows == sh.Placement.Version} // until the placement is applied, a demoted replica may still vote
+		return disk.Quorum{HasRoom: view.Follows == sh.Placement.Version} // until the leader has applied the shard's current placement, a demoted replica may still vote
 	}
 	levels := make([]disk.Level, len(voters))
 	for i, id := range voters {

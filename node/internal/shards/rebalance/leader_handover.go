@@ -10,10 +10,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// settledAfter is how long a node must have been connected to count as caught up. By default, Raft transfers leadership
-// to the voter that it has sent the most entries to. If that voter has just reconnected, commands would wait while it
-// catches up.
-const settledAfter = 3 * time.Second
+// caughtUpAfter is how long a node must have been connected before it is assumed to have caught up. By default, Raft
+// transfers leadership to the voter that it has sent the most entries to. If that voter has just reconnected, commands
+// would wait while it catches up.
+const caughtUpAfter = 3 * time.Second
 
 // HandOver transfers the leadership of all shards to other nodes, concurrently. A node calls it
 // before it stops, and when its store stalls.
@@ -34,7 +34,7 @@ func (l *Leaders) HandOver(ctx context.Context, peers []mux.Peer) {
 	all.Wait()
 }
 
-// tryInOrder tries one successor after another, until one succeeds or ctx is done.
+// tryInOrder calls try with one node after another, until a call succeeds or ctx is done.
 func tryInOrder(ctx context.Context, order []wire.NodeID, try func(context.Context, wire.NodeID) error) (err error) {
 	for _, to := range order {
 		if err = try(ctx, to); err == nil || ctx.Err() != nil {
@@ -44,23 +44,24 @@ func tryInOrder(ctx context.Context, order []wire.NodeID, try func(context.Conte
 	return err
 }
 
-// successors returns the nodes to try, in order. "" lets Raft pick the voter that lags least.
+// successors returns the nodes to try as the next leader, in order. An empty id lets Raft pick the voter that lags
+// least. The nodes in unfit should not lead, because they have a slow disk or a skewed clock.
 //
-// If any voter has just reconnected or is unfit to lead, the longest-connected fit voter comes first. Otherwise, if a
-// voter is down, the longest-connected fit voter is the fallback: in an idle shard a dead voter does not lag, so Raft
-// may pick it.
+// The alternative to Raft's pick is the voter that has been connected longest and is not unfit. That voter is tried
+// first if any voter has just reconnected or is unfit. It is tried second if a voter is down. In an idle shard a dead
+// voter does not lag, so Raft may pick it.
 func successors(voters []wire.NodeID, peers []mux.Peer, unfit ...wire.NodeID) []wire.NodeID {
 	var longest mux.Peer
-	var unsettled, down bool
+	var avoidRaftPick, down bool
 	for _, p := range peers {
 		switch {
 		case !slices.Contains(voters, p.Node):
 		case !p.Connected:
 			down = true
 		case slices.Contains(unfit, p.Node):
-			unsettled = true
+			avoidRaftPick = true
 		default:
-			unsettled = unsettled || time.Since(p.Since) < settledAfter
+			avoidRaftPick = avoidRaftPick || time.Since(p.Since) < caughtUpAfter
 			if longest.Node == "" || p.Since.Before(longest.Since) {
 				longest = p
 			}
@@ -68,7 +69,7 @@ func successors(voters []wire.NodeID, peers []mux.Peer, unfit ...wire.NodeID) []
 	}
 	switch {
 	case longest.Node == "":
-	case unsettled:
+	case avoidRaftPick:
 		return []wire.NodeID{longest.Node, ""}
 	case down:
 		return []wire.NodeID{"", longest.Node}

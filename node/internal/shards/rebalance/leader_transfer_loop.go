@@ -40,15 +40,16 @@ type Leaders struct {
 	unfit atomic.Pointer[[]wire.NodeID] // the peers that last reported a slow disk or a skewed clock
 }
 
-// NewLeaders returns a Leaders for the replicas of a set. statuses must cover the node's neighbours.
+// NewLeaders returns a Leaders for the replicas of a set. The function statuses must cover the nodes that share a Raft
+// group with this one.
 func NewLeaders(meta *cluster.Meta, set *replicas.Set, own Fitness, statuses StatusFunc, logger *slog.Logger) *Leaders {
 	l := &Leaders{meta: meta, replicas: set, own: own, statuses: statuses, logger: logger}
 	l.unfit.Store(new([]wire.NodeID))
 	return l
 }
 
-// Run keeps leaders balanced until ctx is done. Each node transfers the shards that it leads and
-// that another node should lead, one at a time.
+// Run keeps leaders balanced until ctx is done. Each node looks at the shards that it leads. If another node should
+// lead some of them, it transfers those one at a time.
 func (l *Leaders) Run(ctx context.Context) error {
 	ticks := time.NewTicker(IdleInterval)
 	defer ticks.Stop()
@@ -83,8 +84,9 @@ func (l *Leaders) leadsUnpreferred() bool {
 	})
 }
 
-// balance makes the leadership transfers from this node that [cluster.Plan] proposes. If the node is unfit to lead, it
-// yields its leaderships instead. It returns true if the node should yield, but has no successor.
+// balance carries out the leadership transfers away from this node that [cluster.Plan] proposes. If the node's disk is
+// full or slow, or its clock is skewed, it instead gives up every leadership that it can. It returns true if the node
+// still leads with a slow disk or a skewed clock, because no better node is available.
 func (l *Leaders) balance(ctx context.Context) (stuck bool) {
 	round, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 	defer cancel()

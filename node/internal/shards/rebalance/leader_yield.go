@@ -18,8 +18,8 @@ import (
 // a node still stands for election, because it may be the only one that can win.
 const yieldInterval = 500 * time.Millisecond
 
-// penalty ranks nodes as leaders, and is 0 for a healthy one. A full disk ranks worst because it refuses writes, while
-// a slow disk only delays them.
+// penalty measures how unsuitable a node is as a leader. It is 0 for a healthy node. A full disk gets the highest
+// penalty because it refuses writes, whereas a slow disk only delays them.
 func penalty(n cluster.NodeView) int {
 	p := 4 * int(levelOf(n))
 	if n.ClockSkewed {
@@ -31,8 +31,8 @@ func penalty(n cluster.NodeView) int {
 	return p
 }
 
-// fitterThan returns the candidates with the lowest penalty, if that is lower than the leader's. Requiring a strictly
-// lower penalty prevents leadership from moving in a cycle.
+// fitterThan returns the candidates with the lowest penalty, provided that it is lower than the leader's penalty.
+// Requiring a strictly lower penalty prevents leadership from moving in a cycle.
 func fitterThan(w cluster.World, leader wire.NodeID, candidates []wire.NodeID) []wire.NodeID {
 	least := penalty(w.Nodes[leader]) - 1
 	for _, id := range candidates {
@@ -46,7 +46,7 @@ func (l *Leaders) leadsImpaired() bool {
 	return (l.own.Latency.Slow() || l.own.Skewed()) && (l.meta.IsLeader() || slices.ContainsFunc(l.replicas.All(), (*replicas.Replica).Leads))
 }
 
-// observe compares this node's disk with the others, and notes which nodes should not lead.
+// observe compares the latency of this node's disk with that of the other nodes, and notes which nodes should not lead.
 func (l *Leaders) observe(nodes []adminapi.ProcessStatus) {
 	var latencies []time.Duration
 	var unfit []wire.NodeID
@@ -62,8 +62,8 @@ func (l *Leaders) observe(nodes []adminapi.ProcessStatus) {
 	l.unfit.Store(&unfit)
 }
 
-// yield gives up every group that a fitter node can lead, and reports whether there was one. The
-// transfers are concurrent, because each waits for the disk.
+// yield transfers the leadership of every Raft group that a node with a lower penalty can lead. It reports whether
+// there was such a group. The transfers are concurrent, because each waits for the disk.
 func (l *Leaders) yield(ctx context.Context, world cluster.World, nodes []adminapi.ProcessStatus) (found bool) {
 	self := l.replicas.Self().Node
 	impaired := world.Nodes[self].SlowDisk || world.Nodes[self].ClockSkewed
@@ -83,7 +83,7 @@ func (l *Leaders) yield(ctx context.Context, world cluster.World, nodes []admina
 	}
 	voters := slices.DeleteFunc(slices.Clone(world.MetaVoters), func(id wire.NodeID) bool { return !world.Nodes[id].Up })
 	to := fitterThan(world, self, voters)
-	if !impaired || !l.meta.IsLeader() || len(to) == 0 { // a full disk alone is no reason to hand over the meta group
+	if !impaired || !l.meta.IsLeader() || len(to) == 0 { // a full disk alone is no reason to stop leading the group that holds the cluster's metadata
 		return found
 	}
 	if err := handOverMeta(l.meta, nodes, func(id wire.NodeID) bool { return slices.Contains(to, id) }); err != nil {

@@ -17,18 +17,21 @@ import (
 // planInterval is how often the planner runs while something moves or has just changed.
 const planInterval = 200 * time.Millisecond
 
-// idleNodes is how many nodes the planner polls in one interval, on average, while the cluster is stable.
-const idleNodes = 10
+// idlePollsPerInterval is how many nodes the planner polls in one interval, on average, while the cluster is stable. In
+// a cluster with more nodes, the planner runs proportionally less often.
+const idlePollsPerInterval = 10
 
 // freeingTime is how long a node may take to reclaim the space of a replica that it has deleted.
 const freeingTime = 30 * time.Second
 
-// Planner proposes the steps of [cluster.Arrange] while this node leads the meta group. Its only state is when each
-// node went down and when it last gave up a replica. A new leader starts those timers again.
+// Planner places the replicas of shards on nodes, by proposing the steps of [cluster.Arrange]. It does so while this
+// node leads the meta group, which is the Raft group that holds the cluster's metadata (the table). Its only state is
+// two times for each node: when the node went down, and when it last gave up a replica. A new leader starts those
+// timers again.
 //
-// Only the planner polls all nodes. The jobs that run on every node poll only that node's neighbours. In a stable
-// cluster of 100 nodes, polling alone would take 50 s to detect a failed node. An unreachable node, a full disk or a
-// change of the table wakes the planner sooner. Raft elections never wait for the planner.
+// Only the planner polls all nodes. A job that runs on every node polls only the nodes that share a Raft group with its
+// own. In a stable cluster of 100 nodes, polling alone would take 50 s to detect a failed node. An unreachable node, a
+// full disk or a change of the table wakes the planner sooner. Raft elections never wait for the planner.
 type Planner struct {
 	meta     *cluster.Meta
 	sealer   *Sealer
@@ -38,7 +41,7 @@ type Planner struct {
 	wake     chan struct{} // capacity 1
 }
 
-// NewPlanner returns a planner. It plans only while serving reports true.
+// NewPlanner returns a planner. It plans only while the function serving returns true.
 func NewPlanner(meta *cluster.Meta, sealer *Sealer, statuses StatusFunc, serving func() bool, logger *slog.Logger) *Planner {
 	return &Planner{meta: meta, sealer: sealer, statuses: statuses, serving: serving, logger: logger, wake: make(chan struct{}, 1)}
 }
@@ -50,26 +53,26 @@ func (p *Planner) Wake() { tasks.Signal(p.wake) }
 // also grows with the number of nodes.
 func (p *Planner) Run(ctx context.Context) error {
 	downSince := map[wire.NodeID]time.Time{}
-	shedAt := map[wire.NodeID]time.Time{}
+	removedAt := map[wire.NodeID]time.Time{}
 	for lastChange := time.Now(); ; {
-		changed, stretch := p.meta.Changed(), time.Duration(idleNodes)
+		changed, stretch := p.meta.Changed(), time.Duration(idlePollsPerInterval)
 		switch table := p.meta.Table(); {
 		case !p.meta.IsLeader() || !p.serving():
 			clear(downSince)
 		case cluster.Reshaping(table) != nil && p.finishReshape(ctx, table):
 		default:
-			if p.step(ctx, downSince, shedAt) {
-				stretch = time.Duration(max(idleNodes, len(peer.Members(table))))
+			if p.step(ctx, downSince, removedAt) {
+				stretch = time.Duration(max(idlePollsPerInterval, len(peer.Members(table))))
 			}
 		}
 		longest := IdleInterval
-		if cluster.Reshaping(p.meta.Table()) != nil { // the shards' commands are blocked until the reshape finishes
+		if cluster.Reshaping(p.meta.Table()) != nil { // the shards' commands are blocked until the split or merge finishes
 			longest = planInterval
 		}
 		select {
 		case <-changed:
 			lastChange = time.Now()
-		case <-time.After(min(max(planInterval, time.Since(lastChange)/10), longest) * stretch / idleNodes):
+		case <-time.After(min(max(planInterval, time.Since(lastChange)/10), longest) * stretch / idlePollsPerInterval):
 		case <-p.wake:
 		case <-ctx.Done():
 			return nil
@@ -77,17 +80,17 @@ func (p *Planner) Run(ctx context.Context) error {
 	}
 }
 
-// finishReshape seals the parents of a split or merge and replaces them with the new shards in
-// the table. It reports whether it succeeded.
+// finishReshape finishes a split or merge. It seals the old shards, so that they accept no more commands, and replaces
+// them with the new shards in the table. It reports whether it succeeded.
 func (p *Planner) finishReshape(ctx context.Context, table *cluster.Table) bool {
 	sealed, ok := p.sealer.sealParents(ctx, table)
 	return ok && p.Propose(ctx, []cluster.Command{cluster.Succeed{Epoch: table.Epoch(), Sealed: sealed}}) == nil
 }
 
 // step proposes the commands that are due now. It returns true if there were none and the cluster is stable.
-func (p *Planner) step(ctx context.Context, downSince, shedAt map[wire.NodeID]time.Time) (idle bool) {
+func (p *Planner) step(ctx context.Context, downSince, removedAt map[wire.NodeID]time.Time) (idle bool) {
 	world := p.World(ctx)
-	markFreeing(world, shedAt)
+	markFreeing(world, removedAt)
 	for id, view := range world.Nodes {
 		if view.Up {
 			delete(downSince, id)
@@ -120,18 +123,18 @@ func isStable(w cluster.World) bool {
 	})
 }
 
-// markFreeing records in shedAt which nodes are giving up a replica. It sets Freeing for the nodes that did so within
-// freeingTime.
-func markFreeing(world cluster.World, shedAt map[wire.NodeID]time.Time) {
+// markFreeing records the current time in removedAt for each node that is giving up a replica. It then sets the field
+// Freeing of each node that was doing so within the last freeingTime.
+func markFreeing(world cluster.World, removedAt map[wire.NodeID]time.Time) {
 	for _, sh := range world.Table.Shards() {
 		for _, id := range sh.Placement.Nonvoters {
 			if !slices.Contains(sh.Placement.Target, id) {
-				shedAt[id] = time.Now()
+				removedAt[id] = time.Now()
 			}
 		}
 	}
 	for id, view := range world.Nodes {
-		view.Freeing = time.Since(shedAt[id]) < freeingTime
+		view.Freeing = time.Since(removedAt[id]) < freeingTime
 		world.Nodes[id] = view
 	}
 }

@@ -18,20 +18,21 @@ import (
 )
 
 const (
-	// reconfigureInterval is how often a leader checks a group whose members differ from the table.
+	// reconfigureInterval is how often a leader checks a Raft group whose members are not yet the desired ones.
 	reconfigureInterval = 250 * time.Millisecond
 	// reconfigureTimeout bounds one attempt to reconfigure a group.
 	reconfigureTimeout = 5 * time.Second
 )
 
-// Reconfigurer changes the membership of each Raft group that this node leads, including the meta group, to match the
-// table. That is needed after a lost disk, and at each step of a move.
+// Reconfigurer changes the members of each Raft group that this node leads, until they match the cluster's metadata
+// (the table). That includes the meta group, which stores the table. Changes are needed after a lost disk, and at each
+// step of moving a replica.
 type Reconfigurer struct {
 	self     wire.NodeID
 	meta     *cluster.Meta
 	replicas *replicas.Set
 	all      StatusFunc // for the meta group, of which every node is a member
-	near     StatusFunc // for shards
+	near     StatusFunc // for shards; it covers the nodes that share a Raft group with this one
 	logger   *slog.Logger
 }
 
@@ -51,11 +52,11 @@ type ledGroup struct {
 	}
 }
 
-// Run checks the groups after each change of the table or of a leader, and often while one of
-// them needs a change, until ctx is done.
+// Run checks the groups until ctx is done. It does so after each change of the table or of a leader, and at short
+// intervals while a group needs a change.
 func (r *Reconfigurer) Run(ctx context.Context) error {
-	// committed holds each group's commit index at the previous check. A member must have applied that index before it
-	// becomes a voter, so that it has every write acknowledged before that check.
+	// The map committed holds each group's commit index at the previous check. A member must have applied that index
+	// before it becomes a voter, so that it has every write that was acknowledged before that check.
 	var committed map[cluster.Life]uint64
 	for {
 		changed := r.meta.Changed()
@@ -100,9 +101,8 @@ func (r *Reconfigurer) ledGroups() (led []ledGroup) {
 	return led
 }
 
-// reconfigure makes the changes that are possible now, and reports whether the group matches the
-// table. It refreshes the table before the first change, because a stale table could undo what
-// the previous leader did.
+// reconfigure makes the membership changes that are possible now, and reports whether the group matches the table. It
+// refreshes the table before the first change, because a stale table could undo the changes of the previous leader.
 func (r *Reconfigurer) reconfigure(ctx context.Context, g ledGroup, caughtUp func(raftnet.Server) bool) bool {
 	ctx, cancel := context.WithTimeout(ctx, reconfigureTimeout)
 	defer cancel()
@@ -146,9 +146,9 @@ func sameMembers(a, b []raftnet.Member) bool {
 
 var errSelfDemotion = errors.New("the next leader must demote this node")
 
-// apply makes one membership change. A leader never demotes itself, and transfers the leadership instead. Suppose that
-// it lost the leadership while only its own log had the demotion: it could then neither stand for election nor vote for
-// the others, whose logs are shorter.
+// apply makes one membership change. A leader never demotes itself, and transfers the leadership instead. Otherwise it
+// could lose the leadership at a moment when only its own log has the demotion. As a non-voter, it could then not stand
+// for election. Nor could it vote for the others, whose logs are shorter.
 func (r *Reconfigurer) apply(ctx context.Context, g ledGroup, c raftnet.Change) error {
 	if c.Server.Node == r.self && g.replica != nil {
 		return errors.Join(errSelfDemotion, g.replica.Raft.TransferLeadership(ctx, ""))
@@ -188,7 +188,7 @@ func handOverMeta(meta *cluster.Meta, nodes []adminapi.ProcessStatus, eligible f
 	return meta.HandOver(successor, applied)
 }
 
-// hasApplied reports whether a server's status shows that it has applied an entry of its group.
+// hasApplied reports whether the statuses in nodes show that the server s has applied its group's log up to index.
 func hasApplied(nodes []adminapi.ProcessStatus, s raftnet.Server, shard wire.ShardID, index uint64) bool {
 	i := slices.IndexFunc(nodes, func(o adminapi.ProcessStatus) bool { return o.ID == s.Node })
 	switch {

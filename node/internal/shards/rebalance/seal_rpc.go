@@ -15,15 +15,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// stragglerTimeout is how long a split or merge waits for the remaining replicas once it has a
-// quorum. A replica that is left behind must be sent the whole shard.
+// stragglerTimeout is how long a split or merge waits for the remaining replicas once a quorum has responded. A replica
+// that is left behind must be sent the whole shard.
 const stragglerTimeout = 2 * time.Second
 
-// Sealer seals the parent shards of a split or merge; see [cluster.Reshape]. The leader of the
-// meta group sends the requests, and every voter of the parents serves them.
+// Sealer seals the parent shards of a split or merge; see [cluster.Reshape]. A sealed shard accepts no more commands.
+// The requests come from the leader of the meta group, which holds the cluster's metadata (the table). Every voter of
+// the parents serves them.
 //
-// The slots of a Raft group never change. A split or a merge ends the parent groups and starts their
-// children:
+// The slots (hash buckets of rows) that a Raft group owns never change. A split or a merge therefore ends the parent
+// groups and starts their children:
 //
 //  1. The table records the plan. For a merge, both parents are on the same nodes by then.
 //  2. Each parent commits a seal, and its replicas flush. After it, apply refuses every command and no
@@ -33,9 +34,9 @@ const stragglerTimeout = 2 * time.Second
 //     copied, because keys begin with their slot. A replica that missed the seal starts empty and gets
 //     a snapshot.
 //
-// The replicas of a child thus start with equal rows or none. Every majority includes one that is not
-// empty, so an empty one is never elected. Idempotency keys are stored under their slots, so retries
-// stay safe.
+// Each replica of a child thus starts either with the same rows as the others, or empty. Every majority includes a
+// replica that is not empty, so an empty one is never elected. Idempotency keys are stored under their slots and move
+// with them, so retries stay safe.
 //
 // A seal cannot be undone, which rules out a race between finishing a split and cancelling it. The
 // price is that a sealed shard waits for the meta group.
@@ -51,11 +52,13 @@ func NewSealer(meta *cluster.Meta, set *replicas.Set, send peer.Transport, logge
 	return &Sealer{meta: meta, replicas: set, send: send, logger: logger}
 }
 
-// sealRequest asks a node to seal its replicas of the parents. The response is the generation of its store.
+// sealRequest asks a node to seal its replicas of the parents. The response is the generation of the node's store,
+// which increases each time that the node replaces a lost disk.
 type sealRequest struct {
 	Index uint64 `json:"index"` // the index of a table that contains the Reshape
 	Epoch uint64 `json:"epoch"`
-	// Prepare requests only a flush. It shortens the flush after the seal, during which commands are blocked.
+	// Prepare requests only a flush of the stores. That shortens the later flush after the seal, during which commands
+	// are blocked.
 	Prepare bool `json:"prepare,omitempty"`
 }
 

@@ -20,18 +20,19 @@ type stage int
 const (
 	begun      stage = iota // started, and possibly complete: an older CLI never reports completion
 	stored                  // complete, and the newest in its location
-	superseded              // failed, or a later backup contains the log entries after it
+	superseded              // failed, or followed by a later backup that has saved the Raft log entries since this one
 )
 
 const (
 	// backupsPerStage is how many backups of each stage are recorded. The oldest are dropped.
 	backupsPerStage = 32
-	// A backup in the stage begun counts as failed once a backup that is more than abandonAfter newer is stored.
+	// A backup that is still in its first stage is treated as failed once a much newer backup is stored. abandonAfter
+	// is the difference in age that this takes.
 	abandonAfter = 24 * time.Hour
 )
 
-// Backup records the log positions at which a backup was taken. The next backup in the same location needs the entries
-// from there on. Without them, no point in time between the two backups can be restored.
+// Backup records the Raft log positions at which a backup was taken. The next backup in the same location needs the
+// entries from those positions on. Without them, no point in time between the two backups can be restored.
 type Backup struct {
 	Stage  stage      `json:"stage"`
 	Shards []Position `json:"shards,omitempty"`
@@ -40,6 +41,8 @@ type Backup struct {
 // Backups are recent backups by their time, in Unix nanoseconds.
 type Backups map[int64]Backup
 
+// merge adds another node's backup records. It then marks abandoned backups as superseded, and drops the oldest
+// records.
 func (n *progress) merge(updates Backups) {
 	for id, b := range updates {
 		known := n.Backups[id]
@@ -67,8 +70,8 @@ func (n *progress) merge(updates Backups) {
 	}
 }
 
-// neededFrom returns the lowest log index that backups still need. first is the log's first index. A backup whose
-// position was already truncated is ignored.
+// neededFrom returns the lowest index of a shard's Raft log that backups still need. The parameter first is the log's
+// first index. A backup is ignored if the log has already been truncated past its position.
 func (n *progress) neededFrom(life cluster.Life, first uint64) uint64 {
 	reaches := func(index uint64) bool { return index > 0 && index+1 >= first }
 	if reaches(indexIn(n.Inherited, life)) {
@@ -92,7 +95,8 @@ func (r *Reclaimer) BackupBegun(ctx context.Context, catalog *backup.Catalog) {
 	r.announce(ctx, Backups{catalog.Time.UnixNano(): b})
 }
 
-// BackupStored releases the entries that were kept for the previous backup in its location.
+// BackupStored records that the backup taken at the time at is complete. That releases the entries that were kept since
+// the previous backup in the same location.
 func (r *Reclaimer) BackupStored(ctx context.Context, at, previous time.Time) {
 	updates := Backups{}
 	if !previous.IsZero() {

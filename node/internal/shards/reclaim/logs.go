@@ -23,7 +23,8 @@ func (r *Reclaimer) applied() (all []Position) {
 	return all
 }
 
-// pendingCuts returns, by shard, the recorded truncation points that would shorten a log.
+// pendingCuts returns the planned cuts that would shorten a log, by shard. A cut is the index before which a Raft log
+// is to be truncated. Unless ignoreBackups is true, each cut is lowered to keep the entries that backups need.
 func (r *Reclaimer) pendingCuts(ignoreBackups bool) map[uint32]uint64 {
 	n, cuts := r.progress.get(), map[uint32]uint64{}
 	for _, replica := range r.opts.Replicas.All() {
@@ -58,6 +59,7 @@ func (r *Reclaimer) fetchBackups(ctx context.Context, table *cluster.Table) map[
 	return responded
 }
 
+// linked reports whether id is this node, or a node that it is connected to.
 func (r *Reclaimer) linked(id wire.NodeID) bool {
 	return id == r.opts.Self || r.opts.Mux.Connect(id).Connected
 }
@@ -108,8 +110,8 @@ func (r *Reclaimer) truncateLogs(ctx context.Context, ignoreBackups bool) error 
 	})
 }
 
-// reclaimLogs truncates the logs as far as allowed, and then compacts the log store. Without a recorded cut it does
-// nothing.
+// reclaimLogs truncates the logs as far as allowed, and then compacts the log store. It does nothing if no cut is
+// planned.
 func (r *Reclaimer) reclaimLogs(ctx context.Context, ignoreBackups bool) error {
 	if err := r.truncateLogs(ctx, ignoreBackups); err != nil || !r.progress.get().CompactLog {
 		return err

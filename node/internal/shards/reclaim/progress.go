@@ -27,29 +27,32 @@ func indexIn(positions []Position, life cluster.Life) uint64 {
 
 const progressVersion = 1
 
-// progress is the reclaimer's durable state. Its slices are replaced, never modified in place.
+// progress is the durable state of a [Reclaimer], which frees the disk space of deleted data. Its slices are replaced,
+// never modified in place.
 type progress struct {
 	Version int `json:"v"`
-	// Peak is the approximate maximum of the state's live bytes since the last large deletion.
+	// Peak is the approximate maximum size of the rows that are not deleted, in bytes, since the last large deletion.
 	Peak uint64 `json:"peak,omitempty"`
-	// Rounds is the number of follow-up rounds that remain after that deletion.
+	// Rounds is the number of the reclaimer's periodic checks that remain in which it looks for the rest of that
+	// deletion.
 	Rounds int `json:"rounds,omitempty"`
-	// Cuts are the planned truncation points of the logs. Each is applied once nothing needs the entries before it.
+	// Cuts are the planned truncation points of the Raft logs. Each is applied once nothing needs the entries before
+	// it.
 	Cuts []Position `json:"cuts,omitempty"`
 	// CompactLog is set before a truncation, and cleared when its space has been freed.
 	CompactLog bool `json:"compact_log,omitempty"`
 
 	Backups Backups `json:"backups,omitempty"`
-	// Inherited holds the last log indexes that an older version wrote. That version recorded no backups, so a backup
+	// Inherited holds the last log indexes that an older release wrote. That release recorded no backups, so a backup
 	// may have been taken at any earlier index.
 	Inherited []Position `json:"inherited,omitempty"`
 }
 
-// progressStore keeps the progress in the log store, so that both are always lost or copied together.
+// progressStore keeps the progress in the same store as the Raft logs, so that both are always lost or copied together.
 type progressStore struct {
 	save    func([]byte) error
 	current atomic.Pointer[progress]
-	saved   chan []byte // capacity 1; holds the stored encoding, and receiving it acquires the write lock
+	saved   chan []byte // capacity 1; holds the bytes that were last saved, and receiving them acquires the write lock
 }
 
 // newProgressStore decodes the stored progress. If that is missing or unreadable, it starts with fallback.

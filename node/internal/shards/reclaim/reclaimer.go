@@ -1,7 +1,7 @@
 // Package reclaim frees the disk space of deleted data, after a large deletion or on request.
 //
-// It keeps every log entry that another replica needs. Unless an operator overrides it, it also keeps the entries that
-// a point-in-time restore needs. Package disk handles a nearly full disk, with different priorities.
+// It keeps every Raft log entry that another replica needs. By default, it also keeps the entries that a point-in-time
+// restore needs. An operator can override that. Package disk handles a nearly full disk, with different priorities.
 package reclaim
 
 import (
@@ -26,12 +26,14 @@ import (
 )
 
 const (
-	roundInterval = time.Minute
-	// A deletion is large if it is at least largeBytes, and at least 1/largeShare of the state.
+	roundInterval = time.Minute // the time between two periodic checks, which are called rounds
+	// A deletion is large if it is at least largeBytes, and at least 1/largeShare of the state store, which holds the
+	// shards' rows.
 	largeBytes, largeShare = 16 << 20, 10
-	// A drop in live bytes by 1/fallShare also counts as a large deletion. That is well above the sampling error.
+	// A deletion is also large if the size of the remaining (live) rows has dropped by 1/fallShare. That is well above
+	// the sampling error.
 	fallShare = 5
-	// A deletion may still be running when it is detected. So for the next followUpRounds, the threshold drops to
+	// A deletion may still be running when it is detected. So in the next followUpRounds rounds, the threshold is only
 	// 1/followUpShare of a large deletion. The deleted data that remains is then less than a fifth of the total.
 	followUpRounds, followUpShare = 10, 4
 )
@@ -64,22 +66,24 @@ type Options struct {
 
 // Reclaimer frees the space of deleted data on one node.
 //
-// Deleted data stays in two places: in the state's tables until later writes cause a compaction, and in the Raft logs
-// until later entries push it out. On an idle node, neither ever happens.
+// Deleted data stays in two places. It stays in the state store's files until later writes cause a compaction. It stays
+// in the Raft logs until later entries push it out. On an idle node, neither ever happens.
 //
-// The node samples its state in each round in which a replica has applied entries. Sampling detects every kind of
-// deletion, even from before a restart, and adds no cost to apply. A large deletion appears as deleted rows, or as a
-// drop in live rows if Pebble has already compacted them. The node then records the current end of each log, and
-// compacts the state. It truncates the logs up to those points as soon as replicas and backups allow. The progress is
-// durable, so a restart only delays the work.
+// In each round in which a replica has applied entries, the node samples the state store to estimate its live and
+// deleted bytes. Sampling detects every kind of deletion, even from before a restart, and adds no cost to applying
+// entries. A large deletion appears as deleted rows, or as a drop in live rows if Pebble has already compacted them.
+//
+// After a large deletion, the node records the current end of each Raft log, and compacts the state store. It truncates
+// the logs up to those points as soon as replicas and backups allow. The progress is durable, so a restart only delays
+// the work.
 type Reclaimer struct {
 	opts              Options
 	progress          *progressStore
 	reclaimable, held atomic.Uint64
 
-	lock      chan struct{} // capacity 1; a lock that guards the fields below, held for a whole round or request
-	usage     raftlog.StateUsage
-	sampledAt []Position
+	lock      chan struct{}      // capacity 1; a lock that guards the fields below, held for a whole round or request
+	usage     raftlog.StateUsage // the last sample
+	sampledAt []Position         // the replicas' applied indexes at that sample
 }
 
 // New returns a reclaimer that continues where the node's last process stopped.
@@ -98,7 +102,8 @@ func New(opts Options) (*Reclaimer, error) {
 	return r, r.progress.update(func(*progress) {})
 }
 
-// Space returns the last estimate of the bytes that can be reclaimed, and of those that wait for a backup.
+// Space returns the last estimate of the bytes that can be reclaimed now, and of the bytes that are kept until the next
+// backup.
 func (r *Reclaimer) Space() (reclaimable, held uint64) { return r.reclaimable.Load(), r.held.Load() }
 
 // Run reclaims after large deletions, until ctx is done.
@@ -139,6 +144,7 @@ func (r *Reclaimer) round(ctx context.Context) error {
 	return errors.Join(err, r.reclaimLogs(ctx, false))
 }
 
+// largeDeletion returns the number of deleted bytes from which a deletion is large.
 func largeDeletion(u raftlog.StateUsage) uint64 { return max(largeBytes, u.Disk/largeShare) }
 
 // plan advances the progress by one round, and reports whether to compact the state.
@@ -155,7 +161,7 @@ func (n *progress) plan(u raftlog.StateUsage, applied []Position) bool {
 
 func (r *Reclaimer) sample(ctx context.Context) error {
 	applied := r.applied()
-	// Write out buffered rows first: a follower batches its writes, and keeps old tables open meanwhile.
+	// Write out buffered rows first. A follower batches its writes, and meanwhile keeps the store's old files open.
 	for _, replica := range r.opts.Replicas.All() {
 		if err := replica.State.Settle(); err != nil {
 			return fmt.Errorf("write the rows of shard %d: %w", replica.ID, err)

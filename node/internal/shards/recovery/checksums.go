@@ -15,9 +15,9 @@ func (r *Recovery) VerifyChecksums() error {
 	return err
 }
 
-// WriteChecksums saves checksums for the next start. Call it after the stores are
-// closed, and before the node's port is released, so that no other process has
-// begun to use the files. A failure is only logged.
+// WriteChecksums saves the checksums that [Recovery.VerifyChecksums] checks at the next start. Call it after the stores
+// are closed, but before the node's port is released. Until then no other process can have begun to use the files. A
+// failure is only logged.
 func (r *Recovery) WriteChecksums() {
 	fs, dir := r.opts.FS, r.opts.Dir
 	paths := append(raftlog.Ends(fs, dir), fs.PathJoin(dir, "meta", "raft.db"))

@@ -6,15 +6,15 @@ import (
 	"github.com/quorate/quorate/cluster"
 )
 
-// MetaDigest is the digest of a peer's meta table at a log index.
+// MetaDigest is the digest of a peer's copy of the cluster's metadata, at an index of the metadata's Raft log.
 type MetaDigest struct {
 	Index  uint64
 	Digest string
 }
 
-// CompareMeta detects corruption of this node's copy of the meta group that
-// checksums miss: at the same index, two peers agree on another digest, and no peer
-// has this node's.
+// CompareMeta detects corruption of this node's copy of the cluster's metadata that checksums miss. It considers only
+// the peers that are at the same index as this node. It returns an error if two of them agree on a digest, and none of
+// them has this node's digest.
 func (r *Recovery) CompareMeta(meta *cluster.Meta, peers []MetaDigest) error {
 	own, err := meta.Status()
 	counts := map[string]int{}

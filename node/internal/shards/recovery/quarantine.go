@@ -22,7 +22,8 @@ type Outcome uint8
 const (
 	// Untouched means that no damage was recorded, or that the wait was cancelled.
 	Untouched Outcome = iota
-	// Withdrawn means that the operator deleted the damage record, so the node tries its data again.
+	// Withdrawn means that the operator deleted the file that records the damage, so the node tries to use its data
+	// again.
 	Withdrawn
 	// Quarantined means that the data were moved aside. The node must continue as if it had lost its disk.
 	Quarantined
@@ -55,8 +56,8 @@ func (r *Recovery) Quarantine(ctx context.Context, visit peer.Transport) (Outcom
 	return Quarantined, err
 }
 
-// Finish moves the damage record into the quarantined directory. Call it once the cluster has recorded the node's new
-// store.
+// Finish moves the file that records the damage into the directory of the data that were moved aside. Call it once the
+// cluster has recorded the node's new, empty store.
 func (r *Recovery) Finish(context.Context) error {
 	if identity.Damage(r.opts.FS, r.opts.Dir) == "" {
 		return nil
@@ -77,8 +78,8 @@ func (r *Recovery) confirmQuorum(ctx context.Context, visit peer.Transport) erro
 	return err
 }
 
-// CheckQuorumWithout is the peer's side of confirmQuorum. It returns an error if the meta group or a shard has no
-// quorum without the given node, which is not serving. observe collects the current state of all shards.
+// CheckQuorumWithout is the peer's side of confirmQuorum. It returns an error if any Raft group lacks a quorum without
+// the node id. That node must not be serving. The function observe collects the current state of all shards.
 func CheckQuorumWithout(ctx context.Context, id wire.NodeID, meta *cluster.Meta, observe func(context.Context) cluster.World) error {
 	if err := meta.Refresh(ctx); err != nil {
 		return wire.Errorf(wire.CodeUnavailable, "", "the meta group has no leader")

@@ -22,7 +22,7 @@ import (
 // file, and that will rebuild its data from its peers when it is restarted.
 var ErrDamaged = errors.New("this node will rebuild its data from its peers")
 
-// maxQuarantines is how often a node rebuilds its data before an operator has to
+// maxQuarantines is how many times a node sets its damaged data aside and rebuilds it. After that, an operator has to
 // look at its disk.
 const maxQuarantines = 3
 
@@ -33,7 +33,7 @@ type Options struct {
 	Dir  string
 	// Peers returns the other nodes of the cluster.
 	Peers func() []wire.NodeID
-	// Table returns the meta group's table, or an empty one before that is open.
+	// Table returns the cluster's metadata. The result is empty until the node has opened that metadata.
 	Table  func() *cluster.Table
 	Wait   *startup.Wait
 	Logger *slog.Logger
@@ -42,14 +42,14 @@ type Options struct {
 // Recovery rebuilds a node's stores from its peers after corruption.
 type Recovery struct {
 	opts     Options
-	recorded sync.Once // many readers find the same damage at once
+	recorded sync.Once // records the damage only once, because many readers can find it at the same time
 }
 
 // New returns a Recovery. It does not touch the disk.
 func New(opts Options) *Recovery { return &Recovery{opts: opts} }
 
-// Record saves a damage record for the next start if err reports corruption. It returns err with a description of what
-// happens next. Other errors, and nil, are returned unchanged.
+// Record checks whether err reports corruption. If so, it records the damage in a file for the next start, and returns
+// err with a description of what happens next. Other errors, and nil, are returned unchanged.
 func (r *Recovery) Record(err error) error {
 	if !raftlog.IsDamage(err) && !errors.Is(err, cluster.ErrDamaged) || errors.Is(err, ErrDamaged) {
 		return err
@@ -69,7 +69,7 @@ func (r *Recovery) Record(err error) error {
 	return fmt.Errorf("%w; %w", err, cmp.Or(writeErr, ErrDamaged))
 }
 
-// Explain adds the affected shards to an error about a damaged table.
+// Explain adds the affected shards to an error about a damaged file of the store.
 func (r *Recovery) Explain(err error) error {
 	held := map[uint32]raftlog.KeyRange{}
 	for _, sh := range r.opts.Table().Shards() {

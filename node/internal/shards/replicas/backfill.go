@@ -15,11 +15,12 @@ import (
 const (
 	// backfillInterval is how often a leader checks whether its shard needs a backfill.
 	backfillInterval = 2 * time.Second
-	// backfillWork is the estimated processor time of applying one step.
+	// backfillWork is the estimated processor time of applying one [kernel.Backfill] command.
 	backfillWork = 2 * time.Millisecond
 )
 
-// runBackfill indexes the rows of older format levels while the replica leads.
+// runBackfill runs the shard's backfill while the replica leads. A backfill builds the index entries that are missing
+// for rows that older versions wrote.
 func (r *Replica) runBackfill(ctx context.Context, router *route.Router, meta Meta) {
 	r.RunLeaderJob(ctx, r.wakeBackfill, backfillInterval, func(ctx context.Context) (bool, error) {
 		if !r.State.Record().NeedsBackfill() || !cluster.Knows(meta.Table(), state.LevelOf(kernel.KindBackfill)) {

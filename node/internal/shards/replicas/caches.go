@@ -8,15 +8,17 @@ import (
 	"github.com/quorate/quorate/clock"
 )
 
-// cachesEvery is the interval of cache maintenance while no key filter is loading.
+// cachesEvery is the interval of cache maintenance while the key filter is not loading. The key filter
+// ([kernel.KeyFilter]) is an in-memory filter that avoids disk reads for rows that do not exist.
 const cachesEvery = time.Second
 
-// loadStepWork is the approximate maximum CPU time of one loading step. Any time beyond it was spent waiting for the
-// disk.
+// loadStepWork is the approximate maximum CPU time of one step of loading the key filter. A step that takes longer has
+// spent the extra time waiting for the disk.
 const loadStepWork = time.Millisecond
 
-// RunCaches sizes the block cache, expires unused rows, and loads the replicas' key filters in the background, until
-// ctx is done. Loading takes at most half of a processor, and is paced as bulk work.
+// RunCaches maintains the caches until ctx is done. It sizes the store's block cache, expires unused rows in the row
+// cache, and loads each replica's keys into the key filter. Loading takes at most half of a processor, and is subject
+// to the node's rate limit for background work.
 func (s *Set) RunCaches(ctx context.Context) error {
 	for clock.Sleep(ctx, cachesEvery) == nil {
 		storesOf(s.storage).FitCache()

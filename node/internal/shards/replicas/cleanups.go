@@ -7,22 +7,24 @@ import (
 )
 
 const (
-	// cleanupBudget is the CPU time that one sweep may spend on retention and old idempotency keys. It bounds how long
+	// cleanupBudget is the CPU time that one sweep may spend on cleanups. A sweep is a command that runs a shard's due
+	// timers. Cleanups are the timers that delete expired messages and old idempotency keys. The budget bounds how long
 	// a sweep delays other commands.
 	cleanupBudget = 500 * time.Microsecond
-	// pacedSweepWork is the cost that one sweep of a backlog is charged to the bulk work pacer. It exceeds the budget,
-	// because the last cleanup overruns it, old rows are read from disk, and the sweep takes a Raft round.
+	// pacedSweepWork is the CPU time that is charged to the node's rate limiter for background work, for each sweep
+	// that leaves a backlog. It exceeds cleanupBudget for three reasons: the last cleanup overruns the budget, old rows
+	// are read from disk, and the sweep takes a Raft round.
 	pacedSweepWork = 7 * cleanupBudget
-	// commandBudget is the extra budget for each other command since the last sweep. It is not paced, so cleanups keep
-	// up with any load.
+	// commandBudget is the extra budget that a sweep gets for each other command since the last sweep. It is not rate
+	// limited, so cleanups keep up with any load.
 	commandBudget = 2 * kernel.CleanupWork
 	// maxCleanupBudget caps the budget of a sweep. A shard with a full disk always uses it.
 	maxCleanupBudget = 20 * time.Millisecond
 
-	minCleanups = 4
+	minCleanups = 4 // while there is a backlog, a sweep may read at least this many timers
 )
 
-// cleanupPacer decides how much of a backlog of cleanup timers each sweep takes, and when.
+// cleanupPacer decides when the next sweep with cleanups runs, and how many cleanups it takes.
 type cleanupPacer struct {
 	next     time.Time // earliest time of the next sweep with cleanups
 	backlog  bool      // the last sweep left due cleanups
@@ -30,7 +32,8 @@ type cleanupPacer struct {
 	swept    int       // number of timers in the last sweep
 }
 
-// plan returns the budget of the next sweep, and how many timers are worth reading for it.
+// plan returns the CPU budget of the next sweep, and the maximum number of cleanup timers to read for it. The parameter
+// commands is the shard's current command count.
 func (p *cleanupPacer) plan(commands uint64, diskFull bool) (budget time.Duration, limit int) {
 	switch {
 	case diskFull:

@@ -1,16 +1,16 @@
 // Package replicas runs the shard replicas of one node.
 //
-// A [Set] opens and closes replicas as the meta group's table places them on the node; package
-// holding keeps the durable record of that. A [Replica] is one shard's Raft member and state,
-// with the indexes, the live-delivery hub and the event queues that follow its applied entries.
-// While it leads, a replica also delivers its outbox and sweeps its due timers.
+// A [Set] opens and closes replicas as the cluster's metadata places them on the node. Package holding keeps the
+// durable list of the node's replicas. A [Replica] is one shard's Raft member and state. It passes each applied entry
+// to its indexes, to live delivery and to its event queues. While it leads, a replica also runs its due timers and
+// delivers its outbox, which holds rows for other shards.
 //
 // Invariants:
 //
 //   - Opening, closing and quarantining replicas never overlap.
-//   - A quarantined replica does not vote, lead or serve queries, even after a restart. [Set.Get] does not return it,
-//     but [Set.All] does.
-//   - A sealed replica refuses commands and strong reads with [ErrReshaped].
-//   - The rows of a replica that has ended may be deleted at any time. A reader must check [Replica.Ended] after
-//     reading.
+//   - A quarantined replica is one whose data has diverged from the others. It does not vote, lead or serve queries,
+//     even after a restart. [Set.Get] does not return it, but [Set.All] does.
+//   - A replica that is sealed for a split or merge refuses commands and linearizable reads with [ErrReshaped].
+//   - A replica has ended once it is removed from the node. Its rows may then be deleted at any time, so a reader must
+//     check [Replica.Ended] after reading.
 package replicas

@@ -9,10 +9,11 @@ import (
 	"github.com/quorate/quorate/node/route"
 )
 
-// jobQueue names the proposal queue that the outbox and the timers share.
+// jobQueue names the queue in which a replica's background jobs propose their commands.
 const jobQueue = "chores"
 
-// startJobs starts the jobs of this package, and returns the context of the replica's jobs.
+// startJobs starts the replica's background jobs that this package defines. It returns a context that is cancelled when
+// the replica's jobs must stop.
 func (r *Replica) startJobs(ctx context.Context, router *route.Router, opts *Options) context.Context {
 	ctx, r.cancelJobs = context.WithCancel(ctx)
 	o := &outbox{replica: r, router: router, table: opts.Meta.Table}
@@ -24,8 +25,8 @@ func (r *Replica) startJobs(ctx context.Context, router *route.Router, opts *Opt
 	return ctx
 }
 
-// Pace charges the estimated CPU time of bulk work to the node's pacer. On a busy node, it blocks while bulk work
-// exceeds its share.
+// Pace charges the estimated CPU time of background work to the node's rate limiter. On a busy node, it blocks as long
+// as background work exceeds its share of the CPU.
 func (r *Replica) Pace(ctx context.Context, work time.Duration) error {
 	return storesOf(r.storage).Pacer().Wait(ctx, work)
 }
@@ -43,12 +44,12 @@ func (r *Replica) stopJobs() {
 	r.Delivery.Close()
 }
 
-// RunLeaderJob calls work while the replica leads, until ctx is done: when wake is signalled,
-// after each interval, and again at once if work reports that there may be more. After an error
-// it retries in [propose.RetryDelay].
+// RunLeaderJob calls work repeatedly until ctx is done, but only while the replica leads. It calls work when wake is
+// signalled, and after each interval. If work reports that there may be more to do, it is called again at once. After
+// an error it is called again after [propose.RetryDelay].
 //
-// A node has many followers, so the job runs no timer on a follower. The caller must signal wake when the replica
-// becomes the leader.
+// Most of a node's replicas are followers, so the job saves work by running no timer on a follower. The caller must
+// therefore signal wake when the replica becomes the leader.
 func (r *Replica) RunLeaderJob(ctx context.Context, wake <-chan struct{}, interval time.Duration, work func(context.Context) (more bool, err error)) {
 	timer := time.NewTimer(0)
 	defer timer.Stop()

@@ -11,10 +11,10 @@ import (
 type Load struct {
 	Bytes    uint64  // size on disk, excluding data that is still in memory
 	Commands float64 // per second, in the last full minute
-	Busy     float64 // the fraction of that time spent in apply
+	Busy     float64 // the fraction of that minute spent applying Raft entries
 }
 
-// loadSample is a load, with the counters at the end of its minute.
+// loadSample is the Load of one minute, with the replica's counters at the end of that minute.
 type loadSample struct {
 	Load
 	at      time.Time

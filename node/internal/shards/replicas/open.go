@@ -23,8 +23,9 @@ import (
 // PrepareFunc may rewrite a replica's Raft stores before Raft starts on them.
 type PrepareFunc func(holding.Replica, raftnet.Stores) error
 
-// open opens a replica that the ledger lists. prepare may be nil. After a split or merge, ended includes the replica's
-// parents.
+// open opens a replica that the ledger (the node's durable list of its replicas) names. The function prepare may be
+// nil. The parameter ended holds the replicas that were just closed. After a split or merge, they include the new
+// replica's parents.
 func (s *Set) open(held holding.Replica, prepare PrepareFunc, ended []*Replica) (err error) {
 	stores, logger := storesOf(s.storage), s.opts.Logger
 	r := &Replica{
@@ -142,8 +143,8 @@ func startRaft(s *Set, r *Replica, net raftnet.Network, group *raftlog.Group, sn
 	return nil
 }
 
-// raftIdentity identifies a replica in its group. Only the cluster's original replicas get initial voters, so only they
-// bootstrap their group.
+// raftIdentity returns the identity of a replica in its Raft group. Only the replicas that the cluster was created with
+// get a list of initial voters, so only they bootstrap their group.
 func (s *Set) raftIdentity(r *Replica) shard.Place {
 	p := shard.Place{Shard: r.ID, Node: s.opts.Self.Node, Generation: r.Generation}
 	if sh, _ := s.opts.Meta.Table().Shard(r.ID); r.Generation == 1 && sh.Life() == r.Life {
@@ -175,6 +176,7 @@ func keyRange(slots wire.SlotRange) raftlog.KeyRange {
 	return raftlog.KeyRange{Start: start, End: end}
 }
 
+// metaReader returns a function that decodes a snapshot's Raft metadata from the row in which a shard stores it.
 func metaReader(slots wire.SlotRange) raftlog.MetaReader {
 	return func(key, value []byte) (raftlog.Meta, bool, error) {
 		p, ok, err := shard.ReadPosition(slots, key, value)
@@ -188,19 +190,21 @@ const minIndexBytes = 128 << 20
 // indexBytes returns the memory for all indexes of conversations and objects: an eighth of the node's.
 func indexBytes(memory uint64) uint64 { return max(memory/8, minIndexBytes) }
 
-// minSearchBytes is the minimum memory for the search filters. It is enough for a million short messages.
+// minSearchBytes is the minimum memory for the search filters, which speed up the search of messages. It is enough for
+// a million short messages.
 const minSearchBytes = 64 << 20
 
 // searchBytes returns the memory limit of the search filters: 1/32 of the node's memory.
 func searchBytes(memory uint64) int64 { return max(packedBytes(memory), minSearchBytes) }
 
-// minPackedBytes is the minimum memory for the packed row cache.
+// minPackedBytes is the minimum memory for the cache of encoded rows, [kernel.PackedCache].
 const minPackedBytes = 16 << 20
 
-// packedBytes returns the memory limit of the packed row cache: 1/32 of the node's memory.
+// packedBytes returns the memory limit of the cache of encoded rows: 1/32 of the node's memory.
 func packedBytes(memory uint64) int64 { return int64(max(memory/32, minPackedBytes)) } // cannot overflow: it is below 2^59
 
-// keyFilterBytes returns the memory limit of the key filter: 1/256 of the node's memory.
+// keyFilterBytes returns the memory limit of the filter of existing row keys, [kernel.KeyFilter]: 1/256 of the node's
+// memory.
 func keyFilterBytes(memory uint64) int64 { return packedBytes(memory) / 8 }
 
 // batchBytes returns how many bytes of rows each replica buffers before it writes to the store.

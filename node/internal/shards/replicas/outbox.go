@@ -17,7 +17,8 @@ import (
 )
 
 const (
-	// outboxRowsPerRound is how many outbox rows are delivered in one round.
+	// outboxRowsPerRound is how many outbox rows are delivered in one round. A shard's outbox holds the rows that it
+	// must send to other shards.
 	outboxRowsPerRound = 1000
 	// deliverRows and deliverBytes bound one DeliverOutbox command, approximately.
 	deliverRows  = 200
@@ -27,7 +28,8 @@ const (
 	outboxInterval = 15 * time.Second
 )
 
-// errBackingOff makes the job retry soon: all remaining rows are for shards that have just failed.
+// errBackingOff makes the job retry soon. It means that all remaining rows are for shards to which a delivery has just
+// failed.
 var errBackingOff = errors.New("backing off from the target shards")
 
 // LockOutbox waits for the current delivery round to finish, and blocks further rounds until UnlockOutbox.
@@ -43,7 +45,8 @@ func (r *Replica) LockOutbox(ctx context.Context) error {
 // UnlockOutbox undoes a successful LockOutbox.
 func (r *Replica) UnlockOutbox() { <-r.outboxLock }
 
-// outbox is the leader job that delivers a replica's outbox rows to the shards of their slots.
+// outbox is the job with which a shard's leader delivers its outbox. Each row goes to the shard that owns the row's
+// target slot (hash bucket).
 type outbox struct {
 	replica *Replica
 	router  *route.Router
@@ -53,7 +56,7 @@ type outbox struct {
 func (o *outbox) run(ctx context.Context) {
 	r := o.replica
 	retryAt := map[wire.ShardID]time.Time{} // for shards that did not accept their rows
-	acks := &outboxAcks{prompt: o.propose, background: o.proposeInBackground, wake: func() { tasks.Signal(r.wakeOutbox) }}
+	acks := &outboxAcks{foreground: o.propose, background: o.proposeInBackground, wake: func() { tasks.Signal(r.wakeOutbox) }}
 	defer acks.running.Wait()
 	r.RunLeaderJob(ctx, r.wakeOutbox, outboxInterval, func(ctx context.Context) (bool, error) {
 		if locked := !r.outboxPaused.Load() && r.LockOutbox(ctx) == nil; !locked {
@@ -77,8 +80,8 @@ func (o *outbox) run(ctx context.Context) {
 	})
 }
 
-// undelivered returns the rows of the next round by target shard. It leaves out rows that have been
-// delivered, and shards that have just failed.
+// undelivered returns the rows of the next round, by target shard. It leaves out the rows that have been delivered, and
+// the rows for the shards in retryAt.
 func (o *outbox) undelivered(delivered map[kernel.OutboxRef]bool, retryAt map[wire.ShardID]time.Time) (map[wire.ShardID][]kernel.OutboxRow, error) {
 	batches, err := o.replica.State.OutboxBatches(outboxRowsPerRound+len(delivered), func(target wire.Slot) bool {
 		_, failed := retryAt[o.shardOf(target)]
@@ -128,7 +131,7 @@ func (o *outbox) deliverAll(ctx context.Context, byShard map[wire.ShardID][]kern
 	return delivered, failed
 }
 
-// RowsPerCommand returns how many of the first rows fit into one DeliverOutbox command.
+// RowsPerCommand returns the length of the longest prefix of rows that fits into one DeliverOutbox command.
 func RowsPerCommand(rows []kernel.OutboxRow) int {
 	size := 0
 	for i := range rows {

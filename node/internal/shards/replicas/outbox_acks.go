@@ -12,25 +12,26 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// maxPendingAcks is how many delivered rows may wait for background deletion. Each delivery round must read past them.
-// Beyond this limit, rows are deleted at once, which costs a Raft round.
+// maxPendingAcks is how many delivered outbox rows may wait to be deleted in the background. Each delivery round must
+// read past those rows. Beyond this limit, the delivery waits until its rows are deleted, which costs a Raft round.
 const maxPendingAcks = deliverRows
 
 // proposeFunc proposes a command and waits for it.
 type proposeFunc func(context.Context, kernel.Command) error
 
-// outboxAcks deletes delivered rows from the outbox, while the next ones are being delivered.
+// outboxAcks deletes delivered rows from the outbox, which holds a shard's rows for other shards. It does so while the
+// next rows are being delivered.
 type outboxAcks struct {
-	prompt, background proposeFunc
-	wake               func() // called when rows are no longer pending
+	foreground, background proposeFunc // propose at normal and at low priority
+	wake                   func()      // called when rows are no longer pending
 
 	running sync.WaitGroup
 	mu      sync.Mutex
-	rows    map[kernel.OutboxRef]bool
+	rows    map[kernel.OutboxRef]bool // the pending rows: delivered, but not deleted yet; guarded by mu
 }
 
-// pending returns the rows that must not be delivered again. Call it before reading the outbox: a
-// row may be deleted, and leave this set, at any time.
+// pending returns the rows that are delivered but not deleted yet. They must not be delivered again. Call it before
+// reading the outbox, because a row may be deleted, and leave this set, at any time.
 func (a *outboxAcks) pending() map[kernel.OutboxRef]bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -45,7 +46,7 @@ func (a *outboxAcks) add(ctx context.Context, rows []kernel.OutboxRow) error {
 	ack := ackOf(rows)
 	if !a.reserve(ack.Rows) {
 		return tasks.All(slices.Collect(slices.Chunk(ack.Rows, deliverRows)), func(_ int, part []kernel.OutboxRef) error {
-			return a.prompt(ctx, &kernel.AckOutbox{Rows: part})
+			return a.foreground(ctx, &kernel.AckOutbox{Rows: part})
 		})
 	}
 	a.running.Go(func() {
@@ -58,6 +59,7 @@ func (a *outboxAcks) add(ctx context.Context, rows []kernel.OutboxRow) error {
 	return nil
 }
 
+// reserve marks rows as pending. It marks none, and returns false, if that would exceed maxPendingAcks.
 func (a *outboxAcks) reserve(refs []kernel.OutboxRef) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -15,7 +15,7 @@ func TestOutboxAcks(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		outcome, woken, prompt := make(chan error), make(chan struct{}, 1), 0
 		acks := outboxAcks{
-			prompt:     func(context.Context, kernel.Command) error { prompt++; return nil },
+			foreground: func(context.Context, kernel.Command) error { prompt++; return nil },
 			background: func(context.Context, kernel.Command) error { return <-outcome },
 			wake:       func() { woken <- struct{}{} },
 		}

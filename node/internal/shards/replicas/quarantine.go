@@ -10,11 +10,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Difference returns why the replica is quarantined, or nil if it is in service.
+// Difference returns how the replica's data has diverged from that of other replicas, if it was quarantined (taken out
+// of service) for that reason. It returns nil if the replica is in service.
 func (r *Replica) Difference() *shard.Difference { return r.difference.Load() }
 
-// Quarantine takes a replica that has diverged out of service, and records why on disk so that
-// it stays out after a restart. The planner then replaces it, unless the difference is a tie.
+// Quarantine takes a replica that has diverged out of service. It records the reason on disk, so that the replica stays
+// out after a restart. The cluster then replaces the replica, unless as many replicas agree with it as disagree (a
+// tie).
 func (s *Set) Quarantine(r *Replica, d *shard.Difference) error {
 	s.changing <- struct{}{}
 	defer func() { <-s.changing }()

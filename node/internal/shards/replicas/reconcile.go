@@ -9,8 +9,9 @@ import (
 	"github.com/quorate/quorate/node/route"
 )
 
-// Open opens the replicas that the stores hold, and then those that the table places here.
-// prepare is called for each of them, but not for replicas that [Set.Run] opens later.
+// Open opens the replicas that are on this node's disk. It then opens those that the cluster's metadata (the table)
+// places on this node. It calls prepare for each of them. [Set.Run] does not call prepare for the replicas that it
+// opens later.
 func (s *Set) Open(prepare PrepareFunc) (err error) {
 	if s.ledger, err = holding.Open(storesOf(s.storage)); err != nil {
 		return err
@@ -23,10 +24,10 @@ func (s *Set) Open(prepare PrepareFunc) (err error) {
 	return s.reconcile(s.opts.Meta.Table(), prepare)
 }
 
-// Run opens and closes replicas as the table changes, and runs their background jobs, until ctx
-// is done. It calls started once for each replica, which may add jobs with [Replica.Go]. The
-// context that started gets is cancelled when the replica's jobs must stop.
-func (s *Set) Run(ctx context.Context, router *route.Router, started func(context.Context, *Replica)) error {
+// Run opens and closes replicas as the table changes, and runs their background jobs, until ctx is done. It calls
+// onStart once for each replica. That callback may add jobs with [Replica.Go]. Its context is cancelled when the
+// replica's jobs must stop.
+func (s *Set) Run(ctx context.Context, router *route.Router, onStart func(context.Context, *Replica)) error {
 	defer func() {
 		for _, r := range s.All() {
 			r.stopJobs()
@@ -39,7 +40,7 @@ func (s *Set) Run(ctx context.Context, router *route.Router, started func(contex
 		}
 		for _, r := range s.All() {
 			if r.cancelJobs == nil {
-				started(r.startJobs(ctx, router, &s.opts), r)
+				onStart(r.startJobs(ctx, router, &s.opts), r)
 			}
 		}
 		select {
@@ -50,8 +51,8 @@ func (s *Set) Run(ctx context.Context, router *route.Router, started func(contex
 	}
 }
 
-// reconcile closes and deletes the replicas that the table does not place here, and opens those
-// that it does.
+// reconcile closes and deletes the replicas that the table no longer places on this node, and opens the new ones. It
+// records the change in the ledger, which is the durable list of the node's replicas.
 func (s *Set) reconcile(table *cluster.Table, prepare PrepareFunc) (err error) {
 	s.changing <- struct{}{}
 	defer func() { <-s.changing }()
@@ -81,8 +82,8 @@ func (s *Set) reconcile(table *cluster.Table, prepare PrepareFunc) (err error) {
 	return nil
 }
 
-// closeEnded closes and returns the replicas that the next ledger removes. When it returns, the rows of the sealed ones
-// are on disk.
+// closeEnded closes and returns the replicas that the ledger next no longer has. Some of them may be sealed for a split
+// or merge. When closeEnded returns, the rows of those are on disk.
 func (s *Set) closeEnded(next *holding.Ledger) (ended []*Replica, _ error) {
 	s.mu.Lock()
 	s.mu.complete = false

@@ -25,7 +25,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ErrReshaped is returned by a replica that is sealed or has ended.
+// ErrReshaped is returned by a replica that is sealed (frozen for a split or merge), or that has ended (was removed
+// from this node).
 var ErrReshaped = wire.Errorf(wire.CodeUnavailable, "", "the shard is being split, merged or moved")
 
 // NotLeader returns the error for a request that needs the shard's leader. It names the leader
@@ -52,12 +53,12 @@ type Replica struct {
 	State     *state.State
 	Raft      *shard.Replica
 	Transport *raftnet.Transport
-	Hub       *tail.Hub       // live delivery to edges
+	Hub       *tail.Hub       // live delivery of new entries to the nodes that clients are connected to
 	FanOut    *fanout.Shard   // updates of chat lists
 	Columns   *columns.Index  // the index of conversations
 	Objects   *columns.Index  // the index of objects
 	Search    *search.Index   // the index of messages
-	Delivery  *delivery.Shard // event delivery to sinks and after-hooks
+	Delivery  *delivery.Shard // event delivery to apps' servers and hooks
 	Scrubber  *shard.Scrubber
 
 	tracer     *tracing.Tracer
@@ -65,14 +66,14 @@ type Replica struct {
 	storage    storage
 	stable     stableStore
 	firstIndex func() (uint64, error)
-	saving     sync.Mutex // held while the search working set is saved
+	saving     sync.Mutex // held while the list of search filters to preload is saved
 	wall       clock.Wall
 	logger     *slog.Logger
 
 	leads            atomic.Bool
 	ended            atomic.Bool
-	flushed          atomic.Bool // it is sealed, and the seal is on disk
-	difference       atomic.Pointer[shard.Difference]
+	flushed          atomic.Bool                      // it is sealed, and the seal is on disk
+	difference       atomic.Pointer[shard.Difference] // why the replica is out of service; nil if it is in service
 	placementVersion atomic.Uint64
 	load             atomic.Pointer[loadSample]
 	fileBytes        atomic.Uint64
@@ -96,15 +97,15 @@ func (r *Replica) Leads() bool { return r.leads.Load() }
 // belong to another replica.
 func (r *Replica) Ended() bool { return r.ended.Load() }
 
-// PlacementVersion returns the version of the shard's placement that the replica has carried out
-// as leader; see [cluster.ShardView].
+// PlacementVersion returns the version of the shard's placement (its assignment to nodes) to which this replica, as
+// leader, has reconfigured the Raft group; see [cluster.ShardView].
 func (r *Replica) PlacementVersion() uint64 { return r.placementVersion.Load() }
 
 // SetPlacementVersion sets what PlacementVersion returns.
 func (r *Replica) SetPlacementVersion(version uint64) { r.placementVersion.Store(version) }
 
-// Submit implements route.Replica. A sealed replica refuses commands before they enter the log,
-// as apply would, so that it has nothing in flight when it is closed.
+// Submit implements route.Replica. A sealed replica refuses commands before they enter the Raft log, so that it has
+// nothing in flight when it is closed. They would be refused anyway when they were applied.
 func (r *Replica) Submit(key uint64, command []byte, done func(shard.Outcome)) {
 	if r.Sealed() && !mutant.On(mutant.UnsealedParent) { // a planted bug, see package mutant
 		done(shard.Outcome{Result: kernel.Refuse(kernel.Sealed, ErrReshaped.Error())})
@@ -138,7 +139,7 @@ func (r *Replica) applied(a state.Applied) {
 	}
 	r.Hub.Applied(a)
 	r.FanOut.Applied(a.Dirty)
-	r.observer.Applied(a, r.Leads()) // before the sinks
+	r.observer.Applied(a, r.Leads()) // must run before the event delivery below
 	r.Delivery.Applied(&a)
 	for i, t := range a.Transients {
 		age := time.Duration(r.wall.Millis()-a.Stamp) * time.Millisecond
@@ -174,7 +175,7 @@ func (r *Replica) setLeader(leads bool) {
 	tasks.Signal(r.wakeBackfill)
 }
 
-// access decides whether a user may follow a log, and from which position.
+// access decides whether a user may subscribe to the log of a conversation or a user, and from which position.
 func (r *Replica) access(log state.LogKey, user wire.UserID) (tail.Grant, error) {
 	grant, err := tail.GrantOf(&r.State.Queries, log, user)
 	if r.Sealed() || r.Ended() {
@@ -183,7 +184,8 @@ func (r *Replica) access(log state.LogKey, user wire.UserID) (tail.Grant, error)
 	return grant, err
 }
 
-// feedGrants is like access, for change feeds. Their grants include the feeds' data.
+// feedGrants is like access, but for subscriptions to the changes of a user's profile or chat list. Such a grant
+// includes the current data.
 func (r *Replica) feedGrants(logs []state.LogKey) ([]tail.Grant, error) {
 	grants, err := r.FanOut.FeedGrants(logs)
 	if r.Sealed() || r.Ended() {

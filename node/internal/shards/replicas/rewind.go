@@ -14,7 +14,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// rewindInterval is how often a leader compares the shard's time with the cluster's.
+// rewindInterval is how often a leader compares the shard's time with the cluster's time. A shard's time is the
+// timestamp of its last Raft entry. A rewind is a command that sets that time back.
 const rewindInterval = time.Second
 
 // TimeAhead returns how far the shard's time is ahead of the cluster's, or 0.
@@ -40,7 +41,7 @@ func (r *Replica) runRewinds(ctx context.Context, router *route.Router, opts *Op
 	r.RunLeaderJob(ctx, r.wakeRewinds, rewindInterval, func(ctx context.Context) (bool, error) {
 		before := r.State.Record()
 		now, needed := needsRewind(&before, opts.Trusted, cluster.KnowsSafeguards(opts.Meta.Table()))
-		if !delay.over(before.Stamp > now+kernel.MaxAheadMillis) || !needed {
+		if !delay.elapsed(before.Stamp > now+kernel.MaxAheadMillis) || !needed {
 			return false, nil
 		}
 		ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
@@ -56,11 +57,14 @@ func (r *Replica) runRewinds(ctx context.Context, router *route.Router, opts *Op
 	})
 }
 
-// rewindDelay postpones a rewind until the node has compared its clock with its peers again. After a pause of its
-// virtual machine, the node's clock is behind and the shard's time is correct.
+// rewindDelay postpones a rewind until the node has compared its clock with those of its peers again. The reason is
+// that the node's virtual machine may have been paused. The node's clock is then behind, and the shard's time is
+// correct.
 type rewindDelay struct{ first, last time.Time } // first and last of the consecutive checks that found the shard ahead
 
-func (d *rewindDelay) over(ahead bool) bool {
+// elapsed records whether the current check found the shard ahead. It returns true if the shard is not ahead, or has
+// been ahead for long enough.
+func (d *rewindDelay) elapsed(ahead bool) bool {
 	if !ahead || time.Since(d.last) > 3*rewindInterval {
 		d.first = time.Now()
 	}
@@ -68,8 +72,8 @@ func (d *rewindDelay) over(ahead bool) bool {
 	return !ahead || time.Since(d.first) > clustertime.MaxDelay
 }
 
-// needsRewind returns the trusted time in milliseconds, and whether to propose a rewind to it. It returns false while
-// the time is unconfirmed, because the shard may be correct and the clock behind.
+// needsRewind returns the cluster's time in milliseconds, and whether to propose a rewind to that time. It returns
+// false as long as the cluster's time is in doubt, because the shard may be correct and the clock behind.
 func needsRewind(shard *kernel.Record, trusted clock.Trusted, levelAllows bool) (int64, bool) {
 	now, ok := trusted()
 	ok = ok || mutant.On(mutant.RewindInDoubt) // a planted bug, see package mutant

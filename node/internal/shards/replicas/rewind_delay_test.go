@@ -12,14 +12,14 @@ func TestRewindWaitsForAComparison(t *testing.T) {
 		var delay rewindDelay
 		for range 2 {
 			for second := range 10 {
-				if got := delay.over(true); got != (second > 7) {
+				if got := delay.elapsed(true); got != (second > 7) {
 					t.Errorf("after %d s, over is %v", second, got)
 				}
 				time.Sleep(time.Second)
 			}
 			time.Sleep(time.Minute) // another node leads
 		}
-		if !delay.over(false) {
+		if !delay.elapsed(false) {
 			t.Error("a repair waits")
 		}
 	})

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// Sealed reports whether the replica is sealed for a split or merge. Other shards may then have
-// taken over its slots.
+// Sealed reports whether the replica is sealed for a split or merge. A sealed replica accepts no more commands, and
+// other shards may already have taken over its rows.
 func (r *Replica) Sealed() bool { return r.State.Record().Sealed > 0 }
 
 // Seal seals replicas and flushes the stores, so that their final rows are on disk. With no

@@ -17,7 +17,8 @@ import (
 // filtersInterval is how often a leader looks for search filters to store.
 const filtersInterval = time.Second
 
-// runSearchFilters stores the filters of full blocks of messages while the replica leads.
+// runSearchFilters stores search filters while the replica leads. A search filter summarizes one block of messages, so
+// that a search can skip blocks without a match. A filter is stored once its block is full.
 func (r *Replica) runSearchFilters(ctx context.Context, router *route.Router, meta Meta) {
 	wanted := func(id wire.AppID) bool {
 		app, ok := meta.Table().App(id)

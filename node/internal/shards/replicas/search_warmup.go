@@ -18,21 +18,25 @@ import (
 )
 
 const (
-	// workingSetKey names the search working set in a replica's stable store.
+	// workingSetKey is the key of the working set in a replica's stable store. The working set lists the search filters
+	// that slow searches have read from disk. Replicas preload those filters into the search cache. A search filter
+	// summarizes a block of messages, so that a search can skip the block.
 	workingSetKey = "search working set"
 	// workingSetEvery is the minimum time between two saves of the working set. It is also how often a replica with a
 	// working set checks for new followers and installed snapshots.
 	workingSetEvery = 5 * time.Second
-	// startingFor is how long a replica loads without pacing after it has opened, since it may lead at any moment.
+	// startingFor is how long after opening a replica loads filters without rate limiting, because it may become the
+	// leader at any moment.
 	startingFor = 10 * time.Second
 	// minCacheFree is the number of free bytes below which the search cache counts as full.
 	minCacheFree = 4 << 20
-	// minStepBytes is the minimum that a loading step counts against the budget, so that loading ends even if it finds
-	// nothing.
+	// minStepBytes is the minimum number of bytes that one loading step is charged against the limit of
+	// [searchWarmup.load]. It ensures that loading ends even if the steps find nothing.
 	minStepBytes = 16 << 10
 )
 
-// restoreWorkingSet loads the replica's saved working set, and merges those of its parent shards.
+// restoreWorkingSet loads the replica's saved working set. After a split or merge, it adds the working sets of the
+// parent shards, which are among the replicas in ended.
 func (r *Replica) restoreWorkingSet(ended []*Replica) error {
 	saved, err := r.stable.Get([]byte(workingSetKey))
 	if err != nil {
@@ -94,12 +98,12 @@ type searchWarmup struct {
 	replica *Replica
 	send    peer.Transport
 
-	// The state at the last load.
+	// The state at the last call of load.
 	reloads, applied uint64
-	behind           bool // the replica had not yet applied up to the working set's clock
+	behind           bool // the replica had not yet applied its Raft log up to the working set's clock, a logical time that orders the set's entries
 
 	sent     map[raftnet.Server]uint64 // the working set's clock value that each follower has received
-	fetched  bool
+	fetched  bool                      // the leader's working set has been fetched, or is not needed
 	nextSave time.Time
 	unsaved  bool
 }
@@ -130,12 +134,12 @@ func (s *Set) RunSearchWarmup(ctx context.Context, r *Replica, send peer.Transpo
 	}
 }
 
-// load loads the pending filters, up to half of the cache. A replica that is starting uses only free cache space, and
-// evicts nothing.
+// load loads the filters of the working set that are not loaded yet, up to half of the cache's size. A replica that is
+// starting uses only free cache space, and evicts nothing.
 func (w *searchWarmup) load(ctx context.Context, starting bool) {
 	r, cache := w.replica, w.set.filters
-	// Reload after a snapshot, which invalidates the loaded filters. Also reload while catching up, because the filters
-	// may not have existed at the last load.
+	// Reload after a Raft snapshot was installed, because that invalidates the loaded filters. Also reload while the
+	// replica catches up, because the filters may not have existed at the last load.
 	reloads, applied := r.State.Reloads(), r.State.Record().Applied
 	if reloads != w.reloads || w.behind && applied > w.applied {
 		r.Search.WorkingSet.Reload()

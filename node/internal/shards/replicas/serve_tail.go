@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ServeTail streams to another node the new entries of the logs that it subscribes to in one shard. It returns
-// when the stream ends, or at once if this node has no replica of that shard.
+// ServeTail serves another node's subscriptions to the logs of conversations and users in one shard. It streams the new
+// entries of those logs. It returns when the stream ends, or at once if this node has no replica of the shard.
 func (s *Set) ServeTail(ctx context.Context, from wire.NodeID, body []byte, stream *mux.Stream) {
 	id, incarnation, err := tail.DecodeOpen(body)
 	if err != nil {

@@ -27,22 +27,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// unbatchedPerProcessor is the rate, in commands per second and processor, above which all commands wait for the group
-// commit; see [shard.Beat]. A Raft round costs a leader and two followers about 0.5 ms of CPU time in total. Below this
-// rate, unbatched rounds therefore use at most about a third of the CPU.
+// unbatchedPerProcessor is a rate, in commands per second and per processor. Above it, every command waits for the
+// node's group commit, which batches the commands of all shards; see [shard.Beat]. A Raft round costs a leader and two
+// followers about 0.5 ms of CPU time in total. Below this rate, unbatched rounds therefore use at most about a third of
+// the CPU.
 const unbatchedPerProcessor = 200
 
-// Meta is the node's copy of the meta group.
+// Meta is the node's copy of the cluster's metadata, which is called the table.
 type Meta interface {
 	Table() *cluster.Table
 	// Changed returns a channel that is closed at the next change of the table.
 	Changed() <-chan struct{}
 }
 
-// Observer follows all replicas of the node. Its methods must not block.
+// Observer is notified of the changes of all replicas of the node. Its methods must not block.
 type Observer interface {
-	// Applied reports what an entry changed, before the replica's event sinks see it.
-	// The argument is a value because a pointer would escape to the heap for every entry.
+	// Applied reports the changes that one Raft entry made, before the replica delivers the entry's events. The
+	// argument is a value because a pointer would escape to the heap for every entry.
 	Applied(a state.Applied, leads bool)
 	// BecameLeader reports that a replica has begun to lead.
 	BecameLeader()
@@ -50,7 +51,8 @@ type Observer interface {
 
 // Options configure a [Set].
 type Options struct {
-	// Self is this node, with the generation of its store.
+	// Self is this node, with the generation of its store. The generation increases each time that the node replaces a
+	// lost disk.
 	Self    raftnet.Server
 	Network raftnet.Network
 	Meta    Meta
@@ -61,7 +63,7 @@ type Options struct {
 	Tracer *tracing.Tracer
 	// Trusted is the clock that timers use to delete old data.
 	Trusted clock.Trusted
-	// TimersFired is called with the timers that a leader has swept. It must not block.
+	// TimersFired is called with the due timers that a leader has run. It must not block.
 	TimersFired func([]kernel.Timer)
 	// Admission decides what the replicas may write when disks are full.
 	Admission *disk.Admission
@@ -73,8 +75,8 @@ type Options struct {
 	Processors int
 	// Memory is the number of bytes that the node may use. The indexes and the row cache get a share of it.
 	Memory uint64
-	// DecodedRows is how many conversations, members and idempotency key rings each replica caches in decoded form. The
-	// defaults are those of [state.Options].
+	// DecodedRows is the size of each of a replica's three caches of decoded rows: conversations, members, and recent
+	// idempotency keys. The defaults are those of [state.Options].
 	DecodedRows int
 	Wall        clock.Wall
 	Fatal       func(error)
@@ -87,17 +89,17 @@ type Set struct {
 	storage     storage
 	installs    *raftnet.Limiter // bounds concurrent snapshot transfers
 	groupCommit *shard.Beat
-	indexes     *columns.Room
-	filters     *search.Cache
-	packed      *kernel.PackedCache
-	keys        *kernel.KeyFilter
+	indexes     *columns.Room       // the memory that the indexes of conversations and objects share
+	filters     *search.Cache       // the cache of filters for message search
+	packed      *kernel.PackedCache // the row cache
+	keys        *kernel.KeyFilter   // the key filter, which avoids disk reads for rows that do not exist
 
 	loadingKeys atomic.Bool
 	warming     chan struct{} // a lock, held while a replica loads search filters in the background
 
 	leaderChanged chan struct{}   // capacity 1
 	changing      chan struct{}   // a lock, held while replicas are opened, closed or quarantined
-	ledger        *holding.Ledger // only Open and Run use it
+	ledger        *holding.Ledger // the durable list of the node's replicas; only Open and Run use it
 
 	mu struct {
 		sync.RWMutex
@@ -135,8 +137,8 @@ func (s *Set) Get(id wire.ShardID) *Replica {
 	return nil
 }
 
-// Current is Get for the shard as the table defines it. It returns nil for a replica from before
-// or after a split or merge, which may have the same id.
+// Current is like Get, but returns only a replica of the shard as the given table defines it. It returns nil for a
+// replica from before or after a split or merge, which may have the same id.
 func (s *Set) Current(table *cluster.Table, id wire.ShardID) *Replica {
 	sh, _ := table.Shard(id)
 	if r := s.Get(id); r != nil && r.Life == sh.Life() {
@@ -145,7 +147,7 @@ func (s *Set) Current(table *cluster.Table, id wire.ShardID) *Replica {
 	return nil
 }
 
-// ForRouter is Current with the latest table. It returns a nil interface if there is no replica.
+// ForRouter is like Current, with the latest table. It returns a nil interface if there is no replica.
 func (s *Set) ForRouter(id wire.ShardID) route.Replica {
 	if r := s.Current(s.opts.Meta.Table(), id); r != nil {
 		return r
@@ -153,14 +155,14 @@ func (s *Set) ForRouter(id wire.ShardID) route.Replica {
 	return nil
 }
 
-// All returns all replicas in no particular order, including quarantined ones.
+// All returns all replicas in no particular order. It includes those that are out of service because their data has
+// diverged.
 func (s *Set) All() []*Replica {
 	all, _ := s.List()
 	return all
 }
 
-// List is All, and also reports whether the list is complete. It is incomplete while replicas
-// are being opened.
+// List is like All, and also reports whether the list is complete. It is incomplete while replicas are being opened.
 func (s *Set) List() (all []*Replica, complete bool) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -184,7 +186,8 @@ func (s *Set) HaveLeaders() bool {
 // Only one goroutine may receive from it.
 func (s *Set) LeaderChanged() <-chan struct{} { return s.leaderChanged }
 
-// Full reports whether a shard refuses new data here, because this disk or those of its quorum are full.
+// Full reports whether this node's replica of a shard refuses new data. It does so if this node's disk is full, or if
+// too few of the shard's voters have free space to form a quorum.
 func (s *Set) Full(id wire.ShardID) bool { return s.opts.Admission.Of(id).Full() }
 
 // Self returns this node, with the generation of its store.
@@ -199,7 +202,8 @@ func (s *Set) IndexBytes() int64 { return s.indexes.Bytes() + s.SearchBytes() }
 // SearchBytes returns the memory that the search filters use. IndexBytes includes it.
 func (s *Set) SearchBytes() int64 { return s.filters.Bytes() }
 
-// PauseOutbox stops or resumes the delivery of all outboxes. Tests use it to inject a fault.
+// PauseOutbox stops or resumes the delivery of rows from this node's shards to other shards. Tests use it to inject a
+// fault.
 func (s *Set) PauseOutbox(paused bool) {
 	for _, r := range s.All() {
 		r.outboxPaused.Store(paused)

@@ -2,8 +2,8 @@ package replicas
 
 import "github.com/quorate/quorate/raftlog"
 
-// storage holds the node's stores without naming their type. If a field or a method of [Set] or
-// [Replica] named it, every importer would compile Pebble's generic code again.
+// storage holds the node's [raftlog.Stores] in a field of type any. If a field or a method of [Set] or [Replica] named
+// the real type, every package that imports this one would compile Pebble's generic code again.
 type storage struct{ stores any }
 
 func storesOf(s storage) *raftlog.Stores { return s.stores.(*raftlog.Stores) }

@@ -18,12 +18,14 @@ import (
 const (
 	// timersInterval is how often a leader looks for due timers.
 	timersInterval = time.Second
-	// TimersPerSweep is the maximum number of deadline timers in one Sweep command. The same limit applies to its
-	// cleanup timers.
+	// TimersPerSweep limits the timers in one sweep, which is a command that runs a shard's due timers. There are two
+	// kinds of timers, and the limit applies to each kind separately. Cleanups delete expired messages and old
+	// idempotency keys. All other timers are called deadlines.
 	TimersPerSweep = 200
-	// sweepTickMillis is the time between the sweeps of a busy shard.
+	// sweepTickMillis is the length of a tick, which is the time between the sweeps of a busy shard.
 	sweepTickMillis = 100
-	// A shard counts as busy when it sweeps more than one timer per tick, after an initial burst of timerBurst.
+	// A shard is treated as busy when it runs more than one timer per tick, after an initial burst of timerBurst
+	// timers.
 	timerBurst = 50
 )
 
@@ -44,6 +46,7 @@ func (r *Replica) runTimers(ctx context.Context, router *route.Router, opts *Opt
 	r.RunLeaderJob(ctx, r.wakeTimers, timersInterval, s.sweep)
 }
 
+// sweep proposes the next sweep, or waits until one is allowed. It reports whether it should be called again at once.
 func (s *sweeper) sweep(ctx context.Context) (more bool, _ error) {
 	if delay := time.Until(s.next); delay > 0 {
 		return true, clock.Sleep(ctx, delay)
@@ -67,7 +70,7 @@ func (s *sweeper) sweep(ctx context.Context) (more bool, _ error) {
 	if cleanupDelay <= 0 {
 		s.paceCleanups(sweep, result, full)
 	}
-	// If none of the timers was swept, they wait for the next interval.
+	// If the sweep listed timers but ran none of them, they wait for the next interval.
 	return result.Count > 0 || cleanupDelay > 0 || sweep.more && len(sweep.Timers) == 0, err
 }
 
@@ -79,9 +82,9 @@ func (s *sweeper) paceCleanups(sweep dueSweep, result kernel.Result, full bool) 
 		delay = storesOf(s.replica.storage).Pacer().Reserve(throttle.Replicated(pacedSweepWork))
 	}
 	if result.More && !sweep.more {
-		delay = max(delay, 2*time.Millisecond) // an unfinished trim sets a timer for the next millisecond
+		delay = max(delay, 2*time.Millisecond) // an unfinished deletion of old messages sets a timer for the next millisecond
 	}
-	s.cleanups.done(s.replica.Raft.Metrics().Commands, int(result.Count), backlog, delay) // at most TimersPerSweep
+	s.cleanups.done(s.replica.Raft.Metrics().Commands, int(result.Count), backlog, delay) // the count is at most TimersPerSweep
 }
 
 func (s *sweeper) propose(ctx context.Context, sweep dueSweep) (kernel.Result, error) {
@@ -104,26 +107,27 @@ func (s *sweeper) propose(ctx context.Context, sweep dueSweep) (kernel.Result, e
 	return result, err
 }
 
-// onlyCleansUp reports whether a sweep can be a background command. That requires that neither a user nor a follow-up
-// sweep waits for it.
+// onlyCleansUp reports whether a sweep of these timers can be proposed at low priority. That requires that neither a
+// user nor a follow-up sweep waits for it.
 func onlyCleansUp(timers []kernel.Timer) bool {
 	return len(timers) < TimersPerSweep && !slices.ContainsFunc(timers, func(w kernel.Timer) bool {
 		return !state.DeletesByAge(w) || state.DeletesInSteps(w)
 	})
 }
 
-// dueSweep is a Sweep command. more is set if further cleanup timers may be due.
+// dueSweep is a Sweep command. The field more is true if further cleanup timers may be due.
 type dueSweep struct {
 	*kernel.Sweep
 	more bool
 }
 
-// nextSweep selects the due deadline timers, and at most cleanups cleanup timers. While the time is unconfirmed, it
-// skips the timers that delete by age, which include all cleanups.
+// nextSweep selects the due deadline timers, and at most maxCleanups cleanup timers. As long as the cluster's time is
+// in doubt, it skips the timers that delete data by age. Those include all cleanups.
 //
-// carriesTime is true if the format level lets the sweep carry the trusted time. Otherwise the sweep deletes by the
-// shard's timestamp, so those timers are also skipped while that timestamp is in the future.
-func nextSweep(shard *kernel.Core, trusted clock.Trusted, carriesTime bool, cleanups int) (_ dueSweep, err error) {
+// carriesTime is true if all nodes support a sweep that carries the cluster's time. Otherwise the sweep measures age by
+// the timestamp of the shard's last entry. In that case the timers that delete by age are also skipped if that
+// timestamp is in the future.
+func nextSweep(shard *kernel.Core, trusted clock.Trusted, carriesTime bool, maxCleanups int) (_ dueSweep, err error) {
 	sweep, stamp := dueSweep{Sweep: new(kernel.Sweep)}, shard.Record().Stamp
 	now, ok := trusted()
 	switch ok = ok || mutant.On(mutant.SweepInDoubt); {
@@ -138,24 +142,25 @@ func nextSweep(shard *kernel.Core, trusted clock.Trusted, carriesTime bool, clea
 		sweep.Timers, err = shard.DueDeadlines(now.UnixMilli(), TimersPerSweep, state.DeletesByAge)
 		return sweep, err
 	}
-	if sweep.Timers, err = shard.DueDeadlines(now.UnixMilli(), TimersPerSweep, nil); err != nil || cleanups == 0 {
+	if sweep.Timers, err = shard.DueDeadlines(now.UnixMilli(), TimersPerSweep, nil); err != nil || maxCleanups == 0 {
 		return sweep, err
 	}
-	due, more, err := shard.DueCleanups(now.UnixMilli(), cleanups)
+	due, more, err := shard.DueCleanups(now.UnixMilli(), maxCleanups)
 	return dueSweep{&kernel.Sweep{Timers: append(sweep.Timers, due...), Trusted: sweep.Trusted}, more}, err
 }
 
 // sweepPacer batches the sweeps of a busy shard.
 //
-// A message to an idle chat may set two timers, and each takes several Raft rounds to reach the members' chat lists.
-// Sweeps therefore wait for a tick of the wall clock: all shards then sweep at the same moment, and share those rounds
-// and their syncs. A backlog does not wait, and neither does an incremental deletion.
+// A message to an idle chat may set two timers. The effect of each timer takes several Raft rounds to reach the
+// members' chat lists. Sweeps therefore wait for a tick of the wall clock: all shards then sweep at the same moment,
+// and share those rounds and their disk syncs. A sweep does not wait if there is a backlog of timers, or if it
+// continues a deletion that takes several steps.
 type sweepPacer struct {
 	tick   int64 // the tick of the last sweep
 	excess int64 // timers beyond one for each tick: a leaky bucket
 }
 
-// delay counts a sweep, and returns how long after it the next one may begin.
+// delay records a sweep, and returns how long the next sweep must wait.
 func (p *sweepPacer) delay(swept []kernel.Timer, nowMillis int64) time.Duration {
 	tick := nowMillis / sweepTickMillis
 	left := max(p.excess-max(tick-p.tick, 0), 0)

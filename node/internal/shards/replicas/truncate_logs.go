@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/shard"
 )
 
-// TruncateLogs deletes the Raft log entries before the given ones, which must have been applied.
-// Replicas normally keep them for followers that lag.
+// TruncateLogs deletes old entries from the replicas' Raft logs. The map before has an index for each shard, and the
+// entries before that index are deleted. The replica must have applied that index. Replicas normally keep such entries
+// for followers that lag.
 func (s *Set) TruncateLogs(ctx context.Context, before map[cluster.Life]uint64) error {
 	return tasks.All(s.All(), func(_ int, r *Replica) error { // concurrently, to share a flush
 		if before[r.Life] == 0 {

@@ -18,38 +18,41 @@ import (
 )
 
 const (
-	// A scan visits up to scanPage conversations in a view, and changes up to paceBatch of them at once.
+	// A scan reads an app's conversations in pages of up to scanPage. It changes up to paceBatch of them concurrently.
 	scanPage  = 200
 	paceBatch = 4
-	// scanTurn is the time slice of a scan. After it, other scans run and the settings are read again.
-	scanTurn = time.Second
+	// scanTimeSlice is how long a scan runs without interruption. After that, other scans run and the settings are read
+	// again.
+	scanTimeSlice = time.Second
 
 	// The estimated processor time of a seek, and of a command that sets a retention.
 	seekWork   = 20 * time.Microsecond
 	retainWork = 150 * time.Microsecond
 )
 
-// scanKey names a pass over an app's conversations in a shard.
+// scanKey identifies a scan, which is one pass over an app's conversations in a shard.
 type scanKey struct {
 	app wire.AppID
 	target
 	shard cluster.Life
 }
 
-// scan is the progress of such a pass.
+// scan is the progress of one scan.
 type scan struct {
-	after    wire.ConversationID
-	hurry    bool      // skip pacing: the disk is full, or most of the last page had too short a retention, so delay loses messages
+	after wire.ConversationID // the last conversation that was visited
+	// unpaced is true if the scan runs without rate limiting. That happens if the disk is full. It also happens if most
+	// conversations of the last page had too short a retention, because a delay would then lose messages.
+	unpaced  bool
 	finished time.Time // when the last complete pass ended
 }
 
-// RunMessageRetention copies each app's retention setting to its conversations, until ctx is done. A changed setting is
-// applied from the next poll on. A new conversation gets the setting well before any of its messages expires.
+// RunMessageRetention copies each app's retention setting to its conversations, until ctx is done. It reads the
+// settings every pollInterval. A new conversation gets the setting well before any of its messages expires.
 func (j *Jobs) RunMessageRetention(ctx context.Context) error {
 	scans := map[scanKey]scan{}
 	for delay := pollInterval; clock.Sleep(ctx, delay) == nil; {
 		previous := scans
-		scans, delay = map[scanKey]scan{}, pollInterval // forgets old settings and shards
+		scans, delay = map[scanKey]scan{}, pollInterval // drop the scans for settings and shards that no longer exist
 		for _, app := range j.table().Apps() {
 			if app.Settings[appsettings.SettingRetention] == "" || !cluster.KnowsLife(j.table()) {
 				continue
@@ -60,7 +63,7 @@ func (j *Jobs) RunMessageRetention(ctx context.Context) error {
 				s := previous[key]
 				if !r.Leads() {
 					s.after = ""
-				} else if want.isDue(s.finished) && j.takeTurn(ctx, r, key, &s) {
+				} else if want.isDue(s.finished) && j.continueScan(ctx, r, key, &s) {
 					delay = 0
 				}
 				scans[key] = s
@@ -70,10 +73,10 @@ func (j *Jobs) RunMessageRetention(ctx context.Context) error {
 	return nil
 }
 
-// takeTurn continues a scan for one time slice, and reports whether it has more to do. After an error, the next poll
-// retries.
-func (j *Jobs) takeTurn(ctx context.Context, r *replicas.Replica, key scanKey, s *scan) (more bool) {
-	for began := time.Now(); time.Since(began) < scanTurn; {
+// continueScan continues a scan for one time slice, and reports whether the scan has more to do. After an error, the
+// scan is retried when the settings are next read.
+func (j *Jobs) continueScan(ctx context.Context, r *replicas.Replica, key scanKey, s *scan) (more bool) {
+	for began := time.Now(); time.Since(began) < scanTimeSlice; {
 		if j.setRetention(ctx, r, key, s) != nil {
 			return false
 		}
@@ -85,12 +88,13 @@ func (j *Jobs) takeTurn(ctx context.Context, r *replicas.Replica, key scanKey, s
 	return true
 }
 
-// target is the retention that an app's conversations should have now. A negative one changes nothing.
+// target is the retention that an app's conversations should have now.
 type target struct {
-	keep         time.Duration
-	onlyLengthen bool
+	keep         time.Duration // 0 means forever; a negative value leaves each conversation unchanged
+	onlyLengthen bool          // change only the conversations whose retention would get longer
 }
 
+// isDue reports whether the next scan should start, given when the last one ended.
 func (t target) isDue(lastScan time.Time) bool {
 	return t.keep >= 0 && time.Since(lastScan) >= min(maxScanInterval, cmp.Or(t.keep/10, maxScanInterval))
 }
@@ -98,8 +102,9 @@ func (t target) isDue(lastScan time.Time) bool {
 func targetOf(settings map[string]string, trusted clock.Trusted) target {
 	now, ok := trusted()
 	keep := inForce(settings, appsettings.SettingRetention, now)
-	// During a grace period without a previous setting, or while the time is unconfirmed, apply the new value only
-	// where it lengthens the retention. Those conversations must not wait.
+	// A new value is in a grace period before it takes effect. There are two cases with no safe value to apply
+	// meanwhile: the app had no previous setting, or the cluster's time is in doubt. Then apply the new value only to
+	// conversations whose retention it lengthens, because a delay would lose their messages.
 	if keep < 0 || !ok && settings[appsettings.SettingRetention+appsettings.PendingSuffix] != "" {
 		return target{keep: limitOf(settings, appsettings.SettingRetention), onlyLengthen: true}
 	}
@@ -110,7 +115,7 @@ func targetOf(settings map[string]string, trusted clock.Trusted) target {
 // target.
 func (j *Jobs) setRetention(ctx context.Context, r *replicas.Replica, key scanKey, s *scan) error {
 	pace := func(work time.Duration) error {
-		if s.hurry {
+		if s.unpaced {
 			return ctx.Err()
 		}
 		return r.Pace(ctx, work)
@@ -118,12 +123,12 @@ func (j *Jobs) setRetention(ctx context.Context, r *replicas.Replica, key scanKe
 	var ids []wire.ConversationID
 	var last wire.ConversationID
 	millis, visited, shorter := key.keep.Milliseconds(), 0, 0
-	err := r.State.Paced(func() error { return pace(seekWork) }).EachRetention(key.app, s.after, func(id wire.ConversationID, has int64) bool {
-		lengthens := has != 0 && (millis == 0 || has < millis)
+	err := r.State.Paced(func() error { return pace(seekWork) }).EachRetention(key.app, s.after, func(id wire.ConversationID, current int64) bool {
+		lengthens := current != 0 && (millis == 0 || current < millis)
 		if lengthens {
 			shorter++
 		}
-		if lengthens || has != millis && !key.onlyLengthen {
+		if lengthens || current != millis && !key.onlyLengthen {
 			ids = append(ids, id)
 		}
 		if visited++; visited == scanPage {
@@ -135,7 +140,7 @@ func (j *Jobs) setRetention(ctx context.Context, r *replicas.Replica, key scanKe
 		return err
 	}
 	batch := paceBatch
-	if s.hurry = 2*shorter > visited || j.replicas.Full(r.ID); s.hurry {
+	if s.unpaced = 2*shorter > visited || j.replicas.Full(r.ID); s.unpaced {
 		batch = scanPage
 	}
 	for some := range slices.Chunk(ids, batch) {

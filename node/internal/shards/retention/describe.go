@@ -8,7 +8,8 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 )
 
-// Describe returns a change for the admin API. deletes is nil if nothing was counted.
+// Describe returns the description of a change for the admin API. The parameter deletes says how much data the change
+// will delete. It is nil if that was not counted.
 func (c Change) Describe(now time.Time, deletes *adminapi.Deletes) adminapi.Shortening {
 	s := adminapi.Shortening{Setting: c.Setting, Previous: c.previousValue(), Deletes: deletes}
 	what, when, undo := "messages older than", "at once", "This cannot be undone"
@@ -23,7 +24,7 @@ func (c Change) Describe(now time.Time, deletes *adminapi.Deletes) adminapi.Shor
 		if when += ": "; deletes.AtLeast {
 			when += "at least "
 		}
-		when += counted(deletes.Messages, "message") + " in " + counted(deletes.Conversations, "conversation")
+		when += pluralize(deletes.Messages, "message") + " in " + pluralize(deletes.Conversations, "conversation")
 		if deletes.AtLeast {
 			when += " (the count is incomplete)"
 		}
@@ -48,20 +49,20 @@ func (c Change) previousValue() string {
 	}
 }
 
-// inWords spells the unit out, so that nobody takes 6m for six months.
+// inWords formats a duration with its unit spelled out, so that nobody takes 6m for six months.
 func inWords(d time.Duration) string {
 	for _, unit := range []struct {
 		size time.Duration
 		name string
 	}{{day, "day"}, {time.Hour, "hour"}, {time.Minute, "minute"}, {time.Second, "second"}} {
 		if d%unit.size == 0 {
-			return counted(uint64(d/unit.size), unit.name)
+			return pluralize(uint64(d/unit.size), unit.name)
 		}
 	}
 	return d.String()
 }
 
-func counted(n uint64, noun string) string {
+func pluralize(n uint64, noun string) string {
 	if n != 1 {
 		noun += "s"
 	}

@@ -9,12 +9,13 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// Change is a shortening of an app's limit. A limit of 0 means forever. A negative limit leaves each conversation's
-// retention unchanged.
+// Change is a shortening of one of an app's limits: how long messages are kept, or how long a conversation may be idle.
+// It takes effect after a grace period, in which it can be undone. A limit of 0 means forever. A negative limit leaves
+// each conversation's retention unchanged.
 type Change struct {
 	Setting        string
-	Keep, Previous time.Duration
-	Effective      time.Time // Previous applies until this time
+	Keep, Previous time.Duration // the new limit and the old one
+	Effective      time.Time     // Previous applies until this time
 }
 
 // pendingFormat is the format of the hidden setting that stores a Change: a version, Keep and Previous in nanoseconds,
@@ -31,8 +32,9 @@ func limitOf(settings map[string]string, name string) time.Duration {
 	return times.Retention
 }
 
-// pending returns the change of a setting that is in its grace period. It ignores a record whose Keep differs from the
-// current value. A release without grace periods leaves such a stale record when it changes the setting.
+// pending returns the stored Change of a setting, and reports whether it is in its grace period. It reports false if
+// the Change's Keep differs from the setting's current value. An older release, which has no grace periods, leaves such
+// a stale Change behind when it changes the setting.
 func pending(settings map[string]string, name string, now time.Time) (Change, bool) {
 	c, millis := Change{Setting: name}, int64(0)
 	_, err := fmt.Sscanf(settings[name+appsettings.PendingSuffix], pendingFormat, &c.Keep, &c.Previous, &millis)
@@ -50,8 +52,8 @@ func Pending(settings map[string]string, now time.Time) (all []Change) {
 	return all
 }
 
-// Restart returns an app's restored settings, with a new grace period for each change that was pending when they were
-// saved. That is needed because the change may have been undone after the backup.
+// Restart adapts an app's settings that are restored from a backup made at the time saved. It starts a new grace period
+// for each change that was pending at that time, because the change may have been undone after the backup.
 func Restart(settings map[string]string, saved, now time.Time) map[string]string {
 	next, effective := maps.Clone(settings), now.Add(appsettings.Parse(settings).RetentionGrace)
 	for _, c := range Pending(settings, saved) {
@@ -78,8 +80,9 @@ func inForce(settings map[string]string, name string, now time.Time) time.Durati
 	return limitOf(settings, name)
 }
 
-// Plan returns an update of an app's settings together with the records of its grace periods, and
-// the limits that it shortens. Repeating an update does not extend its grace period.
+// Plan prepares an update of an app's settings. The result planned is the update plus the hidden settings that record
+// its grace periods. The result shortened lists the limits that the update shortens. Repeating an update does not
+// extend its grace period.
 func Plan(settings, update map[string]string, now time.Time, atOnce bool) (planned map[string]string, shortened []Change) {
 	next := map[string]string{}
 	maps.Copy(next, settings)

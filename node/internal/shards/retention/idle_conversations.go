@@ -14,7 +14,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxIdlePerScan limits how many of an app's conversations one scan of a shard ends. The next scan handles the rest.
+// maxIdlePerScan limits how many of an app's idle conversations are ended in one scan of a shard. The next scan handles
+// the rest.
 const maxIdlePerScan = 1000
 
 // RunIdleExpiry ends the conversations that have been idle for longer than their app allows, until
@@ -49,14 +50,15 @@ func idleCutoff(settings map[string]string, trusted clock.Trusted) (limit time.D
 	return limit, now.Add(-limit)
 }
 
-// endIdle scans an app's conversations in a shard, if this node leads it.
-func (j *Jobs) endIdle(ctx context.Context, r *replicas.Replica, app wire.AppID, before time.Time) error {
+// endIdle ends the app's conversations in one shard that were last active before the cutoff time. It does nothing
+// unless this node leads the shard.
+func (j *Jobs) endIdle(ctx context.Context, r *replicas.Replica, app wire.AppID, cutoff time.Time) error {
 	if !r.Leads() {
 		return nil
 	}
 	var idle []wire.ConversationID
 	err := r.State.Paced(func() error { return r.Pace(ctx, seekWork) }).EachDetail(app, "", 0, func(c state.ConversationDetail) bool {
-		if c.Policy.Preset.EndsIdle() && c.LastActive(c.LastMessage) < before.UnixMilli() {
+		if c.Policy.Preset.EndsIdle() && c.LastActive(c.LastMessage) < cutoff.UnixMilli() {
 			idle = append(idle, c.ID)
 		}
 		return len(idle) < maxIdlePerScan && ctx.Err() == nil
@@ -67,13 +69,13 @@ func (j *Jobs) endIdle(ctx context.Context, r *replicas.Replica, app wire.AppID,
 			break
 		}
 		var ended bool
-		ended, err = j.endIfStillIdle(ctx, app, &state.EndIdle{ID: id, Before: before.UnixMilli()})
+		ended, err = j.endIfStillIdle(ctx, app, &state.EndIdle{ID: id, Before: cutoff.UnixMilli()})
 		if ended {
 			count++
 		}
 	}
 	if count > 0 {
-		j.logger.Info("idle conversations ended", "shard", r.ID, "app", app, "count", count, "before", before)
+		j.logger.Info("idle conversations ended", "shard", r.ID, "app", app, "count", count, "before", cutoff)
 	}
 	return err
 }

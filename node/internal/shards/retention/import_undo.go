@@ -18,7 +18,7 @@ const (
 	// A scan collects up to undoPerScan expired objects, and has undoTimeout to delete them.
 	undoPerScan, undoTimeout = 50_000, 10 * time.Minute
 	undoConcurrency          = 16
-	firstUndoScan            = 10 * time.Minute
+	firstUndoScan            = 10 * time.Minute // the delay from the node's start to the first scan
 )
 
 // RunUndoExpiry calls [Jobs.ExpireUndo] from time to time, until ctx is done.
@@ -29,7 +29,8 @@ func (j *Jobs) RunUndoExpiry(ctx context.Context, objects data.Store, contents f
 	return nil
 }
 
-// ExpireUndo deletes the expired objects that were kept to undo imports, in the shards that the node leads.
+// ExpireUndo deletes expired undo data in the shards that the node leads. Undo data are the objects that an import
+// saves so that it can be undone.
 func (j *Jobs) ExpireUndo(ctx context.Context, objects data.Store, contents files.Store) {
 	for _, r := range j.replicas.All() {
 		for _, app := range j.table().Apps() {
@@ -40,6 +41,7 @@ func (j *Jobs) ExpireUndo(ctx context.Context, objects data.Store, contents file
 	}
 }
 
+// expireJournal deletes the expired undo data of one app in one shard.
 func (j *Jobs) expireJournal(ctx context.Context, r *replicas.Replica, journal undo.Journal, contents files.Store) error {
 	for classes := undo.Classes(); len(classes) > 0 && r.Leads(); {
 		var ids []string

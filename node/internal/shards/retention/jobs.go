@@ -14,11 +14,12 @@ import (
 const (
 	// pollInterval is how often the jobs read the apps' settings.
 	pollInterval = 5 * time.Second
-	// maxScanInterval bounds the time between two scans, which is otherwise a tenth of the app's limit.
+	// maxScanInterval bounds the time between two scans of an app's conversations. That time is otherwise a tenth of
+	// the app's retention or idle limit.
 	maxScanInterval = time.Hour
 )
 
-// Proposer proposes a command to its shard. A refusal is a result, not an error.
+// Proposer proposes a command to its shard. If the shard refuses the command, the result says so, and the error is nil.
 type Proposer interface {
 	Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error)
 }

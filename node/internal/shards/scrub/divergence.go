@@ -15,17 +15,18 @@ const DivergenceInterval = 10 * time.Second
 
 // DivergenceDetector compares this node's replicas with those of the other nodes.
 //
-// Replicas keep a hash chain over what they apply, and publish checkpoints of it in their node's status. Every node
-// checks only its own replicas, using [health.Divergence]. The [Scrubber] finds the differences that a chain cannot
-// show, such as rows that changed on disk.
+// Each replica keeps a running hash of everything that it applies, and publishes recent values of that hash in its
+// node's status. Every node checks only its own replicas, using [health.Divergence]. The [Scrubber] finds the
+// differences that this hash cannot show, such as rows that changed on disk.
 type DivergenceDetector struct {
 	replicas  *replicas.Set
 	statuses  func(context.Context) []adminapi.ProcessStatus
 	checkMeta func([]adminapi.ProcessStatus) error
 }
 
-// NewDivergenceDetector returns a detector. statuses must cover the nodes that share a shard with this one. checkMeta
-// returns an error if this node's copy of the meta group differs from those in the statuses.
+// NewDivergenceDetector returns a detector. The function statuses must cover the nodes that share a shard with this
+// one. The function checkMeta returns an error if this node's copy of the cluster's metadata differs from the copies in
+// the statuses.
 func NewDivergenceDetector(set *replicas.Set, statuses func(context.Context) []adminapi.ProcessStatus, checkMeta func([]adminapi.ProcessStatus) error) *DivergenceDetector {
 	return &DivergenceDetector{replicas: set, statuses: statuses, checkMeta: checkMeta}
 }
@@ -46,7 +47,8 @@ func (d *DivergenceDetector) Run(ctx context.Context) error {
 	}
 }
 
-// compare quarantines each replica of this node that has diverged, and then checks the meta group.
+// compare takes each replica of this node that has diverged out of service. It then checks the node's copy of the
+// cluster's metadata.
 func (d *DivergenceDetector) compare(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 	nodes := d.statuses(ctx)

@@ -5,7 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Report is the result of a scrub of all slots.
+// Report is the result of a scrub, which reads all data back and compares the replicas. Rows are compared in ranges of
+// slots (hash buckets).
 type Report struct {
 	Slots   int     `json:"slots"`
 	Nodes   int     `json:"nodes"`
@@ -27,6 +28,6 @@ type Range struct {
 	Wrong wire.NodeID `json:"wrong,omitempty"`
 
 	life   cluster.Life
-	id     uint64
+	id     uint64 // the id of the Scrub command for this range
 	voters []wire.NodeID
 }

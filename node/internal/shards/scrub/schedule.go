@@ -13,8 +13,9 @@ import (
 // settingLastScrub is the cluster setting that holds when the last scheduled scrub began.
 const settingLastScrub = "scrub.last"
 
-// RunSchedule scrubs at the interval of the cluster's policy while this node leads the meta
-// group, until ctx is done. started is when the node started.
+// RunSchedule runs a scrub at the interval in the cluster's settings, until ctx is done. It does so only while this
+// node leads the Raft group that holds the cluster's metadata. The parameter started is the time at which the node
+// started.
 func (s *Scrubber) RunSchedule(ctx context.Context, wall clock.Wall, started time.Time) error {
 	for clock.Sleep(ctx, time.Minute) == nil {
 		table := s.meta.Table()

@@ -22,7 +22,7 @@ import (
 )
 
 const (
-	// slotsPerRange is how many slots one Scrub command covers.
+	// slotsPerRange is how many slots (hash buckets of rows) one Scrub command covers.
 	slotsPerRange = 512
 	// proposeTimeout bounds the proposal of one Scrub command.
 	proposeTimeout = 10 * time.Second
@@ -33,7 +33,8 @@ const (
 	idleTimeout = 30 * time.Second
 )
 
-// Scrubber coordinates scrubs of the whole cluster.
+// Scrubber coordinates scrubs of the whole cluster. A scrub reads all data back from the disks, and compares the
+// replicas.
 type Scrubber struct {
 	local  *Server
 	meta   *cluster.Meta
@@ -42,7 +43,7 @@ type Scrubber struct {
 	logger *slog.Logger
 }
 
-// NewScrubber returns a scrubber for the node that local serves.
+// NewScrubber returns a scrubber. The parameter local is this node's own [Server].
 func NewScrubber(local *Server, meta *cluster.Meta, router *route.Router, peers *mux.Mux, logger *slog.Logger) *Scrubber {
 	return &Scrubber{local: local, meta: meta, router: router, peers: peers, logger: logger}
 }
@@ -76,7 +77,8 @@ func (s *Scrubber) Scrub(ctx context.Context) (Report, error) {
 		slices.Sort(hashes)
 		switch {
 		case len(slices.Compact(hashes)) > 1:
-			// Quarantine at most one replica of a shard, because the others are needed for its quorum.
+			// Quarantine (take out of service) at most one replica of a shard, because the others are needed for its
+			// quorum.
 			if !slices.ContainsFunc(report.Differ, func(d Range) bool { return d.Shard == r.Shard && d.Wrong != "" }) {
 				s.quarantineOutlier(ctx, r)
 			}
@@ -159,8 +161,8 @@ func (s *Scrubber) progressOf(ctx context.Context, id wire.NodeID) (Progress, er
 	return peer.Call[Progress](ctx, s.peers.Call, id, route.MethodScrubs, nil)
 }
 
-// quarantineOutlier quarantines the one replica, if there is one, whose hash differs from that of
-// all others at the same log index.
+// quarantineOutlier looks for a single replica whose hash differs from the hash that all other replicas share, at the
+// same Raft log index. If there is one, it quarantines that replica.
 func (s *Scrubber) quarantineOutlier(ctx context.Context, r *Range) {
 	byHash := map[uint64][]wire.NodeID{}
 	var at uint64

@@ -16,7 +16,7 @@ import (
 const (
 	// checkBytesPerSecond limits how fast a node reads its files.
 	checkBytesPerSecond = 64 << 20
-	// hashFormat holds a hash, and the log index at which it was computed.
+	// hashFormat is the format of a hash together with the Raft log index at which it was computed.
 	hashFormat = "%016x at %d"
 )
 
@@ -27,7 +27,7 @@ type Recovery struct {
 	// Stop stops the node, so that it rebuilds its data at the next start. It must return at
 	// once, and leave time for the response to be sent.
 	Stop func(damage error)
-	// Explain adds to the error which shards are affected.
+	// Explain returns the error with a list of the affected shards added.
 	Explain func(damage error) error
 }
 
@@ -37,7 +37,7 @@ type Stores interface {
 	Check(ctx context.Context, pace func(size uint64) error) error
 }
 
-// Server does one node's share of a scrub.
+// Server does one node's share of a scrub, which reads all data back and compares the replicas.
 type Server struct {
 	replicas *replicas.Set
 	stores   Stores
@@ -55,9 +55,9 @@ type Progress struct {
 	Read    uint64   `json:"read"` // total bytes that the replicas have read
 }
 
-// Result is one replica's result for one range.
+// Result is one replica's hash of one range of its rows.
 type Result struct {
-	ID    uint64 `json:"id"`
+	ID    uint64 `json:"id"`    // the id of the Scrub command for that range
 	Found string `json:"found"` // the hash in hashFormat, or an error
 }
 
@@ -80,7 +80,8 @@ func (s *Server) Progress() Progress {
 	return p
 }
 
-// CheckRequest asks a node to verify its files or, if Differs is set, to quarantine a replica.
+// CheckRequest asks a node to verify its files. If Differs is set, it instead asks the node to take its replica of a
+// shard out of service.
 type CheckRequest struct {
 	cluster.Life
 	Differs *shard.Difference `json:"differs,omitempty"`

@@ -22,11 +22,11 @@ type AcceptLoss struct {
 	store     *Checker
 	lostNodes []wire.NodeID
 	logger    *slog.Logger
-	applied   atomic.Bool // some group continues without lost nodes
+	applied   atomic.Bool // at least one Raft group now continues without the lost nodes
 }
 
-// NewAcceptLoss returns the AcceptLoss for a checker's store. It does nothing if
-// [Options.AcceptLoss] is empty.
+// NewAcceptLoss returns the AcceptLoss for a checker's store, which is the node's data on disk. The AcceptLoss does
+// nothing if [Options.AcceptLoss] is empty.
 func NewAcceptLoss(store *Checker) *AcceptLoss {
 	return &AcceptLoss{store: store, lostNodes: store.lostNodes, logger: store.opts.Logger}
 }
@@ -62,9 +62,10 @@ func (l *AcceptLoss) Apply(ctx context.Context, r holding.Replica, stores raftne
 	case len(gone) == 0:
 		return nil
 	}
-	// The meta group records the loss first, so that the lost nodes can rejoin only with empty stores. For the meta
-	// group itself, recording the loss and changing the voters are one write. In a shard, one write both changes the
-	// voters and ensures that new entries cannot be mistaken for lost ones.
+	// The loss is first recorded in the meta group, which holds the cluster's metadata, so that the lost nodes can
+	// rejoin only with empty stores. For the meta group itself, recording the loss and changing the voters are one
+	// write. In a shard, one write both changes the voters and ensures that new entries cannot be mistaken for lost
+	// ones.
 	for _, s := range gone {
 		if err := l.recordLoss(ctx, id, s); err != nil {
 			return err
@@ -83,8 +84,9 @@ func (l *AcceptLoss) Apply(ctx context.Context, r holding.Replica, stores raftne
 	return nil
 }
 
-// recordLoss records in the meta group that a store is lost, unless that is already recorded or the meta group is not
-// open yet. It fails if the store responds, because then it is not lost.
+// recordLoss records in the meta group that the store of the server s is lost. It records nothing if the loss is
+// already recorded, or if the meta group is not open yet. It returns an error if the node responds and still has that
+// store.
 func (l *AcceptLoss) recordLoss(ctx context.Context, id wire.ShardID, s raftnet.Server) error {
 	s.Generation = cluster.StoreOf(s)
 	if known, _ := l.store.table().Store(s.Node); known.Generation > s.Generation {

@@ -19,14 +19,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Peers lists the other nodes, even before the meta group is open.
+// Peers lists the other nodes. It works even before the node has opened the meta group, which is the Raft group that
+// holds the cluster's metadata.
 type Peers interface {
 	// Others returns the other nodes that were not removed, in a new slice.
 	Others() []wire.NodeID
 	IsRemoved(wire.NodeID) bool
 }
 
-// Network reaches peers before this process has been admitted. A [mux.Mux] is one.
+// Network reaches peers even before [Checker.Admit] has let this process start. [mux.Mux] implements it.
 type Network interface {
 	Visit(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error)
 	Enter(to ...wire.NodeID)
@@ -41,7 +42,8 @@ type Options struct {
 	// Bootstrap is the configured initial state of the cluster.
 	Bootstrap cluster.Bootstrap
 
-	// DiskLost, Found and AcceptLoss are the operator's flags for this start.
+	// The operator's flags for this start. DiskLost declares this node's disk lost. The flag Found allows a majority of
+	// the initial nodes to bootstrap a new cluster. AcceptLoss lists the nodes that are permanently lost.
 	DiskLost   bool
 	Found      bool
 	AcceptLoss []wire.NodeID
@@ -59,14 +61,14 @@ type Options struct {
 	Logger *slog.Logger
 }
 
-// Checker owns the identity of the node's store. It verifies that identity with the peers, and responds to their
-// queries about their own stores.
+// Checker owns the identity of the node's store, which is the node's data on disk. It verifies that identity with the
+// peers, and responds to their queries about their own stores.
 type Checker struct {
 	opts      Options
 	net       Network
 	lostNodes []wire.NodeID // Options.AcceptLoss, sorted and without duplicates
 	process   string        // a random id of this process
-	marks     *marks
+	marks     *marks        // counters that are exchanged with peers to detect an old copy of the disk
 
 	identity atomic.Pointer[identity.Identity] // nil while the store has none
 	hasData  atomic.Bool                       // the node has data, and will run with it
@@ -91,8 +93,8 @@ func (c *Checker) UseNetwork(net Network) { c.net = net }
 // Identity returns the store's identity. Call it only after [Checker.Admit] has succeeded.
 func (c *Checker) Identity() identity.Identity { return *c.identity.Load() }
 
-// Generation returns the store's generation, which is part of the node's server id
-// in Raft.
+// Generation returns the store's generation, which increases each time that the node replaces a lost disk. It is part
+// of the node's server id in Raft.
 func (c *Checker) Generation() uint32 {
 	if mutant.On(mutant.LostDiskVotes) { // a planted bug, see package mutant
 		return 1
@@ -100,7 +102,8 @@ func (c *Checker) Generation() uint32 {
 	return c.identity.Load().Generation
 }
 
-// MarkInUse records that Raft is about to run. From then on, missing data are lost data.
+// MarkInUse records that Raft is about to run on the store. From then on, an empty directory means that data was lost,
+// and not that the node is new.
 func (c *Checker) MarkInUse() error {
 	c.hasData.Store(true)
 	own := c.Identity()
@@ -143,7 +146,8 @@ func (c *Checker) newIdentity(generation uint32) identity.Identity {
 	return identity.New(c.opts.Bootstrap.ClusterID, c.opts.Self, generation)
 }
 
-// newView returns a view of a directory, without peer responses and without the operator's flags.
+// newView returns the input for the decision whether the node may run with a directory. The caller adds the peers'
+// responses and the operator's flags.
 func (c *Checker) newView(directory identity.Directory) *identity.View {
 	return &identity.View{Dir: c.opts.Dir, Cluster: c.opts.Bootstrap.ClusterID, Self: c.opts.Self, Directory: directory}
 }

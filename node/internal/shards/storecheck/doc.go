@@ -1,5 +1,5 @@
-// Package storecheck ensures that a node runs only with the store that its peers expect. Raft loses acknowledged writes
-// if a node votes after losing its earlier votes or log entries.
+// Package storecheck ensures that a node runs only with the store (the data on disk) that its peers expect. Raft loses
+// acknowledged writes if a node votes after losing its earlier votes or log entries.
 //
 // Package identity makes the decisions and defines the files. This package queries
 // the peers, waits and writes:
@@ -10,7 +10,6 @@
 //     counters that each node sends to its peers.
 //   - [AcceptLoss] continues without a quorum when the operator declares nodes lost.
 //
-// Until [Checker.Admit] returns, nothing that looks like data is written to the
-// node's directory. Raft exchanges no frame with a peer before the handshake of
-// marks with that peer.
+// Until [Checker.Admit] returns, nothing is written to the node's directory that a later start could mistake for the
+// node's data. Raft exchanges no message with a peer until the two nodes have compared disk marks.
 package storecheck

@@ -14,15 +14,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// LostDiskGrace is how long --disk-lost waits for another process to appear as this node, before it declares the disk
-// lost. A supervisor restarts a node in less time.
+// LostDiskGrace is how long a node that was started with --disk-lost waits before it declares its disk lost. During
+// that time another process may appear under the same node name, with the disk. A supervisor restarts a node in less
+// time.
 const LostDiskGrace = 10 * time.Second
 
-// quorumAdvice tells an operator what to do if the cluster cannot record a new store.
+// quorumAdvice is the advice for an operator if the cluster cannot record a node's new store (its data on disk).
 const quorumAdvice = "a majority must have their data. First look for the missing disks. If all but one are lost for good, stop the node that has it and start it with --accept-loss, which gives up what it lacks"
 
-// DeclareDiskLost acts like --disk-lost without the grace period. It is for a node that has quarantined its data: the
-// disk is on this machine, so no other machine can start with it. Call it before [Checker.Admit].
+// DeclareDiskLost acts like --disk-lost without the grace period. It is for a node that has set its own data aside as
+// corrupt. The disk is then on this machine, so no other machine can start with it. Call it before [Checker.Admit].
 func (c *Checker) DeclareDiskLost() {
 	c.diskLost = true
 	c.absentSince = time.Now().Add(-LostDiskGrace)
@@ -40,8 +41,8 @@ func (c *Checker) graceLeft(v identity.Verdict) time.Duration {
 	return LostDiskGrace - time.Since(c.absentSince)
 }
 
-// claimNewStore creates a store in place of a lost one, and registers it with the cluster. It returns a wait reason,
-// after which the caller must check again.
+// claimNewStore creates a store in place of a lost one, and registers it with the cluster. Unless it fails, it returns
+// a reason to wait, which is shown to the operator. The caller must then repeat its check of the store.
 func (c *Checker) claimNewStore(ctx context.Context, view *identity.View, v identity.Verdict) (reason string, err error) {
 	own := view.Directory.Identity
 	if own.InUse || own.Generation != v.Generation || len(view.Directory.Data) > 0 {
@@ -69,7 +70,7 @@ func (c *Checker) claimNewStore(ctx context.Context, view *identity.View, v iden
 		err = errors.Join(err, result.Err())
 		switch {
 		case err == nil:
-		case startup.IsWaiting(err): // omit their reason: they may be waiting for this node, which would be circular
+		case startup.IsWaiting(err): // omit the peers' reason for waiting: they may be waiting for this node, which would be circular
 			return "the nodes that answer are waiting too: " + quorumAdvice, nil
 		case !view.HasLeader():
 			return "no node that answers reaches a majority: " + quorumAdvice, nil

@@ -12,8 +12,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// marks holds the disk marks that the node has sent and received, including changes that are not saved yet. It also
-// tracks the peers that have completed the handshake.
+// marks holds the disk marks that the node has sent and received, including changes that are not saved yet. A disk mark
+// is a counter that a node saves on its disk and then sends to a peer. A disk whose counter is below the one that the
+// peer has received is an old copy.
+//
+// The type also tracks which peers have completed the handshake, in which this process compares marks with a peer.
 type marks struct {
 	fs  vfs.FS
 	dir string
@@ -26,8 +29,8 @@ type marks struct {
 	mu struct {
 		sync.Mutex
 		state    identity.Marks
-		writable bool // the directory is ready for the file
-		dropped  bool // the file was damaged and its marks were discarded; no peer depends on them
+		writable bool // the node's directory is ready, so the file of marks may be written
+		dropped  bool // that file was damaged and its marks were discarded; no peer depends on them
 		refused  bool // peers expect another disk, so all Raft traffic is blocked
 	}
 }
@@ -56,7 +59,7 @@ func (m *marks) advance(ids ...wire.NodeID) error {
 	})
 }
 
-// received returns the highest mark received from a peer's store, or nil.
+// received returns the highest mark that was received from a peer, or nil.
 func (m *marks) received(from wire.NodeID) *identity.Mark {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -66,7 +69,7 @@ func (m *marks) received(from wire.NodeID) *identity.Mark {
 	return nil
 }
 
-// sent returns the highest mark that a peer may have received from this store.
+// sent returns the highest mark that a peer may have received from this disk.
 func (m *marks) sent(to wire.NodeID) uint64 {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -96,7 +99,7 @@ func (m *marks) verifiedPeers() map[wire.NodeID]bool {
 	return nil
 }
 
-// setVerified lets Raft talk to a peer, unless the disk was refused.
+// setVerified lets Raft talk to a peer, unless [marks.refuse] has been called.
 func (m *marks) setVerified(id wire.NodeID) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

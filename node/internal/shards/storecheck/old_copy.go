@@ -18,8 +18,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// MarkInterval is how often a node sends its peers a new disk mark. A copy of the
-// disk that is older than the last mark is detected when it is restored.
+// MarkInterval is how often a node sends its peers a new disk mark, which is a counter that the node first saves on its
+// disk. If a copy of the disk is restored that was made before the last mark, the peers have a higher mark than the
+// copy, and the copy is detected.
 const MarkInterval = time.Minute
 
 // handshakeBackoff spaces the handshake attempts with an unresponsive peer. A message from the peer triggers an
@@ -31,9 +32,9 @@ var handshakeBackoff = backoff.Policy{First: queryRetryDelay, Max: time.Second}
 // MarkExchange detects that the node runs on an old copy of its disk; see
 // [identity.Marks].
 //
-// Each process does one handshake with each peer. It fetches the last mark that the peer received from this disk, and
-// sends a new one, which the peer saves. Raft exchanges no frames with the peer before that. A node that has ever seen
-// a later state of the disk therefore never counts a vote from the old copy.
+// Each process does one handshake with each peer. In it, the process fetches the last mark that the peer received from
+// this node, and sends a new one, which the peer saves. Raft exchanges no messages with the peer before that. So a peer
+// that has ever seen a later state of the disk never accepts a vote from the old copy.
 type MarkExchange struct {
 	store  *Checker
 	marks  *marks
@@ -48,8 +49,8 @@ func NewMarkExchange(store *Checker) *MarkExchange {
 
 // Load reads the marks from disk. Call it before any peer can query them.
 //
-// Damaged marks are dropped only if no remaining peer may have received them. Such a peer would mistake this disk for
-// an old copy.
+// If the file of marks is damaged, Load drops the marks, but only if no peer remains that may have received them. Such
+// a peer would mistake this disk for an old copy.
 func (x *MarkExchange) Load() error {
 	m := x.marks
 	state, err := identity.ReadMarks(m.fs, m.dir)
@@ -70,8 +71,9 @@ func (x *MarkExchange) Load() error {
 	return err
 }
 
-// OverwriteDropped replaces the damaged file whose marks Load dropped. Call it only after --accept-loss has succeeded.
-// If that fails, the next start must find the damaged file again: empty marks would look like an old copy.
+// OverwriteDropped replaces the damaged file whose marks Load dropped. Call it only after --accept-loss, which gives up
+// the other nodes, has succeeded. If --accept-loss fails, the next start must find the damaged file again, because
+// empty marks would look like an old copy.
 func (x *MarkExchange) OverwriteDropped() error {
 	m := x.marks
 	m.mu.Lock()
@@ -165,7 +167,7 @@ func (x *MarkExchange) handshake(ctx context.Context, id wire.NodeID) bool {
 	m := x.marks
 	answer, err := x.send(ctx, id, 0, false)
 	if err != nil {
-		if x.store.net.Metrics().Sought > 0 { // peers reach this node, though it may not reach them
+		if x.store.net.Metrics().Sought > 0 { // peers have tried to connect to this process, though it may not reach them
 			x.takeOverLinks()
 		}
 		return false
@@ -183,12 +185,13 @@ func (x *MarkExchange) handshake(ctx context.Context, id wire.NodeID) bool {
 	return true
 }
 
-// takeOverLinks makes this process the owner of the node's links to its peers. Another process with the correct disk
-// may own them, so call it only after a handshake, or after peers have tried to reach this process.
+// takeOverLinks makes this process connect to the peers under the node's name, which displaces the connections of any
+// other process with that name. That other process may have the correct disk. So call takeOverLinks only after a
+// handshake, or after peers have tried to reach this process.
 func (x *MarkExchange) takeOverLinks() { x.store.net.Enter(x.peers.Others()...) }
 
-// broadcast sends a new mark to all verified peers. A node never runs twice at once,
-// so a peer that already has that mark got it from a process with a copy of the disk.
+// broadcast sends a new mark to all peers that have completed the handshake. One disk never produces the same mark
+// twice. So a peer that already has the new mark got it from another process, which runs on a copy of the disk.
 func (x *MarkExchange) broadcast(ctx context.Context) {
 	m := x.marks
 	verified := slices.DeleteFunc(slices.Sorted(maps.Keys(m.verifiedPeers())), x.peers.IsRemoved)
@@ -215,13 +218,13 @@ func (x *MarkExchange) warnUnwritten(err error) {
 	x.logger.Warn("a new disk mark was not written: an old copy of this node's disk may go unnoticed", "error", err)
 }
 
-// send sends a mark to a peer, and returns the mark that the peer had received before. A mark of 0 only queries. With
-// persist, the peer saves the mark before it responds.
+// send sends a mark to a peer, and returns the mark that the peer had received before. A mark of 0 changes nothing, and
+// only fetches the peer's mark. If persist is true, the peer saves the mark before it responds.
 func (x *MarkExchange) send(ctx context.Context, id wire.NodeID, mark uint64, persist bool) (identity.Answer, error) {
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
 	own := x.store.report(x.store.opts.Self, false)
-	own.First = nil // omit the list of bootstrap stores, which the peer does not read
+	own.First = nil // omit the identities of the cluster's first nodes, which the peer does not read
 	own.Mark, own.Keep = &identity.Mark{Store: own.Store, Generation: own.Generation, Number: mark}, persist
 	request, err := own.Encode()
 	if err != nil {
@@ -237,14 +240,14 @@ func (x *MarkExchange) StopRemoved(reporter wire.NodeID) {
 
 // stopIfRefused stops the node and returns true in any of these cases:
 //
-//   - The peer has received a later mark than sent.
+//   - The peer has received a mark that is higher than lastSent.
 //   - The peer reports that this node was removed.
 //   - The peer is unknown to this node, and has a mark from a different disk of this node.
-func (x *MarkExchange) stopIfRefused(id wire.NodeID, answer identity.Answer, sent uint64) bool {
+func (x *MarkExchange) stopIfRefused(id wire.NodeID, answer identity.Answer, lastSent uint64) bool {
 	own := x.store.Identity()
 	view := x.store.newView(identity.Directory{Identity: own})
 	view.Answers = map[wire.NodeID]identity.Answer{id: {Mark: answer.Mark, Removed: answer.Removed}}
-	view.Told = map[wire.NodeID]uint64{id: sent}
+	view.Told = map[wire.NodeID]uint64{id: lastSent}
 	reason := view.Decide().Why
 	switch {
 	case view.Outlived(), answer.Removed:

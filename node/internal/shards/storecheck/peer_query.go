@@ -11,17 +11,18 @@ import (
 )
 
 const (
-	// queryTimeout bounds one round of queries. After it, a node that has its data starts without responses.
+	// queryTimeout bounds one round of queries to the peers. After it, a node that has its data starts even if no peer
+	// has responded.
 	queryTimeout = time.Second
 	// queryRetryDelay is the delay before an unresponsive peer is queried again.
 	queryRetryDelay = 50 * time.Millisecond
-	// duplicateWait is how long the other peers have to report a duplicate process, after one peer has given an
-	// authoritative response.
+	// duplicateWait is how long the other peers have to report that a second process runs as this node. It begins when
+	// one peer has given an authoritative response, which is one that is based on current metadata.
 	duplicateWait = 250 * time.Millisecond
 )
 
-// queryAll queries all peers concurrently for their record of this node's store. During startup, the peers also check
-// whether another process is running as this node.
+// queryAll queries all peers concurrently for their record of this node's store (its data on disk). During startup, the
+// peers also check whether another process is running as this node.
 //
 // It returns early after one authoritative response, unless this node lacks its data. In that case it waits for all
 // peers, because any of them may be the one that finds the other process.
@@ -70,7 +71,7 @@ func (c *Checker) Query(ctx context.Context, to wire.NodeID) (identity.Answer, e
 func (c *Checker) query(ctx context.Context, to wire.NodeID, request []byte) (identity.Answer, error) {
 	body, err := c.net.Visit(ctx, to, route.MethodStore, request)
 	if wire.CodeOf(err) == wire.CodeInvalid {
-		return identity.Answer{Member: true, Data: true, Generation: 1}, nil // a serving node of a version without this RPC
+		return identity.Answer{Member: true, Data: true, Generation: 1}, nil // the peer is running, but its version lacks this RPC
 	}
 	if err != nil {
 		return identity.Answer{}, err
@@ -78,8 +79,9 @@ func (c *Checker) query(ctx context.Context, to wire.NodeID, request []byte) (id
 	return identity.DecodeAnswer(body)
 }
 
-// Serve handles a peer's [route.MethodStore] request. The response is authoritative (Sure) only if the meta leader
-// confirms that the table is current. A node that has just found a leader may still lack earlier entries.
+// Serve handles a peer's [route.MethodStore] request. The response is authoritative (its field Sure is true) only if
+// the leader of the metadata's Raft group confirms that this node's metadata is current. A node that has just found a
+// leader may still lack earlier entries.
 func (c *Checker) Serve(ctx context.Context, from wire.NodeID, request []byte) ([]byte, error) {
 	if caller, err := identity.DecodeAnswer(request); err == nil && caller.Mark != nil {
 		return c.receiveMark(from, caller)
@@ -99,8 +101,9 @@ func (c *Checker) Serve(ctx context.Context, from wire.NodeID, request []byte) (
 	return a.Encode()
 }
 
-// findDuplicate returns the caller's registered address if a different process responds there as the same node. That
-// happens when the caller runs with a copy of another node's configuration.
+// findDuplicate calls the address that the cluster has on record for the calling node. It returns that address if a
+// different process responds there as the same node. That happens when the caller runs with a copy of another node's
+// configuration.
 func (c *Checker) findDuplicate(ctx context.Context, node wire.NodeID, request []byte) string {
 	caller, err := identity.DecodeAnswer(request)
 	if err != nil {
@@ -130,22 +133,24 @@ func (c *Checker) addressOf(node wire.NodeID) string {
 	return "an unknown address"
 }
 
-// report returns this node's information about its own store and about the store of node to, which may be this node.
-func (c *Checker) report(to wire.NodeID, sure bool) identity.Answer {
+// report returns this node's information about its own store, and about the store of the node subject, which may be
+// this node.
+func (c *Checker) report(subject wire.NodeID, sure bool) identity.Answer {
 	own := c.identity.Load()
 	if own == nil {
 		own = new(identity.Identity)
 	}
-	a := own.Tell(c.table(), sure, to)
-	a.Data, a.Life, a.Mark = c.hasData.Load(), c.process, c.marks.received(to)
+	a := own.Tell(c.table(), sure, subject)
+	a.Data, a.Life, a.Mark = c.hasData.Load(), c.process, c.marks.received(subject)
 	return a
 }
 
-// receiveMark records a peer's mark, and returns the previous one. The mark is saved at once if the request sets Keep,
-// and otherwise together with this node's next own mark.
+// receiveMark records a peer's disk mark, and returns the previous one. A disk mark is a counter with which
+// [MarkExchange] detects an old copy of a disk. If the request sets Keep, the mark is saved at once. Otherwise it is
+// saved together with this node's next own mark.
 //
-// A process without the node's data has no record of received marks, so it must return an error. An old copy would read
-// an empty response as "no later mark", and then advance its counter past the real one.
+// A process without the node's data has no record of received marks, so it must return an error. A peer that runs on an
+// old copy would read an empty response as "no later mark", and then advance its counter past the real one.
 func (c *Checker) receiveMark(from wire.NodeID, request identity.Answer) ([]byte, error) {
 	if !c.hasData.Load() {
 		return nil, wire.Errorf(wire.CodeUnavailable, "", "node %s does not have its data yet", c.opts.Self)

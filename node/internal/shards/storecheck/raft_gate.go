@@ -9,8 +9,8 @@ import (
 
 var errNoHandshake = errors.New("the peer has not received this node's disk mark yet")
 
-// Gate returns a network for Raft that carries frames only to and from peers whose
-// handshake is done.
+// Gate wraps the network for Raft. The result carries messages only to and from peers that have completed the handshake
+// of [MarkExchange]. That handshake checks that this node does not run on an old copy of its disk.
 func (x *MarkExchange) Gate(net raftnet.Network) raftnet.Network { return &gatedNetwork{net, x.marks} }
 
 type gatedNetwork struct {

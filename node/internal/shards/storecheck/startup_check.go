@@ -10,15 +10,15 @@ import (
 	"github.com/quorate/quorate/node/internal/meta/startup"
 )
 
-// A node that cannot be admitted yet tries again after a tenth of the time that it
-// has waited so far, within these bounds.
+// A node that may not open its data yet repeats its check after a delay. The delay is a tenth of the time that it has
+// waited so far, within these bounds.
 const (
 	minRetryDelay = 200 * time.Millisecond
 	maxRetryDelay = time.Second
 )
 
-// Admit blocks until the node may open the data in its directory. Until then, it writes nothing there that would look
-// like data. An error received on failed ends the wait.
+// Admit blocks until the node may open the data in its directory. Until then, it writes nothing there that a later
+// start could mistake for the node's data. An error that arrives on the channel failed ends the wait.
 func (c *Checker) Admit(ctx context.Context, failed <-chan error) error {
 	if err := c.validateLostNodes(); err != nil {
 		return err
@@ -55,8 +55,8 @@ func (c *Checker) Admit(ctx context.Context, failed <-chan error) error {
 	}
 }
 
-// act carries out the verdict on a view. It returns the reason to try again later,
-// or "" if the node may continue.
+// act decides whether the node may start, and carries out that decision (the verdict). The view holds the state of the
+// node's directory and the peers' responses. act returns the reason to try again later, or "" if the node may continue.
 func (c *Checker) act(ctx context.Context, view *identity.View) (reason string, err error) {
 	switch verdict := view.Decide(); verdict.Do {
 	case identity.Refuse:
@@ -75,8 +75,9 @@ func (c *Checker) act(ctx context.Context, view *identity.View) (reason string, 
 	}
 }
 
-// refusal returns the error that ends the process. For a duplicate of a running node it returns a setup error, so that
-// a supervisor does not restart it. The duplicate would otherwise take over when the original restarts.
+// refusal returns the error that ends the process. If another process already runs as this node, it returns a setup
+// error, so that a supervisor does not restart this process. This process would otherwise take over when the other one
+// restarts.
 func refusal(view *identity.View, verdict identity.Verdict) error {
 	for _, answer := range view.Answers {
 		if answer.Other != "" {
@@ -109,9 +110,10 @@ func (c *Checker) localView() (*identity.View, error) {
 	return v, nil
 }
 
-// restoreIdentity recovers a missing identity from the local copy of the meta group. That is needed if store.json was
-// lost from a directory that predates its second copy in meta. For data that predates store identities, it returns the
-// zero identity.
+// restoreIdentity recovers the store's missing identity from the local copy of the cluster's metadata. The identity is
+// normally in store.json, with a second copy in the subdirectory meta. An older directory has no second copy, so it
+// needs this recovery if store.json is lost. For data that was written before stores had identities, restoreIdentity
+// returns the zero identity.
 func (c *Checker) restoreIdentity() (own identity.Identity, err error) {
 	table, err := c.opts.StoredTable()
 	if err != nil {
@@ -125,8 +127,8 @@ func (c *Checker) restoreIdentity() (own identity.Identity, err error) {
 	return own, err
 }
 
-// recordVerdict saves the identity that the verdict requires. It creates an identity if the store has none. Until the
-// store is in use, it also records the stores of the bootstrap nodes.
+// recordVerdict saves the identity that the verdict requires. It creates an identity if the store has none. Until Raft
+// has run on the store, it also records the store ids of the nodes that bootstrap the cluster.
 func (c *Checker) recordVerdict(own identity.Identity, v identity.Verdict) error {
 	named := own.Store != ""
 	if !named {

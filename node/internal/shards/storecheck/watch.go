@@ -10,12 +10,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// watchInterval is how often Watch checks while the table does not change.
+// watchInterval is how often Watch repeats its check while the cluster's metadata does not change.
 const watchInterval = 5 * time.Second
 
-// Watch stops the node if the cluster expects another store for it. It also registers the store if the cluster has no
-// record of it. That happens if the store predates store identities, or was not yet known when the cluster was
-// bootstrapped. The meta group must be open.
+// Watch stops the node if the cluster expects it to run with another store (its data on disk). Watch also registers the
+// store if the cluster has no record of it. That happens if the store was created before stores had identities, or was
+// not yet known when the cluster was bootstrapped. The node must have opened the Raft group that holds the cluster's
+// metadata.
 func (c *Checker) Watch(ctx context.Context) error {
 	own := c.Identity()
 	sure := false
@@ -24,8 +25,8 @@ func (c *Checker) Watch(ctx context.Context) error {
 		changed := meta.Changed()
 		view := c.newView(identity.Directory{Identity: own})
 		view.Answers = map[wire.NodeID]identity.Answer{}
-		// Without a leader, the local table may be stale, because peers do not contact a replaced store. Query them
-		// instead.
+		// Without a leader, the local metadata may be stale, because peers do not contact a node whose store was
+		// replaced. Query the peers instead.
 		hasLeader := meta.Leader() != ""
 		if !sure || !hasLeader {
 			view.Answers = c.queryAll(ctx)
