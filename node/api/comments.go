@@ -10,7 +10,8 @@ import (
 var (
 	typeLine  = regexp.MustCompile(`^(?:message|enum) (\w+)`)
 	fieldLine = regexp.MustCompile(`^\s.* (\w+) = \d+;`)
-	// identifier matches CamelCase, and the words of a comment that are clearly code.
+	// identifier matches the words of a comment that may be code: a quoted lowercase name, a word with an underscore,
+	// or a capitalized word.
 	identifier = regexp.MustCompile(`"[a-z_.]+"|\b\w+_\w+\b|\b[A-Z][A-Za-z]+\b`)
 )
 
@@ -49,7 +50,8 @@ func withoutSubject(name, comment string) string {
 	return comment
 }
 
-// sentence turns a comment into Markdown. Names maps the schema's requests to their operations.
+// sentence turns a schema comment into a sentence in Markdown. The map names has the operation name for each request
+// message, such as "send_message" for "SendMessage". Those message names are replaced by the operation names.
 func sentence(comment string, names map[string]string) string {
 	if comment == "" {
 		return ""

@@ -12,9 +12,12 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 )
 
-// explainInvalid names the invalid field of a body and the expected type. It returns "" if no single field is at fault.
-// The decoder's own error would be misleading, because it describes the converted body and not the one that the client
-// sent.
+// explainInvalid returns an error text that names the invalid field of a JSON object, and the type that the field
+// should have. It returns "" if no single field is at fault. The parameter path is the prefix for field names in that
+// text, such as "poll.".
+//
+// The error from protojson would be misleading: [Operation.DecodeAs] rewrites the client's JSON before protojson
+// decodes it, so that error describes JSON that the client never sent.
 func explainInvalid(path string, body json.RawMessage, m protoreflect.MessageDescriptor) string {
 	var all map[string]json.RawMessage
 	if json.Unmarshal(body, &all) != nil {

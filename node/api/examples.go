@@ -7,12 +7,14 @@ import (
 	"slices"
 )
 
-// recordedExamples is one session with a server, in order. web/test/server-api.test.ts replays it.
+// recordedExamples is a JSON list of requests and responses, recorded in order from one run of a server.
+// web/test/server-api.test.ts replays the list.
 //
 //go:embed examples.json
 var recordedExamples []byte
 
-// schemaExamples has examples of the schemas that the session does not show, such as rare log entries.
+// schemaExamples has examples of the schemas that do not occur in recordedExamples, such as rare entries of a
+// conversation's event log.
 //
 //go:embed schema_examples.json
 var schemaExamples []byte
@@ -21,7 +23,7 @@ var schemaExamples []byte
 type example struct {
 	Operation         string
 	Title             string // set if the operation has several examples
-	User              string // empty: the app
+	User              string // the user that the request acts as; empty if it acts as the app
 	Request, Response json.RawMessage
 }
 
@@ -33,7 +35,8 @@ func decodeExamples[T any](text []byte) (value T) {
 	return value
 }
 
-// illustrate sets the example of a schema and of its nested schemas, unless they already have a nonempty one.
+// illustrate makes value the example of the schema, and passes the members of value on to the nested schemas. A schema
+// that already has a nonempty example keeps it.
 func (s *schema) illustrate(value json.RawMessage) {
 	if len(s.Example) <= len("{}") {
 		s.Example = value

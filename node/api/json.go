@@ -18,8 +18,9 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// The encoding is protobuf's JSON mapping, except that property values are embedded as JSON instead of base64. The
-// server API also adds the fields "text" and "as_user".
+// The JSON of the server API is protobuf's JSON mapping, with two differences. First, the value of a property (a custom
+// key-value pair, stored in protobuf as bytes that hold JSON) is embedded as JSON instead of base64. Second, the server
+// API adds the fields "text" and "as_user".
 
 // MaxBodyBytes bounds a request's JSON.
 const MaxBodyBytes = 256 << 10
@@ -32,7 +33,8 @@ func holdsJSON(f protoreflect.FieldDescriptor) bool {
 // EmptyListsParameter is the query parameter that selects [Operation.EncodeWithEmptyLists].
 const EmptyListsParameter = "empty_lists"
 
-// userField names the user to act as, like the header X-Quorate-User, but needs no percent-encoding.
+// userField is the request field that names the user to act as. It works like the header X-Quorate-User, but needs no
+// percent-encoding.
 const userField = "as_user"
 
 // Decode decodes the operation's request. An empty body is an empty request. The error is a *wire.Error. Decode refuses
@@ -63,7 +65,7 @@ func (o Operation) DecodeAs(body []byte) (*pb.Request, wire.UserID, error) {
 		return nil, "", wire.Errorf(wire.CodeInvalid, o.Name, "%s %v: give a user's id, or omit the field to act as the app", userField, err)
 	}
 	req := &pb.Request{}
-	converted, err := conversion{wrap, readContent}.fields(maps.Clone(fields), o.request.Message())
+	converted, err := conversion{jsonToBase64, readContent}.fields(maps.Clone(fields), o.request.Message())
 	if _, refused := errors.AsType[*wire.Error](err); refused {
 		return nil, "", protocol.WithOp(o.Name, err)
 	}
@@ -123,7 +125,7 @@ func (o Operation) encode(resp *pb.Response, visit visitor) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return conversion{unwrap, visit}.object(body, o.response.Message())
+	return conversion{base64ToJSON, visit}.object(body, o.response.Message())
 }
 
 func addEmptyLists(m protoreflect.MessageDescriptor, fields jsonObject) {
@@ -139,12 +141,15 @@ func addEmptyLists(m protoreflect.MessageDescriptor, fields jsonObject) {
 	}
 }
 
-func wrap(value json.RawMessage) (json.RawMessage, error) { return json.Marshal([]byte(value)) }
+// jsonToBase64 converts a property's value from embedded JSON to the base64 string that protojson expects.
+func jsonToBase64(value json.RawMessage) (json.RawMessage, error) { return json.Marshal([]byte(value)) }
 
-func unwrap(value json.RawMessage) (json.RawMessage, error) {
+// base64ToJSON is the inverse of jsonToBase64.
+func base64ToJSON(value json.RawMessage) (json.RawMessage, error) {
 	return base64.StdEncoding.AppendDecode(nil, bytes.Trim(value, `"`))
 }
 
+// converter rewrites one JSON value.
 type converter func(json.RawMessage) (json.RawMessage, error)
 
 // jsonObject is a JSON object whose values are not decoded.
@@ -155,7 +160,7 @@ type visitor func(protoreflect.MessageDescriptor, jsonObject) error
 
 // conversion converts between the JSON of the server API and that of protobuf.
 type conversion struct {
-	property converter // for the value of each property
+	property converter // converts the value of each property
 	visit    visitor
 }
 

@@ -18,7 +18,8 @@ var introduction string
 
 const (
 	failureSchema = "Failure"
-	// scheduledSchema is a SendMessage inside a ScheduleMessage, where its conversation is not required.
+	// scheduledSchema names the schema of a SendMessage inside a ScheduleMessage. It is a separate schema because the
+	// field conversation is not required there.
 	scheduledSchema = "MessageToSchedule"
 	announcedSchema = "MessageToAnnounce" // a SendMessage inside an Announce
 )
@@ -32,11 +33,11 @@ type manual struct {
 	Schemas      map[string]*schema
 
 	enums    map[string]*enum
-	comments map[string]string
+	comments map[string]string // the comments of the protobuf schema, keyed by "Type" or "Type.field"
 	names    map[string]string // operation names, keyed by request message name
 }
 
-// chapter is a section with its operations.
+// chapter is a group of related operations, with the name and description of its [section].
 type chapter struct {
 	section
 
@@ -66,16 +67,16 @@ type schema struct {
 type enum struct {
 	Description string
 	Names       []string
-	Values      []string // each with its meaning
+	Values      []string // one Markdown line for each value, with its meaning
 }
 
 // field is a documented member of a JSON object.
 type field struct {
 	Name, Description string
-	Values            []string                     // of an enum, each with its meaning
+	Values            []string                     // for an enum: one Markdown line for each value, with its meaning
 	Schema            *schema                      // schema of the value or its items, if they are objects
 	descriptor        protoreflect.FieldDescriptor // nil: the field is not in the protobuf schema
-	shape             object                       // its JSON Schema, if it has no descriptor; nil: a string
+	shape             object                       // the JSON Schema of a field without a descriptor; if nil, the field is a string
 }
 
 func newManual() *manual {
@@ -171,7 +172,7 @@ func (m *manual) newField(d protoreflect.FieldDescriptor) field {
 	return f
 }
 
-// enumOf adds an enum of the protocol.
+// enumOf returns the documentation of a protobuf enum, and adds it to the manual.
 func (m *manual) enumOf(d protoreflect.EnumDescriptor) *enum {
 	e := &enum{Description: m.describe(d.Name())}
 	for i := range d.Values().Len() {

@@ -14,12 +14,14 @@ import (
 
 const sentTextHelp = "The message as plain text, at most 5 KiB. Use it instead of `body` or `elements`."
 
-// takesText reports whether a request has the content of a message.
+// takesText reports whether a request type carries the content of a chat message, and so accepts the extra field
+// "text".
 func takesText(m protoreflect.MessageDescriptor) bool {
 	return m.FullName() == "quorate.v1.SendMessage" || m.FullName() == "quorate.v1.EditMessage"
 }
 
-// readContent turns a message's text into its body, and refuses content that is certainly a mistake.
+// readContent converts the field "text" of a request into the field "body" or "elements", which the protocol defines.
+// It refuses content that is certainly a mistake, such as a body that is not base64.
 func readContent(m protoreflect.MessageDescriptor, message jsonObject) error {
 	if !takesText(m) {
 		return nil
@@ -42,6 +44,7 @@ func hasValue(value json.RawMessage) bool {
 	return len(value) > 0 && string(value) != "null" && string(value) != `""` && string(value) != "[]"
 }
 
+// setText stores value, a JSON string, as the content of a message. It fails if the message has other content.
 func setText(message jsonObject, value json.RawMessage) (err error) {
 	for _, other := range []string{"body", "elements", "poll"} {
 		if hasValue(message[other]) {
@@ -56,7 +59,7 @@ func setText(message jsonObject, value json.RawMessage) (err error) {
 		return wire.Errorf(wire.CodeLimit, "", "text has %d bytes, but the limit is %d", len(text), wire.MaxBodyBytes)
 	}
 	contentType, ok := stringOf(json.RawMessage(cmp.Or(string(message["content_type"]), string(message["contentType"]), "null")))
-	if ok && wire.IsPlain(contentType) && strings.HasPrefix(text, "{") { // as a body, it could be read as elements
+	if ok && wire.IsPlain(contentType) && strings.HasPrefix(text, "{") { // readers could mistake a body that starts with "{" for encoded elements
 		delete(message, "content_type")
 		delete(message, "contentType")
 		message["elements"] = fmt.Appendf(nil, `[{"text":%s}]`, value)

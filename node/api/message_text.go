@@ -9,12 +9,14 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// textField is added to each message of a request or response, since its body is base64 and may be JSON.
+// textField is an extra JSON field of each chat message in a request or response. It holds the message as plain text,
+// because the field "body" is base64, and may encode JSON instead of text.
 const (
 	textField = "text"
 	textHelp  = "the text that readers see, in whatever form it was sent; absent if there is none"
 )
 
+// isMessage reports whether m describes a chat message.
 func isMessage(m protoreflect.MessageDescriptor) bool {
 	return m == new(pb.Message).ProtoReflect().Descriptor()
 }

@@ -159,7 +159,8 @@ func valueSchema(f protoreflect.FieldDescriptor) object {
 	case protoreflect.EnumKind:
 		named := ref("schemas", string(f.Enum().Name()))
 		if f.Enum().Name() == "Kind" && f.Parent().Name() != "CreateConversation" {
-			// The kinds of private chats with official accounts and of broadcasts have no names.
+			// The enum has no names for kind 5 (a private chat with an official account) and kind 6 (broadcasts), so
+			// they appear as numbers.
 			return object{"oneOf": []object{named, {"type": "integer", "minimum": 5, "maximum": 6}}}
 		}
 		return named

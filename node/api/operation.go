@@ -11,7 +11,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Operation is a request that needs no session.
+// Operation is a type of request that the server API offers. These are the protocol's requests that need no session,
+// that is, no signed-in connection.
 type Operation struct {
 	Name              string // the protocol's name for it, such as "send_message"
 	request, response protoreflect.FieldDescriptor
@@ -20,7 +21,7 @@ type Operation struct {
 // Path returns the operation's URL path.
 func (o Operation) Path() string { return "/v1/" + o.Name }
 
-// Operations returns the requests that need no session, in the order of the schema.
+// Operations returns all operations, in the order of the protobuf schema.
 func Operations() (all []Operation) {
 	requests, results := new(pb.Request).ProtoReflect().Descriptor().Fields(), new(pb.Response).ProtoReflect().Descriptor().Fields()
 	for _, op := range operations.All() {

@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// webhookSection is a documented URL of the app's server.
+// webhookSection documents one webhook: a URL on the app's own server to which the cluster sends requests.
 type webhookSection struct {
 	webhookdoc.Webhook
 
@@ -31,7 +31,7 @@ func (m *manual) addWebhooks(examples jsonObject) {
 	}
 }
 
-// requestOf adds the schema of a webhook's requests.
+// requestOf returns the schema of a webhook's requests, and adds it to the manual.
 func (m *manual) requestOf(w *webhookdoc.Webhook) *schema {
 	types := &enum{Description: "The type of a `" + w.Schema + "`.", Names: slices.Sorted(maps.Keys(w.Types))}
 	for _, name := range types.Names {
@@ -47,7 +47,8 @@ func (m *manual) requestOf(w *webhookdoc.Webhook) *schema {
 	return s
 }
 
-// structSchema adds the schema of a Go struct, and those inside it.
+// structSchema returns the schema of a Go struct. It adds that schema, and the schemas of nested structs, to the
+// manual.
 func (m *manual) structSchema(o webhookdoc.Object) *schema {
 	if s := m.Schemas[o.Schema]; s != nil {
 		return s
@@ -97,7 +98,7 @@ func goShape(t reflect.Type, tag reflect.StructTag) object {
 	}
 }
 
-// openAPI returns the operation for one type of request.
+// openAPI returns the OpenAPI operation object for the webhook's requests of the named type.
 func (w *webhookSection) openAPI(name string) object {
 	accepted := object{"description": "The request is accepted."}
 	if w.Reply != nil {

@@ -24,13 +24,14 @@ var errNewer = errors.New("it was written by a later version: upgrade this progr
 // ErrNone reports that a location has no backups, or not the requested one.
 var ErrNone = errors.New("there is no backup")
 
-// Archive is the set of backups in one location.
+// Archive is the set of backups in one location, which is a directory or an S3 bucket. The data of a backup is split
+// into chunks. Each chunk is a file that is named by its hash, and may be shared by several backups.
 type Archive struct {
 	location Place
 	opts     Options
 	cipher   cipher.AEAD // nil if the archive is not encrypted
 	nameKey  []byte      // the HMAC key for chunk names
-	warned   sync.Map    // the damaged files that were already reported; a restore reads each several times
+	warned   sync.Map    // names of the damaged files that were already reported, because a restore reads a file several times
 }
 
 // Options configure an Archive.
@@ -38,11 +39,11 @@ type Options struct {
 	Wall clock.Wall
 	// Passphrase encrypts a new archive, and opens an encrypted one.
 	Passphrase string
-	// Make creates the archive if the location has none.
+	// Make allows [Open] to create the archive if the location has none.
 	Make bool
 	// AllowMissingShards permits creating and restoring a backup that lacks shards.
 	AllowMissingShards bool
-	// KeepFor is recorded in new backups: see [Manifest].
+	// KeepFor is how long new backups are meant to be kept. It is only recorded, in [Manifest.KeepFor].
 	KeepFor time.Duration
 	// Cache may be shared with an earlier Archive of the same location.
 	Cache *Cache
@@ -50,6 +51,7 @@ type Options struct {
 	Say func(format string, args ...any)
 }
 
+// keyName is the name of the file that holds the archive's encryption parameters, a [keyFile].
 const keyName = "key"
 
 // Open opens an archive.
@@ -66,23 +68,25 @@ func Open(ctx context.Context, place Place, opts Options) (*Archive, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return a, a.initialize(ctx)
 	}
-	var l keyFile
+	var key keyFile
 	if err == nil {
-		err = json.Unmarshal(text, &l)
+		err = json.Unmarshal(text, &key)
 	}
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("read the file %s: %w", keyName, err)
-	case l.Salt == nil && opts.Passphrase != "":
+	case key.Salt == nil && opts.Passphrase != "":
 		return nil, errors.New("these backups are not encrypted: omit the passphrase, or use another location for encrypted backups")
-	case l.Salt != nil && opts.Passphrase == "":
+	case key.Salt != nil && opts.Passphrase == "":
 		return nil, ErrEncrypted
-	case l.Salt != nil && !hmac.Equal(a.deriveKeys(l.Salt), l.Check):
+	case key.Salt != nil && !hmac.Equal(a.deriveKeys(key.Salt), key.Check):
 		return nil, errors.New("wrong passphrase for these backups")
 	}
 	return a, nil
 }
 
+// initialize creates the key file of a new archive. It fails if the location already has backups, or if [Options.Make]
+// is not set.
 func (a *Archive) initialize(ctx context.Context) error {
 	switch ids, err := a.IDs(ctx); {
 	case err != nil:
@@ -92,15 +96,17 @@ func (a *Archive) initialize(ctx context.Context) error {
 	case !a.opts.Make:
 		return ErrNone
 	}
-	var l keyFile
+	var key keyFile
 	if a.opts.Passphrase != "" {
-		l.Salt = []byte(rand.Text())
-		l.Check = a.deriveKeys(l.Salt)
+		key.Salt = []byte(rand.Text())
+		key.Check = a.deriveKeys(key.Salt)
 	}
-	text, _ := json.Marshal(l) // never fails
+	text, _ := json.Marshal(key) // never fails
 	return a.location.Put(ctx, keyName, encodeParity(text))
 }
 
+// load reads a file and removes its parity encoding, without decrypting it. The result repaired is true if the parity
+// was needed to correct damage.
 func (a *Archive) load(ctx context.Context, name string) (content []byte, repaired bool, _ error) {
 	file, err := a.location.Get(ctx, name)
 	if err != nil {

@@ -11,17 +11,22 @@ import (
 // SettingSchedule is the cluster setting that holds the backup schedule as JSON.
 const SettingSchedule = "backup.schedule"
 
-// Admin is the part of a backup that only [Archive.Recover] and its caller restore.
+// Admin holds the operators' keys and the backup schedule. An ordinary restore ignores them. They are restored only
+// when a whole cluster is rebuilt with [Archive.Recover].
 type Admin struct {
 	OperatorKeys []cluster.OperatorKey `json:"operator_keys,omitempty"`
 	Schedule     string                `json:"schedule,omitempty"` // the value of [SettingSchedule]
 }
 
-// CatalogOf returns the part of the meta group's table that a backup saves. The caller adds the shards and the time.
-// The catalog has the cluster's format level, not the program's, so the previous version can read backups that were
-// made while an upgrade is held.
+// CatalogOf returns the cluster metadata that a backup saves, taken from the cluster table t. The caller adds the
+// shards and the time.
+//
+// The catalog records the format level (the version of the durable formats) that the cluster has reached, not the
+// highest level that this program supports. So if an operator keeps the cluster at the old level during an upgrade, the
+// previous release can still read the backups.
 func CatalogOf(t *cluster.Table) Catalog {
-	// Omit the keys of sign-in links, so that a restore cannot revive one after its sign-out.
+	// Omit the operator keys that belong to sign-in links. Otherwise a restore could make a link valid again after its
+	// user has signed out.
 	keys := slices.DeleteFunc(slices.Clone(t.OperatorKeys()), func(k cluster.OperatorKey) bool { return k.Link })
 	c := Catalog{
 		Cluster: t.ClusterID(), Level: cluster.ReachedLevel(t), Apps: t.Apps(), Meta: cluster.AppStateOf(t),

@@ -13,7 +13,8 @@ type ChoiceError struct{ Reason string }
 
 func (e *ChoiceError) Error() string { return e.Reason }
 
-// Named returns the backups of a cluster. The name may be empty if the location has only one.
+// Named returns the backups of the cluster with the given name. The name may be empty if the location holds the backups
+// of only one cluster.
 func (v *Inventory) Named(name string) (*Series, error) {
 	var choices strings.Builder
 	for _, s := range v.Clusters {
@@ -34,7 +35,9 @@ func (v *Inventory) Named(name string) (*Series, error) {
 	}
 }
 
-// Choose reads the backup with an id, or else the newest of a cluster. It never guesses: see [Inventory.Named] and [ChoiceError].
+// Choose reads the manifest of the backup with the given id. If id is empty, it reads the newest backup of the named
+// cluster. It fails instead of guessing if the cluster is ambiguous (see [Inventory.Named]), or if it is unclear which
+// backup is the newest (see [ChoiceError]).
 func (a *Archive) Choose(ctx context.Context, clusterName, id string) (*Manifest, error) {
 	if id != "" && clusterName == "" {
 		return a.Manifest(ctx, id)
@@ -57,13 +60,14 @@ func (a *Archive) Choose(ctx context.Context, clusterName, id string) (*Manifest
 	return a.readManifest(ctx, id)
 }
 
-// newest returns the last backup of a series. It returns a [ChoiceError] if the dates or the Raft indexes contradict
-// that choice.
+// newest returns the ID of the last backup in s, which holds the backups of one cluster. It returns a [ChoiceError] if
+// the backups' dates or Raft indexes suggest that another backup is newer.
 func (a *Archive) newest(v *Inventory, s *Series) (string, error) {
 	now := a.opts.Wall()
 	backups := s.Backups
-	// Skip future-dated backups that are behind another one. [Manifest.After] usually orders them, but it is missing
-	// from a backup that was copied from another location or made by an earlier version.
+	// Skip the last backup if it is dated in the future and another backup has later writes. Usually [Manifest.After]
+	// has already corrected the order of such backups. But that field is missing from a backup that was copied from
+	// another location or made by an earlier release.
 	for len(backups) > 1 && InFuture(backups[len(backups)-1].ID, now) && aheadOfLast(backups) != nil {
 		backups = backups[:len(backups)-1]
 	}
@@ -87,7 +91,8 @@ func (a *Archive) newest(v *Inventory, s *Series) (string, error) {
 	return last.ID, nil
 }
 
-// aheadOfLast returns the latest backup that has later writes than the last one, or nil.
+// aheadOfLast searches the list from its end for a backup that has later writes than the last element. It returns nil
+// if there is none.
 func aheadOfLast(backups []*Manifest) *Manifest {
 	for _, m := range slices.Backward(backups) {
 		if m.isAhead(backups[len(backups)-1]) {
@@ -97,9 +102,9 @@ func aheadOfLast(backups []*Manifest) *Manifest {
 	return nil
 }
 
-// isAhead reports whether m has later writes than other. It returns false if either is an offline backup, which has no
-// indexes to compare. It also returns false if the two overlapped in time, because they may have taken their snapshots
-// in either order.
+// isAhead reports whether m has later writes than other, by comparing their Raft indexes. It returns false if either
+// backup was made from stopped nodes, because such a backup has no indexes to compare. It also returns false if the two
+// backups ran at the same time, because they may have taken their snapshots in either order.
 func (m *Manifest) isAhead(other *Manifest) bool {
 	concurrent := TimeOf(m.ID).Before(other.Time) && TimeOf(other.ID).Before(m.Time)
 	return !m.Offline && !other.Offline && !concurrent && other.isBehind(&m.Catalog)

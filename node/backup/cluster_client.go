@@ -19,10 +19,10 @@ import (
 // once.
 type Remote func(ctx context.Context, path string, body func(io.Writer) error) (io.ReadCloser, error)
 
-// The paths, all for POST.
+// The URL paths of the cluster's backup and restore endpoints. All take POST requests.
 const (
 	PathCopy  = "/v1/cluster/backup"
-	PathFile  = "/v1/cluster/backup/file" // responds with | 1 | content |, or | 0 | if no node has the file
+	PathFile  = "/v1/cluster/backup/file" // the response is the byte 1 and then the content, or the byte 0 if no node has the file
 	PathDone  = "/v1/cluster/backup/done"
 	PathStep  = "/v1/cluster/restore"
 	PathRows  = "/v1/cluster/restore/rows"
@@ -61,7 +61,8 @@ func (r Remote) File(ctx context.Context, f File) (io.ReadCloser, error) {
 
 var _ Finisher = Remote(nil)
 
-// Finish implements Finisher. If it fails, as on an older node, the cluster only keeps its logs longer.
+// Finish implements Finisher. It ignores errors, such as from an older node that lacks the endpoint. The only effect of
+// a failure is that the cluster keeps its Raft logs longer.
 func (r Remote) Finish(ctx context.Context, at, previous time.Time) {
 	_ = discardResponse(r(ctx, PathDone, asJSON(map[string]time.Time{"time": at, "previous": previous})))
 }

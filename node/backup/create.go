@@ -20,22 +20,24 @@ import (
 
 // Source is a cluster that can be backed up.
 type Source interface {
-	// Copy returns the cluster's data as a stream of frames. For each shard in after, it includes the log entries after
-	// that index, if the log still has them. Shard 0 stands for the meta group.
+	// Copy returns the cluster's data as a stream of frames (see [FrameCatalog]). The parameter after lists the Raft
+	// index that each shard had in the previous backup. The stream includes the Raft log entries since that index, if
+	// the log still has them. Shard 0 stands for the meta group, the Raft group that holds the cluster's metadata.
 	Copy(ctx context.Context, after []Shard) (io.ReadCloser, error)
 	// File returns a file's content. It fails with files.ErrAbsent if no node has it.
 	File(ctx context.Context, f File) (io.ReadCloser, error)
 }
 
-// Finisher is a [Source] that keeps log entries until a backup has stored them.
+// Finisher is a [Source] that keeps Raft log entries until a backup has stored them.
 type Finisher interface {
-	// Finish passes the source the time of a completed backup, and the time of the previous one in the same location,
-	// if any.
+	// Finish notifies the source that a backup is complete. It passes the time of that backup, and the time of the
+	// previous backup in the same location, if any.
 	Finish(ctx context.Context, at, previous time.Time)
 }
 
 const (
-	// chunkBytes is the average size of a chunk of rows. partBytes is the size of a chunk of a file.
+	// A backup is stored as chunks, which are files named by their hash. chunkBytes is the average size of a chunk of
+	// database rows. partBytes is the size of a chunk of an uploaded file.
 	chunkBytes, partBytes = 256 << 10, 2 << 20
 	// progressInterval is the time between progress messages.
 	progressInterval = 5 * time.Second
@@ -49,7 +51,7 @@ type creation struct {
 	lastProgress time.Time
 
 	chunks  *batch
-	hasData bool // see [Catalog.isData]
+	hasData bool // some row holds real data of an app; see [Catalog.isData]
 }
 
 // Create makes a backup. It reads everything, and stores what the archive does not have yet.
@@ -69,14 +71,14 @@ func (a *Archive) Create(ctx context.Context, from Source) (*Manifest, error) {
 	if err != nil {
 		return nil, err
 	}
-	before, err := c.copyShards(ctx, from, inventory)
+	previous, err := c.copyShards(ctx, from, inventory)
 	if err != nil {
 		return nil, err
 	}
 	if err := c.checkRebuilt(ctx, inventory); err != nil {
 		return nil, err
 	}
-	if err := c.copyFiles(ctx, from, before); err != nil {
+	if err := c.copyFiles(ctx, from, previous); err != nil {
 		return nil, err
 	}
 	for _, earlier := range inventory.Of(&c.m.Catalog).Backups {
@@ -87,12 +89,14 @@ func (a *Archive) Create(ctx context.Context, from Source) (*Manifest, error) {
 	a.warnIfIncomplete(&c.m)
 	err = c.commit(ctx, lease)
 	if source, ok := from.(Finisher); ok && err == nil {
-		source.Finish(ctx, c.m.Time, before.Time)
+		source.Finish(ctx, c.m.Time, previous.Time)
 	}
 	return &c.m, err
 }
 
-// commit writes the manifest. It checks the lease afterwards, because any later prune sees the manifest.
+// commit writes the manifest, which completes the backup. It then checks that this process still holds its lease, which
+// keeps prunes from deleting the new chunks. If the lease was lost, commit deletes the manifest again. Checking after
+// the write is enough, because any prune that starts later sees the manifest.
 func (c *creation) commit(ctx context.Context, lease *lease) error {
 	if err := c.chunks.finish(); err != nil {
 		return fmt.Errorf("sync the chunks: %w", err)
@@ -122,48 +126,51 @@ func (c *creation) lastOf(ctx context.Context, s *Series) *Manifest {
 	return new(Manifest)
 }
 
-// copyShards stores all shards, and returns the cluster's previous backup. The request depends on that backup, but only
-// the response identifies the cluster. So copyShards guesses the location's latest backup, and repeats the request if
-// that belongs to another cluster.
+// copyShards stores all shards, and returns the manifest of the cluster's previous backup.
+//
+// The request to the cluster needs the Raft indexes of the previous backup. But a location may hold the backups of
+// several clusters, and only the response reveals which cluster this is. So copyShards first assumes that the
+// location's latest backup is from this cluster, and repeats the request if the assumption was wrong.
 func (c *creation) copyShards(ctx context.Context, from Source, v *Inventory) (*Manifest, error) {
 	guess := new(Series)
 	if len(v.ids) > 0 {
 		guess = v.Containing(v.ids[len(v.ids)-1])
 	}
-	before := c.lastOf(ctx, guess)
-	r, err := c.openCopy(ctx, from, before)
+	previous := c.lastOf(ctx, guess)
+	r, err := c.openCopy(ctx, from, previous)
 	if own := v.Of(&c.m.Catalog); err == nil && own.Name != guess.Name {
 		_ = r.Close()
 		if len(own.Backups) == 0 {
 			c.opts.Say("this location also holds the backups of another cluster, %s, so a restore from it will need --cluster", guess.Name)
 		}
-		before = c.lastOf(ctx, own)
-		r, err = c.openCopy(ctx, from, before)
+		previous = c.lastOf(ctx, own)
+		r, err = c.openCopy(ctx, from, previous)
 	}
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = r.Close() }()
-	if err := c.checkMissing(before); err != nil {
+	if err := c.checkMissing(previous); err != nil {
 		return nil, err
 	}
-	c.m.Base = before.ID
+	c.m.Base = previous.ID
 	for i := range c.m.Shards {
 		if err := c.copyShard(ctx, r, &c.m.Shards[i]); err != nil {
 			return nil, fmt.Errorf("shard %d: %w", c.m.Shards[i].Shard, err)
 		}
 	}
-	return before, nil
+	return previous, nil
 }
 
-// openCopy requests a snapshot with the log entries since a backup, and reads its catalog.
-func (c *creation) openCopy(ctx context.Context, from Source, before *Manifest) (io.ReadCloser, error) {
+// openCopy requests a snapshot of the cluster, with the Raft log entries since the previous backup. It reads the
+// stream's first frame, the catalog, into the new manifest.
+func (c *creation) openCopy(ctx context.Context, from Source, previous *Manifest) (io.ReadCloser, error) {
 	var after []Shard
-	for _, s := range before.Shards {
+	for _, s := range previous.Shards {
 		after = append(after, Shard{Life: s.Life, Index: s.Index})
 	}
-	if before.Meta != nil && !before.Offline {
-		after = append(after, Shard{Life: cluster.Life{Shard: wire.MetaShard}, Index: before.Meta.Index})
+	if previous.Meta != nil && !previous.Offline {
+		after = append(after, Shard{Life: cluster.Life{Shard: wire.MetaShard}, Index: previous.Meta.Index})
 	}
 	r, err := from.Copy(ctx, after)
 	if err != nil {
@@ -180,6 +187,7 @@ func (c *creation) openCopy(ctx context.Context, from Source, before *Manifest) 
 	return r, nil
 }
 
+// copyShard reads the frames of one shard from r, and stores its rows and Raft log entries as chunks.
 func (c *creation) copyShard(ctx context.Context, r io.Reader, s *Shard) error {
 	var rows, entries []byte
 	for {
@@ -226,7 +234,7 @@ func (c *creation) store(ctx context.Context, data []byte, list *[]Chunk) error 
 		c.opts.Say("%d MiB read, %d MiB written", c.m.Bytes>>20, c.m.Added>>20)
 	}
 	if c.have[chunk.name()] {
-		c.chunks.keep(chunk.name())
+		c.chunks.markDirForSync(chunk.name())
 		return nil
 	}
 	size, err := c.writeWith(ctx, c.chunks.put, chunk.name(), data)
@@ -235,7 +243,8 @@ func (c *creation) store(ctx context.Context, data []byte, list *[]Chunk) error 
 	return err
 }
 
-// noteFile adds the files that a row refers to, if they are on the nodes' disks, to the manifest.
+// noteFile adds to the manifest the uploaded files that a row refers to. It skips files in an S3 bucket, because a
+// backup copies only those on the nodes' disks.
 func (c *creation) noteFile(key, value []byte) {
 	for at, content := range files.InRow(key, value) {
 		if content.Bucket == "" {
@@ -245,9 +254,9 @@ func (c *creation) noteFile(key, value []byte) {
 }
 
 // copyFiles stores the files that the previous backup does not have.
-func (c *creation) copyFiles(ctx context.Context, from Source, before *Manifest) error {
+func (c *creation) copyFiles(ctx context.Context, from Source, previous *Manifest) error {
 	known := map[Chunk][]Chunk{}
-	for _, f := range before.Files {
+	for _, f := range previous.Files {
 		if !f.Lost && !slices.ContainsFunc(f.Parts, func(part Chunk) bool { return !c.have[part.name()] }) {
 			known[f.Sum] = f.Parts
 		}

@@ -10,12 +10,12 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// checkMissing refuses a backup that lacks shards, unless that is allowed. It must never lack one
-// that the previous backup has, because the newest backup is the default of a restore.
-func (c *creation) checkMissing(before *Manifest) error {
+// checkMissing refuses a backup that lacks shards, unless [Options.AllowMissingShards] is set. Even then, the new
+// backup must not lack a shard that the previous backup has, because a restore uses the newest backup by default.
+func (c *creation) checkMissing(previous *Manifest) error {
 	for _, missing := range c.m.Missing {
-		if slices.ContainsFunc(before.Shards, func(s Shard) bool { return s.First <= missing.Last && missing.First <= s.Last }) {
-			return fmt.Errorf("this backup would lack shards %v, and hide the more complete backup %s: add other nodes' directories, or use another location", c.m.MissingIDs(), before.ID)
+		if slices.ContainsFunc(previous.Shards, func(s Shard) bool { return s.First <= missing.Last && missing.First <= s.Last }) {
+			return fmt.Errorf("this backup would lack shards %v, and hide the more complete backup %s: add other nodes' directories, or use another location", c.m.MissingIDs(), previous.ID)
 		}
 	}
 	if len(c.m.Missing) > 0 && !c.opts.AllowMissingShards {
@@ -24,8 +24,9 @@ func (c *creation) checkMissing(before *Manifest) error {
 	return nil
 }
 
-// checkRebuilt refuses the backup of a cluster that was set up again and is not restored yet. Its
-// old configuration may have a schedule, whose empty backups would have the old cluster's name.
+// checkRebuilt refuses to back up an empty cluster that was set up to replace a lost one, and has not been restored
+// yet. The replacement may reuse the old configuration, with the same cluster name and a backup schedule. Its empty
+// backups would then hide the backups that have the data.
 func (c *creation) checkRebuilt(ctx context.Context, v *Inventory) error {
 	if c.hasData {
 		return nil
@@ -35,19 +36,19 @@ func (c *creation) checkRebuilt(ctx context.Context, v *Inventory) error {
 	if rebuilt {
 		s = v.Of(&Catalog{Cluster: c.m.Cluster})
 	}
-	before := c.lastOf(ctx, s)
-	if !rebuilt && !before.Offline && !c.m.isBehind(&before.Catalog) {
+	previous := c.lastOf(ctx, s)
+	if !rebuilt && !previous.Offline && !c.m.isBehind(&previous.Catalog) {
 		return nil
 	}
-	refusal := fmt.Errorf("this cluster is new and empty, and would hide backup %s: restore that first, or use another location", before.ID)
-	err := c.Rows(ctx, before, func(key, value []byte) error {
-		if before.isData(key, value) {
+	refusal := fmt.Errorf("this cluster is new and empty, and would hide backup %s: restore that first, or use another location", previous.ID)
+	err := c.Rows(ctx, previous, func(key, value []byte) error {
+		if previous.isData(key, value) {
 			return refusal
 		}
 		return nil
 	})
 	if errors.Is(err, refusal) {
-		return refusal // without the shard's id
+		return refusal // omit the shard ID that Rows added to the error
 	}
 	return err
 }
@@ -59,7 +60,8 @@ func (c *Catalog) isData(key, value []byte) bool {
 	return ok && listed && state.IsData(key, value)
 }
 
-// isBehind reports whether a Raft group is at an earlier entry than in another catalog.
+// isBehind reports whether some Raft group (a shard, or the group for the cluster's metadata) is at an earlier log
+// entry in c than in other.
 func (c *Catalog) isBehind(other *Catalog) bool {
 	if c.Meta != nil && other.Meta != nil && c.Meta.Index < other.Meta.Index {
 		return true

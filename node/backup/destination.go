@@ -21,7 +21,7 @@ type Place interface {
 	Put(ctx context.Context, name string, data []byte) error
 	// Get returns an object's content, or fs.ErrNotExist if the object does not exist.
 	Get(ctx context.Context, name string) ([]byte, error)
-	// List returns the names under a directory.
+	// List returns the names of all objects under a directory, including those in subdirectories.
 	List(ctx context.Context, dir string) ([]string, error)
 	Delete(ctx context.Context, name string) error
 }
@@ -66,7 +66,8 @@ func (d Directory) makeDir(dir string) error {
 	return cmp.Or(d.makeDir(d.FS.PathDir(dir)), d.FS.MkdirAll(dir, 0o700), d.inherit(dir), raftlog.SyncDir(d.FS, d.FS.PathDir(dir)))
 }
 
-// inherit keeps a location usable by its owner when root writes to it.
+// inherit gives a new file or directory the owner of its parent directory. That keeps a location usable by its owner
+// after root has written to it.
 func (d Directory) inherit(path string) error {
 	if d.FS != vfs.Default {
 		return nil

@@ -12,23 +12,23 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// batchFiles is how many files of a directory are synced together. A sync after each would commit the file
-// system's journal hundreds of times a second, and delay the log of a node on the same disk.
+// batchFiles is how many files are written before they are synced together. A sync after each file would commit the
+// file system's journal hundreds of times a second. That would delay the Raft log of a node that uses the same disk.
 const batchFiles = 32
 
-// batch writes objects that become durable only when finish returns. Each file is renamed to its final name only after
-// it is synced.
+// batch writes several objects to a backup location. They are durable only when finish returns. In a directory, each
+// object is written to a temporary file, which is renamed to its final name only after it is synced.
 type batch struct {
 	location Place
 	dir      *Directory // nil if the location is not a directory; each put is then durable by itself
 
-	open    []openFile
-	parents map[string]bool
+	open    []openFile      // files that are written but not yet synced
+	parents map[string]bool // directories that finish must sync
 }
 
 type openFile struct {
 	vfs.File
-	path, target string
+	path, target string // the temporary name and the final name
 }
 
 func batchFor(place Place) *batch {
@@ -39,8 +39,9 @@ func batchFor(place Place) *batch {
 	return b
 }
 
-// keep makes finish sync the directory of an object. An interrupted batch may have renamed the file without that sync.
-func (b *batch) keep(name string) {
+// markDirForSync makes finish sync the directory that contains an object. It is also needed for an object that exists
+// already, because an interrupted batch may have renamed the file without syncing the directory.
+func (b *batch) markDirForSync(name string) {
 	if d := b.dir; d != nil {
 		b.parents[d.FS.PathDir(d.FS.PathJoin(d.Path, name))] = true
 	}
@@ -60,7 +61,7 @@ func (b *batch) put(ctx context.Context, name string, data []byte) error {
 	if err != nil {
 		return err
 	}
-	b.keep(name)
+	b.markDirForSync(name)
 	b.open = append(b.open, openFile{f, path, target})
 	if _, err = f.Write(data); err == nil {
 		_, err = f.SyncTo(int64(len(data))) // starts the writeback without waiting for it
@@ -92,6 +93,7 @@ func (b *batch) flush() (err error) {
 	return err
 }
 
+// finish makes all objects of the batch durable.
 func (b *batch) finish() error {
 	err := b.flush()
 	for _, parent := range slices.Sorted(maps.Keys(b.parents)) {

@@ -8,14 +8,14 @@
 //
 // Invariants:
 //
-//   - A backup exists once its manifest does, and the manifest is written last. Backups share chunks, but none depends
-//     on another's manifest.
-//   - A location may hold the backups of several clusters. A prune deletes those of one, and no chunk that any other
-//     needs.
-//   - A cluster's backups are ordered by when they were made, even if a wrong clock dated some.
-//   - Each shard is saved as of one log entry, while no row is in transit between two shards.
-//   - Everything that is read is checked against its hash. Parity corrects damage that is confined to one of a file's
-//     17 stripes.
-//   - A restore goes through the raft logs, so the two clusters may have different nodes and shards. An app becomes
-//     visible only when it is completely restored.
+//   - A backup exists once its manifest does, and the manifest is written last. Backups share chunks, but no backup
+//     depends on another backup's manifest.
+//   - A location may hold the backups of several clusters. A prune deletes old backups of one cluster. It never deletes
+//     a chunk that a remaining backup needs.
+//   - A cluster's backups are ordered by when they were made, even if a wrong clock gave some of them wrong dates.
+//   - Each shard is saved as of one Raft log entry, at a moment when no row is in transit between two shards.
+//   - Everything that is read is checked against its hash. Each file is stored as 17 stripes, one of which is parity,
+//     so damage that is confined to one stripe can be corrected.
+//   - A restore writes through the Raft logs of the target cluster, so the target may have other nodes and shards than
+//     the original. An app becomes visible only when it is completely restored.
 package backup

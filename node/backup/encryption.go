@@ -34,11 +34,13 @@ func (a *Archive) deriveKeys(salt []byte) (check []byte) {
 	return keys[56:]
 }
 
-// write compresses, encrypts and stores, and returns the size of the file.
+// write compresses data, encrypts it if the archive is encrypted, and stores it with parity. It returns the size of the
+// stored file.
 func (a *Archive) write(ctx context.Context, name string, data []byte) (int, error) {
 	return a.writeWith(ctx, a.location.Put, name, data)
 }
 
+// writeWith is like write, but stores the file by calling put.
 func (a *Archive) writeWith(ctx context.Context, put func(context.Context, string, []byte) error, name string, data []byte) (int, error) {
 	data = s2.EncodeBetter(nil, data)
 	if a.cipher != nil {
@@ -69,6 +71,8 @@ func (a *Archive) read(ctx context.Context, name string) ([]byte, error) {
 	return data, nil
 }
 
+// unpack decrypts and decompresses a file's content. For a chunk, it also checks that the content matches the hash in
+// the file's name.
 func (a *Archive) unpack(name string, data []byte) (_ []byte, err error) {
 	if a.cipher != nil {
 		if data, err = a.cipher.Open(nil, nil, data, []byte(name)); err != nil {

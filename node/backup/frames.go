@@ -9,8 +9,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A cluster sends a backup as frames: | length (4 bytes) | kind (1 byte) | content |. The catalog comes first. Each shard in it
-// follows, as rows, log entries and an end frame.
+// A cluster sends a backup as a stream of frames: | length (4 bytes) | kind (1 byte) | content |. The first frame holds
+// the [Catalog]. Then, for each shard that the catalog lists, come frames with its rows, frames with its Raft log
+// entries, and an end frame.
 const (
 	FrameCatalog = 'C' // JSON
 	FrameRows    = 'R' // see AppendRow
@@ -19,7 +20,8 @@ const (
 	FrameError   = 'X' // an error text; may replace any other frame
 )
 
-// MaxFrameBytes bounds a frame, and the rows of one request of a restore.
+// MaxFrameBytes is the maximum size of a frame. It also limits the total size of the rows that a restore sends in one
+// request.
 const MaxFrameBytes = 4 << 20
 
 // WriteFrame writes a frame, whose first byte is its kind.

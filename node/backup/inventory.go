@@ -14,23 +14,25 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// clockTolerance is how far a backup's date may be ahead of a clock before it counts as in the future.
+// clockTolerance is how far a backup's date may be ahead of the current time before [InFuture] returns true.
 const clockTolerance = 5 * time.Minute
 
-// InFuture reports whether a backup is dated after now, so that one of the two clocks is wrong.
+// InFuture reports whether the date in a backup's ID is later than now. If so, either this machine's clock is wrong, or
+// the clock that dated the backup was.
 func InFuture(id string, now time.Time) bool {
 	return TimeOf(id).Sub(now) > clockTolerance && !mutant.On(mutant.FutureBackupCounts)
 }
 
 // Series is the backups of one cluster in a location.
 type Series struct {
-	// Name is the cluster's name. Clusters that share one get a suffix, as in chat@1f0c9a42d7e3.
+	// Name is the cluster's name. If several clusters in the location have the same name, each gets a suffix, as in
+	// chat@1f0c9a42d7e3.
 	Name string
 	// Backups are in the order in which they were made, whatever their dates. They are summaries,
 	// without apps, files and chunks.
 	Backups []*Manifest
 
-	cluster string // without a suffix
+	cluster string // the cluster's name without that suffix
 }
 
 func (s *Series) last() *Manifest { return s.Backups[len(s.Backups)-1] }
@@ -39,8 +41,9 @@ func (s *Series) index(id string) int {
 	return slices.IndexFunc(s.Backups, func(m *Manifest) bool { return m.ID == id })
 }
 
-// includes reports whether a catalog is from this cluster. A cluster that is set up again can have the
-// old name, but none of the old disks. Where the disks are not recorded, the name decides.
+// includes reports whether a catalog is from the cluster of this series. A cluster that is set up again can have the
+// old name, but none of the old disks. So the names must match, and the two must share a disk. If either has no record
+// of its disks, only the names are compared.
 func (s *Series) includes(c *Catalog) bool {
 	if mutant.On(mutant.ClustersShareBackups) {
 		return true
@@ -76,7 +79,7 @@ type Inventory struct {
 	// Unreadable has the error of each backup whose manifest cannot be read. Its cluster is unknown.
 	Unreadable map[string]error
 
-	ids []string
+	ids []string // of all backups, sorted by date
 }
 
 // Of returns the backups of the cluster that a catalog describes. The series may be empty.
@@ -84,7 +87,7 @@ func (v *Inventory) Of(c *Catalog) *Series {
 	return v.find(func(s *Series) bool { return s.includes(c) })
 }
 
-// Containing returns the series that has a backup, or an empty one.
+// Containing returns the series that contains the backup with the given ID, or an empty series.
 func (v *Inventory) Containing(id string) *Series {
 	return v.find(func(s *Series) bool { return s.index(id) >= 0 })
 }
@@ -176,7 +179,8 @@ type Cache struct {
 	summaries map[string]*Manifest
 }
 
-// load returns a copy of the summaries of some backups.
+// load returns a new map with the cached summaries of the given backups. The value is nil for a backup that is not
+// cached.
 func (c *Cache) load(ids []string) map[string]*Manifest {
 	c.mu.Lock()
 	defer c.mu.Unlock()

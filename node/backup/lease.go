@@ -14,8 +14,9 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// A backup in progress relies on chunks that no manifest names yet, so no prune may run meanwhile. Each side writes its
-// lease first, and then checks for the other's. If both begin at once, both stop.
+// A backup in progress relies on chunks that no manifest lists yet. A prune (the deletion of old backups and unused
+// chunks) would delete those chunks, so the two must not run at the same time. Each first writes a lease file into its
+// own directory, and then checks the other directory for leases. If both begin at once, both stop.
 const (
 	createLeaseDir = "running/create"
 	pruneLeaseDir  = "running/prune"
@@ -30,14 +31,16 @@ var ErrBusy = errors.New("another process is writing or deleting backups there, 
 
 var errLeaseLost = errors.New("another process took this one for dead, and may have changed the backups meanwhile: check the clocks of the machines that use this location, and try again")
 
-// lease is a file that marks this process as active in the location. A process with a different clock may consider it
-// expired. That process deletes the file before it changes anything else, which [lease.check] detects.
+// lease is a file that marks this process as active in the backup location. Another process, whose clock differs, may
+// wrongly consider the lease expired. That process deletes the file before it changes anything else, so [lease.check]
+// can detect the conflict.
 type lease struct {
 	location Place
 	name     string
 	release  func()
 }
 
+// check returns errLeaseLost if another process has deleted the lease.
 func (l *lease) check(ctx context.Context) error {
 	if mutant.On(mutant.BackupOutlivesLease) {
 		return nil
@@ -49,9 +52,10 @@ func (l *lease) check(ctx context.Context) error {
 	return err
 }
 
-// acquire takes a lease of one kind, unless there is one of the other kind.
-func (a *Archive) acquire(ctx context.Context, own, other string) (*lease, error) {
-	l := &lease{location: a.location, name: own + "/" + rand.Text()}
+// acquire writes a lease into ownDir, and renews it until it is released. It fails with [ErrBusy] if otherDir has a
+// valid lease. It deletes the expired leases in otherDir.
+func (a *Archive) acquire(ctx context.Context, ownDir, otherDir string) (*lease, error) {
+	l := &lease{location: a.location, name: ownDir + "/" + rand.Text()}
 	write := func() error { return a.location.Put(ctx, l.name, []byte(a.opts.Wall().UTC().Format(idLayout))) }
 	if err := write(); err != nil {
 		return nil, fmt.Errorf("write %s: %w", l.name, err)
@@ -68,12 +72,12 @@ func (a *Archive) acquire(ctx context.Context, own, other string) (*lease, error
 	l.release = func() {
 		stop()
 		renewing.Wait()
-		_ = a.location.Delete(context.WithoutCancel(ctx), l.name) // otherwise it expires
+		_ = a.location.Delete(context.WithoutCancel(ctx), l.name) // if this fails, the lease expires
 	}
-	expired, err := a.expiredLeases(ctx, other)
+	expired, err := a.expiredLeases(ctx, otherDir)
 	for _, name := range expired {
-		if failed := a.location.Delete(ctx, name); !errors.Is(failed, fs.ErrNotExist) {
-			err = errors.Join(err, failed)
+		if deleteErr := a.location.Delete(ctx, name); !errors.Is(deleteErr, fs.ErrNotExist) {
+			err = errors.Join(err, deleteErr)
 		}
 	}
 	if err != nil {
@@ -89,9 +93,9 @@ func (a *Archive) Writes(ctx context.Context) bool {
 	return errors.Is(err, ErrBusy)
 }
 
-// expiredLeases returns the leases of a kind, or [ErrBusy] if one has not expired.
-func (a *Archive) expiredLeases(ctx context.Context, kind string) (expired []string, _ error) {
-	names, err := a.location.List(ctx, kind)
+// expiredLeases returns the names of the expired leases in dir. It returns [ErrBusy] if any lease there is still valid.
+func (a *Archive) expiredLeases(ctx context.Context, dir string) (expired []string, _ error) {
+	names, err := a.location.List(ctx, dir)
 	for _, name := range names {
 		text, err := a.location.Get(ctx, name)
 		switch {

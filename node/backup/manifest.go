@@ -19,16 +19,18 @@ const (
 	idLayout     = "20060102T150405.000Z"
 )
 
-// Manifest describes one backup.
+// Manifest describes one backup. It lists the chunks (files that are named by their hash) in which the backup's data is
+// stored.
 type Manifest struct {
 	ID string `json:"id"` // the start time, in a format that sorts chronologically
 	Catalog
 	Files []File `json:"files,omitempty"`
-	Base  string `json:"base,omitempty"` // the backup at which the shards' Entries begin; empty if some shard lacks them
-	Bytes int64  `json:"bytes"`          // of rows, entries and files
+	Base  string `json:"base,omitempty"` // ID of the previous backup, from which the shards' Entries continue; empty if some shard lacks entries
+	Bytes int64  `json:"bytes"`          // total size of the rows, Raft log entries and files
 	Added int64  `json:"added"`          // bytes that this backup added to the location
 
-	// After names the cluster's backups that were in the location already, but have later dates.
+	// After lists the cluster's backups that already existed when this one was made, but have later dates. It records
+	// the true order when a clock was wrong.
 	After []string `json:"after,omitempty"`
 	// KeepFor is how long the schedule that made the backup meant to keep it, or 0.
 	KeepFor time.Duration `json:"keep_for,omitempty"`
@@ -37,20 +39,20 @@ type Manifest struct {
 // Catalog is the metadata that a cluster sends before its rows.
 type Catalog struct {
 	Cluster string        `json:"cluster"`
-	Level   uint32        `json:"level"` // the format level that is needed to read the backup
+	Level   uint32        `json:"level"` // the format level (version of the durable formats) that is needed to read the backup
 	Time    time.Time     `json:"time"`
 	Apps    []cluster.App `json:"apps"`
 	Shards  []Shard       `json:"shards"`
 
 	// Meta has the cluster's settings. It is nil in backups below format level 12.
 	Meta *cluster.AppState `json:"meta,omitempty"`
-	// Changes lists every change to apps and settings after the index ChangesAfter. If ChangesAfter is 0, the changes
-	// are unknown.
+	// Changes lists every change to apps and settings since ChangesAfter, which is an index in the Raft log of the
+	// cluster's metadata. If ChangesAfter is 0, the changes are unknown.
 	Changes      []cluster.AppChange `json:"changes,omitempty"`
 	ChangesAfter uint64              `json:"changes_after,omitempty"`
 
-	// Disks has hashes of the nodes' store IDs, which distinguish clusters with the same name. Backups from earlier
-	// versions have neither Disks nor Admin.
+	// Disks has a hash of the ID of each node's data directory. The hashes distinguish clusters with the same name.
+	// Backups from earlier versions have neither Disks nor Admin.
 	Disks []string `json:"disks,omitempty"`
 	Admin *Admin   `json:"admin,omitempty"`
 
@@ -76,7 +78,8 @@ func (a *Archive) warnIfIncomplete(m *Manifest) {
 	}
 }
 
-// Shard is the rows of one shard at an entry of its log.
+// Shard describes the saved rows of one shard, as of the Raft log entry at Index. First and Last bound the shard's
+// range of slots (hash buckets).
 type Shard struct {
 	cluster.Life
 	First wire.Slot `json:"first"`
@@ -84,13 +87,13 @@ type Shard struct {
 	Index uint64    `json:"index"`
 
 	Rows    []Chunk `json:"rows,omitempty"`
-	Entries []Chunk `json:"entries,omitempty"` // the log entries since the previous backup
+	Entries []Chunk `json:"entries,omitempty"` // the Raft log entries since the previous backup
 }
 
 // File is an uploaded file.
 type File struct {
 	App   wire.AppID `json:"app"`
-	ID    string     `json:"id"` // the ID of the file's object
+	ID    string     `json:"id"` // the ID of the database object that describes the file
 	Sum   Chunk      `json:"sum"`
 	Size  int64      `json:"size"`
 	Parts []Chunk    `json:"parts,omitempty"`
@@ -115,7 +118,8 @@ func (m *Manifest) chunks(yield func(Chunk, string) bool) {
 	}
 }
 
-// checkChunks fails if a chunk with rows or files is not among the stored ones.
+// checkChunks fails if the backup needs a chunk that is not in stored, a set of chunk names. It ignores chunks of Raft
+// log entries.
 func (m *Manifest) checkChunks(stored map[string]bool) error {
 	logs := map[Chunk]bool{} // only a point-in-time restore needs these
 	for _, s := range m.Shards {
@@ -202,7 +206,7 @@ func (a *Archive) Rows(ctx context.Context, m *Manifest, f func(key, value []byt
 	return nil
 }
 
-// Mentions counts the log entries in a backup that contain id as a substring.
+// Mentions counts the Raft log entries in a backup that contain id as a substring.
 func (a *Archive) Mentions(ctx context.Context, m *Manifest, id string) (count int, err error) {
 	for i := 0; err == nil && i < len(m.Shards); i++ {
 		err = a.rowsIn(ctx, m.Shards[i].Entries, func(_, entry []byte) error {

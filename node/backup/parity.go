@@ -8,15 +8,15 @@ import (
 	"slices"
 )
 
-// Each file consists of 17 stripes of equal size, each followed by its CRC-32. The first 16 together hold
+// Each file of a backup consists of 17 stripes of equal size, each followed by its CRC-32. The first 16 together hold
 //
 //	| version (1 byte) | length (4 bytes) | content | zeros |
 //
 // The last stripe is their XOR, so any one stripe can be rebuilt from the others.
 const (
-	stripes     = 16
+	stripes     = 16 // data stripes, without the parity stripe
 	fileVersion = 1
-	fileHead    = 5
+	fileHead    = 5 // bytes of the version and the length
 )
 
 var errDamaged = errors.New("it is damaged beyond repair")
@@ -35,12 +35,13 @@ func encodeParity(content []byte) []byte {
 	return file
 }
 
-// rebuild computes one stripe as the XOR of all others.
-func rebuild(plain []byte, size, which int) {
-	made := plain[which*size:][:size]
+// rebuild overwrites the stripe with the given index with the XOR of all other stripes. The slice plain holds the
+// stripes without their checksums, and each has size bytes.
+func rebuild(plain []byte, size, index int) {
+	made := plain[index*size:][:size]
 	clear(made)
 	for i := range stripes + 1 {
-		if i != which {
+		if i != index {
 			subtle.XORBytes(made, made, plain[i*size:][:size])
 		}
 	}

@@ -11,17 +11,20 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// Retention says which backups of one cluster a prune keeps.
+// Retention says which backups of one cluster to keep when old backups are pruned (deleted).
 type Retention struct {
-	// Cluster is the name of a [Series]. It may be empty if the location has only one.
+	// Cluster is the cluster's name, as in [Series.Name]. It may be empty if the location holds the backups of only one
+	// cluster.
 	Cluster string
-	// Keep is the number of good backups to keep. A backup is good if it has all its shards and chunks, and
-	// is not dated after Now. With 0 all are deleted, which needs a good backup of another cluster.
+	// Keep is the number of good backups to keep. A backup is good if it has all its shards and chunks, and is not
+	// dated after Now. If Keep is 0, all backups of the cluster are deleted. That is allowed only if a good backup of
+	// another cluster remains in the location.
 	Keep int
 	Now  time.Time
 	// Spare, if not nil, returns true for additional backups to keep.
 	Spare func(*Manifest) bool
-	// Orphans, if not nil, gets the chunks that no manifest names, and returns those to delete.
+	// Orphans, if not nil, is called with the chunks that no manifest lists, and returns those to delete. If it is nil,
+	// all of them are deleted.
 	Orphans func(names []string) []string
 }
 
@@ -61,14 +64,14 @@ type pruning struct {
 	*Archive
 	Retention
 	stored map[string]bool // the chunks in the location
-	needed map[string]bool // true for the chunks of kept backups, false for those that only old ones have
+	needed map[string]bool // true for chunks that a kept backup needs; false for chunks that only backups in old need
 	old    []string        // the backups to delete, oldest first
 	good   int             // how many of the kept backups are good, in all clusters
 }
 
 func (p *pruning) plan(ctx context.Context) error {
 	v, err := p.Inventory(ctx)
-	if err != nil || len(v.ids) == 0 { // keep the chunks: their manifests may still be being copied here
+	if err != nil || len(v.ids) == 0 { // without manifests, delete no chunks: someone may be copying backups to this location
 		return err
 	}
 	if ids := v.unreadableIDs(); len(ids) > 0 && !mutant.On(mutant.PruneSkipsUnreadable) {
@@ -102,7 +105,7 @@ func unknownChunks(id string, cause error) error {
 
 // mark records which chunks a cluster's backups need. If prune is set, it also selects the backups to delete.
 func (p *pruning) mark(ctx context.Context, s *Series, prune bool) error {
-	var kept []*Manifest // the good ones, newest first
+	var kept []*Manifest // the good backups that are kept, newest first
 	for _, summary := range slices.Backward(s.Backups) {
 		m, err := p.readManifest(ctx, summary.ID)
 		if err != nil {

@@ -9,13 +9,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// These limits keep a step within the 64 KiB of a request.
+// These limits keep a [Step] within the 64 KiB that a request may have.
 const (
 	auditStepBytes = 32 << 10
 	keysPerStep    = 100
 )
 
-// OperatorApp returns the operator app of the backup's cluster. If the backup names none, that is its only app.
+// OperatorApp returns the app whose master key administers the backup's cluster. If the backup's settings name no such
+// app, and the backup has exactly one app, it returns that app.
 func (c *Catalog) OperatorApp() (cluster.App, bool) {
 	if c.Meta != nil && c.Meta.Settings[cluster.SettingOperator] != "" {
 		if i, ok := findApp(c.Apps, wire.AppID(c.Meta.Settings[cluster.SettingOperator])); ok {
@@ -27,7 +28,8 @@ func (c *Catalog) OperatorApp() (cluster.App, bool) {
 	return cluster.App{}, false
 }
 
-// CheckComplete fails if the location lacks a chunk of a backup, or the backup lacks shards and that is not allowed.
+// CheckComplete fails if a chunk of the backup is missing from the location. It also fails if the backup lacks shards,
+// unless [Options.AllowMissingShards] is set.
 func (a *Archive) CheckComplete(ctx context.Context, m *Manifest) error {
 	if err := a.refuseMissingShards(m); err != nil {
 		return err
@@ -39,16 +41,18 @@ func (a *Archive) CheckComplete(ctx context.Context, m *Manifest) error {
 	return m.checkChunks(stored)
 }
 
-// Recover restores a whole backup into a new cluster, with its operator keys and its audit log. The apps stay closed.
-// Recover may be repeated until the first call of [Archive.FinishRecovery].
+// Recover restores a whole backup into a new cluster, including the operator keys and the audit log. Clients cannot use
+// the restored apps until [Archive.FinishRecovery] opens them. Recover may be repeated until the first call of
+// FinishRecovery.
 func (a *Archive) Recover(ctx context.Context, to Target, m *Manifest) (Restored, error) {
 	r := &restoration{Archive: a, to: to, m: m}
 	r.rows = func(f func(key, value []byte) error) error { return a.Rows(ctx, m, f) }
-	err := r.load(ctx, r.operatorKeys, r.auditLog)
+	err := r.load(ctx, r.restoreOperatorKeys, r.restoreAuditLog)
 	return r.done, err
 }
 
-// FinishRecovery opens the apps that [Archive.Recover] has filled. It may be repeated. For caller, see [Wanted].
+// FinishRecovery opens the apps that [Archive.Recover] has restored, so that clients can use them. It may be repeated.
+// The parameter caller is the app whose master key authorizes the requests; see [Wanted.Caller].
 func (a *Archive) FinishRecovery(ctx context.Context, to Target, m *Manifest, caller wire.AppID) error {
 	r := &restoration{Archive: a, Wanted: Wanted{Caller: caller}, to: to, m: m}
 	for _, app := range m.Apps {
@@ -57,8 +61,9 @@ func (a *Archive) FinishRecovery(ctx context.Context, to Target, m *Manifest, ca
 	return r.step(StepEnd)(ctx)
 }
 
-// operatorKeys restores the keys that no later backup shows to be revoked.
-func (r *restoration) operatorKeys(ctx context.Context) error {
+// restoreOperatorKeys restores the backup's operator keys. It skips a key that is missing from a later backup of the
+// same cluster, because that key was revoked or has expired.
+func (r *restoration) restoreOperatorKeys(ctx context.Context) error {
 	if r.m.Admin == nil {
 		r.opts.Say(`warning: this backup is from a version that saved neither operator keys nor the backup schedule: see "quorate operator key create" and "quorate backup schedule"`)
 		return nil
@@ -93,7 +98,8 @@ func (r *restoration) operatorKeys(ctx context.Context) error {
 	return nil
 }
 
-func (r *restoration) auditLog(ctx context.Context) error {
+// restoreAuditLog sends the entries of the audit log to the target cluster, in batches.
+func (r *restoration) restoreAuditLog(ctx context.Context) error {
 	i := slices.IndexFunc(r.m.Shards, func(s Shard) bool { return s.First == state.AuditSlot })
 	if i < 0 {
 		r.opts.Say("warning: the audit log was in a shard that this backup lacks")

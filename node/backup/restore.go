@@ -18,14 +18,15 @@ import (
 type Target interface {
 	// Step checks, begins or ends the restore of an app.
 	Step(ctx context.Context, s Step) error
+	// Rows writes database rows of an app, encoded with [AppendRow].
 	Rows(ctx context.Context, app wire.AppID, rows []byte) error
-	// Store stores a file; write writes its content, perhaps more than once.
+	// Store stores an uploaded file. It calls write to get the content, and may call it more than once.
 	Store(ctx context.Context, f File, write func(io.Writer) error) error
 }
 
 // Step is a request to the target cluster, sent before or after the rows of an app.
 type Step struct {
-	Do           string              `json:"do"`
+	Do           string              `json:"do"`   // one of the constants below, such as StepBegin
 	Name         string              `json:"name"` // identifies the restore; only a restore with the same name may finish it
 	Level        uint32              `json:"level"`
 	App          cluster.App         `json:"app"`
@@ -35,22 +36,22 @@ type Step struct {
 	// Cluster and Disks are as in the backup's [Catalog]. Release 0.4.0 and earlier ones send neither.
 	Cluster string   `json:"cluster,omitempty"`
 	Disks   []string `json:"disks,omitempty"`
-	// Empty means that the backup has no data of the app, and so names none of its files.
+	// Empty is true if the backup has no data of the app, and therefore refers to none of the app's files.
 	Empty bool `json:"empty,omitempty"`
 
 	OperatorKeys []cluster.OperatorKey `json:"operator_keys,omitempty"` // for StepOperatorKeys
 	Audit        []byte                `json:"audit,omitempty"`         // encoded entries, for StepAudit
 }
 
-// The steps.
+// The values of [Step.Do].
 const (
 	StepCheck    = "check"
 	StepBegin    = "begin"
 	StepMembers  = "members"  // rebuilds the users' lists of conversations
-	StepSettings = "settings" // names no app
+	StepSettings = "settings" // restores the cluster's settings; the field App is unused
 	StepEnd      = "end"
 
-	// Only a new cluster accepts these two, between StepBegin and StepEnd. They name no app.
+	// Only a new cluster accepts these two steps, between StepBegin and StepEnd. The field App is unused.
 	StepOperatorKeys = "operator_keys"
 	StepAudit        = "audit"
 )
@@ -63,8 +64,8 @@ type Wanted struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
 
-	// Caller is the app whose master key authorises the restore. It is restored last, because the
-	// backup's keys replace its own.
+	// Caller is the app whose master key authorises the restore. That app is restored last, because restoring it
+	// replaces its keys with those from the backup.
 	Caller wire.AppID
 }
 
@@ -77,7 +78,7 @@ type Restored struct {
 
 	MissingShards []wire.ShardID `json:"missing_shards,omitempty"` // the shards that the backup lacks
 
-	OperatorApp  wire.AppID `json:"operator_app,omitempty"` // of the backup's cluster
+	OperatorApp  wire.AppID `json:"operator_app,omitempty"` // the app that administered the backup's cluster
 	OperatorKeys int        `json:"operator_keys,omitempty"`
 	AuditEntries int        `json:"audit_entries,omitempty"`
 }
@@ -88,7 +89,7 @@ type restoration struct {
 	Wanted
 	to   Target
 	m    *Manifest
-	rows func(f func(key, value []byte) error) error
+	rows func(f func(key, value []byte) error) error // calls f for each row to restore
 	done Restored
 
 	empty map[wire.AppID]bool // see [Step.Empty]
@@ -101,10 +102,10 @@ func (a *Archive) Restore(ctx context.Context, to Target, w Wanted) (_ Restored,
 		r.m, err = a.Choose(ctx, w.Cluster, w.Backup)
 		r.rows = func(f func(key, value []byte) error) error { return a.Rows(ctx, r.m, f) }
 	} else {
-		then := &pointInTime{Archive: a, cluster: w.Cluster, until: w.Until, app: w.App}
-		defer then.close()
-		r.m, err = then.open(ctx)
-		r.rows = then.rows
+		past := &pointInTime{Archive: a, cluster: w.Cluster, until: w.Until, app: w.App}
+		defer past.close()
+		r.m, err = past.open(ctx)
+		r.rows = past.rows
 	}
 	if err == nil {
 		err = r.load(ctx, r.step(StepEnd))
@@ -175,6 +176,7 @@ func (r *restoration) chooseApps(context.Context) error {
 	return nil
 }
 
+// step returns a function that sends one kind of [Step] for each selected app. The caller's app comes last.
 func (r *restoration) step(do string) func(context.Context) error {
 	return func(ctx context.Context) error {
 		name := "backup " + r.m.ID
@@ -201,8 +203,8 @@ func (r *restoration) step(do string) func(context.Context) error {
 	}
 }
 
-// rebuildChatLists repairs the users' conversation lists after an offline backup. In such a backup, a user's shard may
-// be missing, or be older than a conversation's shard.
+// rebuildChatLists repairs the users' conversation lists if the backup was made from stopped nodes. In such a backup, a
+// user's shard may be missing, or be older than a conversation's shard.
 func (r *restoration) rebuildChatLists(ctx context.Context) error {
 	if !r.m.Offline || r.Conversation != "" {
 		return nil
@@ -268,7 +270,8 @@ func (r *restoration) restoreRows(ctx context.Context) error {
 	return nil
 }
 
-// sendPass sends the rows that belong to one pass, in key order for each app.
+// sendPass sends the rows that belong to one pass, in key order for each app. The rows are restored in several passes,
+// so that rows that make a conversation visible or trigger work arrive after all others.
 func (r *restoration) sendPass(ctx context.Context, pass int) error {
 	waiting, size, lastProgress := map[wire.AppID][]byte{}, 0, time.Now()
 	send := func() error {

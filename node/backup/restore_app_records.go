@@ -11,35 +11,36 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// appsAndSettings returns the apps and the cluster's settings as they were at the target time. Keys that were revoked
-// later stay revoked, because a restore often follows a leak.
+// appsAndSettings returns the apps and the cluster's settings as they were at the target time of a point-in-time
+// restore. The parameters base and next are the backups directly before and after that time. Keys that were revoked
+// later stay revoked, because a leaked key is a common reason for a restore.
 func (m *pointInTime) appsAndSettings(ctx context.Context, base, next *Manifest) ([]cluster.App, *cluster.AppState, error) {
 	apps, meta := base.Apps, base.Meta
-	var later *laterApps
+	var tracker *appTracker
 	if !next.hasChangesSince(base) {
 		apps = m.guessApps(base, next)
 	} else if err := base.Meta.Replay(base.Apps, next.redatedChanges(), func(at time.Time, t *cluster.Table) {
-		if later == nil && !at.After(m.until) {
+		if tracker == nil && !at.After(m.until) {
 			apps, meta = t.Apps(), cluster.AppStateOf(t)
 			return
 		}
-		if later == nil {
-			later = newLaterApps(apps)
+		if tracker == nil {
+			tracker = newAppTracker(apps)
 		}
-		later.see(t.Apps())
+		tracker.observe(t.Apps())
 	}); err != nil {
 		return nil, nil, err
 	}
-	if later == nil {
-		later = newLaterApps(apps)
+	if tracker == nil {
+		tracker = newAppTracker(apps)
 	}
-	if err := m.followApps(ctx, next, later); err != nil {
+	if err := m.trackApps(ctx, next, tracker); err != nil {
 		return nil, nil, err
 	}
 	apps = slices.Clone(apps)
 	for i := range apps {
 		if m.wants(apps[i].ID) {
-			m.dropRevokedKeys(&apps[i], &later.apps[i])
+			m.dropRevokedKeys(&apps[i], &tracker.apps[i])
 		}
 	}
 	return apps, meta, nil
@@ -47,12 +48,14 @@ func (m *pointInTime) appsAndSettings(ctx context.Context, base, next *Manifest)
 
 func (m *pointInTime) wants(id wire.AppID) bool { return m.app == "" || m.app == id }
 
+// hasChangesSince reports whether m lists every change to apps and settings since the backup base.
 func (m *Manifest) hasChangesSince(base *Manifest) bool {
 	return base.Meta != nil && m.ChangesAfter != 0 && m.ChangesAfter == base.Meta.Index
 }
 
-// guessApps is the fallback for backups that do not record when apps changed. It prefers the earlier record, which
-// cannot contain the mistake that the restore should undo. It warns about every difference.
+// guessApps is the fallback for backups that do not record when apps changed. For an app that is in both backups, it
+// uses the record from base, because that one cannot contain the mistake that the restore should undo. It warns about
+// every difference between the two backups.
 func (m *pointInTime) guessApps(base, next *Manifest) []cluster.App {
 	m.opts.Say("warning: backup %s does not record when apps and settings changed, so they are restored as in backup %s", next.ID, base.ID)
 	apps := slices.Clone(base.Apps)
@@ -76,18 +79,20 @@ func findApp(apps []cluster.App, id wire.AppID) (int, bool) {
 	return slices.BinarySearchFunc(apps, id, func(a cluster.App, id wire.AppID) int { return strings.Compare(string(a.ID), string(id)) })
 }
 
-// laterApps tracks the last known record of some apps. After a deletion, an app of the same id is
-// the same app only if it shares a key, as a restored one does.
-type laterApps struct {
+// appTracker tracks the newest known record of each of a fixed list of apps, as later states of the cluster are read.
+// If an app was deleted and its ID appears again, the two are the same app only if they share a key. That is the case
+// for an app that was restored from a backup.
+type appTracker struct {
 	apps    []cluster.App
-	deleted []bool
+	deleted []bool // by index in apps: the app is absent from the newest state
 }
 
-func newLaterApps(apps []cluster.App) *laterApps {
-	return &laterApps{apps: slices.Clone(apps), deleted: make([]bool, len(apps))}
+func newAppTracker(apps []cluster.App) *appTracker {
+	return &appTracker{apps: slices.Clone(apps), deleted: make([]bool, len(apps))}
 }
 
-func (l *laterApps) see(now []cluster.App) {
+// observe updates the tracked records from the apps in the next state of the cluster.
+func (l *appTracker) observe(now []cluster.App) {
 	for i := range l.apps {
 		at, found := findApp(now, l.apps[i].ID)
 		if l.deleted[i] = !found || !l.continuesAs(i, &now[at]); !l.deleted[i] {
@@ -96,9 +101,10 @@ func (l *laterApps) see(now []cluster.App) {
 	}
 }
 
-// continuesAs reports whether app is a later record of app i. It is not if it has an unknown key from its creation.
-// That app was created again, perhaps from a configuration whose keys were revoked long ago.
-func (l *laterApps) continuesAs(i int, app *cluster.App) bool {
+// continuesAs reports whether app is a later record of the tracked app at index i. It returns false if app was created
+// with a key that the tracked app does not have. Such an app was created again, perhaps from a configuration file whose
+// keys were revoked long ago.
+func (l *appTracker) continuesAs(i int, app *cluster.App) bool {
 	known, shares := l.apps[i].Keys(), false
 	for _, key := range app.Keys() {
 		if hasKey(known, key) {
@@ -110,16 +116,17 @@ func (l *laterApps) continuesAs(i int, app *cluster.App) bool {
 	return shares || !l.deleted[i]
 }
 
-// followApps feeds later with the apps of a backup, and then with every later state of them in newer backups.
-func (a *Archive) followApps(ctx context.Context, previous *Manifest, later *laterApps) error {
-	later.see(previous.Apps)
+// trackApps passes to tracker the apps of the given backup, and then every later state of the apps that newer backups
+// record.
+func (a *Archive) trackApps(ctx context.Context, previous *Manifest, tracker *appTracker) error {
+	tracker.observe(previous.Apps)
 	return a.eachLater(ctx, previous.ID, func(next *Manifest) error {
 		if next.hasChangesSince(previous) {
-			if err := previous.Meta.Replay(previous.Apps, next.Changes, func(_ time.Time, t *cluster.Table) { later.see(t.Apps()) }); err != nil {
+			if err := previous.Meta.Replay(previous.Apps, next.Changes, func(_ time.Time, t *cluster.Table) { tracker.observe(t.Apps()) }); err != nil {
 				return err
 			}
 		}
-		later.see(next.Apps)
+		tracker.observe(next.Apps)
 		previous = next
 		return nil
 	})
@@ -150,16 +157,16 @@ func (a *Archive) eachLater(ctx context.Context, id string, search func(*Manifes
 	return nil
 }
 
-// warnOfRevokedKeys names the keys that an older backup makes valid again.
+// warnOfRevokedKeys warns about each app key that was revoked after the backup, and that the restore makes valid again.
 func (r *restoration) warnOfRevokedKeys(ctx context.Context) error {
 	if !r.Until.IsZero() { // a point-in-time restore has already dropped the revoked keys
 		return nil
 	}
-	later := newLaterApps(r.m.Apps)
-	err := r.followApps(ctx, r.m, later)
+	tracker := newAppTracker(r.m.Apps)
+	err := r.trackApps(ctx, r.m, tracker)
 	for i, app := range r.m.Apps {
 		for _, key := range app.Keys() {
-			if slices.Contains(r.done.Apps, app.ID) && !hasKey(later.apps[i].Keys(), key) {
+			if slices.Contains(r.done.Apps, app.ID) && !hasKey(tracker.apps[i].Keys(), key) {
 				r.opts.Say(`warning: key %s of app %s was revoked after this backup: if "quorate app key list" shows it after the restore, revoke it again`, key.Secret.ID(), app.ID)
 			}
 		}
@@ -171,8 +178,8 @@ func hasKey(keys []cluster.AppKey, key cluster.AppKey) bool {
 	return slices.ContainsFunc(keys, func(k cluster.AppKey) bool { return k.Secret == key.Secret })
 }
 
-// dropRevokedKeys removes the keys that the app's last known record lacks. If that leaves no key of some kind, the app
-// gets the newest key of that kind from the last record.
+// dropRevokedKeys removes from app the keys that are absent from last, the app's newest known record. If that leaves no
+// key of some kind (ordinary, master or signing), app gets the newest key of that kind from last.
 func (m *pointInTime) dropRevokedKeys(app, last *cluster.App) {
 	hasKind := func(keys []cluster.AppKey, key cluster.AppKey) bool {
 		return slices.ContainsFunc(keys, func(k cluster.AppKey) bool { return k.Master == key.Master && k.Signing == key.Signing })

@@ -46,9 +46,9 @@ func TestLaterRecordsOfAnApp(t *testing.T) {
 		"rebuilt with the original keys": {[][]cluster.App{{{ID: "shop", Key: "k", MasterKey: "first"}}}, then},
 		"another app of the same id":     {[][]cluster.App{nil, {{ID: "shop", Key: "x", KeySince: 3, MasterKey: "y", MasterKeySince: 3}}}, then},
 	} {
-		l := newLaterApps([]cluster.App{then})
+		l := newAppTracker([]cluster.App{then})
 		for _, apps := range c.later {
-			l.see(apps)
+			l.observe(apps)
 		}
 		if diff := cmp.Diff(c.want, l.apps[0]); diff != "" {
 			t.Errorf("%s:\n%s", name, diff)

@@ -18,14 +18,14 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// pointInTime is the state at a target time between two backups. It loads the rows of the first into a temporary store,
-// and applies the log entries of the second up to that time.
+// pointInTime rebuilds a cluster's state as of a target time between two backups. It loads the rows of the earlier
+// backup into a temporary store. It then applies the Raft log entries of the later backup, up to the target time.
 type pointInTime struct {
 	*Archive
 	cluster string
-	until   time.Time
+	until   time.Time  // the target time
 	app     wire.AppID // the only app to restore; empty means all
-	dir     string
+	dir     string     // the directory of the temporary store
 	db      *pebble.DB
 }
 
@@ -92,13 +92,15 @@ func (m *pointInTime) enclosingBackups(ctx context.Context) (base, next *Manifes
 	return nil, nil, err
 }
 
-// misdatedAround reports whether backup i may be dated too late, or the one before it too early.
+// misdatedAround reports whether the backup at index i may be dated too late, or the backup at index i-1 too early. The
+// evidence is another backup whose date lies between those two, although it was not made between them.
 func (s *Series) misdatedAround(i int) bool {
 	tooLate := slices.ContainsFunc(s.Backups[i+1:], func(m *Manifest) bool { return m.ID < s.Backups[i].ID && m.ID > s.Backups[i-1].ID })
 	tooEarly := slices.ContainsFunc(s.Backups[:i-1], func(m *Manifest) bool { return m.ID > s.Backups[i-1].ID && m.ID < s.Backups[i].ID })
 	return tooLate || tooEarly
 }
 
+// replay applies a shard's saved Raft log entries to the temporary store, up to the target time.
 func (m *pointInTime) replay(ctx context.Context, s *Shard) error {
 	shard, err := state.Open(m.db, wire.SlotRange{First: s.First, Last: s.Last}, state.Options{})
 	if err != nil {
@@ -108,18 +110,20 @@ func (m *pointInTime) replay(ctx context.Context, s *Shard) error {
 	if err != nil {
 		return err
 	}
-	over := false
+	pastTarget := false
 	err = m.rowsIn(ctx, s.Entries, func(key, entry []byte) error {
 		stamp, commands, err := kernel.DecodeEntry(entry)
 		index := bin.NewReader(key).Uint64()
-		written := rewind.written(index, stamp)
-		// Each shard stops by its own clock, so a delivery that one shard has marked as done may not have reached the
-		// other. Drop the last minute's acknowledgements, so that those deliveries are repeated.
+		written := rewind.writtenAt(index, stamp)
+		// Shards deliver updates to each other, and the sender records an acknowledgement for each delivery. The replay
+		// cuts off each shard by that shard's own clock, so it could include an acknowledgement at the sender but not
+		// the update at the receiver. Drop the acknowledgements of the last minute, so that those deliveries are
+		// repeated.
 		if written > m.until.Add(-time.Minute).UnixMilli() {
 			commands = slices.DeleteFunc(commands, endsDelivery)
 			entry = kernel.AppendEntryAt(nil, kernel.EntryLevel(entry), stamp, commands)
 		}
-		if over = over || written > m.until.UnixMilli(); err == nil && !over {
+		if pastTarget = pastTarget || written > m.until.UnixMilli(); err == nil && !pastTarget {
 			_, err = shard.Apply([]kernel.LogEntry{{Index: index, Data: entry}})
 		}
 		return err
@@ -127,6 +131,7 @@ func (m *pointInTime) replay(ctx context.Context, s *Shard) error {
 	return errors.Join(err, shard.Settle())
 }
 
+// endsDelivery reports whether a command records that a delivery to another shard is complete.
 func endsDelivery(command []byte) bool {
 	_, c, _ := state.DecodeCommand(command) // Apply reports the error
 	switch c.(type) {

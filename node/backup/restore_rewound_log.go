@@ -10,14 +10,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// rewindMark is a [kernel.Rewind] in a shard's log. The entries up to index were written no later than millis, even if
-// their timestamps are later.
+// rewindMark is the position of a [kernel.Rewind] in a shard's Raft log. That command sets the shard's time back after
+// a wrong clock has moved it into the future. The entries up to index were written no later than millis, even if their
+// timestamps are later.
 type rewindMark struct {
 	index  uint64
 	millis int64
 }
 
-// lastRewind finds the last rewind up to the target time. It returns the zero mark if there is none.
+// lastRewind finds the shard's last rewind that happened no later than the target time of the restore. It returns the
+// zero mark if there is none.
 func (m *pointInTime) lastRewind(ctx context.Context, s *Shard) (rewindMark, error) {
 	var last rewindMark
 	err := m.rowsIn(ctx, s.Entries, func(key, entry []byte) error {
@@ -36,16 +38,18 @@ func (m *pointInTime) lastRewind(ctx context.Context, s *Shard) (rewindMark, err
 	return last, err
 }
 
-// written returns the latest time at which an entry can have been written.
-func (r rewindMark) written(index uint64, stamp int64) int64 {
+// writtenAt returns the latest time, in Unix milliseconds, at which the entry with the given index and timestamp can
+// have been written.
+func (r rewindMark) writtenAt(index uint64, stamp int64) int64 {
 	if index <= r.index {
 		return min(stamp, r.millis)
 	}
 	return stamp
 }
 
-// redatedChanges returns the changes to apps. A change that is dated after the backup gets the time of the next change,
-// so that it does not end a replay early.
+// redatedChanges returns the backup's changes to apps, with wrong dates corrected. A change that is dated after the
+// backup itself gets the time of the next change. Otherwise a restore, which stops at the first change after its target
+// time, would stop too early.
 func (m *Manifest) redatedChanges() []cluster.AppChange {
 	changes := slices.Clone(m.Changes)
 	for i := len(changes) - 2; i >= 0; i-- {

@@ -41,8 +41,9 @@ type verification struct {
 	seen   map[string]*Damage // the checked files; nil for an intact one
 }
 
-// Verify reads every file that the backups need. With repair, it rewrites the files that parity can correct. It also
-// deletes the chunks that are beyond repair, so that the next backup writes them again instead of reusing them.
+// Verify reads every file that the backups need, and reports the damaged ones. If repair is true, it rewrites the files
+// whose damage can be corrected from their parity data. It then also deletes the chunks that are beyond repair, so that
+// the next backup writes them again instead of reusing them.
 func (a *Archive) Verify(ctx context.Context, repair bool) (Verified, error) {
 	ids, err := a.IDs(ctx)
 	if len(ids) == 0 {
@@ -101,6 +102,8 @@ func (v *verification) checkOnce(ctx context.Context, name, of, id string) (data
 	return data, cmp.Or(err, ctx.Err())
 }
 
+// check reads one file, and repairs it if that was requested. The result state is Repairable, Repaired or Lost, or
+// empty for an intact file.
 func (v *verification) check(ctx context.Context, name string) (data []byte, state string, _ error) {
 	content, repaired, err := v.load(ctx, name)
 	if err == nil && name != keyName {

@@ -24,28 +24,32 @@ func ParseSum(text string) (Sum, error) {
 	return s, nil
 }
 
-// Content identifies the stored bytes of a file.
+// Content identifies the stored bytes of a file. It is saved in the file's object, which is the database record with
+// the file's metadata.
 type Content struct {
 	Sum  Sum
 	Size int64
 
 	// Bucket is the S3 bucket that holds the file, if any. The key in the bucket is derived from the file's [Place].
-	// With a bucket, Sum is zero, and Size is the file's size limit, or 0 if no size check is pending.
+	// For a file in a bucket, Sum is zero and Size has another meaning: it is the size limit that the upload must still
+	// be checked against, or 0 if no such check is pending.
 	Bucket string
 	// Until is the deadline for the client to start the upload, in Unix milliseconds. It is 0 once the upload is known
 	// to be complete.
 	Until int64
 }
 
-// ColumnContent is the column of a file's object that holds its [Content]. Only nodes write it, never clients.
+// ColumnContent is the column (named field) of a file's object that holds its [Content]. Only nodes write it, never
+// clients.
 const ColumnContent = "content"
 
 // Path is the URL prefix under which nodes serve file contents. It is followed by APP/ID.TOKEN.png or
 // APP/ID.TOKEN/name.png.
 const Path = "/files/"
 
-// ColumnKey is the column with the last part of a file's URL. A key that was imported or chosen with the master key is
-// unique, and identifies the file under the app's own domains.
+// ColumnKey is the column that holds the file's key, which is the last part of its URL. A key is unique if it was
+// imported, or chosen by a caller with the app's master key. Such a key identifies the file in URLs under the app's own
+// domains.
 const ColumnKey = "key"
 
 type contentColumn struct {

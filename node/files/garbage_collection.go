@@ -7,26 +7,27 @@ import (
 )
 
 const (
-	// gracePeriod is how long an unreferenced file is kept.
+	// gracePeriod is how long a file stays on the disk after the last database object has stopped referring to it.
 	gracePeriod = 24 * time.Hour
 	// maxReferenceDelay is the longest expected time between storing a file and saving the object that refers to it. A
 	// file that was stored more recently is not collected.
 	maxReferenceDelay = time.Hour
 )
 
-// CollectBy sets the clock for garbage collection. While that clock is not trusted, no file is deleted, and the grace
-// periods restart afterwards. Call it before [Steward.Run].
+// CollectBy sets the clock that garbage collection uses. No file is deleted as long as the clock reports that its time
+// is unreliable. The grace periods start again once the time is reliable. Call CollectBy before [Steward.Run].
 func (s *Steward) CollectBy(trusted clock.Trusted) { s.trusted = trusted }
 
-// sweep deletes the files that have been unreferenced for gracePeriod. In local, true marks a referenced file.
-// Unreferenced files that are still within the period are added to unreferenced.
+// sweep deletes the files that have been unreferenced for gracePeriod. The map local has the files to consider, with
+// the value true for a referenced file. An unreferenced file that is still within its grace period is added to the map
+// unreferenced, with the time at which the period started.
 func (s *Steward) sweep(local map[Sum]bool, unreferenced map[Sum]time.Time, began time.Time) {
 	for sum, referenced := range local {
 		if referenced {
 			continue
 		}
-		since, before := s.unreferenced[sum]
-		if !before {
+		since, known := s.unreferenced[sum]
+		if !known {
 			since = began
 		}
 		if began.Sub(since) < gracePeriod {

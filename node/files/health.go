@@ -17,7 +17,8 @@ type Health struct {
 	Damaged int64 `json:"damaged"`
 	// Store says why the node cannot use the S3 bucket. It is empty if there is no problem or no bucket.
 	Store string `json:"store,omitempty"`
-	// Ownership says why the files in the bucket are not marked as this cluster's.
+	// Ownership says why the files in the bucket are not marked as belonging to this cluster. It is empty if there is
+	// no problem.
 	Ownership string `json:"ownership,omitempty"`
 }
 
@@ -28,7 +29,8 @@ func (s *Steward) Health() Health {
 	return Health{Missing: s.missing.Load(), Lost: s.lost.Load(), Damaged: s.c.damagedCopies.Load(), Store: trouble, Ownership: ownership}
 }
 
-// tally counts the objects whose files are not on this disk.
+// tally counts the database objects that refer to a file that is missing from this disk. The field lost counts those
+// whose file no other node has either.
 type tally struct{ missing, lost int64 }
 
 // missingFile is a file that should be on this disk but is not.
@@ -37,7 +39,8 @@ type missingFile struct {
 	content Content
 }
 
-// rangeScan compares the objects with this disk, for the hashes whose first byte is between first and last, inclusive.
+// rangeScan compares the files on this disk with the database objects that refer to files. It covers only the content
+// hashes whose first byte is between first and last, inclusive.
 type rangeScan struct {
 	files       *Shelf
 	local       map[Sum]bool // files on this disk; true if an object refers to the file
@@ -45,9 +48,9 @@ type rangeScan struct {
 	first, last byte
 }
 
-// findMissing marks the referenced files, and returns up to maxMissingBatch files to fetch. If counted is true, it
-// stops as soon as the batch is full. Otherwise it visits all objects, so that the tally is complete.
-func (l *rangeScan) findMissing(ctx context.Context, objects Objects, counted bool) (missing []missingFile, all tally, err error) {
+// findMissing marks the referenced files in l.local, and returns up to maxMissingBatch files to fetch. If stopWhenFull
+// is true, it stops as soon as it has that many. Otherwise it visits all objects, so that the tally is complete.
+func (l *rangeScan) findMissing(ctx context.Context, objects Objects, stopWhenFull bool) (missing []missingFile, all tally, err error) {
 	err = objects.Each(func(at Place, c Content) bool {
 		if c.Bucket != "" || c.Sum[0] < l.first || c.Sum[0] > l.last {
 			return true
@@ -62,13 +65,14 @@ func (l *rangeScan) findMissing(ctx context.Context, objects Objects, counted bo
 		} else if !tried && len(missing) < maxMissingBatch {
 			missing = append(missing, missingFile{at, c})
 		}
-		return ctx.Err() == nil && (!counted || len(missing) < maxMissingBatch)
+		return ctx.Err() == nil && (!stopWhenFull || len(missing) < maxMissingBatch)
 	})
 	return missing, all, err
 }
 
-// awaitNextWalk sleeps until the next walk is due. It returns early after [Steward.Moved], or after a corrupt copy was
-// deleted. It returns false if ctx is done.
+// awaitNextWalk sleeps until the next walk is due. A walk is one comparison of the whole disk with the objects; see
+// [Steward.Walk]. The sleep ends early after [Steward.Moved], or after a corrupt copy was deleted. The result is false
+// if ctx is done.
 func (s *Steward) awaitNextWalk(ctx context.Context, wait time.Duration) bool {
 	next := time.NewTimer(wait)
 	defer next.Stop()

@@ -17,7 +17,7 @@ import (
 
 const (
 	tempDir        = "arriving" // directory for temporary files
-	completeMarker = "whole-"   // followed by a generation; marks that this disk has received all its files once
+	completeMarker = "whole-"   // name prefix of the marker file; see markComplete
 
 	// bytesPerSync limits the dirty data of a file that is being written, so that a large file does not delay a sync of
 	// the Raft log.
@@ -32,8 +32,9 @@ type Shelf struct {
 	full func() bool
 	next atomic.Uint64 // counter for the names of temporary files
 
-	// synced marks, by the first byte of a hash, the directories whose own entry is known to be durable. That a
-	// directory exists proves nothing: another upload may have made it, and not have synced its parent yet.
+	// synced records which of the 256 hash directories are known to be durable, indexed by the first byte of the hash.
+	// It is not enough that a directory exists: a concurrent upload may have created it, and not yet have synced the
+	// parent directory.
 	synced [256]atomic.Bool
 }
 
@@ -52,12 +53,14 @@ func OpenShelf(disk vfs.FS, dir string, full func() bool) (*Shelf, error) {
 
 var errNotExist = fs.ErrNotExist
 
-// wasComplete reports whether markComplete was called for a generation of the node's data.
+// wasComplete reports whether markComplete was called with the given generation.
 func (s *Shelf) wasComplete(generation uint32) bool {
 	_, err := s.fs.Stat(s.fs.PathJoin(s.dir, completeMarker+fmt.Sprint(generation)))
 	return err == nil
 }
 
+// markComplete writes a marker file, which records that this disk has fetched all the files that belong on it. The
+// generation is a number that increases each time the node loses its disk.
 func (s *Shelf) markComplete(generation uint32) error {
 	file, err := s.fs.Create(s.fs.PathJoin(s.dir, completeMarker+fmt.Sprint(generation)), vfs.WriteCategoryUnspecified)
 	if err != nil {

@@ -29,7 +29,7 @@ const (
 	msgDone   byte = 3
 	msgFailed byte = 4
 
-	contentBytes = len(Sum{}) + 8
+	contentBytes = len(Sum{}) + 8 // encoded size of a hash and a size
 )
 
 var errMessage = errors.New("files: a malformed message of another node")
@@ -38,7 +38,7 @@ var errMessage = errors.New("files: a malformed message of another node")
 type request struct {
 	op      byte
 	content Content // only for a get
-	from    int64
+	from    int64   // the offset at which a get starts
 }
 
 func (r request) encode() []byte {

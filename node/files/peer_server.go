@@ -8,7 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Serve handles a stream that another node's Cluster has opened. The caller may close the stream when Serve returns.
+// Serve handles a request from another node to store or to read a copy of a file. The parameter body is the encoded
+// request, and s is the stream that the peer has opened. The caller may close the stream when Serve returns.
 func (c *Cluster) Serve(ctx context.Context, from wire.NodeID, body []byte, s Stream) {
 	r, err := decodeRequest(body)
 	if err == nil && r.op == opPut {
@@ -65,16 +66,16 @@ func (c *Cluster) send(ctx context.Context, r request, s Stream) error {
 		return ErrBusy
 	}
 	defer func() { <-c.served }()
-	copied, err := c.openLocal(r.content)
+	local, err := c.openLocal(r.content)
 	if err != nil {
 		return err
 	}
-	defer func() { _ = copied.Close() }()
-	copied.offset = r.from
+	defer func() { _ = local.Close() }()
+	local.offset = r.from
 	piece := make([]byte, 1+readBytes)
 	piece[0] = msgData
 	for ctx.Err() == nil {
-		n, err := copied.Read(piece[1:])
+		n, err := local.Read(piece[1:])
 		if errors.Is(err, io.EOF) {
 			return s.Send([]byte{msgEnd})
 		}

@@ -11,14 +11,15 @@ import (
 )
 
 const (
-	// retryInterval is how often a node retries its pending copies. It gives up after maxRetries, because by then the
-	// target node's own walk has found the missing file.
+	// retryInterval is how often a node retries its pending copies. It gives up after maxRetries. By then the target
+	// node has found the missing file itself, in its hourly check of its disk ([Steward.Walk]).
 	retryInterval, maxRetries = time.Minute, int(walkInterval / time.Minute)
-	// maxPendingCopies bounds the retry queue. Copies beyond it are left to the target node's walk.
+	// maxPendingCopies bounds the retry queue. Further copies are not retried; the target node fetches them in its
+	// hourly check.
 	maxPendingCopies = 10_000
 )
 
-// pendingCopy is a copy that a node failed to store during an upload.
+// pendingCopy is a copy of an uploaded file that its target node failed to store during the upload.
 type pendingCopy struct {
 	node    wire.NodeID
 	at      Place
@@ -40,7 +41,8 @@ func (d *copyQueue) add(o pendingCopy) {
 	}
 }
 
-func (d *copyQueue) write() []pendingCopy {
+// takeAll empties the queue, and returns its contents.
+func (d *copyQueue) takeAll() []pendingCopy {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	all := d.all
@@ -48,11 +50,11 @@ func (d *copyQueue) write() []pendingCopy {
 	return all
 }
 
-// Pay retries the copies that nodes failed to store during uploads through this node. It runs until ctx is done.
+// Pay retries the pending copies of the uploads that this node has received from clients. It runs until ctx is done.
 func (s *Steward) Pay(ctx context.Context) error {
 	for clock.Sleep(ctx, retryInterval) == nil {
 		unavailable := map[wire.NodeID]bool{} // nodes that are unreachable or full; skipped for the rest of this round
-		for _, o := range s.c.pending.write() {
+		for _, o := range s.c.pending.takeAll() {
 			unavailable[o.node] = unavailable[o.node] || ctx.Err() != nil || s.c.retryCopy(ctx, o) != nil
 			if o.tries++; unavailable[o.node] && o.tries < maxRetries {
 				s.c.pending.add(o)
@@ -73,7 +75,7 @@ func (c *Cluster) retryCopy(ctx context.Context, o pendingCopy) error {
 	one.add(ctx, c, o.node)
 	from, err := c.Open(ctx, o.at, o.content)
 	if err != nil {
-		return nil // no copy is readable now, so leave it to the target node's walk
+		return nil // no copy is readable now, so leave the file to the target node's hourly check
 	}
 	defer func() { _ = from.Close() }()
 	content, err := one.copyFrom(from)

@@ -8,9 +8,9 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// Purge deletes contents from this node's disk without the grace period. The caller must have checked that no object in
-// the cluster refers to them. A copy that was stored within the last minAge is kept, because its object may be about to
-// be saved.
+// Purge deletes file contents from this node's disk now, without waiting for garbage collection. The caller must have
+// checked that no database object in the cluster refers to them. A copy that was stored within the last minAge is kept,
+// because an object that refers to it may be about to be saved.
 func (s *Steward) Purge(sums []Sum, minAge time.Duration) error {
 	shelf, storedBefore := s.c.shelf, s.wall().Add(-minAge)
 	changed := map[string]bool{}

@@ -37,11 +37,12 @@ type reader struct {
 	app     wire.AppID
 	content Content
 	untried []wire.NodeID // nodes that have not been tried yet
-	from    io.ReadCloser // the current copy; nil after a Seek or a failure
+	current io.ReadCloser // the current copy; nil after a Seek or a failure
 	local   bool          // the current copy is on this node
-	reopen  func(at int64) (io.ReadCloser, error)
-	at      int64
-	closed  bool
+	// reopen opens the current node's copy again, at another offset. It is nil after that copy has failed.
+	reopen func(at int64) (io.ReadCloser, error)
+	offset int64
+	closed bool
 }
 
 // next opens the next available copy at the current offset.
@@ -61,9 +62,9 @@ func (r *reader) next() error {
 				return here, nil
 			}
 		}
-		from, err := r.reopen(r.at)
+		from, err := r.reopen(r.offset)
 		if err == nil {
-			r.from = from
+			r.current = from
 			return nil
 		}
 		errs = append(errs, err)
@@ -73,15 +74,15 @@ func (r *reader) next() error {
 
 // Read implements io.Reader.
 func (r *reader) Read(p []byte) (int, error) {
-	if r.at >= r.content.Size {
+	if r.offset >= r.content.Size {
 		return 0, io.EOF
 	}
 	for {
 		if err := r.resume(); err != nil {
 			return 0, err
 		}
-		n, err := r.from.Read(p)
-		r.at += int64(n)
+		n, err := r.current.Read(p)
+		r.offset += int64(n)
 		if n > 0 {
 			return n, nil // any error recurs on the next Read
 		}
@@ -97,12 +98,12 @@ func (r *reader) Read(p []byte) (int, error) {
 
 // resume opens the copy again after a Seek, or the next one after a failure.
 func (r *reader) resume() error {
-	if r.from != nil {
+	if r.current != nil {
 		return nil
 	}
 	if r.reopen != nil {
-		if from, err := r.reopen(r.at); err == nil {
-			r.from = from
+		if from, err := r.reopen(r.offset); err == nil {
+			r.current = from
 			return nil
 		}
 	}
@@ -113,24 +114,24 @@ func (r *reader) resume() error {
 func (r *reader) Seek(offset int64, whence int) (int64, error) {
 	switch whence {
 	case io.SeekCurrent:
-		offset += r.at
+		offset += r.offset
 	case io.SeekEnd:
 		offset += r.content.Size
 	}
 	if offset < 0 {
 		return 0, errors.New("files: a place before the beginning")
 	}
-	if offset != r.at {
-		r.at = offset
+	if offset != r.offset {
+		r.offset = offset
 		r.stop()
 	}
 	return offset, nil
 }
 
 func (r *reader) stop() {
-	if r.from != nil {
-		_ = r.from.Close()
-		r.from = nil
+	if r.current != nil {
+		_ = r.current.Close()
+		r.current = nil
 	}
 }
 
@@ -160,8 +161,8 @@ func (c *Cluster) get(ctx context.Context, node wire.NodeID, content Content, fr
 // peerReader reads a copy from another node.
 type peerReader struct {
 	s     Stream
-	stop  func() bool
-	piece []byte
+	stop  func() bool // cancels the callback that closes s when the context ends
+	piece []byte      // received bytes that Read has not returned yet
 	err   error
 }
 

@@ -11,13 +11,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Three kinds of rows refer to content: an object of [Class] or [RetainedClass], and the file of a message.
+// Three kinds of database rows refer to a file's content: an object of the class [Class], an object of the class
+// [RetainedClass], and the row for a file that is attached to a message. A class is a named collection of objects, like
+// a table. The content of an attached file is stored as several blobs: its parts and its thumbnails.
 
-// RetainedClass keeps the content of a file that an import has deleted, for as long as the import can be undone. Its
-// objects have the file's id and [ColumnContent]. Clients cannot access them.
+// RetainedClass is the class of the objects that keep a file's content alive after an import has deleted the file. They
+// exist for as long as the import can be undone. Each has the file's id and its [ColumnContent]. Clients cannot access
+// them.
 const RetainedClass = "_RetainedFile"
 
-// EachContent visits the contents that an app's objects in a shard refer to, until visit returns false.
+// EachContent calls visit for each file content that one app's objects in the shard st refer to. It stops when visit
+// returns false.
 func EachContent(st *state.State, app wire.AppID, visit func(Place, Content) bool) error {
 	more := true
 	for _, class := range []string{Class, RetainedClass} {
@@ -35,7 +39,7 @@ func EachContent(st *state.State, app wire.AppID, visit func(Place, Content) boo
 // blobPrefix is the prefix of Place.ID for a blob of a message's file. The slot and the blob's name follow it.
 const blobPrefix = "messages/"
 
-// Slot returns the slot of the row that refers to the file.
+// Slot returns the slot (the hash bucket that determines the shard) of the row that refers to the file.
 func (at Place) Slot() wire.Slot {
 	if rest, ok := strings.CutPrefix(at.ID, blobPrefix); ok {
 		digits, _, _ := strings.Cut(rest, "/")
@@ -77,7 +81,7 @@ func EachBlob(st *state.State, visit func(Place, Content) bool) error {
 	})
 }
 
-// InRow yields the contents that any row of a shard refers to.
+// InRow yields the file contents that one row refers to. The row may be of any kind.
 func InRow(key, value []byte) iter.Seq2[Place, Content] {
 	return func(yield func(Place, Content) bool) {
 		if file, ok := state.FileInRow(key, value); ok {

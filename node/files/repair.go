@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// A walk reconciles the disk with the objects. The first one runs firstWalkDelay after the node starts, and later
-	// ones every walkInterval.
+	// A walk is one pass that compares the files on the disk with the database objects that refer to files. The first
+	// walk runs firstWalkDelay after the node starts, and later ones every walkInterval.
 	firstWalkDelay, walkInterval = 10 * time.Second, time.Hour
 	// walkRetryDelay is the delay before the next walk if some objects were unavailable, or some files could not be
 	// fetched.
@@ -30,7 +30,7 @@ const (
 	maxConsecutiveFailures = 10
 )
 
-// Class is the class of the objects that refer to files.
+// Class is the class (the named collection) of the database objects that describe files.
 const Class = "_File"
 
 // Objects enumerates the objects, of all apps, whose files belong on this node's disk.
@@ -45,10 +45,10 @@ var errFetchFailing = errors.New("files: other nodes do not give the files that 
 // Steward reconciles one node's disk with the objects that refer to files. It does repair, scrubbing and garbage
 // collection.
 //
-// Content is named by its hash, so there is nothing to order or merge, and a node that missed a file
-// copies it from any other. Content has no reference count. The steward scans all objects once an hour
-// instead, which costs little and cannot be wrong after a crash. A crash between storing content and
-// recording it leaves content without an object, which is deleted after a day.
+// Content is named by its hash, so copies never conflict, and a node that missed a file copies it from any other node.
+// Content has no reference count. Instead, the steward scans all objects once an hour, which costs little and cannot be
+// wrong after a crash. If a crash happens after content is stored but before its object is saved, the content is
+// unreferenced, and is deleted after a day.
 type Steward struct {
 	c            *Cluster
 	objects      Objects
@@ -57,11 +57,12 @@ type Steward struct {
 	logger       *slog.Logger
 	unreferenced map[Sum]time.Time // since when each file has been unreferenced; guarded by walkLock
 
-	walkLock      chan struct{} // a mutex that allows a cancelable wait; held during a walk
-	generation    uint32
-	incomplete    atomic.Bool
-	moves, walked atomic.Uint64 // calls of Moved: in total, and before the start of the last finished walk
-	moved         chan struct{} // wakes Run; capacity 1
+	walkLock   chan struct{} // a mutex that allows a cancelable wait; held during a walk
+	generation uint32        // see [NewSteward]
+	incomplete atomic.Bool   // files that belong on this disk may still have to be fetched
+	// moves counts the calls of Moved. movesHandled is the value that moves had when the last finished walk started.
+	moves, movesHandled atomic.Uint64
+	moved               chan struct{} // wakes Run; capacity 1
 
 	missing, lost atomic.Int64 // see [Health]
 }
@@ -76,7 +77,7 @@ func NewSteward(c *Cluster, objects Objects, wall clock.Wall, generation uint32)
 }
 
 // Lacks reports whether this disk may still be missing files that other nodes have.
-func (s *Steward) Lacks() bool { return s.incomplete.Load() || s.walked.Load() < s.moves.Load() }
+func (s *Steward) Lacks() bool { return s.incomplete.Load() || s.movesHandled.Load() < s.moves.Load() }
 
 // Moved notifies the Steward that the node has received objects whose files may be on other nodes. It triggers a walk.
 func (s *Steward) Moved() {
@@ -120,7 +121,7 @@ func (s *Steward) Walk(ctx context.Context) error {
 // walk reconciles all files on the disk with all objects. It handles a range of directories at a time, to bound memory.
 // The caller holds walkLock.
 func (s *Steward) walk(ctx context.Context) error {
-	began, collects := s.trusted()
+	began, clockTrusted := s.trusted()
 	moves := s.moves.Load()
 	dirs, err := s.c.shelf.directories()
 	if err != nil {
@@ -148,7 +149,7 @@ func (s *Steward) walk(ctx context.Context) error {
 			return err
 		}
 		complete = complete && all
-		if collects || mutant.On(mutant.CollectInDoubt) {
+		if clockTrusted || mutant.On(mutant.CollectInDoubt) {
 			s.sweep(local, unreferenced, began)
 		}
 		clear(local)
@@ -157,7 +158,7 @@ func (s *Steward) walk(ctx context.Context) error {
 	s.unreferenced = unreferenced
 	s.missing.Store(found.missing)
 	s.lost.Store(found.lost)
-	s.walked.Store(moves)
+	s.movesHandled.Store(moves)
 	if !complete || !s.incomplete.Load() {
 		return nil
 	}
@@ -171,17 +172,17 @@ func (s *Steward) walk(ctx context.Context) error {
 func (s *Steward) reconcile(ctx context.Context, l *rangeScan, found *tally) (complete bool, err error) {
 	complete = true
 	for counted := false; ctx.Err() == nil; counted = true {
-		missing, now, err := l.findMissing(ctx, s.objects, counted)
+		missing, counts, err := l.findMissing(ctx, s.objects, counted)
 		if err != nil {
 			return false, fmt.Errorf("go through the objects that name files: %w", err)
 		}
 		if len(missing) == 0 {
-			found.missing += now.missing
-			found.lost += now.lost
+			found.missing += counts.missing
+			found.lost += counts.lost
 			break
 		}
 		if !counted {
-			s.missing.Store(max(s.missing.Load(), found.missing+now.missing))
+			s.missing.Store(max(s.missing.Load(), found.missing+counts.missing))
 		}
 		s.incomplete.Store(true)
 		all, err := s.fetchMissing(ctx, missing, l) // fetch only after the scan of the objects has ended
@@ -263,4 +264,5 @@ func (c *Cluster) fetchFrom(ctx context.Context, node wire.NodeID, content Conte
 	return a.commit(content)
 }
 
+// onlyReader hides all methods except Read, so that io.CopyBuffer uses the given buffer.
 type onlyReader struct{ io.Reader }

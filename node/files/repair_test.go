@@ -262,7 +262,7 @@ func TestThirdCopySoon(t *testing.T) {
 			if err := n.shelf.verify(c.Sum, func(int) error { return nil }); err != nil {
 				t.Errorf("%s has no copy: %v", ill, err)
 			}
-			if left := r.nodes["n1"].pending.write(); len(left) > 0 {
+			if left := r.nodes["n1"].pending.takeAll(); len(left) > 0 {
 				t.Errorf("%d copies are still owed", len(left))
 			}
 		})

@@ -34,7 +34,8 @@ type Nodes interface {
 	Self() wire.NodeID
 	// Of returns the nodes that should store a file.
 	Of(at Place) []wire.NodeID
-	// Others returns the remaining nodes. After a shard has moved, one of them may hold the file for a while.
+	// Others returns the nodes that Of does not return. After a shard has moved, one of them may still hold the file
+	// for a while.
 	Others(at Place) []wire.NodeID
 	// Go runs a task in a goroutine that the node waits for at shutdown. It returns false, without running the task, if
 	// the node is already stopping.
@@ -52,11 +53,11 @@ type Cluster struct {
 	puts, gets       *transferLimiter // limit concurrent transfers for clients
 	served, received chan struct{}    // semaphores that limit concurrent transfers for peers
 
-	damagedCopies atomic.Int64  // corrupt copies found
+	damagedCopies atomic.Int64  // number of corrupt copies found
 	removed       chan struct{} // wakes the Steward after a corrupt copy was deleted
 	pending       copyQueue     // copies that a node failed to store
-	bucketProblem atomic.Value  // string: [Health.Store]
-	ownership     atomic.Value  // string: [Health.Ownership]
+	bucketProblem atomic.Value  // holds the string for [Health.Store]
+	ownership     atomic.Value  // holds the string for [Health.Ownership]
 }
 
 var _ Store = (*Cluster)(nil)
@@ -247,6 +248,7 @@ func fill(r io.Reader, p []byte) (n int, err error) {
 	return n, err
 }
 
+// dropIfFailed aborts a copy and records its node as failed if err is not nil. It reports whether it did.
 func (c *replicator) dropIfFailed(t nodeCopy, err error) bool {
 	if err != nil {
 		c.err, c.failed = err, append(c.failed, t.node)
@@ -255,6 +257,7 @@ func (c *replicator) dropIfFailed(t nodeCopy, err error) bool {
 	return err != nil
 }
 
+// tooFew returns the error for an upload that has fewer copies than a quorum.
 func (c *replicator) tooFew() error {
 	if errors.Is(c.err, ErrFull) {
 		return errors.Join(ErrTooFew, ErrFull)

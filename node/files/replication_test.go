@@ -144,7 +144,7 @@ func TestTheCopyGoesAway(t *testing.T) {
 	if _, err := io.ReadFull(from, head); err != nil {
 		t.Fatal(err)
 	}
-	from.(*reader).from.(*peerReader).s.(*end).Close()
+	from.(*reader).current.(*peerReader).s.(*end).Close()
 	rest, err := io.ReadAll(from)
 	if err != nil || !bytes.Equal(append(head, rest...), []byte(text)) {
 		t.Errorf("%d bytes and then %d, %v", len(head), len(rest), err)

@@ -37,8 +37,8 @@ type S3 struct {
 	name    string // the bucket's name
 	proxied *transferLimiter
 
-	cluster string // see [S3.SetCluster]
-	copies  Copies
+	cluster string      // the cluster's name; see [S3.SetCluster]
+	copies  Copies      // see [S3.SetCopies]
 	recheck atomic.Bool // makes [S3.Claim] discard its cached results
 }
 
@@ -57,7 +57,8 @@ type S3Options struct {
 	Transport http.RoundTripper
 }
 
-// NewS3 returns a store that writes to a bucket, and still serves the existing files in disks. It does not connect.
+// NewS3 returns a store that writes new files to a bucket. Files that are already on the nodes' disks are still read
+// through the parameter disks. NewS3 does not connect to the bucket.
 func NewS3(disks *Cluster, o S3Options) (*S3, error) {
 	bucket, err := objectstore.Open(objectstore.Options{
 		URL: o.URL, Bucket: o.Bucket, Region: o.Region, Addressing: o.Addressing, AccessKey: o.AccessKey, SecretKey: o.SecretKey, Attempts: 3, Transport: o.Transport,
@@ -88,11 +89,13 @@ func (s *S3) Begin(ctx context.Context, at Place, life time.Duration) (string, C
 
 // Link implements Store.
 //
-// A store that cannot override the content type serves the uploader's type, which may be text/html. The uploader can
-// also replace the object after any check. So every link to such a store is an attachment, which browsers show in img,
-// audio and video elements but never open as a page. Where the right type is essential, Link returns no URL and the
-// node serves the file itself. That applies to HEAD requests, and to SVG, which browsers do not recognise by its
-// content.
+// Some object stores cannot override the content type of a download. They serve the type that the uploader chose, which
+// may be text/html. Checking the type first does not help, because the uploader can replace the object afterwards. So
+// every link to such a store has the disposition "attachment". Browsers show an attachment in img, audio and video
+// elements, but never open it as a page.
+//
+// If the right type is essential, Link returns no URL, and the node serves the file itself. That applies to HEAD
+// requests, and to SVG, which browsers do not recognise by its content.
 func (s *S3) Link(ctx context.Context, at Place, c Content, how Served) (string, error) {
 	if c.Bucket == "" {
 		return "", nil
@@ -224,9 +227,9 @@ func (s *S3) Watch(ctx context.Context) error {
 	return nil
 }
 
-// checkBucket returns the reason why the bucket is unusable, or "" if it is usable. The key needs permission to list
-// the bucket. Without it, S3 returns 403 instead of 404 for a missing object, so an abandoned upload could not be
-// detected.
+// checkBucket returns the reason why the bucket is unusable, or "" if it is usable. The access key needs permission to
+// list the bucket. Without that permission, S3 returns 403 instead of 404 for a missing object, so an abandoned upload
+// could not be detected.
 func (s *S3) checkBucket(ctx context.Context) string {
 	limited, cancel := context.WithTimeout(ctx, bucketCheckInterval/2)
 	defer cancel()

@@ -22,7 +22,7 @@ import (
 // from an earlier configuration gets none. So only the cluster in which an app was created treats unmarked files as its
 // own. A restored cluster needs [S3.TakeOver] first.
 const (
-	ownerPrefix   = ".quorate/owner/" // the app's id follows; the content is NAME, or NAME@COPY
+	ownerPrefix   = ".quorate/owner/" // key prefix of a marker, followed by the app's id; see ownName for the content
 	maxOwnerBytes = 256
 	// reclaimEvery is how often a node rechecks a marker that named its own cluster.
 	reclaimEvery = time.Hour
@@ -53,10 +53,10 @@ func (*notOwnerError) Is(target error) bool { return target == ErrNotOwner || ta
 // that another cluster has claimed. Call it before any other method.
 func (s *S3) SetCluster(name string) { s.cluster = name }
 
-// Copies distinguishes restored apps from those that were created in this cluster.
+// Copies distinguishes apps that were restored from a backup from apps that were created in this cluster.
 type Copies interface {
-	// ID returns "" for an app that was created in this cluster. Otherwise it distinguishes this
-	// copy of the app from those in other clusters, which may have the same name.
+	// ID returns "" for an app that was created in this cluster. For a restored app, it returns an ID for this copy of
+	// the app. The ID is needed because other clusters with a copy of the app may have the same cluster name.
 	ID(ctx context.Context, app wire.AppID) (string, error)
 }
 
@@ -64,7 +64,8 @@ type Copies interface {
 // restored.
 func (s *S3) SetCopies(copies Copies) { s.copies = copies }
 
-// ownName returns the marker content that names this cluster as the owner of an app's files.
+// ownName returns the marker content that names this cluster as the owner of an app's files. That is NAME, the
+// cluster's name, or NAME@COPY for a restored app, where COPY is the result of [Copies.ID].
 func (s *S3) ownName(ctx context.Context, app wire.AppID) (string, error) {
 	if s.copies == nil {
 		return s.cluster, nil
@@ -77,23 +78,24 @@ func (s *S3) ownName(ctx context.Context, app wire.AppID) (string, error) {
 }
 
 // readMarker returns the owner in an app's marker, or "" if the bucket has no marker for the app.
-func (s *S3) readMarker(ctx context.Context, in Content, app wire.AppID) (string, error) {
-	bucket, err := s.bucketOf(in)
+func (s *S3) readMarker(ctx context.Context, content Content, app wire.AppID) (string, error) {
+	bucket, err := s.bucketOf(content)
 	if err != nil {
 		return "", err
 	}
 	text, err := bucket.Read(ctx, ownerPrefix+string(app), maxOwnerBytes)
 	switch status := objectstore.Status(err); {
-	case status == http.StatusNotFound, status == http.StatusForbidden: // a key that may not list gets 403 for a missing object
+	case status == http.StatusNotFound, status == http.StatusForbidden: // an access key without permission to list gets 403 for a missing object
 		return "", nil
 	case err != nil:
-		return "", bucketError(ctx, bucket, in.Bucket, err)
+		return "", bucketError(ctx, bucket, content.Bucket, err)
 	}
 	return cmp.Or(strings.TrimSpace(string(text)), "(unnamed)"), nil
 }
 
-// checkOwner fails unless this cluster is known to own an app's files in a bucket.
-func (s *S3) checkOwner(ctx context.Context, in Content, app wire.AppID) (claimed bool, _ error) {
+// checkOwner fails unless this cluster is known to own an app's files in the bucket that content names. The result
+// claimed is true if the bucket has a marker for the app.
+func (s *S3) checkOwner(ctx context.Context, content Content, app wire.AppID) (claimed bool, _ error) {
 	if s.cluster == "" {
 		return false, nil
 	}
@@ -101,15 +103,16 @@ func (s *S3) checkOwner(ctx context.Context, in Content, app wire.AppID) (claime
 	if err != nil {
 		return false, err
 	}
-	owner, err := s.readMarker(ctx, in, app)
-	// NAME also owns NAME@COPY, because a resumed deletion of an app may already have dropped the copy's id.
+	owner, err := s.readMarker(ctx, content, app)
+	// If self is a plain NAME, also accept a marker NAME@COPY. The deletion of an app may have been interrupted and
+	// resumed, and may already have removed the copy's id.
 	if err != nil || cmp.Or(owner, s.cluster) == self || strings.HasPrefix(owner, self+"@") || mutant.On(mutant.ForeignFileRemoved) {
 		return owner != "", err
 	}
 	if owner == s.cluster { // another cluster with the same name, or this cluster's own claim from release 0.4.0
 		owner = ""
 	}
-	return false, &notOwnerError{app: app, bucket: in.Bucket, owner: owner}
+	return false, &notOwnerError{app: app, bucket: content.Bucket, owner: owner}
 }
 
 // TakeOver makes this cluster the owner of an app's files in a bucket, regardless of the previous owner. An empty
@@ -124,7 +127,7 @@ func (s *S3) TakeOver(ctx context.Context, app wire.AppID, bucketName string) er
 	if err == nil {
 		err = writeMarker(ctx, bucket, app, self)
 	}
-	if err == nil { // a marker that the key cannot read has no effect
+	if err == nil { // read it back: a marker that the access key cannot read has no effect
 		_, err = bucket.Read(ctx, ownerPrefix+string(app), maxOwnerBytes)
 	}
 	if err != nil {
@@ -137,12 +140,12 @@ func writeMarker(ctx context.Context, bucket *objectstore.Bucket, app wire.AppID
 	return bucket.Put(ctx, ownerPrefix+string(app), objectstore.Upload{Body: strings.NewReader(owner), Size: int64(len(owner))})
 }
 
-// Disclaim is called when an app is restored from a backup. The argument original names the backup's cluster, and is
-// empty if that is unknown. Disclaim withdraws the claim that this cluster made for the empty app before the restore,
-// because it would lock the original cluster out.
+// Disclaim is called when an app is restored from a backup. The parameter original names the backup's cluster, and is
+// empty if that is unknown. Before the restore, this cluster may have written its own marker for the app, which was
+// still empty. Disclaim deletes that marker, because it would stop the original cluster from deleting its files.
 func (s *S3) Disclaim(ctx context.Context, app wire.AppID, original string) error {
 	defer s.recheck.Store(true)
-	if original == "" || original == s.cluster { // the marker may be the original's
+	if original == "" || original == s.cluster { // the marker may belong to the original cluster
 		return nil
 	}
 	if owner, err := s.readMarker(ctx, Content{Bucket: s.name}, app); owner != s.cluster {

@@ -8,7 +8,8 @@ import (
 	"github.com/quorate/quorate/clock"
 )
 
-// All content is scrubbed every scrubInterval, at scrubRate bytes per second.
+// Scrubbing reads back all files on the disk and verifies their hashes. It runs every scrubInterval, and reads
+// scrubRate bytes per second.
 const scrubInterval, scrubRate = 7 * 24 * time.Hour, 8 << 20
 
 // removeIfDamaged deletes the local copy if err is ErrDamaged, and wakes the Steward to fetch a good copy from another
@@ -23,8 +24,8 @@ func (c *Cluster) removeIfDamaged(content Content, err error) error {
 	return err
 }
 
-// Check scrubs all content periodically, at a limited rate, until ctx is done. A corrupt copy is deleted, and the next
-// walk fetches it again.
+// Check scrubs all files periodically, at a limited rate, until ctx is done. It deletes a corrupt copy, and the next
+// [Steward.Walk] fetches the file again from another node.
 func (s *Steward) Check(ctx context.Context) error {
 	for wait := firstWalkDelay; clock.Sleep(ctx, wait) == nil; wait = scrubInterval {
 		dirs, err := s.c.shelf.directories()

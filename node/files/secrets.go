@@ -8,15 +8,16 @@ import (
 	"github.com/quorate/quorate/shard/document"
 )
 
-// The secrets of a file's object, in addition to [SecretUploader]. Each is a JSON string.
+// The names of the secrets of a file's database object, in addition to [SecretUploader]. A secret is a field that only
+// nodes can read, never clients. Each of these holds a JSON string.
 const (
 	// SecretURLToken is the unguessable part of the file's URL. A file without it is a legacy file from release 0.3.0
 	// or earlier, and may be downloadable by its id alone.
 	SecretURLToken = "urlToken"
 	// SecretBucketSum is the SHA-256 of content that a node has written to a bucket.
 	SecretBucketSum = "bucketSum"
-	// SecretApprovedSum is the SHA-256 of content that an import has approved. That content may replace the file's
-	// current content, and need not match its metaData.
+	// SecretApprovedSum is the SHA-256 of the content that a data import expects for the file. An upload with that hash
+	// may replace the file's current content, and need not match the file's metaData column.
 	SecretApprovedSum = "approvedSum"
 )
 
@@ -34,7 +35,7 @@ func SumOf(o *data.Object) string {
 	return Secret(o, SecretBucketSum)
 }
 
-// IsLegacy reports whether a file has content and no [SecretURLToken].
+// IsLegacy reports whether a file is from release 0.3.0 or earlier: it has content, but no [SecretURLToken].
 func IsLegacy(file *document.Document) bool {
 	if slices.ContainsFunc(file.Secrets, func(c document.Column) bool { return c.Name == SecretURLToken }) {
 		return false

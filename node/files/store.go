@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Place is the location of a file. It identifies the object that refers to the file, and that object's shard determines
-// which nodes store the file.
+// Place is the location of a file. It identifies the database object that refers to the file. That object's shard
+// determines which nodes store the file.
 type Place struct {
 	App wire.AppID
 	ID  string // the object's id
@@ -37,13 +37,14 @@ type Store interface {
 	// Open returns a reader for stored content. The reader stops working when ctx is done.
 	Open(ctx context.Context, at Place, c Content) (io.ReadSeekCloser, error)
 
-	// Begin returns a URL to which the client can upload directly, and the initial Content for the file's object. If
-	// the URL is empty, the client uploads to a node, which calls Put.
+	// Begin returns a URL to which the client can upload directly, and the initial Content for the file's object. The
+	// URL is valid for the duration life. If the URL is empty, the client uploads to a node, which calls Put.
 	Begin(ctx context.Context, at Place, life time.Duration) (url string, c Content, err error)
 	// Link returns a short-lived URL from which the client can download directly. If the URL is empty, a node serves
 	// the file with Open.
 	Link(ctx context.Context, at Place, c Content, how Served) (url string, err error)
-	// Remove deletes content that is no longer needed. It does nothing for content that a [Steward] collects.
+	// Remove deletes content that is no longer needed. It does nothing for content on the nodes' disks, which each
+	// node's [Steward] garbage-collects.
 	Remove(ctx context.Context, at Place, c Content) error
 }
 
@@ -53,6 +54,7 @@ type Served struct {
 	Type, Disposition string // the headers Content-Type and Content-Disposition
 }
 
+// key returns the file's key in an S3 bucket.
 func (at Place) key() string { return string(at.App) + "/" + at.ID }
 
 func (at Place) object() data.Place { return data.Place{App: at.App, Class: Class, ID: at.ID} }

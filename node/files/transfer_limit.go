@@ -7,18 +7,18 @@ import (
 )
 
 const (
-	// maxPuts limits a node's concurrent uploads from clients. It accepts twice as many from peers, so that in a
-	// cluster of three no node refuses a copy of an upload that another has accepted. Each upload uses up to half a
-	// megabyte of memory.
+	// maxPuts limits a node's concurrent uploads from clients. A node accepts twice as many copies from its peers, so
+	// that in a cluster of three it never refuses a copy of an upload that another node has accepted. Each upload uses
+	// up to half a megabyte of memory.
 	maxPuts = 32
 	// maxGets limits a node's concurrent reads for clients. Reads for peers have a separate limit of the same size.
 	maxGets = 128
 )
 
-// transferLimiter limits concurrent client transfers, and shares the slots fairly among apps.
+// transferLimiter is a semaphore that limits concurrent client transfers, and shares its permits fairly among apps.
 //
-// The last quarter of the slots is reserved for apps that hold none. The rest is shared equally among the apps with
-// active transfers. An app may exceed its share only while enough slots remain free for others.
+// The last quarter of the permits is reserved for apps that have no active transfer. The rest is shared equally among
+// the apps with active transfers. An app may exceed its share only if enough permits remain free for others.
 type transferLimiter struct {
 	limit int
 
@@ -31,7 +31,7 @@ func newTransferLimiter(limit int) *transferLimiter {
 	return &transferLimiter{limit: limit, byApp: map[wire.AppID]int{}}
 }
 
-// acquire takes a slot. It returns ErrBusy if all slots are in use, and ErrShare if the app has used up its share.
+// acquire takes a permit. It returns ErrBusy if all permits are in use, and ErrShare if the app has used up its share.
 func (p *transferLimiter) acquire(app wire.AppID) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -25,11 +25,12 @@ const (
 	maxExpiredBatch = 1000
 )
 
-// NotArrived is a where condition that matches a file whose content is not stored on the nodes.
+// NotArrived is a query condition on a file's database object. It matches if the file's content is not stored on the
+// nodes' disks.
 const NotArrived = `{"` + ColumnContent + `.sha256":{"$exists":false}}`
 
 // TooLargeError reports that a file in a bucket exceeds the size limit that applied when its upload began.
-type TooLargeError struct{ Most int64 }
+type TooLargeError struct{ Most int64 } // Most is the limit, in bytes
 
 func (e *TooLargeError) Error() string {
 	return fmt.Sprintf("files: it has more than %d bytes", e.Most)
@@ -144,21 +145,21 @@ func (u Uploads) endAll(ctx context.Context, begun Begun, now time.Time) (ended,
 	failures := 0
 	u.Store = &failFastStore{Store: u.Store}
 	for expired := []Place{{}}; len(expired) > 0; {
-		var unread error
-		expired, unread = nextExpired(ctx, begun, now, expired[len(expired)-1])
-		err = cmp.Or(err, unread)
+		var scanErr error
+		expired, scanErr = nextExpired(ctx, begun, now, expired[len(expired)-1])
+		err = cmp.Or(err, scanErr)
 		for _, at := range expired {
-			removed, one := u.End(ctx, at, now)
+			removed, endErr := u.End(ctx, at, now)
 			if removed {
 				ended++
 			}
-			if removed || one == nil || errors.Is(one, data.ErrNotFound) || errors.Is(one, data.ErrCondition) {
+			if removed || endErr == nil || errors.Is(endErr, data.ErrNotFound) || errors.Is(endErr, data.ErrCondition) {
 				failures = 0
 				continue
 			}
 			failed++
-			err = cmp.Or(err, one)
-			if !errors.Is(one, ErrBucket) {
+			err = cmp.Or(err, endErr)
+			if !errors.Is(endErr, ErrBucket) {
 				failures++
 			}
 			if failures > maxConsecutiveFailures || ctx.Err() != nil {
@@ -200,8 +201,8 @@ func (s *failFastStore) observe(err error) error {
 	return err
 }
 
-// nextExpired returns the next batch of expired uploads: up to maxExpiredBatch that sort after the given place, in
-// order.
+// nextExpired returns the next batch of expired uploads, sorted by [Place]. The batch has up to maxExpiredBatch
+// uploads, all of which sort later than the parameter after.
 func nextExpired(ctx context.Context, begun Begun, now time.Time, after Place) (expired []Place, err error) {
 	cut := func() {
 		slices.SortFunc(expired, Place.compare)

@@ -7,12 +7,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// SecretUploader is the secret of a file's object that holds the id of the user who uploaded it,
-// if the request had a session.
+// SecretUploader names a secret of a file's database object, that is, a field that clients cannot read. It holds the id
+// of the user who uploaded the file, if that user was signed in.
 const SecretUploader = "uploader"
 
-// BelongsTo reports whether a user uploaded a file, or its uploader named them in metaData.owner.
-// LeanCloud's SDKs set that to the current user, so it also covers older and imported files.
+// BelongsTo reports whether the user uploaded the file. If no uploader was recorded, as for older and imported files,
+// it uses the field metaData.owner instead. LeanCloud's SDKs set that field to the current user.
 func BelongsTo(file *document.Document, user wire.UserID) bool {
 	var meta struct {
 		Owner wire.UserID `json:"owner"`

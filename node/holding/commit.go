@@ -13,8 +13,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Commit applies a ledger to the stores, and returns the ledger without the completed work. The caller must have closed
-// the ended replicas, and flushed those that are parents of child shards.
+// Commit saves a ledger (the inventory of a node's replicas), and carries out its pending changes. It removes the
+// replicas in l.Ended, and initializes the replicas in l.Heirs, which are the child shards of a split or merge. It
+// returns the ledger without those pending changes.
+//
+// The caller must have closed the replicas in l.Ended, and flushed those that are parents of child shards.
 func Commit(stores *raftlog.Stores, l *Ledger) (*Ledger, error) {
 	if err := write(stores, l); err != nil {
 		return nil, err
@@ -31,6 +34,7 @@ func Open(stores *raftlog.Stores) (*Ledger, error) {
 	return finish(stores, l)
 }
 
+// write saves the ledger and deletes the Raft logs of the removed replicas, in one synced write.
 func write(stores *raftlog.Stores, l *Ledger) error {
 	text, err := json.Marshal(l)
 	if err != nil {
@@ -43,6 +47,8 @@ func write(stores *raftlog.Stores, l *Ledger) error {
 	return stores.SetLedger(text, ended...)
 }
 
+// finish applies the ledger's pending changes to the state store, and then saves the ledger without them. It can be
+// repeated after a crash.
 func finish(stores *raftlog.Stores, l *Ledger) (*Ledger, error) {
 	if len(l.Ended) == 0 {
 		return l, nil
@@ -67,10 +73,12 @@ func finish(stores *raftlog.Stores, l *Ledger) (*Ledger, error) {
 	return done, write(stores, done)
 }
 
-// errInherited means that changeRows already ran before a crash: the parents' records are gone.
+// errInherited means that changeRows already ran before a crash. The evidence is that a parent shard's record (the row
+// with its Raft progress) is gone or is no longer marked as sealed for the split or merge.
 var errInherited = errors.New("holding: the heirs have their rows")
 
-// changeRows deletes the rows that no child shard inherits, and writes each child's record and delivery rows.
+// changeRows updates the state store in one batch. It deletes the rows of the removed replicas, except those that a
+// child shard inherits. It then calls inherit for each child shard.
 func changeRows(db *pebble.DB, l *Ledger) (err error) {
 	b := db.NewBatch()
 	defer func() { err = errors.Join(err, b.Close()) }()
@@ -108,6 +116,8 @@ func unclaimed(slots wire.SlotRange, heirs []Heir) (rest []wire.SlotRange) {
 	return append(rest, slots)
 }
 
+// inherit adds the rows that a child shard needs to start to the batch b: its record, and its progress in event
+// delivery. Both are derived from its parents' rows.
 func inherit(db *pebble.DB, b *pebble.Batch, h Heir) (err error) {
 	var views []*kernel.View
 	defer func() {

@@ -1,16 +1,16 @@
-// Package holding keeps the inventory of the replicas in a node's stores, and updates it when
-// the meta group has moved, split or merged shards.
+// Package holding keeps the inventory of the replicas in a node's stores. It updates the inventory when shards have
+// been moved, split or merged.
 //
-// The node's copy of the meta group may be behind after a restart, so the stores have their
-// own inventory, the [Ledger]. [Ledger.Next] is pure; [Commit] applies its result to the disk.
+// The cluster table assigns shards to nodes. It is replicated by the meta group, the Raft group for the cluster's
+// metadata. After a restart, the node's copy of the table may be out of date, so the stores have their own inventory,
+// the [Ledger]. [Ledger.Next] computes the next ledger without any I/O, and [Commit] applies it to the disk.
 //
 // What always holds:
 //
-//   - The ledger never follows a shard table older than the last one it has followed.
-//   - A replica is deleted only when the table no longer names its server, and no later
-//     table will.
-//   - A change is decided by one synced write to the log store, which also deletes the logs of
-//     the removed replicas. The state store follows in one batch, repeated after a crash.
-//   - A shard made by a split or merge starts either with all rows that its sealed parents
-//     have in its slots, or empty.
+//   - The ledger is never updated from a table that is older than the table it already reflects.
+//   - A replica is deleted only when the table no longer lists its Raft server, and no later table will.
+//   - A change takes effect with one synced write to the log store, which also deletes the Raft logs of the removed
+//     replicas. The state store is then updated in one batch, which is repeated after a crash.
+//   - The child shard of a split or merge starts either empty, or with all of its parents' rows in its key range. The
+//     parents are sealed first, so those rows no longer change.
 package holding

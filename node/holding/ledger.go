@@ -17,7 +17,7 @@ const ledgerVersion = 1
 // Ledger is the inventory of the replicas in a node's stores.
 type Ledger struct {
 	Version  int       `json:"v"`
-	Index    uint64    `json:"index"` // the index of the cluster table that it reflects
+	Index    uint64    `json:"index"` // the Raft index of the cluster table (the cluster's metadata) that the ledger reflects
 	Replicas []Replica `json:"replicas"`
 
 	// Pending changes to the state store: replicas to remove, and child shards to initialize.
@@ -33,7 +33,7 @@ type Replica struct {
 	Generation uint32    `json:"generation"` // see [raftnet.Server]
 }
 
-// Slots returns the replica's slot range.
+// Slots returns the range of slots (hash buckets of the key space) that the replica's shard owns.
 func (r Replica) Slots() wire.SlotRange { return wire.SlotRange{First: r.First, Last: r.Last} }
 
 // Heir is the replica of a child shard of a split or merge. It starts with the rows of its parents.
@@ -43,8 +43,9 @@ type Heir struct {
 	Configuration []byte    `json:"configuration"` // the encoded initial raft configuration
 }
 
-// Next returns the ledger that a node should have according to a cluster table, and whether it differs from l. store
-// identifies the node and its generation. sealed reports whether a local replica is sealed for a split or merge.
+// Next returns the ledger that a node should have according to a cluster table, and whether it differs from l. The
+// parameter store identifies the node and the generation of its disk. The function sealed reports whether a local
+// replica has stopped accepting writes because its shard is being split or merged.
 func (l *Ledger) Next(table *cluster.Table, store raftnet.Server, sealed func(Replica) bool) (*Ledger, bool) {
 	if table.Index() <= l.Index {
 		return l, false
@@ -61,7 +62,7 @@ func (l *Ledger) Next(table *cluster.Table, store raftnet.Server, sealed func(Re
 		}
 		parents := slices.DeleteFunc(slices.Clone(l.Replicas), func(p Replica) bool { return !slices.Contains(sh.Origin.Parents, p.Life) || !sealed(p) })
 		if len(parents) == len(sh.Origin.Parents) {
-			next.Heirs = append(next.Heirs, Heir{Replica: r, Parents: parents, Configuration: founding(sh.Origin)})
+			next.Heirs = append(next.Heirs, Heir{Replica: r, Parents: parents, Configuration: initialConfiguration(sh.Origin)})
 		}
 	}
 	if l.Index > 0 && slices.Equal(l.Replicas, next.Replicas) {
@@ -71,7 +72,8 @@ func (l *Ledger) Next(table *cluster.Table, store raftnet.Server, sealed func(Re
 	return next, true
 }
 
-func founding(o *cluster.Origin) []byte {
+// initialConfiguration returns the encoded Raft configuration with which a child shard starts.
+func initialConfiguration(o *cluster.Origin) []byte {
 	var voters []raftnet.Server
 	for _, node := range slices.Sorted(maps.Keys(o.Founders)) {
 		voters = append(voters, raftnet.Server{Node: node, Generation: o.Founders[node]})
@@ -79,8 +81,9 @@ func founding(o *cluster.Origin) []byte {
 	return raftnet.Founding(voters)
 }
 
-// Read returns the ledger of the stores. Stores from before ledgers existed get an empty one. They hold the cluster's
-// initial shards, which every version of their cluster table lists.
+// Read returns the ledger of the stores. It returns an empty ledger for stores that were written by a release without
+// ledgers. Such stores hold only the cluster's initial shards, and every version of their cluster table lists those
+// shards.
 func Read(stores *raftlog.Stores) (*Ledger, error) {
 	l := &Ledger{Version: ledgerVersion}
 	text, err := stores.Ledger()

@@ -12,15 +12,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// View is the input of a starting node's admission decision.
+// View is the information from which a starting node decides whether it may run with its data directory.
+//
+// In this file, a store is one data directory, identified by a random ID. A node's first store has generation 1, and
+// each replacement after a lost disk gets the next generation. The founders are the nodes that bootstrapped the
+// cluster. The meta group is the Raft group for the cluster's metadata, and records the current store of each node.
 type View struct {
 	Dir       string
 	Cluster   string
 	Self      wire.NodeID
 	First     []wire.NodeID // the cluster's initial nodes, including this one
 	Directory Directory
-	Answers   map[wire.NodeID]Answer // the responses of one round; a node that did not respond has no entry
-	Told      map[wire.NodeID]uint64 // the sent marks on this disk, read after the responses arrived; see [Marks]
+	Answers   map[wire.NodeID]Answer // the peers' responses to one round of queries; a node that did not respond has no entry
+	Told      map[wire.NodeID]uint64 // for each peer, the highest counter that this disk records as sent, read after the responses arrived; see [Marks]
 
 	DiskLost bool // the operator has declared this node's data lost (--disk-lost)
 	Found    bool // the operator allows a majority to bootstrap the cluster (--found)
@@ -51,7 +55,7 @@ type Verdict struct {
 	Lost       uint32 // for Claim: the generation to declare lost first, or 0
 }
 
-// WasRemoved is the prefix of the reason that a removed node is refused with.
+// WasRemoved is the prefix of [Verdict.Why] for a node that was removed from the cluster.
 const WasRemoved = "this node was removed"
 
 // Decide returns what a starting node must do next.
@@ -76,7 +80,7 @@ func (v *View) Decide() Verdict {
 		}
 		return v.decideWithData()
 	case v.isIncomplete() && !v.DiskLost:
-		return v.refuse("in %s is no %s any more: mount the disk; %s", v.Dir, strings.Join(v.Directory.Missing, " and no "), orLost)
+		return v.refuse("in %s is no %s any more: mount the disk; %s", v.Dir, strings.Join(v.Directory.Missing, " and no "), diskLostAdvice)
 	default:
 		return v.decideWithoutData()
 	}
@@ -85,8 +89,8 @@ func (v *View) Decide() Verdict {
 // duplicateAddress returns the address of another process that runs as this node, or "".
 func (v *View) duplicateAddress() string {
 	for _, id := range slices.Sorted(maps.Keys(v.Answers)) {
-		if best := v.Answers[id].Other; best != "" {
-			return best
+		if address := v.Answers[id].Other; address != "" {
+			return address
 		}
 	}
 	return ""
@@ -102,21 +106,22 @@ func (v *View) refuseDuplicate() Verdict {
 func (v *View) refuseMixed() Verdict {
 	own, second := v.Directory.Identity, v.Directory.Second
 	return v.refuse("%s/meta is of node %s of cluster %s (store %s), and %s/store.json of node %s of cluster %s (store %s): put back what belongs together; %s",
-		v.Dir, second.Node, second.Cluster, second.Store, v.Dir, own.Node, own.Cluster, own.Store, orLost)
+		v.Dir, second.Node, second.Cluster, second.Store, v.Dir, own.Node, own.Cluster, own.Store, diskLostAdvice)
 }
 
-// orLost is the advice to an operator whose missing data cannot be restored.
-const orLost = "or, if it is lost, start this node once with --disk-lost: it gets everything from the others"
+// diskLostAdvice is the advice to an operator whose missing data cannot be restored.
+const diskLostAdvice = "or, if it is lost, start this node once with --disk-lost: it gets everything from the others"
 
-// isIncomplete reports whether a directory that is not whole has lost data. Files that were written before raft's first
-// run do not count as data.
+// isIncomplete reports whether a directory has lost data, given that [Directory.Whole] is false. Files that were
+// written before Raft first ran are not considered data.
 func (v *View) isIncomplete() bool {
 	own := v.Directory.Identity
 	return own.InUse || own.Store == "" && len(v.Directory.Data) > 0
 }
 
-// decideWithData decides for a node whose directory is whole. The node runs, unless the cluster has recorded a
-// different store of the same or a later generation, or was bootstrapped again without this store.
+// decideWithData decides for a node whose directory is complete. The node runs, with two main exceptions. One is that
+// the cluster has recorded a different store for this node, of the same or a later generation. The other is that the
+// cluster was bootstrapped again without this store.
 func (v *View) decideWithData() Verdict {
 	own := v.Directory.Identity
 	best := v.bestAnswer()
@@ -132,7 +137,7 @@ func (v *View) decideWithData() Verdict {
 	case best == nil || best.You == nil || best.You.ID == own.Store || best.You.Generation < own.Generation:
 		return Verdict{Do: Run, Sure: best != nil && best.Sure}
 	case best.You.ID == "" && best.You.Generation == own.Generation:
-		return Verdict{Do: Run} // the store is not claimed yet, or the responder has not applied the claim
+		return Verdict{Do: Run} // the cluster has not registered this store yet, or the responder has not applied the registration
 	case v.DiskLost:
 		return v.claim(best)
 	case best.You.ID == "":
@@ -140,12 +145,13 @@ func (v *View) decideWithData() Verdict {
 			v.Dir, v.Cluster)
 	default:
 		return v.refuse("%s is not the disk of node %s that cluster %s knows, but an old one (store %s, generation %d, is the right one): mount that; %s",
-			v.Dir, v.Self, v.Cluster, best.You.ID, best.You.Generation, orLost)
+			v.Dir, v.Self, v.Cluster, best.You.ID, best.You.Generation, diskLostAdvice)
 	}
 }
 
-// Outlived reports whether the directory is an old copy: a peer has received a later mark from this store than the
-// directory records.
+// Outlived reports whether the directory is an old copy of the node's disk. A node regularly sends its peers an
+// increasing counter, called a mark. The directory is an old copy if a peer has received a higher mark from this store
+// than the directory records.
 func (v *View) Outlived() bool {
 	return v.peerWithLaterMark() != "" && !mutant.On(mutant.OldCopyVotes) // a planted bug, see package mutant
 }
@@ -160,12 +166,13 @@ func (v *View) peerWithLaterMark() wire.NodeID {
 	return ""
 }
 
-// decideOldCopy decides for an old copy of the right disk, which lacks some votes and acknowledgements.
+// decideOldCopy decides for an old copy of the right disk. Such a copy has forgotten some of the node's Raft votes and
+// acknowledgements.
 func (v *View) decideOldCopy(best *Answer) Verdict {
 	switch {
 	case !v.DiskLost:
 		return v.refuse("%s is an old copy of the disk of node %s, which node %s has heard of later: put the newest one back; %s",
-			v.Dir, v.Self, v.peerWithLaterMark(), orLost)
+			v.Dir, v.Self, v.peerWithLaterMark(), diskLostAdvice)
 	case best == nil:
 		return Verdict{Why: fmt.Sprintf("what is in %s is an old copy, and no node that answers reaches a majority of the cluster yet", v.Dir)}
 	default:
@@ -177,11 +184,11 @@ func (v *View) decideOldCopy(best *Answer) Verdict {
 // node's store.
 //
 // Each founder records the founders' stores, and later nodes copy that list. Within one cluster, the lists overlap and
-// never disagree about a node. They need not be equal: if a majority may bootstrap, one founder can begin before it has
-// seen another.
+// never disagree about a node. They need not be equal: with --found, a majority is enough to bootstrap, so one founder
+// may start before another has responded to it.
 func (v *View) wasRebootstrapped(best *Answer) bool {
 	own := v.Directory.Identity
-	same := own.Generation > 1 // for a claimed store, only conflicting founders prove a different bootstrap
+	same := own.Generation > 1 // a replacement store is assumed to be of this cluster, unless the lists of founders conflict
 	for _, a := range v.Answers {
 		for node, store := range a.First {
 			switch {
@@ -191,8 +198,8 @@ func (v *View) wasRebootstrapped(best *Answer) bool {
 				return true
 			}
 		}
-		// A peer reports its founders even before it has the meta group's record. This store has no ID, so it is not
-		// one of them.
+		// A peer reports its founders even before it has the meta group's data. The local store has no ID, so it cannot
+		// be one of those founders.
 		if own.Store == "" && !a.Record && len(a.First) > 0 {
 			return true
 		}
@@ -201,8 +208,10 @@ func (v *View) wasRebootstrapped(best *Answer) bool {
 }
 
 // hasQuorumWithData reports whether a majority of the initial nodes is present with data, or a peer is in contact with
-// the meta group's leader. Data from before stores had IDs does not show which bootstrap it belongs to. So raft must
-// not run on it until the node has checked the other nodes' founders.
+// the meta group's leader.
+//
+// The check is for directories from releases that gave stores no IDs. Such a directory does not show which bootstrap of
+// the cluster it belongs to. So Raft must not run on it until the node has seen the other nodes' lists of founders.
 func (v *View) hasQuorumWithData() bool {
 	present := 1 + v.GivenUp
 	for _, a := range v.Answers {
@@ -226,7 +235,7 @@ func (v *View) decideWithoutData() Verdict {
 		case best.You != nil && best.You.ID == "", v.DiskLost:
 			return v.claim(best)
 		default:
-			return v.refuse("%s is empty, but node %s is a member of cluster %s: mount the disk; %s", v.Dir, v.Self, v.Cluster, orLost)
+			return v.refuse("%s is empty, but node %s is a member of cluster %s: mount the disk; %s", v.Dir, v.Self, v.Cluster, diskLostAdvice)
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(v.Answers)) {
@@ -236,7 +245,7 @@ func (v *View) decideWithoutData() Verdict {
 		case founder && mine == own.Store && !own.InUse:
 			return Verdict{Do: Run, First: a.First}
 		case founder && !v.DiskLost:
-			return v.refuse("%s is empty, but node %s is a member of cluster %s: mount the disk; %s", v.Dir, v.Self, v.Cluster, orLost)
+			return v.refuse("%s is empty, but node %s is a member of cluster %s: mount the disk; %s", v.Dir, v.Self, v.Cluster, diskLostAdvice)
 		case a.Member:
 			return Verdict{Why: fmt.Sprintf("node %s has taken part in the cluster, but does not reach a majority of it yet", id)}
 		}
@@ -280,7 +289,7 @@ func (v *View) claim(best *Answer) Verdict {
 	if !best.Claims {
 		return Verdict{Why: "another node runs an earlier version, which does not know of lost disks: upgrade it first"}
 	}
-	known := cluster.Store{Generation: 1, ID: "?"} // the default: its store was from before stores had IDs
+	known := cluster.Store{Generation: 1, ID: "?"} // the default, for a node whose old store had no ID
 	if best.You != nil {
 		known = *best.You
 	}
@@ -298,7 +307,8 @@ func (v *View) HasLeader() bool {
 	return best != nil && best.Sure
 }
 
-// bestAnswer returns the response with the most reliable copy of the meta group's record, or nil.
+// bestAnswer returns the response with the most reliable copy of the meta group's data. It returns nil if no responder
+// has that data.
 func (v *View) bestAnswer() *Answer {
 	var best *Answer
 	for _, id := range slices.Sorted(maps.Keys(v.Answers)) {
@@ -313,7 +323,7 @@ func (v *View) bestAnswer() *Answer {
 	return best
 }
 
-// moreReliable reports whether a's record is more reliable than b's.
+// moreReliable reports whether response a has a more reliable copy of the meta group's data than response b.
 func (a *Answer) moreReliable(b *Answer) bool {
 	if a.Sure != b.Sure {
 		return a.Sure

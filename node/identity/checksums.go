@@ -14,8 +14,9 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// sumsName is a file that a graceful shutdown writes into each data subdirectory, with lines of "hash name". It covers
-// the files that have no checksum of their own, or in which corruption could be mistaken for a torn write.
+// sumsName is the name of a checksum file that a graceful shutdown writes into each data subdirectory. Each line is
+// "hash name". It lists two kinds of files: those without a checksum of their own, and those in which corruption could
+// be mistaken for a write that a crash interrupted.
 const sumsName = "stopped.sums"
 
 // WriteSums writes the checksum files for the given paths. It skips paths that do not exist.
@@ -48,8 +49,9 @@ func sumOf(fs vfs.FS, path string) string {
 	return strconv.FormatUint(hash.Sum64(), 16)
 }
 
-// Changed returns a file that has changed since the node stopped, and an error that describes the evidence. It deletes
-// each checksum file that matches, because the node is about to write to the files that it covers.
+// Changed returns the path of a file that has changed since the node stopped, and an error that describes the evidence.
+// Both results are empty if nothing has changed. Changed deletes each checksum file whose checksums all match, because
+// the node is about to write to the listed files.
 func Changed(fs vfs.FS, dir string) (path string, why error) {
 	for _, part := range dataDirs() {
 		sums := fs.PathJoin(dir, part, sumsName)
@@ -70,9 +72,12 @@ func Changed(fs vfs.FS, dir string) (path string, why error) {
 	return compareIdentityFiles(fs, dir)
 }
 
-// compareIdentityFiles detects corruption by comparing the two copies of store.json. A difference of exactly one byte
-// counts as corruption, because the files of two different stores differ in many bytes. Neither copy has a checksum, so
-// the returned path names both, unless exactly one of them fails to decode.
+// compareIdentityFiles detects corruption by comparing the two copies of store.json, the file that identifies a data
+// directory. A difference of exactly one byte is treated as corruption, because the files of two different directories
+// differ in many bytes.
+//
+// Neither copy has a checksum. If exactly one copy fails to decode, the returned path names that copy. Otherwise it
+// names both.
 func compareIdentityFiles(fs vfs.FS, dir string) (path string, why error) {
 	path, other := fs.PathJoin(dir, fileName), fs.PathJoin(dir, "meta", fileName)
 	a, _ := readFile(fs, path) // Look reports read errors

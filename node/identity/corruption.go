@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// DamageName is the marker file in which a node records that its data is corrupt, for its next start.
+// DamageName is the name of a marker file. A node writes it when it finds that its data is corrupt, and reads it at its
+// next start.
 const DamageName = "damaged.txt"
 
 // NoteDamage writes the marker file, with a description of the corruption.
@@ -24,7 +25,8 @@ func Damage(fs vfs.FS, dir string) string {
 	return strings.TrimSpace(string(text))
 }
 
-// FileDamage moves the marker file into the last quarantine directory, or deletes it if there is none.
+// FileDamage archives the marker file. It moves the file into the newest directory in which [PutAside] has quarantined
+// the node's data. If there is no such directory, it deletes the file.
 func FileDamage(fs vfs.FS, dir string) error {
 	path, aside := fs.PathJoin(dir, DamageName), Aside(fs, dir)
 	if len(aside) == 0 {

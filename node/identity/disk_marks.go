@@ -21,21 +21,22 @@ const (
 	marksVersion = 1
 )
 
-// Marks detect an old copy of a disk, such as a machine snapshot. A copy has the right store name, but
-// has forgotten votes and acknowledgements, so it must be treated as a lost disk.
+// Marks are counters that detect an old copy of a node's data directory (its store), such as a restored machine
+// snapshot. Such a copy has the right store ID, but has forgotten Raft votes and acknowledgements. So it must be
+// treated as a lost disk.
 //
 // At each start and once a minute, a node sends each peer an increasing counter, its mark. A disk whose
 // mark is below one that a peer has received is an old copy. The node syncs a mark before it sends it,
 // so no crash can make a healthy disk look old.
 //
-// There is a separate counter for each peer. With one for all, a copy that ran for a while without some
-// peer would count past what that peer has received.
+// There is a separate counter for each peer. With a single counter, an old copy that ran for a while without reaching
+// some peer would count past the mark that this peer has received, and so escape detection.
 //
 // Two kinds of copy are not detected:
 //
-//   - one taken less than a minute before the disk's last use, with no start in between;
-//   - one that meets only nodes that have no later mark, because they have been down since, or lost
-//     power within a minute of receiving it.
+//   - A copy that was taken less than a minute before the disk's last use, if the node did not start in between.
+//   - A copy whose reachable peers all lack a later mark. Those peers have been down since the copy was taken, or lost
+//     power within a minute of receiving the later mark.
 type Marks struct {
 	Version int `json:"v"`
 

@@ -1,37 +1,35 @@
-// Package identity checks at startup that a node's data directory is the store that the
-// cluster knows, and not a lost, replaced or outdated disk. Raft relies on voters remembering
-// their state: a node that has lost it must not vote as if it had not.
+// Package identity checks at startup that a node's data directory is the one that the cluster has on record, and not a
+// lost, replaced or outdated disk. Raft relies on voters remembering their state, so a node that has lost its state
+// must not vote under its old identity.
 //
-// The file store.json in the directory names the cluster, the node and the store. The meta
-// group also records each node's store ([cluster.Store]). [Look] reads the directory, peers
-// report what they know in an [Answer], and [View.Decide] combines the two. Decide is pure:
-// the node does the querying, waiting and writing.
+// A data directory is called a store, and has a random ID. The file store.json in the directory names the cluster, the
+// node and the store. The meta group (the Raft group for the cluster's metadata) also records each node's store, as a
+// [cluster.Store]. [Look] reads the directory, each peer reports its information in an [Answer], and [View.Decide]
+// combines the two. Decide does no I/O: the node does the querying, waiting and writing.
 //
 // What always holds:
 //
-//   - A node whose store the cluster knows, and which has another store or none, does not
-//     take part until its operator declares the disk lost. It then gets a store of the next
-//     generation. The declaration holds for that one start, and permanently once the cluster
-//     has recorded it.
-//   - A node with an old copy of its disk does not take part either, if a peer has seen a
-//     later mark of that disk; see [Marks].
-//   - A cluster is founded by all its initial nodes, once each has reported in the same round
-//     that it is empty, or by a majority of them if the operator says so. Each founder records
-//     the founders' stores before raft starts, so that a founder that starts later finds itself
-//     among them.
-//   - Data written before stores had ids do not show which founding they belong to. At their
-//     first start, raft runs on them only after a majority of the initial nodes has responded.
-//   - Generation 1 is for founding stores and for those from before stores had ids. A node that
-//     comes later without data gets a later generation, so two stores are never the same raft server.
-//   - A store that responds is not lost, whatever the operator declares about its node.
+//   - If the cluster has recorded a store for a node, and the node starts with another store or none, the node does not
+//     run until its operator declares the disk lost. It then gets a store with the next generation number. The
+//     declaration applies only to that one start, but becomes permanent once the cluster has recorded it.
+//   - A node with an old copy of its disk does not run either, if a peer has evidence that the disk was used after the
+//     copy was taken; see [Marks].
+//   - A cluster is bootstrapped by all its initial nodes, once each has reported in the same round of queries that it
+//     is empty. The operator may allow a majority to do it instead. Each of these founders records the stores of all
+//     founders before Raft starts, so that a founder that starts later finds itself in the list.
+//   - Data from a release without store IDs does not show which bootstrap it belongs to. At the first start on such
+//     data, Raft runs only after a majority of the initial nodes has responded.
+//   - Generation 1 is for the founders' stores, and for stores from a release without store IDs. A node that comes
+//     later without data gets a later generation, so two stores are never the same Raft server.
+//   - A store that responds to queries is never treated as lost, whatever the operator declares about its node.
 //   - The contents of a directory are never deleted, only moved aside.
 //
 // # Replacing a lost disk
 //
-// Raft's servers are stores, not nodes. A later store has its generation in its server name, and a
-// replica drops requests for another generation. To Raft, the lost server has died and never returns,
-// which is a case that it handles. Each group's leader removes that server, adds the new one without a
-// vote, and promotes it when it has caught up. No acknowledged write is lost:
+// Each Raft server is a store, not a node. A replacement store has its generation in its server name, and a replica
+// drops requests for another generation. So to Raft, the lost server has crashed and never returns, which Raft
+// tolerates. Each group's leader removes that server, adds the new one without a vote, and promotes it when it has
+// caught up. No acknowledged write is lost:
 //
 //  1. The write is on a majority of the old members, counting the lost one.
 //  2. While the lost server is a member, every leader needs a majority without its vote. That majority

@@ -12,8 +12,9 @@ import (
 	"github.com/quorate/quorate/internal/smallfile"
 )
 
-// levelFile holds the cluster's format level as a decimal number. Every version must be able to
-// read it, so its form never changes.
+// levelFile is the name of the file that holds the cluster's format level, which is the version of the durable formats
+// that the cluster writes. The content is a decimal number. Every release must be able to read the file, so its format
+// never changes.
 const levelFile = "format-level"
 
 // ReadFormatLevel returns the level that [SaveFormatLevel] wrote, or 0.

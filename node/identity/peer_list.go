@@ -17,11 +17,12 @@ const (
 	peerListVersion = 1
 )
 
-// Company is a node's cached list of the cluster's nodes. The node queries them at startup, before it can read the meta
-// group, because the nodes in its configuration may all have been replaced.
+// Company is a node's cached list of the cluster's nodes. At startup, a node must query its peers before it can read
+// the cluster's replicated metadata. It uses this list, because all the nodes in its configuration file may have been
+// replaced.
 type Company struct {
 	Version int            `json:"v"`
-	Index   uint64         `json:"index"` // the index of the cluster table that the list was taken from
+	Index   uint64         `json:"index"` // the Raft index of the cluster metadata that the list was taken from
 	Nodes   []cluster.Node `json:"nodes"`
 }
 

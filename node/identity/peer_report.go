@@ -9,21 +9,26 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Answer is a node's response to the query of a starting node, the caller. A node also builds one for itself, from its
-// own table. It is never stored and unknown fields are ignored, so new fields may be added.
+// Answer is a node's response to the query of a starting node, the caller. The caller uses it to check that its store
+// (its data directory) is the one that the cluster has on record. A node also builds an Answer for itself, from its own
+// copy of the cluster's metadata.
+//
+// An Answer is never stored, and decoding ignores unknown fields, so new fields may be added.
 type Answer struct {
 	Store  string `json:"store"`            // the responder's store ID; empty while it has none
 	Member bool   `json:"member,omitempty"` // the responder is part of a cluster, or has begun to bootstrap one
 	Data   bool   `json:"data,omitempty"`   // the responder has data, and will run with it
 
-	Generation uint32 `json:"generation,omitempty"` // of the responder's store
+	Generation uint32 `json:"generation,omitempty"` // of the responder's store; it increases with each lost disk
 	Life       string `json:"life,omitempty"`       // identifies the process, because a copied disk has the same store ID
 
-	// First has the founders' stores, as far as the responder has recorded them.
+	// First has the store IDs of the nodes that bootstrapped the cluster (the founders), as far as the responder has
+	// recorded them.
 	First map[wire.NodeID]string `json:"first,omitempty"`
 
-	// Mark is the highest mark that the responder has received from the caller's store. In a request, it is the mark
-	// that the caller sends. If Keep is set, the responder saves that mark before it responds.
+	// Mark is the highest mark (see [Marks]) that the responder has received from the caller's store. The query is also
+	// encoded as an Answer. There, Mark is the new mark that the caller sends, and Keep makes the responder save that
+	// mark before it responds.
 	Mark *Mark `json:"mark,omitempty"`
 	Keep bool  `json:"keep,omitempty"`
 
@@ -33,28 +38,29 @@ type Answer struct {
 	// Removed means that the caller was removed from the cluster. It gets no other information.
 	Removed bool `json:"removed,omitempty"`
 
-	// Record means that the responder has the meta group's record. The remaining fields come from that record.
+	// Record is true if the responder has a copy of the cluster's metadata. The remaining fields come from that copy.
 	Record bool           `json:"record,omitempty"`
-	Sure   bool           `json:"sure,omitempty"`    // the responder is in contact with the meta group's leader, so the record is current
-	You    *cluster.Store `json:"you,omitempty"`     // the caller's store; nil if it never had one with an ID
+	Sure   bool           `json:"sure,omitempty"`    // the responder is in contact with the leader of the metadata's Raft group, so its copy is current
+	You    *cluster.Store `json:"you,omitempty"`     // the caller's store according to the metadata; nil if the caller never had a store with an ID
 	NoNode bool           `json:"no_node,omitempty"` // the cluster has no node with the caller's name
-	Claims bool           `json:"claims,omitempty"`  // all other nodes support the commands for claiming stores
+	Claims bool           `json:"claims,omitempty"`  // all other nodes support the commands that register a replacement store
 }
 
-// Tell builds this node's response to the node to, from its identity and its copy of the cluster table.
-func (i Identity) Tell(table *cluster.Table, sure bool, to wire.NodeID) Answer {
+// Tell builds this node's response to a caller, from its identity and its copy of the cluster's metadata. The parameter
+// sure is the value for [Answer.Sure].
+func (i Identity) Tell(table *cluster.Table, sure bool, caller wire.NodeID) Answer {
 	a := Answer{Store: i.Store, Generation: max(i.Generation, 1), Member: i.Store != "" && (i.InUse || len(i.First) > 0 || i.Generation > 1), First: i.First}
 	if !table.Ready() {
 		return a
 	}
-	a.Member, a.Record, a.Sure, a.Claims = true, true, sure, table.KnowsStores(to)
+	a.Member, a.Record, a.Sure, a.Claims = true, true, sure, table.KnowsStores(caller)
 	if len(a.First) == 0 {
 		a.First = firstStores(table)
 	}
-	if s, ok := table.Store(to); ok {
+	if s, ok := table.Store(caller); ok {
 		a.You = &s
 	}
-	node, known := table.Node(to)
+	node, known := table.Node(caller)
 	a.NoNode, a.Removed = !known, node.State == cluster.NodeRemoved
 	return a
 }
@@ -83,7 +89,8 @@ func DecodeAnswer(data []byte) (Answer, error) {
 	return a, nil
 }
 
-// Lacking explains, from its peers' responses, why a node that runs raft has not yet received the cluster's state.
+// Lacking returns a message that explains why this node has not received the cluster's state yet, although it has
+// started Raft. The explanation is based on the responses of the other nodes.
 func Lacking(others []wire.NodeID, answers map[wire.NodeID]Answer) string {
 	var lacking []string
 	for _, id := range others {

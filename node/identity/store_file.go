@@ -27,7 +27,7 @@ const (
 	idBytes      = 8
 )
 
-// Identity identifies the store in a node's directory. It is the content of store.json.
+// Identity identifies a store, which is a node's data directory. It is the content of the file store.json.
 type Identity struct {
 	Version    int         `json:"v"`
 	Cluster    string      `json:"cluster"`
@@ -35,8 +35,8 @@ type Identity struct {
 	Store      string      `json:"store"`      // a random ID that never changes
 	Generation uint32      `json:"generation"` // 1 for the node's first store; incremented for each lost disk
 
-	// First has the stores of the cluster's initial nodes, once the bootstrap has begun. A later store copies them from
-	// the node that admitted it.
+	// First has the store IDs of the cluster's initial nodes. It is set once the cluster's bootstrap has begun. A store
+	// that is created later copies the map from the node that admitted it.
 	First map[wire.NodeID]string `json:"first,omitempty"`
 
 	// InUse is set before raft runs for the first time. From then on, missing data counts as lost.
@@ -57,13 +57,13 @@ func New(cluster string, node wire.NodeID, generation uint32) Identity {
 // Directory describes the contents of a node's data directory.
 type Directory struct {
 	Identity Identity // its Store is empty if the directory has no identity
-	Second   Identity // the copy in meta, set only if it names a different store, which means mixed data
+	Second   Identity // the copy of store.json in meta; set only if it names a different store, so that the directory mixes two stores' data
 	Data     []string // the data subdirectories that hold files
 	Missing  []string // the data subdirectories that are missing or empty
 }
 
-// Whole reports whether the directory has all the data of a store that has been in use. A directory from before stores
-// had IDs has data but no identity, and counts as whole.
+// Whole reports whether the directory has all the data of a store that has been in use. A directory from a release
+// without store IDs has data but no identity, and is also considered whole.
 func (d *Directory) Whole() bool {
 	return len(d.Missing) == 0 && (d.Identity.Store == "" || d.Identity.InUse)
 }

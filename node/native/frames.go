@@ -7,10 +7,10 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// EncodeBatch encodes the frame that delivers a batch of a log's entries.
+// EncodeBatch encodes the frame that delivers a batch of entries from the event log of a conversation or a user.
 func EncodeBatch(b *tail.Batch) ([]byte, error) { return protocol.EncodeBatch(b) }
 
-// EncodeCursor encodes the frame that reports a member's cursors.
+// EncodeCursor encodes the frame that reports how far a member has read and received a conversation's messages.
 func EncodeCursor(c tail.Cursor) ([]byte, error) { return protocol.EncodeCursor(c) }
 
 // EncodeEvents encodes a frame of events.
@@ -19,17 +19,17 @@ func EncodeEvents(e *pb.Events) ([]byte, error) { return protocol.EncodeEvents(e
 // EncodeTally encodes the frame that reports to a sender how many members have read a message.
 func EncodeTally(t state.Tally) ([]byte, error) { return protocol.EncodeReceipt(t) }
 
-// EncodeTransient encodes the frame of a transient message.
+// EncodeTransient encodes the frame of a transient message, which is delivered but not stored.
 func EncodeTransient(t *tail.Transient) ([]byte, error) { return protocol.EncodeTransient(t) }
 
-// Entry converts an entry of a conversation's or a user's log.
+// Entry converts an entry of a conversation's or a user's event log to its protocol form.
 func Entry(e *state.Entry) *pb.LogEntry { return protocol.Entry(e) }
 
-// LogRef names a log for a client.
+// LogRef converts the key of an event log to its protocol form.
 func LogRef(log state.LogKey) *pb.LogRef { return protocol.LogRef(log) }
 
-// Message converts a message for a client.
+// Message converts a stored message to its protocol form.
 func Message(m *state.Message) *pb.Message { return protocol.Message(m) }
 
-// Properties converts properties for a client.
+// Properties converts custom key-value pairs to their protocol form.
 func Properties(all []state.Property) map[string][]byte { return protocol.Properties(all) }

@@ -18,17 +18,18 @@ const MaxNamed = protocol.MaxIDs
 type (
 	// Asker is the caller of a request: a user, or the app itself.
 	Asker = protocol.Caller
-	// Change is an encoded command, ready to be proposed.
+	// Change is an encoded command, ready to be proposed to a shard's Raft group.
 	Change = protocol.Change
 )
 
 // CheckWill validates a will: the message that is sent if the client's session is lost.
 func CheckWill(w *pb.Will) error { return protocol.CheckWill(w) }
 
-// Elsewhere returns the header for a command that changes rows other than the caller's own.
+// Elsewhere returns the header for a command that changes the data of someone other than the caller.
 func Elsewhere(a Asker, req *pb.Request) kernel.Header { return protocol.ForeignHeader(a, req) }
 
-// Encode encodes a command, and refuses one that replicas could not decode.
+// Encode encodes a command, and refuses one that replicas could not decode. The parameter root is the conversation or
+// user whose shard runs the command.
 func Encode(op, root string, h kernel.Header, c kernel.Command) (Change, error) {
 	return protocol.Encode(op, root, h, c)
 }
@@ -46,33 +47,36 @@ func Refused(op string, r kernel.Refusal, text string) *wire.Error {
 	return protocol.Refused(op, r, text)
 }
 
-// RefusedByGate converts the refusal of an interceptor into an error for a client.
+// RefusedByGate converts the refusal of an interceptor (a check that runs before a request, such as an app's hook) into
+// an error for a client.
 func RefusedByGate(op string, r *gate.Refusal) *wire.Error {
 	return protocol.RefusedByInterceptor(op, r)
 }
 
-// StoredType returns a content type as it is stored.
+// StoredType returns the content type to store for a message. An empty type becomes the type for plain content.
 func StoredType(contentType string) string { return protocol.StoredType(contentType) }
 
-// Translate converts a request into a command. It calls fit to complete the command before encoding it. It returns
-// false if the request does not map to a single command.
-func Translate(a Asker, req *pb.Request, fit func(kernel.Command)) (change Change, ok bool, err error) {
-	return operations.Translate(a, req, fit)
+// Translate converts a request into an encoded command. It calls adjust so that the caller can change the command
+// before it is encoded. The result ok is false if the request does not map to a single command.
+func Translate(a Asker, req *pb.Request, adjust func(kernel.Command)) (change Change, ok bool, err error) {
+	return operations.Translate(a, req, adjust)
 }
 
-// Asks validates and routes a query. It returns the conversation or user whose shard serves the query, and the offset
-// that a replica must have reached. An offset of 0 requires a linearizable read.
+// Asks validates and routes a query. The result root is the conversation or user whose shard serves the query. The
+// result atLeast is the offset in root's event log that a replica must have reached to serve it. An offset of 0
+// requires a linearizable read.
 func Asks(a Asker, req *pb.Request) (root string, atLeast wire.Offset, err error) {
 	return operations.Route(a, req)
 }
 
-// Execute runs an encoded query against a shard's state, and returns an encoded frame. The result enough is false if
-// the state has not reached atLeast.
-func Execute(st *state.State, app wire.AppID, user wire.UserID, request []byte, atLeast wire.Offset) (frame []byte, enough bool, err error) {
+// Execute runs an encoded query against a shard's state, and returns the encoded response frame. The result reached is
+// false if the state has not yet reached the offset atLeast.
+func Execute(st *state.State, app wire.AppID, user wire.UserID, request []byte, atLeast wire.Offset) (frame []byte, reached bool, err error) {
 	return operations.Execute(st, app, user, request, atLeast)
 }
 
-// Prepare converts the elements of a new or edited message into its body.
+// Prepare encodes the elements (text, images and so on) of a new or edited message as the message's body. It changes
+// req in place.
 func Prepare(req *pb.Request) error { return operationOf(req).Normalize(req) }
 
 // Act describes a request for an app's interceptors. It returns nil if the request is not intercepted.
@@ -83,7 +87,8 @@ func Answer(op string, req *pb.Request, r kernel.Result) *pb.Response {
 	return operationOf(req).ResponseTo(op, req, r)
 }
 
-// Passed copies the interceptors' changes to a message back into its request.
+// Passed is called after the interceptors have accepted a request. It copies their changes to the message from a back
+// into req.
 func Passed(a *gate.Act, req *pb.Request) { operationOf(req).Rewrite(a, req) }
 
 // operationOf returns the operation of a request, or an empty operation if there is none.
@@ -91,21 +96,22 @@ func operationOf(req *pb.Request) *operations.Operation {
 	return cmp.Or(operations.Of(req), &operations.Operation{})
 }
 
-// Preset converts a protocol conversation kind to its preset.
+// Preset converts a conversation kind from the protocol into the value that is stored for it.
 func Preset(op string, kind pb.Kind) (state.Preset, error) {
 	k := protocol.Checker{Op: op}
 	preset := operations.Preset(&k, kind)
 	return preset, k.Err
 }
 
-// Resolve returns the command that looks up the unique conversation of a set of members.
+// Resolve returns the command that looks up a unique conversation. Such a conversation is identified by its set of
+// members instead of by an ID.
 func Resolve(a Asker, r *pb.CreateConversation) (*state.ResolveUnique, error) {
 	k := protocol.Checker{Op: "conversation.create"}
 	resolve := operations.ResolveUnique(&k, a.User, r)
 	return resolve, k.Err
 }
 
-// Transient converts a message that is delivered but not stored.
+// Transient converts a request into a transient message, which is delivered but not stored.
 func Transient(a Asker, r *pb.SendMessage, nowMillis int64) (*state.Message, error) {
 	k := protocol.Checker{Op: "message.send"}
 	message := operations.TransientMessage(&k, a.User, r, nowMillis)

@@ -22,18 +22,20 @@ import (
 
 // BackupSource implements [backup.Source] for the directories of stopped nodes of one cluster.
 //
-// It takes each shard from the replica that Raft would elect: the one whose log ends in the highest
-// term, and then is longest. Among a quorum of replicas, that one has every acknowledged command.
+// It takes each shard from the replica that Raft would elect: the one whose log ends in the highest term, or the
+// longest such log if there is a tie. If the directories include a quorum of the shard's replicas, that replica has
+// every acknowledged command.
 type BackupSource struct {
 	stores []*Store
-	table  *cluster.Table // the newest table among the stores
+	table  *cluster.Table // the newest copy of the cluster's metadata among the stores
 	wall   clock.Wall
 	logf   func(format string, args ...any)
 }
 
-// OpenBackupSource opens one or more directories. It reports the source of each shard, and warnings, through say.
-func OpenBackupSource(dirs []string, wall clock.Wall, say func(format string, args ...any)) (*BackupSource, error) {
-	b := &BackupSource{table: new(cluster.Table), wall: wall, logf: say}
+// OpenBackupSource opens one or more directories. The source calls logf with warnings, and to report which directory
+// each shard is read from.
+func OpenBackupSource(dirs []string, wall clock.Wall, logf func(format string, args ...any)) (*BackupSource, error) {
+	b := &BackupSource{table: new(cluster.Table), wall: wall, logf: logf}
 	for _, dir := range dirs {
 		if err := b.add(dir); err != nil {
 			return nil, errors.Join(err, b.Close())
@@ -97,7 +99,9 @@ func (r replica) compare(other replica) int {
 }
 
 // Copy implements [backup.Source]. It refuses directories that are older than the previous backup.
-// The shards get no index, so no later backup continues from entries that may never be committed.
+//
+// The backup records no Raft index for its shards. The last entries of a stopped node's log may never be committed, so
+// a later backup must not continue from them.
 func (b *BackupSource) Copy(ctx context.Context, after []backup.Shard) (io.ReadCloser, error) {
 	catalog := backup.CatalogOf(b.table)
 	catalog.Time, catalog.Offline = b.wall().UTC(), true
@@ -161,8 +165,9 @@ func (b *BackupSource) replicas(sh cluster.Shard) (all []replica, _ error) {
 	return all, nil
 }
 
-// holds reports whether a store's rows and log belong to the given Raft group, and not to its parent in a split or
-// merge. A store without a ledger is from a release that had no splits or merges.
+// holds reports whether, according to its ledger (its inventory of replicas), a directory has the rows and log of the
+// given Raft group. The shard ID is not enough, because a child of a split or merge may reuse its parent's ID. A
+// directory without a ledger is from a release that had no splits or merges.
 func holds(l *holding.Ledger, life cluster.Life) bool {
 	if l.Index == 0 {
 		return life.Since == 0
@@ -171,7 +176,8 @@ func holds(l *holding.Ledger, life cluster.Life) bool {
 		!slices.ContainsFunc(l.Heirs, func(h holding.Heir) bool { return h.Life == life })
 }
 
-// choose returns the most advanced replica, and warns if a quorum could have committed without all of them.
+// choose returns the most advanced of the given replicas. It warns if the shard's other replicas form a quorum, because
+// they could have committed writes that none of the given ones has.
 func (b *BackupSource) choose(sh cluster.Shard, all []replica) replica {
 	best, voters, seen := slices.MaxFunc(all, replica.compare), sh.Placement.Voters, 0
 	for _, r := range all {

@@ -15,11 +15,11 @@ type AppKeys struct {
 	App       wire.AppID `json:"app"`
 	Key       string     `json:"key"`
 	MasterKey string     `json:"master_key"`
-	Operator  bool       `json:"operator,omitempty"`
+	Operator  bool       `json:"operator,omitempty"` // this is the operator app, whose master key administers the cluster
 }
 
-// Keys reads the keys of an app from a node's directory. The node may be running. Without an id it
-// returns those of the operator app, or of all apps if the cluster has not chosen one.
+// Keys reads the keys of an app from a node's directory. The node may be running. If id is empty, Keys returns the keys
+// of the operator app. If the cluster has no operator app either, it returns the keys of all apps.
 func Keys(dir string, id wire.AppID) (found []AppKeys, _ error) {
 	table, err := currentTable(dir)
 	if err != nil {
@@ -44,6 +44,8 @@ func Keys(dir string, id wire.AppID) (found []AppKeys, _ error) {
 	return found, nil
 }
 
+// currentTable reads the cluster's metadata from a node's directory. If the node is running, it reads the last snapshot
+// of the metadata instead of the live store.
 func currentTable(dir string) (*cluster.Table, error) {
 	meta := filepath.Join(dir, "meta")
 	if _, err := os.Stat(meta); errors.Is(err, os.ErrNotExist) {

@@ -18,8 +18,8 @@ import (
 // History is this node's copy of the messages of one conversation. It is held in memory.
 type History struct {
 	App      wire.AppID
-	Last     wire.Seq // the newest message
-	Flushed  wire.Seq // the newest flushed message; later ones come from the raft log, and may be uncommitted
+	Last     wire.Seq // sequence number of the newest message
+	Flushed  wire.Seq // the newest message in the state on disk; later ones come from the raft log, and may be uncommitted
 	state    *state.State
 	rows     *pebble.DB
 	id       wire.ConversationID
@@ -78,8 +78,9 @@ func (s *Store) historyOf(app wire.AppID, id wire.ConversationID) (*History, err
 	return h, nil
 }
 
-// copySlot copies a slot's rows and the shard's record into an in-memory store, to which the rest of the log can be
-// applied.
+// copySlot copies the rows of one slot (the hash bucket that contains the conversation) into an in-memory store. It
+// also copies the shard's record, the row with the last applied index, so that the rest of the Raft log can be applied
+// to the copy.
 func (s *Store) copySlot(sh cluster.Shard, slot wire.Slot) (*pebble.DB, error) {
 	rows, err := pebble.Open("", &pebble.Options{FS: vfs.NewMem(), DisableWAL: true, Logger: silentLogger{}})
 	if err != nil {
@@ -104,7 +105,8 @@ func (s *Store) copySlot(sh cluster.Shard, slot wire.Slot) (*pebble.DB, error) {
 	return rows, nil
 }
 
-// replay applies the log entries that the state has not reached. filter returns the part of an entry to apply, or nil.
+// replay applies the Raft log entries that st has not applied yet. The function filter returns the part of an entry to
+// apply, or nil to skip the entry.
 func (s *Store) replay(st *state.State, id wire.ShardID, filter func(entry []byte) ([]byte, error)) error {
 	log, err := s.stores.Group(uint32(id))
 	if err != nil {
@@ -119,7 +121,7 @@ func (s *Store) replay(st *state.State, id wire.ShardID, filter func(entry []byt
 		}
 		entry := kernel.LogEntry{Index: i, Term: l.Term}
 		switch l.Type {
-		case raft.LogConfiguration: // it changes no row, but advances the chain
+		case raft.LogConfiguration: // it changes no row, but is part of the replica's running hash
 			entry.Configuration, entry.Data = true, l.Data
 		case raft.LogCommand:
 			if entry.Data, err = filter(l.Data); err != nil {
@@ -137,9 +139,9 @@ func (s *Store) replay(st *state.State, id wire.ShardID, filter func(entry []byt
 	return nil
 }
 
-// filterEntry removes the commands of an entry that cannot affect the given slot. An entry without commands still
-// advances the shard's time. Commands for several slots, such as timer sweeps, are kept. They ignore the rows that were
-// not copied.
+// filterEntry removes from a Raft log entry the commands that cannot affect the given slot. The entry is returned even
+// if no command remains, because it still advances the shard's time. Commands that cover several slots, such as those
+// that fire due timers, are kept. In the copy, they simply find no rows of other slots.
 func filterEntry(slot wire.Slot, entry []byte) ([]byte, error) {
 	stamp, commands, err := kernel.DecodeEntry(entry)
 	if err != nil {

@@ -20,8 +20,8 @@ import (
 // Store is the directory of a stopped node.
 type Store struct {
 	dir      string
-	identity identity.Identity
-	table    *cluster.Table
+	identity identity.Identity // identifies the node and its data directory
+	table    *cluster.Table    // the node's copy of the cluster's metadata
 	stores   *raftlog.Stores
 }
 
@@ -61,8 +61,8 @@ func (s *Store) Close() error { return s.stores.Close() }
 // Contents is what a node's directory holds.
 type Contents struct {
 	Cluster    string        `json:"cluster"`
-	Node       wire.NodeID   `json:"node,omitempty"`       // the directory's node; empty if it is from before stores had IDs
-	Store      string        `json:"store,omitempty"`      // the store's ID
+	Node       wire.NodeID   `json:"node,omitempty"`       // the directory's node; empty if an early release, which did not record it, wrote the directory
+	Store      string        `json:"store,omitempty"`      // the directory's random ID
 	Generation uint32        `json:"generation,omitempty"` // incremented for each lost disk
 	Nodes      []wire.NodeID `json:"nodes"`                // of the cluster
 	Apps       []wire.AppID  `json:"apps"`
@@ -83,7 +83,8 @@ type Shard struct {
 	LogTerm   uint64       `json:"log_last_term"`
 	Beyond    uint64       `json:"beyond"` // the number of log entries that are not in the state yet
 
-	// Differs describes how the replica has diverged. Such a replica is out of service until it is trusted.
+	// Differs describes how the replica has diverged from the others, or is nil. A diverged replica is out of service
+	// until an operator accepts its data with [Trust].
 	Differs *shard.Difference `json:"differs,omitempty"`
 }
 
@@ -141,7 +142,8 @@ func (s *Store) shard(sh cluster.Shard) (Shard, error) {
 	return one, nil
 }
 
-// record reads the record of a shard's state, which has its applied index.
+// record reads the bookkeeping row of the shard with the given slots (hash buckets). The row has the index of the last
+// applied Raft entry.
 func (s *Store) record(slots wire.SlotRange) (kernel.Record, error) {
 	text, closer, err := s.stores.State().Get(kernel.RecordKey(slots))
 	if errors.Is(err, pebble.ErrNotFound) {

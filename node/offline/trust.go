@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Trust returns a diverged replica to service, starting with the node's next start. It is the only function in this
-// package that writes to the directory.
+// Trust marks a diverged replica (one whose data was found to differ from the other replicas) as correct. The replica
+// returns to service at the node's next start. Trust is the only function in this package that writes to the directory.
 func Trust(dir string, id wire.ShardID) (err error) {
 	before, err := Open(dir) // fails unless dir is the directory of a stopped node
 	if err != nil {

@@ -55,9 +55,10 @@ func New(dialer *outbound.Dialer) *Passage {
 	}}
 }
 
-// Pass proxies an app's request to a URL, and replaces the client's headers with header. If it returns an error, it has
-// written nothing to rw. If the server's response breaks off, net/http aborts the client's connection.
-func (p *Passage) Pass(rw http.ResponseWriter, r *http.Request, app string, to *url.URL, header http.Header) error {
+// Pass proxies the request r to the URL target, on behalf of an app. It sends the headers in the parameter header
+// instead of the client's. If it returns an error, it has written nothing to rw. If the server's response breaks off,
+// net/http aborts the client's connection.
+func (p *Passage) Pass(rw http.ResponseWriter, r *http.Request, app string, target *url.URL, header http.Header) error {
 	if strings.Contains(strings.Join(r.Header.Values(loopHeader), ","), loopName) {
 		return ErrLoop
 	}
@@ -69,18 +70,18 @@ func (p *Passage) Pass(rw http.ResponseWriter, r *http.Request, app string, to *
 	defer cancel()
 	r = r.WithContext(ctx)
 	r.Body = http.MaxBytesReader(nil, r.Body, MaxSent)
-	var failed error
+	var proxyErr error
 	(&httputil.ReverseProxy{
 		Transport: p.transport,
 		Rewrite: func(pr *httputil.ProxyRequest) {
-			pr.Out.URL, pr.Out.Host, pr.Out.Header = to, "", http.Header{http.CanonicalHeaderKey(loopHeader): {loopName}}
+			pr.Out.URL, pr.Out.Host, pr.Out.Header = target, "", http.Header{http.CanonicalHeaderKey(loopHeader): {loopName}}
 			maps.Copy(pr.Out.Header, header)
 		},
 		ModifyResponse: filterResponse,
-		ErrorHandler:   func(_ http.ResponseWriter, _ *http.Request, err error) { failed = err },
+		ErrorHandler:   func(_ http.ResponseWriter, _ *http.Request, err error) { proxyErr = err },
 		ErrorLog:       log.New(io.Discard, "", 0), // the error is returned to the caller instead
 	}).ServeHTTP(rw, r)
-	return failed
+	return proxyErr
 }
 
 // filterResponse refuses redirects and responses that are not JSON. It removes the headers that clients must not get.

@@ -13,13 +13,13 @@ const (
 type file struct {
 	from     io.ReadSeeker
 	size     int64
-	window   []byte // the buffered bytes, which end at position
-	position int64  // the current offset of from
-	read     int64
-	failed   bool // a read has failed, or maxRead is reached
+	window   []byte // the buffered bytes; they end at the offset in the field position
+	position int64  // the current offset of the underlying reader
+	read     int64  // total bytes read so far
+	failed   bool   // a read has failed, or maxRead is reached
 }
 
-// at returns n bytes at an offset, or nil if they are not available. They are valid until the next call.
+// at returns the n bytes at an offset, or nil if they are not available. The bytes are valid until the next call.
 func (f *file) at(offset int64, n int) []byte {
 	if f.failed || offset < 0 || offset > f.size-int64(n) {
 		return nil

@@ -7,8 +7,8 @@ import (
 )
 
 const (
-	// maxCounted limits the bytes that are read if all frames have the same size. The rest of such a file is assumed to
-	// have the same bit rate.
+	// maxCounted limits the bytes that countFrames reads if all frames so far have the same size. The rest of such a
+	// file is assumed to have the same bit rate.
 	maxCounted = 8 << 20
 	// frameHeader is enough bytes to hold a frame header in any of the formats.
 	frameHeader = 7
@@ -22,7 +22,7 @@ type frame struct {
 	seconds float64
 }
 
-// frameParser reads a header of frameHeader bytes.
+// frameParser parses a frame's header, which is given as frameHeader bytes.
 type frameParser func(head []byte) frame
 
 func (f *file) frameAt(offset int64, parse frameParser) frame {
@@ -40,7 +40,8 @@ func countFrames(f *file, begin int64, parse frameParser) time.Duration {
 	smallest, inSync := f.size, true
 	for at := begin; at < f.size && !f.failed; {
 		next := f.frameAt(at, parse)
-		// After skipped bytes, a header may be a false match, so it counts only if another header follows it.
+		// After skipped bytes, random data may look like a header. So a header there is accepted only if another header
+		// comes directly after its frame.
 		if inSync = next.size > 0 && at+next.size <= f.size && (inSync || f.frameAt(at+next.size, parse).size > 0); !inSync {
 			at++
 			continue
@@ -94,7 +95,7 @@ func mp3Frame(head []byte) frame {
 	return frame{samples/8*kilobits*1000/rate + int64(head[2]>>1&1), float64(samples) / float64(rate)}
 }
 
-// ofMPEG measures AAC or MP3, which may follow an ID3 tag and its padding.
+// ofMPEG returns the duration of an AAC or MP3 stream. The stream may start with ID3 tags and padding.
 func ofMPEG(f *file) time.Duration {
 	begin := int64(0)
 	for tag := f.at(0, 10); bytes.HasPrefix(tag, []byte("ID3")); tag = f.at(begin, 10) { // the tag's length has 7 bits per byte
@@ -116,8 +117,12 @@ func ofMPEG(f *file) time.Duration {
 	return countFrames(f, begin, mp3Frame)
 }
 
-// xingFrames returns the number of frames that an MP3's first frame announces: | "Xing" or "Info" |
-// flags (4 bytes) | frames (4 bytes) | bytes (4 bytes) |. It returns 0 if the stream has since been cut or joined with another.
+// xingFrames returns the frame count from the Xing header in an MP3's first frame:
+//
+//	| "Xing" or "Info" | flags (4 bytes) | frames (4 bytes) | bytes (4 bytes) |
+//
+// It returns 0 if there is no such header. It also returns 0 if the header's byte count does not match size, which
+// means that the stream was cut or joined with another.
 func xingFrames(first []byte, size int64) uint32 {
 	const hasFrames, hasBytes, lastTag = 1, 2, 128
 	i := max(bytes.Index(first, []byte("Xing")), bytes.Index(first, []byte("Info")))

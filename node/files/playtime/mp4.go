@@ -18,10 +18,10 @@ const maxTracks = 64
 type movie struct {
 	*file
 
-	announced  time.Duration // the duration in mvhd, which excludes fragments
+	announced  time.Duration // the duration in the movie header (mvhd), which excludes fragments
 	fragmented bool
 	tracks     map[uint64]*mp4Track
-	track      *mp4Track // the track of the current trak or traf
+	track      *mp4Track // the track of the current track box (trak) or track fragment box (traf)
 	sample     uint64    // the default sample duration in the current traf
 }
 
@@ -31,6 +31,7 @@ type mp4Track struct {
 	begin, end               uint64
 }
 
+// ofMP4 returns the duration of an MP4 file, or 0 if it is unknown.
 func ofMP4(f *file) time.Duration {
 	m := movie{file: f, tracks: map[uint64]*mp4Track{}, track: &mp4Track{}}
 	for at := int64(0); at+8 <= f.size && !f.failed; {
@@ -75,7 +76,7 @@ func (m *movie) readBox(kind string, data, end int64) {
 	switch kind {
 	case "mvhd", "tkhd", "mdhd":
 		m.readHeader(kind, data)
-	case "stts": // | entries (4 bytes) | and for each | samples (4 bytes) | duration of each (4 bytes) |
+	case "stts": // | entry count (4 bytes) |, then for each entry | sample count (4 bytes) | sample duration (4 bytes) |
 		for at := data + 8; at+8 <= end && !m.failed; at += 8 {
 			m.track.end += m.number(at, 4) * m.number(at+4, 4)
 		}
@@ -84,7 +85,7 @@ func (m *movie) readBox(kind string, data, end int64) {
 		m.track.defaultSample = m.number(data+12, 4)
 	case "tfhd":
 		m.readFragmentHeader(data)
-	case "tfdt": // | time of the first sample, 4 or 8 |
+	case "tfdt": // | time of the first sample (4 or 8 bytes) |
 		first := m.number(data+4, m.timeSize(data))
 		if m.track.end == 0 {
 			m.track.begin = first
@@ -98,7 +99,9 @@ func (m *movie) readBox(kind string, data, end int64) {
 // timeSize returns the size of a time field in bytes, which depends on the box's version.
 func (m *movie) timeSize(data int64) int { return 4 + 4*int(m.number(data, 1)&1) }
 
-// readHeader reads | created | modified |, and then the id of a track or | units a second (4 bytes) | duration |.
+// readHeader reads a movie header (mvhd), a track header (tkhd) or a media header (mdhd). All begin with | creation
+// time | modification time |. A track header continues with the track's id. The others continue with | units per second
+// (4 bytes) | duration |.
 func (m *movie) readHeader(kind string, data int64) {
 	size := m.timeSize(data)
 	at := data + 4 + 2*int64(size)
@@ -123,7 +126,8 @@ func (m *movie) selectTrack(id uint64) {
 	}
 }
 
-// readFragmentHeader reads | track (4 bytes) | and, as the flags say, | offset (8 bytes) | description (4 bytes) | duration of a sample (4 bytes) |.
+// readFragmentHeader reads a tfhd box. It has | track (4 bytes) |, and then optional fields whose presence the flags
+// indicate: | offset (8 bytes) | description (4 bytes) | duration of a sample (4 bytes) |.
 func (m *movie) readFragmentHeader(data int64) {
 	const hasOffset, hasDescription, hasDuration = 1, 2, 8
 	flags := int64(m.number(data, 4))

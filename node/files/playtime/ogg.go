@@ -6,13 +6,16 @@ import (
 	"time"
 )
 
-// oggPage is | "OggS" | version | flags | position, 8 | stream, 4 | number, 4 | checksum, 4 | count | lengths | data |.
+// oggPage is a parsed page of an Ogg file. The layout is as follows, with sizes in bytes:
+//
+//	| "OggS" | version (1) | flags (1) | position (8) | stream (4) | page number (4) | checksum (4) |
+//	| segment count (1) | segment lengths | data |
 type oggPage struct {
 	first              bool // this is the first page of its stream
 	stream             uint32
 	position           int64 // sample position after the last packet that ends on this page; -1 if no packet does
 	packets            int64 // number of packets that end on this page
-	lengths, data, end int64 // file offsets
+	lengths, data, end int64 // file offsets of the segment lengths, the data, and the page's end
 }
 
 // oggStream is an Opus or Vorbis stream.
@@ -27,7 +30,8 @@ type oggStream struct {
 	position  int64
 }
 
-// ofOgg sums the durations of chained streams. It returns 0 for a video, whose streams are interleaved.
+// ofOgg returns the duration of an Ogg file. If the file has several streams one after another, it sums their
+// durations. It returns 0 for a video, whose streams are interleaved.
 func ofOgg(f *file) time.Duration {
 	var total time.Duration
 	var s oggStream
@@ -47,7 +51,8 @@ func ofOgg(f *file) time.Duration {
 		if s.opus && s.position == 0 && page.position > 0 {
 			s.start = max(page.position-opusSamples(f, page), 0)
 		}
-		// A Vorbis stream that starts at a later position is rejected, because finding its start would need a decoder.
+		// The last condition rejects a Vorbis stream whose position does not start at 0, because finding its start
+		// would need a decoder.
 		if s.rate == 0 || page.stream != s.id || page.position-s.start > s.packets*s.maxPacket {
 			return 0
 		}
@@ -98,7 +103,7 @@ func opusSamples(f *file, page oggPage) (samples int64) {
 		if end += int64(length); length == 255 {
 			continue
 		}
-		// RFC 6716, 3.1: the first byte has the duration of a frame, and says how many there are.
+		// RFC 6716, 3.1: a packet's first byte encodes the duration of each frame and the number of frames.
 		toc := f.number(begin, 1)
 		frames := [4]uint64{1, 2, 2, f.number(begin+1, 1) & 63}[toc&3]
 		switch config := toc >> 3; {

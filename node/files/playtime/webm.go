@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// The ids of Matroska's elements, which are | id | length | data |.
+// The ids of the elements of Matroska, the container format of WebM. Each element is | id | length | data |.
 const (
 	idHeader         = 0x1a45dfa3
 	idSegment        = 0x18538067
@@ -25,9 +25,9 @@ type webm struct {
 	*file
 
 	tick      float64 // nanoseconds per tick
-	announced float64
-	complete  bool // the segment has a length, and the file has all of it
-	cluster   int64
+	announced float64 // the duration in the header, or 0
+	complete  bool    // the segment has a length, and the file has all of it
+	cluster   int64   // the timestamp of the current Matroska cluster, to which the times of its blocks are relative
 	tracks    map[uint64]webmTrack
 }
 
@@ -35,7 +35,8 @@ type webm struct {
 // between two blocks.
 type webmTrack struct{ first, last, previous, step int64 }
 
-// ofWebM reads the times of all blocks, unless the header has a duration. A browser's recording has none.
+// ofWebM returns the duration of a WebM file. It uses the duration in the header if the file is complete. Otherwise, or
+// if the header has none, as in a browser's recording, it reads the timestamps of all blocks.
 func ofWebM(f *file) time.Duration {
 	w := webm{file: f, tick: 1e6, tracks: map[uint64]webmTrack{}}
 	for at := int64(0); at < f.size; {

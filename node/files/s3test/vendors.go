@@ -70,7 +70,8 @@ func refusal(r *http.Request, status int, code string) *http.Response {
 	return &http.Response{StatusCode: status, Status: http.StatusText(status), Header: http.Header{}, Body: io.NopCloser(strings.NewReader(body)), Request: r}
 }
 
-// ossEndpoint accepts only virtual-hosted style. OSS ignores the region in a signature.
+// ossEndpoint simulates Alibaba Cloud OSS, which accepts only requests with the bucket in the host name. OSS ignores
+// the region in a signature.
 func ossEndpoint(r *http.Request) *http.Response {
 	if r.URL.Host != Bucket+"."+ossHost {
 		return refusal(r, http.StatusForbidden, "SecondLevelDomainForbidden")

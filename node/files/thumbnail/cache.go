@@ -2,7 +2,8 @@ package thumbnail
 
 import "container/list"
 
-// key identifies a thumbnail. A key with a zero Wanted covers all thumbnails of a source.
+// key identifies a thumbnail by its source image and its parameters. A key whose field wanted is zero stands for all
+// thumbnails of the source. It is used to cache that the source is not a usable image.
 type key struct {
 	source string
 	wanted Wanted
@@ -12,10 +13,10 @@ type key struct {
 type entry struct {
 	key     key
 	data    []byte // nil for a cached ErrPicture
-	readers int    // number of responses that are sending data
+	readers int    // number of HTTP responses that are currently sending this entry's data
 }
 
-// entryOverhead covers an entry's struct, list element and map slot.
+// entryOverhead is the memory, in bytes, for an entry's struct, list element and map slot.
 const entryOverhead = 384
 
 func (e *entry) size() int { return cap(e.data) + len(e.key.source) + entryOverhead }
@@ -23,7 +24,7 @@ func (e *entry) size() int { return cap(e.data) + len(e.key.source) + entryOverh
 // cache is an LRU cache of thumbnails. It never evicts an entry that is being sent, so its capacity also bounds the
 // memory that slow clients hold. Service.mu guards it.
 type cache struct {
-	free    int
+	free    int       // unused capacity, in bytes
 	recency list.List // of *entry, the most recent first
 	entries map[key]*list.Element
 }
@@ -40,8 +41,8 @@ func (c *cache) get(k key) *entry {
 	return element.Value.(*entry)
 }
 
-// add inserts an entry, and evicts others to make space. It drops the new entry if those that are being sent leave too
-// little space.
+// add inserts an entry, and evicts others to make space. Entries that are being sent cannot be evicted. If they leave
+// too little space, the new entry is not inserted.
 func (c *cache) add(e *entry) {
 	if c.entries[e.key] != nil {
 		return

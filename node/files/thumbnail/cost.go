@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// cost is the estimated memory and CPU time of a step. The formulas model the allocations and loops of the decoders.
-// TestMemoryEstimate compares them with measurements.
+// cost is the estimated memory and CPU time for making a thumbnail, or for one step of that work. The formulas model
+// the allocations and loops of the decoders. TestMemoryEstimate compares them with measurements.
 type cost struct {
 	memory int64         // bytes; an upper bound
 	time   time.Duration // on one core of a current server; typical of detailed images
@@ -40,9 +40,10 @@ func decodeCost(file []byte, p Picture) (cost, bool) {
 	}
 }
 
-// renderCost adds the cost of scaling, of the thumbnail's pixels, and of encoding them.
+// renderCost returns c plus the cost of everything after decoding: scaling the area part of the image to size, holding
+// the thumbnail's pixels, and encoding them.
 func (c cost) renderCost(part image.Rectangle, size image.Point, w Wanted) cost {
-	const fixed = 3 << 20 // tables and buffers of the decoder, and of the compressors for the pixels and the profile
+	const fixed = 3 << 20 // tables and buffers of the decoder, and of the compressors for the pixels and the ICC profile
 	perPixel := int64(130)
 	if w.JPEG {
 		perPixel = 55
@@ -128,9 +129,9 @@ func webpCost(frame webpFrame) (cost, bool) {
 func (c cost) losslessCost(width, height, length int64) cost {
 	const maxGroups, groupMemory, minLargeGroup = 2600, 56 << 10, 4
 	tiles := ceilDiv(width, 4) * ceilDiv(height, 4)
-	groups := min(maxGroups, tiles, length/minLargeGroup) + 5 // and one for each auxiliary image
+	groups := min(maxGroups, tiles, length/minLargeGroup) + 5 // plus one group for each auxiliary image
 
-	// A pixel takes 4 bytes, and up to 2 more while it is a packed palette index.
+	// A pixel takes 4 bytes. An image with a palette needs up to 2 more per pixel for its packed indexes.
 	return c.plus(width*height, 6, 40).plus(tiles, 3*4, 3*40).plus(groups, groupMemory, 150_000).plus(length, 0, 30)
 }
 

@@ -8,8 +8,8 @@ type jpegFrame struct {
 	slow        bool // image/draw has no fast path for this subsampling
 }
 
-// jpegCost estimates the cost of decoding with image/jpeg. It visits every segment, because even a very short scan is
-// another pass over the image.
+// jpegCost estimates the cost of decoding a file with image/jpeg. It parses every segment of the file to find all
+// scans, because each scan makes the decoder pass over the image again, even if the scan's data is very short.
 func jpegCost(file []byte, width, height int64) (cost, bool) {
 	var c cost
 	var f jpegFrame
@@ -57,7 +57,8 @@ func (f *jpegFrame) readHeader(data []byte, width, height int64) bool {
 	return true
 }
 
-// scanned returns how many blocks a scan visits. Its header is | count | id, tables … | 3 bytes |.
+// scanned returns how many blocks a scan covers. The scan's header is | component count |, then | id | tables | for
+// each component, and then 3 more bytes.
 func (f *jpegFrame) scanned(header []byte) (blocks int64) {
 	for i := 1; i+3 < len(header); i += 2 {
 		blocks += f.blocks[header[i]]
@@ -76,7 +77,7 @@ func (f *jpegFrame) blockTime() int64 {
 	return reconstructTime
 }
 
-// total adds the decoded image to the cost of the scans.
+// total returns c, the cost of the scans, plus the cost of storing and converting the decoded image.
 func (f *jpegFrame) total(c cost, pixels int64) cost {
 	for _, blocks := range f.blocks {
 		if c = c.plus(blocks, 64, 0); f.progressive { // all coefficients are kept as int32

@@ -17,15 +17,16 @@ import (
 const (
 	// quickPNG is the number of pixels above which a PNG is compressed for speed, not for size.
 	quickPNG = 1 << 16
-	// To fit its size limit, a compact JPEG lowers its quality by qualityStep at a time, down to minQuality.
+	// With [Wanted.Compact], a JPEG that exceeds its size limit is encoded again at a lower quality. Each attempt
+	// lowers the quality by qualityStep, down to minQuality.
 	qualityStep, minQuality = 12, 45
 )
 
 // encoder writes one thumbnail, with the color space of its image.
 type encoder struct {
 	pixels   image.Image
-	profile  []byte
-	pngColor []byte
+	profile  []byte // the ICC profile to embed, or nil
+	pngColor []byte // PNG chunks that describe the color space without a profile
 	buffer   fixedBuffer
 }
 
@@ -51,7 +52,9 @@ func (p *plan) encode(small *image.RGBA, gray bool) ([]byte, error) {
 	}
 }
 
-// compact returns the best encoding that has at most limit bytes. Only a PNG keeps transparency.
+// compact returns the best encoding that has at most limit bytes. It tries PNG first, unless JPEG is wanted and the
+// image is opaque. It then tries JPEG at decreasing qualities, but only for an opaque image, because JPEG has no
+// transparency.
 func (e *encoder) compact(w Wanted, opaque bool, limit int) ([]byte, error) {
 	if !w.JPEG || !opaque {
 		lossless := *e

@@ -5,9 +5,9 @@ const shortCode = 9
 
 // huffmanTable is a canonical Huffman code. Its zero value has no codes.
 type huffmanTable struct {
-	short   [1 << shortCode]uint16 // by the next bits: length<<8 | symbol, or 0 for a longer code
-	ends    [17]int                // by length: one more than the last code
-	offsets [17]int                // by length: a code's index in symbols, minus the code
+	short   [1 << shortCode]uint16 // indexed by the next shortCode bits of input: length<<8 | symbol, or 0 for a longer code
+	ends    [17]int                // indexed by code length: one more than the last code of that length
+	offsets [17]int                // indexed by code length: the number to add to a code to get its index in symbols
 	symbols []byte
 }
 
@@ -38,7 +38,7 @@ type bitReader struct {
 	data    []byte
 	buffer  uint64 // the next bit is the highest
 	count   uint   // number of valid bits in buffer
-	padding uint   // bits that were added after the data ended
+	padding uint   // number of zero bits that were added to buffer after the data ended
 	damaged bool
 }
 

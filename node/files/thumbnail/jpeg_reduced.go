@@ -20,9 +20,9 @@ var errJPEG = errors.New("malformed or unsupported JPEG")
 // reducedJPEG decodes a JPEG (ITU-T T.81) at n/8 of its size, where n is the field eighths. It supports 8-bit samples
 // and Huffman coding.
 //
-// image/jpeg decodes only at full size, and needs 7.5 to 15 bytes for each pixel of a progressive
-// photo. This decoder keeps only the lowest frequencies of each block of 8×8 samples, so its memory
-// follows the size of the thumbnail. It also reads the files that image/jpeg cannot: see jpegDecoders.
+// image/jpeg decodes only at full size, and needs 7.5 to 15 bytes for each pixel of a progressive photo. This decoder
+// keeps only the lowest frequencies of each block of 8×8 samples, so its memory use is proportional to the size of the
+// thumbnail. It also reads some files that image/jpeg cannot: see jpegDecoders.
 type reducedJPEG struct {
 	eighths int
 
@@ -33,7 +33,7 @@ type reducedJPEG struct {
 
 	jfif, adobe bool // the file has a JFIF or an Adobe segment
 	transformed bool // Adobe's segment says YCbCr or YCCK, not RGB or CMYK
-	unusual     bool // the scans or their end have a form that image/jpeg does not read
+	unusual     bool // image/jpeg cannot read this file's scans, or the way the file ends
 
 	quantization    [4][64]uint16 // in zigzag order
 	huffman         [2][4]huffmanTable
@@ -43,25 +43,26 @@ type reducedJPEG struct {
 
 // component is a channel, such as the luma or one of the two chromas.
 type component struct {
-	id, table byte
-	sampling  image.Point // blocks in an MCU
-	blocks    image.Point // in all MCUs
+	id, table byte        // the component's id, and the id of its quantization table
+	sampling  image.Point // blocks in one MCU
+	blocks    image.Point // blocks in the whole image, including padding
 	visible   image.Point // blocks that are not only padding
-	// output is the size, in samples, to which a block is decoded. It gives all components the same resolution. kept is
-	// the number of frequencies that are kept in each direction.
+	// The field output is the size, in samples, to which a block is decoded. It is chosen so that all components end up
+	// with the same resolution. The field kept is the number of frequencies that are kept in each direction.
 	output, kept image.Point
 
-	slots        [64]int8 // by zigzag position: the index among a block's kept coefficients, or -1
+	slots        [64]int8 // indexed by zigzag position: the index among a block's kept coefficients, or -1
 	complete     uint64   // a bit for each zigzag position whose least significant bit has been scanned
 	quantization [64]uint16
 	coefficients []int16
-	nonzero      []uint64 // by block, a bit for each zigzag position; refinement scans cannot be parsed without it
+	nonzero      []uint64 // for each block, a mask of the zigzag positions with nonzero coefficients; needed to parse refinement scans
 }
 
 func area(p image.Point) int { return p.X * p.Y }
 
-// jpegDecoders reports whether image/jpeg and reducedJPEG may be used for a file. The choice is made before decoding,
-// because a second attempt would exceed the estimated memory and time.
+// jpegDecoders reports which decoders may be used for a file: standard is true for image/jpeg, and reduced is true for
+// reducedJPEG. The choice is made before decoding, because trying a second decoder after a failure would exceed the
+// estimated memory and time.
 //
 // image/jpeg supports only the common sampling factors, and miscounts the blocks of some scans. It also requires an end
 // marker, and Adobe's segment for CMYK. RGB and CMYK files always use image/jpeg if it can read them.
@@ -121,8 +122,8 @@ func reduce(r image.Rectangle, eighths int) image.Rectangle {
 	return image.Rectangle{r.Min.Mul(eighths).Div(8), r.Max.Mul(eighths).Add(image.Pt(7, 7)).Div(8)}
 }
 
-// walk parses the segments, and calls visit for each scan with coefficients that are kept. It returns the length of the
-// image's data in the file.
+// walk parses the file's segments, and calls visit for each scan, except those that carry only discarded coefficients.
+// It returns how many bytes of the file belong to the image.
 //
 // It stops when the image is complete. Samsung's panoramas have no end marker, and their trailer may look like segments.
 func (d *reducedJPEG) walk(file []byte, visit func(*scan) error) (int, error) {
@@ -175,7 +176,7 @@ func (d *reducedJPEG) readSegment(marker byte, data []byte) bool {
 	case markerRestartInterval:
 		d.restartInterval = bigEndian(data)
 		return len(data) == 2
-	case markerLines: // it repeats the height
+	case markerLines: // the DNL segment, which only repeats the height
 		d.unusual = true
 	case markerJFIF:
 		d.jfif = d.jfif || bytes.HasPrefix(data, []byte("JFIF\x00"))
@@ -223,7 +224,8 @@ func cover(size, tile image.Point) image.Point {
 	return image.Pt((size.X+tile.X-1)/tile.X, (size.Y+tile.Y-1)/tile.Y)
 }
 
-// layOut computes a component's dimensions. Each of its samples covers an area of the given size in pixels.
+// layOut computes a component's dimensions. The parameter pixels is the width and height of the image area that one
+// sample of the component covers.
 func (c *component) layOut(d *reducedJPEG, pixels image.Point) {
 	c.blocks, c.visible = image.Pt(d.mcus.X*c.sampling.X, d.mcus.Y*c.sampling.Y), cover(d.size, pixels.Mul(8))
 	c.output = pixels.Mul(d.eighths)
@@ -243,7 +245,8 @@ func (c *component) layOut(d *reducedJPEG, pixels image.Point) {
 	}
 }
 
-// readQuantization reads tables: | bytes of a value - 1, id | 64 values |.
+// readQuantization reads quantization tables. Each table starts with one byte. Its high 4 bits are 0 for 8-bit values
+// and 1 for 16-bit values, and its low 4 bits are the table's id. The 64 values come next.
 func (d *reducedJPEG) readQuantization(data []byte) bool {
 	for len(data) > 0 {
 		width, id := 1+int(data[0]>>4), data[0]&15
@@ -260,7 +263,8 @@ func (d *reducedJPEG) readQuantization(data []byte) bool {
 	return true
 }
 
-// readHuffmanTables reads tables: | class, id | counts of codes by length (16 bytes) | symbols |.
+// readHuffmanTables reads Huffman tables. Each is | DC or AC (4 bits) | id (4 bits) | number of codes of each length
+// (16 bytes) | symbols |.
 func (d *reducedJPEG) readHuffmanTables(data []byte) bool {
 	for len(data) > 0 {
 		class, id := data[0]>>4, data[0]&15

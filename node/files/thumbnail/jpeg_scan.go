@@ -15,7 +15,7 @@ type scan struct {
 	parts       []scanPart
 	first, last int  // the band, as zigzag positions
 	shift       uint // position of the lowest bit that the scan carries
-	refines     bool
+	refines     bool // the scan adds one bit to coefficients that an earlier scan has started
 
 	in     bitReader
 	eobRun int // remaining blocks in the current end-of-band run, which have no new coefficients
@@ -29,7 +29,8 @@ type scanPart struct {
 	previousDC int
 }
 
-// readHeader reads | count | id, tables … | first | last | previous shift, shift |.
+// readHeader parses a scan's header, and reports whether it is valid. The header is | component count |, then | id |
+// Huffman tables | for each component, and then | first | last | previous shift (4 bits) | shift (4 bits) |.
 func (s *scan) readHeader(d *reducedJPEG, header, data []byte) bool {
 	if len(header) < 6 || len(header) != 4+2*int(header[0]) || int(header[0]) > len(d.components) {
 		return false
@@ -55,7 +56,7 @@ func (s *scan) band() uint64 { return ^uint64(0) >> (63 - s.last) >> s.first << 
 func (s *scan) decode(ctx context.Context) error {
 	s.allocate()
 	mcus := s.frame.mcus
-	if len(s.parts) == 1 { // each block is an MCU
+	if len(s.parts) == 1 { // with one component, each block is its own minimum coded unit (MCU)
 		mcus = s.parts[0].visible
 	}
 	for y := range mcus.Y {
@@ -75,7 +76,7 @@ func (s *scan) decode(ctx context.Context) error {
 	return nil
 }
 
-// allocate prepares the components that are in their first scan.
+// allocate allocates the coefficients of each component that appears in a scan for the first time.
 func (s *scan) allocate() {
 	for _, part := range s.parts {
 		if part.coefficients != nil {
@@ -126,8 +127,8 @@ func (s *scan) decodeBlock(part *scanPart, index int) {
 	}
 }
 
-// decodeBand reads AC coefficients, and returns their positions. Each symbol is a run of zeros and
-// the size of the value after them.
+// decodeBand reads a block's AC coefficients, and returns a mask of the nonzero ones. Each Huffman symbol encodes the
+// length of a run of zeros, and the bit size of the value after the run.
 func (s *scan) decodeBand(part *scanPart, block []int16) (nonzero uint64) {
 	if s.eobRun > 0 {
 		s.eobRun--
@@ -167,7 +168,7 @@ func (s *scan) refineBand(part *scanPart, block []int16, nonzero uint64) uint64 
 		for range zeros {
 			free &= free - 1
 		}
-		target := free & -free // 0 if the run leaves the band
+		target := free & -free // the position after the run of zeros; 0 if that is beyond the band
 		s.correct(part, block, left&nonzero&(target-1))
 		left &^= target | (target - 1)
 		if value != 0 && target != 0 {

@@ -10,7 +10,8 @@ import (
 	_ "golang.org/x/image/webp" // a format that is read
 )
 
-// maxHeader is how far Measure reads. Phones put depth maps of some megabytes before the size.
+// maxHeader is how many bytes Measure reads at most. Phones may write several megabytes of depth maps before the header
+// with the image's size.
 const maxHeader = 16 << 20
 
 // Picture is the format and size of an image.
@@ -33,7 +34,7 @@ func Measure(from io.Reader) (Picture, error) {
 		p, _, err := measureHEIF(r, format)
 		return p, err
 	}
-	if string(peek(r, 2)) == jpegStart { // image/jpeg measures only what it can decode
+	if string(peek(r, 2)) == jpegStart { // image/jpeg would refuse to measure a file that it cannot decode
 		for marker, data := range headerSegments(r) {
 			if isFrame(marker) {
 				return measureFrame(data)
@@ -48,7 +49,8 @@ func Measure(from io.Reader) (Picture, error) {
 	return Picture{format, size.Width, size.Height}, nil
 }
 
-// measureFrame reads a JPEG's frame header: | precision | height (2 bytes) | width (2 bytes) | count | components, 3 each |.
+// measureFrame reads a JPEG's frame header: | precision | height (2 bytes) | width (2 bytes) | component count | 3
+// bytes for each component |.
 func measureFrame(data []byte) (Picture, error) {
 	if len(data) < 6+3 || len(data) != 6+3*int(data[5]) {
 		return Picture{}, ErrPicture
@@ -76,7 +78,7 @@ func MeasureUpright(from io.Reader) (Picture, error) {
 		m := readMetadata(r)
 		return p.rotated(m.sideways()), nil
 	}
-	m := readMetadata(bytes.NewReader(head)) // the size is beyond head, so the orientation comes before it
+	m := readMetadata(bytes.NewReader(head)) // the buffered bytes do not reach the image's size, so look for the orientation in them first
 	p, err := Measure(r)
 	return p.rotated(m.sideways()), err
 }

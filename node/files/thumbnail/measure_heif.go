@@ -13,7 +13,8 @@ const (
 	maxMetaBox = 1 << 20 // bytes; a photo of 200 tiles needs about 10 KiB
 )
 
-// heifFormat returns "heic" or "avif" if the first box names such a brand.
+// heifFormat returns "heic" or "avif" if the file's first box, ftyp, lists a brand (a format code) for that format.
+// Otherwise it returns "".
 func heifFormat(head []byte) string {
 	for brands := findBox(head[:min(len(head), maxBrands)], "ftyp"); len(brands) >= 4 && string(head[4:8]) == "ftyp"; brands = brands[4:] {
 		switch string(brands[:4]) {
@@ -26,7 +27,8 @@ func heifFormat(head []byte) string {
 	return ""
 }
 
-// measureHEIF finds the meta box, which some phones write after the pixels.
+// measureHEIF returns the size of an image, and whether viewers swap its width and height. It searches the top-level
+// boxes for the box of type meta, because some phones write that box after the pixels.
 func measureHEIF(r *bufio.Reader, format string) (_ Picture, sideways bool, _ error) {
 	for length := int64(0); skip(r, length); {
 		head := peek(r, 16)
@@ -66,7 +68,7 @@ func measurePrimaryItem(meta []byte, format string) (_ Picture, sideways bool, _
 		case kind == "clap" && len(data) >= 16:
 			cropWidth, cropHeight = fraction(data), fraction(data[8:])
 		case kind == "irot" && len(data) >= 1:
-			sideways = data[0]%2 == 1 // it counts quarter turns
+			sideways = data[0]%2 == 1 // the value is the number of quarter turns
 		}
 	}
 	if min(cropWidth, cropHeight) > 0 {
@@ -83,9 +85,9 @@ func fraction(b []byte) uint32 {
 	return binary.BigEndian.Uint32(b) / max(binary.BigEndian.Uint32(b[4:]), 1)
 }
 
-// associations returns the indexes of the primary item's properties. Both boxes begin with
-// | version | flags (3 bytes) |. Then pitm has an item's id, and ipma has | count (4 bytes) | and, for each item,
-// | id | count | indexes |.
+// associations returns the indexes of the primary item's properties. The parameters are the data of the property
+// association box (ipma) and the primary item box (pitm). Both begin with | version | flags (3 bytes) |. Then pitm has
+// the primary item's id, and ipma has | item count (4 bytes) | and, for each item, | id | index count | indexes |.
 func associations(ipma, pitm []byte) map[int]bool {
 	if len(ipma) < 8 || len(pitm) < 6 {
 		return nil

@@ -9,7 +9,8 @@ import (
 )
 
 const (
-	// maxHead is how much of one chunk is read. Any segment of a JPEG fits.
+	// maxHead is the size of the read buffer, and so the most that is read of one PNG or WebP chunk. Any segment of a
+	// JPEG fits.
 	maxHead = 128 << 10
 	// maxProfile is the size of the largest ICC profile that is kept. It fills one JPEG segment.
 	maxProfile = 1<<16 - 1 - 2 - len(profileSegment) - 2
@@ -23,7 +24,7 @@ const (
 type metadata struct {
 	orientation int    // 1 to 8, as in EXIF
 	profile     []byte // ICC
-	pngColor    []byte // whole chunks that describe the color space without a profile
+	pngColor    []byte // complete PNG chunks that describe the color space without a profile
 }
 
 // sideways reports whether a viewer swaps the width and the height.
@@ -84,7 +85,7 @@ func (m *metadata) readJPEG(r *bufio.Reader) (p Picture) {
 
 // readPNG reads chunks: | length (4 bytes) | type (4 bytes) | data | checksum (4 bytes) |.
 func (m *metadata) readPNG(r *bufio.Reader) {
-	const maxColorChunks = 128 // bytes; one of each type takes 89
+	const maxColorChunks = 128 // bytes; one chunk of each of the four color types takes 89 in total
 	inflated := false
 	for length := int64(8); skip(r, length); {
 		head := peek(r, 8)

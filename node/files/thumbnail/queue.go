@@ -17,7 +17,7 @@ import (
 const (
 	cacheBytes = 64 << 20
 	maxJobs    = 256 // different thumbnails that are queued or being rendered
-	maxLoading = 4   // files open at once; leaves the store's other read slots for downloads
+	maxLoading = 4   // source files open at once; a low limit leaves the file store's capacity for downloads
 
 	// A request waits up to queueTimeout for its job to start, and then up to resultTimeout for the result.
 	queueTimeout, resultTimeout = 5 * time.Second, 1500 * time.Millisecond
@@ -37,10 +37,10 @@ type Source struct {
 
 // Service makes and caches the thumbnails of a node. It is safe for concurrent use.
 type Service struct {
-	start func(task func(ctx context.Context))
+	start func(task func(ctx context.Context)) // see [NewService]
 
-	loading *semaphore.Weighted
-	loaded  *semaphore.Weighted // bytes of files
+	loading *semaphore.Weighted // number of files being read
+	loaded  *semaphore.Weighted // bytes of source files in memory
 	memory  *semaphore.Weighted // bytes for rendering
 	// minShare is the minimum memory that a job reserves. It limits concurrent jobs to half of the cores.
 	minShare int64
@@ -105,7 +105,8 @@ func (s *Service) Get(ctx context.Context, source Source, w Wanted) (data []byte
 	}, nil
 }
 
-// use returns the cached result, if there is one, and counts a reader of its data. The caller holds mu.
+// use returns the cached result, or nil. If the result has data, it increments the entry's reader count, which prevents
+// eviction. The caller holds mu.
 func (s *Service) use(k key) *entry {
 	e := s.cache.get(k)
 	if e == nil {
@@ -162,10 +163,11 @@ func (s *Service) run(ctx context.Context, j *job) {
 	before := heapMetric(metricAllocated)
 	data, err := s.render(p, ctx)
 	s.finish(j, data, err)
-	collect(min(p.cost.memory, heapMetric(metricAllocated)-before))
+	collectGarbage(min(p.cost.memory, heapMetric(metricAllocated)-before))
 }
 
-// load reads a file. If it succeeds, the caller releases the file's length from s.loaded.
+// load reads a source file into memory. It acquires the file's length from the semaphore s.loaded. If load succeeds,
+// the caller must release that amount.
 func (s *Service) load(ctx context.Context, source Source) ([]byte, error) {
 	if s.loading.Acquire(ctx, 1) != nil {
 		return nil, ErrBusy
@@ -213,9 +215,10 @@ func heapMetric(name string) int64 {
 	return int64(sample[0].Value.Uint64())
 }
 
-// collect frees the garbage of a large job before its budget goes to the next one, which would
-// otherwise double the peak. On a heap that dwarfs the job, a collection costs more than it saves.
-func collect(garbage int64) {
+// collectGarbage runs the garbage collector after a large job, before the job's memory budget goes to the next job.
+// Otherwise the peak memory use could double. It does nothing if the live heap is much larger than the job's garbage,
+// because a collection then costs more than it saves.
+func collectGarbage(garbage int64) {
 	if garbage >= maxMemory/4 && heapMetric(metricLive) < 4*garbage {
 		runtime.GC()
 	}

@@ -10,8 +10,8 @@ import (
 	"io"
 )
 
-// Make writes the thumbnail of an image. It applies the limits of one thumbnail, but has no
-// cache and no shared budget: servers use a [Service].
+// Make writes the thumbnail of an image. It enforces the memory and time limits for a single thumbnail. It has no
+// cache, and no memory budget across calls, so servers should use a [Service].
 func Make(to io.Writer, from io.ReadSeeker, w Wanted) error {
 	size, err := sizeOf(from)
 	if err != nil {
@@ -74,7 +74,8 @@ func (p *plan) render(ctx context.Context) (encoded []byte, err error) {
 	return p.encode(scale(large, p.part.Sub(origin), p.size, p.metadata.orientation), gray)
 }
 
-// decode returns the image, and where its origin is on the canvas.
+// decode returns the decoded image, and its offset within the full picture. The offset is nonzero only for the first
+// frame of an animated WebP, which may cover just a part of the picture.
 func (p *plan) decode(ctx context.Context) (large image.Image, origin image.Point, err error) {
 	if p.eighths > 0 {
 		large, err = decodeReducedJPEG(ctx, p.file, p.eighths)

@@ -7,8 +7,9 @@ import (
 
 // scale reduces a part of an image to a size, and rotates it by an EXIF orientation.
 //
-// The filter is that of BiLinear in golang.org/x/image/draw, whose scaler needs 32 bytes for each
-// source row and target column: 512 MiB at our limits. This one keeps a few rows.
+// The filter is the same as BiLinear in golang.org/x/image/draw. That package's scaler needs 32 bytes for each pair of
+// source row and target column, which is 512 MiB for the largest allowed images. This function keeps only a few rows in
+// memory.
 func scale(large image.Image, part image.Rectangle, size image.Point, orientation int) *image.RGBA {
 	columns, rows := newAxis(part.Dx(), size.X), newAxis(part.Dy(), size.Y)
 	out := newCanvas(size, orientation)
@@ -41,19 +42,21 @@ func scale(large image.Image, part image.Rectangle, size image.Point, orientatio
 // bits.
 const wholeShare = 256
 
-// axis divides each source pixel between the two target pixels whose centers are nearest. There
-// is an extra target pixel at each end, for the shares that fall outside the thumbnail.
+// axis holds the weights for scaling in one direction. The value of each source pixel is divided between the two target
+// pixels whose centers are nearest. There is an extra target pixel at each end, for the shares that fall outside the
+// thumbnail.
 type axis struct {
 	ends   []int     // by target pixel: the first source pixel that lies past the next target's center
 	shares []uint32  // by source pixel: the weight that goes to the second of its two targets
 	norms  []float32 // by target pixel: one over the sum of its weights
 }
 
-// newAxis computes the weights for reducing an axis. It requires to <= from.
-func newAxis(from, to int) axis {
-	a := axis{ends: make([]int, to+1), shares: make([]uint32, from), norms: make([]float32, to+2)}
-	ratio := float64(to) / float64(from)
-	for i := range from {
+// newAxis computes the weights for reducing a line of sourceLen pixels to targetLen pixels. It requires targetLen <=
+// sourceLen.
+func newAxis(sourceLen, targetLen int) axis {
+	a := axis{ends: make([]int, targetLen+1), shares: make([]uint32, sourceLen), norms: make([]float32, targetLen+2)}
+	ratio := float64(targetLen) / float64(sourceLen)
+	for i := range sourceLen {
 		at := (float64(i)+0.5)*ratio + 0.5
 		target := int(at)
 		share := uint32((at-float64(target))*wholeShare + 0.5)
@@ -61,13 +64,14 @@ func newAxis(from, to int) axis {
 		a.norms[target] += float32(wholeShare - share)
 		a.norms[target+1] += float32(share)
 	}
-	for i := 1; i <= to; i++ {
+	for i := 1; i <= targetLen; i++ {
 		a.norms[i] = 1 / a.norms[i]
 	}
 	return a
 }
 
-// reduce sets sums to the weighted channels of a row of RGBA pixels, extra targets included.
+// reduce scales one row of RGBA pixels. It writes four weighted sums, one for each channel, for every target pixel,
+// including the extra one at each end.
 func (a axis) reduce(sums []uint32, pix []byte) {
 	clear(sums[:4])
 	begin := 0

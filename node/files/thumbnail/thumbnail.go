@@ -20,14 +20,15 @@ var ErrPicture = errors.New("thumbnail: not a picture, or too large a one")
 
 // Wanted holds the parameters of a thumbnail.
 type Wanted struct {
-	Width, Height int     // a side that is 0 follows from the other side and the aspect ratio
+	Width, Height int     // in pixels; if one is 0, it is computed from the other and the aspect ratio
 	Percent       float64 // if not 0, scales both sides and overrides Width and Height
 	Fill          bool    // crop the image to fill the size, instead of fitting all of it inside
 	Stretch       bool    // use both Width and Height, ignoring the image's aspect ratio
 	Quality       int     // JPEG quality, 1 to 100
 	JPEG          bool    // encode as JPEG instead of PNG
-	// Compact keeps the thumbnail's size in bytes at or below the image's. It chooses the format, overriding the field
-	// JPEG, and may lower the quality. If that is not enough, the result is [ErrPicture].
+	// Compact limits the thumbnail's file size to that of the original image. The encoder then chooses the format
+	// itself, ignoring the field JPEG, and may lower the quality. If the thumbnail is still too large, the result is
+	// [ErrPicture].
 	Compact bool
 }
 
@@ -68,7 +69,8 @@ func (w Wanted) parseImageView(words []string) (Wanted, bool) {
 	return w, w.Width >= 0 && w.Height >= 0 && w.Width+w.Height > 0
 }
 
-// parseSize parses a size in the Swift SDK's syntax: "100.0x50.0!" or "!50.0p".
+// parseSize parses a size in the syntax of LeanCloud's Swift SDK: "100.0x50.0!" for a width and height, or "!50.0p" for
+// a percentage.
 func (w Wanted) parseSize(text string) (Wanted, bool) {
 	if percent, ok := strings.CutSuffix(strings.TrimPrefix(text, "!"), "p"); ok {
 		w.Percent, _ = strconv.ParseFloat(percent, 64) // 0 if it is not a number

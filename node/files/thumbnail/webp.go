@@ -9,9 +9,9 @@ import (
 
 // webpFrame is the image of a still WebP, or the first frame of an animation.
 type webpFrame struct {
-	area   image.Rectangle // on the canvas, which is transparent elsewhere
+	area   image.Rectangle // the frame's position in the full picture, which is transparent elsewhere
 	chunks []byte          // nil: the file is malformed
-	header []byte          // a file header that turns chunks into a still WebP
+	header []byte          // a file header that makes the field chunks a valid still WebP
 }
 
 // nextChunk reads | type (4 bytes) | length (4 bytes) | data, padded to an even length |. It returns an empty type at the end of the
