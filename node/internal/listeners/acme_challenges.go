@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// Limits of the listener for http-01 challenges, whose sockets come out of the stores' reserve.
+// Limits of the listener for http-01 challenges. They are low, because its sockets use file descriptors that are
+// reserved for the node's databases.
 const (
 	maxChallengeSockets = 128
 	challengeTimeout    = 5 * time.Second

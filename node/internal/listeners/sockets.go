@@ -1,5 +1,5 @@
-// Package listeners opens the ports at which a node on a real machine accepts clients. Its subpackages have
-// what lies between a port and a session: certificates, proxies, HTTP routing, and the tunnels of edge nodes.
+// Package listeners opens the real (not simulated) network ports at which a node accepts clients. Its subpackages
+// handle the steps between a port and a session: certificates, proxies, HTTP routing, and the tunnels of edge nodes.
 package listeners
 
 import (
@@ -40,11 +40,11 @@ type Options struct {
 
 	Address       string // for clients, on both TCP and UDP
 	ProxyAddress  string // for proxies that speak the PROXY protocol; empty: none
-	GossipAddress string // only checked to be free, because the gossip opens last; empty: there is no gossip
+	GossipAddress string // only checked to be free, because gossip starts last; empty if the node does not use gossip
 
 	TrustedProxies []string
-	PerAddress     int  // how many connections from one network may be pending; 0: the default
-	Plain          bool // no TLS over TCP, because a proxy ends it
+	PerAddress     int  // how many connections from one network may be open before they have signed in; 0 means the default
+	Plain          bool // no TLS over TCP, because a proxy terminates TLS
 	NoWebTransport bool
 
 	Certs  *certs.Manager
@@ -57,7 +57,7 @@ type Options struct {
 // They start in two steps. [Sockets.Listen] binds the ports before the node joins its cluster, so that a port
 // in use is reported at once. [Sockets.Open] then lets clients in.
 type Sockets struct {
-	// Public presents the certificates from ACME, and answers its challenges.
+	// Public serves the publicly trusted certificates from an ACME CA, and answers that CA's challenges.
 	Public acme.Server
 	// Handshakes paces TLS handshakes.
 	Handshakes *admission.Handshakes
@@ -82,8 +82,8 @@ func New(opts Options) *Sockets {
 	return &Sockets{opts: opts, Handshakes: admission.NewHandshakes(runtime.GOMAXPROCS(0))}
 }
 
-// Listen binds the ports. Until [Sockets.Open] is called, starting answers all HTTP requests.
-func (s *Sockets) Listen(ctx context.Context, starting http.Handler) (io.Closer, error) {
+// Listen binds the ports. Until [Sockets.Open] is called, all HTTP requests go to startupHandler.
+func (s *Sockets) Listen(ctx context.Context, startupHandler http.Handler) (io.Closer, error) {
 	proxies, err := proxy.ParseTrusted(s.opts.TrustedProxies)
 	if err != nil {
 		return nil, err
@@ -91,7 +91,7 @@ func (s *Sockets) Listen(ctx context.Context, starting http.Handler) (io.Closer,
 	if err := s.bind(ctx); err != nil {
 		return nil, err
 	}
-	s.gate = httpfront.NewStartupGate(starting)
+	s.gate = httpfront.NewStartupGate(startupHandler)
 	opts := transport.EdgeOptions{Logger: s.opts.Logger, MaxPendingPerPrefix: s.opts.PerAddress, Proxies: proxies}
 	if s.opts.Plain && len(proxies) == 0 && opts.MaxPendingPerPrefix == 0 {
 		opts.MaxPendingPerPrefix = math.MaxInt
@@ -124,11 +124,11 @@ func (s *Sockets) serveHTTP(l net.Listener) {
 func (s *Sockets) bind(ctx context.Context) (err error) {
 	var lc net.ListenConfig
 	if s.opts.GossipAddress != "" {
-		try, err := lc.Listen(ctx, "tcp", s.opts.GossipAddress)
+		gossipListener, err := lc.Listen(ctx, "tcp", s.opts.GossipAddress)
 		if err != nil {
 			return fmt.Errorf("listen for gossip: %w", explainInUse(err))
 		}
-		if err := try.Close(); err != nil {
+		if err := gossipListener.Close(); err != nil {
 			return fmt.Errorf("try the port of the gossip: %w", err)
 		}
 	}
@@ -154,8 +154,8 @@ func explainInUse(err error) error {
 	return err
 }
 
-// socketLimit caps client sockets below the process's limit of open files, so that the stores can always
-// open theirs.
+// socketLimit caps the number of client sockets below the process's limit of open files, so that the node's databases
+// can always open their files.
 func (s *Sockets) socketLimit() *transport.SocketLimit {
 	files := oslimit.OpenFiles()
 	limit := oslimit.MaxClients(files)
@@ -174,8 +174,8 @@ func (s *Sockets) socketLimit() *transport.SocketLimit {
 // Handlers serve the clients of open [Sockets].
 type Handlers struct {
 	Native   func(transport.ClientConn)  // a connection of the native protocol
-	Lean     func(*transport.LeanSocket) // a WebSocket of LeanMessage
-	Isolated func() error                // why new LeanMessage sockets are refused, or nil; may be nil itself
+	Lean     func(*transport.LeanSocket) // a WebSocket of LeanMessage, which is LeanCloud's messaging protocol
+	Isolated func() error                // optional; while it returns an error, new LeanMessage sockets are refused
 	HTTP     http.Handler                // every other request
 }
 
@@ -207,8 +207,8 @@ func (s *Sockets) listenQUIC() error {
 	return nil
 }
 
-// discardPackets drops the packets that arrived while the node was starting. Their senders have retried
-// or gone elsewhere, and would use up the slots of new clients.
+// discardPackets drops the packets that arrived while the node was starting. Their senders have since retried or gone
+// elsewhere, so the stale handshakes would only use up the limit on pending connections.
 func discardPackets(packets net.PacketConn) error {
 	const maxPackets = 1 << 15 // more than the buffer holds; a flood would never let it become empty
 	raw, err := packets.(*net.UDPConn).SyscallConn()
@@ -248,8 +248,8 @@ func (s *Sockets) tlsConfig() *tls.Config {
 	return c
 }
 
-// httpsConfig is the configuration for HTTPS: the protocols of QUIC are not
-// offered there.
+// httpsConfig returns the TLS configuration for HTTPS. It offers only HTTP/1.1, and answers ACME's tls-alpn-01
+// challenges.
 func (s *Sockets) httpsConfig() *tls.Config {
 	c := s.tlsConfig()
 	c.GetConfigForClient = s.Public.AnswerTLS
@@ -281,8 +281,8 @@ func (s *Sockets) Close() error {
 		if errors.Is(err, context.DeadlineExceeded) {
 			err = s.server.Close()
 		}
-		if served := s.served.Wait(); !errors.Is(served, http.ErrServerClosed) {
-			err = errors.Join(err, served)
+		if serveErr := s.served.Wait(); !errors.Is(serveErr, http.ErrServerClosed) {
+			err = errors.Join(err, serveErr)
 		}
 		err = errors.Join(err, s.edge.Close())
 		_ = s.udp.Close() // already closed if QUIC was started

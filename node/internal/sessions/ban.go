@@ -16,7 +16,8 @@ import (
 // explainBanTimeout limits the query for a ban's details. A banned user's session stays open until that query returns.
 const explainBanTimeout = 2 * time.Second
 
-// Summary returns a user's name and ban. Until all nodes are upgraded, it reports only whether the user is banned.
+// Summary returns a user's name and the details of their ban, if any. Until all nodes support [userban.DetailsLevel],
+// it reports only whether the user is banned.
 func (m *Manager) Summary(ctx context.Context, app wire.AppID, user wire.UserID) (state.UserSummary, error) {
 	if cluster.Knows(m.opts.Table(), userban.DetailsLevel) {
 		return query.One(ctx, m.opts.Shards.Queries(), userban.SummaryQuery, query.To(app, user, user), struct{}{})
@@ -29,8 +30,8 @@ func (m *Manager) Summary(ctx context.Context, app wire.AppID, user wire.UserID)
 	return summary, err
 }
 
-// explainBan adds the details of the user's ban to an error, if they can be read. It uses a separate query, so that the
-// normal sign-in query need not carry them.
+// explainBan adds the reason and the end time of the user's ban to an error, if they can be read. It uses a separate
+// query, so that the normal sign-in query need not carry these details.
 func (m *Manager) explainBan(ctx context.Context, app wire.AppID, user wire.UserID, e *wire.Error) *wire.Error {
 	ctx, cancel := context.WithTimeout(ctx, explainBanTimeout)
 	defer cancel()

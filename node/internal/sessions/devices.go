@@ -23,13 +23,14 @@ const (
 	countTimeout = time.Second
 )
 
-// RecordLogin implements [leanmessage.Logins]. known holds the user's devices as read for this sign-in. RecordLogin
-// writes only if the login changes them, so a reconnect on the same day needs no write.
-func (m *Manager) RecordLogin(ctx context.Context, app wire.AppID, known *state.Devices, login *state.SignInDevice) (kernel.Result, error) {
+// RecordLogin implements [leanmessage.Logins]. It records a sign-in in the user's list of devices. storedDevices is
+// that list as it was read for this sign-in. RecordLogin writes only if the sign-in changes the list, so a reconnect on
+// the same day needs no write.
+func (m *Manager) RecordLogin(ctx context.Context, app wire.AppID, storedDevices *state.Devices, login *state.SignInDevice) (kernel.Result, error) {
 	table := m.opts.Table()
 	login.Platform = appsettings.Platform(login.Platform)
 	login.Agent = strings.ToValidUTF8(login.Agent[:min(len(login.Agent), maxAgentBytes)], "")
-	if !cluster.KnowsRules(table) || known.Records(login, m.opts.Wall.Millis()) {
+	if !cluster.KnowsRules(table) || storedDevices.Records(login, m.opts.Wall.Millis()) {
 		return kernel.Result{}, nil
 	}
 	if login.Name == "" {
@@ -45,8 +46,8 @@ func (m *Manager) RecordLogin(ctx context.Context, app wire.AppID, known *state.
 	return result, err
 }
 
-// countActive counts a user who signs in without a device as active today. Statistics must not block a sign-in, so it
-// waits only briefly and ignores errors. The user's next sign-in tries again.
+// countActive adds a user who signs in without a device to the daily active users. Statistics must not block a sign-in,
+// so it waits only briefly and ignores errors. The user's next sign-in tries again.
 func (m *Manager) countActive(ctx context.Context, app wire.AppID, login *state.SignInDevice) {
 	ctx, cancel := context.WithTimeout(ctx, countTimeout)
 	defer cancel()
@@ -55,7 +56,7 @@ func (m *Manager) countActive(ctx context.Context, app wire.AppID, login *state.
 	}
 }
 
-// EndLogin implements [leanmessage.Logins].
+// EndLogin implements [leanmessage.Logins]. It signs a device out, unless the device has another session.
 func (m *Manager) EndLogin(ctx context.Context, app wire.AppID, session string, logout *state.SignOutDevice) error {
 	if logout.Device == "" || !cluster.KnowsRules(m.opts.Table()) {
 		return nil
@@ -63,8 +64,8 @@ func (m *Manager) EndLogin(ctx context.Context, app wire.AppID, session string, 
 	// Mark this session as closing before checking for others. If two sessions close at once, at least one of them then
 	// finds no other, and signs the device out.
 	m.registry.markClosing(session)
-	// If the check fails, assume that there is no other session: signing out too much is safer than signing out
-	// nothing.
+	// If the check fails, assume that there is no other session. Signing the device out by mistake is safer than
+	// leaving it signed in.
 	if m.opts.Presence.IsConnected(ctx, app, logout.User, logout.Device) {
 		return nil
 	}

@@ -13,26 +13,29 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// lateMoveDelay is how long after starting on an isolated node a session is asked to move. The next node may be
-// isolated too, so without a delay the client could reconnect in a tight loop.
-const lateMoveDelay = 2 * time.Second
+// isolatedMoveDelay applies to a session that starts while this node is isolated (cut off from the rest of the
+// cluster). The client is asked to move to another node only after this delay. That node may be isolated too, so
+// without a delay the client could reconnect in a tight loop.
+const isolatedMoveDelay = 2 * time.Second
 
 // moveTimeout is how long a client that was asked to move has before [Manager.Shed] may disconnect it.
 const moveTimeout = 5 * time.Second
 
-// Edges is the directory of edge nodes.
+// Edges is the directory of edge nodes, which serve clients but store no data.
 type Edges interface {
-	// List returns the edges for an app's clients at a node, best first, or none if they should use the storage nodes.
-	List(at wire.NodeID, app wire.AppID) []cluster.Node
-	// Other returns the best edge for an app's client that leaves a node.
-	Other(at wire.NodeID, app wire.AppID) (cluster.Node, bool)
+	// List returns the edges for an app's clients that are connected to clientNode, best first. An empty list means
+	// that the clients should use the storage nodes.
+	List(clientNode wire.NodeID, app wire.AppID) []cluster.Node
+	// Other returns the best edge for an app's client that is leaving clientNode.
+	Other(clientNode wire.NodeID, app wire.AppID) (cluster.Node, bool)
 	// Accepting reports whether an edge is known to run and to accept clients.
 	Accepting(id wire.NodeID) bool
-	// Assign counts a client that was sent to an edge.
+	// Assign adds one client to an edge's estimated load.
 	Assign(id wire.NodeID)
 }
 
-// Goaway asks all native clients to reconnect to another node, spread over the time given.
+// Goaway asks all clients of the native protocol to reconnect to another node. Their moves are spread evenly over the
+// given duration.
 func (m *Manager) Goaway(within time.Duration) {
 	all := m.registry.native()
 	for i, s := range all {
@@ -66,18 +69,19 @@ func (m *Manager) Advertise(edges []cluster.Node) {
 // MoveFrom asks a client to leave the edge that it is connected to.
 func (m *Manager) MoveFrom(edge wire.NodeID, s *session.Session) { s.GoawayTo(0, m.otherEdge(edge, s)) }
 
-// AdvertiseAt is [Manager.Advertise] for one session that an edge tunnels.
+// AdvertiseAt is like [Manager.Advertise], but for a single session whose client is connected through the given edge.
 func (m *Manager) AdvertiseAt(edge wire.NodeID, s *session.Session) {
 	s.Advertise(m.nodesFor(edge, s.Identity.App))
 }
 
-// otherEdge returns the edge to which a client of edge at should move, or nil if there is none. It also returns nil if
-// at is a storage node: such a client chose storage nodes, and picks the next one from its own list.
-func (m *Manager) otherEdge(at wire.NodeID, s *session.Session) *pb.NodeInfo {
-	if !m.opts.Table().IsEdge(at) {
+// otherEdge returns the edge to which a client should move from clientNode, or nil if there is none. It also returns
+// nil if clientNode is a storage node. Such a client has chosen to use storage nodes, and picks the next one from its
+// own list.
+func (m *Manager) otherEdge(clientNode wire.NodeID, s *session.Session) *pb.NodeInfo {
+	if !m.opts.Table().IsEdge(clientNode) {
 		return nil
 	}
-	edge, ok := m.opts.Edges.Other(at, s.Identity.App)
+	edge, ok := m.opts.Edges.Other(clientNode, s.Identity.App)
 	if !ok {
 		return nil
 	}
@@ -100,44 +104,47 @@ func (m *Manager) CloseAll(cause error) {
 	}
 }
 
-// Stopping records that the node is shutting down. Sessions that end from now on are not
-// reported lost, and new clients are sent to other nodes first.
+// Stopping records that the node is shutting down. Sessions that end from now on are not reported as lost, because
+// their clients will reconnect elsewhere. New clients are sent to other nodes first.
 func (m *Manager) Stopping() { m.stopping.Store(true) }
 
-// nodesFor returns the failover list for an app's clients that are connected to node at.
-func (m *Manager) nodesFor(at wire.NodeID, app wire.AppID) []*pb.NodeInfo {
-	if edges := m.opts.Edges.List(at, app); len(edges) > 0 {
-		return m.failoverList(at, edges)
+// nodesFor returns the nodes to which an app's clients can fail over from clientNode.
+func (m *Manager) nodesFor(clientNode wire.NodeID, app wire.AppID) []*pb.NodeInfo {
+	if edges := m.opts.Edges.List(clientNode, app); len(edges) > 0 {
+		return m.failoverList(clientNode, edges)
 	}
-	return m.failoverList(at, m.opts.Table().Nodes())
+	return m.failoverList(clientNode, m.opts.Table().Nodes())
 }
 
-func (m *Manager) failoverList(at wire.NodeID, all []cluster.Node) []*pb.NodeInfo {
+// failoverList chooses, among the given nodes, those to which the clients of clientNode can fail over.
+func (m *Manager) failoverList(clientNode wire.NodeID, all []cluster.Node) []*pb.NodeInfo {
 	table := m.opts.Table()
-	own, _ := table.NodeOrEdge(at)
-	return m.serving(outsideZone(&own, all, func(id wire.NodeID) bool { return !table.IsEdge(id) || m.opts.Edges.Accepting(id) }))
+	own, _ := table.NodeOrEdge(clientNode)
+	return m.servingNodes(outsideZone(&own, all, func(id wire.NodeID) bool { return !table.IsEdge(id) || m.opts.Edges.Accepting(id) }))
 }
 
-// outsideZone removes the other nodes of own's zone from the list, if at least two other zones accept clients. Clients
-// try the list in random order, so after a zone failure each dead node in it would cost them a timeout.
-func outsideZone(own *cluster.Node, all []cluster.Node, accepting func(wire.NodeID) bool) []cluster.Node {
+// outsideZone removes the other nodes in clientNode's zone from a failover list, if at least two other zones accept
+// clients. Clients try the list in random order, so after a zone failure each dead node in the list would cost them a
+// timeout.
+func outsideZone(clientNode *cluster.Node, all []cluster.Node, accepting func(wire.NodeID) bool) []cluster.Node {
 	zones := map[string]bool{}
 	for i := range all {
-		if n := &all[i]; n.Zone != own.Zone && !zones[n.Zone] && servesClients(n) && accepting(n.ID) {
+		if n := &all[i]; n.Zone != clientNode.Zone && !zones[n.Zone] && servesClients(n) && accepting(n.ID) {
 			zones[n.Zone] = true
 		}
 	}
-	if own.Zone == "" || len(zones) < 2 {
+	if clientNode.Zone == "" || len(zones) < 2 {
 		return all
 	}
-	return slices.DeleteFunc(slices.Clone(all), func(n cluster.Node) bool { return n.Zone == own.Zone && n.ID != own.ID })
+	return slices.DeleteFunc(slices.Clone(all), func(n cluster.Node) bool { return n.Zone == clientNode.Zone && n.ID != clientNode.ID })
 }
 
 func servesClients(n *cluster.Node) bool {
 	return n.State == cluster.NodeJoined && n.Addresses.HTTP != ""
 }
 
-func (m *Manager) serving(all []cluster.Node) (nodes []*pb.NodeInfo) {
+// servingNodes describes those of the given nodes that serve clients.
+func (m *Manager) servingNodes(all []cluster.Node) (nodes []*pb.NodeInfo) {
 	for i := range all {
 		if n := &all[i]; servesClients(n) {
 			nodes = append(nodes, m.nodeInfo(n))
@@ -147,20 +154,21 @@ func (m *Manager) serving(all []cluster.Node) (nodes []*pb.NodeInfo) {
 }
 
 func (m *Manager) nodeInfo(n *cluster.Node) *pb.NodeInfo {
-	at := n.Addresses
-	if strings.HasPrefix(m.opts.BaseURL(at.HTTP), "https:") {
-		at = m.opts.Table().ClientAddresses(n)
+	addresses := n.Addresses
+	if strings.HasPrefix(m.opts.BaseURL(addresses.HTTP), "https:") {
+		addresses = m.opts.Table().ClientAddresses(n)
 	}
-	return &pb.NodeInfo{Name: string(n.ID), Http: m.opts.BaseURL(at.HTTP), Quic: at.QUIC}
+	return &pb.NodeInfo{Name: string(n.ID), Http: m.opts.BaseURL(addresses.HTTP), Quic: addresses.QUIC}
 }
 
-// ClientURLs implements [frontend.Host]. Where there are edges it lists only those, the least loaded first.
+// ClientURLs implements [frontend.Host]. If the cluster has edge nodes, it lists only their URLs, the least loaded
+// first.
 func (m *Manager) ClientURLs() []string { return m.ClientURLsFor("") }
 
 // ClientURLsFor is ClientURLs for the clients of one app. It lists only the edges that serve the app, or the storage
 // nodes if no edge does.
 func (m *Manager) ClientURLsFor(app wire.AppID) (urls []string) {
-	edges := m.serving(m.opts.Edges.List(m.opts.Self, app))
+	edges := m.servingNodes(m.opts.Edges.List(m.opts.Self, app))
 	if len(edges) == 0 {
 		return m.storageURLs()
 	}
@@ -181,12 +189,12 @@ func (m *Manager) OwnURLs() []string {
 }
 
 // storageURLs lists the URLs of the storage nodes. This node comes first, or last if it is stopping or isolated. The
-// others are shuffled. Nodes that are missing from the gossip come after the live ones, unless this node is isolated:
-// then they are probably the healthy side, and come first.
+// others are shuffled. Nodes that gossip cannot reach come after the reachable ones. But if this node is isolated, the
+// unreachable nodes are probably the healthy side of a partition, so they come first.
 func (m *Manager) storageURLs() []string {
 	up := m.alive()
 	var own, urls, unreachable []string
-	nodes := m.serving(m.opts.Table().Nodes())
+	nodes := m.servingNodes(m.opts.Table().Nodes())
 	rand.Shuffle(len(nodes), func(i, j int) { nodes[i], nodes[j] = nodes[j], nodes[i] })
 	for _, n := range nodes {
 		switch {
@@ -208,7 +216,7 @@ func (m *Manager) storageURLs() []string {
 	return append(own, urls...)
 }
 
-// alive returns the nodes that gossip sees, or nil if there is no gossip.
+// alive returns the nodes that are reachable according to gossip, or nil if gossip is not running.
 func (m *Manager) alive() map[string]bool {
 	gossip := m.opts.Gossip()
 	if gossip == nil {

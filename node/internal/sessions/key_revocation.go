@@ -14,9 +14,10 @@ var errKeyRevoked = wire.Errorf(wire.CodeUnauthenticated, "session", "the key th
 
 var errAppClosed = wire.Errorf(wire.CodeUnauthenticated, "session", "the app was deleted, or is being restored")
 
-// FollowKeys returns a function to call with each new table. When an app's keys have changed, it
-// closes the native sessions that depend on a revoked key, and calls changed for other protocols.
-func (m *Manager) FollowKeys(changed func(*cluster.Table)) func(*cluster.Table) {
+// FollowKeys returns a function to call with each new version of the cluster's metadata table. When an app's keys or
+// the operator keys have changed, that function closes the native-protocol sessions that depend on a revoked key. It
+// then calls onKeysChanged, so that other protocols can do the same.
+func (m *Manager) FollowKeys(onKeysChanged func(*cluster.Table)) func(*cluster.Table) {
 	seen := m.opts.Table()
 	return func(now *cluster.Table) {
 		if sameKeys(seen, now) && slices.Equal(seen.OperatorKeys(), now.OperatorKeys()) {
@@ -26,7 +27,7 @@ func (m *Manager) FollowKeys(changed func(*cluster.Table)) func(*cluster.Table) 
 		for _, s := range m.registry.native() {
 			m.checkSigningKey(now, s)
 		}
-		changed(now)
+		onKeysChanged(now)
 	}
 }
 
@@ -36,7 +37,7 @@ func sameKeys(a, b *cluster.Table) bool {
 
 // checkSigningKey closes a session whose token depends on a revoked key, or whose app is gone.
 func (m *Manager) checkSigningKey(t *cluster.Table, s *session.Session) {
-	if t.Keyless(m.opts.Self) { // a keyless edge has no apps in its table; it closes its sessions elsewhere, so that the clients reconnect
+	if t.Keyless(m.opts.Self) { // an edge node without app keys has no apps in its table; edges.KeySwitch closes its sessions, so that the clients reconnect
 		return
 	}
 	app, ok := t.App(s.Identity.App)

@@ -16,18 +16,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Reasons for closing a session.
+// Reasons for closing a session that has lost its tag. A tag is a label such as "mobile", and a user can have only one
+// session with each tag.
 var (
 	errReplaced = loginEnded(wire.EndTagTaken)
-	// The node's lease expired, which released the tag. The client signs in again and reclaims it.
+	// This node lost contact with the user's shard for so long that the shard released the tag. The client signs in
+	// again and reclaims the tag.
 	errLeaseExpired = wire.Errorf(wire.CodeUnavailable, "session", "the node was away: sign in again")
-	// A sign-in that the client abandoned, for example during an election, can be applied after the client's next
-	// sign-in.
+	// A client may abandon a sign-in, for example during a leader election, and sign in again. If the abandoned sign-in
+	// is applied last, it takes the tag from the client's live session.
 	errOwnSignIn = wire.Errorf(wire.CodeUnavailable, "session", "another sign-in of this client has taken the tag: sign in again")
 )
 
-// loginEnded returns the error for a login that has ended. A replaced login gets the code "conflict", after which
-// released clients do not reconnect. Otherwise two devices would keep replacing each other.
+// loginEnded returns the error for a login that has ended. If another login has replaced this one, the error has the
+// code "conflict", which stops all published client versions from reconnecting. Otherwise two devices would keep
+// replacing each other.
 func loginEnded(reason wire.EndReason) *wire.Error {
 	e := &wire.Error{Code: wire.CodeUnauthenticated, Op: "session", Text: "the user was signed out", Ended: reason}
 	switch reason {
@@ -52,8 +55,8 @@ func closeEnded(s *session.Session, reason wire.EndReason) {
 // refreshRetryDelay is the delay between two attempts of [Manager.Refresh].
 const refreshRetryDelay = 200 * time.Millisecond
 
-// userLogSink follows a user's log on behalf of the node, to close a session that was kicked or
-// whose tag was taken.
+// userLogSink subscribes to a user's log, which is the stream of events about that user. It closes a session when the
+// user is kicked or the session's tag is taken, and it keeps the session's profile current.
 type userLogSink struct {
 	manager *Manager
 	s       *session.Session
@@ -112,7 +115,7 @@ func (*userLogSink) DeliverCursor(tail.Cursor) bool { return true }
 // DeliverTransient implements [tail.Sink].
 func (*userLogSink) DeliverTransient(*tail.Transient) {}
 
-// Late implements [tail.Sink].
+// Late implements [tail.Sink]. It fetches the log entries that the subscription has missed.
 func (u *userLogSink) Late() { u.manager.opts.Tasks.Go(func(context.Context) { u.set.CatchUp() }) }
 
 func (m *Manager) refreshSoon(s *session.Session) {
@@ -130,7 +133,7 @@ func (m *Manager) Refresh(s *session.Session) {
 			_ = clock.Sleep(running, refreshRetryDelay) // avoid a busy loop if the query fails immediately
 			continue
 		}
-		updateNameAndAvatar(s, user.face)
+		updateNameAndAvatar(s, user.profile)
 		switch ended := user.devices.Revokes(state.Credential{Device: s.Identity.Device, Login: s.Identity.Login}); {
 		case err != nil:
 			s.Close(transport.CloseInternal, err)
@@ -151,15 +154,16 @@ func (m *Manager) Refresh(s *session.Session) {
 }
 
 // updateNameAndAvatar sets a session's name and avatar, unless it has newer ones.
-func updateNameAndAvatar(s *session.Session, face *session.Face) {
-	for face != nil {
-		if had := s.Face.Load(); had != nil && had.Updated >= face.Updated || s.Face.CompareAndSwap(had, face) {
+func updateNameAndAvatar(s *session.Session, profile *session.Face) {
+	for profile != nil {
+		if had := s.Face.Load(); had != nil && had.Updated >= profile.Updated || s.Face.CompareAndSwap(had, profile) {
 			return
 		}
 	}
 }
 
-// Reconnected rechecks the sessions whose tags may have expired while this node had no stream to their shard.
+// Reconnected is called when this node's stream to a shard is restored. The shard may have released tags in the
+// meantime, so Reconnected rechecks the sessions that hold a tag there.
 func (m *Manager) Reconnected(id wire.ShardID) {
 	inShard := func(app wire.AppID, user wire.UserID) bool {
 		r, ok := m.opts.Table().Route(wire.SlotOf(app, string(user)))

@@ -1,13 +1,15 @@
-// Package sessions owns the client sessions of a node, in both protocols: it signs
-// them in, closes them when they are kicked or replaced, and releases what they
-// held when they end. Package session has the connection loop of one native session.
+// Package sessions owns the client sessions of a node, in both the native and the LeanMessage protocol. It signs
+// sessions in, closes them when they are kicked or replaced, and releases their stored state when they end. The
+// connection loop of a single native session is in package session.
 //
 // Invariants:
 //
-//   - A kick, a revoked key, or a login with the same tag closes the session, whichever node it is on.
-//   - A session's state in a shard (tag, will, chat room) is released when it signs out. If it ends without signing
-//     out, the node reports it as lost, and retries until a leader accepts the report or the node's lease expires; see
-//     package presence.
+//   - A kick, a revoked key, or a login with the same tag closes the session, whichever node it is on. A tag is a label
+//     such as "mobile", and a user can have only one session with each tag.
+//   - A session can have state in a shard: its tag, its will (a message to send if the session is lost), and its
+//     presence in a chat room. That state is released when the session signs out.
+//   - If a session ends without signing out, the node reports it as lost. The node retries until the shard's leader
+//     accepts the report, or until the leader considers the whole node dead; see package presence.
 package sessions
 
 import (
@@ -58,7 +60,7 @@ type Options struct {
 	Gossip func() cluster.Gossip
 	// Edges chooses the edge nodes that clients are sent to.
 	Edges Edges
-	// Isolated returns why clients should use another node, or nil.
+	// Isolated returns an error if this node is cut off from the cluster, so that clients should use another node.
 	Isolated func() error
 	// CollectGarbage runs the garbage collector. If nil, the runtime alone decides when.
 	CollectGarbage func()
@@ -70,20 +72,21 @@ type Options struct {
 
 // Manager owns the sessions of this node.
 //
-// When a node dies, all its clients reconnect at once, so a reconnect must be cheap. TestReturnCosts counts the
-// requests between nodes:
+// When a node dies, all its clients reconnect at once, so a reconnect must be cheap. It takes the following requests
+// between nodes, which TestReturnCosts checks:
 //
-//   - The sign-in is one linearizable read, which fetches the ban, the revoked logins, the profile and the end of the
-//     user's log. A known device causes no write on the same day.
-//   - The subscription to the user's log, which marks the user online, is one registration. The user is read again only
-//     if the log has grown since the sign-in, or if the session has a tag.
-//   - A chat list is one registration. Its response carries the list's version, its totals, and the chats whose stored
-//     rows are not final yet. A query is needed only if the client's cursor has a different version.
-//   - Titles of direct chats take one registration for each peer that the node does not follow yet. These are batched,
-//     so a changed title can arrive just after the list.
+//   - The sign-in is one linearizable read. It fetches the user's ban, revoked logins and profile, and the last offset
+//     of the user's event log. A known device causes no write on the same day.
+//   - Subscribing to the user's event log, which marks the user online, is one request. The user's state is read again
+//     only if the log has grown since the sign-in, or if the session has a tag.
+//   - Subscribing to the user's chat list is one request. The response carries the list's version, its totals, and the
+//     chats whose stored rows may still change. The list itself is queried only if the client has a different version.
+//   - The title of a direct chat is the other user's name. It takes one subscription for each such user that the node
+//     is not subscribed to yet. These requests are batched, so a changed title can arrive just after the list.
 //
 // A reconnect needs no Raft round, unless the user was offline for more than 3 s, or the session has a tag or a will.
-// Below format level 20, it also repeats the sign-in's read and queries the list.
+// In a cluster that has not been upgraded to format level 20, a reconnect costs more: it repeats the sign-in's read,
+// and queries the chat list.
 type Manager struct {
 	opts     Options
 	registry registry
@@ -94,8 +97,8 @@ type Manager struct {
 // New returns a manager without sessions.
 func New(opts Options) *Manager { return &Manager{opts: opts} }
 
-// NewIncarnation returns a unique name for one run of a node. It lets leaders recognize the session state of an earlier
-// run as orphaned, even though the node is back.
+// NewIncarnation returns a unique name for one run of a node. After the node restarts, the new name lets shard leaders
+// recognize the session state of the earlier run as orphaned.
 func NewIncarnation(node wire.NodeID) string {
 	name := newName()
 	if suffix := "/" + name[:8]; len(node)+len(suffix) <= wire.MaxIDBytes {
@@ -130,7 +133,7 @@ func (m *Manager) CountApp(app wire.AppID) int { return m.registry.countApp(app)
 func (m *Manager) Started(s *session.Session) {
 	m.registry.add(s)
 	if m.opts.Isolated() != nil {
-		s.Goaway(lateMoveDelay)
+		s.Goaway(isolatedMoveDelay)
 	}
 	m.opts.Engine(s.Identity.App).ClientOnline(describe(s), m.opts.Shards.Go)
 	m.watchToken(s)
@@ -147,7 +150,7 @@ func (m *Manager) Ended(s *session.Session, clean bool) {
 	m.release(describe(s), clean)
 }
 
-// Opened implements [frontend.Presence]. For a known session, it records what has changed.
+// Opened implements [frontend.Presence]. If the session is already registered, Opened only updates its details.
 func (m *Manager) Opened(s frontend.Session) {
 	if m.registry.open(s) {
 		m.opts.Engine(s.App).ClientOnline(s, m.opts.Shards.Go)

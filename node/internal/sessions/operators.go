@@ -17,8 +17,9 @@ const commandLineAgent = "quorate-cli"
 
 var errOperatorKeyEnded = wire.Errorf(wire.CodeUnauthenticated, "session", "the operator key was revoked or has expired")
 
-// signInOperator signs in with an operator key, as the app or as a user. The session stores no device, tag or will. It
-// gets no session token, which would outlive the key.
+// signInOperator signs in with an operator key, which is an administrator's credential. The session acts as the given
+// user, or as the app itself if user is empty. It stores no device, tag or last-will message. It gets no session token
+// for reconnecting, because such a token could outlive the key.
 func (m *Manager) signInOperator(ctx context.Context, hello *pb.Hello, secret string, user wire.UserID) (session.Grant, error) {
 	key, err := m.opts.Operators(ctx, secret)
 	if err != nil {
@@ -51,17 +52,17 @@ func (m *Manager) signInOperator(ctx context.Context, hello *pb.Hello, secret st
 		return session.Grant{}, err
 	}
 	return session.Grant{
-		Identity: id, Face: found.face,
+		Identity: id, Face: found.profile,
 		Audit: &audit.Session{Recorder: m.opts.Audit, Actor: audit.OperatorActor(key), Key: key, Remote: session.RemoteAddr(ctx)},
 		Welcome: &pb.Welcome{
-			Session: newName(), Node: string(m.opts.Self), User: string(user), Nodes: m.serving(m.opts.Table().Nodes()),
+			Session: newName(), Node: string(m.opts.Self), User: string(user), Nodes: m.servingNodes(m.opts.Table().Nodes()),
 			ServerMillis: m.opts.Wall.Millis(), Cluster: m.opts.Cluster, Chats: true,
 		},
 	}, nil
 }
 
-// auditOf returns the audit recorder for a session that signed in with an access token. It returns nil for an ordinary
-// user, whose requests are not audited.
+// auditOf returns the audit log recorder for a session that signed in with an access token. Only sessions of the app
+// itself and of the CLI are audited, so it returns nil for an ordinary user.
 func (m *Manager) auditOf(ctx context.Context, id *auth.Identity, agent string) *audit.Session {
 	commandLine := strings.HasPrefix(agent, commandLineAgent)
 	if id.User != "" && !commandLine {

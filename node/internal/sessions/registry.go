@@ -23,20 +23,22 @@ type userSession struct {
 	name   string
 }
 
-// registry holds the sessions of this node. The zero value is empty.
+// registry holds the sessions of this node. A native session uses Quorate's own protocol. Sessions of other protocols,
+// such as LeanMessage, are known only by their description. The zero value is an empty registry.
 type registry struct {
 	mu            sync.Mutex
 	all           map[uint64]*session.Session // native sessions, by ID
 	others        map[string]frontend.Session // sessions of other protocols, by name
 	user          map[userKey][]userSession   // sessions of all protocols, by user
-	closing       map[string]bool             // names in others whose clients have logged out
+	closing       map[string]bool             // names of the sessions of other protocols that are logging out, or have failed a ping
 	moveRequested map[uint64]time.Time        // when native sessions were asked to move, by ID
 	atLastGC      int                         // number of sessions at the last garbage collection
 }
 
-// A garbage collection is due when the number of sessions has grown by minGrowth, or by 1/growthShare if that is more.
-// This keeps the cost of collections per session constant.
-const minGrowth, growthShare = 512, 8
+// A garbage collection is due when the number of sessions has grown by minGrowth. In a large registry, the growth must
+// also be at least the current number divided by growthDivisor. This keeps the cost of collections per session
+// constant.
+const minGrowth, growthDivisor = 512, 8
 
 // collectionDue is called after a sign-in, and reports whether to force a garbage collection. A sign-in allocates ten
 // times as much memory as the session retains, and Go does not compact the heap. If a thousand clients arrived without
@@ -51,7 +53,7 @@ func (l *registry) collectionDue() bool {
 	if 2*open < l.atLastGC { // most sessions have left and the heap has shrunk, so reset the baseline
 		l.atLastGC = open
 	}
-	if open-l.atLastGC < max(minGrowth, open/growthShare) {
+	if open-l.atLastGC < max(minGrowth, open/growthDivisor) {
 		return false
 	}
 	l.atLastGC = open
@@ -121,7 +123,7 @@ func (l *registry) end(s frontend.Session) bool {
 	return true
 }
 
-// markClosing takes a session of another protocol out of [registry.connections].
+// markClosing marks a session of another protocol as closing, so that [registry.connections] omits it.
 func (l *registry) markClosing(name string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -147,8 +149,8 @@ func (l *registry) countApp(app wire.AppID) (n int) {
 	return n
 }
 
-// connections returns the distinct connections of the given users. Only native sessions can be in the background,
-// because LeanCloud's SDKs disconnect there.
+// connections returns the distinct connections of the given users. Only a native session can be marked as Background,
+// because LeanCloud's SDKs disconnect when their app goes to the background.
 func (l *registry) connections(app wire.AppID, users []wire.UserID) (all []presence.Connection) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -167,7 +169,7 @@ func (l *registry) connections(app wire.AppID, users []wire.UserID) (all []prese
 	return all
 }
 
-// toPing returns the sessions of other protocols that some users have on a named device.
+// toPing returns the given users' sessions on one device that can be pinged. Only sessions of other protocols can be.
 func (l *registry) toPing(app wire.AppID, users []wire.UserID, device string) (all []frontend.Session) {
 	if device == "" {
 		return nil
@@ -198,7 +200,8 @@ func (l *registry) named(name string) (s frontend.Session, known bool) {
 	return s, known
 }
 
-// withTag returns the sessions that hold a tag.
+// withTag returns the sessions that have a tag, which is a label such as "mobile" that only one session of a user can
+// hold.
 func (l *registry) withTag() (native []*session.Session, others []frontend.Session) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -227,8 +230,8 @@ func (l *registry) len() int {
 	return len(l.all)
 }
 
-// toMove returns up to n native sessions that were not yet asked to move, and marks them as asked. It also returns up
-// to n sessions that were asked more than moveTimeout ago.
+// toMove returns up to n native sessions that have not been asked to move to another node yet, and marks them as asked.
+// It also returns up to n sessions that were asked more than moveTimeout ago.
 func (l *registry) toMove(n int) (fresh, overdue []*session.Session) {
 	now := time.Now()
 	l.mu.Lock()

@@ -10,14 +10,17 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// RenewInterval is how often a busy session may move to a fresh goroutine. An idle session
-// then soon has a small stack, and the cost is not measurable.
-// The old goroutine also returns its unused marking credit to the garbage collector. Thousands of
-// sessions that each keep theirs would do a whole collection at once, and stall the node.
+// RenewInterval is how often a busy session may continue on a new goroutine. A goroutine's stack grows under load, and
+// a new goroutine starts with a small stack again. The switch has no measurable cost.
+//
+// Ending the old goroutine also returns its unused GC assist credit, which is marking work that it did in advance, to
+// the runtime. If thousands of sessions each kept their credit, they would together do a whole garbage collection at
+// once, and stall the node.
 const RenewInterval = 200 * time.Millisecond
 
-// Serve runs a native session, in one goroutine after another. The context need not end: the listeners close
-// the connections when the node stops.
+// Serve runs a session of the native protocol. When the session returns [session.ErrRenew], Serve arranges for it to
+// continue on a new goroutine. The caller need not cancel ctx, because the listeners close the connections when the
+// node stops.
 func Serve(ctx context.Context, conn transport.ClientConn, s *session.Session, logger *slog.Logger) {
 	err := s.Serve(ctx)
 	switch {

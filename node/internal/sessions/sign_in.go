@@ -23,8 +23,9 @@ import (
 // signInOp names a sign-in in errors.
 const signInOp = "session.open"
 
-// SignIn implements [session.Backend]. It verifies the token, checks that the user is neither
-// banned nor signed out, claims the session's tag and will, and records the device.
+// SignIn implements [session.Backend]. It verifies the token, checks that the user is neither banned nor signed out,
+// and records the device. It also stores the session's tag and will, if the client sent them. A tag is a label such as
+// "mobile" that only one session of a user can hold. A will is a message to send if the session is lost.
 func (m *Manager) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, error) {
 	if key, user, ok := operatorkey.ParseToken(hello.GetToken()); ok {
 		return m.signInOperator(ctx, hello, key, wire.UserID(user))
@@ -38,7 +39,7 @@ func (m *Manager) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, e
 	}
 	name := sessionname.OfClient(newName(), hello.GetInstance(), id.Device)
 	var user userState
-	if id.User != "" { // the app's own sessions have no state on a user's shard
+	if id.User != "" { // without a user, the session acts as the app itself, and has no state on a user's shard
 		if user, err = m.signInUser(ctx, &id, hello, name); err != nil {
 			return session.Grant{}, err
 		}
@@ -47,19 +48,19 @@ func (m *Manager) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, e
 	if err != nil {
 		return session.Grant{}, err
 	}
-	at := m.opts.Self // the node that the client is connected to
+	clientNode := m.opts.Self // the node that the client is connected to
 	if scope := edgescope.Of(ctx); scope != nil {
-		at = scope.Edge
+		clientNode = scope.Edge
 	}
-	return session.Grant{Identity: id, Face: user.face, NextEntry: user.nextEntry, Audit: m.auditOf(ctx, &id, hello.GetAgent()), Welcome: &pb.Welcome{
-		Session: name, Node: string(at), User: string(id.User), SessionToken: token, Nodes: m.nodesFor(at, id.App),
+	return session.Grant{Identity: id, Face: user.profile, NextEntry: user.nextEntry, Audit: m.auditOf(ctx, &id, hello.GetAgent()), Welcome: &pb.Welcome{
+		Session: name, Node: string(clientNode), User: string(id.User), SessionToken: token, Nodes: m.nodesFor(clientNode, id.App),
 		ServerMillis: m.opts.Wall.Millis(), Cluster: m.opts.Cluster, Chats: true,
 		Device: id.Device, Login: id.Login, ExpiresMillis: m.refreshDeadline(&id), ReceiptDelayMillis: receiptDelayMillis(id.User),
 	}}, nil
 }
 
-// receiptDelayMillis returns how long a client batches delivery receipts. A message that is read in that time needs no
-// receipt.
+// receiptDelayMillis returns how long a client should batch delivery receipts. If the user reads a message within that
+// time, the client need not send a delivery receipt for it.
 func receiptDelayMillis(user wire.UserID) uint32 {
 	if user == "" {
 		return 0
@@ -67,7 +68,8 @@ func receiptDelayMillis(user wire.UserID) uint32 {
 	return 1000
 }
 
-// signInUser waits for an admission permit, and then runs the part of a sign-in that needs the user's shard.
+// signInUser waits until the node's overload control admits the sign-in, and then runs the steps that need the user's
+// shard.
 func (m *Manager) signInUser(ctx context.Context, id *auth.Identity, hello *pb.Hello, name string) (userState, error) {
 	permit, err := m.opts.SignIns.AdmitUser(ctx, id.App, id.User, 0)
 	if err != nil {
@@ -121,15 +123,15 @@ func bindDevice(id *auth.Identity, device, platform string) error {
 	return nil
 }
 
-// admit runs checkUser and enforces the app's limits on sign-ins and sessions. An isolated node refuses immediately, so
-// that the client tries the next node.
-func (m *Manager) admit(ctx context.Context, id *auth.Identity, resumed int64) (userState, error) {
+// admit runs checkUser and enforces the app's limits on sign-ins and sessions. If this node is cut off from the
+// cluster, admit refuses immediately, so that the client tries the next node.
+func (m *Manager) admit(ctx context.Context, id *auth.Identity, resumedLogin int64) (userState, error) {
 	if err := m.opts.Isolated(); err != nil {
 		return userState{}, protocol.WithOp(signInOp, err)
 	}
 	limits := frontend.LimitsOf(m.opts.Limits, id.App)
 	if limits == nil {
-		return m.checkUser(ctx, id, resumed)
+		return m.checkUser(ctx, id, resumedLogin)
 	}
 	if err := limits.Check(frontend.SignIn(id.User)); err != nil {
 		return userState{}, protocol.WithOp(signInOp, err)
@@ -137,18 +139,19 @@ func (m *Manager) admit(ctx context.Context, id *auth.Identity, resumed int64) (
 	if err := limits.OpenSession(); err != nil {
 		return userState{}, err
 	}
-	user, err := m.checkUser(ctx, id, resumed)
+	user, err := m.checkUser(ctx, id, resumedLogin)
 	if err != nil {
 		return user, err
 	}
 	return user, protocol.WithOp(signInOp, limits.Take(ctx, frontend.SignIn(id.User)))
 }
 
-// checkUser refuses a user who is banned, a token that is revoked, and a client that resumes a login
-// which has ended. It sets the identity's login.
-func (m *Manager) checkUser(ctx context.Context, id *auth.Identity, resumed int64) (userState, error) {
+// checkUser refuses a banned user, a revoked token, and an attempt to resume a login that has ended. A login lasts from
+// a device's first sign-in until the device is signed out. resumedLogin identifies the login that the client wants to
+// resume, or is 0. checkUser sets id.Login to the device's current login.
+func (m *Manager) checkUser(ctx context.Context, id *auth.Identity, resumedLogin int64) (userState, error) {
 	user, err := m.queryUser(ctx, id.App, id.User, "")
-	ended := cmp.Or(user.devices.Revokes(state.Credential{Device: id.Device, Login: resumed}), user.devices.Revokes(id.Credential()))
+	ended := cmp.Or(user.devices.Revokes(state.Credential{Device: id.Device, Login: resumedLogin}), user.devices.Revokes(id.Credential()))
 	switch {
 	case err != nil:
 	case user.banned:
@@ -168,13 +171,14 @@ func (m *Manager) checkUser(ctx context.Context, id *auth.Identity, resumed int6
 	return user, err
 }
 
-// recordDevice records a native device's login, and the fingerprint of its token unless that is 0.
-func (m *Manager) recordDevice(ctx context.Context, id *auth.Identity, known *state.Devices, info state.DeviceInfo, token uint64) error {
-	result, err := m.RecordLogin(ctx, id.App, known, &state.SignInDevice{User: id.User, DeviceInfo: info, Login: id.Login, Token: token})
+// recordDevice records a device's login over the native protocol. It also stores the fingerprint of the device's token,
+// unless tokenFingerprint is 0.
+func (m *Manager) recordDevice(ctx context.Context, id *auth.Identity, known *state.Devices, info state.DeviceInfo, tokenFingerprint uint64) error {
+	result, err := m.RecordLogin(ctx, id.App, known, &state.SignInDevice{User: id.User, DeviceInfo: info, Login: id.Login, Token: tokenFingerprint})
 	switch {
 	case err != nil:
 		return protocol.WithOp(signInOp, err)
-	case result.Refusal == kernel.SignedOut: // signed out since the check; the client's retry gets the exact reason
+	case result.Refusal == kernel.SignedOut: // the device was signed out after checkUser ran; the client's retry gets the exact reason
 		return wire.Errorf(wire.CodeUnavailable, signInOp, "%s", result.Text)
 	case result.Refusal != kernel.None:
 		return protocol.Refused(signInOp, result.Refusal, result.Text)

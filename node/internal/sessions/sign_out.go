@@ -18,23 +18,25 @@ import (
 // lossRetryDelay is the delay before a lost session is reported again.
 const lossRetryDelay = time.Second
 
-// release frees an ended session's state on its user's shard. clean is true if the session signed out.
-func (m *Manager) release(s frontend.Session, clean bool) {
+// release frees the state that an ended session has on its user's shard. That state is the session's tag (a label that
+// only one session of a user can hold), its will (a message to send if the session is lost), and its presence in a chat
+// room. signedOut is false if the session ended without signing out. Such a session is called lost.
+func (m *Manager) release(s frontend.Session, signedOut bool) {
 	announced := s
-	announced.Name = handover.FirstName(s.Name) // the name that the ClientOnline hook got
-	m.opts.Engine(s.App).ClientOffline(announced, clean, m.opts.Shards.Go)
-	holds := s.Tag != "" || s.HasWill || s.InRoom
+	announced.Name = handover.FirstName(s.Name) // the name from before any move between nodes, which the ClientOnline hook was given
+	m.opts.Engine(s.App).ClientOffline(announced, signedOut, m.opts.Shards.Go)
+	hasState := s.Tag != "" || s.HasWill || s.InRoom
 	switch {
 	case s.User == "":
-	case clean:
+	case signedOut:
 		m.opts.Tasks.Go(func(ctx context.Context) {
 			m.recordSignOut(s)
-			if !holds || m.signOut(ctx, s, s.Tag) {
+			if !hasState || m.signOut(ctx, s, s.Tag) {
 				m.cancelWill(ctx, s)
 			}
 		})
-	case !holds, m.stopping.Load(): // on shutdown the client moves to another node; state that it does not reclaim expires with this node's lease
-	case s.Replaced && !s.Resumed && s.HasWill && !s.InRoom: // drop a replaced session's will unsent; a session in a chat room is reported lost instead, as its user may return
+	case !hasState, m.stopping.Load(): // on shutdown the client reconnects elsewhere; the shard drops any unclaimed state once it notices that this node is gone
+	case s.Replaced && !s.Resumed && s.HasWill && !s.InRoom: // discard a replaced session's will without sending it; a session in a chat room is reported as lost instead, because its user may return
 		m.opts.Tasks.Go(func(ctx context.Context) { m.signOut(ctx, s, "") })
 	default:
 		m.opts.Tasks.Go(func(ctx context.Context) { m.reportLost(ctx, s, false) })
@@ -47,7 +49,7 @@ func (m *Manager) recordSignOut(s frontend.Session) {
 	if table := m.opts.Table(); m.Count(s.App, s.User) > 0 || !cluster.KnowsChats(table) || apps.ChatSettings(table, s.App).Presence == state.AudienceNobody {
 		return
 	}
-	m.opts.Tasks.Go(func(ctx context.Context) { _ = m.opts.Presence.ReportSignOut(ctx, s.App, s.User) }) // if it fails, they count as lost
+	m.opts.Tasks.Go(func(ctx context.Context) { _ = m.opts.Presence.ReportSignOut(ctx, s.App, s.User) }) // if this fails, the user's presence becomes "lost"
 }
 
 // signOut releases a session's state, and reports whether that succeeded. On failure it reports the session as lost, so
@@ -67,8 +69,9 @@ func (m *Manager) logout(ctx context.Context, s frontend.Session, tag string) er
 	return err
 }
 
-// reportLost reports a session as lost, and retries until a leader accepts the report or ctx is done. An edge that has
-// become keyless is not allowed to report. Its sessions' state expires with its lease instead.
+// reportLost reports a session as lost, and retries until the shard's leader accepts the report or ctx is done. It
+// gives up if this node is an edge that has lost its app keys, because such a node may not send reports. The leader
+// then releases the state of all this node's sessions after [presence.Lease].
 func (m *Manager) reportLost(ctx context.Context, s frontend.Session, cancelWill bool) {
 	for ctx.Err() == nil && !m.opts.Table().Keyless(m.opts.Self) {
 		loss := presence.Loss{App: s.App, User: s.User, Tag: s.Tag, Session: s.Name, Others: s.Replaced || m.Count(s.App, s.User) > 0, CancelWill: cancelWill}

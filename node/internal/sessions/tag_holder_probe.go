@@ -20,14 +20,15 @@ const (
 	signInGrace = time.Second
 )
 
-// probe is a request to the node that runs a tag's current holder. It checks whether that session's client is still
-// connected:
+// probe is a request that checks whether a session's client is still connected. The session is the current holder of a
+// tag, which is a label such as "mobile" that only one session of a user can have. The request goes to the node that
+// runs the session, and is encoded as
 //
 //	| version 1 | incarnation | app | user | tag | session | device |
 //
 // The response is | connected (1 byte) |.
 type probe struct {
-	incarnation string // of the session's node
+	incarnation string // identifies the run of the session's node; see NewIncarnation
 	app         wire.AppID
 	user        wire.UserID
 	tag         string
@@ -52,12 +53,13 @@ func decodeProbe(b []byte) (probe, error) {
 	return q, r.Close()
 }
 
-// IsThere implements [leanmessage.Host]. If the holder's node does not respond in time, the holder counts as
-// disconnected, and will be declared lost. If the node is too old to support the RPC, the holder counts as connected.
+// IsThere implements [leanmessage.Host]. It reports whether the session that holds a tag is still connected. If the
+// holder's node does not respond in time, the result is false, and the session will be declared lost. If the node is
+// too old to support the RPC, the result is true.
 func (m *Manager) IsThere(ctx context.Context, h leanmessage.Holder) bool {
 	i := strings.LastIndexByte(h.Node, '/')
 	if i < 0 {
-		return true // the node's id was too long to be part of its incarnation
+		return true // the incarnation is normally "node/suffix", but a long node ID is left out, so the node cannot be contacted
 	}
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
@@ -69,8 +71,8 @@ func (m *Manager) IsThere(ctx context.Context, h leanmessage.Holder) bool {
 	return len(response) == 1 && response[0] == 1
 }
 
-// ServeProbe handles a probe on the session's node. If the session is unknown here, it claimed the tag and then failed
-// to open. ServeProbe reports it as lost, because it would otherwise hold the tag forever.
+// ServeProbe handles a probe on the session's node. If the session is unknown here, it must have claimed the tag and
+// then failed to open. ServeProbe reports such a session as lost, because it would otherwise hold the tag forever.
 func (m *Manager) ServeProbe(ctx context.Context, body []byte) ([]byte, error) {
 	p, err := decodeProbe(body)
 	if err != nil {

@@ -43,8 +43,8 @@ func (m *Manager) RefreshToken(ctx context.Context, s *session.Session, token st
 	return &pb.Refreshed{SessionToken: sessionToken, ExpiresMillis: m.refreshDeadline(&id), ServerMillis: m.opts.Wall.Millis()}, nil
 }
 
-// recordToken checks a login's new token, and stores its fingerprint in the device's record, so that a sign-out revokes
-// it.
+// recordToken checks that the user and the new token are still allowed to sign in. It then stores the token's
+// fingerprint in the device's record, so that signing the device out revokes the token.
 func (m *Manager) recordToken(ctx context.Context, id *auth.Identity, login int64) error {
 	user, err := m.checkUser(ctx, id, login)
 	if err != nil {
@@ -56,7 +56,8 @@ func (m *Manager) recordToken(ctx context.Context, id *auth.Identity, login int6
 	return nil
 }
 
-// watchToken closes a session when the key of its token is revoked, or the token expires.
+// watchToken closes a session now if its token's key has been revoked. It also schedules the session to close when its
+// credential expires, if that expiry is enforced.
 func (m *Manager) watchToken(s *session.Session) {
 	table, id := m.opts.Table(), s.Token()
 	m.checkSigningKey(table, s) // the key may have been revoked before the session was registered
@@ -78,9 +79,10 @@ func (m *Manager) expired(app *cluster.App, id *auth.Identity) bool {
 	return !m.opts.Wall().Before(id.Expires) && appsettings.ParseDeviceSettings(app.Settings).Expire
 }
 
-// refreshDeadline returns the Unix time in milliseconds by which the client must refresh its token. That is the access
-// token's expiry if the app enforces it, and otherwise the session token's expiry. It returns 0 while the cluster does
-// not support refresh_token.
+// refreshDeadline returns the Unix time in milliseconds by which the client must refresh its token. If the app ends
+// sessions when their access tokens expire, the deadline is the access token's expiry. Otherwise it is the expiry of
+// the session token, which the node issues for reconnecting. The result is 0 until all nodes support the refresh_token
+// request.
 func (m *Manager) refreshDeadline(id *auth.Identity) int64 {
 	switch table := m.opts.Table(); {
 	case !cluster.KnowsRules(table):

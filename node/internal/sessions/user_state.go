@@ -11,20 +11,21 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// userState is the response to a [UserQuery], whose request is a tag:
+// userState is the data about a user that a sign-in needs. It is the response to a [UserQuery]. The query's request is
+// a session tag, which is a label such as "mobile" that only one session of a user can hold. The response is encoded as
 //
 //	| version 2 | valid after | session that holds the tag | banned (1 byte) |
 //
 // followed, for a user with a profile, by | updated | name | avatar |.
 type userState struct {
-	validAfter int64 // tokens issued earlier are revoked; in milliseconds
-	session    string
+	validAfter int64  // tokens issued earlier are revoked; in milliseconds
+	session    string // the name of the session that holds the requested tag, or ""
 	banned     bool
-	face       *session.Face
+	profile    *session.Face // the user's name and avatar; nil if the user has no profile
 
-	devices state.Devices // a [UserDevicesQuery] response is | length | the encoding above | devices |
+	devices state.Devices // only in the response to a [UserDevicesQuery] or a [SignInQuery]: | length | the encoding above | devices |
 
-	nextEntry wire.Offset // next offset of the user's log; 0 if unknown. A [SignInQuery] response puts it first
+	nextEntry wire.Offset // the next offset of the user's event log, or 0 if unknown; only in the response to a [SignInQuery], where it comes first
 }
 
 const userStateVersion = 2
@@ -33,10 +34,10 @@ var errMalformedUserState = errors.New("a malformed response about a user")
 
 func (a userState) encode() []byte {
 	b := bin.AppendBool(bin.AppendString(bin.AppendVarint([]byte{userStateVersion}, a.validAfter), a.session), a.banned)
-	if a.face == nil {
+	if a.profile == nil {
 		return b
 	}
-	return bin.AppendString(bin.AppendString(bin.AppendVarint(b, a.face.Updated), a.face.Name), a.face.Avatar)
+	return bin.AppendString(bin.AppendString(bin.AppendVarint(b, a.profile.Updated), a.profile.Name), a.profile.Avatar)
 }
 
 func decodeUserState(b []byte) (userState, error) {
@@ -46,7 +47,7 @@ func decodeUserState(b []byte) (userState, error) {
 	}
 	a := userState{validAfter: r.Varint(), session: r.String(), banned: r.Bool()}
 	if r.Len() > 0 {
-		a.face = &session.Face{Updated: r.Varint(), Face: state.Face{Name: r.String(), Avatar: r.String()}}
+		a.profile = &session.Face{Updated: r.Varint(), Face: state.Face{Name: r.String(), Avatar: r.String()}}
 	}
 	if r.Close() != nil {
 		return userState{}, errMalformedUserState
@@ -54,11 +55,11 @@ func decodeUserState(b []byte) (userState, error) {
 	return a, nil
 }
 
-// signInLevel is the format level from which nodes know [query.SignIn].
+// signInLevel is the format level (the cluster's format version) that added [query.SignIn].
 const signInLevel = 20
 
-// SignInQuery reads the user state that a sign-in needs. It has two older versions. UserDevicesQuery lacks the end of
-// the user's log, and UserQuery also lacks the devices.
+// SignInQuery reads the user state that a sign-in needs. The other two queries are its older versions. UserDevicesQuery
+// omits nextEntry, and UserQuery also omits the devices.
 //
 //nolint:gochecknoglobals // kinds of queries
 var (
@@ -80,7 +81,7 @@ func (m *Manager) queryUser(ctx context.Context, app wire.AppID, user wire.UserI
 	if wire.CodeOf(err) != wire.CodeInvalid {
 		return a, err
 	}
-	// The leader runs an earlier release, which does not record devices.
+	// The shard's leader runs an earlier release, which does not record devices.
 	a, err = query.One(ctx, shards, UserQuery, to, tag)
 	a.devices = state.Devices{ValidAfter: a.validAfter, Banned: a.banned}
 	return a, err
@@ -116,10 +117,10 @@ func decodeSignIn(b []byte) (userState, error) {
 // Face returns the name and avatar of a user's profile, or nil if there is none.
 func (m *Manager) Face(ctx context.Context, app wire.AppID, user wire.UserID) (*state.Face, error) {
 	u, err := m.queryUser(ctx, app, user, "")
-	if err != nil || u.face == nil {
+	if err != nil || u.profile == nil {
 		return nil, err
 	}
-	return &u.face.Face, nil
+	return &u.profile.Face, nil
 }
 
 // AnswerSignIn is the handler of [SignInQuery].
@@ -129,11 +130,11 @@ func AnswerSignIn(st *state.State, h query.Header, tag string) (userState, error
 	}
 	user, err := st.SignInState(h.App, h.User)
 	return userState{
-		validAfter: user.Devices.ValidAfter, banned: user.Devices.Banned, face: faceOf(&user.Card), devices: user.Devices, nextEntry: user.Last + 1,
+		validAfter: user.Devices.ValidAfter, banned: user.Devices.Banned, profile: nameAndAvatarOf(&user.Card), devices: user.Devices, nextEntry: user.Last + 1,
 	}, err
 }
 
-func faceOf(profile *state.Card) *session.Face {
+func nameAndAvatarOf(profile *state.Card) *session.Face {
 	if profile.Updated == 0 {
 		return nil
 	}
@@ -151,7 +152,7 @@ func AnswerUser(st *state.State, h query.Header, tag string) (userState, error) 
 	if err != nil {
 		return userState{}, err
 	}
-	a.face = faceOf(&profile)
+	a.profile = nameAndAvatarOf(&profile)
 	for _, t := range held.Tags {
 		if t.Tag == tag {
 			a.session = t.Session

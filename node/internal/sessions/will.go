@@ -12,8 +12,9 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// setWill stores a will message. The app's interceptors run now, because when the will is sent there is no client left
-// to receive a refusal.
+// setWill stores a will, which is a message that the cluster sends if the user's last session is lost. The app's
+// interceptors, which can refuse or change a message, run now. When the will is sent, there is no client left to
+// receive a refusal.
 func (m *Manager) setWill(ctx context.Context, h kernel.Header, will *state.SetWill) error {
 	if chain := m.opts.Apps.Gates(h.App); chain != nil {
 		act := &gate.Act{Kind: gate.Send, App: h.App, By: h.Actor, Conversation: will.Conversation, Message: gate.Message{
@@ -28,16 +29,16 @@ func (m *Manager) setWill(ctx context.Context, h kernel.Header, will *state.SetW
 	return err
 }
 
-// cancelWill runs when a user has signed out of their last session on this node. It cancels the pending will of an
-// earlier session, which was lost while the user was still online. It reads the will first and cancels it by session
-// name, so a newer will is not affected.
+// cancelWill runs after a sign-out, and does nothing if the user still has a session on this node. An earlier session
+// may have been lost while the user was still online, so that its will is still pending. cancelWill cancels that will.
+// It reads the will first and cancels it by session name, so a newer will is not affected.
 func (m *Manager) cancelWill(ctx context.Context, s frontend.Session) {
 	if m.Count(s.App, s.User) > 0 {
 		return
 	}
-	reading, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
+	readCtx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 	defer cancel()
-	a, err := m.opts.Shards.Ask(reading, s.App, s.User, string(s.User), &ask.Request{Sessions: &ask.Sessions{}})
+	a, err := m.opts.Shards.Ask(readCtx, s.App, s.User, string(s.User), &ask.Request{Sessions: &ask.Sessions{}})
 	if err == nil && a.Sessions != nil && a.Sessions.Will != nil { // after an error, the next sign-out tries again
 		m.reportLost(ctx, frontend.Session{App: s.App, User: s.User, Name: a.Sessions.Will.Session}, true)
 	}

@@ -21,8 +21,8 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// maxRootsBytes limits the size of the root certificates for an ACME directory, because every node keeps them in the
-// cluster table.
+// maxRootsBytes limits the size of the root certificates for an ACME directory. They are stored in the cluster table,
+// which is the metadata that every node keeps a copy of.
 const maxRootsBytes = 32 << 10
 
 // Names normalizes DNS names to the form used in certificates: lower case and Punycode.
@@ -54,7 +54,7 @@ func checkAccount(a adminapi.ACMEAccount) error {
 	return err
 }
 
-// parseRoots returns nil, which means the system's roots, for an empty text.
+// parseRoots parses PEM root certificates. For an empty text it returns a nil pool, which means the system's roots.
 func parseRoots(text string) (*x509.CertPool, error) {
 	if text == "" {
 		return nil, nil
@@ -69,7 +69,8 @@ func parseRoots(text string) (*x509.CertPool, error) {
 	return transport.PoolOf(roots...), nil
 }
 
-// Command validates an operator's change, and returns the meta command that applies it.
+// Command validates an operator's change to the ACME settings, and returns the command that applies the change to the
+// cluster table.
 func Command(t *cluster.Table, change *adminapi.ACMEChange) (c cluster.ConfigureACME, _ error) {
 	var errs [3]error
 	c.Add, errs[0] = Names(change.Add)
@@ -94,7 +95,7 @@ func Command(t *cluster.Table, change *adminapi.ACMEChange) (c cluster.Configure
 	return c, err
 }
 
-// Status describes the account and the certificates.
+// Status describes the ACME account and each domain's certificate.
 func Status(t *cluster.Table) adminapi.ACMEStatus {
 	a := t.ACMEAccount()
 	status := adminapi.ACMEStatus{
@@ -124,7 +125,7 @@ func timeOf(millis int64) time.Time {
 
 func newKey() (*ecdsa.PrivateKey, error) { return ecdsa.GenerateKey(elliptic.P256(), rand.Reader) }
 
-// encodePEM returns a chain of certificates, which may be empty, followed by a key.
+// encodePEM encodes a certificate chain, followed by a private key. The chain may be empty.
 func encodePEM(chain [][]byte, key *ecdsa.PrivateKey) (cluster.Secret, error) {
 	var text []byte
 	for _, der := range chain {

@@ -17,18 +17,18 @@ import (
 
 const (
 	requestTimeout   = 30 * time.Second
-	maxResponseBytes = 64 << 10 // the largest response is a certificate chain, which is stored in the cluster table
+	maxResponseBytes = 64 << 10 // the largest response is a certificate chain, which every node must store
 	maxNonceRetries  = 10
 )
 
 // client talks to the CA.
 type client struct{ *acme.Client }
 
-// publishFunc distributes a challenge response, so that any node can serve it.
+// publishFunc distributes the response to a challenge to all nodes, because the CA may contact any of them.
 type publishFunc func(ctx context.Context, token string, response cluster.Secret) error
 
 func newClient(directory, roots string) (client, error) {
-	if directory == "" { // the library would choose a CA
+	if directory == "" { // otherwise the library would default to Let's Encrypt
 		return client{}, errors.New("no ACME directory is set")
 	}
 	pool, err := parseRoots(roots)
@@ -40,7 +40,8 @@ func newClient(directory, roots string) (client, error) {
 }
 
 // retryBadNonce retries only requests that failed with status 400, which is how the CA rejects a nonce. By default the
-// library also retries rate-limited requests, but their backoff must be stored so that it survives a restart.
+// library would also retry rate-limited requests. [Renewer] retries those instead, because it stores their backoff so
+// that the backoff survives a restart.
 func retryBadNonce(tries int, _ *http.Request, resp *http.Response) time.Duration {
 	if resp.StatusCode == http.StatusBadRequest && tries <= maxNonceRetries {
 		return 100 * time.Millisecond
@@ -80,8 +81,8 @@ func Terms(ctx context.Context, a adminapi.ACMEAccount) (string, error) {
 	return directory.Terms, nil
 }
 
-// register looks up the ACME account for the key, or creates it. The operator has already agreed to the terms of
-// service.
+// register looks up the ACME account for the account's key, and creates the account if the CA has none. The operator
+// has already agreed to the terms of service.
 func (c client) register(ctx context.Context, account cluster.ACMEAccount) (err error) {
 	if c.Key, err = parseKey(account.Key); err != nil {
 		return err
@@ -100,6 +101,7 @@ func (c client) register(ctx context.Context, account cluster.ACMEAccount) (err 
 	return err
 }
 
+// authorize completes the authorization at url, which proves control of a domain. kind is the challenge type to use.
 func (c client) authorize(ctx context.Context, url, kind string, publish publishFunc) error {
 	authorization, err := c.GetAuthorization(ctx, url)
 	if err != nil || authorization.Status == acme.StatusValid {
@@ -117,7 +119,7 @@ func (c client) authorize(ctx context.Context, url, kind string, publish publish
 	if err := publish(ctx, challenge.Token, response); err != nil {
 		return err
 	}
-	if challenge.Status == acme.StatusPending { // otherwise an earlier attempt has accepted it
+	if challenge.Status == acme.StatusPending { // otherwise an earlier attempt has already asked the CA to validate the challenge
 		if _, err := c.Accept(ctx, challenge); err != nil {
 			return err
 		}

@@ -1,7 +1,7 @@
 // Package acme obtains public certificates from an ACME CA (RFC 8555), and serves them.
 //
-// The account, the certificates, the pending challenges and the backoff are all stored in the meta group's table. So
-// every node can answer a challenge, and a new leader continues where the previous one stopped. An attempt is recorded
-// before the CA is contacted, so crashes cannot exhaust the CA's rate limits. A failed order never removes the current
-// certificate.
+// The account, the certificates, the pending challenges and the backoff are all stored in the cluster table, which is
+// the metadata that the meta Raft group replicates to every node. So every node can answer a challenge, and a new
+// leader of that group continues where the previous one stopped. An attempt is recorded before the CA is contacted, so
+// crashes cannot exhaust the CA's rate limits. A failed order never removes the current certificate.
 package acme

@@ -15,12 +15,12 @@ import (
 	"github.com/quorate/quorate/cluster"
 )
 
-// maxResumeDelay is the longest wait between retries within one attempt. A longer wait ends the attempt, and is stored
-// as the domain's backoff.
+// maxResumeDelay is the longest wait between retries within one attempt to obtain a certificate. If a longer wait is
+// needed, the attempt fails, and [Renewer] schedules the next attempt.
 const maxResumeDelay = 30 * time.Second
 
-// order is one attempt's progress at the CA. It is resumed after a transient failure, because a
-// certificate counts against the CA's limits even if it is never fetched.
+// order tracks the progress of one certificate order. After a transient failure the same order is resumed, because a
+// certificate counts against the CA's rate limits even if it is never fetched.
 type order struct {
 	client  client
 	account cluster.ACMEAccount
@@ -28,11 +28,11 @@ type order struct {
 	csr     []byte
 	publish publishFunc
 
-	placed  *acme.Order
-	csrSent bool
+	placed  *acme.Order // nil until the CA has created the order
+	csrSent bool        // the certificate signing request was sent, so the CA may have issued the certificate
 }
 
-// obtain orders a certificate for a name, and returns its chain with a new key, as PEM.
+// obtain orders a certificate for a domain. It returns the certificate chain and its new private key, as PEM.
 func obtain(ctx context.Context, account cluster.ACMEAccount, d *cluster.Domain, wall clock.Wall, publish publishFunc) (cluster.Secret, error) {
 	c, err := newClient(account.Directory, account.Roots)
 	if err != nil {

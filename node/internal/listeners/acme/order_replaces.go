@@ -15,9 +15,9 @@ import (
 	"golang.org/x/crypto/acme"
 )
 
-// place creates the order. A renewal names the certificate that it replaces (RFC 9773, section 5), which can exempt it
-// from rate limits. The CA may reject that field, for example because an earlier attempt already named the same
-// certificate. Then place sends a plain order.
+// place creates the order at the CA. An order for a renewal has a "replaces" field that names the old certificate (RFC
+// 9773, section 5), which can exempt the order from rate limits. The CA may reject that field, for example because an
+// earlier attempt already named the same certificate. In that case the order is sent again without the field.
 func (o *order) place(ctx context.Context) (*acme.Order, error) {
 	if id := o.replacedID(ctx); id != "" {
 		placed, err := o.placeReplacement(ctx, id)
@@ -41,6 +41,7 @@ func (o *order) replacedID(ctx context.Context) string {
 	return certificateID(leaf)
 }
 
+// placeReplacement creates an order whose "replaces" field is id.
 func (o *order) placeReplacement(ctx context.Context, id string) (*acme.Order, error) {
 	key, keyErr := parseKey(o.account.Key)
 	directory, discoverErr := o.client.Discover(ctx)

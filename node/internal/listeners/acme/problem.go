@@ -17,6 +17,7 @@ import (
 )
 
 const (
+	// maxProblemBytes limits how much of an error text is stored or logged.
 	maxProblemBytes = 600
 	// defaultRetryAfter is the wait after a rate limit error that has no Retry-After header.
 	defaultRetryAfter = time.Hour
@@ -65,7 +66,8 @@ func parseRetryAfter(header http.Header, now time.Time) (_ time.Duration, ok boo
 	return 0, false
 }
 
-// explain returns the cause of a failure on one line, and what the operator can do about it.
+// explain returns a one-line description of a failure for the operator, with advice where there is any. challenge is
+// the configured challenge type.
 func explain(err error, challenge string) string {
 	cause, advice := err.Error(), ""
 	switch problem := problemOf(err); {

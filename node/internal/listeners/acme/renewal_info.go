@@ -25,7 +25,7 @@ const (
 	// A review fetches a certificate's renewal information (ARI, RFC 9773). reviewInterval is the default time between
 	// reviews. The CA can choose another interval between the minimum and the maximum.
 	reviewInterval, minReviewInterval, maxReviewInterval = 6 * time.Hour, time.Minute, 12 * time.Hour
-	// reviewTimeout is short, because no order runs during a review.
+	// reviewTimeout is short, because a review blocks the [Renewer] from ordering certificates.
 	reviewTimeout = 10 * time.Second
 )
 
@@ -74,8 +74,8 @@ func (r *Renewer) review(ctx context.Context, account cluster.ACMEAccount, d *cl
 		if !errors.Is(err, errNoRenewalInfo) && ctx.Err() == nil {
 			r.Logger.Warn("the CA's renewal information was not read", "domain", d.Name, "error", explain(err, account.Challenge))
 		}
-		// A leader whose clock ran ahead may have stored a renewal time just before the expiry, so cap it at the
-		// default.
+		// If a previous leader node's clock was ahead, that node may have stored a renewal time just before the expiry.
+		// So renew no later than the default time.
 		return min(d.Order.Next, defaultRenewal(leaf, r.Wall()).UnixMilli()), wait
 	}
 	if next = info.choose(leaf, d.Order.Next); next != d.Order.Next {
@@ -84,18 +84,19 @@ func (r *Renewer) review(ctx context.Context, account cluster.ACMEAccount, d *cl
 	return next, wait
 }
 
-// choose returns the planned renewal time if it is in the CA's window, and otherwise a random time in the window. It
-// first clamps the window, so that a wrong one can neither let the certificate expire nor cause a loop of renewals.
-func (info *renewalInfo) choose(leaf *x509.Certificate, planned int64) int64 {
+// choose returns when to renew a certificate, in Unix milliseconds. It keeps plannedMillis if that time is in the CA's
+// suggested window, and otherwise picks a random time in the window. It first clamps the window, so that a wrong window
+// can neither let the certificate expire nor cause a loop of renewals.
+func (info *renewalInfo) choose(leaf *x509.Certificate, plannedMillis int64) int64 {
 	lifetime := leaf.NotAfter.Sub(leaf.NotBefore)
 	earliest, latest := leaf.NotBefore.Add(min(lifetime/3, 24*time.Hour)), leaf.NotAfter.Add(-lifetime/10)
-	if mutant.On(mutant.AnyRenewalWindow) {
+	if mutant.On(mutant.AnyRenewalWindow) { // mutant.On is false except in tests that plant a bug
 		earliest, latest = info.Window.Start, info.Window.End
 	}
 	clamp := func(t time.Time) int64 { return min(max(t.UnixMilli(), earliest.UnixMilli()), latest.UnixMilli()) }
 	start, end := clamp(info.Window.Start), clamp(info.Window.End)
-	if start <= planned && planned <= end {
-		return planned
+	if start <= plannedMillis && plannedMillis <= end {
+		return plannedMillis
 	}
 	return start + rand.Int64N(end-start+1)
 }
@@ -151,6 +152,7 @@ func certificateID(leaf *x509.Certificate) string {
 	return base64.RawURLEncoding.EncodeToString(leaf.AuthorityKeyId) + "." + base64.RawURLEncoding.EncodeToString(serial)
 }
 
+// leafOf returns the leaf certificate from a PEM text that holds a certificate chain and its key.
 func leafOf(pair cluster.Secret) (*x509.Certificate, error) {
 	parsed, err := tls.X509KeyPair([]byte(pair), []byte(pair))
 	return parsed.Leaf, err

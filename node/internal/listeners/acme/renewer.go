@@ -17,8 +17,8 @@ import (
 const (
 	checkInterval = 500 * time.Millisecond
 	orderTimeout  = 3 * time.Minute
-	// propagationDelay is the time allowed for a committed challenge to reach the other nodes. A node that lags further
-	// delays its response to the CA; see [Server.challenge].
+	// propagationDelay is the time allowed for a committed challenge to reach the other nodes. If a node lags by more
+	// than this, it makes the CA's request wait; see [Server.challenge].
 	propagationDelay = time.Second
 	// clockSlack allows for the difference between the clocks of two leaders.
 	clockSlack = 5 * time.Minute
@@ -31,17 +31,20 @@ func retryDelay(attempt int) time.Duration {
 	return delays[min(attempt, len(delays))-1]
 }
 
-// Renewer orders the certificates that are due, one at a time, while its node leads the meta group.
+// Renewer orders the certificates that are due, one at a time. It works only while its node leads the meta group, which
+// is the Raft group that replicates the cluster's metadata ([cluster.Table]).
 type Renewer struct {
 	Table    func() *cluster.Table
 	IsLeader func() bool
-	// Propose returns when Table has the command's effect. A refusal is an error.
+	// Propose commits a command, and returns once Table shows its effect. If the command is refused, the error is a
+	// [cluster.RefusedError].
 	Propose func(context.Context, cluster.Command) error
 	// Latest returns a domain with all committed changes, or nil if it was removed.
 	Latest func(ctx context.Context, name string) (*cluster.Domain, error)
 	// Wall is the cluster's time.
 	Wall clock.Wall
-	// Skewed reports whether the system clock is far from the cluster's time. While it is, the CA is not contacted.
+	// Skewed reports whether the system clock is far from the cluster's time. The CA is not contacted as long as that
+	// is the case.
 	Skewed func() bool
 	Logger *slog.Logger
 
@@ -57,9 +60,10 @@ func (r *Renewer) Run(ctx context.Context) error {
 	return nil
 }
 
-// step makes one attempt for the domain that has waited longest, or else reviews one renewal time.
+// step makes one attempt for the domain that is most overdue. If none is due, it checks one certificate's renewal time
+// with the CA.
 func (r *Renewer) step(ctx context.Context, account cluster.ACMEAccount, domains []cluster.Domain) {
-	if !r.IsLeader() || r.Skewed() && !mutant.On(mutant.SkewedNodeOrders) {
+	if !r.IsLeader() || r.Skewed() && !mutant.On(mutant.SkewedNodeOrders) { // mutant.On is false except in tests that plant a bug
 		return
 	}
 	if due := firstDue(domains, r.Wall()); due != nil {
@@ -71,7 +75,7 @@ func (r *Renewer) step(ctx context.Context, account cluster.ACMEAccount, domains
 	}
 }
 
-// longestBackoff returns the longest wait that the last attempt of an order can have set.
+// longestBackoff returns the longest backoff that can legitimately follow an order's most recent attempt.
 func longestBackoff(o *cluster.DomainOrder) time.Duration {
 	if o.RateLimited {
 		return maxRetryAfter
@@ -84,8 +88,8 @@ func firstDue(domains []cluster.Domain, now time.Time) (due *cluster.Domain) {
 	for i := range domains {
 		d := &domains[i]
 		wait := time.UnixMilli(d.Order.Next).Sub(now)
-		// A wait beyond the longest possible backoff was set by a leader whose clock ran ahead. It could outlast the
-		// certificate, so the order counts as due.
+		// A wait longer than any possible backoff must have been stored by a leader whose clock was ahead. The
+		// certificate could expire during that wait, so treat the order as due.
 		skewed := d.Order.Attempts > 0 && wait > longestBackoff(&d.Order)+clockSlack
 		if (wait <= 0 || skewed) && (due == nil || d.Order.Next < due.Order.Next) {
 			due = d
@@ -102,9 +106,9 @@ func (r *Renewer) attempt(ctx context.Context, account cluster.ACMEAccount, d *c
 	if err := r.store(ctx, &progress); err != nil {
 		return err
 	}
-	ordering, cancel := context.WithTimeout(ctx, orderTimeout)
+	orderCtx, cancel := context.WithTimeout(ctx, orderTimeout)
 	defer cancel()
-	pair, err := obtain(ordering, account, d, r.Wall, func(ctx context.Context, token string, response cluster.Secret) error {
+	pair, err := obtain(orderCtx, account, d, r.Wall, func(ctx context.Context, token string, response cluster.Secret) error {
 		progress.Order.Token, progress.Order.Response = token, response
 		if err := r.store(ctx, &progress); err != nil {
 			return err
@@ -129,12 +133,12 @@ func (r *Renewer) attempt(ctx context.Context, account cluster.ACMEAccount, d *c
 	return r.store(ctx, &progress)
 }
 
-// store retries the proposal until it is applied or refused, so that a leader election does not lose an issued
-// certificate.
+// store commits an order's progress. It retries until the command is applied or refused, so that a leader election does
+// not lose an issued certificate.
 func (r *Renewer) store(ctx context.Context, progress *cluster.RecordOrder) error {
 	for {
-		try, cancel := context.WithTimeout(ctx, propose.Timeout)
-		err := r.proposeOnce(try, progress)
+		attemptCtx, cancel := context.WithTimeout(ctx, propose.Timeout)
+		err := r.proposeOnce(attemptCtx, progress)
 		cancel()
 		if err == nil {
 			progress.Version++
@@ -145,8 +149,8 @@ func (r *Renewer) store(ctx context.Context, progress *cluster.RecordOrder) erro
 	}
 }
 
-// proposeOnce proposes the progress. A refusal counts as success if an earlier proposal of the same progress timed out
-// but was applied.
+// proposeOnce proposes the progress once. An earlier proposal of the same progress may have been applied even though it
+// timed out. This proposal is then refused, and proposeOnce returns nil.
 func (r *Renewer) proposeOnce(ctx context.Context, progress *cluster.RecordOrder) error {
 	err := r.Propose(ctx, *progress)
 	if !errors.As(err, new(*cluster.RefusedError)) {
@@ -179,8 +183,8 @@ func accept(d *cluster.Domain, pair cluster.Secret, now time.Time) error {
 	return nil
 }
 
-// defaultRenewal returns the time at which two thirds of a certificate's lifetime have passed. It waits at least half
-// of the remaining time, so that a wrong clock does not cause a loop of renewals.
+// defaultRenewal returns the time at which two thirds of a certificate's lifetime have passed. The result is never
+// earlier than halfway between now and the expiry, so that a wrong clock does not cause a loop of renewals.
 func defaultRenewal(leaf *x509.Certificate, now time.Time) time.Time {
 	return leaf.NotAfter.Add(-min(leaf.NotAfter.Sub(leaf.NotBefore)/3, leaf.NotAfter.Sub(now)/2))
 }

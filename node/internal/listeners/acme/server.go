@@ -23,7 +23,8 @@ const ChallengePath = "/.well-known/acme-challenge/"
 // challengeWait is how long a request waits for a challenge that may not have reached this node yet.
 const challengeWait = 3 * time.Second
 
-// Server presents the certificates and the challenges in a node's table. It writes nothing to disk.
+// Server serves the ACME certificates, and the responses to ACME challenges. It reads both from this node's copy of the
+// cluster's metadata ([cluster.Table]), and writes nothing to disk.
 type Server struct {
 	// Table must be set before the first connection.
 	Table func() *cluster.Table
@@ -31,6 +32,7 @@ type Server struct {
 	parsed sync.Map // of *parsedPair, by name
 }
 
+// parsedPair caches a certificate and key, together with the PEM text that they were parsed from.
 type parsedPair struct {
 	text        cluster.Secret
 	certificate tls.Certificate
@@ -82,18 +84,19 @@ func (s *Server) AnswerTLS(hello *tls.ClientHelloInfo) (*tls.Config, error) {
 // ServeHTTP answers http-01 challenges.
 func (s *Server) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	if token, ok := strings.CutPrefix(r.URL.Path, ChallengePath); ok {
-		// Only the response to an http-01 challenge begins with its token.
+		// The prefix check rejects a tls-alpn-01 response, which contains a private key. Only an http-01 response
+		// begins with its token.
 		if order, open := s.challenge(r.Context(), r.Host); open && order.Token == token && strings.HasPrefix(string(order.Response), token+".") {
 			rw.Header().Set("Content-Type", "application/octet-stream")
-			_, _ = io.WriteString(rw, string(order.Response)) // the CA reports a failure
+			_, _ = io.WriteString(rw, string(order.Response)) // if the write fails, the CA reports a failed challenge
 			return
 		}
 	}
 	http.NotFound(rw, r)
 }
 
-// challenge returns the host's order if it has a pending challenge. For a known host, it waits up to challengeWait for
-// one.
+// challenge returns the certificate order for host, if that order has a pending challenge. If host is a configured
+// domain without a pending challenge, it waits up to challengeWait for one to appear.
 func (s *Server) challenge(ctx context.Context, host string) (_ cluster.DomainOrder, open bool) {
 	ctx, cancel := context.WithTimeout(ctx, challengeWait)
 	defer cancel()

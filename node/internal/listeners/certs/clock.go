@@ -7,9 +7,11 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// Clock is the cluster's time.
+// Clock provides the cluster's time, which is the time that a majority of the nodes agree on.
 type Clock interface {
+	// Trusted returns the best estimate of the current time, and whether it is confirmed.
 	Trusted() (now time.Time, ok bool)
+	// Known reports whether this node has learned the cluster's time since it started.
 	Known() bool
 	// Learned returns a channel that is closed once the time is known.
 	Learned() <-chan struct{}
@@ -22,9 +24,9 @@ func (m *Manager) UseClock(c Clock) {
 	}
 }
 
-// now returns the time against which certificates are checked. Until the cluster's time is known, either the saved time
-// or the system clock may be wrong. It then returns the earlier of the two, so that no peer's certificate is wrongly
-// rejected as expired.
+// now returns the time against which certificates are checked. Until the cluster's time is known, the node has only the
+// system clock and the time that it saved before it last stopped. Either may be wrong. The method then returns the
+// earlier of the two, so that no peer's certificate is wrongly rejected as expired.
 func (m *Manager) now() time.Time {
 	now, _ := m.trusted()
 	if system := m.system(); !m.knowsTime() && system.Before(now) {

@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// edgeRenewInterval is how often an edge checks whether its certificates are due, and retries.
+// edgeRenewInterval is how often an edge node checks whether its certificates need renewal. A failed renewal is retried
+// at the next check.
 const edgeRenewInterval = 10 * time.Minute
 
 // EdgeCertificates are what a storage node issues to an edge, as PEM.
@@ -22,7 +23,7 @@ type EdgeCertificates struct {
 	Client []byte `json:"client"` // certificate and key, for clients
 }
 
-// IssueEdge issues the certificates of an edge that clients reach at host.
+// IssueEdge issues the certificates of an edge node. host is the name or address at which clients reach that edge.
 func IssueEdge(ca *transport.CA, id wire.NodeID, host string) (c EdgeCertificates, _ error) {
 	forNodes, err1 := ca.IssueEdge(id, 0)
 	forClients, err2 := ca.IssueServer([]string{host, "localhost", "127.0.0.1"}, 0)
@@ -41,8 +42,8 @@ func RejoinAdvice(edge wire.NodeID) string {
 	return fmt.Sprintf(`run "quorate node remove %s", delete the edge's directory, and join again under a new name, with a token from "quorate cluster join-token --role edge"`, edge)
 }
 
-// EdgeExpired returns an error if the storage nodes must refuse this edge's certificate. It goes by the
-// system clock, since such an edge cannot learn the cluster's time. A nil Manager returns nil.
+// EdgeExpired returns an error if this edge's certificate has expired, so that the storage nodes refuse it. It uses the
+// system clock, because a refused edge cannot get the cluster's agreed time from them. A nil Manager returns nil.
 func (m *Manager) EdgeExpired() error {
 	for _, c := range m.Own() {
 		if c.For == ForNodes && m.system().After(c.Ends) {

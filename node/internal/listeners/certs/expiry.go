@@ -30,7 +30,7 @@ const (
 
 // Certificate describes a certificate for an operator.
 type Certificate struct {
-	For     string    `json:"for"` // "nodes" or "clients" for the peers that it is presented to, or "authority" for the CA
+	For     string    `json:"for"` // what the certificate is used for: ForNodes, ForClients or ForCA
 	Subject string    `json:"subject"`
 	Issuer  string    `json:"issuer"`
 	Ends    time.Time `json:"ends"` // the earliest expiry in its chain
@@ -87,9 +87,8 @@ func (c Certificate) Warning(node wire.NodeID, now time.Time) string {
 	}
 }
 
-// WatchPeers warns when the certificates of other nodes are about to expire,
-// because nobody may be reading their logs. fetch returns the certificates of
-// all nodes. It runs until ctx is done.
+// WatchPeers logs a warning when another node's certificate is about to expire, because the operator may not be reading
+// that node's log. The function fetch returns the certificates of all nodes. WatchPeers runs until ctx is done.
 func (m *Manager) WatchPeers(ctx context.Context, fetch func(context.Context) map[wire.NodeID][]Certificate) error {
 	for {
 		byNode := fetch(ctx)
@@ -122,7 +121,7 @@ type expiryState struct {
 	urgency int
 }
 
-// check warns of a certificate if it has become more urgent since the last check.
+// check logs a warning about a certificate if its urgency has risen since the last check.
 func (e *expiryLog) check(node wire.NodeID, c Certificate, now time.Time) {
 	key, next := string(node)+" "+c.For, expiryState{c.Ends, c.urgency(now)}
 	e.mu.Lock()

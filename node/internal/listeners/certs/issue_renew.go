@@ -29,7 +29,7 @@ func (m *Manager) openCA() error {
 		return nil
 	}
 	pair, err := transport.LoadKeyPair(path)
-	if errors.Is(err, fs.ErrNotExist) { // the node can serve with its own certificates alone
+	if errors.Is(err, fs.ErrNotExist) { // not fatal: the node can serve with the certificates that it already has
 		m.logger.Warn("tls.authority is missing: this node cannot renew certificates or let nodes join", "file", path)
 		return nil
 	}
@@ -58,15 +58,15 @@ func (m *Manager) issue() error {
 		m.renew(m.opts.Files.Client, root, func(hosts []string) (*transport.KeyPair, error) { return m.ca.IssueServer(hosts, 0) }, slices.Clone(m.opts.Hosts)))
 }
 
-// renew replaces the certificate in a file if root has signed it and it is due. The new one is valid for
-// hosts, and for the hosts of the old one.
-func (m *Manager) renew(path string, root *x509.Certificate, issue func(hosts []string) (*transport.KeyPair, error), hosts []string) error {
+// renew writes a new certificate to path if the file is missing, or if its certificate was signed by rootCA and is due
+// for renewal. The new certificate is valid for the given hosts, and for the hosts of the old certificate.
+func (m *Manager) renew(path string, rootCA *x509.Certificate, issue func(hosts []string) (*transport.KeyPair, error), hosts []string) error {
 	if old, err := transport.LoadKeyPair(path); !errors.Is(err, fs.ErrNotExist) {
-		if err != nil || !signedBy(old.Leaf, root) || m.isFresh(old.Leaf, hosts) {
-			return nil //nolint:nilerr // load reports what is wrong with the file
+		if err != nil || !signedBy(old.Leaf, rootCA) || m.isFresh(old.Leaf, hosts) {
+			return nil //nolint:nilerr // the function load reports what is wrong with the file
 		}
-		if m.now().Before(root.NotBefore) {
-			return nil // peers accept the old certificate, but would reject a new one dated before its CA
+		if m.now().Before(rootCA.NotBefore) {
+			return nil // the clock is behind the CA's start date: peers accept the old certificate, but would reject a new one
 		}
 		hosts = append(hosts, old.Leaf.DNSNames...)
 		for _, ip := range old.Leaf.IPAddresses {
@@ -84,11 +84,11 @@ func (m *Manager) renew(path string, root *x509.Certificate, issue func(hosts []
 	return nil
 }
 
-// isFresh reports whether a certificate covers all hosts and needs no renewal yet.
-// Renewal is due one day before the first expiry warning would be, and for a
-// certificate that a wrong clock has dated in the future.
+// isFresh reports whether a certificate covers all hosts and needs no renewal yet. Renewal is due one day before two
+// thirds of the lifetime have passed. For a 90-day certificate, that is one day before the first expiry warning.
+// Renewal is also due if a wrong clock has dated the certificate in the future.
 func (m *Manager) isFresh(leaf *x509.Certificate, hosts []string) bool {
-	known := m.knowsTime() || mutant.On(mutant.CertificateByOwnClock)
+	known := m.knowsTime() || mutant.On(mutant.CertificateByOwnClock) // mutant.On is false except in tests that plant a bug
 	now, trusted := m.trusted()
 	old := known && leaf.NotAfter.Sub(now) <= leaf.NotAfter.Sub(leaf.NotBefore)/3+day
 	future := trusted && now.Before(leaf.NotBefore) && !mutant.On(mutant.FutureCertificateKept)

@@ -16,10 +16,10 @@ import (
 // Files are the paths of the PEM files, as in the configuration's tls section.
 type Files struct {
 	CA        string // the trusted CA certificates
-	Node      string // the certificate for other nodes
-	NodeKey   string // empty if the key is in Node
-	Client    string // the certificate for clients
-	ClientKey string // empty if the key is in Client
+	Node      string // the certificate that this node presents to other nodes
+	NodeKey   string // the key for the file Node; empty if that file contains the key
+	Client    string // the certificate that this node presents to clients
+	ClientKey string // the key for the file Client; empty if that file contains the key
 	Authority string // the CA's certificate and key; may be empty
 }
 
@@ -87,8 +87,8 @@ func load(opts *Options) (bundle, *transport.Credentials, error) {
 	return b, credentials, errors.Join(append(errs, err)...)
 }
 
-// credentials builds the node's credentials, or reports why peers would refuse
-// them. A node without peers only gets a warning.
+// credentials builds the node's credentials. It returns an error if peers would refuse them. On a node without peers,
+// some of those problems are only logged as a warning.
 func (b bundle) credentials(opts *Options) (*transport.Credentials, error) {
 	credentials, err := transport.NewCredentials(transport.PoolOf(b.roots...), b.node, opts.Wall, nil)
 	if err != nil {
@@ -126,8 +126,8 @@ func (b bundle) describe() []Certificate {
 	}
 }
 
-// compareRoots ranks two CAs for a certificate. One that signed it ranks higher.
-// Otherwise the one that expires later does.
+// compareRoots orders two CA certificates by their relevance to pair. A CA that signed pair's chain is greater than one
+// that did not. In a tie, the CA that expires later is greater.
 func compareRoots(pair *transport.KeyPair, a, b *x509.Certificate) int {
 	end := pair.Leaf
 	if len(pair.Chain) > 0 {

@@ -14,8 +14,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// pollInterval is how often the files are checked for changes. They are small and
-// are read in full, because a redirected symlink shows no other change.
+// pollInterval is how often the files are checked for changes. Each check reads the small files in full, because when a
+// symlink is redirected, the contents may be the only visible change.
 const pollInterval = 10 * time.Second
 
 // Options configure a [Manager].
@@ -33,7 +33,7 @@ type Options struct {
 	Wall   clock.Wall
 	Logger *slog.Logger
 	// AwaitClock postpones renewals based on age until the clock passed to [Manager.UseClock] has learned the cluster's
-	// time.
+	// time, which is the time that a majority of the nodes agree on.
 	AwaitClock bool
 }
 
@@ -42,11 +42,11 @@ type Manager struct {
 	opts      Options
 	logger    *slog.Logger
 	system    clock.Wall
-	clock     Clock         // nil before UseClock
-	temporary bool          // nodes holds the certificate from [Manager.useTemporaryCert]; owned by Run
-	ca        *transport.CA // nil if the node does not have the CA's key
-	nodes     *transport.Credentials
-	clients   atomic.Pointer[transport.KeyPair]
+	clock     Clock                             // nil before UseClock
+	temporary bool                              // the field nodes holds the certificate from [Manager.useTemporaryCert]; owned by Run
+	ca        *transport.CA                     // nil if the node does not have the CA's key
+	nodes     *transport.Credentials            // for connections between nodes
+	clients   atomic.Pointer[transport.KeyPair] // presented to clients
 	own       atomic.Pointer[[]Certificate]
 	expiries  expiryLog
 	reloads   chan struct{}     // holds a pending call of Reload

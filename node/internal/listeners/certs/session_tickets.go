@@ -15,13 +15,16 @@ import (
 const (
 	// ticketDays is the lifetime that crypto/tls gives a ticket.
 	ticketDays = 7
-	// maxTicketKeys bounds the cache of derived keys. That is enough for all valid days of 200 ACME domains.
+	// maxTicketKeys bounds the cache of derived keys. Each certificate needs one key for each day on which a ticket may
+	// have been issued, so this is enough for about 200 certificates.
 	maxTicketKeys = 2048
-	dayBytes      = 4
+	// dayBytes is the size of the day number at the start of a ticket.
+	dayBytes = 4
 )
 
-// ShareTickets makes conf's TLS 1.3 sessions resumable on every node that presents the same certificate
-// for the name, and after a restart. conf must have its final GetCertificate.
+// ShareTickets makes conf's TLS 1.3 sessions resumable across nodes and across restarts. A session can be resumed on
+// any node that presents the same certificate for the requested server name. conf.GetCertificate must be set before the
+// call, and must not change afterwards.
 //
 // A ticket is a 4-byte day number followed by the encrypted session. Its key is derived from the day and the
 // certificate's private key. So no keys are distributed, and only a node that can already act as the server can read or
@@ -34,6 +37,7 @@ func ShareTickets(conf *tls.Config, wall clock.Wall) *tls.Config {
 	return conf
 }
 
+// tickets encrypts and decrypts session tickets for [ShareTickets].
 type tickets struct {
 	certificate func(*tls.ClientHelloInfo) (*tls.Certificate, error)
 	wall        clock.Wall
@@ -63,7 +67,8 @@ func (t *tickets) wrap(conn tls.ConnectionState, session *tls.SessionState) ([]b
 	return append(binary.BigEndian.AppendUint32(nil, today), encrypted...), err
 }
 
-// unwrap returns no session for a ticket that it cannot use, which leads to a full handshake.
+// unwrap decrypts a ticket. If the ticket cannot be used, unwrap returns a nil session, which leads to a full
+// handshake.
 func (t *tickets) unwrap(ticket []byte, conn tls.ConnectionState) (*tls.SessionState, error) {
 	if conn.Version < tls.VersionTLS13 {
 		return t.local.DecryptTicket(ticket, conn)
@@ -82,6 +87,7 @@ func (t *tickets) unwrap(ticket []byte, conn tls.ConnectionState) (*tls.SessionS
 	return key.DecryptTicket(ticket[dayBytes:], conn)
 }
 
+// key returns a configuration that holds the ticket key for a server name and a day.
 func (t *tickets) key(name string, onDay uint32) (*tls.Config, error) {
 	certificate, err := t.certificate(&tls.ClientHelloInfo{ServerName: name})
 	if err != nil {
@@ -93,7 +99,7 @@ func (t *tickets) key(name string, onDay uint32) (*tls.Config, error) {
 	if key := t.keys[id]; key != nil {
 		return key, nil
 	}
-	signer, _ := certificate.PrivateKey.(crypto.Signer) // Secret refuses nil
+	signer, _ := certificate.PrivateKey.(crypto.Signer) // if the assertion fails, the Secret method below returns an error
 	secret, err := (&transport.KeyPair{Key: signer}).Secret(fmt.Sprint("session tickets of day ", onDay))
 	if err != nil {
 		return nil, err

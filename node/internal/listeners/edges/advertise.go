@@ -8,11 +8,12 @@ import (
 	"github.com/quorate/quorate/cluster"
 )
 
-// A client needs to know only a few edges to fail over. So a new edge is advertised to all clients only when fewer than
-// enoughEdges of the edges that every client already knows are running.
+// enoughEdges is how many running edge nodes a client needs to know in order to fail over. As long as all clients know
+// this many, a new edge is not advertised to them.
 const enoughEdges = 4
 
-// RunAdvertiser calls advertise when this edge's clients should learn the list of edges again.
+// RunAdvertiser runs on an edge node until ctx is done. It calls advertise with the current list of edges whenever this
+// edge's clients need that list again.
 func (d *Directory) RunAdvertiser(ctx context.Context, advertise func([]cluster.Node)) error {
 	known := d.List(d.self, "") // the edges that every client knows: they have been in every list since the last advertise call
 	for clock.Sleep(ctx, reportInterval) == nil {

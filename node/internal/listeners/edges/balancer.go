@@ -12,19 +12,21 @@ import (
 )
 
 const (
-	// Clients are moved in batches, one every moveInterval. A move takes about moveTime, at no less
-	// than 4 and no more than 1,000 clients a second.
+	// Clients are asked to move in batches, one batch every moveInterval. The batch size is chosen so that all batches
+	// together take about moveTime, but it is at least 1 and at most maxBatch.
 	moveInterval = 250 * time.Millisecond
 	moveTime     = 20 * time.Second
 	maxBatch     = 250
 	// drainGrace is how long a drain waits for clients after the last one was asked to move.
 	drainGrace = 10 * time.Second
 
-	// An edge moves clients away once its load has been above its zone's mean for surplusFor. The surplus must be at
-	// least a fifth of the mean, and at least minSurplus clients.
-	minSurplus = 50
-	surplusFor = 30 * time.Second
-	// futileBackoff is the pause after a move that did not help, because the clients know only this edge.
+	// An edge's surplus is its number of clients minus the mean of the edges in its zone. The edge moves clients away
+	// once the surplus has been large for surplusDuration. Large means at least a fifth of the mean, and at least
+	// minSurplus clients.
+	minSurplus      = 50
+	surplusDuration = 30 * time.Second
+	// futileBackoff is the pause after an attempt to move clients has failed. That happens if the clients can reach
+	// only this edge.
 	futileBackoff = time.Hour
 )
 
@@ -32,7 +34,7 @@ const (
 type BalancerOptions struct {
 	Directory *Directory
 	Peers     peer.Caller
-	// Clients counts the connections of both protocols.
+	// Clients returns the number of client connections, in both the native and the LeanMessage protocol.
 	Clients   func() int
 	Accepting func() bool
 	// Shed asks up to n more clients to move. With force, it also disconnects clients that ignored an earlier request.
@@ -40,7 +42,8 @@ type BalancerOptions struct {
 	Logger *slog.Logger
 }
 
-// Balancer reports an edge's load, and moves clients away while the edge drains or has more than its share.
+// Balancer runs on an edge node, and reports the edge's load to the other nodes. It moves clients to other edges when
+// the edge is draining (being taken out of service), or has more than its share of clients.
 type Balancer struct {
 	opts     BalancerOptions
 	reporter reporter
@@ -49,18 +52,18 @@ type Balancer struct {
 	drainLeft  int // how many of the clients present at the start of the drain have not been asked yet
 	drainEnd   time.Time
 
-	left, batch int       // surplus clients still to move, and how many to move at a time
-	goal        int       // the last move failed if more clients than this remain; 0 if there is no move to check
-	due         time.Time // when to move clients if the surplus persists
+	surplusLeft, batch int       // surplus clients still to move, and how many to move at a time
+	goal               int       // the last attempt to move clients failed if more than this many remain; 0 if there is no attempt to check
+	due                time.Time // when to move clients if the surplus persists
 }
 
 // NewBalancer returns a balancer, and enters this edge in its own directory.
 func NewBalancer(opts BalancerOptions) *Balancer {
 	opts.Directory.record(opts.Directory.self, Report{Accepting: true})
-	return &Balancer{opts: opts, reporter: reporter{directory: opts.Directory, peers: opts.Peers}, due: time.Now().Add(surplusFor)}
+	return &Balancer{opts: opts, reporter: reporter{directory: opts.Directory, peers: opts.Peers}, due: time.Now().Add(surplusDuration)}
 }
 
-// Run reports and moves clients until ctx is done.
+// Run reports the load and moves clients until ctx is done.
 func (b *Balancer) Run(ctx context.Context) error {
 	d := b.opts.Directory
 	for ; ctx.Err() == nil; _ = clock.Sleep(ctx, moveInterval) {
@@ -79,43 +82,45 @@ func (b *Balancer) Run(ctx context.Context) error {
 // Report sends a report to the nodes that need it. It is safe to call concurrently with Run, and does not block.
 func (b *Balancer) Report(r Report) { b.reporter.report(r) }
 
-func batchFor(clients int) int { return min(clients/int(moveTime/moveInterval)+1, maxBatch) }
+// batchSizeFor returns the batch size for moving the given number of clients.
+func batchSizeFor(clients int) int { return min(clients/int(moveTime/moveInterval)+1, maxBatch) }
 
 // drain moves one batch, and reports whether the drain is over.
 func (b *Balancer) drain(clients int) bool {
 	if b.drainBatch == 0 {
-		b.drainBatch, b.drainLeft, b.left, b.goal = batchFor(clients), clients, 0, 0
+		b.drainBatch, b.drainLeft, b.surplusLeft, b.goal = batchSizeFor(clients), clients, 0, 0
 		b.drainEnd = time.Now().Add(time.Duration(clients/b.drainBatch)*moveInterval + drainGrace)
 		b.opts.Logger.Info("the edge is draining", "clients", clients)
 	}
 	// If there is no other edge, ask only as many clients as there were at the start. Clients that connect later have
 	// nowhere else to go.
-	if _, elsewhere := b.opts.Directory.Other(b.opts.Directory.self, ""); (elsewhere || b.drainLeft > 0) && !mutant.On(mutant.DrainKeepsClients) {
+	if _, elsewhere := b.opts.Directory.Other(b.opts.Directory.self, ""); (elsewhere || b.drainLeft > 0) && !mutant.On(mutant.DrainKeepsClients) { // mutant.On is false except in tests that plant a bug
 		b.opts.Shed(b.drainBatch, elsewhere)
 		b.drainLeft = max(0, b.drainLeft-b.drainBatch)
 	}
 	return clients == 0 || time.Now().After(b.drainEnd)
 }
 
+// balance moves one batch of clients if the edge has a lasting surplus.
 func (b *Balancer) balance(clients int) {
 	mean := b.zoneMean(clients)
 	switch now, surplus := time.Now(), clients-mean; {
-	case b.left > 0 && surplus > 0:
-		b.opts.Shed(min(b.batch, b.left), false)
-		b.left, b.due = b.left-b.batch, now.Add(surplusFor)
+	case b.surplusLeft > 0 && surplus > 0:
+		b.opts.Shed(min(b.batch, b.surplusLeft), false)
+		b.surplusLeft, b.due = b.surplusLeft-b.batch, now.Add(surplusDuration)
 	case surplus < max(minSurplus, mean/5):
-		b.left, b.goal, b.due = 0, 0, now.Add(surplusFor)
+		b.surplusLeft, b.goal, b.due = 0, 0, now.Add(surplusDuration)
 	case now.Before(b.due):
 	case b.goal > 0 && clients > b.goal:
 		b.goal, b.due = 0, now.Add(futileBackoff)
 		b.opts.Logger.Warn("clients do not move to the other edges: check that they can reach their addresses", "clients", clients, "mean", mean)
 	default:
-		b.left, b.batch, b.goal = surplus, batchFor(surplus), clients-surplus/4
+		b.surplusLeft, b.batch, b.goal = surplus, batchSizeFor(surplus), clients-surplus/4
 		b.opts.Logger.Info("the edge moves clients to edges with fewer", "clients", clients, "mean", mean)
 	}
 }
 
-// zoneMean returns the mean load of this edge and those of its zone that accept clients.
+// zoneMean returns the mean number of clients of this edge and the other edges in its zone that accept clients.
 func (b *Balancer) zoneMean(own int) int {
 	sum, edges := own, 1
 	for _, c := range b.opts.Directory.candidates(b.opts.Directory.self, "") {

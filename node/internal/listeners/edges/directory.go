@@ -23,18 +23,20 @@ const (
 	forgetAfter = 10 * time.Minute
 )
 
-// Report is the load and state that an edge sends to all nodes. Edges do not take part in gossip.
+// Report is the load and state of an edge node. Edges do not take part in gossip, so each one sends its report to all
+// nodes.
 type Report struct {
 	Clients   int  `json:"clients"`
-	Accepting bool `json:"accepting,omitempty"` // it is neither stopping nor isolated
-	Drained   bool `json:"drained,omitempty"`   // it is draining, and has moved the clients that it can
+	Accepting bool `json:"accepting,omitempty"` // the edge is neither stopping nor cut off from the storage nodes
+	Drained   bool `json:"drained,omitempty"`   // the edge is draining (being taken out of service), and has moved all the clients that it can
 	// Interval is the time until an unchanged report is repeated. Zero means reportInterval.
 	Interval time.Duration `json:"interval,omitempty"`
 }
 
 func (r Report) interval() time.Duration { return max(r.Interval, reportInterval) }
 
-type received struct {
+// timedReport is a report with the time at which it was sent or received.
+type timedReport struct {
 	Report
 
 	at time.Time
@@ -47,12 +49,13 @@ type Directory struct {
 	link  func(wire.NodeID) mux.Peer
 
 	mu      sync.Mutex
-	reports map[wire.NodeID]*received
+	reports map[wire.NodeID]*timedReport
 }
 
-// NewDirectory returns a directory without reports. link returns the state of the link to a node.
+// NewDirectory returns a directory without reports. The function link returns the state of this node's connection to
+// another node.
 func NewDirectory(self wire.NodeID, table func() *cluster.Table, link func(wire.NodeID) mux.Peer) *Directory {
-	return &Directory{self: self, table: table, link: link, reports: map[wire.NodeID]*received{}}
+	return &Directory{self: self, table: table, link: link, reports: map[wire.NodeID]*timedReport{}}
 }
 
 // Receive handles [route.MethodEdgeLoad].
@@ -69,16 +72,16 @@ func (d *Directory) record(from wire.NodeID, r Report) {
 	table := d.table()
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.reports[from] = &received{r, time.Now()}
+	d.reports[from] = &timedReport{r, time.Now()}
 	if len(d.reports) > len(table.Edges()) {
-		maps.DeleteFunc(d.reports, func(id wire.NodeID, _ *received) bool {
+		maps.DeleteFunc(d.reports, func(id wire.NodeID, _ *timedReport) bool {
 			_, member := table.Edge(id)
 			return !member
 		})
 	}
 }
 
-// Running returns an edge's last report, and whether that is current.
+// Running returns an edge's last report, and whether the edge is still running.
 func (d *Directory) Running(id wire.NodeID) (Report, bool) {
 	r := d.last(id)
 	recent := time.Since(r.at)/missedReports < r.interval()
@@ -86,7 +89,8 @@ func (d *Directory) Running(id wire.NodeID) (Report, bool) {
 		return r.Report, recent
 	}
 	link := d.link(id)
-	// A report with a long interval could outlast the process that sent it.
+	// A report with a long interval could outlast the process that sent it, so it is valid only if it arrived over the
+	// current connection.
 	return r.Report, recent && link.Connected && (r.Interval == 0 || !r.at.Before(link.Since))
 }
 
@@ -97,16 +101,17 @@ func (d *Directory) Accepting(id wire.NodeID) bool {
 }
 
 // last returns an edge's latest report. An edge that has never reported is treated as if it had just stopped reporting.
-func (d *Directory) last(id wire.NodeID) received {
+func (d *Directory) last(id wire.NodeID) timedReport {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.reports[id] == nil {
-		d.reports[id] = &received{at: time.Now().Add(-missedReports * reportInterval)}
+		d.reports[id] = &timedReport{at: time.Now().Add(-missedReports * reportInterval)}
 	}
 	return *d.reports[id]
 }
 
-// Moving returns how many clients a draining edge has left, and at least 1 until it reports that it is done.
+// Moving returns how many clients a draining edge has left. The result is at least 1 until the edge reports that it has
+// drained, and 0 if the edge is not running.
 func (d *Directory) Moving(id wire.NodeID) int {
 	if r, running := d.Running(id); running && !r.Drained {
 		return max(r.Clients, 1)
@@ -118,10 +123,10 @@ func (d *Directory) Moving(id wire.NodeID) int {
 type tier int
 
 const (
-	nearby tier = iota // accepts clients, and is in the same zone as the client's edge
-	remote             // accepts clients, but is not nearby
-	silent             // has no current report, perhaps only because this node is partitioned from it
-	refusing
+	nearby   tier = iota // accepts clients, and is in the same zone as the client's edge
+	remote               // accepts clients, but is not nearby
+	silent               // has no current report, perhaps only because this node is partitioned from it
+	refusing             // is running, but accepts no clients
 )
 
 type candidate struct {
@@ -131,11 +136,12 @@ type candidate struct {
 	clients int
 }
 
-// candidates returns the edges for a client that is connected to node at, best first. It omits draining edges and those
-// silent for longer than forgetAfter. Each candidate serves app or, if app is empty, every app that node at serves.
-func (d *Directory) candidates(at wire.NodeID, app wire.AppID) (all []candidate) {
+// candidates returns the edges for a client, best first. clientNode is the node that the client is connected to.
+// Draining edges are omitted, and so are edges that have been silent for longer than forgetAfter. Each candidate serves
+// app. If app is empty, each candidate serves all the apps of clientNode.
+func (d *Directory) candidates(clientNode wire.NodeID, app wire.AppID) (all []candidate) {
 	table := d.table()
-	own, onEdge := table.Edge(at)
+	own, onEdge := table.Edge(clientNode)
 	for _, e := range table.Edges() {
 		r, running := d.Running(e.ID)
 		c := candidate{Node: e.Node, tier: remote, clients: r.Clients}
@@ -160,12 +166,12 @@ func (d *Directory) candidates(at wire.NodeID, app wire.AppID) (all []candidate)
 	return all
 }
 
-// List returns the edges to advertise to an app's clients on node at, best first. The app may be empty. An empty list
-// means that the clients should use the storage nodes. That happens if there is no edge, or if at is a storage node and
-// no edge is accepting clients.
-func (d *Directory) List(at wire.NodeID, app wire.AppID) (nodes []cluster.Node) {
-	all := d.candidates(at, app)
-	if len(all) == 0 || all[0].tier >= silent && !d.table().IsEdge(at) && !mutant.On(mutant.DeadEdgesListed) {
+// List returns the edges to advertise to an app's clients, best first. clientNode is the node that those clients are
+// connected to. The app may be empty. An empty list means that the clients should use the storage nodes. That happens
+// if there is no edge, or if clientNode is a storage node and no edge is accepting clients.
+func (d *Directory) List(clientNode wire.NodeID, app wire.AppID) (nodes []cluster.Node) {
+	all := d.candidates(clientNode, app)
+	if len(all) == 0 || all[0].tier >= silent && !d.table().IsEdge(clientNode) && !mutant.On(mutant.DeadEdgesListed) { // mutant.On is false except in tests that plant a bug
 		return nil
 	}
 	for i := range all {
@@ -174,17 +180,19 @@ func (d *Directory) List(at wire.NodeID, app wire.AppID) (nodes []cluster.Node) 
 	return nodes
 }
 
-// Other returns the best edge for an app's client that leaves a node, if one is known to accept clients. The app may be empty.
-func (d *Directory) Other(at wire.NodeID, app wire.AppID) (cluster.Node, bool) {
-	for _, c := range d.candidates(at, app) {
-		if c.ID != at && c.tier < silent {
+// Other returns the best edge for an app's client that is leaving clientNode. It returns false if no other edge is
+// known to accept clients. The app may be empty.
+func (d *Directory) Other(clientNode wire.NodeID, app wire.AppID) (cluster.Node, bool) {
+	for _, c := range d.candidates(clientNode, app) {
+		if c.ID != clientNode && c.tier < silent {
 			return c.Node, true
 		}
 	}
 	return cluster.Node{}, false
 }
 
-// Assign counts a client that was sent to an edge, so that a burst between two reports is spread too.
+// Assign adds one client to an edge's recorded load. Call it when a client is sent to that edge, so that the clients
+// that arrive before the edge's next report do not all go to the same edge.
 func (d *Directory) Assign(id wire.NodeID) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

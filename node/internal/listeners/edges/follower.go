@@ -27,8 +27,9 @@ import (
 
 const (
 	retryDelay = 100 * time.Millisecond
-	// freshTimeout is how long a starting edge waits for an up-to-date table. If the meta group has no quorum, the edge
-	// then accepts a storage node's possibly stale copy, as that node itself does.
+	// freshTimeout is how long a starting edge waits for an up-to-date cluster table. The wait fails if the meta group,
+	// which is the Raft group that replicates the table, has no quorum. The edge then accepts a storage node's copy,
+	// even though that copy may be stale.
 	freshTimeout = 5 * time.Second
 	// announceInterval is how often an edge tries to correct its entry in the table.
 	announceInterval = 5 * time.Second
@@ -50,7 +51,8 @@ type FollowerOptions struct {
 	Certs *certs.Manager
 }
 
-// Follower keeps an edge's table current. It polls the storage nodes in round-robin order.
+// Follower keeps an edge node's copy of the cluster table (the cluster's metadata) current. It polls the storage nodes
+// in round-robin order.
 type Follower struct {
 	*cluster.Mirror
 
@@ -92,11 +94,11 @@ func (f *Follower) tryStart(ctx context.Context) (Secrets, error) {
 	if f.fetch(ctx, to, tableRequest{Fresh: true}) == nil && f.Table().Ready() {
 		return secrets, nil
 	}
-	fresh, cancel := context.WithTimeout(ctx, freshTimeout)
+	freshCtx, cancel := context.WithTimeout(ctx, freshTimeout)
 	defer cancel()
-	if stale := f.Refresh(fresh); stale != nil {
+	if refreshErr := f.Refresh(freshCtx); refreshErr != nil {
 		if err = f.fetch(ctx, to, tableRequest{}); err == nil {
-			f.opts.Logger.Warn("node starts without the meta group's leader, so its apps and settings may be outdated", "error", stale)
+			f.opts.Logger.Warn("node starts without the meta group's leader, so its apps and settings may be outdated", "error", refreshErr)
 		}
 	}
 	if err == nil && !f.Table().Ready() {
@@ -105,20 +107,23 @@ func (f *Follower) tryStart(ctx context.Context) (Secrets, error) {
 	return secrets, err
 }
 
-// Secrets fetches the secrets again, for example because they were withheld from Start.
+// Secrets fetches the edge's secrets again. Start may have received none, because the edge was not allowed to hold keys
+// at that time.
 func (f *Follower) Secrets(ctx context.Context) (Secrets, error) { return f.hello(ctx, f.next()) }
 
+// hello announces this edge's addresses, zone and format level to a storage node, which responds with the edge's
+// secrets.
 func (f *Follower) hello(ctx context.Context, to wire.NodeID) (Secrets, error) {
 	self := &f.opts.Self
 	return peer.Call[Secrets](ctx, f.call, to, route.MethodEdgeHello, hello{self.Addresses, self.Zone, cluster.FormatLevel})
 }
 
-// Run follows the table until ctx is done. It returns an error when the edge was removed.
+// Run keeps the table current until ctx is done. It returns [ErrRemoved] if the edge was removed from the cluster.
 func (f *Follower) Run(ctx context.Context) error {
 	logged, announced := rate.Sometimes{Interval: time.Minute}, rate.Sometimes{Interval: announceInterval}
 	for ctx.Err() == nil {
 		to := f.next()
-		linked := f.opts.Mux.Linked(to) // a long poll without a link would occupy one of the few slots for new connections
+		linked := f.opts.Mux.Linked(to) // without an established link, a long poll would tie up one of the few slots for one-shot connections
 		err := f.fetch(ctx, to, tableRequest{Wait: linked})
 		switch code := wire.CodeOf(err); {
 		case code == wire.CodeGone:
@@ -126,7 +131,7 @@ func (f *Follower) Run(ctx context.Context) error {
 		case err != nil && code != wire.CodeUnavailable && ctx.Err() == nil: // package connectivity reports lost links
 			logged.Do(func() { f.opts.Logger.Warn("the edge's apps and settings were not updated", "peer", to, "error", err) })
 		}
-		if err == nil && f.misannounced() {
+		if err == nil && f.entryIsWrong() {
 			announced.Do(func() { _, _ = f.hello(ctx, to) }) // a later round retries
 		}
 		if err != nil || !linked {
@@ -136,14 +141,15 @@ func (f *Follower) Run(ctx context.Context) error {
 	return nil
 }
 
-// misannounced reports whether the table has the wrong addresses or zone for this edge, or an older format level. A
-// duplicate of this edge may have announced those before it was rejected.
-func (f *Follower) misannounced() bool {
+// entryIsWrong reports whether the table has the wrong addresses or zone for this edge, or too old a format level. That
+// can happen if a second process with this edge's identity announced itself before it was rejected.
+func (f *Follower) entryIsWrong() bool {
 	e, ok := f.Table().Edge(f.opts.Self.ID)
 	return ok && (e.Addresses != f.opts.Self.Addresses || e.Zone != f.opts.Self.Zone || e.FormatMax < cluster.FormatLevel)
 }
 
-// Refresh is the edge's equivalent of [cluster.Meta.Refresh].
+// Refresh fetches a table that includes every change committed before the call, like [cluster.Meta.Refresh] on a
+// storage node. It retries until ctx is done.
 func (f *Follower) Refresh(ctx context.Context) error {
 	for {
 		if err := f.fetch(ctx, f.next(), tableRequest{Fresh: true}); err == nil || clock.Sleep(ctx, retryDelay) != nil {
@@ -172,8 +178,8 @@ func (f *Follower) fetch(ctx context.Context, to wire.NodeID, r tableRequest) er
 	return f.Install(encoded)
 }
 
-// call sends an RPC to a storage node. It also works without an established link, because a removed edge is refused
-// one.
+// call sends an RPC to a storage node. If there is no established link to that node, it uses a one-shot connection. A
+// removed edge is refused a link, and needs this fallback to learn of its removal.
 func (f *Follower) call(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error) {
 	timeout := propose.Timeout
 	if !f.opts.Mux.Linked(to) {
@@ -191,7 +197,7 @@ func (f *Follower) next() wire.NodeID {
 	if linked := slices.DeleteFunc(slices.Clone(all), func(id wire.NodeID) bool { return !f.opts.Mux.Connect(id).Connected }); len(linked) > 0 {
 		all = linked
 	}
-	if mutant.On(mutant.EdgeAsksOneNode) {
+	if mutant.On(mutant.EdgeAsksOneNode) { // mutant.On is false except in tests that plant a bug
 		return all[0]
 	}
 	return all[f.turn.Add(1)%uint32(len(all))]

@@ -12,23 +12,25 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ErrKeyless rejects a request that only an edge with keys may make. The error is retryable, because the edge may not
-// have learned yet that it became keyless, and its clients should try again.
+// ErrKeyless rejects a request from a keyless edge, which is an edge node that may not hold app keys and must tunnel
+// its clients to storage nodes. The error is retryable: the edge may not have learned yet that it became keyless, and
+// its clients should try again.
 var ErrKeyless = wire.Errorf(wire.CodeUnavailable, "", "the edge has no keys, and must tunnel its clients to a storage node")
 
 // Guard decides which RPCs of edge nodes are served.
 type Guard struct {
-	// Methods also includes the RPCs that this node does not serve, so that all nodes refuse the same ones.
+	// Methods lists all RPCs, including those that this node does not serve, so that all nodes refuse the same ones.
 	Methods peer.Table
 	Table   func() *cluster.Table
 	Changed func() <-chan struct{} // see [cluster.Meta.Changed]
-	// IsEdge must not rely on the table alone, because the caller may have joined after this node's last table update.
+	// IsEdge reports whether a caller is an edge node. It must not rely on Table alone, because the caller may have
+	// joined after this node's last table update.
 	IsEdge func(wire.NodeID) bool
 	// ForbidsQuery reports whether a query type, given by its number, is reserved for storage nodes.
 	ForbidsQuery func(number byte) bool
 }
 
-// Authorize returns why an RPC is refused, or nil. It does not block.
+// Authorize returns an error if an RPC must be refused, and otherwise nil. It does not block.
 func (g Guard) Authorize(from wire.NodeID, method uint8, body []byte) error {
 	if !g.IsEdge(from) {
 		return nil
@@ -36,7 +38,7 @@ func (g Guard) Authorize(from wire.NodeID, method uint8, body []byte) error {
 	app, forbidden := g.inspect(method, body)
 	table := g.Table()
 	switch _, member := table.Edge(from); {
-	case table.EdgeRemoved(from) && mutant.On(mutant.RemovedEdgeServed):
+	case table.EdgeRemoved(from) && mutant.On(mutant.RemovedEdgeServed): // mutant.On is false except in tests that plant a bug
 	case table.EdgeRemoved(from):
 		return wire.Errorf(wire.CodeGone, "", "edge %s was removed", from)
 	case forbidden && !mutant.On(mutant.EdgeMayAdminister):
@@ -51,7 +53,8 @@ func (g Guard) Authorize(from wire.NodeID, method uint8, body []byte) error {
 	return nil
 }
 
-// inspect returns the app of a proposal, and whether a request is forbidden to all edges.
+// inspect reports whether a request is forbidden to all edges. If the request proposes a command, inspect also returns
+// the command's app.
 func (g Guard) inspect(method uint8, body []byte) (app wire.AppID, forbidden bool) {
 	switch {
 	case g.Methods[method].Callers == peer.StorageNodes:
@@ -91,16 +94,16 @@ func (g Guard) Watch(method uint8, serve peer.StreamHandler) peer.StreamHandler 
 	}
 }
 
-// checkAppOpen refuses commands for an app that is closed or deleted. A deletion or restore waits until all storage
-// nodes have seen the app close. It does not wait for edges, which may be paused or partitioned, so their commands must
-// be checked here.
+// checkAppOpen refuses commands for an app that is closed or deleted. An app is closed before it is deleted or restored
+// from a backup, and that operation waits until all storage nodes have seen the app close. It does not wait for edges,
+// which may be paused or partitioned. So commands from edges must be checked here.
 func checkAppOpen(table *cluster.Table, app wire.AppID) error {
 	switch _, open := table.App(app); {
 	case open, app == "":
 		return nil
 	case table.Deleting(app):
 		return wire.Errorf(wire.CodeForbidden, "", "app %s is being deleted", app)
-	default: // the edge's table may be the newer one
+	default: // retryable, because the edge may have a newer table than this node
 		return wire.Errorf(wire.CodeUnavailable, "", "app %s is closed, or not known here yet", app)
 	}
 }

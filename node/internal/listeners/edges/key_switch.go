@@ -9,27 +9,29 @@ import (
 	"github.com/quorate/quorate/clock"
 )
 
-// keySwitchInterval is how often an edge repeats what is left to do after edges.keys has changed.
+// keySwitchInterval is how often a [KeySwitch] closes the remaining sessions, or retries opening the file stores.
 const keySwitchInterval = time.Second
 
-// KeySwitch follows the setting edges.keys. It moves an edge between running sessions itself and tunneling
-// them to the storage nodes. Connections that are tunneled stay so when the edge gets keys again.
+// KeySwitch applies changes of the setting edges.keys on an edge node. An edge with app keys runs its clients' sessions
+// itself. A keyless edge tunnels its clients to the storage nodes instead. When an edge gets keys again, the
+// connections that are already tunneled stay tunneled.
 type KeySwitch struct {
 	Keyless func() bool
-	Changed func() <-chan struct{} // of the table
+	Changed func() <-chan struct{} // returns a channel that is closed on the next change of the cluster's settings
 
 	// CloseSessions closes the sessions that run on the edge itself.
 	CloseSessions func()
-	// OpenFiles gets the secrets of the file stores and opens them, after which HasFiles is true.
+	// OpenFiles fetches the credentials for the stores of uploaded files, and opens those stores. HasFiles then returns
+	// true.
 	OpenFiles func(context.Context) error
 	HasFiles  func() bool
-	// FileJobs returns the background jobs of the open file stores. They end only with their context.
+	// FileJobs returns the background jobs of the open file stores. Each job runs until its context is done.
 	FileJobs func() []func(context.Context) error
 
 	Logger *slog.Logger
 }
 
-// Run follows the setting until ctx is done.
+// Run applies changes of the setting until ctx is done.
 func (k *KeySwitch) Run(ctx context.Context) error {
 	for ctx.Err() == nil {
 		switch {

@@ -11,8 +11,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Reaper removes edges that stay down. Otherwise, edges that an orchestrator has replaced would block the upgrade to
-// the next format level, and count against the limit on edges.
+// Reaper removes edge nodes that have been down for longer than After. Otherwise, edges that an orchestrator has
+// replaced would count against the limit on edges. They would also block upgrades, because the cluster adopts a new
+// format level only once every node supports it.
 type Reaper struct {
 	Meta      *cluster.Meta
 	Directory *Directory
@@ -20,8 +21,8 @@ type Reaper struct {
 	Logger    *slog.Logger
 }
 
-// Run removes dead edges until ctx is done. It counts downtime only in rounds in which this node leads the meta group,
-// so an edge is not removed because this node was paused or partitioned.
+// Run removes dead edges until ctx is done. Downtime accumulates only during checks in which this node leads the Raft
+// group for cluster metadata. So an edge is not removed merely because this node was paused or partitioned.
 func (r *Reaper) Run(ctx context.Context) error {
 	var down map[wire.NodeID]time.Duration
 	for clock.Sleep(ctx, reportInterval) == nil {

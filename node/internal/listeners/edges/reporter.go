@@ -19,14 +19,14 @@ const (
 	minChange = 10
 )
 
-// reporter sends an edge's reports. A change reaches all nodes within a second. In a large cluster an unchanged report
-// is repeated less often, and nodes detect a dead edge by its broken link instead.
+// reporter sends an edge node's load reports to all nodes. A change reaches them within a second. In a large cluster an
+// unchanged report is repeated less often, and nodes detect a dead edge by its broken connection instead.
 type reporter struct {
 	directory *Directory
 	peers     peer.Caller
 
 	mu   sync.Mutex
-	sent map[wire.NodeID]received
+	sent map[wire.NodeID]timedReport // the last report that was sent to each node
 }
 
 // report sends r to the nodes for which it is due. It does not block.
@@ -36,10 +36,10 @@ func (p *reporter) report(r Report) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	before := p.sent
-	p.sent = make(map[wire.NodeID]received, len(nodes))
+	p.sent = make(map[wire.NodeID]timedReport, len(nodes))
 	for i := range nodes {
 		id := nodes[i].ID
-		link, next := d.link(id), received{r, time.Now()}
+		link, next := d.link(id), timedReport{r, time.Now()}
 		if slow := len(nodes) / peersPerReport; slow > 1 && link.CanIdle() {
 			next.Interval = time.Duration(slow) * reportInterval
 		}
@@ -56,7 +56,8 @@ func (p *reporter) report(r Report) {
 	}
 }
 
-func (r received) isDueAfter(last received) bool {
+// isDueAfter reports whether r should be sent to a node whose previous report was last.
+func (r timedReport) isDueAfter(last timedReport) bool {
 	change := max(r.Clients-last.Clients, last.Clients-r.Clients)
 	switch age := r.at.Sub(last.at); {
 	case r.Accepting != last.Accepting, r.Interval != last.Interval, age >= r.interval():

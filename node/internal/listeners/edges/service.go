@@ -13,35 +13,38 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// longPoll is how long a storage node holds a request for a newer table. The edge then polls the next node, so a node
-// that is partitioned from the meta group delays a change by no more than this.
+// longPoll is how long a storage node holds an edge's request for a newer cluster table (the cluster's metadata). The
+// edge then polls the next node. So a storage node that no longer receives table updates delays a change by no more
+// than this.
 const longPoll = time.Second
 
 // hello is the request of [route.MethodEdgeHello].
 type hello struct {
 	Addresses cluster.Addresses `json:"addresses"`
 	Zone      string            `json:"zone,omitempty"`
-	Level     uint32            `json:"level"`
+	Level     uint32            `json:"level"` // the newest format level that the edge supports
 }
 
-// Secrets is the response to a hello: the configuration that an edge must not have on its disk.
+// Secrets is the response of [route.MethodEdgeHello]. It holds the configuration that an edge must not store on its
+// disk.
 type Secrets struct {
 	Bucket files.S3Options `json:"bucket"`
-	// Withheld is true if the edge is keyless, and was therefore sent no secrets.
+	// Withheld is true if the edge was sent no secrets, because it is keyless (not allowed to hold keys) or was
+	// removed.
 	Withheld bool `json:"withheld,omitempty"`
 }
 
 // tableRequest is the request of [route.MethodEdgeTable]. The response is empty, or the encoded table.
 type tableRequest struct {
-	After uint64 `json:"after"`           // the index of the edge's table
-	Fresh bool   `json:"fresh,omitempty"` // catch up with the meta group's leader first
+	After uint64 `json:"after"`           // the Raft index of the table that the edge already has
+	Fresh bool   `json:"fresh,omitempty"` // the storage node must first catch up with all committed changes
 	Wait  bool   `json:"wait,omitempty"`  // wait for a change, for up to longPoll
 }
 
-// Service answers edges on a storage node. A [Guard] has checked the caller.
+// Service handles the RPCs that edge nodes send to a storage node. A [Guard] has already checked the caller.
 type Service struct {
 	Meta    *cluster.Meta
-	CA      *transport.CA // nil if this node does not have its key
+	CA      *transport.CA // nil if this node does not have the CA's private key
 	Secrets Secrets
 }
 
@@ -83,7 +86,7 @@ func (s *Service) Table(ctx context.Context, from wire.NodeID, body []byte) ([]b
 		_ = s.Meta.Wait(ctx, r.After+1) // a timeout only means that nothing has changed
 	}
 	table := s.Meta.Table()
-	if table.Index() <= r.After || table.EdgeRemoved(from) { // it may have been removed while it waited
+	if table.Index() <= r.After || table.EdgeRemoved(from) { // the edge may have been removed during the wait
 		return nil, nil
 	}
 	return table.EncodeFor(from)

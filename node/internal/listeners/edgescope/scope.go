@@ -1,5 +1,6 @@
-// Package edgescope marks the context of a sign-in or an HTTP request that a keyless edge has tunneled to this node.
-// Code that looks up an app for such a caller must treat apps outside the scope as unknown.
+// Package edgescope marks the context of a sign-in or an HTTP request that an edge node has tunneled to this node. An
+// edge may be restricted to certain apps. Code that looks up an app for such a request must treat all other apps as
+// unknown.
 package edgescope
 
 import (
@@ -28,7 +29,8 @@ func Of(ctx context.Context) *Scope {
 	return s
 }
 
-// Allows reports whether the caller may use an app, given the right credentials.
+// Allows reports whether the request's edge, if there is one, serves an app. The caller must still check the client's
+// credentials.
 func Allows(ctx context.Context, app wire.AppID) bool {
 	s := Of(ctx)
 	return s == nil || s.Serves(app)

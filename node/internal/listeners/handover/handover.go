@@ -1,5 +1,7 @@
-// Package handover moves a connection's sessions to another storage node while the client stays connected to a keyless
-// edge. It holds the types that the tunnel, the LeanMessage frontend and the session registry share for this.
+// Package handover moves a connection's sessions from one storage node to another, without disconnecting the client.
+// That is possible when the client is connected to a keyless edge: an edge node that has no app keys, and only tunnels
+// its clients to storage nodes. The package holds the types that the tunnel, the LeanMessage protocol frontend and the
+// session registry share for a handover.
 //
 // The session state travels through the edge, which is not trusted, so it is signed with the app's master key.
 package handover
@@ -19,7 +21,7 @@ import (
 // [Conn.HandOver].
 var ErrPaused = errors.New("handover: the edge holds the client's frames for another node")
 
-// Conn is a tunneled connection, as its frontend sees it.
+// Conn is the part of a tunneled connection that a protocol frontend uses for a handover.
 type Conn interface {
 	// SetIdle sets a function that reports whether the client has no request in flight. Call it before the first read.
 	SetIdle(idle func() bool)
@@ -33,11 +35,12 @@ type Conn interface {
 	HandOver(state []byte) bool
 }
 
-// Registry records sessions that move between nodes. Neither method calls a hook or reports a session as lost.
+// Registry records sessions that move between nodes. A move is invisible to the app, so neither method calls the app's
+// hooks or reports a session as lost.
 type Registry[Session any] interface {
-	// MovedIn adds a session that another node has run so far.
+	// MovedIn adds a session that has moved to this node.
 	MovedIn(s Session)
-	// MovedOut removes a session that another node runs now.
+	// MovedOut removes a session that has moved to another node.
 	MovedOut(s Session)
 }
 
@@ -80,8 +83,9 @@ func (s Signed) Verify(masterKeys []string) (body []byte, ok bool) {
 	return nil, false
 }
 
-// signature computes the HMAC of a body. The input has a prefix that no token begins with, so the result cannot serve
-// as a token's signature. Increase the version in the prefix if older nodes would misread the body.
+// signature computes the HMAC of a body. The master key also signs tokens, so the HMAC's input has a prefix that no
+// token begins with. The result therefore cannot serve as a token's signature. Increase the version in the prefix if
+// older nodes would misread the body.
 func signature(app wire.AppID, masterKey string, body []byte) []byte {
 	mac := hmac.New(sha256.New, []byte(masterKey))
 	mac.Write(bin.AppendString([]byte("\x00handover 1"), app))

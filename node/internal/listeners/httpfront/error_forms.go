@@ -22,7 +22,7 @@ func IsNative(path string) bool {
 	switch path = strings.TrimLeft(path, "/"); path {
 	case "", "livez", "readyz", "healthz", "v1":
 		return true
-	case "v1/route": // LeanMessage's router
+	case "v1/route": // the endpoint at which LeanCloud's SDKs look up their WebSocket server
 		return false
 	default:
 		return strings.HasPrefix(path, "v1/")
@@ -35,7 +35,7 @@ func WriteError(rw http.ResponseWriter, r *http.Request, status int, text string
 }
 
 // NotServing responds with 503 to a request that the node has not started to process, so the client can safely retry it
-// on any node. Health probes read the field "status".
+// on any node. The body repeats the text in the field "status", which health checks read.
 func NotServing(rw http.ResponseWriter, r *http.Request, text string) {
 	if Preflight(rw, r) {
 		return
@@ -77,12 +77,12 @@ func writeError(rw http.ResponseWriter, r *http.Request, status int, body map[st
 	httpjson.Write(rw, status, body)
 }
 
-// ExplainErrors makes requests fail fast while the node is isolated. It also improves two kinds of error response from
-// next:
+// ExplainErrors makes requests fail fast as long as the node is isolated, which means cut off from the rest of the
+// cluster. It also improves two kinds of error response from the wrapped handler:
 //
-//   - While the node is isolated, the reason is appended to every 503, whichever step failed.
-//   - Errors that package http writes itself, such as for a range outside a file, are rewritten in the format of their
-//     API.
+//   - On an isolated node, the reason for the isolation is appended to every 503 response.
+//   - Errors that package http writes itself, such as for a byte range outside a file, are rewritten in the error
+//     format of the requested API.
 func ExplainErrors(quorums failfast.Quorums, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		next.ServeHTTP(&errorWriter{ResponseWriter: rw, request: r, quorums: quorums}, r.WithContext(failfast.With(r.Context(), quorums)))

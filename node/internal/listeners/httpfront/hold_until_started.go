@@ -9,24 +9,24 @@ import (
 	"github.com/quorate/quorate/node/lean/leanrest"
 )
 
-// maxStartupWait is the longest that a node usually takes to start.
+// maxStartupWait limits how long a request waits for the node to start. A normal start takes less time than this.
 const maxStartupWait = 8 * time.Second
 
 // StartupGate handles the HTTP requests that arrive before the node is ready.
 //
 // Those requests get the startup handler's response. Requests from LeanCloud's SDKs and back ends first wait up to
-// maxStartupWait for the node, because they come through load balancers that check only the port. Failing them is
-// costly: an SDK queries its missed notifications only once, and some SDKs never reconnect if their first connection
-// fails.
+// maxStartupWait for the node, because they come through load balancers that only check whether the port is open.
+// Failing such a request is costly: an SDK queries its missed notifications only once, and some SDKs never reconnect if
+// their first connection fails.
 type StartupGate struct {
 	handler atomic.Pointer[http.Handler]
 	opened  chan struct{}
 }
 
-// NewStartupGate returns a gate that sends requests to the handler starting until it is opened.
-func NewStartupGate(starting http.Handler) *StartupGate {
+// NewStartupGate returns a gate that sends requests to startupHandler until [StartupGate.Open] is called.
+func NewStartupGate(startupHandler http.Handler) *StartupGate {
 	g := &StartupGate{opened: make(chan struct{})}
-	g.handler.Store(&starting)
+	g.handler.Store(&startupHandler)
 	return g
 }
 

@@ -12,16 +12,17 @@ import (
 
 // Router divides requests between LeanCloud's REST API and the node's own routes.
 type Router struct {
-	rest       http.Handler
-	own        *http.ServeMux
+	restAPI    http.Handler
+	routes     *http.ServeMux
 	fileDomain func(host string) wire.AppID
 	logger     *slog.Logger
 }
 
-// NewRouter returns a router. fileDomain returns the app that serves its files under a host name, or "". On such a
-// host, requests that match no route in own also go to the REST handler.
-func NewRouter(rest http.Handler, own *http.ServeMux, fileDomain func(host string) wire.AppID, logger *slog.Logger) *Router {
-	return &Router{rest: rest, own: own, fileDomain: fileDomain, logger: logger}
+// NewRouter returns a router. restAPI serves LeanCloud's REST API, and routes holds the node's own routes. fileDomain
+// returns the app that serves its files under a host name, or "". On such a host, requests that match no route also go
+// to restAPI.
+func NewRouter(restAPI http.Handler, routes *http.ServeMux, fileDomain func(host string) wire.AppID, logger *slog.Logger) *Router {
+	return &Router{restAPI: restAPI, routes: routes, fileDomain: fileDomain, logger: logger}
 }
 
 // ServeHTTP implements http.Handler.
@@ -46,14 +47,14 @@ func (f *Router) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 
 func (f *Router) route(rw http.ResponseWriter, r *http.Request) {
 	if leanrest.Serves(r.URL.Path) {
-		f.rest.ServeHTTP(rw, r)
+		f.restAPI.ServeHTTP(rw, r)
 		return
 	}
-	switch fallback, pattern := f.own.Handler(r); {
+	switch fallback, pattern := f.routes.Handler(r); {
 	case pattern != "":
-		f.own.ServeHTTP(rw, r)
+		f.routes.ServeHTTP(rw, r)
 	case f.isFile(r):
-		f.rest.ServeHTTP(rw, r)
+		f.restAPI.ServeHTTP(rw, r)
 	default:
 		WriteError(rw, r, statusOf(fallback, r, rw.Header()), "there is no "+r.Method+" "+r.URL.Path+" here")
 	}
@@ -63,16 +64,17 @@ func (f *Router) route(rw http.ResponseWriter, r *http.Request) {
 // begin with "v1/", and an app may also call the APIs under its file domain.
 func (f *Router) isFile(r *http.Request) bool {
 	reads := r.Method == http.MethodGet || r.Method == http.MethodHead || r.Method == http.MethodOptions
-	return (reads || !IsNative(r.URL.Path)) && !WrongMethod(f.own, r) && f.fileDomain((&url.URL{Host: r.Host}).Hostname()) != ""
+	return (reads || !IsNative(r.URL.Path)) && !WrongMethod(f.routes, r) && f.fileDomain((&url.URL{Host: r.Host}).Hostname()) != ""
 }
 
-// WrongMethod reports whether a request is for a path of Quorate's own APIs that takes only other methods.
-func WrongMethod(own *http.ServeMux, r *http.Request) bool {
-	fallback, pattern := own.Handler(r)
+// WrongMethod reports whether a request's path belongs to Quorate's own APIs, but does not allow the request's method.
+func WrongMethod(routes *http.ServeMux, r *http.Request) bool {
+	fallback, pattern := routes.Handler(r)
 	return pattern == "" && IsNative(r.URL.Path) && statusOf(fallback, r, http.Header{}) == http.StatusMethodNotAllowed
 }
 
-// statusOf returns the status of a mux's fallback, and lets it set headers such as Allow.
+// statusOf runs the handler that an [http.ServeMux] returns for a request without a route, and returns its status, such
+// as 404 or 405. The handler may add fields such as Allow to header.
 func statusOf(fallback http.Handler, r *http.Request, header http.Header) int {
 	recorded := &statusRecorder{header: header, status: http.StatusOK}
 	fallback.ServeHTTP(recorded, r)

@@ -16,7 +16,7 @@ func TestPanicIsAnswered(t *testing.T) {
 	var logged bytes.Buffer
 	rest := http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic("a map that is nil") })
 	g := NewRouter(rest, http.NewServeMux(), func(string) wire.AppID { return "" }, slog.New(slog.NewTextHandler(&logged, nil)))
-	g.own.HandleFunc("GET /half", func(rw http.ResponseWriter, _ *http.Request) {
+	g.routes.HandleFunc("GET /half", func(rw http.ResponseWriter, _ *http.Request) {
 		rw.WriteHeader(http.StatusOK)
 		panic("in the middle")
 	})

@@ -11,23 +11,24 @@ import (
 
 const (
 	// maxSpareSockets caps the connections accepted beyond the client limit. They use file descriptors that are
-	// reserved for the stores.
+	// reserved for the node's databases.
 	maxSpareSockets = 256
 	spareLifetime   = 3 * time.Second
 )
 
 type spareKey struct{}
 
-// LimitClients limits a server to maxClients connections, and returns the limit for its listeners. A few spare
-// connections get one request each, so that a supervisor does not mistake a full node for a dead one. On those, /livez
-// is served and everything else is refused. full is called for each connection beyond maxClients.
-func LimitClients(server *http.Server, maxClients int, full func()) *transport.SocketLimit {
-	limit := transport.NewSocketLimit(maxClients+min(1+maxClients/16, maxSpareSockets), full)
+// LimitClients limits a server to maxClients connections. It returns the limit, which the caller must apply to the
+// server's listeners. A few spare connections beyond maxClients may make one request each, so that a supervisor does
+// not mistake a full node for a dead one. On a spare connection, /livez is served and everything else is refused.
+// onFull is called for each connection beyond maxClients.
+func LimitClients(server *http.Server, maxClients int, onFull func()) *transport.SocketLimit {
+	limit := transport.NewSocketLimit(maxClients+min(1+maxClients/16, maxSpareSockets), onFull)
 	server.ConnContext = func(ctx context.Context, conn net.Conn) context.Context {
 		if limit.Open() <= maxClients {
 			return ctx
 		}
-		full()
+		onFull()
 		time.AfterFunc(spareLifetime, func() { _ = conn.Close() })
 		return context.WithValue(ctx, spareKey{}, true)
 	}

@@ -7,17 +7,18 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// SplitWebSockets sends each WebSocket upgrade to the handler of its protocol, which
-// the subprotocol or else the path selects. All other requests go to plain.
-func SplitWebSockets(native, lean, plain http.Handler) http.Handler {
+// SplitWebSockets sends each WebSocket upgrade to the handler for its protocol: nativeHandler for Quorate's own, and
+// leanHandler for LeanCloud's LeanMessage. The request's subprotocol or path selects the protocol. All other requests
+// go to httpHandler.
+func SplitWebSockets(nativeHandler, leanHandler, httpHandler http.Handler) http.Handler {
 	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		switch {
 		case wantsLeanSocket(r):
-			lean.ServeHTTP(rw, r)
+			leanHandler.ServeHTTP(rw, r)
 		case r.Header.Get("Upgrade") != "" && (r.URL.Path == "/" || r.URL.Path == "/ws"):
-			native.ServeHTTP(rw, r)
+			nativeHandler.ServeHTTP(rw, r)
 		default:
-			plain.ServeHTTP(rw, r)
+			httpHandler.ServeHTTP(rw, r)
 		}
 	})
 }
@@ -26,14 +27,15 @@ func wantsLeanSocket(r *http.Request) bool {
 	return transport.WantsLean(r) || r.URL.Path == leanmessage.Path
 }
 
-// RefuseWhile answers 503 while cause returns an error. LeanMessage SDKs try their next server only
-// if the upgrade itself fails. A nil cause refuses nothing.
-func RefuseWhile(cause func() error, next http.Handler) http.Handler {
-	if cause == nil {
+// RefuseWhile responds with 503 as long as check returns an error, and otherwise calls the wrapped handler. It refuses
+// before the WebSocket upgrade, because LeanMessage SDKs try their next server only if the upgrade itself fails. If
+// check is nil, nothing is refused.
+func RefuseWhile(check func() error, next http.Handler) http.Handler {
+	if check == nil {
 		return next
 	}
 	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
-		if err := cause(); err != nil {
+		if err := check(); err != nil {
 			http.Error(rw, err.Error(), http.StatusServiceUnavailable)
 			return
 		}

@@ -15,9 +15,9 @@ const (
 	forwardedProto = "X-Forwarded-Proto"
 )
 
-// Handler sets a request's RemoteAddr and Host from the X-Forwarded headers of a trusted proxy, and discards those
-// headers on other requests. Afterwards X-Forwarded-For holds only the client's address, or is absent if a trusted
-// proxy sent none. refuse responds to a request whose headers are malformed.
+// Handler sets a request's RemoteAddr and Host from its X-Forwarded headers, if the request comes from a trusted proxy.
+// On other requests it discards those headers. Afterwards X-Forwarded-For holds only the client's address, or is absent
+// if a trusted proxy sent none. If the headers are malformed, Handler calls the function refuse to respond.
 //
 // If no address is trusted, Handler changes nothing, for compatibility with existing deployments.
 func (t Trusted) Handler(next http.Handler, refuse func(w http.ResponseWriter, r *http.Request, status int, text string)) http.Handler {
@@ -37,8 +37,8 @@ func (t Trusted) Handler(next http.Handler, refuse func(w http.ResponseWriter, r
 	})
 }
 
-// applyClient takes the last address in X-Forwarded-For that is not a trusted proxy. The client may have forged any
-// entry before it.
+// applyClient sets the request's RemoteAddr to the last address in X-Forwarded-For that is not a trusted proxy. The
+// client may have forged any entry before that one.
 func (t Trusted) applyClient(r *http.Request) error {
 	hops := strings.FieldsFunc(strings.Join(r.Header.Values(forwardedFor), ","), func(c rune) bool { return c == ',' || c == ' ' || c == '\t' })
 	for _, hop := range slices.Backward(hops) {
@@ -56,7 +56,7 @@ func (t Trusted) applyClient(r *http.Request) error {
 }
 
 func applyHost(r *http.Request) error {
-	host, _, _ := strings.Cut(r.Header.Get(forwardedHost), ",") // each proxy of a chain may append
+	host, _, _ := strings.Cut(r.Header.Get(forwardedHost), ",") // each proxy in a chain may append its own value
 	if host = strings.TrimSpace(host); host == "" {
 		return nil
 	}

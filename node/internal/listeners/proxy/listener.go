@@ -21,9 +21,9 @@ const (
 	headerBuffer = 256
 )
 
-// Listen returns a listener for connections that come from a trusted address and begin with a
-// PROXY header. It closes all others. Headers are read concurrently, so a slow one delays no other
-// connection. inner must bound the number of open connections.
+// Listen wraps a listener so that it accepts only connections that come from a trusted address and begin with a PROXY
+// protocol header. It closes all others. Headers are read concurrently, so a slow one delays no other connection. The
+// wrapped listener must limit the number of open connections.
 func (t Trusted) Listen(inner net.Listener, logger *slog.Logger) net.Listener {
 	ctx, cancel := context.WithCancel(context.Background())
 	l := &listener{
@@ -73,7 +73,7 @@ func (l *listener) run(ctx context.Context) {
 			continue
 		}
 		select {
-		case l.failed <- err: // the caller backs off
+		case l.failed <- err: // the caller of Accept backs off after an error
 		case <-l.closed:
 			return
 		}

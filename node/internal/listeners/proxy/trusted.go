@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// Trusted is the networks of the operator's proxies.
+// Trusted lists the networks of the operator's proxies.
 type Trusted []netip.Prefix
 
 // ParseTrusted reads a list of IP addresses and CIDR networks.

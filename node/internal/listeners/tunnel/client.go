@@ -23,7 +23,8 @@ type ClientOptions struct {
 	Tasks *tasks.Scope
 }
 
-// Client is an edge's end of all tunnels.
+// Client is an edge node's end of all tunnels. Each tunnel carries one end-user connection to a storage node. In the
+// comments below, a lowercase "client" is such an end user's program.
 type Client struct {
 	opts ClientOptions
 
@@ -31,18 +32,18 @@ type Client struct {
 	sessions map[uint64]*session // by id
 	lastID   uint64
 	load     map[wire.NodeID]int       // number of sessions on each storage node
-	native   int                       // number of signed-in native sessions
+	native   int                       // number of signed-in sessions that use the native protocol
 	slow     map[wire.NodeID]time.Time // storage nodes that are tried after the others, and until when
 	stopping bool
 	closed   bool
 }
 
-// NewClient returns a client without tunnels.
+// NewClient returns a Client without tunnels.
 func NewClient(opts ClientOptions) *Client {
 	return &Client{opts: opts, sessions: map[uint64]*session{}, load: map[wire.NodeID]int{}, slow: map[wire.NodeID]time.Time{}}
 }
 
-// add registers a session. It returns false if the client is closed.
+// add registers a session. It returns false if the Client is closed.
 func (c *Client) add(s *session) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -70,7 +71,7 @@ func (c *Client) remove(s *session) {
 	}
 }
 
-// Len returns the number of tunneled connections, in both protocols.
+// Len returns the number of tunneled connections, in both the native and the LeanMessage protocol.
 func (c *Client) Len() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -103,8 +104,8 @@ func (c *Client) Advertise() {
 	}
 }
 
-// Goaway makes the storage nodes ask all clients to move to another edge. It spreads the requests over the given time,
-// and returns after the last one.
+// Goaway makes the storage nodes ask all clients to move to another edge. It spreads the requests evenly over the given
+// duration, and returns after the last one.
 func (c *Client) Goaway(ctx context.Context, within time.Duration) {
 	all, began := c.signedIn(), time.Now()
 	for i, s := range all {
@@ -132,8 +133,8 @@ func (c *Client) Shed(n int, force bool) (asked int) {
 	return asked
 }
 
-// Stopping records that the edge is shutting down. Clients that disconnect from now on are about to connect elsewhere,
-// so their sessions get the same grace period as after an edge failure.
+// Stopping records that the edge is shutting down. Clients that disconnect from now on are about to reconnect
+// elsewhere. So the storage nodes keep their sessions for a grace period, as they do when an edge fails.
 func (c *Client) Stopping() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -146,7 +147,8 @@ func (c *Client) isStopping() bool {
 	return c.stopping
 }
 
-// Close ends the tunnels of all connections, and refuses new ones. The listeners wait for their goroutines.
+// Close ends the tunnels of all connections, and refuses new ones. It does not wait for the connections' goroutines,
+// because the listeners that started them do.
 func (c *Client) Close() error {
 	var streams []*mux.Stream
 	c.mu.Lock()

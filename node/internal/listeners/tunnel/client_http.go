@@ -13,20 +13,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// bodyIdleTimeout is how long a request's body may pause.
-// The storage node enforces the real limits, which depend on the route.
+// bodyIdleTimeout is how long the edge waits for the next bytes of a request body. The storage node enforces the real
+// limits, which depend on the route.
 const bodyIdleTimeout = 35 * time.Second
 
 var errNoResponse = wire.Errorf(wire.CodeUnavailable, "", "no storage node has answered, and the request may or may not be done: send it again")
 
+// openingKey is the context key for a request's [opening], the header with which its tunnel is opened.
 type openingKey struct{}
 
-// Handler tunnels HTTP requests. It calls fail for one that gets no response.
+// Handler returns a handler that tunnels each HTTP request to a storage node. If a request gets no response, the
+// handler calls fail.
 func (c *Client) Handler(fail func(http.ResponseWriter, *http.Request, error)) http.Handler {
 	proxy := &httputil.ReverseProxy{
 		// Each request gets its own tunnel, because the tunnel's opening carries the client's address.
 		Transport:    &http.Transport{DialContext: c.dial, DisableKeepAlives: true, DisableCompression: true},
-		Rewrite:      keepRequest,
+		Rewrite:      restoreRequest,
 		ErrorHandler: func(rw http.ResponseWriter, r *http.Request, _ error) { fail(rw, r, errNoResponse) },
 		ErrorLog:     log.New(io.Discard, "", 0), // it would only log clients that disconnect in the middle of a response
 	}
@@ -41,17 +43,19 @@ func (c *Client) Handler(fail func(http.ResponseWriter, *http.Request, error)) h
 	})
 }
 
-// keepRequest undoes the reverse proxy's changes, so that the storage node sees the request as it arrived at the edge.
-func keepRequest(r *httputil.ProxyRequest) {
+// restoreRequest undoes the reverse proxy's changes, so that the storage node sees the request as it arrived at the
+// edge.
+func restoreRequest(r *httputil.ProxyRequest) {
 	r.Out.URL.Scheme, r.Out.URL.Host, r.Out.URL.RawQuery = "http", "storage", r.In.URL.RawQuery
 	for _, name := range []string{"X-Forwarded-For", "X-Forwarded-Proto"} {
 		if values := r.In.Header[name]; values != nil {
 			r.Out.Header[name] = values
 		}
 	}
-	r.Out.Header.Del("Expect") // the edge's server answers it
+	r.Out.Header.Del("Expect") // the edge's own HTTP server sends the "100 Continue"
 }
 
+// dial opens a tunnel to a storage node, and returns it as a connection for the reverse proxy.
 func (c *Client) dial(ctx context.Context, _, _ string) (net.Conn, error) {
 	o, _ := ctx.Value(openingKey{}).(opening)
 	stream, _, err := c.open(ctx, o)

@@ -8,23 +8,29 @@ import (
 	"github.com/quorate/quorate/node/lean/leanrest"
 )
 
-// EdgeHandler returns the HTTP handler of an edge. While tunneling is true, it tunnels LeanCloud's REST API, the
-// patterns of own that are in appPatterns, and paths without a route, which may be files under an app's domain.
-// Everything else goes to local.
-func (c *Client) EdgeHandler(local http.Handler, own *http.ServeMux, appPatterns []string, tunneling func() bool) http.Handler {
+// EdgeHandler returns the HTTP handler of an edge node. routes holds the node's own routes, and appPatterns lists the
+// patterns among them that access an app's data. As long as isTunneling returns true, three kinds of request are
+// tunneled to a storage node:
+//
+//   - requests to LeanCloud's REST API;
+//   - requests that match one of appPatterns;
+//   - requests without a route, because they may be for files under an app's domain.
+//
+// All other requests go to localHandler.
+func (c *Client) EdgeHandler(localHandler http.Handler, routes *http.ServeMux, appPatterns []string, isTunneling func() bool) http.Handler {
 	tunneled := map[string]bool{"": true}
 	for _, pattern := range appPatterns {
 		tunneled[pattern] = true
 	}
 	remote := c.Handler(writeError)
 	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
-		if tunneling() && !httpfront.WrongMethod(own, r) {
-			if _, pattern := own.Handler(r); tunneled[pattern] || leanrest.Serves(r.URL.Path) {
+		if isTunneling() && !httpfront.WrongMethod(routes, r) {
+			if _, pattern := routes.Handler(r); tunneled[pattern] || leanrest.Serves(r.URL.Path) {
 				remote.ServeHTTP(rw, r)
 				return
 			}
 		}
-		local.ServeHTTP(rw, r)
+		localHandler.ServeHTTP(rw, r)
 	})
 }
 
@@ -37,6 +43,6 @@ func writeError(rw http.ResponseWriter, r *http.Request, err error) {
 		leanrest.WriteError(rw, r, err)
 		return
 	}
-	rw.Header().Set("Access-Control-Allow-Origin", "*") // for links to files
+	rw.Header().Set("Access-Control-Allow-Origin", "*") // web pages of any origin may fetch links to files
 	serverapi.WriteError(rw, err)
 }

@@ -25,8 +25,8 @@ const (
 	hedgeDelay = 200 * time.Millisecond
 	// maxHedged limits how many nodes are tried at once, because all of them may be slow from overload.
 	maxHedged = 3
-	// slowFor is how long a node that has missed the hedgeDelay is tried after the others.
-	slowFor = 5 * time.Second
+	// slowPeriod is how long a node is ranked behind the others after it has failed to respond within hedgeDelay.
+	slowPeriod = 5 * time.Second
 )
 
 var errNoStorage = wire.Errorf(wire.CodeUnavailable, "", "this edge reaches no storage node that accepts clients")
@@ -37,7 +37,8 @@ type attempt struct {
 	stream *mux.Stream
 }
 
-// open returns a stream that a storage node has accepted.
+// open opens a tunnel, and returns its stream and the storage node that accepted it. It tries the nodes in the order of
+// [Client.candidates].
 func (c *Client) open(ctx context.Context, o opening) (*mux.Stream, wire.NodeID, error) {
 	body, _ := json.Marshal(o) // strings always encode
 	ids := c.candidates(o.Protocol != protocolHTTP)
@@ -48,8 +49,8 @@ func (c *Client) open(ctx context.Context, o opening) (*mux.Stream, wire.NodeID,
 		cancel()
 		attempts.Wait()
 		for len(outcomes) > 0 {
-			if late := <-outcomes; late.stream != nil {
-				_ = late.stream.Close()
+			if unused := <-outcomes; unused.stream != nil {
+				_ = unused.stream.Close()
 			}
 		}
 	}()
@@ -94,11 +95,12 @@ func (c *Client) tryNode(ctx context.Context, id wire.NodeID, body []byte) *mux.
 func (c *Client) markSlow(id wire.NodeID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.slow[id] = time.Now().Add(slowFor)
+	c.slow[id] = time.Now().Add(slowPeriod)
 }
 
-// candidates returns the storage nodes, best first. Long-lived sessions go to the node on which this edge has the
-// fewest, which also refills a node after a restart. HTTP requests are spread at random.
+// candidates returns the storage nodes, best first. Among equally healthy nodes, a long-lived session goes to the one
+// on which this edge has the fewest sessions. That also brings sessions back to a node that has restarted. HTTP
+// requests are spread at random.
 func (c *Client) candidates(longLived bool) []wire.NodeID {
 	const relayed, slow, leaving, unreachable = 1, 2, 3, 4
 	var ids []wire.NodeID
@@ -110,7 +112,7 @@ func (c *Client) candidates(longLived bool) []wire.NodeID {
 			rank[n.ID] = unreachable
 		case n.State != cluster.NodeJoined:
 			rank[n.ID] = leaving
-		case !link.Direct(): // streams on a relayed link end when a direct link replaces it
+		case !link.Direct(): // a link through a relay node is closed, with its streams, once a direct link is established
 			rank[n.ID] = relayed
 		}
 	}

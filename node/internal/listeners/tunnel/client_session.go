@@ -17,13 +17,13 @@ import (
 const (
 	// writeTimeout is how long a write may wait for the other side to read.
 	writeTimeout = 10 * time.Second
-	// pingTimeout is longer than any storage node waits for a pong.
+	// pingTimeout is how long the edge waits for a client's pong. It is longer than any storage node waits.
 	pingTimeout = 10 * time.Second
 	// The WebSocket statuses for "going away" and "try again later".
 	statusGoingAway, statusSlow = 1001, 1013
 )
 
-// socket is a client's connection in either protocol.
+// socket is a client's connection, in either the native protocol or LeanMessage (LeanCloud's messaging protocol).
 type socket interface {
 	ReadFrame() ([]byte, error)
 	WriteFrames(frames [][]byte) error
@@ -46,7 +46,7 @@ func (s leanSocket) WriteFrames(frames [][]byte) error {
 	return s.WriteMessages(messages)
 }
 
-// session is the edge's end of the tunnel of one connection.
+// session is the edge node's end of one tunnel, which carries one client connection to a storage node.
 type session struct {
 	socket
 
@@ -54,14 +54,16 @@ type session struct {
 	lean   leanmessage.Conn
 
 	id             uint64
-	node           wire.NodeID
+	node           wire.NodeID // the storage node at the other end
 	opening        opening
-	stream         atomic.Pointer[mux.Stream] // a handover replaces it
+	stream         atomic.Pointer[mux.Stream] // replaced when a handover moves the session to another storage node
 	frameRequested chan struct{}              // signaled when the storage node requests a frame
 	signedIn       atomic.Bool
 	moveRequested  time.Time // when [Client.Shed] asked the client to move
 	helpers        sync.WaitGroup
 
+	// The remaining fields are for handovers. The kind constants that they refer to are the handover's messages; see
+	// message.go.
 	sending  chan struct{} // a lock, held while a frame is forwarded and from kindPaused until kindState
 	next     chan attempt  // holds the tunnel to the next node from kindPaused until kindState
 	previous *mux.Stream   // the old tunnel, from kindState until kindResumed; owned by the deliver goroutine
@@ -96,7 +98,7 @@ func (c *Client) serve(s *session, o opening) {
 	c.remove(s)
 	cancel()
 	_ = s.stream.Load().Close()
-	s.close(transport.CloseGoingAway, statusGoingAway, "the session has lost its node: connect again") // unless it is closed already
+	s.close(transport.CloseGoingAway, statusGoingAway, "the session has lost its node: connect again") // does nothing if the connection is already closed
 	s.helpers.Wait()
 	s.abandonHandover()
 }
@@ -110,11 +112,11 @@ func (s *session) close(code transport.CloseCode, status int, reason string) {
 	_ = s.native.Close(code, reason)
 }
 
-// hint sends a message without a body, unless that would block.
+// hint sends the storage node a message that has a kind but no body. It drops the message if sending would block.
 func (s *session) hint(kind byte) { _, _ = s.stream.Load().TrySend([]byte{kind}) }
 
-// forward sends the client's frames to the storage node. It reports a read error too, and the storage node decides how
-// to close the connection.
+// forward sends the client's frames to the storage node. If reading from the client fails, forward reports that error
+// to the storage node, which decides how to close the connection.
 func (c *Client) forward(ctx context.Context, s *session) {
 	for {
 		if !s.signedIn.Load() {
@@ -156,7 +158,7 @@ func (c *Client) deliver(ctx context.Context, s *session) {
 		case kind == kindFrames:
 			if s.write(body) != nil {
 				s.close(transport.CloseSlow, statusSlow, "too much waited to be read")
-				_, _ = s.stream.Load().TrySend(encodeEnded(transport.ErrLost)) // without this, the session would get the grace period for an edge failure
+				_, _ = s.stream.Load().TrySend(encodeEnded(transport.ErrLost)) // otherwise the storage node would assume that the edge has failed, and keep the session for a grace period
 				return
 			}
 		case kind == kindRead:

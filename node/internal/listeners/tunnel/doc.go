@@ -1,8 +1,10 @@
-// Package tunnel carries the clients of a keyless edge to the storage nodes, which run their sessions
-// and requests as if they were connected there.
+// Package tunnel carries the clients of a keyless edge to the storage nodes. A keyless edge is an edge node that holds
+// no app keys, so it cannot authenticate clients. The storage nodes run the clients' sessions and requests as if the
+// clients were connected directly.
 //
-// The edge's [Client] opens one stream for each connection and each HTTP request. It terminates TLS, QUIC and
-// WebSocket, and does not decode the frames inside. A storage node's [Server] hands the stream to its frontends.
+// The edge's [Client] opens one stream for each connection and each HTTP request. The edge terminates TLS, QUIC and
+// WebSocket, but does not decode the frames inside. A storage node's [Server] hands each stream to the frontend for its
+// protocol.
 //
 // Invariants:
 //
@@ -12,6 +14,6 @@
 //   - Until a client has signed in, the edge reads a frame only when the server requests one. The server's limits on
 //     unauthenticated clients therefore work as they do without a tunnel.
 //   - A slow client blocks only its own stream.
-//   - Before a storage node stops or finishes draining, it moves its connections and completes its requests; see
-//     [Server.Move].
+//   - Before a storage node stops or finishes draining, it moves its tunneled connections to other storage nodes, and
+//     completes its HTTP requests; see [Server.Move].
 package tunnel

@@ -12,23 +12,24 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// The protocols of tunnels.
+// The protocols that a tunnel can carry. A tunnel connects one client of an edge node to a storage node.
 const (
 	protocolNative = "native"
 	protocolLean   = "leanmessage"
 	protocolHTTP   = "http"
-	// protocolResume is a LeanMessage tunnel whose first message is kindState. A node that does not support handovers
-	// rejects it as an unknown protocol.
+	// protocolResume continues a LeanMessage connection after a handover, which moves the connection from one storage
+	// node to another. The tunnel's first message is kindState. A node that does not support handovers rejects this
+	// protocol as unknown.
 	protocolResume = "leanmessage-resume"
 )
 
 // maxRemoteBytes bounds a client's address, which ends up in logs and hooks.
 const maxRemoteBytes = 128
 
-// opening is the body with which a stream is opened.
+// opening is the header that the edge sends when it opens a tunnel's stream.
 type opening struct {
 	Protocol    string `json:"protocol"`
-	Remote      string `json:"remote"`
+	Remote      string `json:"remote"`                // the client's network address
 	Subprotocol string `json:"subprotocol,omitempty"` // LeanMessage only
 	Origin      string `json:"origin,omitempty"`      // LeanMessage only
 	Handover    bool   `json:"handover,omitempty"`    // LeanMessage only: the edge supports kindPause
@@ -68,19 +69,19 @@ const (
 	kindPause   byte = 13 // to the edge: open a tunnel to another node
 	kindNoNode  byte = 14 // from the edge: no node accepted, so the handover is canceled
 	kindPaused  byte = 15 // from the edge: a node accepted, and gets all later frames
-	kindState   byte = 16 // | state | follows the last frames for the client; the edge passes it to the next node
+	kindState   byte = 16 // | state | comes after the last frames for the client; the edge passes it to the next node
 	kindResumed byte = 17 // from the edge: the next node has sent kindSignedIn
 )
 
 // batchBytes is the message size at which sendFrames starts a new message.
 const batchBytes = 64 << 10
 
-// sendFrames packs frames into as few messages as batchBytes allows, and sends them. Each frame is given as a head and
-// a body.
-func sendFrames(count int, frame func(i int) (head, body []byte), send func([]byte) error) error {
+// sendFrames packs count frames into as few messages as batchBytes allows, and sends the messages. frameAt returns
+// frame i in two parts, which sendFrames concatenates.
+func sendFrames(count int, frameAt func(i int) (head, body []byte), send func([]byte) error) error {
 	message := []byte{kindFrames}
 	for i := range count {
-		head, body := frame(i)
+		head, body := frameAt(i)
 		message = append(append(binary.AppendUvarint(message, uint64(len(head)+len(body))), head...), body...)
 		if len(message) >= batchBytes || i == count-1 {
 			if err := send(message); err != nil {
@@ -115,7 +116,7 @@ func decodeClose(body []byte) (code int, reason string) {
 
 func encodeEnded(err error) []byte { return []byte{kindEnded, byte(transport.CodeFor(err))} }
 
-// decodeEnded returns an error of the same class as the edge's read error.
+// decodeEnded decodes a kindEnded body. It returns an error that has the same close code as the edge's read error.
 func decodeEnded(body []byte) error {
 	switch transport.CloseCode(bin.NewReader(body).Byte()) {
 	case transport.CloseTooLarge:

@@ -17,7 +17,7 @@ func bridge(stream *mux.Stream, pipe net.Conn) {
 	var sending sync.WaitGroup
 	defer sending.Wait()
 	sending.Go(func() {
-		_, _ = io.Copy(streamWriter{stream}, pipe) // it ends with the pipe
+		_, _ = io.Copy(streamWriter{stream}, pipe) // the copy ends when the pipe is closed
 		_ = stream.Close()
 	})
 	for {
@@ -34,6 +34,6 @@ type streamWriter struct{ stream *mux.Stream }
 
 // Write implements io.Writer.
 func (w streamWriter) Write(p []byte) (int, error) {
-	_ = w.stream.Send(p) // see bridge
+	_ = w.stream.Send(p) // a failed write discards its data; see bridge
 	return len(p), nil
 }

@@ -24,31 +24,33 @@ type ServerOptions struct {
 	Table func() *cluster.Table
 	// BaseURL returns the URL of a node's HTTP address.
 	BaseURL func(address string) string
-	// Isolated returns why clients should use another node, or nil.
+	// Isolated returns an error if this node is cut off from the cluster, so that clients should use another node.
 	Isolated func() error
-	// Draining reports whether the node is draining, and another one can take its tunnels.
+	// Draining reports whether the node is being taken out of service, and another node can take its tunnels.
 	Draining func() bool
 	// Grace is how long a session survives if its tunnel breaks while the client is still connected. It gives the
-	// client time to reconnect before its will message is sent.
+	// client time to reconnect before the session is reported as lost, which would send the user's last-will message.
 	Grace time.Duration
 
-	// Native, Lean and HTTP are the frontends. The contexts of Native and HTTP have an [edgescope.Scope].
+	// Native, Lean and HTTP serve the native protocol, LeanMessage and HTTP. The contexts of Native and HTTP carry an
+	// [edgescope.Scope], which limits a client to the apps of its edge.
 	Native func(context.Context, *NativeConn)
 	Lean   func(leanmessage.Tunnel)
 	HTTP   http.Handler
 	Logger *slog.Logger
 }
 
-// Server is a storage node's end of all tunnels.
+// Server is a storage node's end of all tunnels. Each tunnel carries one connection or HTTP request from a client of an
+// edge node.
 type Server struct {
 	opts    ServerOptions
 	web     *webServer
 	limits  limits
-	native  atomic.Int64 // sessions that are signed in
+	native  atomic.Int64 // number of signed-in sessions that use the native protocol
 	warning rate.Sometimes
 	running sync.WaitGroup
 
-	stopping atomic.Bool // set before the tunnels are listed for the last time
+	stopping atomic.Bool // once set, add refuses new tunnels; set before Stop and Close list the open ones
 
 	mu     sync.Mutex
 	conns  map[uint64]*conn // by id
@@ -134,7 +136,8 @@ func (s *Server) all() []*conn {
 // Native returns the number of native sessions whose clients are connected to edges.
 func (s *Server) Native() int { return int(s.native.Load()) }
 
-// Follow ends the tunnels to apps that their edges no longer serve. Call it with each new table.
+// Follow ends each tunnel whose edge no longer serves the client's app. Call it with each new version of the cluster
+// table.
 func (s *Server) Follow(t *cluster.Table) {
 	for _, c := range s.all() {
 		if app := c.app.Load(); app != nil && !t.EdgeServes(c.edge, *app) {
@@ -143,7 +146,7 @@ func (s *Server) Follow(t *cluster.Table) {
 	}
 }
 
-// Close gives HTTP requests a moment to finish, ends all tunnels, and waits for their frontends.
+// Close gives HTTP requests a moment to finish, ends all tunnels, and waits for their handlers to return.
 func (s *Server) Close() error {
 	s.stopping.Store(true)
 	for _, c := range s.all() {

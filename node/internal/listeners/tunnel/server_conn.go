@@ -16,7 +16,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// conn is a storage node's end of one tunnel. It holds the state common to native and LeanMessage connections.
+// conn is a storage node's end of one tunnel, which carries one client connection from an edge node. It holds the state
+// that the native and the LeanMessage protocol have in common.
+//
+// Two goroutines read from it. One runs [conn.receive], and takes messages from the stream. The other, the reader,
+// belongs to the protocol's handler and calls [conn.read].
 type conn struct {
 	stream   *mux.Stream
 	edge     wire.NodeID
@@ -25,33 +29,34 @@ type conn struct {
 	table    func() *cluster.Table
 	onSignIn func() // set before the tunnel is accepted
 
-	app      atomic.Pointer[wire.AppID] // the app that the client named most recently
-	signedIn atomic.Bool
-	limit    atomic.Int64 // maximum frame size, in bytes
-	writeBy  atomic.Int64 // Unix nanoseconds; 0: no deadline
-	readBy   *time.Timer
-	incoming chan []byte                   // from receive to the reader
-	activity atomic.Pointer[chan struct{}] // if not nil, closed on the client's next frame or pong
+	app           atomic.Pointer[wire.AppID] // the app that the client named most recently
+	signedIn      atomic.Bool
+	maxFrameBytes atomic.Int64                  // maximum frame size, in bytes
+	writeDeadline atomic.Int64                  // Unix nanoseconds; 0: no deadline
+	readTimer     *time.Timer                   // fires at the read deadline
+	incoming      chan []byte                   // carries messages from conn.receive to the reader
+	activity      atomic.Pointer[chan struct{}] // if not nil, closed on the client's next frame or pong
 
 	closeOnce, abortOnce sync.Once
 	closing, aborted     chan struct{}
 
-	// The reading goroutine calls these. They may be nil.
+	// The reader calls these functions when the edge sends kindMove or kindAdvertise. They may be nil.
 	onMove, onAdvertise func()
 
-	// The remaining fields are for [conn.move], which calls idle and otherEdge only after the sign-in.
-	idle, otherEdge func() bool // otherEdge may be nil
-	moving          atomic.Bool
-	noNode          atomic.Bool // the edge has sent kindNoNode
-	ended           atomic.Bool // the stream has ended, although the session may still be in its grace period
+	// The remaining fields are for [conn.move], which moves the connection to another storage node. It calls isIdle and
+	// hasOtherEdge only after the sign-in.
+	isIdle, hasOtherEdge func() bool // hasOtherEdge may be nil
+	moving               atomic.Bool
+	noNode               atomic.Bool // the edge has found no other storage node for the connection (kindNoNode)
+	ended                atomic.Bool // the stream has ended, although the session may still be in its grace period; see conn.receive
 }
 
 func newConn(stream *mux.Stream, edge wire.NodeID, o opening, table func() *cluster.Table) *conn {
 	c := &conn{
-		stream: stream, edge: edge, opening: o, opened: time.Now(), table: table, readBy: time.NewTimer(time.Hour),
+		stream: stream, edge: edge, opening: o, opened: time.Now(), table: table, readTimer: time.NewTimer(time.Hour),
 		incoming: make(chan []byte), closing: make(chan struct{}), aborted: make(chan struct{}),
 	}
-	c.readBy.Stop()
+	c.readTimer.Stop()
 	return c
 }
 
@@ -70,9 +75,9 @@ func (c *conn) RemoteAddr() string { return c.opening.Remote }
 // SetReadDeadline sets the deadline for pending and future reads.
 func (c *conn) SetReadDeadline(t time.Time) error {
 	if t.IsZero() {
-		c.readBy.Stop()
+		c.readTimer.Stop()
 	} else {
-		c.readBy.Reset(time.Until(t))
+		c.readTimer.Reset(time.Until(t))
 	}
 	return nil
 }
@@ -80,14 +85,15 @@ func (c *conn) SetReadDeadline(t time.Time) error {
 // SetWriteDeadline bounds later writes.
 func (c *conn) SetWriteDeadline(t time.Time) error {
 	if t.IsZero() {
-		c.writeBy.Store(0)
+		c.writeDeadline.Store(0)
 	} else {
-		c.writeBy.Store(t.UnixNano())
+		c.writeDeadline.Store(t.UnixNano())
 	}
 	return nil
 }
 
-// receive passes the edge's messages to the reader, until the tunnel ends.
+// receive passes the edge's messages to the reader, until the tunnel ends. If the tunnel of a signed-in client breaks,
+// receive keeps the session alive for the grace period, so that the client can reconnect.
 func (c *conn) receive(grace time.Duration) {
 	defer c.abort()
 	for {
@@ -117,7 +123,7 @@ func (c *conn) receive(grace time.Duration) {
 // read returns the client's next frame.
 func (c *conn) read() ([]byte, error) {
 	if !c.signedIn.Load() {
-		c.control([]byte{kindRead})
+		c.sendControl([]byte{kindRead})
 	}
 	for {
 		message, err := c.next()
@@ -125,8 +131,8 @@ func (c *conn) read() ([]byte, error) {
 			return nil, err
 		}
 		switch kind, body := message[0], message[1:]; {
-		case kind == kindFrame && int64(len(body)) > c.limit.Load():
-			return nil, fmt.Errorf("%w: %d bytes, expected at most %d", transport.ErrFrameTooLarge, len(body), c.limit.Load())
+		case kind == kindFrame && int64(len(body)) > c.maxFrameBytes.Load():
+			return nil, fmt.Errorf("%w: %d bytes, expected at most %d", transport.ErrFrameTooLarge, len(body), c.maxFrameBytes.Load())
 		case kind == kindFrame:
 			return body, nil
 		case kind == kindEnded:
@@ -135,13 +141,13 @@ func (c *conn) read() ([]byte, error) {
 		case kind == kindPaused && c.moving.Load():
 			return nil, handover.ErrPaused
 		default:
-			c.takeHint(kind)
+			c.handleHint(kind)
 		}
 	}
 }
 
-// takeHint handles a message without a body.
-func (c *conn) takeHint(kind byte) {
+// handleHint handles a message that has a kind but no body.
+func (c *conn) handleHint(kind byte) {
 	switch {
 	case kind == kindMove && c.onMove != nil:
 		c.onMove()
@@ -158,7 +164,7 @@ func (c *conn) next() ([]byte, error) {
 		return message, nil
 	case <-c.closing:
 		return nil, transport.ErrClosed
-	case <-c.readBy.C:
+	case <-c.readTimer.C:
 		return nil, os.ErrDeadlineExceeded
 	case <-c.aborted:
 		return nil, transport.ErrClosed
@@ -167,14 +173,14 @@ func (c *conn) next() ([]byte, error) {
 
 // write sends a message within the write deadline.
 func (c *conn) write(message []byte) error {
-	if by := c.writeBy.Load(); by != 0 {
+	if by := c.writeDeadline.Load(); by != 0 {
 		return c.send(message, time.Until(time.Unix(0, by)))
 	}
 	return c.send(message, writeTimeout)
 }
 
-// control sends a message of the tunnel itself. If that fails, so does the next read.
-func (c *conn) control(message []byte) { _ = c.send(message, writeTimeout) }
+// sendControl sends a message that is meant for the edge, not for the client. If the send fails, so does the next read.
+func (c *conn) sendControl(message []byte) { _ = c.send(message, writeTimeout) }
 
 // send sends a message, and aborts the tunnel if the edge does not accept it in time. During the grace period of a lost
 // tunnel it silently drops the message, like a socket that has not yet detected the loss of its peer.
@@ -198,19 +204,21 @@ func isClosed(signal <-chan struct{}) bool {
 	}
 }
 
-// signIn lifts the limits on unauthenticated clients, here and on the edge. It reports whether this was the first call.
+// signIn lifts the limits for unauthenticated clients, both here and on the edge. limit is the new maximum frame size.
+// signIn reports whether this was the first call.
 func (c *conn) signIn(limit int) bool {
 	if c.signedIn.Swap(true) {
 		return false
 	}
 	c.onSignIn()
-	c.limit.Store(int64(limit))
-	c.control([]byte{kindSignedIn})
+	c.maxFrameBytes.Store(int64(limit))
+	c.sendControl([]byte{kindSignedIn})
 	return true
 }
 
-// close makes the edge close the client's connection, and lingers until the edge has done so, like a socket. This keeps
-// the session of a dead connection from being reported as lost while the sign-in that replaced it is still in progress.
+// close makes the edge close the client's connection, and waits until the edge has done so, for at most
+// [transport.CloseLinger]. A real socket lingers in the same way. The wait matters when a new sign-in replaces a dead
+// connection: the old session must not be reported as lost while that sign-in is still in progress.
 func (c *conn) close(code int, reason string) {
 	c.closeOnce.Do(func() {
 		close(c.closing)
@@ -231,12 +239,12 @@ func (c *conn) abort() {
 type NativeConn struct {
 	*conn
 
-	sessions     *atomic.Int64 // includes this connection while it is signed in
+	sessions     *atomic.Int64 // the server's count of signed-in sessions
 	continuation func()        // set by Continue; owned by the serving goroutine
 }
 
 func newNativeConn(c *conn, sessions *atomic.Int64) *NativeConn {
-	c.limit.Store(wire.MaxHelloBytes)
+	c.maxFrameBytes.Store(wire.MaxHelloBytes)
 	return &NativeConn{conn: c, sessions: sessions}
 }
 
@@ -272,13 +280,13 @@ func (*NativeConn) Kind() string { return "tunnel" }
 // SignedIn implements [transport.ClientConn].
 func (c *NativeConn) SignedIn() {
 	if c.signIn(wire.MaxFrameBytes) {
-		c.readBy.Stop()
+		c.readTimer.Stop()
 		c.sessions.Add(1)
 	}
 }
 
 // SetReadLimit implements [transport.Conn].
-func (c *NativeConn) SetReadLimit(bytes int) { c.limit.Store(int64(bytes)) }
+func (c *NativeConn) SetReadLimit(bytes int) { c.maxFrameBytes.Store(int64(bytes)) }
 
 // ReadFrame implements [transport.Conn].
 func (c *NativeConn) ReadFrame() ([]byte, error) {
@@ -308,7 +316,7 @@ type leanConn struct {
 }
 
 func newLeanConn(c *conn, leaving func() bool) leanConn {
-	c.limit.Store(transport.LeanHelloBytes)
+	c.maxFrameBytes.Store(transport.LeanHelloBytes)
 	return leanConn{c, leaving}
 }
 
@@ -329,10 +337,10 @@ func (c leanConn) WriteMessages(messages []transport.LeanMessage) error {
 	return sendFrames(len(messages), func(i int) (_, _ []byte) { return messages[i].Head, messages[i].Body }, c.write)
 }
 
-// SetSilence implements [leanmessage.Conn]. The edge enforces it.
+// SetSilence implements [leanmessage.Conn]. It sets the client's idle timeout, which the edge enforces.
 func (c leanConn) SetSilence(d time.Duration) error {
-	c.readBy.Stop()
-	c.control(bin.AppendUvarint([]byte{kindSilence}, uint64(d.Milliseconds())))
+	c.readTimer.Stop()
+	c.sendControl(bin.AppendUvarint([]byte{kindSilence}, uint64(d.Milliseconds())))
 	return nil
 }
 
@@ -342,7 +350,7 @@ func (c leanConn) Ping(ctx context.Context) bool {
 	for ; activity == nil; activity = c.activity.Load() {
 		c.activity.CompareAndSwap(nil, new(make(chan struct{})))
 	}
-	_, _ = c.stream.TrySend([]byte{kindPing}) // a client that does not read would not answer it
+	_, _ = c.stream.TrySend([]byte{kindPing}) // dropped if the stream is full, because a client that does not read would not answer anyway
 	select {
 	case <-*activity:
 		return true

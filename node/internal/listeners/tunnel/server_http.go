@@ -18,7 +18,8 @@ import (
 // shutdownTimeout bounds how long HTTP requests may take when the node stops.
 const shutdownTimeout = time.Second
 
-// webServer serves the HTTP requests of tunnels. It is also the listener of its [http.Server].
+// webServer serves the HTTP requests that edge nodes tunnel to this storage node. It also acts as the [net.Listener] of
+// its own [http.Server], and presents each tunnel as a new connection.
 type webServer struct {
 	server  *http.Server
 	conns   chan net.Conn
@@ -38,6 +39,7 @@ type webConn struct {
 // RemoteAddr implements net.Conn.
 func (c *webConn) RemoteAddr() net.Addr { return address(c.opening.Remote) }
 
+// address is a [net.Addr] that holds arbitrary text.
 type address string
 
 // Network implements net.Addr.
@@ -60,10 +62,10 @@ func newWebServer(handler http.Handler, logger *slog.Logger) *webServer {
 			handler.ServeHTTP(rw, r)
 		}),
 	}
-	// Use the same timeouts as the node's own port, but no limit on pending connections: [limits] caps the requests,
-	// and the edges limit each address.
+	// Use the same timeouts as the node's own client port, but no limit on pending connections. The type [limits]
+	// already caps the number of requests, and the edges limit each client address.
 	transport.NewEdge(nil, transport.EdgeOptions{MaxPending: math.MaxInt, MaxPendingPerPrefix: math.MaxInt}).GuardHTTP(w.server)
-	w.serving.Go(func() { _ = w.server.Serve(w) }) // it ends with close
+	w.serving.Go(func() { _ = w.server.Serve(w) }) // Serve returns when webServer.close is called
 	return w
 }
 

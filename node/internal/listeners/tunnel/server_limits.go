@@ -6,7 +6,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A storage node's limits for all edges together. They equal those of its own port.
+// A storage node's limits on the tunnels from all edge nodes together. They equal the limits of the node's own client
+// port.
 const (
 	maxConnections = 100_000
 	maxPending     = 4096 // connections that have not signed in
@@ -25,7 +26,7 @@ func newSharedLimit(capacity int) *sharedLimit {
 	return &sharedLimit{free: capacity, held: map[wire.NodeID]int{}}
 }
 
-// acquire returns the function that releases the slot, which may be called repeatedly.
+// acquire takes a slot for an edge, if the edge may have one. The release function may be called more than once.
 func (l *sharedLimit) acquire(edge wire.NodeID) (release func(), ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -44,7 +45,8 @@ func (l *sharedLimit) acquire(edge wire.NodeID) (release func(), ok bool) {
 	}), true
 }
 
-// limits is checked before a tunnel is accepted, so that a refused edge can still try another node.
+// limits holds a storage node's limits on tunnels. They are checked before a tunnel is accepted, so that a refused edge
+// can still try another node.
 type limits struct {
 	connections, pending, requests *sharedLimit
 }
@@ -53,7 +55,8 @@ func newLimits() limits {
 	return limits{newSharedLimit(maxConnections), newSharedLimit(maxPending), newSharedLimit(maxRequests)}
 }
 
-// admit takes a tunnel's slots. release frees all of them, and the sign-in frees the pending one.
+// admit takes the slots that a tunnel needs, and returns a function that frees them. A connection's slot in l.pending
+// is freed earlier, when its client signs in.
 func (l limits) admit(c *conn) (release func(), ok bool) {
 	if c.opening.Protocol == protocolHTTP {
 		return l.requests.acquire(c.edge)

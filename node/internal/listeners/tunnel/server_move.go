@@ -15,25 +15,27 @@ import (
 const (
 	// stopTimeout bounds [Server.Stop]. It is half of the time that service managers give a node to stop.
 	stopTimeout = 15 * time.Second
-	// Moves start moveInterval apart, or closer if all of them would take longer than maxSpread.
+	// A move transfers one tunneled connection to another storage node. Moves start moveInterval apart, or closer
+	// together if starting all of them would take longer than maxSpread.
 	moveInterval, maxSpread = time.Millisecond, 10 * time.Second
 	// stepTimeout limits each wait of a move: for the sign-in, for the client to switch edges, and for the connection
 	// to become idle.
 	stepTimeout = 2 * time.Second
-	// handoverTimeout is how long the JavaScript SDK waits for a reply.
+	// handoverTimeout limits the handover of a LeanMessage connection. It equals the time that LeanCloud's JavaScript
+	// SDK waits for a reply.
 	handoverTimeout = 20 * time.Second
 	// flushDelay leaves time to send the last responses, and to store the batched acknowledgements of moved sessions.
 	flushDelay = time.Second
 	// pollInterval is how often [conn.await] checks its condition.
 	pollInterval = 10 * time.Millisecond
-	// maxRequestAge is the age from which an HTTP request no longer holds up a drain.
+	// maxRequestAge is how long an HTTP request can delay a drain, which takes the node out of service.
 	maxRequestAge = 5 * time.Minute
 )
 
 var _ handover.Conn = leanConn{}
 
-// leaving reports whether the node is refusing new tunnels and moving its current ones. It is false on an isolated
-// node, which cannot finish its clients' requests and disconnects them instead.
+// leaving reports whether the node is refusing new tunnels and moving its current ones. It is false if the node is cut
+// off from the cluster, because such a node cannot finish its clients' requests. It disconnects the clients instead.
 func (s *Server) leaving() bool {
 	return (s.stopping.Load() || s.opts.Draining()) && s.opts.Isolated() == nil
 }
@@ -51,8 +53,8 @@ func (s *Server) Len() int {
 	return n
 }
 
-// Stop refuses new tunnels, moves the connections, and waits for the HTTP requests. The node must still
-// answer its peers, because sessions cannot start elsewhere without the shards that it leads.
+// Stop refuses new tunnels, moves the connections, and waits for the HTTP requests. The node must keep serving its
+// peers until Stop returns, because the moved sessions need the shards that this node leads.
 func (s *Server) Stop() {
 	s.stopping.Store(true)
 	if !s.leaving() || len(s.all()) == 0 {
@@ -86,20 +88,21 @@ func (s *Server) Move(ctx context.Context) {
 
 // move ends a connection's tunnel in the least disruptive way available:
 //
-//   - A LeanMessage connection is handed over, and stays open.
-//   - A native client signs in at another edge before it disconnects. Clients cannot do this through the same edge.
-//   - Otherwise the connection is closed between two requests. The session gets the grace period of a lost tunnel, so
-//     its user stays online and no will message is sent while the client reconnects.
+//   - A LeanMessage connection is handed over to another storage node, and stays open.
+//   - A native client is asked to sign in at another edge before it disconnects. It cannot do that through the same
+//     edge.
+//   - Otherwise the connection is closed between two requests. The session is kept for [ServerOptions.Grace], so its
+//     user stays online and no last-will message is sent while the client reconnects.
 func (c *conn) move(ctx context.Context) {
 	if c.await(ctx, stepTimeout, c.signedIn.Load); c.signedIn.Load() {
 		switch {
 		case c.opening.Handover:
 			_ = c.send([]byte{kindPause}, stepTimeout) // a failure ends the tunnel
 			c.await(ctx, handoverTimeout, c.noNode.Load)
-		case c.otherEdge != nil && c.otherEdge():
+		case c.hasOtherEdge != nil && c.hasOtherEdge():
 			c.redirect(ctx)
 		}
-		c.await(ctx, stepTimeout, c.idle)
+		c.await(ctx, stepTimeout, c.isIdle)
 	}
 	if c.ended.Load() {
 		return
@@ -132,11 +135,11 @@ func (c *conn) await(ctx context.Context, timeout time.Duration, done func() boo
 }
 
 // SetIdle sets a function that reports whether the client has no request in flight. Call it before the first read.
-func (c *conn) SetIdle(idle func() bool) { c.idle = idle }
+func (c *conn) SetIdle(idle func() bool) { c.isIdle = idle }
 
 // SetOtherEdge sets a function that reports whether another edge would accept the client. Call it before the first
 // read.
-func (c *NativeConn) SetOtherEdge(exists func() bool) { c.otherEdge = exists }
+func (c *NativeConn) SetOtherEdge(exists func() bool) { c.hasOtherEdge = exists }
 
 // Leaving implements [handover.Conn].
 func (c leanConn) Leaving() bool { return c.leaving() }
@@ -156,12 +159,13 @@ func (c leanConn) Inherited() ([]byte, error) {
 	return message[1:], nil
 }
 
-// HandOver implements [handover.Conn]. [conn.move] bounds its wait.
+// HandOver implements [handover.Conn]. It needs no timeout, because [conn.move] closes the stream if the handover takes
+// too long.
 func (c leanConn) HandOver(state []byte) bool {
 	if len(state) >= mux.MaxMessageBytes {
 		return false
 	}
-	c.control(append([]byte{kindState}, state...))
+	c.sendControl(append([]byte{kindState}, state...))
 	for {
 		if message, err := c.next(); err != nil || message[0] == kindResumed {
 			return err == nil

@@ -1,6 +1,6 @@
-// Package webtransport lets browsers speak the native protocol over QUIC. It turns an
-// HTTP/3 connection into a session and a stream, which a [transport.Edge] then
-// limits, frames and closes as it does native QUIC.
+// Package webtransport lets browsers use the native protocol over QUIC. It turns an HTTP/3 connection into a
+// WebTransport session with one stream. A [transport.Edge] then handles that session like a native QUIC connection,
+// with the same limits, framing and close codes.
 //
 // A connection carries one session and ends with it. HTTP/3 serves nothing else.
 package webtransport
@@ -16,14 +16,16 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// path names the protocol and its version, since not every browser can negotiate a subprotocol.
+// path is the URL path of the WebTransport endpoint. It includes the protocol's name and version, because not every
+// browser can negotiate a subprotocol.
 const path = "/" + transport.Subprotocol
 
-// maxHeaderBytes bounds a request's headers. Browsers send no cookies with it.
+// maxHeaderBytes limits the size of the request's headers. It can be small, because browsers send no cookies with a
+// WebTransport request.
 const maxHeaderBytes = 4 << 10
 
-// unlimited is the limit of a session's streams and bytes, which QUIC bounds already. Safari opens
-// no session unless the server states such limits.
+// unlimited is the value that the server announces as a session's limit on streams and bytes. QUIC already enforces
+// real limits, but Safari opens no session unless the server announces these too.
 const unlimited = 1 << 60
 
 // Server implements [transport.WebTransportServer].
@@ -38,8 +40,8 @@ func (Server) Serve(raw *quic.Conn, accept func(transport.QUICSession, transport
 	}
 	var requested atomic.Bool
 	server.H3.Handler = http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
-		// The stream limit does not bound handlers: Upgrade waits for the client's
-		// settings even after the client has reset the request.
+		// Allow only one request on a connection. QUIC's stream limit does not bound the number of running handlers,
+		// because Upgrade keeps waiting for the client's settings even after the client has reset the request.
 		if requested.Swap(true) {
 			_ = raw.CloseWithError(quic.ApplicationErrorCode(http3.ErrCodeExcessiveLoad), "a second request")
 			return

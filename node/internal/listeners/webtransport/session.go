@@ -18,8 +18,8 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// linger is how long a connection outlives its session. Closing it at once would discard
-// the capsule with the close code.
+// linger is how long a QUIC connection stays open after its WebTransport session has ended. Closing it at once would
+// discard the capsule (the HTTP control message) that carries the close code.
 const linger = transport.CloseLinger / 2
 
 // closeCapsule is the type of WT_CLOSE_SESSION, which holds a code of four bytes and a reason.
@@ -31,7 +31,7 @@ const dataFrame = 0
 // session implements [transport.QUICSession].
 type session struct {
 	raw     *quic.Conn
-	connect *quic.Stream    // of the CONNECT request
+	connect *quic.Stream    // the stream of the CONNECT request
 	ended   context.Context //nolint:containedctx // the session's lifetime; unlike the library's context, it has a cause
 	end     context.CancelCauseFunc
 }
@@ -75,12 +75,13 @@ func framed(kind uint64, body []byte) []byte {
 	return append(quicvarint.Append(quicvarint.Append(nil, kind), uint64(len(body))), body...)
 }
 
-// stream implements [transport.QUICStream]. The library has no Peek, so it reads one byte ahead.
+// stream implements [transport.QUICStream]. The library's stream has no Peek method, so this type implements Peek by
+// reading one byte ahead.
 type stream struct {
 	*wt.Stream
 
 	ahead [1]byte
-	held  bool
+	held  bool // the field ahead holds a byte that Read has not returned yet
 }
 
 func (s *stream) Peek(one []byte) (int, error) {
@@ -107,8 +108,9 @@ func (s *stream) Write(p []byte) (int, error) {
 	return n, asNative(err)
 }
 
-// asNative converts an error to the one that native QUIC returns in the same situation. Only a session's close code is
-// a [transport.CloseCode], so HTTP/3 errors are reduced to text instead of being wrapped.
+// asNative converts an error to the one that native QUIC returns in the same situation. Callers interpret a QUIC error
+// code as a [transport.CloseCode], which is right only for a session's close code. So other HTTP/3 errors are reduced
+// to text instead of being wrapped.
 func asNative(err error) error {
 	if err == nil || errors.Is(err, io.EOF) || errors.Is(err, os.ErrDeadlineExceeded) {
 		return err

@@ -1,5 +1,5 @@
-// Package apps looks up apps and their keys in this node's copy of the meta
-// group's table.
+// Package apps looks up apps and their keys in this node's copy of the cluster's metadata table. The meta group is the
+// Raft group that replicates this table.
 //
 // A new app or key works on every node immediately: before a node rejects an unknown one, it catches up with the meta
 // group. Catching up is rate limited, so wrong keys cannot overload the meta group.
@@ -23,14 +23,14 @@ type Directory struct {
 	interceptors func(wire.AppID) *gate.Line
 }
 
-// New returns a directory. Refresh makes table current with the meta group, and interceptors
-// returns an app's chain or nil.
+// New returns a directory. The function refresh must bring this node's table up to date with the meta group. The
+// function interceptors returns an app's chain of interceptors, or nil.
 func New(table func() *cluster.Table, refresh func(context.Context) error, interceptors func(wire.AppID) *gate.Line) *Directory {
 	return &Directory{table: table, refresher: newRefresher(refresh), interceptors: interceptors}
 }
 
 // App implements [frontend.Apps]. For an unknown app it returns an empty App, which has no keys and so authenticates
-// nobody. An app that the caller's edge does not serve is treated as unknown.
+// nobody. If the request was tunneled by an edge node that does not serve the app, the app is treated as unknown.
 func (d *Directory) App(ctx context.Context, id wire.AppID) (cluster.App, bool, error) {
 	if !edgescope.Allows(ctx, id) {
 		return cluster.App{}, false, nil
@@ -48,7 +48,8 @@ func (d *Directory) App(ctx context.Context, id wire.AppID) (cluster.App, bool, 
 	return app, ok, nil
 }
 
-// Newer implements [frontend.Apps].
+// Newer implements [frontend.Apps]. Call it when a credential matches none of an app's known keys. It catches up with
+// the meta group, returns the current app, and reports whether the app's keys have changed.
 func (d *Directory) Newer(ctx context.Context, known cluster.App, credential string) (cluster.App, bool, error) {
 	if !edgescope.Allows(ctx, known.ID) {
 		return known, false, nil
@@ -60,11 +61,11 @@ func (d *Directory) Newer(ctx context.Context, known cluster.App, credential str
 	return newer, ok && !auth.SameKeys(&newer, &known), nil
 }
 
-// Gates implements [frontend.Apps].
+// Gates implements [frontend.Apps]. It returns an app's chain of interceptors, or nil.
 func (d *Directory) Gates(id wire.AppID) *gate.Line { return d.interceptors(id) }
 
-// FileDomain returns the app whose files were served under a host name before they were
-// imported, or "" if there is none.
+// FileDomain returns the app that serves its imported files under a host name, or "" if there is none. Such a name is
+// the domain that the files had before the import.
 func (d *Directory) FileDomain(name string) wire.AppID {
 	for _, app := range d.table().Apps() {
 		if appsettings.IsFileDomain(app.Settings, name) {

@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// OperatorKey looks up an operator key by its secret. It fails unless the key is valid at now, in Unix milliseconds.
-func (d *Directory) OperatorKey(ctx context.Context, secret string, now int64) (cluster.OperatorKey, error) {
+// OperatorKey looks up an operator key, which is an administrator's credential, by its secret. It fails if the key is
+// unknown, or has expired by the Unix time nowMillis.
+func (d *Directory) OperatorKey(ctx context.Context, secret string, nowMillis int64) (cluster.OperatorKey, error) {
 	key, ok := FindOperatorKey(d.table(), secret)
 	if !ok {
 		if err := d.refresher.await(ctx, "", operatorkey.Hash(secret)); err != nil {
@@ -17,7 +18,7 @@ func (d *Directory) OperatorKey(ctx context.Context, secret string, now int64) (
 		}
 		key, ok = FindOperatorKey(d.table(), secret)
 	}
-	if !ok || key.Expired(now) {
+	if !ok || key.Expired(nowMillis) {
 		return cluster.OperatorKey{}, wire.Errorf(wire.CodeUnauthenticated, "", "the operator key is wrong, was revoked or has expired")
 	}
 	return key, nil

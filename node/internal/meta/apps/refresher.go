@@ -19,16 +19,16 @@ const (
 	maxUnknown = 10_000
 )
 
-// refresher catches up with the meta group when a caller presents an app or a credential that the
-// node does not know. Concurrent callers share one refresh.
+// refresher brings this node's copy of the cluster's metadata up to date when a caller presents an unknown app or
+// credential. Concurrent callers share one refresh.
 type refresher struct {
 	refresh func(context.Context) error
 	seed    maphash.Seed
 
 	mu struct {
 		sync.Mutex
-		next    *round // the round that has not started yet, which new callers join; may be nil
-		began   time.Time
+		next    *round          // the round that has not started yet, which new callers join; may be nil
+		began   time.Time       // when the latest round started
 		unknown map[uint64]bool // the negative cache: hashes of credentials that have already caused a refresh
 		since   time.Time       // when the cache was last emptied
 	}
@@ -44,8 +44,8 @@ func newRefresher(refresh func(context.Context) error) *refresher {
 	return &refresher{refresh: refresh, seed: maphash.MakeSeed()}
 }
 
-// await returns once the node has applied everything that was committed before the call, or
-// before the first call with the same credential.
+// await returns once the node has applied all metadata changes that were committed before the call. If the same app and
+// credential have caused a refresh recently, it returns immediately.
 func (f *refresher) await(ctx context.Context, app wire.AppID, credential string) error {
 	key := maphash.Comparable(f.seed, [2]string{string(app), credential})
 	f.mu.Lock()
@@ -63,7 +63,7 @@ func (f *refresher) await(ctx context.Context, app wire.AppID, credential string
 	}
 	f.mu.Unlock()
 	if first {
-		f.run(context.WithoutCancel(ctx), c) // other callers wait for it too
+		f.run(context.WithoutCancel(ctx), c) // not canceled with this caller, because other callers wait for the same round
 	}
 	select {
 	case <-c.done:

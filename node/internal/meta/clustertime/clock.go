@@ -12,20 +12,23 @@ import (
 const (
 	// tolerance is how far two clocks may differ and still agree.
 	tolerance = time.Second
-	// MaxSkew is how far a system clock may be off before its node gives up its leaderships. It is
-	// also the largest jump that needs no confirmation.
+	// MaxSkew is how far a system clock may be off before its node stops leading Raft groups. It is also the largest
+	// jump of the cluster's time that needs no confirmation. After a larger jump, expired data is not deleted until the
+	// new time is confirmed; see [Clock.Trusted].
 	MaxSkew = 10 * time.Second
 )
 
-// Reading is a snapshot of a node's system clock and its view of the cluster's time.
+// Reading is a snapshot of a node's system clock and of the cluster's time, which is the time that a majority of the
+// storage nodes agree on.
 type Reading struct {
 	System time.Time `json:"system"`
-	// Now is the cluster's time. Until that is Known, it is the last saved time plus the uptime, or zero.
+	// Now is the cluster's time. As long as the field Known is false, Now is the last saved time plus the uptime, or
+	// zero if no time was saved.
 	Now   time.Time `json:"now,omitzero"`
 	Known bool      `json:"known,omitempty"`
 	// Disputed says that the times of the nodes were far apart, and no majority has agreed since.
 	Disputed bool `json:"disputed,omitempty"`
-	// Jump is the sum of the unconfirmed time jumps. It is confirmed automatically once Wait has elapsed.
+	// Jump is the sum of the unconfirmed time jumps. Wait is the time left until Jump is confirmed automatically.
 	Jump time.Duration `json:"jump,omitempty"`
 	Wait time.Duration `json:"wait,omitempty"`
 }
@@ -53,11 +56,12 @@ func (r Reading) after(d time.Duration) Reading {
 	return r
 }
 
-// anchor ties a reading to the monotonic clock. The times in the reading are wall times only.
+// anchor ties a reading to the monotonic clock, so that the reading can be extrapolated. The times inside the Reading
+// have no monotonic part.
 type anchor struct {
 	Reading
-	at    time.Time
-	alone bool // there is no other storage node to compare with
+	at    time.Time // when the reading was taken, on the monotonic clock
+	alone bool      // there is no other storage node to compare with
 }
 
 // Clock is a node's view of the cluster's time. A [Monitor] keeps it up to date.
@@ -66,14 +70,14 @@ type Clock struct {
 	anchor atomic.Pointer[anchor]
 	update sync.Mutex    // orders the writers of anchor
 	jumped chan struct{} // signals the Monitor to compare clocks now
-	known  chan struct{}
+	known  chan struct{} // closed once the cluster's time is known
 }
 
-// New returns a Clock whose time is not known yet. last is from [Load].
-func New(system clock.Wall, last Reading) *Clock {
+// New returns a Clock whose time is not known yet. saved is the reading that [Load] returned.
+func New(system clock.Wall, saved Reading) *Clock {
 	c := &Clock{system: system, jumped: make(chan struct{}, 1), known: make(chan struct{})}
-	last.System = system().Round(0)
-	c.anchor.Store(&anchor{Reading: last, at: time.Now()})
+	saved.System = system().Round(0)
+	c.anchor.Store(&anchor{Reading: saved, at: time.Now()})
 	return c
 }
 
@@ -88,7 +92,7 @@ func (c *Clock) Now() time.Time {
 func (c *Clock) Trusted() (time.Time, bool) {
 	r := c.Read()
 	switch ahead := r.System.Sub(r.Now); {
-	case mutant.On(mutant.OwnClock):
+	case mutant.On(mutant.OwnClock): // mutant.On is false except in tests that plant a bug
 		return r.System, true
 	case !r.Known && (r.Now.IsZero() || plausible(ahead, false)):
 		return r.System, false
@@ -120,16 +124,16 @@ func (c *Clock) Read() Reading {
 		case c.jumped <- struct{}{}:
 		default:
 		}
-		if a.alone { // so that the first request after a system suspend already sees the new time
-			return c.apply(&round{voters: 1, votes: true})
+		if a.alone { // a single node is its own majority, so adopt the new time now; the first request after a system suspend then sees it
+			return c.apply(&round{voters: 1, isVoter: true})
 		}
 	}
 	r.System = system
 	return r
 }
 
-// Confirm accepts the cluster's time as correct if it is within a minute of the caller's time, and reports whether it
-// was.
+// Confirm marks the cluster's time as confirmed, if that time is within a minute of callerTime. It reports whether it
+// did.
 func (c *Clock) Confirm(callerTime time.Time) bool {
 	c.update.Lock()
 	defer c.update.Unlock()
@@ -142,12 +146,12 @@ func (c *Clock) Confirm(callerTime time.Time) bool {
 	return true
 }
 
-// apply updates the time from a round of readings.
+// apply updates the time from one round of comparisons with the other nodes.
 func (c *Clock) apply(r *round) Reading {
 	c.update.Lock()
 	defer c.update.Unlock()
 	own := c.measure()
-	next := &anchor{Reading: r.decide(own.Reading, own.at), at: own.at, alone: r.votes && r.voters == 1}
+	next := &anchor{Reading: r.decide(own.Reading, own.at), at: own.at, alone: r.isVoter && r.voters == 1}
 	c.anchor.Store(next)
 	if next.Known && !own.Known {
 		close(c.known)

@@ -8,48 +8,50 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// maxDowntime is how long all nodes may have been off before the time needs confirmation.
+// maxDowntime is how long all nodes may have been off before the time needs confirmation. A longer gap looks like a
+// wrong clock, so expired data is not deleted until an operator confirms the time or a waiting period ends.
 const maxDowntime = 24 * time.Hour
 
-// plausible reports whether the time may move by step without a confirmation, on a running node or over a restart.
-func plausible(step time.Duration, running bool) bool {
-	return step.Abs() <= MaxSkew || !running && step > 0 && step <= maxDowntime
+// plausible reports whether the time may change by step without a confirmation. isRunning is false if the change spans
+// a restart, which explains a larger step forward.
+func plausible(step time.Duration, isRunning bool) bool {
+	return step.Abs() <= MaxSkew || !isRunning && step > 0 && step <= maxDowntime
 }
 
 // sample is another node's reading.
 type sample struct {
 	Reading
-	at     time.Time     // the middle of the request
-	margin time.Duration // half of its round trip
+	at     time.Time     // the local time halfway through the request
+	margin time.Duration // the possible error of the reading: half of the request's round trip
 }
 
 // round is one comparison with the other storage nodes.
 type round struct {
-	samples []sample
-	voters  int  // number of storage nodes, whether or not they responded
-	old     int  // number of voters whose release does not compare clocks
-	votes   bool // this node is a voter
+	samples   []sample
+	voters    int  // number of storage nodes, whether or not they responded
+	oldVoters int  // number of voters whose release does not compare clocks
+	isVoter   bool // this node is a voter
 	// guess allows a node that does not know the time to choose one without a majority.
-	guess bool
+	mayGuess bool
 }
 
-// align returns this node's reading followed by the samples, all extrapolated to the moment at.
-func (r *round) align(own Reading, at time.Time) []sample {
+// align returns this node's reading followed by the samples, all extrapolated to the same moment.
+func (r *round) align(own Reading, moment time.Time) []sample {
 	all := []sample{{Reading: own}}
 	for _, s := range r.samples {
-		all = append(all, sample{Reading: s.after(at.Sub(s.at)), margin: s.margin})
+		all = append(all, sample{Reading: s.after(moment.Sub(s.at)), margin: s.margin})
 	}
 	return all
 }
 
-// majority returns the first clock that a majority agrees with. This node's clock is tried first, and then the others,
-// fastest response first.
+// majority returns the first sample whose system clock a majority of the voters agree with. This node's clock is tried
+// first, and then the others, fastest response first.
 func (r *round) majority(all []sample) (sample, bool) {
-	if r.voters-r.old <= r.voters/2 {
+	if r.voters-r.oldVoters <= r.voters/2 {
 		return all[0], true // too many old nodes for any majority, so use this node's own clock
 	}
 	voting := all
-	if !r.votes {
+	if !r.isVoter {
 		voting = all[1:]
 	}
 	for _, candidate := range all {
@@ -59,14 +61,14 @@ func (r *round) majority(all []sample) (sample, bool) {
 				agree++
 			}
 		}
-		if agree > r.voters/2 || mutant.On(mutant.ClockWithoutMajority) {
+		if agree > r.voters/2 || mutant.On(mutant.ClockWithoutMajority) { // mutant.On is false except in tests that plant a bug
 			return candidate, true
 		}
 	}
 	return sample{}, false
 }
 
-// decide returns this node's next reading.
+// decide returns this node's next reading, given its current one.
 func (r *round) decide(own Reading, at time.Time) Reading {
 	all, next := r.align(own, at), own
 	known := slices.DeleteFunc(slices.Clone(all), func(s sample) bool { return !s.Known })
@@ -77,15 +79,15 @@ func (r *round) decide(own Reading, at time.Time) Reading {
 		if !own.Known || agreed.System.Sub(own.Now).Abs() > agreed.margin { // a smaller difference is network jitter
 			next.Now = agreed.System
 		}
-	case own.Known: // a paused virtual machine loses monotonic time, so either side may be wrong
+	case own.Known: // keep the current time, but note any contradiction: a paused virtual machine loses monotonic time, so this node may be the wrong one
 		next.Disputed = own.Disputed || contradicts(known, own.Now)
-	case r.old > 0: // during an upgrade the other nodes may have used their own clocks, so do the same
+	case r.oldVoters > 0: // during an upgrade the other nodes may have used their own clocks, so do the same
 		next.Now, next.Disputed = own.System, contradicts(known, own.System)
 		all, known = all[:1], nil
 	case len(known) > 0:
 		earliest := slices.MinFunc(known, compareKnown)
 		next.Now, next.Disputed = earliest.Now, earliest.Disputed
-	case r.guess:
+	case r.mayGuess:
 		next.Now, next.Disputed = guess(all)
 	default:
 		return own
@@ -98,6 +100,7 @@ func (r *round) decide(own Reading, at time.Time) Reading {
 	return next
 }
 
+// contradicts reports whether any sample's cluster time differs from the given time by more than MaxSkew.
 func contradicts(known []sample, now time.Time) bool {
 	return slices.ContainsFunc(known, func(s sample) bool { return s.Now.Sub(now).Abs() > MaxSkew })
 }
@@ -115,8 +118,8 @@ func compareKnown(a, b sample) int {
 	}
 }
 
-// guess chooses among clocks without a majority. It takes the earliest that is not behind a time that
-// some node has saved. Failing that, it takes the median.
+// guess chooses a time when no majority agrees. It takes the earliest system clock that is not behind the latest time
+// that any node has saved. If there is no such clock or no saved time, it takes the median.
 func guess(all []sample) (now time.Time, disputed bool) {
 	saved := slices.MaxFunc(all, func(a, b sample) int { return a.Now.Compare(b.Now) }).Now
 	sorted := slices.SortedFunc(slices.Values(all), func(a, b sample) int { return a.System.Compare(b.System) })
@@ -127,13 +130,14 @@ func guess(all []sample) (now time.Time, disputed bool) {
 	return sorted[(len(sorted)-1)/2].System, disputed
 }
 
-// unconfirmed computes the jump that the time now represents for each node, and returns the one with the shortest
-// remaining wait. So if a single node saw the time pass normally, or had it confirmed, all nodes accept it. A new node
-// without a saved time is ignored.
-func unconfirmed(now time.Time, all []sample) (jump, wait time.Duration) {
+// unconfirmed returns the unconfirmed jump that results from adopting newTime, and the wait until that jump is
+// confirmed automatically. Each node has its own previous time, and so sees its own jump. The result is the jump with
+// the shortest remaining wait. So if a single node saw the time pass normally, or has had it confirmed, all nodes
+// accept the new time. A new node without a saved time is ignored.
+func unconfirmed(newTime time.Time, all []sample) (jump, wait time.Duration) {
 	var views []Reading
 	for _, s := range all {
-		switch step := now.Sub(s.Now); {
+		switch step := newTime.Sub(s.Now); {
 		case s.Now.IsZero():
 		case plausible(s.Jump+step, s.Known || s.Jump > 0 && step > 0) && (s.Jump == 0 || step.Abs() > MaxSkew), mutant.On(mutant.JumpTrusted):
 			return 0, 0

@@ -12,9 +12,11 @@ import (
 )
 
 const (
-	// The interval between comparisons: until the time is known, while it is unconfirmed or skewed, and otherwise.
+	// The intervals between clock comparisons. startInterval applies until the cluster's time is known.
+	// unconfirmedInterval applies as long as that time is unconfirmed or differs from the system clock. Otherwise the
+	// constant interval applies.
 	startInterval, unconfirmedInterval, interval = 100 * time.Millisecond, time.Second, 5 * time.Second
-	// roundTimeout bounds a comparison, and so the error of a reading.
+	// roundTimeout limits one round of comparisons. It thereby also limits how inaccurate a peer's reading can be.
 	roundTimeout = 2 * time.Second
 	// MaxDelay is how long it can take a node to notice that its time differs from that of the other nodes.
 	MaxDelay = interval + roundTimeout
@@ -29,11 +31,12 @@ var ErrOldNode = errors.New("the node does not compare clocks")
 
 // Options connect a [Monitor] to its node.
 type Options struct {
-	// Edge says that this node has no vote.
+	// Edge is true on an edge node, whose clock does not count toward a majority.
 	Edge bool
 	// Peers returns the other storage nodes.
 	Peers func() []wire.NodeID
-	// HasQuorum reports whether the nodes that this one reaches could commit. A minority never guesses the time.
+	// HasQuorum reports whether this node can reach a Raft quorum. Without one, the node guesses the time only if all
+	// its peers have responded.
 	HasQuorum func() bool
 	// Read fetches the [Clock.Read] result of one peer.
 	Read   func(context.Context, wire.NodeID) (Reading, error)
@@ -41,20 +44,21 @@ type Options struct {
 	Logger *slog.Logger
 }
 
-// Monitor compares a node's clock with those of the storage nodes.
+// Monitor compares a node's clock with those of the storage nodes, and sets the node's [Clock] to the time that a
+// majority agrees on.
 type Monitor struct {
 	clock *Clock
 	opts  Options
 
-	unreached     chan struct{} // closed after a round without a response
+	unreached     chan struct{} // closed after the first round in which no peer responded
 	markUnreached func()
 	firstResponse time.Time // start of the current streak of rounds with a response
-	logged        Reading
+	logged        Reading   // the reading at the last call of Monitor.log
 
 	saving sync.Mutex // orders the writes of the file
 }
 
-// NewMonitor returns a Monitor that sets c.
+// NewMonitor returns a Monitor that keeps the given Clock up to date.
 func NewMonitor(c *Clock, opts Options) *Monitor {
 	m := &Monitor{clock: c, opts: opts, unreached: make(chan struct{})}
 	m.markUnreached = sync.OnceFunc(func() { close(m.unreached) })
@@ -105,7 +109,7 @@ func (m *Monitor) Confirm(callerTime time.Time) error {
 		return fmt.Errorf("the cluster's time is %s, but the caller's is %s: correct the wrong clock first",
 			m.clock.Now().UTC().Format(time.RFC3339), callerTime.UTC().Format(time.RFC3339))
 	}
-	if err := m.save(); err != nil { // succeed anyway: the disk may be full, and retention needs the confirmation to free it
+	if err := m.save(); err != nil { // succeed anyway: the disk may be full, and expired data is deleted only after the confirmation
 		m.opts.Logger.Warn("the confirmation of the time was not saved, and may be needed again after a restart", "error", err)
 	}
 	return nil
@@ -125,8 +129,8 @@ func (m *Monitor) compare(ctx context.Context) Reading {
 	if m.passesSpotCheck(ctx, peers) {
 		return m.clock.Read()
 	}
-	r := &round{voters: len(peers), votes: !m.opts.Edge}
-	if r.votes {
+	r := &round{voters: len(peers), isVoter: !m.opts.Edge}
+	if r.isVoter {
 		r.voters++
 	}
 	responses := m.collect(ctx, r, peers)
@@ -136,7 +140,7 @@ func (m *Monitor) compare(ctx context.Context) Reading {
 	} else if m.firstResponse.IsZero() {
 		m.firstResponse = time.Now()
 	}
-	r.guess = responses == len(peers) || responses > 0 && time.Since(m.firstResponse) >= guessAfter && m.opts.HasQuorum()
+	r.mayGuess = responses == len(peers) || responses > 0 && time.Since(m.firstResponse) >= guessAfter && m.opts.HasQuorum()
 	return m.clock.apply(r)
 }
 
@@ -162,8 +166,8 @@ func (m *Monitor) collect(ctx context.Context, r *round, peers []wire.NodeID) (r
 	for range peers {
 		switch got := <-results; {
 		case errors.Is(got.err, ErrOldNode):
-			r.old++
-		case got.err != nil, got.margin > roundTimeout/2: // this process may have been paused
+			r.oldVoters++
+		case got.err != nil, got.margin > roundTimeout/2: // a very slow response is ignored too, because this process may have been paused
 			continue
 		default:
 			r.samples = append(r.samples, got.sample)

@@ -11,25 +11,27 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Peers reaches the clocks of the other nodes.
+// Peers reads and confirms the clocks of the other nodes.
 type Peers struct {
 	Clock     *Clock
 	Table     func() *cluster.Table
-	Others    func() []wire.NodeID // all other storage nodes
-	OnlyVoter func() bool          // this node alone votes in the meta group
-	Linked    func(wire.NodeID) bool
+	Others    func() []wire.NodeID   // all other storage nodes
+	OnlyVoter func() bool            // reports whether this node is the only voter in the Raft group for cluster metadata
+	Linked    func(wire.NodeID) bool // reports whether this node is connected to another node
 	Call      peer.Transport
 }
 
-// List returns the other nodes whose clocks count towards a majority. It leaves out an unreachable node if the
-// cluster works without it: if it is lost, if it has never served, or if this node is the only voter.
+// List returns the other nodes whose clocks count toward a majority. It omits an unreachable node if the cluster works
+// without that node. That is the case if the node is lost (down for so long that its replicas are rebuilt elsewhere),
+// if it is still joining, or if this node is the only voter.
 func (p *Peers) List() []wire.NodeID {
 	table, alone := p.Table(), p.OnlyVoter()
 	return slices.DeleteFunc(p.Others(), func(id wire.NodeID) bool {
 		node, _ := table.Node(id)
-		// The table of a starting node can be old.
-		spare := p.Clock.Known() && (node.State == cluster.NodeLost || node.State == cluster.NodeJoining)
-		return (alone || spare) && !p.Linked(id)
+		// Trust the node's state only once the time is known. Before that, this node is starting, and its table may be
+		// stale.
+		dispensable := p.Clock.Known() && (node.State == cluster.NodeLost || node.State == cluster.NodeJoining)
+		return (alone || dispensable) && !p.Linked(id)
 	})
 }
 

@@ -15,8 +15,9 @@ import (
 // probability of at most 1/256.
 const spotPeers = 8
 
-// passesSpotCheck reports whether a node of a large cluster can skip a full round, because its time is confirmed and a
-// random sample of nodes agrees with it. A spot check never changes the time: only a majority does.
+// passesSpotCheck reports whether a node in a large cluster can skip comparing its clock with all storage nodes. It can
+// if its time is confirmed, and a random sample of nodes agrees with it. A spot check never changes the time: only a
+// majority does.
 func (m *Monitor) passesSpotCheck(ctx context.Context, peers []wire.NodeID) bool {
 	if own := m.clock.Read(); len(peers) <= 2*spotPeers || !own.Confirmed() || own.Skew().Abs() > tolerance/4 {
 		return false

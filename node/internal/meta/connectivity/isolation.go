@@ -7,21 +7,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// isolated reports whether clients would be better served by the unreachable nodes in away, assuming that those are
-// running.
+// isolated reports whether this node is on the losing side of a network partition. That means that clients would be
+// better served by the unreachable nodes, assuming that those are running.
 //
 // A node cannot distinguish a partition from dead peers. If the peers are dead, sending clients away turns a partial
 // outage into a total one. So two conditions must hold. The other side must have a quorum for more shards than this
 // side. This side must also have fewer nodes, or no quorum for any shard. Of the two sides of a partition, at most one
 // is isolated.
-func isolated(nodes []cluster.Node, shards []cluster.Shard, away []wire.NodeID, leader func(wire.ShardID) wire.NodeID) bool {
-	var here, there int
+func isolated(nodes []cluster.Node, shards []cluster.Shard, unreachableNodes []wire.NodeID, leader func(wire.ShardID) wire.NodeID) bool {
+	var quorumsHere, quorumsThere int
 	for i := range shards {
 		switch voters := shards[i].Placement.Voters; {
-		case hasQuorum(voters, away, leader(shards[i].ID)):
-			here++
-		case advantage(voters, away) < 0:
-			there++
+		case hasQuorum(voters, unreachableNodes, leader(shards[i].ID)):
+			quorumsHere++
+		case advantage(voters, unreachableNodes) < 0:
+			quorumsThere++
 		}
 	}
 	var serving []wire.NodeID
@@ -30,20 +30,21 @@ func isolated(nodes []cluster.Node, shards []cluster.Shard, away []wire.NodeID, 
 			serving = append(serving, nodes[i].ID)
 		}
 	}
-	return there > here && (here == 0 || advantage(serving, away) < 0)
+	return quorumsThere > quorumsHere && (quorumsHere == 0 || advantage(serving, unreachableNodes) < 0)
 }
 
-// hasQuorum reports whether a Raft group can work without the unreachable nodes in away. A reachable leader overrides
-// the voter list, which comes from the placement and lags behind Raft's configuration.
-func hasQuorum(voters, away []wire.NodeID, leader wire.NodeID) bool {
-	return advantage(voters, away) > 0 || leader != "" && !slices.Contains(away, leader)
+// hasQuorum reports whether a Raft group can work without the unreachable nodes. If the group has a reachable leader,
+// the result is true regardless of the voter list. That list comes from the cluster's metadata, and can lag behind
+// Raft's own configuration.
+func hasQuorum(voters, unreachableNodes []wire.NodeID, leader wire.NodeID) bool {
+	return advantage(voters, unreachableNodes) > 0 || leader != "" && !slices.Contains(unreachableNodes, leader)
 }
 
 // advantage returns the number of reachable nodes minus the number of unreachable ones.
-func advantage(nodes, away []wire.NodeID) int {
+func advantage(nodes, unreachableNodes []wire.NodeID) int {
 	lead := len(nodes)
 	for _, id := range nodes {
-		if slices.Contains(away, id) {
+		if slices.Contains(unreachableNodes, id) {
 			lead -= 2
 		}
 	}

@@ -1,7 +1,8 @@
-// Package connectivity watches a node's links to the other nodes. It reports the links that are
-// down, and decides whether the node is isolated, so that its clients should use another one.
+// Package connectivity monitors a node's connections (links) to the other nodes, and reports the links that are down.
+// It also decides whether the node is isolated: on the losing side of a network partition, so that its clients should
+// use another node.
 //
-// It sends no requests: all that it knows comes from the links' own heartbeats.
+// It sends no requests. All its information comes from the links' own heartbeats.
 package connectivity
 
 import (
@@ -22,8 +23,9 @@ import (
 
 const (
 	checkInterval = 500 * time.Millisecond
-	// isolatedChecks is how many consecutive checks must find the node isolated. The delay leaves time to reconnect or
-	// to find a relay. Checks are counted instead of timed, because the process may have been paused.
+	// isolatedChecks is how many consecutive checks must find the node isolated. The delay leaves time to reconnect, or
+	// to find a third node that can relay the traffic. Checks are counted instead of timed, because the process may
+	// have been paused.
 	isolatedChecks = 3
 	// faultChecks is how many consecutive checks must find no direct link before a fault is reported.
 	faultChecks = 6
@@ -33,9 +35,9 @@ const (
 type Options struct {
 	Self  wire.NodeID
 	Table func() *cluster.Table
-	// Connect asks for a link, and returns its state.
+	// Connect starts connecting to a node if there is no link yet, and returns the link's current state.
 	Connect func(wire.NodeID) mux.Peer
-	// Leader returns the leader that this node's replica of a shard follows, or "".
+	// Leader returns a shard's leader according to this node's replica, or "" if the leader is unknown.
 	Leader func(wire.ShardID) wire.NodeID
 	// OnIsolated is called each time the node becomes isolated. It must not block.
 	OnIsolated func()
@@ -44,11 +46,11 @@ type Options struct {
 
 // Monitor watches the links of one node.
 type Monitor struct {
-	opts        Options
-	isolation   atomic.Pointer[wire.Error] // nil unless the node is isolated
-	unreachable atomic.Pointer[func()]
-	suspected   int // consecutive checks that found the node isolated
-	logged      map[wire.NodeID]adminapi.LinkFault
+	opts          Options
+	isolation     atomic.Pointer[wire.Error]         // nil unless the node is isolated
+	onUnreachable atomic.Pointer[func()]             // the callback from OnUnreachable
+	suspected     int                                // consecutive checks that found the node isolated
+	logged        map[wire.NodeID]adminapi.LinkFault // the faults that have been logged
 
 	mu     sync.Mutex
 	misses map[wire.NodeID]int // checks in a row without a direct link
@@ -58,7 +60,7 @@ type Monitor struct {
 func New(opts Options) *Monitor { return &Monitor{opts: opts} }
 
 // OnUnreachable sets a function to call whenever a peer is reported as unreachable. The function must not block.
-func (m *Monitor) OnUnreachable(notify func()) { m.unreachable.Store(&notify) }
+func (m *Monitor) OnUnreachable(notify func()) { m.onUnreachable.Store(&notify) }
 
 // Run checks the links until ctx is done.
 func (m *Monitor) Run(ctx context.Context) error {
@@ -84,7 +86,7 @@ func (m *Monitor) Links() (links []mux.Peer) {
 // Faults returns the nodes to which there has been no direct link for some seconds.
 func (m *Monitor) Faults() []adminapi.LinkFault { return m.faults(m.Links()) }
 
-// Isolated returns why clients should use another node, or nil.
+// Isolated returns an error if the node is isolated, and otherwise nil.
 func (m *Monitor) Isolated() error {
 	// Check the links again, so that clients are accepted as soon as the links recover.
 	if err := m.isolation.Load(); err != nil && m.isolatedFrom(unreachable(m.Links())) {
@@ -93,7 +95,8 @@ func (m *Monitor) Isolated() error {
 	return nil
 }
 
-// ShardLost implements [failfast.Quorums].
+// ShardLost implements [failfast.Quorums]. It returns an error if this node is isolated and cannot reach a quorum of
+// the shard that owns the slot.
 func (m *Monitor) ShardLost(slot wire.Slot) error {
 	err := m.Isolated()
 	if err == nil {
@@ -105,7 +108,8 @@ func (m *Monitor) ShardLost(slot wire.Slot) error {
 	return nil
 }
 
-// MetaLost implements [failfast.Quorums]. It is called only after no leader was reached.
+// MetaLost implements [failfast.Quorums]. It is like ShardLost, for the Raft group that holds the cluster's metadata.
+// It does not check for a reachable leader, because callers have already failed to reach one.
 func (m *Monitor) MetaLost() error {
 	if err := m.Isolated(); err != nil && !hasQuorum(m.opts.Table().MetaVoters(), unreachable(m.Links()), "") {
 		return err
@@ -153,7 +157,7 @@ func (m *Monitor) logChanges(links []mux.Peer) {
 		case m.logged[f.Peer] == f:
 		case f.Via == "":
 			m.opts.Logger.Warn("peer is unreachable", "peer", f.Peer)
-			if notify := m.unreachable.Load(); notify != nil {
+			if notify := m.onUnreachable.Load(); notify != nil {
 				(*notify)()
 			}
 		default:
@@ -169,8 +173,8 @@ func (m *Monitor) logChanges(links []mux.Peer) {
 }
 
 func (m *Monitor) checkIsolation(links []mux.Peer) {
-	away := unreachable(links)
-	if !m.isolatedFrom(away) {
+	unreachableNodes := unreachable(links)
+	if !m.isolatedFrom(unreachableNodes) {
 		m.suspected = 0
 		if m.isolation.Swap(nil) != nil {
 			m.opts.Logger.Info("node is no longer isolated")
@@ -180,15 +184,15 @@ func (m *Monitor) checkIsolation(links []mux.Peer) {
 	if m.suspected++; m.suspected < isolatedChecks {
 		return
 	}
-	err := wire.Errorf(wire.CodeUnavailable, "", "node %s is isolated: it cannot reach %v", m.opts.Self, away)
+	err := wire.Errorf(wire.CodeUnavailable, "", "node %s is isolated: it cannot reach %v", m.opts.Self, unreachableNodes)
 	err.Err = failfast.ErrIsolated
 	if m.isolation.Swap(err) == nil {
-		m.opts.Logger.Warn("node is isolated, and sends its clients to other nodes", "unreachable", away)
+		m.opts.Logger.Warn("node is isolated, and sends its clients to other nodes", "unreachable", unreachableNodes)
 		m.opts.OnIsolated()
 	}
 }
 
-func (m *Monitor) isolatedFrom(away []wire.NodeID) bool {
+func (m *Monitor) isolatedFrom(unreachableNodes []wire.NodeID) bool {
 	table := m.opts.Table()
-	return len(away) > 0 && isolated(table.Nodes(), table.Shards(), away, m.opts.Leader)
+	return len(unreachableNodes) > 0 && isolated(table.Nodes(), table.Shards(), unreachableNodes, m.opts.Leader)
 }

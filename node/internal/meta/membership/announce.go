@@ -10,18 +10,22 @@ import (
 	"github.com/quorate/quorate/node/internal/router/propose"
 )
 
-// Announcer keeps this node's addresses, zone and format level current in the meta group.
+// Announcer keeps this node's entry in the cluster's metadata current. The entry has the node's addresses, its zone,
+// and the newest format level (version of the durable formats) that it supports.
+//
+// The cluster upgrades to a level once all nodes have announced it. An operator can hold the upgrade back with
+// [cluster.SettingUpgradeHold]. Nodes then announce only the cluster's current level.
 type Announcer struct {
 	Meta *cluster.Meta
 	Self cluster.Node
-	// Hold turns on [cluster.SettingUpgradeHold] before the first announcement, unless the cluster
-	// has reached this build's level.
+	// Hold makes the Announcer turn that setting on before its first announcement, unless the cluster has already
+	// reached this build's level.
 	Hold   bool
 	Logger *slog.Logger
 }
 
-// Run announces the node, and again whenever an upgrade is held or released. It retries until that
-// succeeds, and returns when ctx is done.
+// Run announces the node at startup, and again whenever the upgrade hold is turned on or off. It retries after a
+// failure, and returns when ctx is done.
 func (a *Announcer) Run(ctx context.Context) error {
 	for ctx.Err() == nil {
 		held, err := a.announce(ctx)
@@ -67,10 +71,11 @@ func (a *Announcer) announce(ctx context.Context) (held bool, _ error) {
 	return held, err
 }
 
-// startHold acts on Hold once, so that an operator can release the hold without a restart.
+// startHold turns on the upgrade hold if a.Hold is set. It then clears a.Hold, so that an operator can release the hold
+// without restarting this node.
 func (a *Announcer) startHold(ctx context.Context) error {
 	t := a.Meta.Table()
-	if a.Hold && t.Level() < cluster.FormatLevel && !cluster.UpgradeHeld(t) && !mutant.On(mutant.NodeHoldIgnored) {
+	if a.Hold && t.Level() < cluster.FormatLevel && !cluster.UpgradeHeld(t) && !mutant.On(mutant.NodeHoldIgnored) { // mutant.On is false except in tests that plant a bug
 		if err := propose.Meta(ctx, a.Meta, cluster.PutSetting{Key: cluster.SettingUpgradeHold, Value: "on"}); err != nil {
 			return err
 		}

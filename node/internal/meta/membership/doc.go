@@ -1,8 +1,7 @@
-// Package membership tracks which nodes belong to the cluster: the peer list and
-// peers' addresses, the admission of new nodes ([Joins]), this node's own announcement
-// and removal, and the gossip.
+// Package membership tracks which nodes belong to the cluster. It keeps the list of peers and their addresses
+// ([PeerList]), and admits new nodes ([Joins]). It also announces this node ([Announcer]), detects this node's removal
+// ([RemovalWatch]), and monitors the gossip protocol ([GossipMonitor]).
 //
-// The peer list is also kept on disk, so it is available before the meta group
-// is open. A removed node learns that it was removed and nothing else, although
-// its certificate is still valid.
+// The peer list is also kept on disk, so it is available before the node has opened the Raft group for cluster
+// metadata. A removed node still has a valid certificate, but its peers answer only that it was removed.
 package membership

@@ -33,13 +33,14 @@ func ParseGossipKey(text string) (cluster.Secret, error) {
 	return cluster.Secret(key), nil
 }
 
-// RotateGossipKey returns a meta command that gives all nodes a new gossip key.
+// RotateGossipKey returns a command that stores a new gossip key in the cluster's settings, from which all nodes adopt
+// it.
 func RotateGossipKey() cluster.Command {
 	return cluster.PutSetting{Key: settingGossipKey, Value: NewGossipKey()}
 }
 
-// FollowGossipKey returns a function to call with each new table, from one
-// goroutine. It switches the gossip to a rotated key.
+// FollowGossipKey returns a function that switches gossip to the new key after a rotation. Call that function with each
+// new version of the cluster's metadata table, always from the same goroutine.
 func FollowGossipKey(gossip cluster.Gossip, logger *slog.Logger) func(*cluster.Table) {
 	var current string
 	return func(t *cluster.Table) {

@@ -28,8 +28,8 @@ func GossipSeeds(table *cluster.Table, self wire.NodeID) (seeds []string) {
 	return seeds
 }
 
-// GossipMonitor warns of peers that are serving but missing from the gossip, which
-// means that their key differs or a port is closed.
+// GossipMonitor warns about peers that answer RPCs but are missing from the gossip protocol's member list. That means
+// that their gossip key differs, or that a gossip port is closed.
 type GossipMonitor struct {
 	Self  wire.NodeID
 	Table func() *cluster.Table
@@ -39,7 +39,7 @@ type GossipMonitor struct {
 	Logger *slog.Logger
 }
 
-// Run warns once of each peer that is missing at two checks in a row.
+// Run checks the peers until ctx is done. It logs one warning when a peer has been missing for two checks in a row.
 func (m *GossipMonitor) Run(ctx context.Context) error {
 	missed := map[wire.NodeID]int{}
 	ticks := time.NewTicker(GossipCheckInterval)

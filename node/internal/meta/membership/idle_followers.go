@@ -14,8 +14,9 @@ import (
 // votersTTL is how long the list of voters is reused. It is far below Raft's election timeout.
 const votersTTL = 100 * time.Millisecond
 
-// IdleFollowers identifies the followers to which the meta group's leader can send heartbeats less often: the
-// non-voters. Every storage node follows the group, but at most five vote.
+// IdleFollowers identifies the Raft followers that need heartbeats less often. It is for the meta group, which is the
+// Raft group for the cluster's metadata. Every storage node is a member of that group, but at most five are voters. The
+// non-voters are the idle followers.
 type IdleFollowers struct {
 	// Meta returns nil until the group is open.
 	Meta func() *cluster.Meta
@@ -24,7 +25,7 @@ type IdleFollowers struct {
 	voters atomic.Pointer[voterList]
 }
 
-// voterList holds the current voters and the planned voters from the table.
+// voterList caches the group's current voters, and the nodes that the cluster's metadata designates as voters.
 type voterList struct {
 	nodes []wire.NodeID
 	at    time.Time

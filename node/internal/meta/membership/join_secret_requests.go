@@ -9,8 +9,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Admit is [Joins.Redeem] for a machine that has proved that it knows the join secret of a role. The machine needs no
-// token: Admit creates one and redeems it immediately.
+// Admit adds a machine to the cluster without a join token. The machine must already have proved that it has the shared
+// join secret for its role, which is either edge node or storage node. Admit creates a token and passes it to
+// [Joins.Redeem] immediately.
 func (s *Joins) Admit(ctx context.Context, r *JoinRequest, edge bool) (wire.NodeID, error) {
 	if err := s.meta.Refresh(ctx); err != nil {
 		return "", err
@@ -28,8 +29,8 @@ func (s *Joins) Admit(ctx context.Context, r *JoinRequest, edge bool) (wire.Node
 	return s.Redeem(ctx, &admitted)
 }
 
-// currentName returns the first of NAME, NAME.2, NAME.3 … that does not belong to a removed node. A StatefulSet reuses
-// pod names when it shrinks and grows again, but a cluster never reuses a node id.
+// currentName returns the first of NAME, NAME.2, NAME.3 … that does not belong to a removed node. A Kubernetes
+// StatefulSet reuses pod names when it shrinks and grows again, but a cluster never reuses a node ID.
 func currentName(t *cluster.Table, name wire.NodeID) wire.NodeID {
 	for id, next := name, 2; ; next++ {
 		if n, _ := t.Node(id); n.State != cluster.NodeRemoved && !t.EdgeRemoved(id) {
@@ -39,7 +40,8 @@ func currentName(t *cluster.Table, name wire.NodeID) wire.NodeID {
 	}
 }
 
-// isRetry reports whether the machine was admitted in this role already, and has not served yet.
+// isRetry reports whether the same machine was already admitted in this role, and has not finished joining. A machine
+// is recognized by the ID of its data store.
 func isRetry(t *cluster.Table, r *JoinRequest, edge bool) bool {
 	if edge {
 		e, ok := t.Edge(r.Node.ID)

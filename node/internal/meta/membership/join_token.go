@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// JoinToken lets one node join. It holds a secret, the fingerprint of the cluster's CA
-// and some peer addresses. Its text form is "quorate1." followed by this in base64url:
+// JoinToken lets one node join the cluster. It holds a secret, the fingerprint of the cluster's CA, and some peer
+// addresses. Its text form is "quorate1." followed by the base64url encoding of
 //
 //	| secret (16 bytes) | fingerprint (32 bytes) | count | address | address | ...
 type JoinToken struct {
@@ -59,5 +59,5 @@ func ParseJoinToken(text string) (t JoinToken, _ error) {
 	return t, nil
 }
 
-// hashSecret returns the key of a token's ticket in the meta group.
+// hashSecret returns the hash under which the cluster stores a token. The secret itself is never stored.
 func hashSecret(secret []byte) string { return fmt.Sprintf("%x", sha256.Sum256(secret)) }

@@ -16,8 +16,8 @@ import (
 
 // Joins creates join tokens and redeems them.
 //
-// A join token admits one node, and expires. The meta group stores only the hash of its secret. A request
-// without a valid token or join secret writes nothing to the Raft log.
+// A join token admits one node, and expires. The cluster's metadata holds a [cluster.Ticket] for each token, with only
+// the hash of the token's secret. A request without a valid token or shared join secret writes nothing to the Raft log.
 type Joins struct {
 	self   wire.NodeID
 	meta   *cluster.Meta
@@ -25,7 +25,7 @@ type Joins struct {
 	logger *slog.Logger
 }
 
-// NewJoins returns the service of node self.
+// NewJoins returns a Joins for the node with the given ID.
 func NewJoins(self wire.NodeID, meta *cluster.Meta, wall clock.Wall, logger *slog.Logger) *Joins {
 	return &Joins{self: self, meta: meta, wall: wall, logger: logger}
 }
@@ -36,7 +36,8 @@ func (s *Joins) CreateToken(ctx context.Context, lifetime time.Duration) (JoinTo
 	return s.create(ctx, lifetime, cluster.Ticket{})
 }
 
-// CreateEdgeToken is CreateToken for a token that admits only an edge. A scope that is not nil limits that edge.
+// CreateEdgeToken is like CreateToken, for a token that admits only an edge node. If scope is not nil, it restricts
+// that edge, for example to certain apps.
 func (s *Joins) CreateEdgeToken(ctx context.Context, lifetime time.Duration, scope *cluster.EdgeScope) (JoinToken, error) {
 	return s.create(ctx, lifetime, cluster.Ticket{Edge: true, Scope: scope})
 }
@@ -61,11 +62,11 @@ func (s *Joins) create(ctx context.Context, lifetime time.Duration, ticket clust
 type JoinRequest struct {
 	Secret []byte       // the join token's secret
 	Node   cluster.Node // if it has no id, the cluster assigns one
-	Store  string       // the id of its store
-	Level  uint32       // cluster.FormatLevel of its program
-	Lost   bool         // see [cluster.Join]
+	Store  string       // the ID of the machine's data store
+	Level  uint32       // the newest format level (version of the durable formats) that the machine's binary supports
+	Lost   bool         // the machine is an existing member that has lost its data; see [cluster.Join]
 
-	OnlyEdge, OnlyStorage bool // a token for the other role is refused, and stays valid
+	OnlyEdge, OnlyStorage bool // the machine accepts only this role; a token for the other role is refused, and stays valid
 }
 
 // Redeem uses up a token, adds the node to the cluster and returns its id.
@@ -75,14 +76,14 @@ func (s *Joins) Redeem(ctx context.Context, r *JoinRequest) (wire.NodeID, error)
 	if err := s.meta.Refresh(ctx); err != nil {
 		return "", err
 	}
-	// A dry run first, so that unauthenticated callers cannot write to the log.
+	// Do a dry run first, so that unauthenticated callers cannot write to the Raft log.
 	if err := cluster.Try(s.meta.Table(), c).Err(); err != nil {
 		return "", err
 	}
 	if ticket, _ := s.meta.Table().Ticket(c.Hash); r.OnlyEdge && !ticket.Edge || r.OnlyStorage && ticket.Edge {
 		return "", cluster.Result{Refusal: cluster.RefusedInvalid, Text: `the token is for the other role: make one with "quorate cluster join-token --role ROLE"`}.Err()
 	}
-	if r.Lost && cluster.Knows(s.meta.Table(), r.Level+1) { // for a new node, the command itself checks this
+	if r.Lost && cluster.Knows(s.meta.Table(), r.Level+1) { // the cluster's format level is newer than the machine's; for a new node, the command itself checks this
 		return "", cluster.Result{Refusal: cluster.RefusedInvalid, Text: "this program is older than the cluster's: upgrade it"}.Err()
 	}
 	if err := propose.Meta(ctx, s.meta, c); err != nil {

@@ -13,7 +13,8 @@ import (
 )
 
 const (
-	// linkPollInterval is how often a draining node checks whether it has lost a link.
+	// linkPollInterval is how often a draining node, which is one that is being taken out of service, checks whether it
+	// has lost a connection to a peer.
 	linkPollInterval = 100 * time.Millisecond
 	// removalQueryTimeout bounds one round of queries to the peers.
 	removalQueryTimeout = time.Second
@@ -27,35 +28,34 @@ type RemovalOptions struct {
 	Self  wire.NodeID
 	Peers *PeerList
 	Meta  *cluster.Meta
-	// LostLinks counts the links to peers that were lost so far.
+	// LostLinks returns how many connections to peers have been lost so far.
 	LostLinks func() uint64
-	// Query asks a peer what it knows about this node.
+	// Query asks a peer whether this node is still a member.
 	Query func(context.Context, wire.NodeID) (identity.Answer, error)
 	// Stop stops the node. It is called once, with the peer that reported the removal.
 	Stop func(reporter wire.NodeID)
 }
 
-// RemovalWatch detects that this node was removed from the cluster. The node's own table rarely shows the removal,
-// because peers close their links as soon as they have applied it.
+// RemovalWatch detects that this node was removed from the cluster. The removal rarely reaches the node's own copy of
+// the cluster's metadata, because peers close their connections to the node as soon as they have applied it.
 type RemovalWatch struct {
 	opts     RemovalOptions
 	reported atomic.Bool
 }
 
-// NewRemovalWatch returns a watch that [RemovalWatch.Run] starts.
+// NewRemovalWatch returns a RemovalWatch. Call [RemovalWatch.Run] to start it.
 func NewRemovalWatch(opts RemovalOptions) *RemovalWatch { return &RemovalWatch{opts: opts} }
 
 // Reported reports whether a peer has said that this node was removed.
 func (w *RemovalWatch) Reported() bool { return w.reported.Load() }
 
-// Leaving reports whether this node is removed or draining, which always precedes
-// a removal.
+// Leaving reports whether this node is draining or removed. A node is always drained before it is removed.
 func (w *RemovalWatch) Leaving() bool {
 	own, _ := w.opts.Meta.Table().Node(w.opts.Self)
 	return own.State == cluster.NodeDraining || own.State == cluster.NodeRemoved
 }
 
-// Run queries the peers whenever the node loses a link while it is leaving.
+// Run calls [RemovalWatch.Check] whenever a leaving node loses a connection to a peer. It returns when ctx is done.
 func (w *RemovalWatch) Run(ctx context.Context) error {
 	for lost := w.opts.LostLinks(); ; {
 		changed := w.opts.Meta.Changed()
@@ -76,10 +76,11 @@ func (w *RemovalWatch) Run(ctx context.Context) error {
 	}
 }
 
-// Check asks the peers whether this node was removed, and stops it if one says so.
+// Check asks the peers whether this node was removed, and reports whether it was. If a peer says so, Check stops the
+// node.
 func (w *RemovalWatch) Check(ctx context.Context) bool {
 	if w.opts.Peers.IsRemoved(w.opts.Self) {
-		return true // the store identity watch stops the node
+		return true // this node's own peer list shows the removal, so the monitor of the node's store identity stops the node
 	}
 	ctx, cancel := context.WithTimeout(ctx, removalQueryTimeout)
 	defer cancel()

@@ -19,11 +19,12 @@ import (
 // PeerListOptions configure a [PeerList].
 type PeerListOptions struct {
 	Self wire.NodeID
-	// Configured are the nodes in bootstrap.nodes.
+	// Configured lists the nodes in the setting bootstrap.nodes.
 	Configured []cluster.Node
 	FS         vfs.FS
 	Dir        string
-	// Table returns the meta group's table, or an empty one before that is open.
+	// Table returns the cluster's metadata. The table is empty until the node has opened the Raft group that replicates
+	// it.
 	Table  func() *cluster.Table
 	Logger *slog.Logger
 }
@@ -31,7 +32,7 @@ type PeerListOptions struct {
 // PeerList tracks the other nodes of the cluster, and keeps removed ones out.
 type PeerList struct {
 	opts       PeerListOptions
-	stored     atomic.Pointer[identity.Company] // nil before Load
+	stored     atomic.Pointer[identity.Company] // the copy of the node list that is saved on disk; nil before Load
 	refusalLog rate.Sometimes
 }
 
@@ -41,8 +42,8 @@ func NewPeerList(opts PeerListOptions) *PeerList {
 	return &PeerList{opts: opts, refusalLog: rate.Sometimes{Interval: time.Minute}}
 }
 
-// Load reads the list from disk. An unreadable list is only logged, since
-// [PeerList.Update] rewrites it.
+// Load reads the list from disk. If the file is unreadable, Load only logs a warning, because [PeerList.Update]
+// rewrites the file.
 func (p *PeerList) Load() {
 	stored, err := identity.ReadCompany(p.opts.FS, p.opts.Dir)
 	if err != nil {
@@ -51,15 +52,15 @@ func (p *PeerList) Load() {
 	p.stored.Store(stored)
 }
 
-// Update adopts the nodes of a newer table and saves them. If they have changed,
-// it calls changed before it writes to disk.
-func (p *PeerList) Update(t *cluster.Table, changed func()) {
+// Update adopts the nodes of a newer table and saves them. If the nodes have changed, it calls onChange before it
+// writes to disk.
+func (p *PeerList) Update(t *cluster.Table, onChange func()) {
 	if stored := p.stored.Load(); t.Index() <= stored.Index || slices.Equal(stored.Nodes, t.Nodes()) {
 		return
 	}
 	next := &identity.Company{Index: t.Index(), Nodes: t.Nodes()}
 	p.stored.Store(next)
-	changed()
+	onChange()
 	if err := next.Save(p.opts.FS, p.opts.Dir); err != nil {
 		p.opts.Logger.Warn("the peer list was not written", "error", err)
 	}
@@ -103,8 +104,8 @@ func (p *PeerList) Others() []wire.NodeID {
 	return slices.DeleteFunc(slices.Compact(all), func(id wire.NodeID) bool { return id == p.opts.Self || p.IsRemoved(id) })
 }
 
-// DisconnectRemoved calls shun for each removed peer, to close its link for good.
-// Its certificate then gives it no access.
+// DisconnectRemoved calls the given function for each removed peer. The function must close the peer's connection
+// permanently, because the peer's certificate is still valid.
 func (p *PeerList) DisconnectRemoved(disconnect func(wire.NodeID)) {
 	for _, node := range p.nodes() {
 		if node.State == cluster.NodeRemoved && node.ID != p.opts.Self {

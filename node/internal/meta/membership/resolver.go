@@ -7,10 +7,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Resolver finds the addresses of peers for the mux.
+// Resolver finds the network addresses of peers for the transport between nodes (package mux).
 //
-// If the peer list and the configuration disagree about a node, either may be the newer one, so each call picks one at
-// random. With strict alternation, a periodic caller could get the stale address every time.
+// If the peer list and the configuration have different addresses for a node, either may be the newer one. So each call
+// picks one of the two at random. With strict alternation, a periodic caller could get the stale address every time.
 type Resolver struct {
 	peers      *PeerList
 	configured map[wire.NodeID]string

@@ -11,8 +11,9 @@ import (
 	"github.com/quorate/quorate/node/identity"
 )
 
-// RollbackGuard stops a node whose binary is older than the cluster's format level. It keeps the
-// level in a file, so that the node stops before it opens a store that it cannot read.
+// RollbackGuard stops a node whose binary is too old for the cluster's format level, which is the version of the
+// durable formats that the cluster writes. It saves the level in a file, so that the node stops before it opens a
+// database that it cannot read.
 type RollbackGuard struct {
 	FS     vfs.FS
 	Dir    string
@@ -22,8 +23,9 @@ type RollbackGuard struct {
 // Check fails if the node's directory has a format level that this build does not read.
 func (g RollbackGuard) Check() error { return checkLevel(g.stored()) }
 
-// Follow returns a function that records the level of each table. It calls fail if this build does
-// not read that level, which the cluster may have reached while the node was down.
+// Follow returns a function to call with each new version of the cluster's metadata table. That function saves the
+// table's format level, and calls fail if this build cannot read the level. That can happen if the cluster was upgraded
+// while this node was down.
 func (g RollbackGuard) Follow(fail func(error)) func(*cluster.Table) {
 	stored := g.stored()
 	return func(t *cluster.Table) {
@@ -51,7 +53,7 @@ func (g RollbackGuard) stored() uint32 {
 }
 
 func checkLevel(level uint32) error {
-	if level <= cluster.FormatLevel || mutant.On(mutant.LateRollbackStarts) {
+	if level <= cluster.FormatLevel || mutant.On(mutant.LateRollbackStarts) { // mutant.On is false except in tests that plant a bug
 		return nil
 	}
 	return fmt.Errorf("the cluster has reached format level %d, and this version reads only up to %d, so it is too late to roll back: "+

@@ -15,13 +15,14 @@ import (
 // LogInterval is how often a blocked node logs what it waits for.
 const LogInterval = 5 * time.Second
 
-// marker identifies the error of a blocked node. Nodes of all releases match on it.
+// marker is the text that identifies a blocked node's error. Nodes of all releases search for it, so it must not
+// change.
 const marker = " waits: "
 
-// Wait holds the reason why a node does not continue to start. The zero value has
-// none. It is safe for concurrent use.
+// Wait holds the reason why a starting node is blocked. The zero value means that the node is not blocked. A Wait is
+// safe for concurrent use.
 type Wait struct {
-	// OnReport also gets each reported reason. It may be nil.
+	// OnReport is called with each reason that is passed to [Wait.Report]. It may be nil.
 	OnReport func(reason string)
 
 	reason atomic.Pointer[string]
@@ -41,7 +42,7 @@ func (w *Wait) Reason() (string, bool) {
 	return "", false
 }
 
-// Err returns the error with which a blocked node answers its peers, or nil.
+// Err returns the error with which a blocked node answers its peers, or nil if the node is not blocked.
 func (w *Wait) Err(self wire.NodeID) error {
 	reason, blocked := w.Reason()
 	if !blocked {
@@ -53,8 +54,8 @@ func (w *Wait) Err(self wire.NodeID) error {
 // IsWaiting reports whether err includes the answer of a blocked peer.
 func IsWaiting(err error) bool { return strings.Contains(err.Error(), marker) }
 
-// Report tells the operator why the node is blocked. Every wait for peers that has no timeout must
-// call it, or "systemctl start" does not return.
+// Report logs why the node is blocked, and calls OnReport. Code that waits for peers without a timeout must call
+// Report. Otherwise "systemctl start" would hang for as long as the node is blocked.
 func (w *Wait) Report(logger *slog.Logger, reason string) {
 	logger.Warn("this node waits", "reason", reason)
 	if w.OnReport != nil {

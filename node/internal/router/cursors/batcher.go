@@ -1,5 +1,6 @@
-// Package cursors batches updates ("moves") of read and delivery cursors, so that many readers cost only one command
-// per shard per second.
+// Package cursors batches cursor updates, so that many readers cost only one command per shard per second. A cursor
+// records how far a member has read a conversation, or how far its messages have been delivered. An update of a cursor
+// is called a move.
 package cursors
 
 import (
@@ -21,13 +22,14 @@ const (
 	// maxPending is how many cursors can wait. Beyond it Add fails, and the client
 	// sends the move again later.
 	maxPending = 100_000
-	// movesPerCommand bounds one MoveCursors command.
+	// movesPerCommand is the maximum number of moves in one MoveCursors command.
 	movesPerCommand = 500
 )
 
 var errFull = errors.New("too many cursor moves are pending")
 
-// Batcher collects cursor moves, and keeps only the furthest of each member and device.
+// Batcher collects cursor moves. For each member and each device, it keeps only the move that advances the cursor
+// furthest.
 type Batcher struct {
 	shards   query.Divider
 	interval time.Duration
@@ -39,7 +41,7 @@ type Batcher struct {
 	mu      sync.Mutex
 	members map[memberKey]position
 	devices map[deviceKey]wire.Seq
-	spawned bool // a goroutine from spawn will flush again
+	spawned bool // a goroutine started with the function spawn is running, and will flush again
 
 	receipts  receipts
 	confirmed confirmedMoves
@@ -65,7 +67,7 @@ type position struct {
 // SubmitFunc proposes a command without waiting, and calls done within a bounded time.
 type SubmitFunc func(h kernel.Header, c kernel.Command, done func(kernel.Result, error))
 
-// New returns a batcher, which proposes nothing until it runs.
+// New returns a batcher, which proposes nothing until [Batcher.Run] is called.
 func New(router *route.Router, shards query.Divider) *Batcher {
 	c := newBatcher(shards, flushInterval)
 	c.propose = func(ctx context.Context, h kernel.Header, command kernel.Command) (kernel.Result, error) {
@@ -76,8 +78,8 @@ func New(router *route.Router, shards query.Divider) *Batcher {
 	return c
 }
 
-// NewOnDemand returns a batcher for an owner that cannot call Run. While moves are pending, the batcher runs in a
-// goroutine that it starts with spawn.
+// NewOnDemand returns a batcher for an owner that cannot call Run. Whenever moves are pending, the batcher calls the
+// function spawn to start a goroutine that flushes them.
 func NewOnDemand(shards query.Divider, submit SubmitFunc, spawn func(func(context.Context)), interval time.Duration) *Batcher {
 	c := newBatcher(shards, interval)
 	c.submit, c.spawn = submit, spawn
@@ -100,8 +102,8 @@ func newBatcher(shards query.Divider, interval time.Duration) *Batcher {
 	return c
 }
 
-// Add queues a move, and ignores its DeliveredAt. The move's ids must be valid, because an invalid one fails the whole
-// batch.
+// Add queues a move. It ignores m.DeliveredAt. The IDs in the move must be valid, because an invalid one fails the
+// whole batch.
 func (c *Batcher) Add(app wire.AppID, m state.CursorMove) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -204,7 +206,7 @@ func (c *Batcher) flush(ctx context.Context, proposing *sync.WaitGroup) bool {
 	}
 	for app, moves := range byApp {
 		proposing.Go(func() {
-			c.move(ctx, app, moves, func(ctx context.Context, group state.MoveCursors) (kernel.Result, error) {
+			c.proposeMoves(ctx, app, moves, func(ctx context.Context, group state.MoveCursors) (kernel.Result, error) {
 				return c.propose(ctx, kernel.Header{App: app}, &group)
 			})
 		})
@@ -216,9 +218,10 @@ func (c *Batcher) grouping(app wire.AppID, moves int) query.Grouping {
 	return query.Grouping{Shards: c.shards, App: app, Size: movesPerCommand, Parallel: moves}
 }
 
-// move proposes unconfirmed moves to all their shards concurrently, and waits. It retries after a shard split. If a
-// shard stays unavailable, its moves are dropped, and those cursors lag until the clients' next moves.
-func (c *Batcher) move(ctx context.Context, app wire.AppID, moves []state.CursorMove, send func(context.Context, state.MoveCursors) (kernel.Result, error)) {
+// proposeMoves proposes moves to all their shards concurrently, and waits for the results. It retries after a shard
+// split. If a shard stays unavailable, its moves are dropped without notice, and those cursors lag until the clients'
+// next moves.
+func (c *Batcher) proposeMoves(ctx context.Context, app wire.AppID, moves []state.CursorMove, send func(context.Context, state.MoveCursors) (kernel.Result, error)) {
 	root := func(m state.CursorMove) string { return string(m.Conversation) }
 	_ = query.EachOf(ctx, c.grouping(app, len(moves)), moves, root, func(ctx context.Context, group []state.CursorMove) error {
 		_, err := query.Moved(send(ctx, state.MoveCursors{Moves: group}))

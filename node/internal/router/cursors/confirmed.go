@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// confirmInterval is the batching delay for moves whose clients wait for a confirmation.
+// confirmInterval is the batching delay for moves (updates of read and delivery cursors) whose clients wait for a
+// confirmation.
 const confirmInterval = 200 * time.Millisecond
 
 // confirmedMoves are moves whose clients wait for the outcome. The batcher's lock guards them.
@@ -28,8 +29,9 @@ type confirmedMove struct {
 	done func(stored bool) // nil once it was called
 }
 
-// AddAndConfirm is Add for a client that waits. It calls done once, from any goroutine. If the move
-// is not known to be stored, the caller can propose it alone to learn why.
+// AddAndConfirm is like [Batcher.Add], for a client that waits for the outcome. It calls done once, from any goroutine.
+// If done gets false, the move may not have been stored. The caller can then propose the move on its own to get the
+// exact error.
 func (c *Batcher) AddAndConfirm(app wire.AppID, m state.CursorMove, done func(stored bool)) {
 	c.mu.Lock()
 	all := &c.confirmed
@@ -68,7 +70,7 @@ func (c *Batcher) moveAndConfirm(ctx context.Context, app wire.AppID, moves []*c
 		if err != nil {
 			return err
 		}
-		for _, m := range group { // a result names the refused users, but not their conversations
+		for _, m := range group { // the result names the refused users but not their conversations, so none of those users' moves is confirmed
 			m.confirm(result.Refusal == kernel.None && !slices.ContainsFunc(result.Users, func(u kernel.UserResult) bool { return u.User == m.User }))
 		}
 		return nil

@@ -14,14 +14,14 @@ const (
 	// receiptTicks is the number of cursor flushes for each flush of delivery receipts. Nearly every message causes a
 	// receipt, so receipts are batched for longer.
 	receiptTicks = 2
-	// disabledTTL is how long the batcher caches that a conversation stores no receipts. The entry must expire, because
-	// a large group may shrink and store them again.
+	// disabledTTL is how long the batcher remembers that a conversation stores no receipts. Large groups store none.
+	// The entry must expire, because such a group may shrink and start storing receipts again.
 	disabledTTL = time.Minute
 )
 
-// receipts holds the pending delivery receipts. Only a conversation's shard knows whether the conversation stores
-// receipts, so the result of a batch lists those that do not. The batcher caches that list. A large group then costs
-// one batch a minute, and its clients stop sending receipts.
+// receipts holds the pending delivery receipts. Only a conversation's shard can determine whether the conversation
+// stores receipts. So the result of each batch lists the conversations that do not, and the batcher caches that list. A
+// large group then costs one batch a minute, and its clients stop sending receipts.
 type receipts struct {
 	mu       sync.Mutex
 	pending  map[memberKey]wire.Seq
@@ -29,8 +29,8 @@ type receipts struct {
 	since    time.Time          // when the first entry was added to disabled
 }
 
-// AddReceipt queues a delivery receipt, unless the conversation is known to keep none. The ids must be valid,
-// and the batcher must be from [New].
+// AddReceipt queues a delivery receipt. It returns false, and queues nothing, if the conversation is known to store no
+// receipts. The IDs must be valid, and the batcher must have been created with [New].
 func (c *Batcher) AddReceipt(app wire.AppID, id wire.ConversationID, user wire.UserID, seq wire.Seq) (kept bool, _ error) {
 	r, k := &c.receipts, memberKey{app, id, user}
 	r.mu.Lock()
@@ -52,7 +52,7 @@ func (c *Batcher) AddReceipt(app wire.AppID, id wire.ConversationID, user wire.U
 func (c *Batcher) flushReceipts(ctx context.Context, proposing *sync.WaitGroup) {
 	for app, moves := range c.receipts.take() {
 		proposing.Go(func() {
-			c.move(ctx, app, moves, func(ctx context.Context, group state.MoveCursors) (kernel.Result, error) {
+			c.proposeMoves(ctx, app, moves, func(ctx context.Context, group state.MoveCursors) (kernel.Result, error) {
 				result, err := c.propose(ctx, kernel.Header{App: app}, &state.MarkDelivered{MoveCursors: group})
 				c.receipts.markDisabled(app, result.Users)
 				return result, err
@@ -76,6 +76,8 @@ func (r *receipts) take() map[wire.AppID][]state.CursorMove {
 	return byApp
 }
 
+// markDisabled caches that the given conversations store no receipts. In the result of MarkDelivered, the field User
+// holds a conversation's ID.
 func (r *receipts) markDisabled(app wire.AppID, conversations []kernel.UserResult) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -1,5 +1,4 @@
-// Package peer makes RPCs to other nodes, and serves theirs ([Server]). Requests
-// and responses are JSON.
+// Package peer makes RPCs to other nodes, and serves their RPCs with a [Server]. Requests and responses are JSON.
 //
 // [Call] is for short requests. [CallStream] is for long-running ones: closing the stream cancels the work on the other
 // node. The method numbers are in package route. Proposals, queries and transient messages have binary encodings, and
@@ -26,8 +25,8 @@ type Caller interface {
 	CallAsync(to wire.NodeID, method uint8, body []byte, done func(response []byte, err error))
 }
 
-// Transport carries one request: [mux.Mux.Call], or [mux.Mux.Visit] if either
-// node may not have been admitted yet.
+// Transport sends one request and returns its response. It is usually [mux.Mux.Call]. Use [mux.Mux.Visit] if either
+// node may not be a member of the cluster yet.
 type Transport func(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error)
 
 // Call sends a request to a node and decodes its response. A nil request is
@@ -53,13 +52,13 @@ func Members(table *cluster.Table) []cluster.Node {
 	return slices.DeleteFunc(slices.Clone(table.Nodes()), func(n cluster.Node) bool { return n.State == cluster.NodeRemoved })
 }
 
-// SessionHosts returns the nodes that run sessions, which excludes keyless edges. Only these nodes may receive data
-// about apps and users.
+// SessionHosts returns the nodes that run sessions. That excludes keyless edges, which are untrusted edge nodes that
+// only tunnel their clients to storage nodes. Only the returned nodes may receive data about apps and users.
 func SessionHosts(table *cluster.Table) []cluster.Node {
 	return slices.DeleteFunc(MembersAndEdges(table), func(n cluster.Node) bool { return table.Keyless(n.ID) })
 }
 
-// MembersAndEdges returns all nodes that may have clients.
+// MembersAndEdges returns the storage nodes and the edge nodes, which together are all nodes that may have clients.
 func MembersAndEdges(table *cluster.Table) []cluster.Node {
 	all := Members(table)
 	for _, e := range table.Edges() {

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Gather calls some nodes concurrently, for at most [StatusTimeout]. It returns the responses in
-// the order of the nodes, and the nodes that gave none.
+// Gather calls the given nodes concurrently, for at most [StatusTimeout]. It returns the responses in the order of the
+// nodes. It also returns the nodes whose call failed or timed out.
 func Gather[T any](ctx context.Context, send Transport, nodes []cluster.Node, method uint8, request any) (responses []T, missing []wire.NodeID) {
 	ctx, cancel := context.WithTimeout(ctx, StatusTimeout)
 	defer cancel()

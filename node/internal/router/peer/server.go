@@ -19,9 +19,9 @@ type StreamHandler func(ctx context.Context, from wire.NodeID, body []byte, stre
 type Server struct {
 	Self    wire.NodeID
 	Methods Table
-	// Refuse replies to a node that was removed from the cluster, and reports whether it did.
+	// Refuse checks whether the caller was removed from the cluster. If so, it replies to the request and returns true.
 	Refuse func(from wire.NodeID, method uint8, reply func([]byte, error)) bool
-	// Authorize returns why a node may not make a request, or nil. It must not block.
+	// Authorize returns an error if the caller may not make the request. It must not block.
 	Authorize func(from wire.NodeID, method uint8, body []byte) error
 	// NotServing returns an error while the node is starting or stopping, and nil while it is serving.
 	NotServing func() error

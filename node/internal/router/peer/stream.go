@@ -36,8 +36,8 @@ func ServeStream[Q, A any](ctx context.Context, body []byte, stream *mux.Stream,
 	_ = Send(stream, response, err) // fails only if the caller has gone
 }
 
-// OpenStream sends a request whose responses are read with [Receive]. Callers
-// pass a shard's leader, which is empty while there is none.
+// OpenStream sends a request whose responses are read with [Receive]. Callers pass the ID of a shard's leader as the
+// target node, so an empty ID is reported as a missing leader.
 func OpenStream(ctx context.Context, nodes *mux.Mux, to wire.NodeID, method uint8, request any) (*mux.Stream, error) {
 	if to == "" {
 		return nil, errors.New("it has no leader")
@@ -56,10 +56,10 @@ type envelope[T any] struct {
 }
 
 // Send writes a response to a stream, together with the handler's error, if any.
-func Send[T any](stream *mux.Stream, response T, failed error) error {
+func Send[T any](stream *mux.Stream, response T, handlerErr error) error {
 	e := envelope[T]{Response: response}
-	if failed != nil {
-		e.Error = failed.Error()
+	if handlerErr != nil {
+		e.Error = handlerErr.Error()
 	}
 	text, err := json.Marshal(e)
 	if err != nil {

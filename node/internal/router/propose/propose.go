@@ -1,5 +1,5 @@
-// Package propose submits the commands that a node issues itself, as opposed to
-// those of clients: background jobs and admin operations.
+// Package propose submits the commands that a node issues itself, for background jobs and admin operations. Commands
+// from clients do not use this package.
 //
 // Every function waits until the command is applied, and returns a refusal as
 // an error.
@@ -25,26 +25,25 @@ const (
 	RetryDelay = time.Second
 )
 
-// Internal proposes a shard command that belongs to no app. Each job name has
-// its own key in the leader's fair queue, so that no job takes more than its
-// share.
+// Internal proposes a shard command that belongs to no app. The shard's leader queues commands fairly by key. Each job
+// name has its own key, so that no job takes more than its share.
 func Internal(ctx context.Context, router *route.Router, job string, c kernel.Command) (kernel.Result, error) {
 	return As(ctx, router, kernel.Header{}, job, c)
 }
 
-// As is Internal for a command about the app and actor in h.
+// As is like Internal, for a command on behalf of the app and user in h.
 func As(ctx context.Context, router *route.Router, h kernel.Header, job string, c kernel.Command) (kernel.Result, error) {
 	return submit(ctx, router, h, queue{job, shard.KeyOf("", job)}, c)
 }
 
-// Background is Internal for a command that no user waits for. The command joins its shard's next
-// Raft entry, and starts a round of its own only after 100 ms or when the entry is full. A job that
-// proposes one such command after another may therefore get only ten a second.
+// Background is like Internal, for a command that no user waits for. The command is added to the shard's next Raft
+// entry. It triggers a new entry only after 100 ms, or when the entry is full. A job that proposes such commands one
+// after another may therefore get only ten a second.
 func Background(ctx context.Context, router *route.Router, job string, c kernel.Command) (kernel.Result, error) {
 	return BackgroundAs(ctx, router, kernel.Header{}, job, c)
 }
 
-// BackgroundAs is Background for a command about the app and actor in h.
+// BackgroundAs is like Background, for a command on behalf of the app and user in h.
 func BackgroundAs(ctx context.Context, router *route.Router, h kernel.Header, job string, c kernel.Command) (kernel.Result, error) {
 	return submit(ctx, router, h, queue{job, shard.BackgroundKey(job)}, c)
 }
@@ -67,8 +66,8 @@ func submit(ctx context.Context, router *route.Router, h kernel.Header, q queue,
 	return result, err
 }
 
-// Meta proposes a command to the meta group, and waits until this node has
-// applied it too.
+// Meta proposes a command to the meta group, which is the Raft group for the cluster's metadata. It waits until this
+// node has applied the command too.
 func Meta(ctx context.Context, meta *cluster.Meta, c cluster.Command) error {
 	result, err := meta.Propose(ctx, c)
 	if err = cmp.Or(err, result.Err()); err != nil {

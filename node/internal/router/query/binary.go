@@ -32,8 +32,8 @@ const (
 //	list     | count | value ... |
 //	map      | count | key, value ... |, in no order
 //
-// Numbers are varints, and strings and bytes follow their length. A field's key is a hash of its JSON
-// name, and unknown keys are skipped. So a type may change in the ways that JSON allows.
+// Numbers are varints. Strings and byte slices are prefixed with their length. A field's key is a hash of its JSON
+// name, and unknown keys are skipped. So fields can be added, removed and reordered between releases, as with JSON.
 //
 // The first use panics if the type has an interface, or two fields with the same key.
 func Binary[T any]() Codec[T] {
@@ -71,23 +71,24 @@ func (in *decoder) require(ok bool) {
 	}
 }
 
-// layoutOf builds the layout of a type. known holds the layouts already started, which supports recursive types.
-func layoutOf(t reflect.Type, known map[reflect.Type]*layout) *layout {
-	if known[t] != nil {
-		return known[t]
+// layoutOf builds the layout of a type. The map seen holds the layouts that have already been started, so that a
+// recursive type does not recurse forever.
+func layoutOf(t reflect.Type, seen map[reflect.Type]*layout) *layout {
+	if seen[t] != nil {
+		return seen[t]
 	}
 	l := &layout{}
-	switch known[t] = l; {
+	switch seen[t] = l; {
 	case t.Kind() == reflect.Struct:
-		*l = structLayout(fieldsOf(t, known))
+		*l = structLayout(fieldsOf(t, seen))
 	case t.Kind() == reflect.Pointer:
-		*l = pointerLayout(layoutOf(t.Elem(), known))
+		*l = pointerLayout(layoutOf(t.Elem(), seen))
 	case t.Kind() == reflect.Array:
-		*l = arrayLayout(layoutOf(t.Elem(), known))
+		*l = arrayLayout(layoutOf(t.Elem(), seen))
 	case t.Kind() == reflect.Slice && t.Elem().Kind() != reflect.Uint8:
-		*l = listLayout(layoutOf(t.Elem(), known))
+		*l = listLayout(layoutOf(t.Elem(), seen))
 	case t.Kind() == reflect.Map:
-		*l = mapLayout(layoutOf(t.Key(), known), layoutOf(t.Elem(), known))
+		*l = mapLayout(layoutOf(t.Key(), seen), layoutOf(t.Elem(), seen))
 	default:
 		*l = scalarLayout(t)
 	}
@@ -162,7 +163,7 @@ func listLayout(elem *layout) layout {
 			b = bin.AppendUvarint(b, uint64(v.Len()))
 			for i := range v.Len() {
 				start := len(b)
-				if b = elem.write(b, v.Index(i)); i == 0 { // the others are probably alike
+				if b = elem.write(b, v.Index(i)); i == 0 { // the remaining elements probably have a similar size
 					b = slices.Grow(b, min((len(b)-start)*(v.Len()-1), maxGuessBytes))
 				}
 			}
@@ -219,7 +220,7 @@ func nameOf(f reflect.StructField) string {
 	return cmp.Or(name, f.Name)
 }
 
-func fieldsOf(t reflect.Type, known map[reflect.Type]*layout) (fields []field) {
+func fieldsOf(t reflect.Type, seen map[reflect.Type]*layout) (fields []field) {
 	for i := range t.NumField() {
 		name := nameOf(t.Field(i))
 		if name == "" {
@@ -229,7 +230,7 @@ func fieldsOf(t reflect.Type, known map[reflect.Type]*layout) (fields []field) {
 		if slices.ContainsFunc(fields, func(f field) bool { return f.key == key }) {
 			panic(fmt.Sprintf("bug: %s.%s has the key of another field: rename the new one", t, name))
 		}
-		fields = append(fields, field{layoutOf(t.Field(i).Type, known), i, key})
+		fields = append(fields, field{layoutOf(t.Field(i).Type, seen), i, key})
 	}
 	return fields
 }
@@ -239,7 +240,7 @@ func structLayout(fields []field) layout {
 		write: func(b []byte, v reflect.Value) []byte {
 			for _, f := range fields {
 				if value := v.Field(f.index); !value.IsZero() {
-					b = append(binary.BigEndian.AppendUint16(b, f.key), 0) // most lengths take one byte
+					b = append(binary.BigEndian.AppendUint16(b, f.key), 0) // reserve one byte for the length, which is usually enough
 					start := len(b)
 					if b = f.write(b, value); len(b)-start < 0x80 {
 						b[start-1] = byte((len(b) - start) & 0x7f)

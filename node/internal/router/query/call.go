@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Router takes a query to a replica. [route.Router] is one.
+// Router sends a query to a replica of the right shard. [route.Router] implements it.
 type Router interface {
 	Query(ctx context.Context, q route.Query) ([]byte, error)
 }
@@ -22,15 +22,15 @@ type Client struct {
 	Timeout time.Duration
 }
 
-// Header says where a query goes, and for whom.
+// Header selects the shard for a query, and identifies the caller.
 type Header struct {
-	Slot    wire.Slot
+	Slot    wire.Slot // the hash bucket of the conversation or user that the query is about
 	App     wire.AppID
-	User    wire.UserID // empty: the app
-	AtLeast wire.Offset // any replica that has this offset may answer; 0: a strong read
+	User    wire.UserID // empty if the caller is the app itself
+	AtLeast wire.Offset // any replica that has applied this log offset may answer; 0 requires a linearizable read
 }
 
-// To returns the header of a strong read at the shard of a conversation or user.
+// To returns the header for a linearizable read. root is the ID of the conversation or user that selects the shard.
 func To[S ~string](app wire.AppID, user wire.UserID, root S) Header {
 	return Header{Slot: wire.SlotOf(app, string(root)), App: app, User: user}
 }
@@ -67,7 +67,8 @@ type call[Request, Response any] struct {
 	response Response                   // of a local attempt
 }
 
-// localCall is a [call] of any kind.
+// localCall is implemented by every instantiation of [call]. It lets a replica on this node find the query's [Kind]
+// without knowing the type parameters.
 type localCall interface{ kindOf() any }
 
 var _ localCall = (*call[struct{}, struct{}])(nil)

@@ -20,17 +20,17 @@ import (
 
 const (
 	defaultParallel = 8
-	// maxRegroups bounds how often the same ids are grouped again. With the backoff it allows this
-	// node about ten seconds to learn of a split.
+	// maxRegroups limits how often the same IDs are regrouped after a shard split. With the backoff between attempts,
+	// this node has about ten seconds to learn of the split.
 	maxRegroups = 50
 )
 
-// Divider groups the ids of conversations or users by their shards.
+// Divider groups IDs by the shards that own them. Each ID names a conversation or a user, and is called a root.
 type Divider interface {
 	Divide(app wire.AppID, roots []string) [][]string
 }
 
-// Host is implemented by hosts that can run typed queries, such as a node.
+// Host is implemented by anything that can run typed queries, such as a node.
 type Host interface{ Queries() Client }
 
 // Divide implements [Divider]. If a split is in progress, it groups by the resulting shards.
@@ -39,7 +39,7 @@ func (c Client) Divide(app wire.AppID, roots []string) [][]string {
 	index := map[wire.Slot]int{}
 	var parts [][]string
 	for _, root := range roots {
-		r, _ := table.Route(wire.SlotOf(app, root)) // without a slot map, all go into one part
+		r, _ := table.Route(wire.SlotOf(app, root)) // before the node has a routing table, all IDs go into one group
 		i, ok := index[r.Part]
 		if !ok {
 			i = len(parts)
@@ -58,22 +58,24 @@ type Grouping struct {
 	Parallel int // how many groups run concurrently; 0 means 8
 }
 
-// Each calls work concurrently for groups of ids, each of one shard, and joins the errors.
+// Each divides IDs into groups that each belong to one shard. It calls the function work for the groups concurrently,
+// and joins the errors.
 //
-// Work must send its queries with the context that it is given. They then fail with
-// [wire.CodeStaleRoute] if a split has divided the group. When work returns that code, Each groups
-// those ids again and repeats it for the new groups. For commands, see [Moved].
+// The function must send its queries with the context that it is given. The queries then fail with
+// [wire.CodeStaleRoute] if a shard split has divided the group. When the function returns that code, Each regroups
+// those IDs and calls the function again for each new group. For commands, see [Moved].
 func Each[S ~string](ctx context.Context, g Grouping, ids []S, work func(ctx context.Context, group []S) error) error {
 	return EachOf(ctx, g, ids, asRoot[S], work)
 }
 
-// EachOf is [Each] for items that each belong to a conversation or user, their root.
+// EachOf is like [Each], for items that each belong to a conversation or user. The function root returns an item's
+// conversation or user ID.
 func EachOf[T any](ctx context.Context, g Grouping, items []T, root func(T) string, work func(ctx context.Context, group []T) error) error {
 	return scatter[T]{g, root, func(ctx context.Context, _ int, group []T) error { return work(ctx, group) }}.runAll(ctx, divide(g, items, root))
 }
 
-// Collect is [Each] for work that has results. It returns those of the calls that succeeded, group
-// by group, even if others failed.
+// Collect is like [Each], for a function that returns results. It concatenates the results of the successful calls in
+// the order of the groups, and returns them even if other calls failed.
 func Collect[S ~string, T any](ctx context.Context, g Grouping, ids []S, work func(ctx context.Context, group []S) ([]T, error)) ([]T, error) {
 	groups := Groups(g, ids)
 	results := make([][]T, len(groups))
@@ -87,10 +89,12 @@ func Collect[S ~string, T any](ctx context.Context, g Grouping, ids []S, work fu
 	return slices.Concat(results...), err
 }
 
-// Groups is the first half of [Each], for a caller that keeps its groups over several rounds.
+// Groups divides IDs into groups as [Each] does. It is for a caller that passes the same groups to [EachGroup] several
+// times.
 func Groups[S ~string](g Grouping, ids []S) [][]S { return divide(g, ids, asRoot[S]) }
 
-// EachGroup is the second half of [Each]. Work gets groups[i] or, after a split, its parts in turn.
+// EachGroup is like [Each], for groups from [Groups]. It calls the function work with groups[i]. If a split has divided
+// that group, it calls the function for each part in turn, with the same i.
 func EachGroup[S ~string](ctx context.Context, g Grouping, groups [][]S, work func(ctx context.Context, i int, group []S) error) error {
 	return scatter[S]{g, asRoot[S], work}.runAll(ctx, groups)
 }
@@ -191,11 +195,13 @@ func (s scatter[T]) run(ctx context.Context, i int, group []T, regroups int) err
 	return errors.Join(errs...)
 }
 
-// spanKey is the context key for a group's slot range. The range is passed in the context because the calls between
-// [Each] and [One] go through released interfaces, such as frontend.Log, which cannot gain a parameter.
+// spanKey is the context key for the range of slots (hash buckets) that a group's IDs cover. The range is passed in the
+// context because the calls between [Each] and [One] go through public interfaces, such as frontend.Log, which cannot
+// gain a parameter.
 type spanKey struct{}
 
-// spanOf returns the slots that must be in one shard for a query to slot.
+// spanOf returns the slot range of the group in ctx. A shard may answer the query only if it owns that whole range.
+// spanOf returns the zero value if there is no group, or if the range does not contain slot.
 func spanOf(ctx context.Context, slot wire.Slot) wire.SlotRange {
 	if span, ok := ctx.Value(spanKey{}).(wire.SlotRange); ok && span.Contains(slot) {
 		return span
@@ -203,9 +209,9 @@ func spanOf(ctx context.Context, slot wire.Slot) wire.SlotRange {
 	return wire.SlotRange{}
 }
 
-// All calls work concurrently with the first slot of every shard. It starts over if shards were split or merged
-// meanwhile, since slots would be missed or counted twice. If some calls fail, it returns the error along with every
-// call's result.
+// All calls the function work concurrently, once for each shard, with the shard's first slot. It starts over if shards
+// were split or merged in the meantime, because slots would be missed or counted twice. If some calls fail, it returns
+// the error along with every call's result.
 func All[T any](ctx context.Context, c Client, work func(context.Context, wire.Slot) (T, error)) ([]T, error) {
 	for {
 		table := c.Table()

@@ -1,13 +1,14 @@
-// Package query sends typed queries to shards, and serves them. A feature declares a [Kind], and
-// node/shard_queries.go has the table that gives each kind its handler.
+// Package query sends typed queries to shards, and serves them. Each feature declares a [Kind] for each of its queries.
+// The table in node/shard_queries.go assigns a handler to each kind.
 //
 // Invariants:
 //
 //   - A replica on the caller's node answers without any encoding. So a handler must not modify or retain its request,
 //     and its response must not share memory with a cache.
-//   - Between nodes, a query uses the newest format that the cluster's format level allows.
-//   - Every query goes through the router, which counts it and makes the read linearizable.
-//   - A shard never answers for ids that a split has moved to another shard: [Each] regroups them.
+//   - Between nodes, a query uses the newest encoding that the cluster's format level allows. The format level is a
+//     version number that rises once all nodes have been upgraded.
+//   - Every query goes through the [Router], which records metrics and makes the read linearizable.
+//   - A shard never answers for IDs that a split has moved to another shard. [Each] sends those IDs to their new shard.
 package query
 
 import (
@@ -26,7 +27,7 @@ type Kind[Request, Response any] struct {
 // Format is one encoding of a kind between nodes.
 type Format[Request, Response any] struct {
 	Number byte   // the first byte of the request; see numbers.go
-	Level  uint32 // the format level from which it replaces the format before it
+	Level  uint32 // the lowest format level at which nodes send this format
 	// Borrowed means that Number belongs to another kind, whose handler serves the requests in this format.
 	Borrowed bool
 
@@ -39,7 +40,8 @@ func NewKind[Request, Response any](name string, number byte, request Codec[Requ
 	return &Kind[Request, Response]{Name: name, Formats: []Format[Request, Response]{{Number: number, Request: request, Response: response}}}
 }
 
-// WithBinary returns a kind that also has the [Binary] format, from [BinaryLevel] on.
+// WithBinary returns a copy of the kind that also has a [Binary] format. Nodes send that format once the cluster has
+// reached [BinaryLevel].
 func (k *Kind[Request, Response]) WithBinary(number byte) *Kind[Request, Response] {
 	format := Format[Request, Response]{Number: number, Level: BinaryLevel, Request: Binary[Request](), Response: Binary[Response]()}
 	return &Kind[Request, Response]{Name: k.Name, Formats: append(slices.Clip(k.Formats), format)}

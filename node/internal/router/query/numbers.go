@@ -1,27 +1,29 @@
 package query
 
-// The numbers of the formats. Nodes of other releases rely on them: never reuse one.
+// The numbers of the query formats. A query's first byte is its format's number. Nodes of other releases rely on these
+// numbers, so never reuse one. "From format level N" means that nodes send the format only once all of them support
+// version N of the cluster's formats.
 const (
 	Native            byte = 1  // a request of the native protocol
-	User              byte = 2  // a user's ban, sign-out, tag and profile
+	User              byte = 2  // a user's ban, token revocation time, session tag and profile
 	AskJSON           byte = 3  // a request of package ask
 	Presence          byte = 4  // who is online, and with which devices
 	LoginAttemptsJSON byte = 5  // failed logins, which a shard's leader counts in memory
 	ChatJSON          byte = 6  // any query of package chat
-	UserDevices       byte = 7  // as User, and the user's devices
-	Search            byte = 8  // messages or names in some conversations
+	UserDevices       byte = 7  // like User, plus the user's devices
+	Search            byte = 8  // a text search of the messages or names in some conversations
 	FilesJSON         byte = 9  // the files that a user may see
 	Export            byte = 71 // a page of a user's export; from format level 22
-	Viewers           byte = 13 // the viewers of a room
-	Directory         byte = 56 // the listed conversations that match; from format level 22
+	Viewers           byte = 13 // the users who are currently in a chat room
+	Directory         byte = 56 // a search of the publicly listed conversations; from format level 22
 	Audit             byte = 16 // a page of the audit log
-	SignIn            byte = 48 // as UserDevices, and the end of the user's log; from format level 20
-	Announced         byte = 57 // the app's first message to all users; from format level 22
+	SignIn            byte = 48 // like UserDevices, plus the last offset of the user's event log; from format level 20
+	Announced         byte = 57 // records that the app has sent its first message to all users; from format level 22
 	UserSummary       byte = 72 // a user's name and the details of their ban; from format level 22
 	Users             byte = 73 // a page of an app's users; from format level 22
-	DailyMessages     byte = 74 // an app's messages on each day; from format level 22
+	DailyMessages     byte = 74 // an app's message count for each day; from format level 22
 	ImportedChats     byte = 75 // who can join an app's imported conversations; release 0.5.0 refuses it
-	Screen            byte = 76 // which rows LeanCloud's format can carry; from release 0.6.0
+	Screen            byte = 76 // which stored rows can be exported in LeanCloud's format; from release 0.6.0
 
 	// The binary versions of AskJSON, FilesJSON and LoginAttemptsJSON.
 	Ask           byte = 20
@@ -40,5 +42,5 @@ const (
 	CompleteMessages byte = 58 // from format level 22
 )
 
-// BinaryLevel is the format level from which nodes know the numbers from 17 on.
+// BinaryLevel is the format level that added the binary formats.
 const BinaryLevel = 17

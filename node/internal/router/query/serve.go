@@ -16,9 +16,9 @@ import (
 // ErrBehind is the error of a handler whose replica has not applied [Header.AtLeast].
 var ErrBehind = errors.New("query: the replica is behind")
 
-// Replica is what handlers read.
+// Replica is this node's copy of a shard, which handlers read from.
 type Replica interface {
-	// Ended reports whether the replica was closed, split or merged. Its rows may be gone then.
+	// Ended reports whether the replica was closed, split or merged. Its data may be gone then.
 	Ended() bool
 }
 
@@ -31,7 +31,7 @@ type Rules struct {
 	Running *semaphore.Weighted
 }
 
-// Row is a kind with its rules and its handler.
+// Row is one entry of a [Table]: a [Kind] of query, with its rules and its handler.
 type Row[R Replica] struct {
 	kind    any
 	name    string
@@ -40,7 +40,7 @@ type Row[R Replica] struct {
 	serve   func(context.Context, R, route.Query) ([]byte, error)
 }
 
-// Handle returns a row of a [Table].
+// Handle returns the [Row] that serves a kind of query with the given handler.
 func Handle[R Replica, Request, Response any](kind *Kind[Request, Response], rules Rules, handler func(context.Context, R, Header, Request) (Response, error)) Row[R] {
 	row, formats := Row[R]{kind: kind, name: kind.Name, rules: rules}, map[byte]Format[Request, Response]{}
 	for _, f := range kind.Formats {
@@ -99,14 +99,16 @@ func (t *Table[R]) Names() (names []string) {
 	return names
 }
 
-// ForbidsEdges reports whether only storage nodes may send a format. It is false for an unknown number, so that
-// [Table.Serve] rejects the query as invalid. Newer callers rely on that error code to fall back to an older format.
+// ForbidsEdges reports whether only storage nodes may send the query format with the given number. It returns false for
+// an unknown number, so that [Table.Serve] rejects the query as invalid. Newer callers rely on that error code to fall
+// back to an older format.
 func (t *Table[R]) ForbidsEdges(number byte) bool {
 	return t.byNumber[number] != nil && !t.byNumber[number].rules.Edges
 }
 
-// Serve runs a query's handler. Its results are those of [route.Execute].
-func (t *Table[R]) Serve(ctx context.Context, replica R, q route.Query) (response []byte, enough bool, err error) {
+// Serve runs a query's handler. As in [route.Execute], caughtUp is false if this replica cannot answer because it is
+// behind or has ended.
+func (t *Table[R]) Serve(ctx context.Context, replica R, q route.Query) (response []byte, caughtUp bool, err error) {
 	row := t.rowOf(q)
 	if row == nil {
 		return nil, true, wire.Errorf(wire.CodeInvalid, "", "query of an unknown kind")
@@ -117,7 +119,7 @@ func (t *Table[R]) Serve(ctx context.Context, replica R, q route.Query) (respons
 		}
 		defer running.Release(1)
 	}
-	if !replica.Ended() { // on an ended replica, a view would block waiting for rows that are gone
+	if !replica.Ended() { // on an ended replica, a read would block, waiting for data that is gone
 		response, err = row.serve(ctx, replica, q)
 	}
 	switch {

@@ -13,19 +13,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// AnnouncedQuery asks a storage node to record in the meta group that the app has sent a message to all users. Edge
-// nodes cannot propose to the meta group themselves.
+// AnnouncedQuery asks a storage node to record in the cluster's metadata that the app has sent a broadcast, which is a
+// message to all its users. It is a query because edge nodes cannot change that metadata themselves.
 var AnnouncedQuery = query.NewKind("announced", query.Announced, query.Binary[struct{}](), query.Binary[struct{}]()) //nolint:gochecknoglobals // a kind of query
 
 const (
 	// announcementsLevel is the format level from which chat lists include broadcast messages.
 	announcementsLevel = 22
-	// After an app's first broadcast, the node polls its table for the change, for a bounded time.
-	tablePoll, tablePolls = 10 * time.Millisecond, 100
+	// After an app's first broadcast, the node polls its copy of the metadata until the change appears. It polls every
+	// tablePollInterval, at most maxTablePolls times.
+	tablePollInterval, maxTablePolls = 10 * time.Millisecond, 100
 )
 
-// noteAnnouncement runs after a successful command. On an app's first broadcast message, from any protocol, it sets the
-// flag that makes chat lists read broadcasts. If that fails, the client's retry or the next broadcast sets the flag.
+// noteAnnouncement runs after each successful command. If the command is an app's first broadcast, it sets the app's
+// Announced flag, which makes users' chat lists include broadcasts. If that fails, the client's retry or the next
+// broadcast sets the flag.
 func (c *Client) noteAnnouncement(ctx context.Context, app wire.AppID, command kernel.Command) error {
 	noted := func() bool { return apps.ChatSettings(c.opts.Table(), app).Announced }
 	send, ok := command.(*state.SendMessage)
@@ -33,8 +35,8 @@ func (c *Client) noteAnnouncement(ctx context.Context, app wire.AppID, command k
 		return nil
 	}
 	_, err := query.One(ctx, c.Queries(), AnnouncedQuery, query.To(app, "", state.BroadcastLog), struct{}{})
-	for i := 0; i < tablePolls && err == nil && !noted(); i++ {
-		err = clock.Sleep(ctx, tablePoll)
+	for i := 0; i < maxTablePolls && err == nil && !noted(); i++ {
+		err = clock.Sleep(ctx, tablePollInterval)
 	}
 	return err
 }

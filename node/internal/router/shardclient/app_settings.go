@@ -11,7 +11,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ApplySettings puts the app's settings into a command, and removes what an older node could not decode.
+// ApplySettings copies the app's settings into a command, because shards do not read settings when they apply a
+// command. It also removes the fields that an older node could not decode. Each such field was added by a format level,
+// a format version that the cluster uses only once all its nodes support it.
 //
 //nolint:gocyclo // a flat table
 func ApplySettings(t *cluster.Table, app wire.AppID, command kernel.Command) {
@@ -54,15 +56,17 @@ func ApplySettings(t *cluster.Table, app wire.AppID, command kernel.Command) {
 	}
 }
 
-// dropUnknownPriority removes a priority before format level 13. Only LeanCloud's clients can send
-// one then, and their messages carry nothing else in More.
+// dropUnknownPriority removes a message's priority if the cluster is below format level 13, which added priorities. It
+// can clear all of c.More: below that level only LeanCloud's clients can send a priority, and their messages have
+// nothing else in that field.
 func dropUnknownPriority(t *cluster.Table, c *state.SendMessage) {
 	if c.Priority() != state.PriorityNormal && !cluster.Knows(t, 13) {
 		c.More = nil
 	}
 }
 
-// knownFiles drops file ids before format level 12. No upload exists then, but a hook could name one.
+// knownFiles returns the IDs of a message's attached files, or nil if the cluster is below format level 12. Files
+// cannot be uploaded below that level, but an app's hook could still add an ID to a message.
 func knownFiles(t *cluster.Table, ids []string) []string {
 	if len(ids) == 0 || !cluster.KnowsOperations(t) {
 		return nil
@@ -70,7 +74,7 @@ func knownFiles(t *cluster.Table, ids []string) []string {
 	return ids
 }
 
-// directChatRules returns the app's rules for direct chats, or 0 for another conversation.
+// directChatRules returns the app's rules for direct chats, or 0 if the conversation is not a direct chat.
 func directChatRules(t *cluster.Table, app wire.AppID, id wire.ConversationID) state.PairRules {
 	if !state.IsPair(id) || !cluster.KnowsChats(t) {
 		return 0
@@ -78,7 +82,7 @@ func directChatRules(t *cluster.Table, app wire.AppID, id wire.ConversationID) s
 	return apps.ChatSettings(t, app).Pairs
 }
 
-// laterDirectChatRules is directChatRules for commands that have a Rules field only from format level 11.
+// laterDirectChatRules is like directChatRules, for the commands whose Rules field was added in format level 11.
 func laterDirectChatRules(t *cluster.Table, app wire.AppID, id wire.ConversationID) state.PairRules {
 	if !cluster.KnowsRules(t) {
 		return 0

@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	// screenTimeout must be shorter than a client's idle timeout, because the session reads nothing while a command is
-	// screened.
+	// screenTimeout limits the queries that [Client.Screen] runs to check a command before it is proposed. It must be
+	// shorter than a client's idle timeout, because the session reads nothing during the check.
 	screenTimeout = 5 * time.Second
 
 	personsPerQuery, parallelContactQueries = 100, 32
@@ -42,12 +42,13 @@ func (s *Screened) Result(r kernel.Result) kernel.Result {
 	return r
 }
 
-// SkipBlockers applies the setting conversation.adders to a command, without modifying the original. Users who have
-// blocked the actor are treated like users who have blocked the conversation, and are skipped. The command is refused
-// if it adds nobody else, or if it creates a unique conversation.
+// SkipBlockers applies the setting conversation.adders, which can forbid adding a user who has blocked the actor (the
+// user who sends the command). It returns a command without such users, and does not modify the original. The skipped
+// users are reported like users who have blocked the conversation. The whole command is refused if its only user is
+// skipped. It is also refused if it creates a unique conversation, which is identified by its exact set of members.
 //
-// Apply cannot check this, because blocks are stored in other slots. Any block that was acknowledged before the call
-// takes effect.
+// The conversation's shard cannot check this when it applies the command, because blocks are stored with the users,
+// possibly on other shards. Any block that was acknowledged before the call takes effect.
 func (c *Client) SkipBlockers(ctx context.Context, app wire.AppID, actor wire.UserID, command kernel.Command) (Screened, error) {
 	s, added := Screened{Command: command}, addedBy(command)
 	if len(added) == 0 || actor == "" || !apps.ChatSettings(c.opts.Table(), app).BlocksStopAdds || !cluster.KnowsChats(c.opts.Table()) {
@@ -81,6 +82,7 @@ func addedBy(command kernel.Command) []wire.UserID {
 	}
 }
 
+// leaveOut replaces s.Command with a copy that omits the blockers, or with nil if no command remains.
 func (s *Screened) leaveOut(blockers []wire.UserID) {
 	rest := func(users []wire.UserID) []wire.UserID {
 		return slices.DeleteFunc(slices.Clone(users), func(u wire.UserID) bool { return slices.Contains(blockers, u) })
@@ -108,8 +110,9 @@ func (s *Screened) leaveOut(blockers []wire.UserID) {
 	}
 }
 
-// BlockersOf returns the given users who have blocked the actor. A block hides the blocker's presence, so one presence
-// query per shard rules out most users. Only users whose presence is hidden are then queried individually.
+// BlockersOf returns the subset of users who have blocked the actor. A block hides the blocker's presence from the
+// actor, so one presence query per shard rules out most users. Only the users whose presence is hidden are then queried
+// individually.
 func (c *Client) BlockersOf(ctx context.Context, app wire.AppID, actor wire.UserID, users []wire.UserID) ([]wire.UserID, error) {
 	if len(users) == 0 {
 		return nil, nil

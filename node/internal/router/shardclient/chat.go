@@ -14,13 +14,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Chat returns the client of package chat for a caller.
+// Chat returns a [chat.Client] that acts on behalf of the given caller.
 func (c *Client) Chat(caller protocol.Caller) chat.Client {
 	return chat.Client{Host: chatHost{c}, Asker: caller}
 }
 
-// chatHost implements [chat.Host]. It bounds each command and query by [RequestTimeout]: a live
-// view has no client that retries, and would hang behind a lost query.
+// chatHost implements [chat.Host]. It limits each command and query to [RequestTimeout]. Package chat also runs queries
+// in the background, to keep subscribed chat lists current. No client retries those, so without a timeout a lost query
+// would block the list forever.
 type chatHost struct{ *Client }
 
 var (
@@ -41,6 +42,8 @@ func (h chatHost) Queries() query.Client {
 	return queries
 }
 
+// Question sends a JSON query of package chat to a shard. root is the ID of the conversation or user that selects the
+// shard.
 func (h chatHost) Question(ctx context.Context, app wire.AppID, user wire.UserID, root string, request []byte) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
 	defer cancel()

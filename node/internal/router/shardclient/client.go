@@ -1,11 +1,14 @@
-// Package shardclient is how protocol frontends and jobs reach the shards: it
-// proposes commands, sends queries, and follows logs.
+// Package shardclient is how protocol frontends and background jobs reach the shards. It proposes commands, sends
+// queries, and subscribes to the event logs of conversations and users.
 //
 // Invariants:
 //
-//   - The app's settings are put into a command before it is encoded, since apply reads no settings.
-//   - Every Change and Ask is charged to its request's budget here, so that no route can forget to do so.
-//   - The number of result pages in memory and the number of concurrent queries to all shards are bounded.
+//   - The app's settings are copied into a command before it is encoded, because a shard reads no settings when it
+//     applies a command.
+//   - Each client request has a budget of work (package budget). [Client.Change] and [Client.Ask] charge that budget
+//     themselves, so that no caller can forget to.
+//   - Two things are bounded: the number of result pages in memory, and the number of concurrent queries that go to
+//     every shard.
 package shardclient
 
 import (
@@ -33,8 +36,8 @@ const (
 	// a MiB, so this bounds the memory that slow readers can make the node hold.
 	maxPages = 512
 
-	// maxScans limits the concurrent queries to all shards, each of which can take a second. maxScansWaiting limits how
-	// many of one app's queries can wait for their turn.
+	// A scan is a query that goes to every shard, and can take a second. maxScans limits the concurrent scans, and
+	// maxScansWaiting limits how many scans of one app can wait for their turn.
 	maxScans, maxScansWaiting = 2, 64
 	// The same limits for object searches. They are higher because nearly all such searches use an index, and apps
 	// depend on them.
@@ -104,7 +107,8 @@ func (c *Client) Objects() data.Store {
 // TextSearches returns the permits for searches of messages and names.
 func (c *Client) TextSearches() *admission.Semaphore { return c.textSearches }
 
-// AcquirePage waits until the node may hold one more page of results. It fails only if it had to wait.
+// AcquirePage waits until the node may hold one more page of results. If there is capacity now, it succeeds even if ctx
+// is done.
 func (c *Client) AcquirePage(ctx context.Context) error {
 	select {
 	case c.pages <- struct{}{}:

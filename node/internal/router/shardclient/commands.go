@@ -13,11 +13,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxUniqueAttempts limits the lookups of a unique conversation. The lookup is repeated if all candidates were deleted
-// or have different members.
+// maxUniqueAttempts limits the lookups of a unique conversation, which is the one conversation for an exact set of
+// members. A lookup returns candidate IDs. It is repeated if all the candidates were deleted or now have different
+// members.
 const maxUniqueAttempts = 8
 
-// SubmitChange proposes an encoded command without waiting. Done gets the result within [RequestTimeout].
+// SubmitChange proposes an encoded command without waiting. It calls done with the result within [RequestTimeout].
 func (c *Client) SubmitChange(app wire.AppID, change protocol.Change, done func(kernel.Result, error)) {
 	c.submit(shard.KeyOf(app, change.Root), change, done)
 }
@@ -28,13 +29,14 @@ func (c *Client) submit(key uint64, change protocol.Change, done func(kernel.Res
 	})
 }
 
-// Propose proposes an encoded command and waits. A refusal is in the result.
+// Propose proposes an encoded command and waits for its result. If the shard refuses the command, that is reported in
+// the result and not as an error.
 func (c *Client) Propose(ctx context.Context, app wire.AppID, change protocol.Change) (kernel.Result, error) {
 	return c.opts.Router.Propose(ctx, change.Slot, shard.KeyOf(app, change.Root), change.Encoded)
 }
 
-// Apply proposes a command unmodified, in the fair queue of the header's actor, and waits. It returns a refusal as a
-// client-facing error for the operation op.
+// Apply proposes a command as it is, without the app's settings, and waits. The shard's leader queues commands fairly
+// by key, and Apply uses h.Actor as that key. A refusal is returned as a client-facing error for the operation op.
 func (c *Client) Apply(ctx context.Context, op string, h kernel.Header, command kernel.Command) (kernel.Result, error) {
 	change, err := protocol.Encode(op, string(h.Actor), h, command)
 	if err != nil {
@@ -60,7 +62,7 @@ func (c *Client) Submit(h kernel.Header, command kernel.Command, done func(kerne
 	c.SubmitChange(h.App, change, done)
 }
 
-// SubmitBackground is Submit for a command that no user waits for: see [shard.BackgroundKey].
+// SubmitBackground is like Submit, for a command that no user waits for; see [shard.BackgroundKey].
 func (c *Client) SubmitBackground(h kernel.Header, command kernel.Command, done func(kernel.Result, error)) {
 	change, err := c.encode(h, command)
 	if err != nil {
@@ -95,7 +97,8 @@ func (c *Client) encode(h kernel.Header, command kernel.Command) (protocol.Chang
 	return protocol.Encode("", command.Subject().Root, h, command)
 }
 
-// Unique implements [frontend.Log]. Neither step has an idempotency key, since both are harmless to repeat.
+// Unique implements [frontend.Log]. It finds or creates the unique conversation for a set of members. That takes two
+// commands, a lookup and a creation. Neither has an idempotency key, because both are harmless to repeat.
 func (c *Client) Unique(ctx context.Context, h kernel.Header, create *state.CreateConversation) (kernel.Result, error) {
 	h.Token = kernel.Token{}
 	resolve := &state.ResolveUnique{Preset: create.Preset, Members: create.Members, Salt: rand.Uint64()}
@@ -115,8 +118,9 @@ func (c *Client) Unique(ctx context.Context, h kernel.Header, create *state.Crea
 		})
 }
 
-// FindUnique looks up the candidates for a set of members and tries to create each, until one is the
-// conversation of exactly these members. Any other refusal becomes the result.
+// FindUnique looks up the candidate conversation IDs for a set of members, and tries to create each conversation. It
+// skips a candidate that was deleted or has other members, and returns the first other result, even if that is a
+// refusal.
 func FindUnique(resolve *state.ResolveUnique, lookUp func() (kernel.Result, error), create func(wire.ConversationID) (kernel.Result, error)) (kernel.Result, error) {
 	for range maxUniqueAttempts {
 		entry, err := lookUp()

@@ -9,8 +9,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// HoldFiles places or releases the holds that keep a reported message's files from being deleted. Before format level
-// 18 it does nothing, so that users can still report messages during an upgrade.
+// HoldFiles places or releases holds on the files of a message that a user has reported to the moderators. A hold keeps
+// a file from being deleted. Until all nodes support format level 18, which added holds, HoldFiles does nothing. That
+// way users can still report messages during an upgrade.
 func (c *Client) HoldFiles(ctx context.Context, app wire.AppID, command *state.HoldFiles) error {
 	if !cluster.KnowsNotifications(c.opts.Table()) {
 		return nil
@@ -22,5 +23,5 @@ func (c *Client) HoldFiles(ctx context.Context, app wire.AppID, command *state.H
 	return err
 }
 
-// KeepsEditorsOfCopies reports whether the cluster's format level has [state.MergedMessage.Editor].
+// KeepsEditorsOfCopies reports whether all nodes are new enough to store [state.MergedMessage.Editor].
 func (c *Client) KeepsEditorsOfCopies() bool { return cluster.KnowsNotifications(c.opts.Table()) }

@@ -16,8 +16,9 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Screen applies the settings that cannot be checked without a query: conversation.join for imported conversations, and
-// conversation.adders. It does not modify the original command.
+// Screen checks a command against the two app settings that need a query. The setting conversation.join can close
+// imported conversations to uninvited users. The setting conversation.adders is described at [Client.SkipBlockers].
+// Screen does not modify the original command.
 func (c *Client) Screen(ctx context.Context, app wire.AppID, actor wire.UserID, command kernel.Command) (Screened, error) {
 	if usesStoredJoinRule(actor, command) && importedchats.ClosedIn(c.opts.Table(), app) {
 		return c.keepImportedClosed(ctx, kernel.Header{App: app, Actor: actor}, command)
@@ -25,8 +26,9 @@ func (c *Client) Screen(ctx context.Context, app wire.AppID, actor wire.UserID, 
 	return c.SkipBlockers(ctx, app, actor, command)
 }
 
-// usesStoredJoinRule reports whether a command depends on the conversation's stored join rule. That is true for a join,
-// and for a policy change without a join rule, which makes the stored rule explicit.
+// usesStoredJoinRule reports whether a command depends on the conversation's stored rule for who may join. That is true
+// for a user's own join or request to join. It is also true for a policy change that names no join rule, because such a
+// change makes the stored rule explicit.
 func usesStoredJoinRule(actor wire.UserID, command kernel.Command) bool {
 	switch c := command.(type) {
 	case *state.AddMembers:
@@ -40,11 +42,13 @@ func usesStoredJoinRule(actor wire.UserID, command kernel.Command) bool {
 	}
 }
 
-// keepImportedClosed enforces invitation-only joins for imported conversations that follow the app's setting.
+// keepImportedClosed enforces invitation-only joins for imported conversations that have no explicit join rule, and
+// therefore use the app's setting.
 //
-// It lets a join be proposed only if the conversation exists and has an explicit join rule, because that cannot change
-// before apply. Other joins could race: an import could create or restore a missing conversation, or a member of an
-// imported one could be removed. So their result is decided here, without a proposal.
+// A join is proposed only if the conversation exists and has an explicit join rule, because that cannot change before
+// the command is applied. Other joins could race with a change: an import could create or restore a missing
+// conversation, or a member of an imported conversation could be removed. So the result of those joins is decided here,
+// without a proposal.
 func (c *Client) keepImportedClosed(ctx context.Context, h kernel.Header, command kernel.Command) (Screened, error) {
 	ctx, cancel := context.WithTimeout(ctx, screenTimeout)
 	defer cancel()
@@ -70,7 +74,8 @@ func (c *Client) keepImportedClosed(ctx context.Context, h kernel.Header, comman
 	}
 }
 
-// readInfo reads a conversation's info. On a refusal or an error, the info is empty but not nil.
+// readInfo reads a conversation's info. On a refusal or an error, the info is empty but not nil. Nodes below format
+// level 15 may not support this query.
 func (c *Client) readInfo(ctx context.Context, app wire.AppID, id wire.ConversationID) (*state.Info, kernel.Refusal, error) {
 	noMembers := &ask.ImportCursor{Conversation: id, After: wire.UserID(utf8.MaxRune)}
 	a, err := c.Ask(ctx, app, "", string(id), &ask.Request{AppRequest: ask.AppRequest{Imports: &ask.Imports{State: noMembers}}})
@@ -86,8 +91,8 @@ func (c *Client) readInfo(ctx context.Context, app wire.AppID, id wire.Conversat
 	}
 }
 
-// awaitEarlierCommands keeps a query from overtaking what the actor has already submitted to a
-// conversation. It proposes a command that is always refused.
+// awaitEarlierCommands waits until the commands that the actor has already submitted to a conversation have been
+// applied, so that a later query sees their effects. It does so by proposing a command that is always refused.
 func (c *Client) awaitEarlierCommands(ctx context.Context, h kernel.Header, id wire.ConversationID) error {
 	done := make(chan error, 1)
 	c.Submit(h, &state.AddMembers{Conversation: id}, func(_ kernel.Result, err error) { done <- err })

@@ -17,8 +17,9 @@ var NativeQuery = query.NewKind("native", query.Native, query.Proto[pb.Request](
 	Decode: func(b []byte) (NativeResponse, error) { return NativeResponse{frame: b}, nil },
 })
 
-// NativeResponse is the response of a local replica, or the frame that another node has encoded.
-// Most frames go on to a client, and are never decoded.
+// NativeResponse is the response to a [NativeQuery]. If a replica on this node answered, the field Response is set. If
+// another node answered, the field frame holds the encoded response. Most frames are forwarded to a client without
+// being decoded.
 type NativeResponse struct {
 	Response *pb.Response
 	frame    []byte
@@ -31,8 +32,9 @@ func appendFrame(b []byte, r NativeResponse) ([]byte, error) {
 	return proto.MarshalOptions{}.MarshalAppend(b, &pb.ServerFrame{Body: &pb.ServerFrame_Response{Response: r.Response}})
 }
 
-// QueryFrame sends a request of the native protocol to the shard of root, and returns the encoded
-// frame of the response. If atLeast is not 0, any replica that has applied that offset may answer.
+// QueryFrame sends a request of the native protocol to a shard, and returns the response as an encoded frame. root is
+// the ID of the conversation or user that selects the shard. If atLeast is 0, the read is linearizable. Otherwise any
+// replica that has applied root's log up to that offset may answer.
 func (c *Client) QueryFrame(ctx context.Context, caller *protocol.Caller, root string, atLeast wire.Offset, req *pb.Request) ([]byte, error) {
 	h := query.To(caller.App, caller.User, root)
 	h.AtLeast = atLeast
@@ -43,7 +45,7 @@ func (c *Client) QueryFrame(ctx context.Context, caller *protocol.Caller, root s
 	return appendFrame(nil, r)
 }
 
-// Query is a linearizable [Client.QueryFrame] that returns the response itself.
+// Query is like [Client.QueryFrame], but always reads linearizably and returns the decoded response.
 func (c *Client) Query(ctx context.Context, caller protocol.Caller, root string, req *pb.Request) (*pb.Response, error) {
 	r, err := query.One(ctx, c.Queries(), NativeQuery, query.To(caller.App, caller.User, root), req)
 	if err != nil || r.Response != nil {

@@ -13,13 +13,14 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Ask implements [frontend.Log].
+// Ask implements [frontend.Log]. It sends a query to a shard. root is the ID of the conversation or user that selects
+// the shard.
 func (c *Client) Ask(ctx context.Context, app wire.AppID, user wire.UserID, root string, r *ask.Request) (*ask.Answer, error) {
 	a, err := c.AskSlot(ctx, route.Query{Slot: wire.SlotOf(app, root), App: app, User: user}, r)
-	return admitted(ctx, a, err)
+	return awaitBudget(ctx, a, err)
 }
 
-// AskSlot sends a request of package ask to the shard of q.Slot.
+// AskSlot sends a query to the shard that owns q.Slot. A slot is a hash bucket of conversations and users.
 func (c *Client) AskSlot(ctx context.Context, q route.Query, r *ask.Request) (*ask.Answer, error) {
 	r, err := withAllowance(ctx, r)
 	if err != nil {
@@ -55,11 +56,12 @@ func (c *Client) Queries() query.Client {
 	return query.Client{Router: c.opts.Router, Table: c.opts.Table}
 }
 
-// AskQuery carries a request of package ask.
+// AskQuery is the kind of query that carries an [ask.Request].
 var AskQuery = query.NewKind("ask", query.AskJSON, query.JSON[ask.Request](), //nolint:gochecknoglobals // a kind of query
 	query.Codec[AskResponse]{Append: appendJSONResponse, Decode: decodeJSONResponse}).WithBinary(query.Ask)
 
-// AskResponse has one of its fields set. A refusal travels here because an error would keep only its code.
+// AskResponse is the response to an [AskQuery]. Exactly one of its fields is set. A refusal is sent as a response,
+// because an error would lose everything but its code on the way between nodes.
 type AskResponse struct {
 	Answer  *ask.Answer
 	Refused *kernel.RefusedError

@@ -12,26 +12,27 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Estimated CPU costs, summed over all nodes, in the units of package budget.
+// Each client request has a budget of work; see package budget. These constants are the estimated CPU costs that are
+// charged to it, in nanoseconds, summed over all nodes.
 const (
 	queryWork   = int64(700 * time.Microsecond)
 	commandWork = int64(500 * time.Microsecond)
 
 	fieldWork      = 1500                          // per field in the response to a query other than a search
 	syncWork       = int64(150 * time.Microsecond) // to count the unread messages of one conversation
-	schemaWork     = int64(300 * time.Millisecond) // to sample the classes of one shard
+	schemaWork     = int64(300 * time.Millisecond) // to sample the schemas of the object classes (tables) in one shard
 	membershipWork = int64(400 * time.Microsecond) // to notify a user's shard of a conversation
 
-	// Costs per byte: each replica decodes a command's values, and writes the changed object. Package data charges
-	// separately for the stored columns that it decodes.
+	// Costs per byte. Each replica decodes the values in a command, and writes the object that the command changes.
+	// Package data charges separately for decoding an object's stored fields.
 	commandByteWork, objectByteWork = 300, 25
 )
 
 // RequestMemory returns the pool that [budget.PoolOf] looks for.
 func (c *Client) RequestMemory() *budget.Pool { return c.memory }
 
-// withAllowance returns a copy of a search request with its work allowance set, or an error if the budget is spent.
-// Other requests are returned unchanged.
+// withAllowance returns a copy of a search request, with Allowance set to the most work that the shard may do for it.
+// It returns an error if the budget is spent. Other requests are returned unchanged.
 func withAllowance(ctx context.Context, r *ask.Request) (*ask.Request, error) {
 	if !r.Searches() {
 		return r, nil
@@ -44,7 +45,7 @@ func withAllowance(ctx context.Context, r *ask.Request) (*ask.Request, error) {
 	return &allowed, nil
 }
 
-// chargeQuery charges a query that a shard has answered or refused.
+// chargeQuery charges the request's budget for a query that a shard has answered or refused.
 func chargeQuery(ctx context.Context, r *ask.Request, a *ask.Answer, err error) {
 	b := budget.Of(ctx)
 	if b == nil {
@@ -134,9 +135,10 @@ func membersOf(c kernel.Command) int {
 	}
 }
 
-// admitted waits until the request's budget allows it to continue, and then returns the shards' answer. Call it only
-// after the query has released its permit, because the request that this one waits for may need that permit.
-func admitted[T any](ctx context.Context, answer T, err error) (T, error) {
+// awaitBudget waits until the request's budget allows the request to continue, and then returns the given answer. The
+// wait may last until another request finishes. So call it only after the query has released its semaphore permit,
+// which that other request may need.
+func awaitBudget[T any](ctx context.Context, answer T, err error) (T, error) {
 	if err != nil {
 		return answer, err
 	}

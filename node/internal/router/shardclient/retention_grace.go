@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// RetentionGrace returns the grace period before a conversation's shortened retention takes effect, in milliseconds. It
-// returns 0 below format level 16, which cannot store one.
+// RetentionGrace returns an app's grace period in milliseconds. When a conversation's retention time is shortened, the
+// change takes effect only after this period. The result is 0 until all nodes support format level 16, which added the
+// grace period.
 func RetentionGrace(t *cluster.Table, id wire.AppID) int64 {
 	if !cluster.KnowsSafeguards(t) {
 		return 0

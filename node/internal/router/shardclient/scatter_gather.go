@@ -11,14 +11,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// AskAll implements [frontend.Log].
+// AskAll implements [frontend.Log]. It sends a query to all shards.
 func (c *Client) AskAll(ctx context.Context, app wire.AppID, user wire.UserID, r *ask.Request) ([]*ask.Answer, error) {
 	answers, err := c.queryAll(ctx, admission.Caller{App: app, User: user}, r)
-	return admitted(ctx, answers, err)
+	return awaitBudget(ctx, answers, err)
 }
 
-// queryAll sends a query to all shards. It takes a permit first, because the query loads every shard and the responses
-// can be large.
+// queryAll sends a query to all shards. It first takes a permit from a semaphore, because the query puts load on every
+// shard and the responses can be large.
 func (c *Client) queryAll(ctx context.Context, by admission.Caller, r *ask.Request) ([]*ask.Answer, error) {
 	permits := c.scans
 	if r.Objects != nil {
@@ -34,8 +34,8 @@ func (c *Client) queryAll(ctx context.Context, by admission.Caller, r *ask.Reque
 	return slices.DeleteFunc(answers, func(a *ask.Answer) bool { return a == nil }), err
 }
 
-// LargestShare returns the fraction of all slots that the largest shard has. It lets a search ask each
-// shard for its share of a page.
+// LargestShare returns the largest fraction of all slots (hash buckets) that any one shard owns. A search uses it to
+// estimate how many of a page's results to request from each shard.
 func (c *Client) LargestShare() float64 {
 	most := 0
 	for _, sh := range c.opts.Table().Shards() {

@@ -11,21 +11,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// TailDialer opens the streams on which a node follows the logs of shards. It implements [tail.Dialer].
+// TailDialer opens streams to the shards' leaders. Over these streams, the node's [tail.Edge] subscribes to the event
+// logs of conversations and users. TailDialer implements [tail.Dialer].
 type TailDialer struct {
-	incarnation string // of this node
+	incarnation string // the unique name of this run of the node
 	router      *route.Router
 	mux         *mux.Mux
 	table       func() *cluster.Table
-	slots       *cluster.Table // the slot map by which the tail.Edge has assigned its logs to shards; guarded by the edge's lock
+	slots       *cluster.Table // the table whose slot map the tail.Edge currently uses to find each log's shard; guarded by the tail.Edge's lock
 }
 
-// NewTailDialer returns a dialer that starts with the current slot map.
+// NewTailDialer returns a dialer that starts with the current slot map, which assigns hash buckets (slots) to shards.
 func NewTailDialer(incarnation string, router *route.Router, nodes *mux.Mux, table func() *cluster.Table) *TailDialer {
 	return &TailDialer{incarnation: incarnation, router: router, mux: nodes, table: table, slots: table()}
 }
 
-// Reroute reassigns the edge's logs to shards if the table has a new slot map.
+// Reroute makes the [tail.Edge] reassign its logs to shards, if the table has a new slot map.
 func (d *TailDialer) Reroute(edge *tail.Edge, table *cluster.Table) {
 	if table.Epoch() == d.slots.Epoch() {
 		return
@@ -57,16 +58,16 @@ func (d *TailDialer) Open(ctx context.Context, s wire.ShardID, try int) (tail.St
 	return d.mux.Open(ctx, dialTarget(leader, sh.Placement.Voters, try), route.MethodTail, tail.EncodeOpen(s, d.incarnation))
 }
 
-// dialTarget returns the node to dial on a given attempt. It alternates between the known leader and the voters in
-// turn, because the known leader may be stale. On an edge, or on a node that missed the new leader's announcement, only
-// a command corrects it, and there may be no command for a long time.
-func dialTarget(known wire.NodeID, voters []wire.NodeID, try int) wire.NodeID {
+// dialTarget returns the node to dial on a given attempt. Even attempts go to the known leader, and odd attempts go to
+// each voter in turn, because the known leader may be stale. An edge node, or a node that missed the new leader's
+// announcement, learns of a new leader only when it proposes a command. That may not happen for a long time.
+func dialTarget(knownLeader wire.NodeID, voters []wire.NodeID, attempt int) wire.NodeID {
 	switch {
-	case known == "":
-		return voters[try%len(voters)]
-	case try%2 == 0:
-		return known
+	case knownLeader == "":
+		return voters[attempt%len(voters)]
+	case attempt%2 == 0:
+		return knownLeader
 	default:
-		return voters[try/2%len(voters)]
+		return voters[attempt/2%len(voters)]
 	}
 }

@@ -6,25 +6,29 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Request describes work that needs a permit.
+// Request describes work that needs a permit from the [Controller] before it may run.
 type Request struct {
 	App   wire.AppID
-	User  wire.UserID // empty: the app's back end, or a sign-in's unknown user
+	User  wire.UserID // empty for the app's back end, and for a sign-in whose user is not known yet
 	Class Class
-	// Patience is the total time to wait for a permit. It is for protocols whose clients do not retry by themselves. If
-	// it is 0, the class's default applies, and a request that does not fit in the queue is refused immediately.
+	// Patience is a timeout: the total time to wait for a permit. It is for protocols whose clients do not retry by
+	// themselves. If it is 0, the default of the request's [Class] applies, and a request that does not fit in the
+	// queue is refused immediately.
 	Patience time.Duration
-	// Conversation is where a message is to be stored. It is empty for other requests.
+	// Conversation is the conversation that a message is sent to. It is empty for other requests.
 	Conversation string
 
-	bestRank float32 // lowest rank so far of a request with Patience, so that it keeps its position when it is queued again
+	// bestRank is the best (lowest) rank in the queue that the request has had so far. A request with Patience is
+	// queued again after it is rejected, and keeps its position that way.
+	bestRank float32
 }
 
-// Each class has two lanes: one for an app's users, and one for its back end. The back end acts for all users, so it
-// has the highest usage and would always be served last in a shared lane.
+// A lane is a separate line of waiting requests. Each class has two lanes: one for an app's users, and one for its back
+// end. The queue serves the lightest users first. The back end acts for all users, so in a shared lane it would always
+// be served last.
 const (
 	lanes = 2 * int(classes)
-	// backEndWeight is the weight of the back end's lane, relative to the users'.
+	// backEndWeight is the weight of the back end's lane, relative to the weight of the users' lane.
 	backEndWeight = 0.25
 )
 
@@ -44,7 +48,7 @@ func (r *Request) weight() float64 {
 	return classRules[r.Class].weight
 }
 
-// Class is the priority of a request among those of its app.
+// Class is the kind of a request. It determines the request's priority among the requests of the same app.
 type Class uint8
 
 // The classes.
@@ -54,7 +58,7 @@ const (
 	Reads   // reads and subscriptions
 	Signals // read marks, presence and typing
 	Bulk    // searches, scans and batches
-	classes
+	classes // the number of classes
 )
 
 // classRule declares how the requests of a class wait.

@@ -14,21 +14,25 @@ import (
 )
 
 const (
-	// targetDelay is how long runnable work may wait for the CPU, on average in one window.
+	// targetDelay is how long runnable work may wait for the CPU, averaged over one measurement window.
 	targetDelay = 5 * time.Millisecond
-	// permitsPerProcessor is the lowest limit, and the limit of sign-ins. Smaller batches would cost throughput.
+	// permitsPerProcessor is the lowest value to which the permit limit can shrink. It is also the fixed limit for
+	// sign-ins. With fewer concurrent requests, batches would be smaller and throughput would drop.
 	permitsPerProcessor = 16
-	// A flood is a queue of messages that persists for floodWindows while requests of lighter apps or users have to
-	// overtake it. To protect their latency, the node then uses the stricter values below, at a cost of up to a quarter
-	// of its throughput.
+	// The node is flooded if messages have been queued for floodWindows windows, and requests of lighter apps or users
+	// have had to overtake them. To protect the latency of those lighter users, the node then uses the stricter values
+	// below. That costs up to a quarter of its throughput.
 	floodWindows             = 15
 	floodTargetDelay         = 2500 * time.Microsecond
 	floodPermitsPerProcessor = 6
 
+	// window is the length of a measurement window. The permit limit is adjusted once in each window.
 	window = 100 * time.Millisecond
-	// limitLinger keeps a limit after it was last needed, because the limit itself hides the overload.
+	// limitLinger is how long the permit limit stays in force after it was last needed. It is not lifted at once,
+	// because the limit itself hides the overload.
 	limitLinger = 3 * time.Second
-	// requeueDelay is how soon a request with Patience tries again after it was rejected from a full queue.
+	// requeueDelay is how soon a request with its own timeout ([Request.Patience]) tries again after a full queue has
+	// rejected it.
 	requeueDelay = 250 * time.Millisecond
 	// maxWaitingPerClass bounds the waiters of all apps together.
 	maxWaitingPerClass = 16384
@@ -47,12 +51,13 @@ const (
 //     limit adapts to the node's speed by itself, whereas a rate limit would lag.
 //   - Requests wait for a permit in a fair [queue]. A session reads nothing meanwhile, so it has one decoded request
 //     waiting, and the rest stay in its socket.
-//   - A request that gets no permit is refused. Its retry time is later than those of the app's earlier refused
-//     requests. With a short fixed time, the node would spend its CPU on refusing the same requests again.
+//   - A request that gets no permit is refused, with a time at which to retry. That time is later than the times given
+//     to the app's earlier refused requests. With a short fixed time, the node would spend its CPU on refusing the same
+//     requests again.
 type Controller struct {
-	// ShardFull reports whether the shard of a slot is backlogged, so that a message would only wait in its queue. A
-	// shard can be slow even when this node has CPU to spare. ShardFull is optional, and must be set before the first
-	// request.
+	// ShardFull reports whether the shard that owns a slot (a hash bucket of conversations) is backlogged, so that a
+	// message would only wait in the shard's queue. A shard can be slow even when this node has CPU to spare. ShardFull
+	// is optional, and must be set before the first request.
 	ShardFull func(wire.Slot) bool
 
 	scheduler  *Scheduler
@@ -66,10 +71,10 @@ type Controller struct {
 	epoch     time.Time
 	windowEnd atomic.Int64 // in nanoseconds since epoch
 	// The queue's lock guards the fields below.
-	wasSlow        bool
-	backlogWindows int // +1 for each window in which messages waited, -1 for each other window
-	limitUntil     time.Time
-	usageUntil     time.Time
+	wasSlow        bool      // the previous window's delay exceeded the target
+	backlogWindows int       // +1 for each window in which messages waited, -1 for each other window
+	limitUntil     time.Time // when the permit limit is lifted, unless it is needed again
+	usageUntil     time.Time // when to stop tracking each user's usage
 }
 
 // outcomes counts a queue's refusals, and records the wait times of admitted requests.
@@ -100,7 +105,7 @@ func (c *Controller) Scheduler() *Scheduler {
 	return c.scheduler
 }
 
-// Admit waits for a request's turn. The error is a [wire.CodeUnavailable] with a RetryAfter.
+// Admit waits for a permit. If it refuses the request, the error has the code [wire.CodeUnavailable] and a RetryAfter.
 func (c *Controller) Admit(ctx context.Context, r Request) (*Permit, error) {
 	if c == nil {
 		return nil, nil // a nil permit is valid
@@ -118,7 +123,7 @@ func (c *Controller) Admit(ctx context.Context, r Request) (*Permit, error) {
 		c.adjust(now)
 		if p := c.queue.acquire(ctx, r, now, deadline); p != nil {
 			counts.waits.Record(p.granted.Sub(began))
-			c.scheduler.probe(r.App, now)
+			c.scheduler.sampleDelay(r.App, now)
 			return p, nil
 		}
 		if r.Patience > 0 {
@@ -217,6 +222,7 @@ func (c *Controller) detectFloodLocked(now time.Time) bool {
 	return c.backlogWindows >= floodWindows && now.Sub(c.queue.lastExcess) < limitLinger
 }
 
+// keepUsageLocked starts tracking each user's usage, or extends the tracking period.
 func (c *Controller) keepUsageLocked(now time.Time) {
 	if c.usageUntil = now.Add(usageHalfLife); c.queue.usage == nil {
 		c.queue.usage = newUsage(now)

@@ -1,7 +1,8 @@
 // Package admission keeps a node responsive when it gets more work than it can do.
 //
-// The [Controller] admits the requests and sign-ins of every protocol. [Handshakes] paces TLS handshakes,
-// which come before an app is known. Both wait in the same kind of fair queue.
+// Work must get a permit before it runs. The [Controller] gives permits to the requests and sign-ins of every protocol.
+// [Handshakes] paces TLS handshakes, which happen before the client's app is known. Both use the same kind of fair
+// queue.
 //
 // Invariants:
 //

@@ -21,8 +21,8 @@ var ErrSemaphoreFull = &wire.Error{Code: wire.CodeUnavailable, Text: "too many q
 //
 // It is fair between apps, and between the users of an app. While nobody waits, any caller gets a permit.
 // Otherwise the next permit goes to the app that holds the fewest, and in a tie to the one that was served
-// longest ago. Within the app, the same rule chooses a user. So a flood from one app or user makes others
-// wait for at most one of its permits.
+// longest ago. Within the app, the same rule chooses a user. So if one app or user floods the semaphore, the others
+// wait only until one permit is released.
 type Semaphore struct {
 	maxAppWaiting int
 
@@ -43,7 +43,7 @@ type Caller struct {
 // share counts the held permits and the waiting requests of an app or caller. It is dropped when both are zero.
 type share struct {
 	held, waiting int
-	last          uint64 // the value of now at its last permit; a new share starts at now-1
+	last          uint64 // the logical clock at the last permit for this app or caller; a new share starts one tick in the past
 }
 
 type semaphoreWaiter struct {
@@ -141,7 +141,7 @@ func (q *Semaphore) dequeue(i int) *semaphoreWaiter {
 	return w
 }
 
-// next returns the waiter whose turn it is. The queue is short, so it scans.
+// next returns the index of the waiter to serve next. The queue is short, so a linear scan is enough.
 func (q *Semaphore) next() int {
 	best := 0
 	for i := 1; i < len(q.waiting); i++ {

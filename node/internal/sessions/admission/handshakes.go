@@ -13,12 +13,13 @@ import (
 
 const (
 	// Each handshake holds a permit for exactly handshakeHold, however fast its client is. That allows 500 handshakes a
-	// second per processor. Together with their sign-ins, they use about half of that processor.
+	// second per processor. Those handshakes, and the sign-ins that come after them, use about half of a processor.
 	handshakesPerProcessor = 4
 	handshakeHold          = 8 * time.Millisecond
-	// A permit's timer fires late on a busy node, so its lag measures the load. Lag beyond normalLag, which covers the
-	// timer's precision, extends the hold by lagFactor times the excess. maxPenalty caps the extension, so a node that
-	// stays busy still allows about 50 handshakes a second per processor.
+	// The timer that releases a permit fires late on a busy node, so the timer's lag measures the load. A lag up to
+	// normalLag is only the timer's imprecision. Any further lag is multiplied by lagFactor, and the permit is held for
+	// that much longer. maxPenalty caps this extra time, so a node that stays busy still allows about 50 handshakes a
+	// second per processor.
 	normalLag  = 2 * time.Millisecond
 	lagFactor  = 4
 	maxPenalty = 64 * time.Millisecond
@@ -43,8 +44,8 @@ func NewHandshakes(processors int) *Handshakes {
 	return &Handshakes{queue: newQueue(handshakesPerProcessor*max(2, processors), maxHandshakesWaiting), yield: runtime.Gosched}
 }
 
-// Limit makes conf wait for a permit between a ClientHello and the key exchange. A handshake that gets
-// none fails with an alert, after which clients back off.
+// Limit makes each handshake that uses conf wait for a permit, between the ClientHello and the key exchange. A
+// handshake that gets no permit fails with a TLS alert, after which clients back off.
 func (h *Handshakes) Limit(conf *tls.Config) *tls.Config {
 	next := conf.GetConfigForClient
 	conf.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
@@ -60,6 +61,8 @@ func (h *Handshakes) Limit(conf *tls.Config) *tls.Config {
 	return conf
 }
 
+// admit waits for a permit for one handshake. The queue is fair between apps, so admit passes the client's network in
+// place of an app.
 func (h *Handshakes) admit(ctx context.Context, remote string) error {
 	network := netprefix.Of(remote).String()
 	if h.probers.allow(network) {

@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	// Anybody can send a probe, so the exemption is small: at most maxProbers addresses, with probesPerSecond
-	// handshakes each.
+	// Addresses that send health checks (probes) are exempt from the handshake queue. Anybody can send a health check,
+	// so the exemption is small: at most maxProbers addresses, with probesPerSecond handshakes a second each.
 	maxProbers, probesPerSecond = 32, 3
 	// proberLife is how long an address is remembered after its last probe.
 	proberLife = 2 * time.Minute
@@ -31,7 +31,7 @@ type prober struct {
 	limit *rate.Limiter
 }
 
-// NoteProbes wraps the handler of the client port, to learn who checks the node's health.
+// NoteProbes wraps the HTTP handler of the client port, and records the addresses that send health checks.
 func (h *Handshakes) NoteProbes(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		if path := r.URL.Path; path == "/readyz" || path == "/livez" || path == "/healthz" {

@@ -2,17 +2,17 @@ package admission
 
 import "time"
 
-// maxHold is the time after which a permit expires. Work that takes longer is waiting for a shard or a hook, not for
-// the CPU.
+// maxHold is the time after which a permit expires. Permits limit the use of the CPU, and a request that takes longer
+// than this is waiting for something else, such as a shard or a webhook.
 const maxHold = 250 * time.Millisecond
 
 // Permit is the right to run one request. It should be released when the response is ready.
 type Permit struct {
 	queue      *queue
-	key        string
+	key        string // the app or client network that holds the permit
 	class      Class
 	granted    time.Time
-	prev, next *Permit // nil once it is released or has expired
+	prev, next *Permit // links in heldPermits; nil once the permit is released or has expired
 }
 
 // Release returns the permit. It does nothing if the permit is nil, released or expired.
@@ -70,7 +70,7 @@ func (h *heldPermits) remove(p *Permit, now time.Time) {
 	h.meanHold[p.class] += (min(now.Sub(p.granted), maxHold) - h.meanHold[p.class]) / holdSamples
 }
 
-// untilExpiry returns the time that the oldest permit has left. There must be one.
+// untilExpiry returns the time until the oldest permit expires. The list must not be empty.
 func (h *heldPermits) untilExpiry(now time.Time) time.Duration {
 	return maxHold - now.Sub(h.ring.next.granted)
 }

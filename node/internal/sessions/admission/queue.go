@@ -23,22 +23,23 @@ type Metrics struct {
 
 // queue is a semaphore that is fair at three levels. A free permit goes to:
 //
-//  1. the key (an app or an address) that holds the fewest, and among those to each in turn;
-//  2. one of that key's lanes, in proportion to their weights;
-//  3. the waiter of that lane whose user has the lowest recent usage, and among those the oldest.
+//  1. the key (an app or an address) that holds the fewest permits, with ties served in turn;
+//  2. one of that key's lanes, in proportion to their weights (a lane holds one [Class] of requests, from either the
+//     app's users or its back end);
+//  3. the waiter in that lane whose user has received the fewest permits recently, with ties served oldest first.
 //
-// When a lane of a key is full, the waiter with the highest usage is refused. So a heavy user is refused immediately,
-// and a light user overtakes the others.
+// A user's number of recent permits is called their usage. When a lane is full, the waiter with the highest usage is
+// refused. So a heavy user is refused immediately, and a light user overtakes the others.
 //
 // Invariant: whenever mu is unlocked, no waiter is eligible for a free permit.
 type queue struct {
-	maxWaiting int // of all keys together
+	maxWaiting int // the maximum number of waiters in one class, for all keys together
 
 	mu         sync.Mutex
 	limit      int
 	classLimit [classes]int
 	held       heldPermits
-	lastExcess time.Time // see mayExceedLocked
+	lastExcess time.Time // when a request last got a permit beyond the limit; see mayExceedLocked
 	usage      *usage    // nil while per-user usage is not tracked
 	waiting    [classes]int
 	byKey      map[string]*keyQueue
@@ -59,9 +60,9 @@ type keyQueue struct {
 type waiter struct {
 	Request
 
-	rank    float32      // its user's usage when it arrived
-	in      *keyQueue    // nil once it has its outcome
-	outcome chan *Permit // receives a permit, or nil for a refusal
+	rank     float32      // the user's usage when the request arrived; lower ranks are served first
+	keyQueue *keyQueue    // the queue that the waiter is in; nil once the wait has ended
+	outcome  chan *Permit // receives a permit, or nil for a refusal
 }
 
 func newQueue(limit, maxWaiting int) *queue {
@@ -88,14 +89,15 @@ func (q *queue) acquire(ctx context.Context, r Request, now, deadline time.Time)
 	case <-ctx.Done():
 	}
 	q.mu.Lock()
-	if w.in != nil {
+	if w.keyQueue != nil {
 		q.endWaitLocked(w, nil)
 	}
 	q.mu.Unlock()
 	return <-w.outcome
 }
 
-// enqueue returns a permit, a waiter, or neither for a refusal.
+// enqueue returns a permit if the request may run now, or a waiter if the request was queued. If the request is
+// refused, both results are nil.
 func (q *queue) enqueue(r Request, now time.Time) (*Permit, *waiter) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -121,7 +123,7 @@ func (q *queue) enqueue(r Request, now time.Time) (*Permit, *waiter) {
 		in = &keyQueue{key: string(r.App)}
 		q.byKey[in.key], in.turn = in, q.turns.PushBack(in)
 	}
-	w := &waiter{Request: r, rank: rank, in: in, outcome: make(chan *Permit, 1)}
+	w := &waiter{Request: r, rank: rank, keyQueue: in, outcome: make(chan *Permit, 1)}
 	in.insert(w)
 	q.waiting[r.Class]++
 	q.armLocked(now)
@@ -134,8 +136,8 @@ func (k *keyQueue) insert(w *waiter) {
 	k.waiters[w.lane()] = slices.Insert(all, sort.Search(len(all), func(i int) bool { return all[i].rank > w.rank }), w)
 }
 
-// decayLocked halves the waiters' ranks whenever the usage is halved. Otherwise every later request of the same user
-// would overtake them.
+// decayLocked halves the usage counters when that is due, and halves the waiters' ranks with them. Otherwise a user's
+// later requests would have lower ranks than the same user's waiting requests, and would overtake them.
 func (q *queue) decayLocked(now time.Time) {
 	if !q.usage.decay(now) {
 		return
@@ -153,9 +155,9 @@ func (q *queue) hasCapacityLocked(class Class) bool {
 	return q.held.count < q.limit && q.held.byClass[class] < q.classLimit[class]
 }
 
-// mayExceedLocked reports whether a request that would be served next anyway may exceed the limit, by up to half.
-// Permits are released in bursts, after a Raft round, so even the first waiter would otherwise wait for much of a
-// round.
+// mayExceedLocked reports whether a request may get a permit beyond the limit. It may if it would be served next
+// anyway, and the limit is exceeded by less than half. Permits are released in bursts, at the end of each Raft round.
+// So without this exception, even the first waiter would wait for much of a round.
 func (q *queue) mayExceedLocked(r Request) bool {
 	if q.usage == nil || q.held.count-q.limit >= q.limit/2 || q.held.byClass[r.Class] >= q.classLimit[r.Class] {
 		return false
@@ -192,9 +194,9 @@ func (q *queue) grantLocked(r Request, now time.Time) *Permit {
 	return p
 }
 
-// endWaitLocked gives a waiter a permit, or nil.
+// endWaitLocked removes a waiter from the queue, and sends it the permit p. A nil p refuses the request.
 func (q *queue) endWaitLocked(w *waiter, p *Permit) {
-	in := w.in
+	in := w.keyQueue
 	i := slices.Index(in.waiters[w.lane()], w)
 	in.waiters[w.lane()] = slices.Delete(in.waiters[w.lane()], i, i+1)
 	if !slices.ContainsFunc(in.waiters[:], func(all []*waiter) bool { return len(all) > 0 }) {
@@ -202,7 +204,7 @@ func (q *queue) endWaitLocked(w *waiter, p *Permit) {
 		delete(q.byKey, in.key)
 	}
 	q.waiting[w.Class]--
-	w.in = nil
+	w.keyQueue = nil
 	w.outcome <- p
 }
 
@@ -214,9 +216,9 @@ func (q *queue) dispatchLocked(now time.Time) {
 		if w == nil {
 			return
 		}
-		q.turns.MoveToBack(w.in.turn)
-		w.in.lastPass = w.in.pass[w.lane()]
-		w.in.pass[w.lane()] += 1 / w.weight()
+		q.turns.MoveToBack(w.keyQueue.turn)
+		w.keyQueue.lastPass = w.keyQueue.pass[w.lane()]
+		w.keyQueue.pass[w.lane()] += 1 / w.weight()
 		q.endWaitLocked(w, q.grantLocked(w.Request, now))
 	}
 }
@@ -236,6 +238,7 @@ func (q *queue) nextLocked() (next *waiter) {
 	return next
 }
 
+// dueLocked returns the next waiter to serve among those of one key, or nil if none is eligible.
 func (q *queue) dueLocked(in *keyQueue) (due *waiter) {
 	for lane, all := range &in.waiters {
 		if len(all) > 0 && q.hasCapacityLocked(all[0].Class) && (due == nil || in.pass[lane] < in.pass[due.lane()]) {
@@ -273,7 +276,7 @@ func (q *queue) rankLocked(r Request) float32 {
 	return q.usage.of(r)
 }
 
-// waitingOf returns how many requests of some classes wait.
+// waitingOf returns the number of waiting requests in the given classes.
 func (q *queue) waitingOf(some ...Class) (n int) {
 	q.mu.Lock()
 	defer q.mu.Unlock()

@@ -10,21 +10,22 @@ import (
 )
 
 const (
-	// After a yield takes longer than slowTurn, the run queue is bounded for congestedFor.
-	slowTurn     = 50 * time.Millisecond
-	congestedFor = 5 * time.Second
-	// runnablePerProcessor is how many sessions may be in Go's run queue while it is bounded. With a much lower value,
-	// sessions would lose the CPU to apply and compactions, and stay queued for as long as the node is busy.
+	// If a yield takes longer than slowYield, the number of runnable socket writers is limited for congestionPeriod.
+	slowYield        = 50 * time.Millisecond
+	congestionPeriod = 5 * time.Second
+	// runnablePerProcessor is how many socket writers may be in Go's run queue during that period. With a much lower
+	// value, the writers would lose the CPU to the goroutines that apply Raft entries and compact the databases. They
+	// would then stay queued for as long as the node is busy.
 	runnablePerProcessor = 128
-	// probeEvery is how often a request measures the delay if no socket's writer does.
-	probeEvery = 20 * time.Millisecond
+	// sampleInterval is how often a request yields to measure the delay, if no socket writer has yielded.
+	sampleInterval = 20 * time.Millisecond
 )
 
-// Scheduler measures how long runnable work waits for the CPU, from the time that a yield takes.
+// Scheduler measures how long runnable work waits for the CPU, by timing calls of [runtime.Gosched] (yields).
 //
 // It also keeps message delivery from starving the shards. One admitted message can wake the writers of thousands of
-// sockets, and apply and heartbeats would wait behind all of them. So after a slow yield, only a limited number of
-// writers may be runnable, and the rest wait here in order. One app gets at most half of the permits, so other apps can
+// sockets, and Raft's goroutines would wait behind all of them. So after a slow yield, a writer needs a permit to be
+// runnable, and the other writers wait here in order. One app gets at most half of the permits, so other apps can
 // overtake it.
 //
 // A nil Scheduler only yields.
@@ -37,7 +38,7 @@ type Scheduler struct {
 	// In nanoseconds since began.
 	congestedUntil, lastYield atomic.Int64
 
-	delays, yields atomic.Int64 // since takeMeanDelay
+	delays, yields atomic.Int64 // the total duration and the number of the yields since the last takeMeanDelay
 }
 
 func newScheduler() *Scheduler {
@@ -64,8 +65,8 @@ func (s *Scheduler) Yield(app wire.AppID) {
 		s.gosched()
 	}
 	end := time.Since(s.began)
-	if s.Observe(end - start); end-start > slowTurn {
-		s.congestedUntil.Store(int64(end + congestedFor))
+	if s.Observe(end - start); end-start > slowYield {
+		s.congestedUntil.Store(int64(end + congestionPeriod))
 	}
 }
 
@@ -83,17 +84,17 @@ func (s *Scheduler) Observe(delay time.Duration) {
 	s.yields.Add(1)
 }
 
-// YieldIfFull is Yield if other sessions are waiting for their turn.
+// YieldIfFull calls Yield if at least half of the permits are in use.
 func (s *Scheduler) YieldIfFull(app wire.AppID) {
 	if s != nil && len(s.permits) >= cap(s.permits)/2 {
 		s.Yield(app)
 	}
 }
 
-// probe yields unless another goroutine has done so recently, so that a node with only HTTP requests has measurements
-// too.
-func (s *Scheduler) probe(app wire.AppID, now time.Time) {
-	if now.Sub(s.began)-time.Duration(s.lastYield.Load()) > probeEvery {
+// sampleDelay yields unless another goroutine has done so recently. It provides measurements on a node that serves only
+// HTTP requests, and so has no socket writers.
+func (s *Scheduler) sampleDelay(app wire.AppID, now time.Time) {
+	if now.Sub(s.began)-time.Duration(s.lastYield.Load()) > sampleInterval {
 		s.Yield(app)
 	}
 }

@@ -33,11 +33,11 @@ func TestRunQueueBoundsRunnableSessions(t *testing.T) {
 			after, turn time.Duration
 			want        int
 		}{
-			{0, slowTurn, sessions},
-			{0, 2 * slowTurn, sessions},
-			{congestedFor / 2, slowTurn / 2, cap(q.permits)}, // the last ones wait long enough to prolong it
-			{congestedFor * 3 / 4, time.Millisecond, cap(q.permits)},
-			{congestedFor, time.Millisecond, sessions},
+			{0, slowYield, sessions},
+			{0, 2 * slowYield, sessions},
+			{congestionPeriod / 2, slowYield / 2, cap(q.permits)}, // the last ones wait long enough to prolong it
+			{congestionPeriod * 3 / 4, time.Millisecond, cap(q.permits)},
+			{congestionPeriod, time.Millisecond, sessions},
 		} {
 			if time.Sleep(step.after); runnable(step.turn) != step.want {
 				t.Errorf("step %d: want %d runnable sessions", i, step.want)
@@ -48,7 +48,7 @@ func TestRunQueueBoundsRunnableSessions(t *testing.T) {
 
 func TestQuietAppPassesQueuedWriters(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		const turn = 2 * slowTurn
+		const turn = 2 * slowYield
 		q := newScheduler()
 		q.gosched = func() { time.Sleep(turn) }
 		q.Yield("busy")

@@ -14,10 +14,10 @@ import (
 // RefusalText is the message of a refusal, in every protocol.
 const RefusalText = "the cluster is overloaded: try again"
 
-// episodeGap is how long after its last refusal an app still counts as being shed.
+// episodeGap is the time without refusals that ends an episode of load shedding for an app.
 const episodeGap = time.Minute
 
-// Shed describes an app whose load the node is shedding.
+// Shed describes an app whose requests the node is refusing or delaying because of overload.
 type Shed struct {
 	App wire.AppID `json:"app"`
 	// Requests counts the refused or delayed requests in the current episode. An episode ends after a minute without
@@ -30,20 +30,21 @@ type Shed struct {
 
 // shedLog counts refusals by app.
 type shedLog struct {
-	atShards atomic.Uint64
+	atShards atomic.Uint64 // messages that were refused or delayed because their shard was backlogged
 
 	mu    sync.Mutex
 	byApp map[wire.AppID]*appRefusals
 }
 
 type appRefusals struct {
-	total, episode uint64
+	total, episode uint64 // refusals since the node started, and in the current episode
 	last           time.Time
-	backlog        [classes]time.Time // when the refused requests would all be done, at the current rate
+	backlog        [classes]time.Time // for each class, when the node would finish all refused requests at its current rate
 }
 
-// refuse records a request that got no permit. The retry times spread an app's refused requests over
-// the time that the node needs for all of them.
+// refuse records a request that was not admitted, and returns its error. serviceTime is the estimated interval between
+// two admitted requests of this app and class. The errors' retry times spread an app's refused requests over the time
+// that the node needs to serve all of them.
 func (c *Controller) refuse(r Request, serviceTime time.Duration) error {
 	spread, first := c.shed.record(r, serviceTime)
 	if first {
@@ -56,6 +57,8 @@ func (c *Controller) refuse(r Request, serviceTime time.Duration) error {
 	return &wire.Error{Code: wire.CodeUnavailable, Text: text, RetryAfter: spread/2 + rand.N(spread)}
 }
 
+// record counts a refusal. It returns the period over which to spread retries, and whether the refusal starts an
+// episode.
 func (l *shedLog) record(r Request, serviceTime time.Duration) (spread time.Duration, first bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -7,22 +7,24 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// SignIns admits the sign-ins of all protocols through a [Controller]. A nil SignIns admits everybody.
+// SignIns limits concurrent sign-ins in all protocols, through a [Controller]. A nil SignIns admits everybody.
 //
-// LeanMessage cannot send a retry time. Its frontend instead holds a reconnecting client's socket open for that time,
-// at most 7.5 s, and then closes it. A client's first sign-in gets error 4200.
+// LeanCloud's LeanMessage protocol cannot send a refused client a retry time. If the client is reconnecting, the server
+// instead holds its socket open for that time, at most 7.5 s, and then closes the socket. If the client is signing in
+// for the first time, it gets error 4200.
 //
-// The app's own sessions and operator keys skip the queue. The sign-ins of a keyless edge are admitted
-// by the storage nodes.
+// Sessions of the app itself, and sign-ins with an operator key, skip the queue. If an edge node tunnels its clients to
+// the storage nodes, those nodes admit the sign-ins.
 type SignIns struct {
 	controller *Controller
 	waves      *waves
 }
 
-// NewSignIns returns the admission of a node's sign-ins.
+// NewSignIns returns a SignIns that takes its permits from c.
 func NewSignIns(c *Controller) *SignIns { return &SignIns{controller: c, waves: newWaves()} }
 
-// Admit is AdmitUser for an unknown user. It is part of the released API, through leanmessage.Options.
+// Admit is like AdmitUser, for a user who is not known yet. It must stay, because the public type leanmessage.Options
+// uses it.
 func (s *SignIns) Admit(ctx context.Context, app wire.AppID) (done func(), _ error) {
 	permit, err := s.AdmitUser(ctx, app, "", 0)
 	return permit.Release, err

@@ -8,21 +8,23 @@ import (
 
 const (
 	usageHalfLife = 10 * time.Second
-	// minUsage is the usage below which a user is dropped, so a single request is remembered for 30 s.
+	// minUsage is the count below which a user is forgotten. With this value, a single request is remembered for 30 s.
 	minUsage = 0.2
-	// Light users are exempt from a full shard's limit for one in exemptEvery of their app's messages, in bursts of up
-	// to exemptBurst. Without this bound, a flood from many new users would be exempt entirely.
+	// A backlogged shard refuses messages, but light users are exempt. An app earns one exemption for every exemptEvery
+	// admitted messages, and can save up to exemptBurst of them. Without this bound, a flood from many new users would
+	// be exempt entirely.
 	exemptEvery, exemptBurst = 4, 64
 )
 
-// usage counts the permits that each user has received recently. Each class has its own counts, so the reads at app
-// startup do not delay a user's first message. It exists only during an overload. A nil usage counts nothing.
+// usage counts the permits that each user has received recently. Each request [Class] has its own counts, so the reads
+// that a client makes at startup do not delay the user's first message. A usage exists only during an overload. A nil
+// usage counts nothing.
 type usage struct {
-	halved time.Time
+	halved time.Time // when the counts were last halved
 	flows  map[flow]*flowUsage
 }
 
-// flow is one class of one app.
+// flow identifies the requests of one class from one app.
 type flow struct {
 	app   wire.AppID
 	class Class
@@ -31,7 +33,7 @@ type flow struct {
 type flowUsage struct {
 	users      map[wire.UserID]float32
 	total      float32
-	exemptions float32
+	exemptions float32 // the exemptions that the flow has saved up; see exemptEvery
 }
 
 func newUsage(now time.Time) *usage { return &usage{halved: now, flows: map[flow]*flowUsage{}} }
@@ -60,7 +62,7 @@ func (u *usage) count(r Request) {
 	f.exemptions = min(f.exemptions+1.0/exemptEvery, exemptBurst)
 }
 
-// decay halves all counts when that is due, and reports whether it was.
+// decay halves all counts if usageHalfLife has passed, and reports whether it did.
 func (u *usage) decay(now time.Time) bool {
 	if u == nil || now.Sub(u.halved) < usageHalfLife {
 		return false
@@ -82,8 +84,9 @@ func (u *usage) decay(now time.Time) bool {
 	return true
 }
 
-// exempts reports whether a request may bypass a full shard's limit. It may if its app has less than half of the mean
-// usage of all apps, or if its user has less than half of the mean within the app.
+// exempts reports whether a request may be sent to a backlogged shard. It may if its app has less than half of the mean
+// usage of all apps. It also may if its user has less than half of the mean usage within the app, and the app has an
+// exemption left.
 func (u *usage) exempts(r Request) bool {
 	var total, apps float32
 	for key, f := range u.flows {

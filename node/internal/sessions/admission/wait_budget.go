@@ -5,18 +5,18 @@ import (
 	"time"
 )
 
-// minWait is how long a request may still wait once its socket's budget is spent, so that the socket is still slowed
-// down.
+// minWait is how long a request may still wait after its socket's [WaitBudget] is used up. This short wait keeps
+// slowing the socket down.
 const minWait = MaxWait / 10
 
-// WaitBudget makes the requests of one socket share a single wait timeout. Later requests are stuck in the socket while
-// an earlier one waits, so separate timeouts would add up. The budget refills while no request is waiting. Only the
-// reading goroutine may use it.
+// WaitBudget makes the requests of one socket share a single timeout for getting a permit. Later requests are stuck in
+// the socket while an earlier one waits, so separate timeouts would add up. The budget refills whenever no request is
+// waiting. Only the goroutine that reads the socket may use it.
 type WaitBudget struct {
-	fullAt time.Time
+	fullAt time.Time // when the budget will have refilled completely
 }
 
-// Admit is [Controller.Admit] with what is left of the request's Patience.
+// Admit calls [Controller.Admit], after it has reduced the request's timeout (r.Patience) by the budget already spent.
 func (b *WaitBudget) Admit(ctx context.Context, c *Controller, r Request) (*Permit, error) {
 	began := time.Now()
 	spent := max(b.fullAt.Sub(began), 0)

@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/clock"
 )
 
-// A single sign-in wakes this node, a shard's leader and a follower several times, which costs more than its reads. So
-// above a low rate, sign-ins start in batches, called waves, that share those messages and wake-ups.
+// Each sign-in sends messages that wake this node, a shard's leader and a follower several times. That costs more than
+// the sign-in's reads. So above a low rate, sign-ins start in batches, called waves, that share those messages and
+// wake-ups.
 const (
 	waveEvery = 50 * time.Millisecond
 	// The burst size and the rate per second of sign-ins that start without waiting for a wave.
@@ -26,10 +27,10 @@ const (
 // workers that sign in back to back therefore gets about 20 sign-ins a second per worker. The metrics do not include
 // the wait for a wave.
 type waves struct {
-	lone *rate.Limiter
+	lone *rate.Limiter // allows the sign-ins that start without waiting for a wave
 
 	mu          sync.Mutex
-	start       time.Time // of the newest wave
+	start       time.Time // when the newest wave starts
 	size        int       // sign-ins in the newest wave; 0 after a pause
 	pausedUntil time.Time
 }
@@ -43,6 +44,8 @@ func (w *waves) await(ctx context.Context) {
 	}
 }
 
+// join adds a sign-in to the next wave, and returns the time until that wave starts. It returns 0 if the sign-in need
+// not wait.
 func (w *waves) join(now time.Time) (wait time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -9,17 +9,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A budget is the counter for one rate limit of one user, and its level is the amount used so far.
+// A budget is the counter for one rate limit of one user. A use is one charge to a budget, and a budget's level is the
+// amount used so far.
 //
 // Broadcasting every use to every node would make a request's cost grow with the cluster. So in a large cluster each
 // budget has a home node. Nodes report their uses to the home, which forwards them only to the other nodes that use
-// that budget. Nodes of earlier releases still get all uses.
+// that budget. Nodes of earlier releases do not support homes, and still get all uses directly. A connected node
+// supports homes if [mux.Peer.CanIdle] is true for it.
 //
-// The home is chosen among the reachable nodes by the budget's hash. If it dies, each node keeps its current count. A
-// node that has not seen a budget before accepts one request before the home sends it the level. It also counts a
-// request again if the client first sent it to another node.
+// The home is chosen among the reachable nodes by the budget's hash. If the home dies, each node keeps its current
+// count. A node that has not seen a budget before accepts one request before the home sends it the level. Such a node
+// also charges a retried request a second time, if the client first sent that request to another node.
 
-// largeCluster is the number of nodes from which budgets have homes, and unchanged quota reports are sent less often.
+// largeCluster is the smallest number of nodes at which budgets have homes. At this size, unchanged quota reports are
+// also sent less often.
 const largeCluster = 20
 
 func (c *config) isLarge() bool { return len(c.hosts) >= largeCluster }
@@ -37,7 +40,7 @@ func (l *Limiter) homeOf(c *config, b ratelimit.Budget) wire.NodeID {
 	return l.opts.Self
 }
 
-// share reports this node's uses.
+// share sends this node's uses to the budgets' homes, and directly to the nodes that are not served through homes.
 func (l *Limiter) share(c *config, uses []ratelimit.Use) {
 	if len(uses) == 0 {
 		return
@@ -68,15 +71,15 @@ func (l *Limiter) share(c *config, uses []ratelimit.Use) {
 	}
 }
 
-// isScarce reports whether a budget's level must be sent to all nodes: its period is long, and it is at least half
-// used. A node that has not seen a budget accepts one use of any size, so a user could otherwise spend an hour's budget
-// again on each node.
+// isScarce reports whether a budget's level must be sent to all nodes. That is the case if its period is at least an
+// hour, and at least half of it is used. A node that has not seen a budget accepts one use of any size, so a user could
+// otherwise spend an hour's budget again on each node.
 func isScarce(use ratelimit.Use, level int64) bool {
 	return use.Class.Period() >= time.Hour && 2*level >= use.Limit
 }
 
-// collect counts uses on their home node, and forwards them to the other nodes that use the same budgets. A node that
-// is new to a budget is sent its current level.
+// collect runs on a home node. It charges the reported uses, and forwards them to the other nodes that use the same
+// budgets. A node that is new to a budget is sent the budget's current level.
 func (l *Limiter) collect(c *config, from wire.NodeID, uses []ratelimit.Use) {
 	passed, levels := map[string][]ratelimit.Use{}, map[string][]ratelimit.Use{}
 	for _, use := range uses {

@@ -20,13 +20,15 @@ const (
 	usesPerReport = 256
 )
 
-// report is the message with which a node shares its counts. Nodes of older releases reject it, which is harmless.
+// report is the message in which a node shares its usage of rate limits and quotas. Nodes of older releases reject it,
+// which is harmless.
 type report struct {
 	Uses   []ratelimit.Use `json:"uses,omitempty"`
 	Quotas *quotaReport    `json:"quotas,omitempty"`
 
-	// ForHome holds uses that are sent to their budgets' home. Levels holds the current levels that a home sends to a
-	// node that is new to those budgets.
+	// A budget is the counter for one rate limit of one user. In a large cluster each budget has a home node, which
+	// collects its usage; see budget_homes.go. ForHome holds the usage that a node reports to the home. Levels holds
+	// the totals so far, which a home sends to a node that is new to those budgets.
 	ForHome []ratelimit.Use `json:"for_home,omitempty"`
 	Levels  []ratelimit.Use `json:"levels,omitempty"`
 }
@@ -56,7 +58,8 @@ func (l *Limiter) RunReports(ctx context.Context) error {
 	}
 }
 
-// send does not retry: a report that arrived twice would count twice.
+// send sends a report to the given nodes. It does not retry, because a report that arrived twice would be counted
+// twice.
 func (l *Limiter) send(to []wire.NodeID, r report) {
 	if len(to) == 0 {
 		return
@@ -67,13 +70,13 @@ func (l *Limiter) send(to []wire.NodeID, r report) {
 	}
 }
 
-// Receive counts another node's report.
+// Receive adds another node's report to this node's counters.
 func (l *Limiter) Receive(from wire.NodeID, body []byte) error {
 	var r report
 	if err := json.Unmarshal(body, &r); err != nil {
 		return fmt.Errorf("decode the limit report of node %s: %w", from, err)
 	}
-	unknown := func(use ratelimit.Use) bool { return use.Class >= ratelimit.Classes || use.Limit <= 0 } // a newer node may know more classes
+	unknown := func(use ratelimit.Use) bool { return use.Class >= ratelimit.Classes || use.Limit <= 0 } // a newer node may have more kinds of rate limit
 	for _, level := range slices.DeleteFunc(r.Levels, unknown) {
 		l.users.Raise(level)
 	}
@@ -82,7 +85,7 @@ func (l *Limiter) Receive(from wire.NodeID, body []byte) error {
 	}
 	l.collect(l.current(), from, slices.DeleteFunc(r.ForHome, unknown))
 	if r.Quotas != nil {
-		l.sessions.reported(from, r.Quotas)
+		l.sessions.recordReport(from, r.Quotas)
 		l.storage.record(r.Quotas.Storage...)
 	}
 	return nil

@@ -1,9 +1,9 @@
-// Package limits enforces an app's limits against abuse for all protocols: rate limits for each
-// user, and quotas of storage and sessions for the app.
+// Package limits protects an app against abuse, in all protocols. It enforces rate limits for each user, and quotas on
+// the app's storage and sessions.
 //
 // Invariants:
 //
-//   - A node decides from its in-memory counts. No request waits for another node or for a disk.
-//   - Nodes report their counts to each other. A lost report makes a limit looser, never stricter.
-//   - An app without these settings costs one map lookup for each request, and no background work.
+//   - A node decides from its in-memory counters. No request waits for another node or for a disk.
+//   - Nodes report their counters to each other. A lost report makes a limit looser, never stricter.
+//   - An app that sets no limits costs one map lookup for each request, and no background work.
 package limits

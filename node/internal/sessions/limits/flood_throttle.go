@@ -10,13 +10,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxRefusals is how many of a user's requests one node refuses without delay in each period of [ratelimit.Refusals].
-// Further refusals are throttled.
+// maxRefusals is how many refused requests a user may have on one node in each period of [ratelimit.Refusals]. Beyond
+// this number, each refusal is delayed, to slow the client down.
 const maxRefusals = 1000
 
-// Throttle implements [frontend.AppLimits].
+// Throttle implements [frontend.AppLimits]. It records one refused request, and sleeps if the user has exceeded
+// maxRefusals. It returns how long it slept.
 func (a *appLimits) Throttle(ctx context.Context, user wire.UserID) time.Duration {
-	u := a.counted(frontend.Use{User: user, Class: ratelimit.Refusals, Amount: 1})
+	u := a.toRateUse(frontend.Use{User: user, Class: ratelimit.Refusals, Amount: 1})
 	u.Limit = maxRefusals
 	pause := min(a.limiter.users.Charge(u), maxPause)
 	if pause < minPause || user == "" || clock.Sleep(ctx, pause) != nil {

@@ -16,7 +16,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// slowMode is the metric label for slow mode. Other limits are labeled with the name of their setting.
+// slowMode is the metric label for slow mode, which is a conversation's minimum interval between one user's messages.
+// Other limits are labeled with the name of their setting.
 const slowMode = "slow_mode"
 
 // Options are the dependencies of a [Limiter].
@@ -25,13 +26,13 @@ type Options struct {
 	Table func() *cluster.Table
 	Peers peer.Caller
 	Link  func(wire.NodeID) mux.Peer
-	// Sessions counts the sessions of users on this node.
+	// Sessions returns the number of user sessions that each app has on this node.
 	Sessions func() map[wire.AppID]int64
 	// Shards returns the shards that this node leads.
 	Shards func() []Shard
 }
 
-// Limiter holds the counts of one node. It implements [frontend.LimitHost].
+// Limiter enforces rate limits and quotas on one node. It implements [frontend.LimitHost].
 type Limiter struct {
 	opts     Options
 	users    *ratelimit.Users
@@ -39,10 +40,10 @@ type Limiter struct {
 	storage  storageSizes
 	config   atomic.Pointer[config]
 
-	toShare, toMeasure wakeup
+	toShare, toMeasure wakeup // wake RunReports and RunStorageScans
 
 	mu       sync.Mutex
-	exceeded map[string]uint64 // by the name of the limit
+	exceeded map[string]uint64 // how often each limit was exceeded, by the limit's name
 }
 
 // config holds the limit settings from one version of the cluster table.
@@ -52,8 +53,8 @@ type config struct {
 	hosts  []wire.NodeID             // the nodes that run sessions
 	others []wire.NodeID             // hosts, without this node
 
-	sessionQuotas bool
-	storageQuotas map[wire.AppID]bool
+	sessionQuotas bool                // some app has a session quota
+	storageQuotas map[wire.AppID]bool // the apps that have a storage quota
 }
 
 // wakeup wakes one goroutine, and never blocks the caller.
@@ -66,7 +67,7 @@ func (w wakeup) signal() {
 	}
 }
 
-// New returns a limiter. [Limiter.RunReports] and [Limiter.RunStorageScans] must run.
+// New returns a limiter. The caller must run [Limiter.RunReports] and [Limiter.RunStorageScans].
 func New(opts Options) *Limiter {
 	start := time.Now()
 	exceeded := map[string]uint64{slowMode: 0, appsettings.SettingStorageQuota: 0, appsettings.SettingSessionQuota: 0}
@@ -99,6 +100,7 @@ func (l *Limiter) Limits(app wire.AppID) frontend.AppLimits {
 // CountSlowMode implements [frontend.LimitHost].
 func (l *Limiter) CountSlowMode(wire.AppID) { l.count(slowMode) }
 
+// current returns the settings for the current cluster table, and parses them again if the table has changed.
 func (l *Limiter) current() *config {
 	table := l.opts.Table()
 	if c := l.config.Load(); c != nil && c.table == table {
@@ -131,7 +133,7 @@ func (l *Limiter) count(limit string) {
 	l.exceeded[limit]++
 }
 
-// Collect writes the metrics. They name no app, because anyone who reaches their port can read them.
+// Collect writes the metrics. They name no app, because anyone who can reach the metrics port can read them.
 func (l *Limiter) Collect(v *metrics.Values) {
 	l.mu.Lock()
 	exceeded := maps.Clone(l.exceeded)

@@ -12,6 +12,7 @@ import (
 // every nodesPerQuotaInterval nodes.
 const nodesPerQuotaInterval = 10
 
+// quotaReport is the part of the apps' quota usage that one node measures: its sessions, and the shards that it leads.
 type quotaReport struct {
 	Sessions map[wire.AppID]int64 `json:"sessions,omitempty"`
 	Storage  []shardSize          `json:"storage,omitempty"`
@@ -45,7 +46,7 @@ func (q *quotaReporter) send(l *Limiter, c *config) {
 	var to []wire.NodeID
 	for _, id := range c.others {
 		switch link := l.opts.Link(id); {
-		case !link.Connected: // drop its count now: its users reconnect elsewhere long before its report expires
+		case !link.Connected: // stop counting the node's sessions now, because their users reconnect elsewhere long before its last report expires
 			l.sessions.forget(id)
 		case due, !link.CanIdle(), link.Since.After(q.at):
 			to = append(to, id)

@@ -18,20 +18,23 @@ const (
 	// minRetryAfter keeps clients from retrying in a tight loop.
 	minRetryAfter = 500 * time.Millisecond
 
-	// A connection pauses for at least minPause, so that a flood is read in batches.
+	// minPause and maxPause bound how long a throttled connection pauses. The minimum makes the node read a flood of
+	// requests in batches.
 	minPause, maxPause = 100 * time.Millisecond, time.Second
 
-	// noLimit replaces a disabled limit when a use must still be recorded for its idempotency key.
+	// noLimit stands in for a disabled rate limit when a request must still be recorded, so that a retry with the same
+	// idempotency key is recognized.
 	noLimit = 1 << 40
 )
 
-// appLimits implements [frontend.AppLimits].
+// appLimits enforces the limits of one app. It implements [frontend.AppLimits]. A use is one charge against a user's
+// rate limit, such as one sent message.
 type appLimits struct {
 	limiter  *Limiter
 	id       wire.AppID
 	settings appsettings.AbuseSettings
 	exempt   map[wire.UserID]bool
-	nodes    int
+	nodes    int // the number of nodes that run sessions
 }
 
 func exemptUsers(s *appsettings.AbuseSettings) map[wire.UserID]bool {
@@ -45,8 +48,8 @@ func exemptUsers(s *appsettings.AbuseSettings) map[wire.UserID]bool {
 // Settings implements [frontend.AppLimits].
 func (a *appLimits) Settings() *appsettings.AbuseSettings { return &a.settings }
 
-// counted converts a frontend's use to the rate limiter's form. Its Limit is 0 if no limit applies.
-func (a *appLimits) counted(use frontend.Use) ratelimit.Use {
+// toRateUse converts a frontend's use to the rate limiter's type. The result's Limit is 0 if no limit applies.
+func (a *appLimits) toRateUse(use frontend.Use) ratelimit.Use {
 	u := ratelimit.Use{Budget: ratelimit.Budget{App: string(a.id), User: string(use.User), Class: use.Class}, Amount: use.Amount}
 	if use.User != "" && !a.exempt[use.User] {
 		u.Limit = a.settings.Limit(use.Class)
@@ -56,7 +59,7 @@ func (a *appLimits) counted(use frontend.Use) ratelimit.Use {
 
 // Take implements [frontend.AppLimits].
 func (a *appLimits) Take(ctx context.Context, use frontend.Use) error {
-	u, quota := a.counted(use), use.Stores && a.settings.Storage > 0
+	u, quota := a.toRateUse(use), use.Stores && a.settings.Storage > 0
 	if use.Key != "" && (u.Limit > 0 || quota) {
 		sum := sha256.Sum256([]byte(use.Key))
 		u.Keys = []uint64{binary.BigEndian.Uint64(sum[:])}
@@ -74,8 +77,8 @@ func (a *appLimits) Take(ctx context.Context, use frontend.Use) error {
 				used, a.settings.Storage, appsettings.SettingStorageQuota)
 		}
 	}
-	if use.Class == ratelimit.Conversations { // also charge a write: the use is refunded if the conversation exists, but the lookup is still a write
-		if err := a.take(ctx, a.counted(frontend.Use{User: use.User, Class: ratelimit.Writes, Amount: 1})); err != nil {
+	if use.Class == ratelimit.Conversations { // also charge a write: the charge for a new conversation is refunded if it already exists, but looking it up is still a write
+		if err := a.take(ctx, a.toRateUse(frontend.Use{User: use.User, Class: ratelimit.Writes, Amount: 1})); err != nil {
 			return err
 		}
 	}
@@ -89,7 +92,8 @@ func (a *appLimits) take(ctx context.Context, u ratelimit.Use) error {
 	return nil
 }
 
-// await counts a use and returns 0 if the limit allows it. Otherwise it returns the time until the limit would.
+// await charges a use and returns 0, if the limit allows the use. Otherwise it returns the time until the limit would
+// allow it. If the decision depends on reports from other nodes, await first waits for them.
 func (a *appLimits) await(ctx context.Context, u ratelimit.Use) time.Duration {
 	for u.Limit > 0 {
 		verdict := a.limiter.users.Take(u, a.nodes)
@@ -117,7 +121,7 @@ func (a *appLimits) refusal(u ratelimit.Use, wait time.Duration) error {
 
 // Check implements [frontend.AppLimits].
 func (a *appLimits) Check(use frontend.Use) error {
-	if u := a.counted(use); u.Limit > 0 {
+	if u := a.toRateUse(use); u.Limit > 0 {
 		if wait := a.limiter.users.Check(u); wait > 0 {
 			return a.refusal(u, wait)
 		}
@@ -127,7 +131,7 @@ func (a *appLimits) Check(use frontend.Use) error {
 
 // Refund implements [frontend.AppLimits].
 func (a *appLimits) Refund(use frontend.Use) {
-	if u := a.counted(use); u.Limit > 0 {
+	if u := a.toRateUse(use); u.Limit > 0 {
 		a.limiter.users.Refund(u)
 		a.limiter.toShare.signal()
 	}
@@ -135,7 +139,7 @@ func (a *appLimits) Refund(use frontend.Use) {
 
 // Pace implements [frontend.AppLimits].
 func (a *appLimits) Pace(ctx context.Context, use frontend.Use) {
-	u := a.counted(use)
+	u := a.toRateUse(use)
 	if wait := a.await(ctx, u); wait > 0 {
 		a.limiter.count(u.Class.Setting())
 		// Charging first makes the user's other sessions wait behind this one.

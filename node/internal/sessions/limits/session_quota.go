@@ -15,9 +15,9 @@ const sessionRetryAfter = 5 * time.Second
 // missedReports is the number of report intervals after which a silent node's sessions stop counting.
 const missedReports = 3
 
-// sessionCounts estimates the sessions of each app in the cluster.
+// sessionCounts estimates how many sessions each app has in the whole cluster.
 type sessionCounts struct {
-	count func() map[wire.AppID]int64
+	count func() map[wire.AppID]int64 // counts this node's sessions
 
 	mu     sync.Mutex
 	local  nodeSessions // the last count, and the sessions admitted since
@@ -27,14 +27,14 @@ type sessionCounts struct {
 type nodeSessions struct {
 	apps     map[wire.AppID]int64
 	at       time.Time
-	interval time.Duration // of the node's reports
+	interval time.Duration // the time between the node's reports
 }
 
 func newSessionCounts(count func() map[wire.AppID]int64) *sessionCounts {
 	return &sessionCounts{count: count, others: map[wire.NodeID]nodeSessions{}}
 }
 
-// admit counts one more session, unless the app has reached its quota.
+// admit adds one session to an app's count, and returns true, unless the app has reached its quota.
 func (s *sessionCounts) admit(app wire.AppID, quota int64) bool {
 	s.refresh()
 	s.mu.Lock()
@@ -46,6 +46,7 @@ func (s *sessionCounts) admit(app wire.AppID, quota int64) bool {
 	return true
 }
 
+// of returns the estimated number of an app's sessions in the cluster.
 func (s *sessionCounts) of(app wire.AppID) int64 {
 	s.refresh()
 	s.mu.Lock()
@@ -77,7 +78,8 @@ func (s *sessionCounts) refresh() {
 	}
 }
 
-func (s *sessionCounts) reported(node wire.NodeID, r *quotaReport) {
+// recordReport stores another node's session counts.
+func (s *sessionCounts) recordReport(node wire.NodeID, r *quotaReport) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.others[node] = nodeSessions{r.Sessions, time.Now(), max(r.Interval, quotaInterval)}

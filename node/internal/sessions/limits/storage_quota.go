@@ -27,7 +27,8 @@ const (
 // Shard is a shard that this node leads.
 type Shard struct {
 	State *state.State
-	// Valid reports whether the replica still leads and holds its slots.
+	// Valid reports whether this node still leads the shard, and the shard still owns its slots (its range of hash
+	// buckets).
 	Valid func() bool
 }
 
@@ -36,7 +37,7 @@ type shardSize struct {
 	Slots wire.SlotRange       `json:"slots"`
 	Bytes map[wire.AppID]int64 `json:"bytes"`
 
-	valid func() bool // nil if another node has measured it
+	valid func() bool // Shard.Valid; nil if another node measured the size
 }
 
 // storageSizes holds the latest size of every shard. The zero value is empty.
@@ -85,8 +86,9 @@ func (l *Limiter) Storage(app wire.AppID) (size int64, measured bool) {
 	return l.storage.of(app), l.current().storageQuotas[app]
 }
 
-// RunStorageScans measures the shards that this node leads while some app has a storage quota,
-// until ctx is done. Counting in apply would be exact, but every write of every app would pay for it.
+// RunStorageScans periodically measures the shards that this node leads, until ctx is done. It sleeps as long as no app
+// has a storage quota. Counting bytes as each command is applied would be exact, but it would slow down every write of
+// every app.
 func (l *Limiter) RunStorageScans(ctx context.Context) error {
 	for {
 		apps := l.current().storageQuotas

@@ -31,8 +31,8 @@ const (
 type Devices struct {
 	state.Devices
 
-	// The names of the devices that have a session, and of those that have one in the foreground.
-	// "" stands for the sessions without a device.
+	// Connected names the devices that have a session. Foreground names the devices that have a session whose app is in
+	// the foreground. In both lists, "" stands for the sessions without a device.
 	Connected, Foreground []string
 }
 
@@ -51,7 +51,8 @@ type Connection struct {
 	Background bool        `json:"background,omitempty"`
 }
 
-// connectionsRPC has the formats of route.MethodConnections, which carry no number.
+// connectionsRPC holds the two formats of route.MethodConnections, JSON and binary. Unlike a shard query, its requests
+// do not begin with a format number, so both numbers are 0.
 var connectionsRPC = query.NewKind("connections", 0, query.JSON[ConnectionsRequest](), query.JSON[[]Connection]()).WithBinary(0) //nolint:gochecknoglobals // a lookup table
 
 // ConnectionsFormatOf returns the format of an encoded [ConnectionsRequest], and of its response.
@@ -74,9 +75,9 @@ func (c *Client) callConnections(ctx context.Context, node wire.NodeID, r Connec
 	return format.Response.Decode(body)
 }
 
-// Devices returns the devices of the given users. It fetches the logins and each user's nodes from the shards' leaders,
-// and then the sessions from those nodes. While any node is too old to support this, an online user is reported with
-// one foreground session that has no device.
+// Devices returns the devices of the given users. It first asks the shards' leaders for each user's stored devices, and
+// for the nodes that the user is connected to. It then asks those nodes for the sessions. As long as any node is too
+// old to support this, an online user is reported with one foreground session that has no device.
 func (c *Client) Devices(ctx context.Context, app wire.AppID, users []wire.UserID) (map[wire.UserID]Devices, error) {
 	return c.devices(ctx, app, users, "")
 }
@@ -88,6 +89,7 @@ func (c *Client) IsConnected(ctx context.Context, app wire.AppID, user wire.User
 	return slices.Contains(all[user].Connected, device)
 }
 
+// devices implements [Client.Devices]. If ping is not empty, it names a device whose sessions are pinged first.
 func (c *Client) devices(ctx context.Context, app wire.AppID, users []wire.UserID, ping string) (map[wire.UserID]Devices, error) {
 	if !cluster.KnowsRules(c.Table()) {
 		online, err := c.Online(ctx, app, users)
@@ -118,8 +120,8 @@ func (c *Client) devices(ctx context.Context, app wire.AppID, users []wire.UserI
 	return all, ctx.Err()
 }
 
-// connections asks nodes for their sessions. A node that does not respond is treated as having none, because an extra
-// push notification is better than a missed one.
+// connections asks nodes for their sessions. A node that does not respond is treated as having none. Its users may then
+// get an unnecessary push notification, which is better than missing one.
 func (c *Client) connections(ctx context.Context, app wire.AppID, byNode map[wire.NodeID][]wire.UserID, ping string) []Connection {
 	timeout := connectionsTimeout
 	if ping != "" {
@@ -169,6 +171,7 @@ func (c *Client) queryDevices(ctx context.Context, app wire.AppID, users []wire.
 	})
 }
 
+// answerDevices handles a query for devices on the shard's leader.
 func answerDevices(h *replicas.Replica, app wire.AppID, users []wire.UserID) (response, error) {
 	all := make([]storedDevices, len(users))
 	for i, user := range users {

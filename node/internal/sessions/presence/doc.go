@@ -1,9 +1,12 @@
 // Package presence tracks which users are online, and cleans up after lost sessions.
 //
-// Presence is soft state. Each node follows the user log of each of its sessions, so the leader of a user's shard knows
-// which nodes the user is connected to. State that outlives a connection (a login tag, a will, a visit to a chat room)
-// is stored in the shard. It is removed when the session is reported lost, either by its node or by the leader once
-// that node's lease has expired.
+// Presence is soft state. For each of its sessions, a node subscribes to the user's event log. So the leader of a
+// user's shard can see which nodes the user is connected to.
 //
-// A [Client] sends queries and reports from any node. A [Tracker] runs on the leader.
+// Some session state outlives a connection, and is stored in the shard: the session's tag (a label that only one
+// session of a user can hold), its will (a message to send if the session is lost), and its presence in a chat room. A
+// session is lost if it ends without signing out. Its node reports that, and the state is then removed. If the node
+// itself disappears, the leader removes the state after [Lease].
+//
+// A [Client] sends queries and reports from any node. A [Tracker] does the work of the shard's leader.
 package presence

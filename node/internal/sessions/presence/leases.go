@@ -15,17 +15,18 @@ import (
 )
 
 const (
-	// Lease is how long a node can be without a stream to a shard's leader before its sessions
-	// count as lost. A new leader declares nothing lost until one lease has passed.
+	// Lease is how long a node can be without a stream to a shard's leader. After that, the leader treats the node's
+	// sessions as lost, and releases their stored state. A new leader declares nothing lost until this much time has
+	// passed.
 	Lease = 5 * time.Second
-	// fullCheckInterval is how often a leader compares its whole state with the connected nodes, even if no lease has
-	// expired. That catches a node that died before it opened a stream to this leader.
+	// fullCheckInterval is how often a leader compares all its stored sessions with the connected nodes, even if no
+	// lease has expired. That catches a node that died before it opened a stream to this leader.
 	fullCheckInterval = 5 * time.Minute
-	// lossesPerCommand bounds one SessionsLost command.
+	// lossesPerCommand is the maximum number of sessions in one SessionsLost command.
 	lossesPerCommand = 200
 )
 
-// Tracker keeps presence for the shards that this node leads.
+// Tracker maintains users' presence for the shards that this node leads.
 //
 // It writes users' online status to the shard's state, batching many users into one command. That lets other users
 // watch the status, and keeps "last seen" across a failover. A new leader reconciles the stored status with the users
@@ -42,11 +43,11 @@ type Tracker struct {
 // each time it starts.
 type leases struct {
 	leading time.Time            // when the replica became leader; zero if it is not the leader
-	seen    map[string]time.Time // when each incarnation last had a stream; dropped a lease later
+	seen    map[string]time.Time // when each incarnation last had a stream; an entry is removed when its lease expires
 	checked time.Time            // time of the last check for lost sessions; zero if a check is due
 }
 
-// ExpireLeases reports the sessions of nodes whose lease has expired as lost, until ctx is done.
+// ExpireLeases runs until ctx is done. When a node's lease expires, it declares that node's sessions lost.
 func (t *Tracker) ExpireLeases(ctx context.Context) error {
 	ticks := time.NewTicker(Lease / 5)
 	defer ticks.Stop()
@@ -111,9 +112,9 @@ func (w *leases) live() map[string]bool {
 	return live
 }
 
-// reportLost declares lost the sessions of all incarnations that are not in live.
-func (t *Tracker) reportLost(ctx context.Context, r *replicas.Replica, live map[string]bool) error {
-	all, err := r.State.SessionsElsewhere(live)
+// reportLost declares sessions lost if their node's incarnation is not in liveNodes.
+func (t *Tracker) reportLost(ctx context.Context, r *replicas.Replica, liveNodes map[string]bool) error {
+	all, err := r.State.SessionsElsewhere(liveNodes)
 	if err != nil || len(all) == 0 {
 		return err
 	}
@@ -129,8 +130,8 @@ func (t *Tracker) reportLost(ctx context.Context, r *replicas.Replica, live map[
 			}
 			losses[i] = state.SessionLoss{App: s.App, User: s.User, Tag: s.Tag, Session: s.Session, Last: !followed}
 		}
-		one, cancel := context.WithTimeout(ctx, propose.Timeout)
-		err := t.proposeLosses(one, losses)
+		proposeCtx, cancel := context.WithTimeout(ctx, propose.Timeout)
+		err := t.proposeLosses(proposeCtx, losses)
 		cancel()
 		if err != nil {
 			return err

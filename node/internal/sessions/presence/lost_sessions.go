@@ -24,8 +24,9 @@ type Loss struct {
 	Session string
 	// Others is true if the user has another session on the reporting node, or if a newer session replaced this one.
 	Others bool
-	// CancelWill says that the session was lost earlier, and that the user has now signed out of
-	// their last session on the reporting node.
+	// CancelWill requests that the session's will be discarded. A will is a message that is sent once the user's last
+	// session is lost. The field is set if this session was lost earlier, and the user has now signed out of their last
+	// session on the reporting node.
 	CancelWill bool
 
 	shard wire.ShardID
@@ -57,8 +58,8 @@ func decodeLoss(b []byte) (Loss, error) {
 	return l, r.Close()
 }
 
-// ReportLoss sends a report to the leader of the user's shard, once. It returns false if the
-// caller should retry.
+// ReportLoss makes one attempt to send a report to the leader of the user's shard. It returns false if the caller
+// should retry.
 func (c *Client) ReportLoss(ctx context.Context, l Loss) bool {
 	id, leader, ok := c.Router.Leader(wire.SlotOf(l.App, string(l.User)))
 	if !ok {

@@ -19,7 +19,7 @@ type Client struct {
 	Table  func() *cluster.Table
 }
 
-// Online returns those of the users who have a session on any node.
+// Online returns the subset of the given users who have a session on any node.
 func (c *Client) Online(ctx context.Context, app wire.AppID, users []wire.UserID) ([]wire.UserID, error) {
 	return query.Collect(ctx, c.grouping(app, maxQueried), distinct(users), func(ctx context.Context, group []wire.UserID) ([]wire.UserID, error) {
 		online, err := query.One(ctx, c.queries(), Query, query.To(app, "", group[0]), request{kind: queryOnline, users: group})
@@ -38,7 +38,7 @@ func (c *Client) OnlineCount(ctx context.Context, app wire.AppID) (count int, _ 
 	return count, err
 }
 
-// Present returns how many users follow a chat room, and lists at most limit of them.
+// Present returns how many users are currently in a chat room, and lists up to limit of those users.
 func (c *Client) Present(ctx context.Context, app wire.AppID, id wire.ConversationID, limit int) (frontend.Audience, error) {
 	room, err := query.One(ctx, c.queries(), Query, query.To(app, "", id), request{kind: queryRoom, conversation: id, limit: int(min(uint(limit), maxListed))})
 	return room.Audience, err
@@ -46,7 +46,8 @@ func (c *Client) Present(ctx context.Context, app wire.AppID, id wire.Conversati
 
 func (c *Client) queries() query.Client { return query.Client{Router: c.Router, Table: c.Table} }
 
-// parallelQueries is high because the queries are cheap, and a push notification waits for them.
+// parallelQueries is how many shard queries one call runs at once. It is high because the queries are cheap, and push
+// notifications wait for their results.
 const parallelQueries = 64
 
 func (c *Client) grouping(app wire.AppID, size int) query.Grouping {

@@ -15,7 +15,7 @@ import (
 // The kinds of presence queries.
 const (
 	queryOnline      byte = 1 // which of these users have a session?
-	queryRoom        byte = 2 // who follows this chat room?
+	queryRoom        byte = 2 // who is currently in this chat room?
 	queryOnlineCount byte = 3 // how many users of the app have a session?
 	queryDevices     byte = 4 // what are these users' devices, and which nodes have their sessions?
 )
@@ -25,11 +25,12 @@ const (
 	maxListed  = 1000 // users in one response
 )
 
-// errNewLeader is returned by a leader to which not all nodes have connected yet. It would wrongly report their users
-// as offline.
+// errNewLeader is returned by a shard's new leader until all nodes have had time to connect to it. Before that, the
+// leader would wrongly report the users of the missing nodes as offline.
 var errNewLeader = wire.Errorf(wire.CodeUnavailable, "", "the leader is too new to know who is online")
 
-// Query and DevicesQuery have the same number, request and handler. Only their responses differ.
+// Query and DevicesQuery are the presence queries. They share a format number, a request type and a handler. Only the
+// encodings of their responses differ.
 //
 //nolint:gochecknoglobals // kinds of queries
 var (
@@ -72,7 +73,9 @@ type response struct {
 	devices []storedDevices // only for queryDevices: one for each user of the request
 }
 
-// encodeResponse writes the devices, or | version 1 | count | count of users | user ... |.
+// encodeResponse encodes the response to queryDevices with encodeDevices. It encodes all other responses as
+//
+//	| version 1 | total count | number of listed users | user ... |
 func encodeResponse(p response) []byte {
 	if p.devices != nil {
 		return encodeDevices(p.devices)

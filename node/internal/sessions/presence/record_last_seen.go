@@ -21,31 +21,33 @@ import (
 const (
 	// batchDelay is how long a leader collects presence changes before it proposes them.
 	batchDelay = 250 * time.Millisecond
-	// movesPerCommand bounds one MovePresence command.
-	movesPerCommand = 500
+	// changesPerCommand is the maximum number of presence changes in one MovePresence command. In that command and in
+	// package tail, a "move" is a user going online or offline.
+	changesPerCommand = 500
 )
 
-// Record writes users' online and offline transitions to the state while the replica leads. A new leader reconciles the
-// whole stored state with its hub's connections, and every leader repeats that periodically.
+// Record stores users' online and offline transitions in the shard's state, as long as the replica is the leader. A new
+// leader first compares every user who is stored as online with the users who are actually connected. It repeats that
+// comparison every fullCheckInterval.
 func (t *Tracker) Record(ctx context.Context, r *replicas.Replica) {
 	var compared time.Time
-	movers := r.Hub.Movers()
-	r.RunLeaderJob(ctx, movers.Signal(), fullCheckInterval, func(ctx context.Context) (bool, error) {
+	pending := r.Hub.Movers()
+	r.RunLeaderJob(ctx, pending.Signal(), fullCheckInterval, func(ctx context.Context) (bool, error) {
 		if err := clock.Sleep(ctx, batchDelay); err != nil {
 			return false, err
 		}
-		if compared.Before(movers.Since()) || time.Since(compared) >= fullCheckInterval {
+		if compared.Before(pending.Since()) || time.Since(compared) >= fullCheckInterval {
 			online, err := r.State.People.AllOnline()
 			if err != nil {
 				return false, err
 			}
 			if compared = time.Now(); !mutant.On(mutant.OnlineForEver) { // a planted bug, see package mutant
-				movers.Doubt(online, true)
+				pending.Doubt(online, true)
 			}
 		}
-		moves, waiting := movers.Take()
-		// After a split, a node may still be subscribed here to a user who now belongs to the other shard. A change for
-		// that user would fail the whole command.
+		moves, waiting := pending.Take()
+		// After a shard split, a node may still have a subscription here for a user who now belongs to the other shard.
+		// A change for that user would fail the whole command.
 		moves = slices.DeleteFunc(moves, func(m tail.Move) bool { return !r.Slots.Contains(m.User.Slot()) })
 		if len(moves) == 0 || !cluster.KnowsChats(t.Table()) {
 			return waiting, nil
@@ -54,16 +56,16 @@ func (t *Tracker) Record(ctx context.Context, r *replicas.Replica) {
 		for i, m := range moves {
 			users[i] = m.User
 		}
-		err := t.writeMoves(ctx, r, users, moves)
+		err := t.writeChanges(ctx, r, users, moves)
 		if err != nil {
-			movers.Doubt(users, false)
+			pending.Doubt(users, false)
 		}
 		return waiting, err
 	})
 }
 
-// writeMoves proposes the presence changes that differ from the stored state.
-func (t *Tracker) writeMoves(ctx context.Context, r *replicas.Replica, users []state.LogKey, moves []tail.Move) error {
+// writeChanges proposes the presence changes that differ from the stored state.
+func (t *Tracker) writeChanges(ctx context.Context, r *replicas.Replica, users []state.LogKey, moves []tail.Move) error {
 	online, err := r.State.People.AreOnline(users)
 	if err != nil {
 		return err
@@ -80,11 +82,11 @@ func (t *Tracker) writeMoves(ctx context.Context, r *replicas.Replica, users []s
 		}
 	}
 	for _, app := range slices.Compact(appIDs) {
-		for part := range slices.Chunk(changes[app], movesPerCommand) {
-			one, cancel := context.WithTimeout(ctx, propose.Timeout)
-			_, failed := propose.As(one, t.Router, kernel.Header{App: app}, "presence", &state.MovePresence{Moves: part})
+		for part := range slices.Chunk(changes[app], changesPerCommand) {
+			proposeCtx, cancel := context.WithTimeout(ctx, propose.Timeout)
+			_, proposeErr := propose.As(proposeCtx, t.Router, kernel.Header{App: app}, "presence", &state.MovePresence{Moves: part})
 			cancel()
-			err = errors.Join(err, failed)
+			err = errors.Join(err, proposeErr)
 		}
 	}
 	return err

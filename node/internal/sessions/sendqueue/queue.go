@@ -23,8 +23,9 @@ type Socket[F any] interface {
 // Queue is the send queue of one socket. The first frame starts a goroutine, which drains the queue
 // in as few writes as it can and then ends. A permanent writer would cost each idle socket a stack.
 //
-// The owner bounds the queue in two ways. If [Queue.FullLocked] is true, it drops a pushed frame and schedules a
-// catch-up instead. It always queues a response, but calls [Queue.AwaitRoom] before it reads the next request.
+// The queue has no size limit of its own. The owner bounds it in two ways. First, if [Queue.FullLocked] is true, the
+// owner drops frames that the client did not request, and schedules a catch-up that sends the missed data later.
+// Second, the owner always queues a response, but calls [Queue.AwaitRoom] before it reads the next request.
 //
 // Methods that end in Locked require the queue's lock, so that the owner can make several steps atomic.
 type Queue[F any] struct {
@@ -36,13 +37,13 @@ type Queue[F any] struct {
 	frames   []F
 	spare    []F           // the last batch's slice, for reuse
 	bytes    int           // total size of frames
-	unsent   int           // bytes, plus the size of the batch that is being written
+	unsent   int           // total size of frames, plus the size of the batch that is being written
 	space    chan struct{} // closed after the next write, or when the queue closes; nil if nobody waits
 	draining bool          // the drain goroutine is running; stays set once the socket is closed
 	behind   bool          // a catch-up is due
 	closed   bool
-	code     int32
-	reason   string
+	code     int32  // the close code for Socket.Disconnect
+	reason   string // the close reason for Socket.Disconnect
 }
 
 // Init sets the socket. It must be called before anything is queued.
@@ -71,7 +72,7 @@ func (q *Queue[F]) CatchUpLocked() {
 	}
 }
 
-// CloseLocked closes the socket after the queued frames are written. Only the first call counts.
+// CloseLocked closes the socket after the queued frames are written. Only the first call has an effect.
 func (q *Queue[F]) CloseLocked(code int, reason string) {
 	if !q.closed {
 		q.closed, q.code, q.reason = true, int32(code), reason
@@ -90,7 +91,7 @@ func (q *Queue[F]) Unsent() int {
 	return q.unsent
 }
 
-// AwaitRoom waits while more than limit bytes are unsent. It returns false once the queue is closed.
+// AwaitRoom blocks until at most limit bytes are unsent. It returns false once the queue is closed.
 func (q *Queue[F]) AwaitRoom(limit int) bool {
 	q.Lock()
 	defer q.Unlock()

@@ -6,7 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// envelope is a transient message on its way to its conversation's leader.
+// envelope carries a transient message, such as a typing indicator, to the leader of its conversation's shard. It is
+// encoded as
 //
 //	| version 2 | shard | app | conversation | user | node | session | request | message |
 type envelope struct {

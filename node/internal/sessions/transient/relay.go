@@ -18,7 +18,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Relay sends transient messages to leaders, and delivers those for the shards that this node leads.
+// Relay sends each transient message to the leader of its conversation's shard. On that leader, it delivers the message
+// to the subscribers.
 type Relay struct {
 	Router   *route.Router
 	Peers    peer.Caller
@@ -26,20 +27,21 @@ type Relay struct {
 	Table    func() *cluster.Table
 }
 
-// Send sends a message to the conversation's leader, and follows one redirect.
-func (r *Relay) Send(one frontend.Signal, done func(error)) {
-	id, leader, ok := r.Router.Leader(wire.SlotOf(one.App, string(one.Conversation)))
+// Send sends a message to the leader of the conversation's shard. If that node is no longer the leader, Send follows
+// one redirect. Until all nodes support format level 13, which added message priorities, Send drops the priority.
+func (r *Relay) Send(signal frontend.Signal, done func(error)) {
+	id, leader, ok := r.Router.Leader(wire.SlotOf(signal.App, string(signal.Conversation)))
 	if !ok {
 		done(wire.Errorf(wire.CodeUnavailable, "", "the slot map is not known yet"))
 		return
 	}
-	if one.Message.Priority() != state.PriorityNormal && !cluster.Knows(r.Table(), 13) {
-		plain := *one.Message
-		plain.More, one.Message = nil, &plain
+	if signal.Message.Priority() != state.PriorityNormal && !cluster.Knows(r.Table(), 13) {
+		plain := *signal.Message
+		plain.More, signal.Message = nil, &plain
 	}
 	m := envelope{
-		shard: id, app: one.App, conversation: one.Conversation, user: one.From, origin: one.Origin,
-		message: tail.EncodeTransient(nil, one.Message),
+		shard: id, app: signal.App, conversation: signal.Conversation, user: signal.From, origin: signal.Origin,
+		message: tail.EncodeTransient(nil, signal.Message),
 	}
 	r.Peers.CallAsync(leader, route.MethodSignal, m.encode(), func(_ []byte, err error) {
 		to, ok := r.Router.Redirected(id, leader, err)
@@ -51,15 +53,15 @@ func (r *Relay) Send(one frontend.Signal, done func(error)) {
 	})
 }
 
-// Serve handles a transient message on the conversation's leader. If the sender is allowed to send, it delivers the
-// message to the nodes that follow the conversation.
+// Serve handles a transient message on the leader of the conversation's shard. If the sender is allowed to send, Serve
+// delivers the message to the nodes that are subscribed to the conversation.
 func (r *Relay) Serve(body []byte) error {
 	m, err := decodeEnvelope(body)
 	if err != nil {
 		return wire.Errorf(wire.CodeInvalid, "", "decode transient message: %v", err)
 	}
 	message, err := tail.DecodeTransient(m.message)
-	if err != nil || m.user != "" && message.From != m.user { // the app can send as any user
+	if err != nil || m.user != "" && message.From != m.user { // without a user, the sender is the app itself, which may send as any user
 		return wire.Errorf(wire.CodeInvalid, "", "a transient message of %q: %v", m.user, err)
 	}
 	h := r.Replicas.Get(m.shard)

@@ -1,8 +1,8 @@
-// Package userban refuses users whom the app has banned or erased, on the paths that have no
-// session to end: the server API and LeanCloud's REST API.
+// Package userban refuses requests on behalf of users whom the app has banned or erased. It is for the server API and
+// LeanCloud's REST API. Those APIs must check each request, because they have no session that a ban could close.
 //
-// A positive result is cached for a second. So a node reads each active user's shard at most once a second, and a ban
-// takes effect within that time. Refusals are not cached.
+// The result for an allowed user is cached for a second. So a node reads each active user's shard at most once a
+// second, and a ban takes effect within that time. Refusals are not cached.
 package userban
 
 import (
@@ -32,12 +32,12 @@ type Shards interface {
 	Millis() int64
 }
 
-// Checker checks users. It is safe for concurrent use.
+// Checker checks whether users are banned or erased. It is safe for concurrent use.
 type Checker struct {
 	shards Shards
 
 	mu      sync.Mutex
-	second  int64 // the time at which allowed was filled, in units of cacheMillis
+	second  int64 // the second for which the map allowed is valid, in units of cacheMillis since 1970
 	allowed map[appUser]bool
 }
 

@@ -8,13 +8,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// DetailsLevel is the format level from which a ban has a reason and an end, and nodes know [SummaryQuery].
+// DetailsLevel is the format level (the cluster's format version) that added a ban's reason and end time, and
+// [SummaryQuery].
 const DetailsLevel = 22
 
-// KickReason is the reason of the kick that follows a ban.
+// KickReason is the reason that is recorded when a ban closes the user's sessions.
 const KickReason = "banned"
 
-// SummaryQuery reads the name and the ban of the user in its header.
+// SummaryQuery reads a user's name and ban. The query's header names the user.
 //
 //nolint:gochecknoglobals // a kind of query
 var SummaryQuery = query.NewKind("user_summary", query.UserSummary, query.JSON[struct{}](), query.JSON[state.UserSummary]())
