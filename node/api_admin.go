@@ -4,8 +4,8 @@ import "github.com/quorate/quorate/node/internal/admin/adminapi"
 
 // The JSON bodies of the admin API.
 
-// HeaderDone is "no" in the response of a node that has not started the request.
-// The client can retry, also at another node, without running it twice.
+// HeaderDone is the name of a response header. Its value is "no" if the node has not started to execute the request.
+// The client can then retry, also at another node, and the request does not run twice.
 const HeaderDone = adminapi.HeaderDone
 
 // The levels of a [Finding].
@@ -23,7 +23,7 @@ type Status = adminapi.Status
 // respond, Up is false and Error gives the reason.
 type ProcessStatus = adminapi.ProcessStatus
 
-// MetaStatus is the state of the meta group, as one node sees it.
+// MetaStatus is the state of the meta group (the Raft group that holds the cluster's metadata), as one node sees it.
 type MetaStatus = adminapi.MetaStatus
 
 // ReplicaStatus is the state of one replica of a shard.
@@ -54,7 +54,7 @@ type NewApp = adminapi.NewApp
 // AppChange is the request to change an app's settings.
 type AppChange = adminapi.AppChange
 
-// NewOperator is the request to choose the operator's app.
+// NewOperator is the request to choose the operator app, whose master key also administers the cluster.
 type NewOperator = adminapi.NewOperator
 
 // AppKey describes one key of an app.
@@ -69,20 +69,20 @@ type Invitation = adminapi.JoinToken
 // Finding is one result of a check by "quorate doctor".
 type Finding = adminapi.Finding
 
-// Examination is the request to run the doctor's checks, and the response.
+// Examination is both the request to run the checks of "quorate doctor" and the response with their findings.
 type Examination = adminapi.Examination
 
-// OutletInfo is the backlog of one of an app's event sinks.
+// OutletInfo is the backlog of one of an app's event sinks. A sink is a receiver of events, such as a webhook.
 type OutletInfo = adminapi.SinkInfo
 
-// Letter is a dead letter: a range of a conversation's log that could not be delivered to a sink.
+// Letter is a dead letter: a range of a conversation's entries that could not be delivered to an event sink.
 type Letter = adminapi.DeadLetter
 
 // Letters lists an app's undelivered events.
 type Letters = adminapi.DeadLetters
 
-// LetterDecision is the request to retry or drop dead letters. Exactly one of
-// Again and Drop must be set.
+// LetterDecision is the request to retry or drop dead letters. Exactly one of its fields Again (retry) and Drop must be
+// set.
 type LetterDecision = adminapi.DeadLetterDecision
 
 // LettersDecided is the response to a [LetterDecision].
@@ -128,8 +128,8 @@ type MailTested = adminapi.MailTested
 // Memory is the memory use of a node's process right after a garbage collection.
 type Memory = adminapi.Memory
 
-// Usage is the resources that a node's process has used since it started. A
-// benchmark reads it before and after a run. Unlike [Memory], it is cheap to get.
+// Usage reports the resources that a node's process has used since it started. A benchmark reads it before and after a
+// run. Unlike [Memory], it is cheap to get.
 type Usage = adminapi.Usage
 
 // LinkFault is a peer to which a node has no direct connection.

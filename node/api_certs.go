@@ -5,9 +5,9 @@ import (
 	"github.com/quorate/quorate/node/internal/meta/startup"
 )
 
-// Certificates are a node's TLS certificates. Changed files are reloaded for new
-// connections, and the method Reload does so at once. Files that cannot be used
-// are logged and replace nothing.
+// Certificates are a node's TLS certificates. When their files change, the node soon reloads them and uses them for new
+// connections. The method Reload reloads them at once. If a file is unusable, the node logs that and keeps the old
+// certificate.
 type Certificates = certs.Manager
 
 // Certificate describes a certificate for an operator.
@@ -17,5 +17,5 @@ type Certificate = certs.Certificate
 // will not help.
 type SetupError = startup.SetupError
 
-// EdgeCertificates are the certificates that an edge node gets when it joins.
+// EdgeCertificates are the certificates that an edge node (a node that only serves clients) gets when it joins.
 type EdgeCertificates = certs.EdgeCertificates

@@ -8,8 +8,10 @@ import (
 	"github.com/quorate/quorate/cluster"
 )
 
-// AdmitEdge adds an edge to the cluster of a storage node, and returns its configuration without paths and
-// listen addresses. It is for programs whose nodes share a network without certificates, such as a simulator.
+// AdmitEdge adds an edge (a node that only serves clients) to the cluster of the storage node n. It returns the edge's
+// configuration, in which the caller must still set the paths and listen addresses.
+//
+// It is for programs whose nodes share a network without certificates, such as a simulator.
 func AdmitEdge(ctx context.Context, n *Node, edge BootstrapNode) (Config, error) {
 	token, err := n.joins.CreateEdgeToken(ctx, time.Minute, nil)
 	if err != nil {

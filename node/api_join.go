@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/cluster"
 )
 
-// AdmitStorageNode is [AdmitEdge] for a storage node. It also prepares the new node's directory, dir on fs.
+// AdmitStorageNode adds a storage node to the cluster of n, as [AdmitEdge] does for an edge node. It also creates the
+// new node's data directory, at the path dir in the file system fs.
 func AdmitStorageNode(ctx context.Context, n *Node, joiner BootstrapNode, fs vfs.FS, dir string) (Config, error) {
 	token, err := n.joins.CreateToken(ctx, time.Minute)
 	if err != nil {

@@ -8,11 +8,11 @@ import (
 	"github.com/quorate/quorate/node/internal/shards/recovery"
 )
 
-// ErrDamaged is wrapped by the error of a node that stops because of a damaged
-// file, and that will rebuild its data from its peers when it is restarted.
+// ErrDamaged is wrapped by the error of a node that stops because a file is damaged. After a restart, the node rebuilds
+// its data from its peers.
 var ErrDamaged = recovery.ErrDamaged
 
-// ErrEdgeRemoved is wrapped by the error of an edge that stops because it was removed.
+// ErrEdgeRemoved is wrapped by the error of an edge node that stops because it was removed from the cluster.
 var ErrEdgeRemoved = edges.ErrRemoved
 
 // Token is a join token, which lets one node join the cluster. Its method Text
@@ -22,7 +22,8 @@ type Token = membership.JoinToken
 // ParseToken parses the text form of a join token.
 func ParseToken(text string) (t Token, _ error) { return membership.ParseJoinToken(text) }
 
-// NameStore writes the store's identity into the directory of a node that has joined.
+// NameStore writes the identity file into the data directory of a node that has just joined. The parameter store is the
+// directory's id, as sent in [JoinRequest].
 func NameStore(cfg Config, store string) error { return saveStoreIdentity(vfs.Default, cfg, store) }
 
 // NewGossip returns gossip settings with a new random key.

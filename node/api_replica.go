@@ -28,10 +28,11 @@ func (n *Node) Replicas() []Replica {
 // Shard returns the shard's id.
 func (r Replica) Shard() wire.ShardID { return r.h.ID }
 
-// Since returns the epoch of the slot map in which the shard was created. A split or merge may reuse its id.
+// Since returns the epoch (version) of the cluster's slot-to-shard map in which the shard was created. A split or merge
+// may reuse a shard's id, and this value distinguishes the shards with the same id.
 func (r Replica) Since() uint64 { return r.h.Life.Since }
 
-// Slots returns the slots that the shard owns.
+// Slots returns the range of slots (hash buckets) that the shard owns.
 func (r Replica) Slots() wire.SlotRange { return r.h.Slots }
 
 // State returns the replica's local state, which reflects the entries that it has applied so far.
@@ -40,10 +41,10 @@ func (r Replica) State() *state.State { return r.h.State }
 // Status describes the replica.
 func (r Replica) Status() shard.Status { return r.h.Raft.Status() }
 
-// Transfer transfers the leadership to a node. If to is empty, Raft chooses one.
+// Transfer transfers the shard's leadership to the given node. If the node id is empty, Raft chooses the new leader.
 func (r Replica) Transfer(ctx context.Context, to wire.NodeID) error {
 	return r.h.Raft.TransferLeadership(ctx, to)
 }
 
-// Snapshot makes the state durable and truncates the Raft log up to it.
+// Snapshot makes the replica's state durable, and deletes the Raft log entries that the state includes.
 func (r Replica) Snapshot(ctx context.Context) error { return r.h.Raft.Snapshot(ctx) }

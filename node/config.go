@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Config is the configuration file of one node. This package uses its paths unchanged; the command line makes them
-// absolute.
+// Config is the configuration file of one node. This package uses the paths in it unchanged. The quorate command makes
+// them absolute beforehand.
 //
 // The tags "help" and "default" document each key, here and in the types of the
 // sections. docs/reference/configuration.md is generated from them. They have no
@@ -50,13 +50,15 @@ type Start struct {
 	// DiskLost declares this node's data lost, so that the node rejoins the cluster with an empty store. It has no
 	// effect if the data still exists.
 	DiskLost bool
-	// Found lets a majority of the initial nodes bootstrap the cluster.
+	// Found is the flag --bootstrap. It lets a majority of the initial nodes bootstrap a new cluster without the
+	// others.
 	Found bool
 	// AcceptLoss names nodes that are permanently lost, with their data. In each Raft group where this node holds the
 	// last replica, that replica continues alone.
 	AcceptLoss []wire.NodeID
-	// UpgradeHold turns on the cluster setting upgrade.hold, unless the cluster has reached this
-	// build's format level. It is not a key of the file, because earlier releases refuse unknown keys.
+	// UpgradeHold turns on the cluster setting upgrade.hold, which keeps the cluster from raising its format level (the
+	// version of its durable formats). It has no effect if the cluster has already reached this build's level. It is
+	// not a key of the configuration file, because earlier releases refuse unknown keys.
 	UpgradeHold bool
 }
 
@@ -130,7 +132,7 @@ type BootstrapApp struct {
 const (
 	minAppIDChars = 9 // official LeanMessage SDKs refuse ids of 8 or fewer
 	maxShards     = 1024
-	minSecret     = 16
+	minSecret     = 16 // characters of an app key or a master key
 )
 
 // DefaultStorage returns the settings that apply if the configuration has no storage section.
@@ -240,7 +242,7 @@ func (c Config) bootstrap() cluster.Bootstrap {
 	b := cluster.Bootstrap{ClusterID: c.Cluster, Shards: c.Bootstrap.Shards}
 	if first := c.firstApp(); first != "" {
 		b.Settings = map[string]string{adminapi.SettingOperator: string(first)}
-		if c.Join.EdgeSecret != "" { // with the operator's key, an edge could create a join token for a storage node
+		if c.Join.EdgeSecret != "" { // with the operator app's master key, an edge could create a join token for a storage node
 			b.Settings[cluster.SettingEdgesOperator] = "off"
 		}
 	}
@@ -253,7 +255,8 @@ func (c Config) bootstrap() cluster.Bootstrap {
 	return b
 }
 
-// firstApp returns the first initial app, which is the operator's app of a new cluster.
+// firstApp returns the id of the first initial app, or "". In a new cluster that is the operator app, whose master key
+// also administers the cluster.
 func (c Config) firstApp() wire.AppID {
 	if len(c.Bootstrap.Apps) == 0 {
 		return ""

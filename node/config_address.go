@@ -8,9 +8,8 @@ import (
 	"strings"
 )
 
-// BaseURL returns the URL at which a node serves HTTP. If address is host:port, it adds scheme, which is the scheme
-// that the nodes themselves serve. If address is already a URL, such as that of a proxy that terminates TLS, it is
-// returned unchanged.
+// BaseURL returns the URL at which a node serves HTTP. If address is host:port, it prefixes the given scheme ("http" or
+// "https"). If address is already a URL, such as that of a proxy that terminates TLS, it is returned unchanged.
 func BaseURL(scheme, address string) string {
 	if trimScheme(address) != address {
 		return address

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/node/internal/shards/objectstore"
 )
 
-// Files configures where uploaded files are stored: on the nodes' own disks, unless it names an
-// S3-compatible store. It must be the same on every node.
+// Files configures where uploaded files are stored. By default they are on the nodes' own disks. If the field S3 is
+// set, they are in that S3-compatible store. This section must be the same on every node.
 type Files struct {
 	S3         string `toml:"s3,omitempty" default:"none" help:"The store's endpoint, such as https://s3.example.org."`
 	Bucket     string `toml:"bucket,omitempty" default:"none" help:"The bucket, which must exist. Required with files.s3."`

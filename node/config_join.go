@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// Join lets nodes join with a shared secret instead of a token, as containers need.
+// Join configures shared secrets with which nodes can join the cluster, instead of using a single-use join token. That
+// suits containers, which are started without an operator.
 type Join struct {
 	Secret           string        `toml:"secret,omitempty" default:"none" help:"The secret with which storage nodes join through --seeds: at least 32 random characters, the same on all storage nodes. Its holder can read all data."`
 	EdgeSecret       string        `toml:"edge_secret,omitempty" default:"none" help:"A different secret, which admits only edges. Storage nodes and edges need it. A cluster that is founded with it hides its operator app from the edges."`
@@ -15,7 +16,7 @@ type Join struct {
 
 const (
 	minJoinSecret       = 32
-	minRemoveEdgesAfter = 5 * time.Second // edges report every second
+	minRemoveEdgesAfter = 5 * time.Second // each edge node reports its load every second
 )
 
 // SecretOf returns the secret for a role, or "".
@@ -26,7 +27,7 @@ func (j Join) SecretOf(role string) string {
 	return j.Secret
 }
 
-// Validate reports everything that is wrong with the section on a node of the given role.
+// Validate returns all errors in this section of the configuration, for a node of the given role.
 func (j Join) Validate(role string) error {
 	var errs []error
 	for _, s := range []struct{ key, value string }{{"join.secret", j.Secret}, {"join.edge_secret", j.EdgeSecret}} {

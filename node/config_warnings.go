@@ -15,8 +15,8 @@ import (
 // This file checks for settings that are suspicious, or that the cluster's state overrides. They cause warnings, and
 // never prevent a node from starting.
 
-// warnAddressMismatch warns if an advertised address differs from the address that the node listens on. That is valid
-// if the port is forwarded, as for a container.
+// warnAddressMismatch warns if an advertised address differs from the address that the node listens on. This is only a
+// warning, because the port may be forwarded, as for a container.
 func (c Config) warnAddressMismatch(logger *slog.Logger) {
 	i := slices.IndexFunc(c.Bootstrap.Nodes, func(b BootstrapNode) bool { return b.ID == c.Node })
 	self := c.Bootstrap.Nodes[i]
@@ -31,8 +31,9 @@ func (c Config) warnAddressMismatch(logger *slog.Logger) {
 	}
 }
 
-// suspectAddresses returns the advertised addresses that differ from the listen addresses, for the doctor to test.
-// Nodes never connect to the HTTP address, so nothing else would reveal a wrong host in it.
+// suspectAddresses returns the advertised addresses that differ from the listen addresses, so that "quorate doctor" can
+// test them. The HTTP address is included even if only its host name differs. Nodes never connect to that address, so
+// nothing else would reveal a wrong host name.
 func (c Config) suspectAddresses() []doctor.Address {
 	own := c.Bootstrap.Nodes[slices.IndexFunc(c.Bootstrap.Nodes, func(b BootstrapNode) bool { return b.ID == c.Node })]
 	suspect := slices.DeleteFunc([]doctor.Address{
@@ -48,8 +49,8 @@ func (c Config) suspectAddresses() []doctor.Address {
 }
 
 // foreignAddresses returns the advertised peer and gossip IP addresses that belong to none of the machine's interfaces.
-// Either the machine is behind NAT, or its address has changed. A changed address goes unnoticed as long as this node
-// can dial all other nodes.
+// Either the machine is behind NAT, or its address has changed. Without this check, a changed address would go
+// unnoticed as long as this node can dial all other nodes.
 func (c Config) foreignAddresses(interfaces []net.Addr) []doctor.Address {
 	own := c.Bootstrap.Nodes[slices.IndexFunc(c.Bootstrap.Nodes, func(b BootstrapNode) bool { return b.ID == c.Node })]
 	return slices.DeleteFunc([]doctor.Address{
@@ -80,8 +81,8 @@ func (c Config) warnInvalidPorts(logger *slog.Logger) {
 	}
 }
 
-// addressMismatch reports whether a connection to the advertised address certainly misses the listener. A host name may
-// resolve to any address, so only ports and IP addresses are compared.
+// addressMismatch reports whether a connection to the advertised address is certain not to reach the listen address,
+// unless it is forwarded. A host name may resolve to any address, so only ports and IP addresses are compared.
 func addressMismatch(listens, advertised string) bool {
 	host, port, err := net.SplitHostPort(listens)
 	otherHost, otherPort, otherErr := net.SplitHostPort(advertised)

@@ -38,10 +38,11 @@ type Env struct {
 	// Certificates are the node's own certificates and the CAs that it trusts. It is nil if the networks use no
 	// certificates, as in a simulator.
 	Certificates *Certificates
-	// Ports binds the client ports before the node joins its cluster. Until Clients is called, the handler named
-	// starting serves their requests. Ports is nil if there are no ports to bind.
+	// Ports binds the client ports before the node joins its cluster. Its parameter "starting" handles all HTTP
+	// requests until the node calls Clients. Ports is nil if there are no ports to bind.
 	Ports func(ctx context.Context, starting http.Handler) (io.Closer, error)
-	// Clients opens the client listeners, which pass each connection to serve.
+	// Clients starts serving clients. It passes each connection of the native protocol to serve, and all other traffic
+	// to the handlers in web.
 	Clients func(ctx context.Context, serve func(transport.ClientConn), web WebHandlers) (ClientDoors, error)
 	// Web holds the static files of Config.Web. If it is nil, none are served.
 	Web fs.FS
@@ -49,7 +50,7 @@ type Env struct {
 	ChatPage fs.FS
 	// Gossip joins the nodes' gossip. If it is nil, gossip is off.
 	Gossip func(self cluster.Presence, seeds func() []string) (cluster.Gossip, error)
-	// Meta opens the stores of the meta group in a directory.
+	// Meta opens the stores of the meta group (the Raft group that holds the cluster's metadata) in a directory.
 	Meta func(dir string, fatal func(error)) (cluster.Stores, io.Closer, error)
 	// DiskOp is called before and after each synced write, with no lock held. A simulator uses it to add disk latency.
 	// It may be nil.
@@ -65,10 +66,11 @@ type Env struct {
 	Machine
 	// Tracer records the spans of messages. If it is nil, tracing is off.
 	Tracer *tracing.Tracer
-	// Collect forces a garbage collection, for package [sessions]. If it is nil, only the runtime starts collections.
+	// Collect forces a garbage collection. Package [sessions] calls it. If it is nil, only the Go runtime starts
+	// collections.
 	Collect func()
-	// Fatal ends the process with a human-readable reason. It is called when a store fails or hangs, or when a replica
-	// would diverge.
+	// Fatal ends the process with a human-readable reason. It is called when a store fails or hangs, or when continuing
+	// would make a replica differ from the shard's other replicas.
 	Fatal  func(error)
 	Logger *slog.Logger
 
@@ -80,16 +82,16 @@ type Env struct {
 
 // Listeners holds callbacks through which an embedding program observes and extends the node.
 type Listeners struct {
-	// Waiting is called every few seconds while the node cannot start without its peers. It may be nil.
+	// Waiting is called every few seconds for as long as the starting node has to wait for its peers. It may be nil.
 	Waiting func(reason string)
 	// LeaderChanged is called when a replica on this node sees a leadership change, as [shard.Options] describes. It
 	// may be nil.
 	LeaderChanged func(cluster.Life, shard.Leadership)
-	// Outlets returns event sinks for an app, in addition to those in the app's settings. It must return the same sinks
-	// on every call. It may be nil.
+	// Outlets returns event sinks (receivers of events, such as webhooks) for an app, in addition to those in the app's
+	// settings. It must return the same sinks on every call. It may be nil.
 	Outlets func(wire.AppID) []eventsink.Sink
-	// ObjectEvents receives the after-hook events of all apps, instead of their hook engines. If it returns an error,
-	// the event is delivered again. If it is nil, the engines receive the events.
+	// ObjectEvents receives the events that follow changes to LeanCloud objects, for all apps. If it returns an error,
+	// the event is delivered again. If it is nil, each event goes to the after-hook on the app's own server instead.
 	ObjectEvents func(context.Context, wire.AppID, *document.Event) error
 	// Gates returns interceptors that inspect an app's messages before they are stored, in addition to those in the
 	// app's settings. It may be nil.
@@ -118,10 +120,11 @@ type Machine struct {
 	// Processors is the number of processors that the node may use. It can differ from the number of Go threads.
 	// Default: GOMAXPROCS.
 	Processors int
-	// Memory is the number of bytes that the node may use. The indexes and the row cache get a share of it. If it is
-	// zero, they get their minimum.
+	// Memory is the number of bytes that the node may use. The in-memory indexes and the cache of stored rows each get
+	// a share of it. If it is zero, they get their minimum sizes.
 	Memory uint64
-	// DecodedRows is how many decoded rows of each kind a shard caches. The default is several thousand.
+	// DecodedRows is how many decoded rows (key-value pairs of its state) a shard caches, for each kind of row. The
+	// default is several thousand.
 	DecodedRows int
 	// Version is the program's version, for display.
 	Version string

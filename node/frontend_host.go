@@ -29,7 +29,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// frontendHost presents the node's parts as the one interface that the LeanCloud frontends expect.
+// frontendHost combines the node's parts into a "host": the single interface through which the LeanCloud protocol
+// frontends (LeanMessage and REST) use the node.
 type frontendHost struct {
 	*apps.Directory
 	*shardclient.Client
@@ -44,9 +45,10 @@ type frontendHost struct {
 	thumbnails   *thumbnail.Service
 }
 
+// presenceClient renames the type, so that frontendHost can embed it beside shardclient.Client.
 type presenceClient = presence.Client
 
-// restHost is the host of LeanCloud's REST API. That API needs client URLs only to build file URLs.
+// restHost extends frontendHost for LeanCloud's REST API.
 type restHost struct {
 	frontendHost
 
@@ -60,14 +62,16 @@ var _ frontend.Admitter = restHost{}
 // Admission implements [frontend.Admitter].
 func (h restHost) Admission() *admission.Controller { return h.admission }
 
-// Audit gives the REST API the audit log and the operator keys.
+// Audit returns the recorder of the audit log, and the authenticator of operator keys.
 func (h restHost) Audit() (*audit.Recorder, audit.Authenticator) { return h.recorder, h.operators }
 
-// ClientURLs implements [frontend.Host].
+// ClientURLs implements [frontend.Host]. The REST API uses the URLs only to build file URLs, so it needs no ordering by
+// load.
 func (h restHost) ClientURLs() []string { return h.OwnURLs() }
 
-// The frontends find these interfaces by type assertion, except for the two named Host in leanmessage and leanrest. Go
-// does not promote a method that two embedded parts both have, so each assertion checks the whole host.
+// The frontends find these interfaces by type assertion, except for leanmessage.Host and leanrest.Host. If two embedded
+// parts have a method of the same name, Go promotes neither. So the checks below use the combined host, not the part
+// that implements the interface.
 var (
 	_ leanmessage.Host                    = frontendHost{}
 	_ frontend.LimitHost                  = frontendHost{}
@@ -93,10 +97,10 @@ func (n *Node) host() frontendHost {
 	return frontendHost{n.apps, n.shardClient, n.sessions, n.presence, n.limiter, n.cfg.Node, n.table, n.interceptors, &n.files, n.thumbnails}
 }
 
-// ObjectsOf returns a node's store of all apps' objects, for a program that embeds the node.
+// ObjectsOf returns the store of all apps' LeanCloud objects, for a program that embeds the node.
 func ObjectsOf(n *Node) data.Store { return n.shardClient.Objects() }
 
-// reports returns the store of all apps' reports.
+// reports returns the store of all apps' moderation reports.
 func (h frontendHost) reports() moderation.Reports {
 	return moderation.Reports{Store: h.Objects(), Millis: h.Millis, Files: h.Client}
 }
@@ -104,7 +108,7 @@ func (h frontendHost) reports() moderation.Reports {
 // Self implements [frontend.Host].
 func (h frontendHost) Self() wire.NodeID { return h.self }
 
-// Place implements [frontend.Host].
+// Place implements [frontend.Host]. It returns the id of the node's current run, which changes at each restart.
 func (h frontendHost) Place() string { return h.Incarnation() }
 
 // Files implements [leanrest.Host].
@@ -123,14 +127,16 @@ func (h frontendHost) QueuesEvents(app wire.AppID, hook hooks.Hook) bool {
 	return h.interceptors.QueuesEvents(app, hook)
 }
 
-// Link implements [leanmessage.Host].
+// Link implements [leanmessage.Host]. It subscribes a device to a user's push notifications, or unsubscribes it if
+// l.Out is set.
 func (h frontendHost) Link(ctx context.Context, l leanmessage.Link) error {
 	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 	defer cancel()
 	return classes.NewDevices(h.Objects()).Link(ctx, data.Place{App: l.App, ID: string(l.User)}, l.Device, !l.Out)
 }
 
-// OnlineFor implements [leanmessage.Host].
+// OnlineFor implements [leanmessage.Host]. It returns those of the users who are online and allow reader to see that.
+// Users can hide their presence only once all nodes support it, which [cluster.KnowsChats] checks.
 func (h frontendHost) OnlineFor(ctx context.Context, app wire.AppID, reader wire.UserID, users []wire.UserID) ([]wire.UserID, error) {
 	online, err := h.Online(ctx, app, users)
 	if err != nil || len(online) == 0 || !cluster.KnowsChats(h.table()) {

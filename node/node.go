@@ -55,14 +55,17 @@ import (
 	"github.com/quorate/quorate/transport/mux"
 )
 
-// Node is a running node.
+// Node is a running node. It holds the node's parts, which [Node.open] creates in order.
+//
+// A storage node holds replicas of shards. An edge node only serves clients, and leaves the fields for storage and
+// administration nil.
 type Node struct {
 	cfg         Config
 	env         Env
 	plainLogger *slog.Logger // for packages that add the node's id themselves
 	started     time.Time    // only its monotonic reading is used
 	serving     atomic.Bool
-	parts       *stack
+	parts       *stack                  // everything that is open, for closing in reverse order
 	abortOpen   context.CancelCauseFunc // cancels the startup, at any step
 
 	clock        *clustertime.Clock
@@ -72,15 +75,15 @@ type Node struct {
 	stores *raftlog.Stores
 	syncs  histogram.Histogram // fsync latency of the stores' logs
 	mux    *mux.Mux
-	meta   *cluster.Meta // nil on an edge node, as are all storage and admin parts
-	tables tableSource
+	meta   *cluster.Meta // the Raft group that holds the cluster's metadata; nil on an edge node
+	tables tableSource   // supplies the cluster table (that metadata)
 	shards *replicas.Set
 	router *route.Router
 	fanOut *fanout.Service
-	edge   *tail.Edge
+	edge   *tail.Edge // the subscriptions of this node's sessions; every node has one, not only an edge node
 
 	disk      *disk.Guard
-	admission *disk.Admission
+	admission *disk.Admission // limits writes when disks are nearly full
 	diskWatch *rebalance.DiskWatch
 
 	requests    *tasks.Scope // the request goroutines, which end when the node stops
@@ -93,33 +96,33 @@ type Node struct {
 	presence    *presence.Client
 	tracker     *presence.Tracker
 	sessions    *sessions.Manager
-	load        *admission.Controller
+	load        *admission.Controller // delays or refuses requests when the node is overloaded
 	signIns     *admission.SignIns
 	dispatcher  *operations.Dispatcher
 	limiter     *limits.Limiter
 	files       filestore.Stores
 	thumbnails  *thumbnail.Service
 	gossip      atomic.Pointer[cluster.Gossip] // nil while gossip is off or not yet open
-	lean        *leanmessage.Door
+	lean        *leanmessage.Door              // the frontend for the LeanMessage protocol
 	listeners   ClientDoors
 
 	metaIfOpen atomic.Pointer[cluster.Meta] // the same as meta, for goroutines that run during startup
 	wait       startup.Wait
 	peers      *membership.PeerList
 	store      *storecheck.Checker
-	marks      *storecheck.MarkExchange
+	marks      *storecheck.MarkExchange // detects that the node runs on an old copy of its disk
 	acceptLoss *storecheck.AcceptLoss
 	recovery   *recovery.Recovery
 	removal    *membership.RemovalWatch
 	joins      *membership.Joins
 
 	edges    *edges.Directory
-	mirror   *cluster.Mirror // nil on a storage node
+	mirror   *cluster.Mirror // an edge node's copy of the cluster table; nil on a storage node
 	balancer *edges.Balancer // nil on a storage node
-	follower *edges.Follower // nil on a storage node
-	tunnels  *tunnel.Client  // nil on a storage node
-	tunneled *tunnel.Server  // nil on an edge
-	hasFiles atomic.Bool     // set once an edge has opened its file stores, which it does when it first gets keys
+	follower *edges.Follower // keeps the mirror current; nil on a storage node
+	tunnels  *tunnel.Client  // passes clients on to storage nodes if this edge node has no app keys; nil on a storage node
+	tunneled *tunnel.Server  // serves the clients that edge nodes pass on; nil on an edge node
+	hasFiles atomic.Bool     // set once an edge node has opened its file stores, which it does when it first gets app keys
 
 	local      *health.Local
 	status     *health.Collector
@@ -144,7 +147,7 @@ type Node struct {
 	purger       *erasure.Purger
 
 	planner     *rebalance.Planner
-	sealer      *rebalance.Sealer
+	sealer      *rebalance.Sealer // ends the parent shards of a split or merge
 	leaders     *rebalance.Leaders
 	scrubber    *scrub.Scrubber
 	scrubServer *scrub.Server
@@ -155,8 +158,8 @@ type Node struct {
 // handOverTimeout bounds how long a node tries to transfer its leaderships.
 const handOverTimeout = 2 * time.Second
 
-// Run opens a node, serves until ctx is done or a part fails, and closes it.
-// ready, if not nil, is called once the node serves clients.
+// Run opens a node, serves until ctx is done or a part fails, and closes the node. If the callback ready is not nil,
+// Run calls it once the node serves clients.
 func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 	cfg = cfg.withDefaults()
 	if err := cfg.Validate(); err != nil {
@@ -196,7 +199,7 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 		err = nil // the node was stopped during startup
 	}
 	n.serving.Store(false)
-	defer n.peerTasks.Close() // peer RPCs can start before their cleanup is on the stack
+	defer n.peerTasks.Close() // peer RPCs can start before their cleanup is registered in n.parts
 	return errors.Join(n.recovery.Record(err), n.parts.close())
 }
 
@@ -216,7 +219,7 @@ func (n *Node) open(ctx context.Context) error {
 			return cmp.Or(context.Cause(ctx), err)
 		}
 		select {
-		case err := <-n.parts.failed: // for example, the store is not the one that the cluster expects
+		case err := <-n.parts.failed: // for example, the cluster expects a different data directory for this node
 			return err
 		default:
 		}

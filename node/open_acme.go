@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/node/internal/router/propose"
 )
 
-// serveACME connects the client ports to the public certificates, and opens listen.http.
+// serveACME prepares the node to answer ACME challenges and to present the public certificates, both of which come from
+// the cluster's metadata. If listen.http is set, it also listens there for http-01 challenges.
 func (n *Node) serveACME(ctx context.Context) error {
 	if n.env.public == nil {
 		return nil
@@ -26,6 +27,7 @@ func (n *Node) serveACME(ctx context.Context) error {
 	return nil
 }
 
+// newRenewer returns the job that orders and renews the cluster's public certificates.
 func (n *Node) newRenewer() *acme.Renewer {
 	return &acme.Renewer{
 		Table: n.table, IsLeader: n.meta.IsLeader, Wall: n.env.Wall, Skewed: n.clock.Skewed, Logger: n.env.Logger,

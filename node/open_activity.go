@@ -6,7 +6,8 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/monitor"
 )
 
-// runActivity records the node's rates and latencies. A simulated node has no process to measure.
+// runActivity starts the job that samples the node's request rates, latencies and resource use. It does nothing in a
+// simulator, which is recognized by having no certificates, because a simulated node has no process to measure.
 func (n *Node) runActivity() {
 	if n.env.Certificates == nil {
 		return

@@ -14,6 +14,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+// adminRoutes returns the HTTP routes of the admin API. An edge node (one that only serves clients) has just the health
+// checks. The function operator returns the app whose master key administers the cluster, and the dialer connects to
+// the apps' own servers.
 func (n *Node) adminRoutes(operator func() wire.AppID, servers *outbound.Dialer) []admin.Route {
 	if n.cfg.isEdge() {
 		return admin.EdgeRoutes(admin.NewProbes(n.cfg.Node, n.cfg.Cluster, n.readiness, n.writeCheck))
@@ -70,13 +73,15 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 	}
 }
 
-// doctorRefreshTimeout bounds how long the doctor waits for changes that were made through other nodes.
+// doctorRefreshTimeout bounds how long "quorate doctor" waits for this node's copy of the cluster's metadata to become
+// current.
 const doctorRefreshTimeout = 2 * time.Second
 
+// examine runs the checks of "quorate doctor". If fix is set, it also repairs the problems that are safe to repair.
 func (n *Node) examine(ctx context.Context, fix bool) Examination {
 	refreshCtx, cancel := context.WithTimeout(ctx, doctorRefreshTimeout)
 	defer cancel()
-	_ = n.meta.Refresh(refreshCtx) // the doctor must also work without a quorum, and then names the missing nodes
+	_ = n.meta.Refresh(refreshCtx) // the checks must also work without a quorum, so that they can name the missing nodes
 	d := doctor.New(n.cfg.Node, n.status.Cluster, n.table, n.mux, n.env.Wall)
 	d.Survey, d.Shards = n.survey(), n.shardClient.Queries()
 	return d.Examine(ctx, fix)

@@ -11,7 +11,8 @@ import (
 	"github.com/quorate/quorate/node/internal/sessions/userban"
 )
 
-// newAttachments creates the service for the files of messages. The file store opens later.
+// newAttachments creates the service for files that are attached to messages. The service gets a pointer to n.files,
+// because the file stores may open later.
 func (n *Node) newAttachments() *attachments.Service {
 	n.thumbnails = thumbnail.NewService(n.shardClient.Go)
 	return &attachments.Service{

@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// auditQueue names the proposal queue of the audit log.
+// auditQueue names the router's queue through which the audit log's commands are proposed to Raft.
 const auditQueue = "audit"
 
 // openAudit starts the recorder of the audit log. n.router and n.links must already exist.
@@ -50,8 +50,8 @@ func (n *Node) auditLog() *audit.Log {
 	}}
 }
 
-// erase pseudonymizes the audit log before it erases the target, so that the eraser also purges the log's old rows from
-// the disks.
+// erase permanently erases a user or a conversation. It first replaces the user's id in the audit log with a pseudonym.
+// The order matters: the eraser ends by purging deleted data from the disks, which then includes the old audit entries.
 func (n *Node) erase(ctx context.Context, target state.Erasure) (adminapi.Erased, error) {
 	if err := n.auditLog().Pseudonymize(ctx, target.App, target.User); err != nil {
 		return adminapi.Erased{}, err

@@ -6,13 +6,15 @@ import (
 	"time"
 )
 
-// leadersTimeout bounds how long a node waits for leaders before it serves clients. A cluster without a quorum must
-// still be able to report that state.
+// leadersTimeout bounds how long a starting node waits for Raft leaders. It then serves clients anyway, so that a
+// cluster without a quorum can still report its problem.
 const leadersTimeout = 5 * time.Second
 
-// awaitLeaders waits until this node's table is current, and its replicas all know a leader. Raft does not store the
-// commit index, so after a restart the table can lack changes that this node had already applied, such as the
-// revocation of a key.
+// awaitLeaders waits until this node's copy of the cluster's metadata is current, and each of its replicas has a
+// leader.
+//
+// Raft does not store the commit index. After a restart, the metadata can therefore lack changes that this node had
+// already applied, such as the revocation of a key.
 func (n *Node) awaitLeaders(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, leadersTimeout)
 	defer cancel()

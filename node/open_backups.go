@@ -16,7 +16,7 @@ type (
 	BackupSchedule = adminapi.BackupSchedule
 	// Backups is the state of a cluster's scheduled backups.
 	Backups = adminapi.Backups
-	// BackupJob is one node's work on one schedule.
+	// BackupJob is the status of one backup schedule on one node.
 	BackupJob = adminapi.BackupJob
 )
 
@@ -31,6 +31,7 @@ func (n *Node) runBackups() {
 	n.parts.run("backup schedule", n.backupJobs.Run)
 }
 
+// clusterScheduler returns the scheduler for the cluster-wide schedule s, which was set through the admin API.
 func (n *Node) clusterScheduler(s *BackupSchedule) *backups.Scheduler {
 	every, _ := time.ParseDuration(s.Every) // the admin API has validated it
 	b := Backup{To: s.To, Every: every, PassphraseFile: s.PassphraseFile}

@@ -14,14 +14,15 @@ import (
 )
 
 const (
-	// drainSpread is the period over which a draining node asks its clients to reconnect elsewhere.
+	// drainSpread is the period over which a draining node (one that an operator is taking out of use) asks its clients
+	// to reconnect elsewhere. Spreading the requests keeps the clients from all reconnecting at once.
 	drainSpread = 2 * time.Second
-	// stopSpread is the same period for a stopping node. Its final part, reconnectGrace, gives the last client time to
-	// reconnect.
+	// stopSpread is the corresponding period for a node that is shutting down. After the requests have been started,
+	// the node waits for reconnectGrace, so that clients have time to reconnect.
 	stopSpread, reconnectGrace = 300 * time.Millisecond, 100 * time.Millisecond
 )
 
-// nativeBackend implements [session.Backend].
+// nativeBackend implements [session.Backend] for clients of Quorate's own (native) protocol.
 type nativeBackend struct {
 	*sessions.Manager
 	*operations.Dispatcher
@@ -80,7 +81,8 @@ func (n *Node) serveClients(ctx context.Context) error {
 	return nil
 }
 
-// moveClients asks the clients of both protocols to reconnect to another node. It does not block.
+// moveClients asks all clients, native and LeanMessage, to reconnect to another node. It spreads the requests over the
+// given period, and does not block.
 func (n *Node) moveClients(within time.Duration) {
 	n.refuseClients()
 	n.sessions.Goaway(within)

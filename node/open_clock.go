@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// useClusterTime replaces the system clock with the cluster's time, for all parts of the node.
+// useClusterTime replaces the system clock with the cluster's time for all parts of the node. Package clustertime
+// derives that time by comparing the nodes' clocks.
 func (n *Node) useClusterTime() {
 	last, err := clustertime.Load(n.env.FS, n.cfg.Dir)
 	if err != nil {
@@ -40,7 +41,8 @@ func (n *Node) compareClocks(context.Context) error {
 // startTime returns when the node started, by the cluster's time.
 func (n *Node) startTime() time.Time { return n.clock.Now().Add(-time.Since(n.started)) }
 
-// isOnlyVoter reports whether this node is the leader and the only voter of the meta group.
+// isOnlyVoter reports whether this node is the leader and the only voter of the meta group (the Raft group that holds
+// the cluster's metadata).
 func (n *Node) isOnlyVoter() bool {
 	if n.meta == nil {
 		return false
@@ -49,8 +51,8 @@ func (n *Node) isOnlyVoter() bool {
 	return rebalance.CountVoters(members) == 1 && n.meta.IsLeader()
 }
 
-// confirmTime applies an operator's confirmation that the time is correct after a clock jump. All nodes then stop
-// waiting for the clock.
+// confirmTime handles "quorate cluster confirm-time". After a clock jump, the nodes pause jobs that delete by age, such
+// as retention. This call records on all nodes that the operator has checked the time, so those jobs resume.
 func (n *Node) confirmTime(ctx context.Context, callerTime time.Time) error {
 	if err := n.clockMonitor.Confirm(callerTime); err != nil {
 		return err

@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// An isolated node asks its clients to reconnect elsewhere within isolatedSpread. After isolatedGrace, it closes the
-// remaining native sessions.
+// A node is isolated if it cannot reach the quorums that its clients need. It then asks its clients to reconnect
+// elsewhere, and spreads those requests over isolatedSpread. If it is still isolated after isolatedGrace, it closes the
+// remaining sessions of the native protocol.
 const isolatedSpread, isolatedGrace = 500 * time.Millisecond, time.Second
 
 func (n *Node) newConnectivity() *connectivity.Monitor {
@@ -27,6 +28,7 @@ func (n *Node) newConnectivity() *connectivity.Monitor {
 	})
 }
 
+// evictClients sends the clients of an isolated node elsewhere. The mutant check is a planted bug for tests.
 func (n *Node) evictClients() {
 	if mutant.On(mutant.IsolatedKeepsClients) {
 		return

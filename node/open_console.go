@@ -5,7 +5,7 @@ import (
 	"github.com/quorate/quorate/web/console"
 )
 
-// consoleRoutes serves the console's files, on storage nodes.
+// consoleRoutes returns the routes for the static files of the web console. An edge node does not serve the console.
 func (n *Node) consoleRoutes() (routes []admin.Route) {
 	if n.cfg.isEdge() {
 		return nil

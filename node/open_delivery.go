@@ -26,10 +26,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// newDelivery creates the apps' interceptors, push notifications and event delivery. The replicas need these parts when
-// they open. The parts therefore use callbacks to reach dependencies that open later.
+// newDelivery creates the parts for interceptors (which inspect messages before they are stored), push notifications
+// and event delivery. The replicas need these parts when they open, so the parts are created early. They use callbacks
+// to reach dependencies that open later.
 func (n *Node) newDelivery() {
-	host, dialer, logger := lateHost(n.host), outbound.New(n.cfg.Webhooks...), n.env.Logger
+	host, dialer, logger := lazyHost(n.host), outbound.New(n.cfg.Webhooks...), n.env.Logger
 	n.interceptors = n.newInterceptors(dialer)
 	n.pushes = pushes.NewManager(&pushes.Host{
 		Queries: func() pushes.Queries { return n.host() }, Wall: n.env.Wall, Trusted: n.clock.Trusted, Meta: n.meta, Interceptors: n.interceptors,
@@ -51,7 +52,9 @@ func (n *Node) newDelivery() {
 	})
 }
 
-// sinks connects each app to the sinks that its settings name. A new kind of sink is added here.
+// sinks returns each app's event sinks: the receivers of its events, such as webhooks and push services. They come from
+// the app's settings in the cluster table. It also drops the cached sinks of deleted apps. A new kind of sink is added
+// here.
 func (n *Node) sinks(table *cluster.Table, webhooks *webhook.Cache, reporters *interceptors.WordReporters) map[wire.AppID][]eventsink.Sink {
 	all := map[wire.AppID][]eventsink.Sink{}
 	for _, app := range table.Apps() {
@@ -84,7 +87,7 @@ func (n *Node) sinks(table *cluster.Table, webhooks *webhook.Cache, reporters *i
 
 func (n *Node) newInterceptors(dialer *outbound.Dialer) *interceptors.Registry {
 	return interceptors.NewRegistry(interceptors.Options{
-		Meta: n.tables, Host: lateHost(n.host), Extra: n.env.Gates, Dialer: dialer, Wall: n.env.Wall, Logger: n.env.Logger,
+		Meta: n.tables, Host: lazyHost(n.host), Extra: n.env.Gates, Dialer: dialer, Wall: n.env.Wall, Logger: n.env.Logger,
 	})
 }
 
@@ -97,26 +100,28 @@ func (n *Node) pushServices() *push.Options {
 	return &push.Options{Wall: n.env.Wall, Bases: n.cfg.Push, Dial: outbound.New(allowed...).DialContext}
 }
 
-// lateHost looks up the host at each call, for parts that are created before the host exists.
-type lateHost func() frontendHost
+// lazyHost forwards each call to the node's [frontendHost], which it looks up only then. It is for parts that are
+// created before the frontendHost is usable.
+type lazyHost func() frontendHost
 
-func (h lateHost) Millis() int64 { return h().Millis() }
+func (h lazyHost) Millis() int64 { return h().Millis() }
 
-func (h lateHost) Go(task func(context.Context)) { h().Go(task) }
+func (h lazyHost) Go(task func(context.Context)) { h().Go(task) }
 
-func (h lateHost) Objects() data.Store { return h().Objects() }
+func (h lazyHost) Objects() data.Store { return h().Objects() }
 
-func (h lateHost) reports() moderation.Reports { return h().reports() }
+func (h lazyHost) reports() moderation.Reports { return h().reports() }
 
-func (h lateHost) Ask(ctx context.Context, app wire.AppID, user wire.UserID, root string, r *ask.Request) (*ask.Answer, error) {
+func (h lazyHost) Ask(ctx context.Context, app wire.AppID, user wire.UserID, root string, r *ask.Request) (*ask.Answer, error) {
 	return h().Ask(ctx, app, user, root, r)
 }
 
-func (h lateHost) Online(ctx context.Context, app wire.AppID, users []wire.UserID) ([]wire.UserID, error) {
+func (h lazyHost) Online(ctx context.Context, app wire.AppID, users []wire.UserID) ([]wire.UserID, error) {
 	return h().Online(ctx, app, users)
 }
 
-func (h lateHost) hookCall(ctx context.Context, app wire.AppID, e *document.Event) (*hooks.Call, error) {
+// hookCall builds the call to an app's after-hook for a change to a LeanCloud object.
+func (h lazyHost) hookCall(ctx context.Context, app wire.AppID, e *document.Event) (*hooks.Call, error) {
 	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 	defer cancel()
 	return leanrest.EventCall(ctx, h(), app, e)

@@ -46,6 +46,8 @@ func (n *Node) serveReclaim(ctx context.Context, body []byte, stream *mux.Stream
 	peer.ServeStream(ctx, body, stream, n.reclaimer.Reclaim)
 }
 
+// serveKnownBackups merges another node's records of recent backups with this node's, and returns this node's. The
+// records determine how much Raft log is kept for point-in-time restores.
 func (n *Node) serveKnownBackups(ctx context.Context, known reclaim.Backups) reclaim.Backups {
 	return n.reclaimer.Exchange(ctx, known)
 }
@@ -54,7 +56,7 @@ func (n *Node) serveKnownBackups(ctx context.Context, known reclaim.Backups) rec
 func (n *Node) onWriteStall() {
 	n.env.Logger.Warn("a store holds back writes: leaderships are handed away")
 	if !n.serving.Load() {
-		return // the node is starting, or is stopping and already transfers them
+		return // the node is still starting, or it is stopping and is already transferring its leaderships
 	}
 	n.requests.Go(func(ctx context.Context) {
 		ctx, cancel := context.WithTimeout(ctx, handOverTimeout)

@@ -28,7 +28,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// openEdge opens the parts that serve clients: routing, log tailing, sessions and the request dispatcher.
+// openEdge opens the parts that serve clients: request routing, subscriptions, sessions and the request dispatcher.
+// "Edge" here means the client-facing side that every node has.
 func (n *Node) openEdge(context.Context) error {
 	routes := func(slot wire.Slot) (cluster.Route, bool) { return n.table().Route(slot) }
 	n.router = route.New(n.cfg.Node, routes, n.shards.ForRouter, n.mux, n.shardQueries(), route.Options{Tracer: n.env.Tracer})
@@ -70,15 +71,17 @@ func (n *Node) openEdge(context.Context) error {
 	return nil
 }
 
-// scheduledSenderProfile returns the name and avatar of a scheduled message's sender. It implements
-// [scheduled.FaceSource].
+// scheduledSenderProfile returns the current name and avatar (a [state.Face]) of a scheduled message's sender. It
+// implements [scheduled.FaceSource].
 func (n *Node) scheduledSenderProfile(ctx context.Context, app wire.AppID, user wire.UserID) (*state.Face, error) {
 	if !cluster.KnowsNotifications(n.table()) {
-		return nil, nil // the message keeps its stored sender name
+		return nil, nil // below format level 18, the message keeps the sender name that was stored with it
 	}
 	return n.sessions.Face(ctx, app, user)
 }
 
+// openTails opens the part that streams new entries of conversations and users from the shards to this node's
+// subscribed sessions. The incarnation is the id of this run of the node.
 func (n *Node) openTails(incarnation string) {
 	dialer := shardclient.NewTailDialer(incarnation, n.router, n.mux, n.table)
 	n.edge = tail.NewEdge(dialer, tail.Options{
@@ -115,7 +118,7 @@ func (n *Node) newSessions(incarnation string) *sessions.Manager {
 	})
 }
 
-// currentGossip returns the cluster's gossip, or nil while there is none.
+// currentGossip returns the cluster's gossip, or nil if gossip is off or not yet open.
 func (n *Node) currentGossip() cluster.Gossip {
 	if gossip := n.gossip.Load(); gossip != nil {
 		return *gossip
@@ -123,12 +126,13 @@ func (n *Node) currentGossip() cluster.Gossip {
 	return nil
 }
 
-// followKeys closes the sessions, in both protocols, whose signing key was revoked. It also passes
-// changed settings on to presence subscriptions.
-func (n *Node) followKeys(ctx context.Context) error {
+// watchAppChanges reacts to each change of the cluster table (the cluster's metadata), until ctx is done. It closes the
+// native and LeanMessage sessions whose signing key was revoked. It also notifies presence subscriptions that app
+// settings may have changed.
+func (n *Node) watchAppChanges(ctx context.Context) error {
 	revoke := n.sessions.FollowKeys(func(t *cluster.Table) { n.lean.Renewed(t.App) })
 	return eachTable(n.tables, func(t *cluster.Table) {
-		if t.Keyless(n.cfg.Node) { // the table omits the apps, but they are not deleted; see edges.KeySwitch
+		if t.Keyless(n.cfg.Node) { // an edge node without keys gets a table without apps, which must not count as their deletion; see edges.KeySwitch
 			return
 		}
 		revoke(t)
@@ -136,15 +140,16 @@ func (n *Node) followKeys(ctx context.Context) error {
 	})(ctx)
 }
 
-// maySpeakLocally checks a user's permission to send against this node's replica, which may be stale. Only a planted
-// bug uses it; see [operations.Dispatcher].
+// maySpeakLocally checks a user's permission to send against this node's replica, which may be stale. It is used only
+// by a bug that tests plant on purpose; see [operations.Dispatcher].
 func (n *Node) maySpeakLocally(app wire.AppID, id wire.ConversationID, user wire.UserID) bool {
 	owner, _ := n.table().Route(wire.SlotOf(app, string(id)))
 	r := n.shards.Get(owner.Shard)
 	return r == nil || r.State.MaySpeak(app, id, user) == nil
 }
 
-// serverAPIRoutes returns a route for each operation that needs no session.
+// serverAPIRoutes returns the HTTP routes of the server API, which an app's back end calls. There is one for each
+// operation that needs no client session, and two for the API's documentation.
 func (n *Node) serverAPIRoutes() []admin.Route {
 	server := &serverapi.Server{Dispatcher: n.dispatcher, Bans: userban.NewChecker(n.shardClient), Face: n.sessions.Face, Audit: n.audit}
 	routes := []admin.Route{

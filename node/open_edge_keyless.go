@@ -7,14 +7,19 @@ import (
 	"github.com/quorate/quorate/node/lean/leanmessage"
 )
 
-// keyless reports whether this node is an edge without keys.
+// keyless reports whether this node is a keyless edge: a node that only serves clients and is not given the apps' keys.
+// It cannot authenticate clients, so it tunnels each connection to a storage node.
 func (n *Node) keyless() bool { return n.table().Keyless(n.cfg.Node) }
 
-// tunneling reports whether new clients are passed on to a storage node.
+// tunneling reports whether new clients are passed on to a storage node. An edge that has just received keys continues
+// to tunnel until its file stores are open.
 func (n *Node) tunneling() bool { return n.tunnels != nil && (n.keyless() || !n.hasFiles.Load()) }
 
-// refreshApps refreshes the table, and returns edges.ErrKeyless on a keyless edge. Without that error, a sign-in that
-// is in progress when the edge loses its keys would find no app, and the client would give up instead of reconnecting.
+// refreshApps refreshes this node's copy of the cluster's metadata, which lists the apps. On a keyless edge it returns
+// edges.ErrKeyless.
+//
+// An edge can lose its keys during a sign-in. Without that error, the sign-in would fail because its app is unknown,
+// and the client would give up instead of reconnecting.
 func (n *Node) refreshApps(ctx context.Context) error {
 	if err := n.tables.Refresh(ctx); err != nil || !n.keyless() {
 		return err
@@ -22,6 +27,7 @@ func (n *Node) refreshApps(ctx context.Context) error {
 	return edges.ErrKeyless
 }
 
+// newKeySwitch returns the job that reconfigures an edge when it gains or loses the keys.
 func (n *Node) newKeySwitch() *edges.KeySwitch {
 	return &edges.KeySwitch{
 		Keyless: n.keyless, Changed: n.tables.Changed, HasFiles: n.hasFiles.Load, Logger: n.env.Logger,

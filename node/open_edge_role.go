@@ -16,7 +16,8 @@ import (
 	"github.com/quorate/quorate/outbound"
 )
 
-// edgeRoleSteps is the startup order of an edge node. It opens no store and runs no Raft.
+// edgeRoleSteps returns the startup steps of an edge node, in order. An edge node only serves clients: it opens no
+// store and runs no Raft.
 func (n *Node) edgeRoleSteps() []func(context.Context) error {
 	return []func(context.Context) error{
 		n.bindPorts, n.loadPeerList, n.openMux, n.followCluster, n.compareClocks, n.clockMonitor.Await,
@@ -24,8 +25,9 @@ func (n *Node) edgeRoleSteps() []func(context.Context) error {
 	}
 }
 
-// followCluster starts an edge's mirror of the cluster table, and opens its file stores. An edge stores neither on
-// disk, so both depend on the storage nodes.
+// followCluster starts the edge's in-memory copy (mirror) of the cluster table, which holds the cluster's metadata. It
+// then opens the edge's file stores. An edge keeps neither the table nor files on its disk, so it gets both from the
+// storage nodes.
 func (n *Node) followCluster(ctx context.Context) error {
 	if err := n.makeDir(); err != nil {
 		return fmt.Errorf("make the directory %s: %w", n.cfg.Dir, err)
@@ -66,13 +68,14 @@ func (n *Node) followCluster(ctx context.Context) error {
 	if c := n.env.Certificates; c != nil {
 		n.parts.run("certificate renewal", func(ctx context.Context) error { return c.RenewEdge(ctx, follower.Certificates) })
 	}
-	n.shards = replicas.NewSet(nil, replicas.Options{Meta: follower}) // it stays empty
+	n.shards = replicas.NewSet(nil, replicas.Options{Meta: follower}) // an edge has no replicas, so the set stays empty
 	n.interceptors = n.newInterceptors(outbound.New(n.cfg.Webhooks...))
 	return n.openEdgeFiles(secrets)
 }
 
-// openEdgeFiles opens file stores that forward all content to the storage nodes or the bucket. Their local store is
-// empty and refuses files.
+// openEdgeFiles opens an edge's file stores, which forward all content to the storage nodes or to the S3 bucket. The
+// local store that they require is an empty one in memory, which reports that it is full. If the edge was given no
+// secrets, nothing is opened.
 func (n *Node) openEdgeFiles(secrets edges.Secrets) error {
 	if secrets.Withheld {
 		return nil
@@ -94,7 +97,7 @@ func (n *Node) startEdgeJobs(context.Context) error {
 	n.tunnels = tunnel.NewClient(tunnel.ClientOptions{Mux: n.mux, Table: n.table, Tasks: n.requests})
 	n.parts.run("file jobs and key setting", n.newKeySwitch().Run)
 	n.runLimiter()
-	n.parts.run("key revocation", n.followKeys)
+	n.parts.run("key revocation", n.watchAppChanges)
 	n.balancer = edges.NewBalancer(edges.BalancerOptions{
 		Directory: n.edges, Peers: n.mux, Logger: n.env.Logger,
 		Clients:   func() int { return n.sessions.Len() + n.lean.Len() + n.tunnels.Len() },
@@ -114,8 +117,8 @@ func (n *Node) startEdgeJobs(context.Context) error {
 	return nil
 }
 
-// refuseClients immediately notifies all nodes that this edge accepts no clients. Otherwise the clients that it
-// redirects could be sent back to it.
+// refuseClients immediately reports to all nodes that this edge accepts no clients. Otherwise other nodes could send
+// the clients that leave this edge back to it. It does nothing on a storage node.
 func (n *Node) refuseClients() {
 	if n.balancer != nil {
 		n.balancer.Report(edges.Report{})

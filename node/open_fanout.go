@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+// openFanOut creates the service that pushes changes of a conversation to its members' chat lists.
 func (n *Node) openFanOut() {
 	n.fanOut = fanout.New(n.cfg.Node, fanOutCluster{n.mux, n.router, n.shards, n.table}, n.env.Logger)
 }
@@ -45,6 +46,7 @@ func (c fanOutCluster) AllLocal() (all []*fanout.Shard) {
 	return all
 }
 
+// Publishers returns the nodes that may have sent chat list updates. There are none until all nodes support fan-out.
 func (c fanOutCluster) Publishers() (nodes []wire.NodeID) {
 	if table := c.table(); cluster.KnowsFanOut(table) {
 		for _, n := range peer.Members(table) {

@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// openFiles opens the file stores and starts their background jobs.
+// openFiles opens the stores for uploaded files, and starts their background jobs.
 func (n *Node) openFiles(context.Context) error {
 	local, err := files.OpenShelf(n.env.FS, n.env.FS.PathJoin(n.cfg.Dir, "files"), n.disk.NearlyFull)
 	if err != nil {
@@ -27,7 +27,7 @@ func (n *Node) openFiles(context.Context) error {
 		Shelf: local, Nodes: filestore.NewPlacement(n.cfg.Node, n.table, n.mux, &n.peerTasks), Objects: objects,
 		S3: bucket, Cluster: n.cfg.Cluster, Copies: n.restoredCopies(n.auditLog()),
 		Generation: n.store.Generation(), Logger: n.env.Logger,
-		Wall: func() time.Time { return n.clock.Read().System }, // a purge compares this time with file timestamps
+		Wall: func() time.Time { return n.clock.Read().System }, // the machine's own clock, not the cluster's time, because a purge compares it with file timestamps
 	})
 	if err != nil {
 		return err
@@ -41,7 +41,7 @@ func (n *Node) openFiles(context.Context) error {
 	n.parts.run("file repair", stores.Steward.Run)
 	n.parts.run("pending file copies", stores.Steward.Pay)
 	n.parts.run("file checksums", stores.Steward.Check)
-	orphans := &filestore.Orphans{Replicas: n.shards, Router: n.router, Store: stores, Reports: lateHost(n.host).reports, Trusted: n.clock.Trusted, Logger: n.env.Logger}
+	orphans := &filestore.Orphans{Replicas: n.shards, Router: n.router, Store: stores, Reports: lazyHost(n.host).reports, Trusted: n.clock.Trusted, Logger: n.env.Logger}
 	n.parts.run("orphaned files", orphans.Run)
 	n.parts.run("unfinished uploads", func(ctx context.Context) error {
 		files.Uploads{Store: stores, Objects: n.host().Objects()}.Run(ctx, objects, clock.Trusted(n.clock.Trusted).OrEpoch, n.env.Logger)
@@ -50,6 +50,8 @@ func (n *Node) openFiles(context.Context) error {
 	return nil
 }
 
+// restoredCopies returns the records of which apps were restored from another cluster's backup. Such an app shares its
+// files in the bucket with the original.
 func (n *Node) restoredCopies(log *audit.Log) *filestore.Copies {
 	return &filestore.Copies{Objects: func() data.Store { return n.shardClient.Objects() }, Table: n.table, Audit: log}
 }

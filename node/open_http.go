@@ -18,16 +18,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// WebHandlers holds a node's HTTP handlers, except the one for native WebSocket connections.
+// WebHandlers holds a node's HTTP handlers, except the one for WebSocket connections in Quorate's own (native)
+// protocol.
 type WebHandlers struct {
 	// Plain serves every request that is not a WebSocket upgrade.
 	Plain http.Handler
 	// Lean serves a WebSocket that uses the LeanMessage protocol.
 	Lean func(*transport.LeanSocket)
-	// Isolated returns the reason to refuse new LeanMessage sockets, or nil to accept them. The field may be nil.
+	// Isolated returns an error if the node is cut off from the cluster. New LeanMessage sockets are then refused. The
+	// field may be nil.
 	Isolated func() error
 
-	tunneled http.Handler // serves the requests that keyless edges forward; nil on an edge
+	tunneled http.Handler // serves requests that are forwarded by keyless edges (client-only nodes without app keys); nil on an edge node
 }
 
 // bindPorts binds the client ports before the node joins its cluster. A port that is in use is then reported at once,
@@ -84,8 +86,10 @@ func (n *Node) web() WebHandlers {
 	return web
 }
 
-// appRoutes returns the routes outside LeanCloud's REST API that access an app's data. The clients of a keyless edge
-// can reach only these routes, so each must respect the edge's scope; see package edgescope.
+// appRoutes returns the routes that access an app's data, other than those of LeanCloud's REST API.
+//
+// Apart from that API, these are the only routes that a storage node serves to the clients of a keyless edge. Such an
+// edge may be restricted to certain apps, and each route must enforce that restriction; see package edgescope.
 func (n *Node) appRoutes() []admin.Route { return append(n.serverAPIRoutes(), n.attachmentRoute()) }
 
 // routes returns all HTTP routes outside LeanCloud's REST API.

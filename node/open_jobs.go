@@ -28,7 +28,7 @@ func (n *Node) startJobs(context.Context) error {
 	n.runDiskJobs()
 	n.newDataJobs()
 	n.runMembershipJobs()
-	if n.env.Certificates != nil { // not in a simulator
+	if n.env.Certificates != nil { // a simulator has no certificates
 		n.parts.run("others' certificates", n.watchPeerCertificates)
 		n.parts.run("public certificates", n.newRenewer().Run)
 		n.parts.run("gossip monitor", n.newGossipMonitor().Run)
@@ -40,7 +40,7 @@ func (n *Node) startJobs(context.Context) error {
 	n.runLimiter()
 	n.runScrubs()
 	n.runBackups()
-	n.parts.run("key revocation", n.followKeys)
+	n.parts.run("key revocation", n.watchAppChanges)
 	if len(n.cfg.Start.AcceptLoss) > 0 {
 		n.parts.run("replay of memberships", n.memberReplay.Run)
 	}
@@ -54,7 +54,8 @@ func (n *Node) startJobs(context.Context) error {
 	return nil
 }
 
-// newDataJobs creates backup, restore, erasure, the deletion of apps and the replay of memberships. It starts nothing.
+// newDataJobs creates the parts for backup, restore, erasure and the deletion of apps. It also creates the membership
+// replayer, which repairs users' conversation lists after a data loss or a restore. It starts none of them.
 func (n *Node) newDataJobs() {
 	shards, logger := n.shardClient, n.env.Logger
 	n.memberReplay = memberreplay.New(n.table, shards.AskSlot, n.router, logger)
@@ -73,7 +74,8 @@ func (n *Node) newDataJobs() {
 	n.purger = erasure.NewPurger(n.shards, n.stores, n.files.Steward, func() []string { return identity.Aside(n.env.FS, n.cfg.Dir) })
 }
 
-// runRetention starts the expiry of idle conversations and of undo data, and the retention of messages.
+// runRetention starts the jobs that delete expired data: idle conversations, messages past their retention period, and
+// the data that is kept for undoing imports.
 func (n *Node) runRetention() {
 	jobs := retention.New(n.table, n.shards, n.shardClient, n.clock.Trusted, n.env.Logger)
 	n.parts.run("idle conversations", jobs.RunIdleExpiry)

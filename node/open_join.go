@@ -24,30 +24,32 @@ import (
 
 // JoinRequest is what a machine sends to join the cluster.
 type JoinRequest struct {
-	Secret []byte        `json:"secret"` // the secret of the join token
-	Node   BootstrapNode `json:"node"`   // if its id is empty, the cluster assigns one
-	Store  string        `json:"store"`
-	Level  uint32        `json:"level"`          // cluster.FormatLevel of the joining program
-	Lost   bool          `json:"lost,omitempty"` // see [cluster.Join]
+	Secret []byte        `json:"secret"`         // the secret of the join token
+	Node   BootstrapNode `json:"node"`           // if its id is empty, the cluster assigns one
+	Store  string        `json:"store"`          // the id of the machine's data directory
+	Level  uint32        `json:"level"`          // the newest format level that the joining program supports ([cluster.FormatLevel])
+	Lost   bool          `json:"lost,omitempty"` // the machine is an existing member that has lost its data directory
 	Role   string        `json:"role,omitempty"` // the role that the token must be for; empty: any
 
-	provenRole string // the role whose join secret the machine has proved; it then needs no token
+	provenRole string // if the machine has proved that it knows a role's join secret: that role; it then needs no token
 }
 
 // Welcome is the response to a [JoinRequest].
 type Welcome struct {
 	Error   string `json:"error,omitempty"`
-	Refused bool   `json:"refused,omitempty"` // a retry would fail too
+	Refused bool   `json:"refused,omitempty"` // the error is final: a retry would fail too
 
 	// Config has the settings that all nodes share, and the new node's id.
 	Config Config `json:"config,omitzero"`
 	// Authority is the CA's certificate and key, as PEM.
 	Authority []byte `json:"authority,omitempty"`
-	// Edge is what an edge node gets in place of Authority.
+	// Edge holds ready-made certificates for an edge node (one that only serves clients), which never gets the CA's
+	// key.
 	Edge EdgeCertificates `json:"edge,omitzero"`
 }
 
-// acceptJoins serves join requests, if the node has the CA's key.
+// acceptJoins starts serving join requests, if the node has the CA's key. A machine joins either with a single-use join
+// token, or with the shared join secret of its role.
 func (n *Node) acceptJoins(context.Context) error {
 	ca := n.env.Certificates.CA()
 	if ca == nil {
@@ -67,8 +69,8 @@ func (n *Node) acceptJoins(context.Context) error {
 	return nil
 }
 
-// joinHandler returns the handler for machines that have proved the join secret of provenRole. If provenRole is empty,
-// it serves machines that present a join token.
+// joinHandler returns the handler for machines that have proved that they know the join secret of provenRole. If
+// provenRole is empty, the handler is for machines that present a join token.
 func (n *Node) joinHandler(provenRole string) transport.JoinHandler {
 	logged := rate.Sometimes{First: 10, Interval: time.Second}
 	return func(ctx context.Context, remote string, request []byte) []byte {
@@ -102,8 +104,8 @@ func (n *Node) serveJoin(ctx context.Context, request []byte, provenRole string)
 	return w, err
 }
 
-// redeemToken adds a node to the cluster, and returns its configuration without
-// paths and listen addresses.
+// redeemToken adds a node to the cluster. It returns the new node's configuration, which is a copy of this node's
+// without the paths, listen addresses and other machine-specific values.
 func (n *Node) redeemToken(ctx context.Context, r *JoinRequest) (Config, error) {
 	joiner := r.Node.node()
 	id, err := n.admit(ctx, r)
@@ -111,10 +113,10 @@ func (n *Node) redeemToken(ctx context.Context, r *JoinRequest) (Config, error) 
 		return Config{}, err
 	}
 	cfg := n.cfg
-	cfg.Join.Secret, cfg.Join.EdgeSecret = "", "" // a token must not give lasting access
+	cfg.Join.Secret, cfg.Join.EdgeSecret = "", "" // the holder of a single-use token must not learn the reusable join secrets
 	cfg.Node, cfg.Dir, cfg.Web, cfg.Start, cfg.Bootstrap = id, "", "", Start{}, Bootstrap{}
 	cfg.Backup, cfg.Listen, cfg.TLS = Backup{}, Listen{PerAddress: n.cfg.Listen.PerAddress}, TLS{PlainClients: n.cfg.TLS.PlainClients}
-	if n.table().Setting(adminapi.SettingOperator) == "" { // without that setting, the configuration determines the operator's app
+	if n.table().Setting(adminapi.SettingOperator) == "" { // without that setting, the first app in the configuration is the operator app, so the new node needs the list
 		cfg.Bootstrap.Apps = n.cfg.Bootstrap.Apps
 	}
 	for _, o := range peer.Members(n.table()) {
@@ -148,6 +150,8 @@ func edgeConfig(c *Config, self BootstrapNode) Config {
 	}
 }
 
+// saveStoreIdentity writes the identity file into the data directory of a node that has joined. The parameter store is
+// the directory's id.
 func saveStoreIdentity(fs vfs.FS, cfg Config, store string) error {
 	own := identity.New(cfg.Cluster, cfg.Node, cluster.JoinedGeneration)
 	own.Store = store

@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/node/internal/shards/scrub"
 )
 
-// runRebalancing starts divergence detection, leader balancing, Raft reconfiguration and the planner.
+// runRebalancing starts the jobs that keep replicas healthy and evenly placed. They detect replicas whose data differs,
+// balance leaders, change the members of Raft groups, and plan which nodes hold each shard.
 func (n *Node) runRebalancing() {
 	logger := n.env.Logger
 	fitness := rebalance.Fitness{Disk: n.disk, Latency: n.local.Latency, Skewed: n.clock.Skewed}
@@ -20,16 +21,16 @@ func (n *Node) runRebalancing() {
 	n.parts.run("leader balancing", n.leaders.Run)
 	n.parts.run("raft reconfiguration", rebalance.NewReconfigurer(n.meta, n.shards, n.status.Nodes, n.status.Neighbours, logger).Run)
 	n.parts.run("planner", n.planner.Run)
-	n.links.OnUnreachable(n.planner.Wake) // the planner polls rarely in a large, healthy cluster
+	n.links.OnUnreachable(n.planner.Wake) // in a large, healthy cluster the planner polls rarely, so it would notice a failure late
 }
 
-// runScrubs starts the scrub schedule.
+// runScrubs starts the periodic scrubs, which read all data back from the disks and compare the replicas.
 func (n *Node) runScrubs() {
 	n.scrubServer = scrub.NewServer(n.shards, n.stores, scrub.Recovery{
 		CanSpare: func(ctx context.Context) bool { return n.status.Cluster(ctx).Healthy && len(n.peers.Others()) >= 2 },
 		Stop: func(damage error) {
 			n.requests.Go(func(context.Context) {
-				_ = clock.Sleep(n.requests.Context(), propose.RetryDelay) // allows time to send the response
+				_ = clock.Sleep(n.requests.Context(), propose.RetryDelay) // lets the scrub's response be sent before the node stops
 				n.parts.fail(damage)
 			})
 		},

@@ -31,13 +31,14 @@ func (n *Node) rollbackGuard() membership.RollbackGuard {
 	return membership.RollbackGuard{FS: n.env.FS, Dir: n.cfg.Dir, Logger: n.env.Logger}
 }
 
+// checkFormatLevel fails if this binary is too old for the durable formats that the cluster already writes.
 func (n *Node) checkFormatLevel(context.Context) error { return n.rollbackGuard().Check() }
 
-// updatePeerList applies a new table. It disconnects removed nodes and contacts new ones.
+// updatePeerList applies a new version of the cluster's metadata. It disconnects removed nodes and contacts new ones.
 func (n *Node) updatePeerList(t *cluster.Table) {
 	edges.DisconnectRemoved(t, n.mux)
 	if len(t.Edges()) > 0 && len(n.peers.Others()) == 0 {
-		n.mux.Enter() // links normally wait for a handshake with another storage node, and there is none
+		n.mux.Enter() // normally a handshake with another storage node enables connections, but here the only peers are edge nodes
 	}
 	n.peers.Update(t, func() {
 		n.peers.DisconnectRemoved(n.mux.Shun)
@@ -47,6 +48,7 @@ func (n *Node) updatePeerList(t *cluster.Table) {
 	})
 }
 
+// openMux listens on the peer port, and starts the multiplexer that carries all traffic between nodes.
 func (n *Node) openMux(ctx context.Context) error {
 	listener, err := n.env.Nodes.Listen(ctx)
 	if err != nil {
@@ -68,9 +70,11 @@ func (n *Node) openMux(ctx context.Context) error {
 	return nil
 }
 
-// stopAsCopy stops this process because another process is running as the same node. It closes the links at once, so
-// that this process cannot vote during its shutdown. A supervisor must not restart it, because it would take over when
-// the original restarts.
+// stopAsCopy stops this process because another process is running as the same node. It closes the connections to peers
+// at once, so that this process cannot vote during its shutdown.
+//
+// The error is a SetupError, which signals that a supervisor must not restart this process. A restarted copy would take
+// the original's place as soon as the original restarts.
 func (n *Node) stopAsCopy(cause error) {
 	err := startup.SetupErrorf("%w: %s", cause, startup.CopyAdvice(n.cfg.Dir, n.cfg.isEdge()))
 	n.parts.fail(err)
@@ -78,7 +82,8 @@ func (n *Node) stopAsCopy(cause error) {
 	n.marks.Disconnect()
 }
 
-// raftNetwork returns the network for the frames of Raft groups.
+// raftNetwork returns the network that carries Raft messages. It exchanges them with a peer only after a handshake has
+// confirmed that this node's disk is not an old copy.
 func (n *Node) raftNetwork() raftnet.Network {
 	var net raftnet.Network = n.mux
 	if n.env.Raft != nil {
@@ -92,7 +97,8 @@ func (c Config) configuredSelf() cluster.Node {
 	return c.Bootstrap.Nodes[slices.IndexFunc(c.Bootstrap.Nodes, func(b BootstrapNode) bool { return b.ID == c.Node })].node()
 }
 
-// runMembershipJobs announces this node's addresses, and watches for its removal.
+// runMembershipJobs starts the jobs that announce this node's addresses to the cluster, and detect this node's removal.
+// If configured, it also starts removing edge nodes that stay down.
 func (n *Node) runMembershipJobs() {
 	announcer := &membership.Announcer{Meta: n.meta, Self: n.cfg.configuredSelf(), Hold: n.cfg.Start.UpgradeHold, Logger: n.env.Logger}
 	n.parts.run("announcements", announcer.Run)
@@ -107,13 +113,14 @@ func (n *Node) runMembershipJobs() {
 	}
 }
 
-// openGossip joins the gossip. It runs after the client listeners open, so the gossip closes before they do. A node
-// that appears in the gossip is therefore serving clients.
+// openGossip joins the nodes' gossip. It runs after the client listeners have opened. Parts close in reverse order, so
+// the node also leaves the gossip before those listeners close. A node that appears in the gossip is therefore serving
+// clients.
 func (n *Node) openGossip(context.Context) error {
 	if n.env.Gossip == nil {
 		return nil
 	}
-	self := n.cfg.configuredSelf() // the table may still have the old addresses
+	self := n.cfg.configuredSelf() // the cluster's metadata may still have this node's old addresses
 	gossip, err := n.env.Gossip(cluster.Presence{Node: self.ID, Addresses: self.Addresses},
 		func() []string { return membership.GossipSeeds(n.table(), self.ID) })
 	if err != nil {

@@ -16,14 +16,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// tableSource is the meta group on a storage node, and its mirror on an edge.
+// tableSource supplies the cluster table, which holds the cluster's metadata: nodes, shards, apps and settings. On a
+// storage node, the source is the meta group (the Raft group that replicates the table). On an edge node, it is an
+// in-memory copy.
 type tableSource interface {
 	Table() *cluster.Table
 	Changed() <-chan struct{}
 	Refresh(ctx context.Context) error
 }
 
-// table returns the meta group's table, or an empty one before that is open.
+// table returns the current cluster table. It returns an empty table if the meta group is not open yet.
 func (n *Node) table() *cluster.Table {
 	if n.mirror != nil {
 		return n.mirror.Table()
@@ -35,12 +37,13 @@ func (n *Node) table() *cluster.Table {
 	return meta.Table()
 }
 
-// eachTable returns a loop that calls follow with the table, and again after each change.
-func eachTable(meta tableSource, follow func(*cluster.Table)) func(context.Context) error {
+// eachTable returns a job that calls onTable with the current table, and again after each change, until its context is
+// done.
+func eachTable(meta tableSource, onTable func(*cluster.Table)) func(context.Context) error {
 	return func(ctx context.Context) error {
 		for {
 			changed := meta.Changed()
-			follow(meta.Table())
+			onTable(meta.Table())
 			select {
 			case <-changed:
 			case <-ctx.Done():
@@ -78,7 +81,7 @@ func (n *Node) openMeta(ctx context.Context) (err error) {
 		Generation: n.store.Generation(),
 		Applied: func() uint64 {
 			meta := n.metaIfOpen.Load()
-			if meta == nil { // the meta group is still opening, so it has received nothing
+			if meta == nil { // the meta group is still opening, so it has applied nothing
 				return 0
 			}
 			index, _ := meta.LastSnapshot()
@@ -133,8 +136,8 @@ func (n *Node) storedTable() (_ *cluster.Table, err error) {
 	return table, errors.Join(err, closer.Close())
 }
 
-// recoverMetaDamage turns a panic into an error. Defer it wherever the meta group's
-// stores are opened, because their libraries panic on a damaged file.
+// recoverMetaDamage turns a panic into an error. Defer it wherever the meta group's stores are opened, because the
+// storage libraries panic on a damaged file.
 func (n *Node) recoverMetaDamage(err *error) {
 	if damage := recover(); damage != nil {
 		*err = fmt.Errorf("open the meta group in %s: %w: %v", filepath.Join(n.cfg.Dir, "meta"), cluster.ErrDamaged, damage)

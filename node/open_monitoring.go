@@ -38,7 +38,8 @@ func (n *Node) openHealth(context.Context) error {
 	return nil
 }
 
-// survey returns the doctor's check of advertised addresses, or nil in a simulator.
+// survey returns the part of "quorate doctor" that connects to the nodes' advertised addresses, to find out which
+// process responds there. It returns nil in a simulator, which has no sockets.
 func (n *Node) survey() *doctor.Survey {
 	if _, onMachine := n.env.Nodes.(*tlsNetwork); !onMachine {
 		return nil
@@ -46,7 +47,8 @@ func (n *Node) survey() *doctor.Survey {
 	return &doctor.Survey{BaseURL: n.baseURL}
 }
 
-// vitalsProbe returns the probe that measures this node for one request of the doctor on the node examiner.
+// vitalsProbe returns a [doctor.Probe], which measures this node's clock, disk, sockets and backups for one run of
+// "quorate doctor". The parameter examiner is the node that runs the command.
 func (n *Node) vitalsProbe(examiner wire.NodeID) *doctor.Probe {
 	p := &doctor.Probe{
 		Version: n.env.Version, Wall: n.env.Wall, Clock: n.clock.Read(), FS: n.env.FS, Dir: n.cfg.Dir, Syncs: &n.syncs,
@@ -74,7 +76,8 @@ func (n *Node) process() *monitor.Process {
 	}
 }
 
-// openMetrics records the node's activity. It serves metrics and profiles, if the configuration has an address for them.
+// openMetrics starts sampling the node's rates and latencies. If listen.metrics is set, it also serves Prometheus
+// metrics and pprof profiles there.
 func (n *Node) openMetrics(ctx context.Context) error {
 	n.runActivity()
 	if n.cfg.Listen.Metrics == "" {

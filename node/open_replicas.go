@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// openShards opens the replicas that the table places on this node.
+// openShards opens the shard replicas that the cluster's metadata assigns to this node.
 func (n *Node) openShards(ctx context.Context) error {
 	n.newDelivery()
 	n.env.Replicas.ClockReady = n.clock.Known
@@ -23,7 +23,8 @@ func (n *Node) openShards(ctx context.Context) error {
 		Wall: n.env.Wall, Fatal: n.env.Fatal, Logger: n.env.Logger,
 	})
 	n.parts.push("shards", n.shards.Close)
-	// --accept-loss applies only to the replicas that are opened during this startup.
+	// The flag --accept-loss lets a shard's last replica continue alone. It applies only to the replicas that are
+	// opened during this startup.
 	acceptLoss := func(r holding.Replica, stores raftnet.Stores) error { return n.acceptLoss.Apply(ctx, r, stores) }
 	if err := n.shards.Open(acceptLoss); err != nil {
 		return err
@@ -31,14 +32,15 @@ func (n *Node) openShards(ctx context.Context) error {
 	return n.acceptLoss.Finish()
 }
 
-// runReplicas opens and closes replicas as the table changes, and starts the background jobs of each replica.
+// runReplicas opens and closes replicas as their assignment to nodes changes, and starts the background jobs of each
+// replica.
 func (n *Node) runReplicas(ctx context.Context) error {
 	return n.shards.Run(ctx, n.router, func(ctx context.Context, r *replicas.Replica) {
 		r.Go(func() { n.tracker.Record(ctx, r) })
 		r.Go(func() { n.fanOut.Run(ctx, r.FanOut) })
 		r.Go(func() { n.shards.RunSearchWarmup(ctx, r, n.mux.Call) })
 		n.delivery.Start(r.ID, r.Delivery)
-		if r.Generation > n.shards.Self().Generation { // the replica was placed on this node later, so its files may be missing here
+		if r.Generation > n.shards.Self().Generation { // the replica was moved to this node, so the uploaded files that it refers to may still be on other nodes
 			n.files.Steward.Moved()
 		}
 	})

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// newStoreGuards creates the parts that decide whether the node may run with its
-// data. They exist before anything opens, because peers and failures can come at any time.
+// newStoreGuards creates the parts that decide whether the node may run with the data on its disk. They are created
+// before any other part opens, because a peer's request or a failure can arrive at any point of the startup.
 func (n *Node) newStoreGuards() {
 	n.wait.OnReport = n.env.Waiting
 	n.peers = n.newPeerList()
@@ -27,7 +27,8 @@ func (n *Node) newStoreGuards() {
 	})
 }
 
-// loadMarks reads the disk marks before peers can request them.
+// loadMarks reads the disk marks before peers can request them. Marks are increasing counters that nodes exchange, to
+// detect a node that runs on an old copy of its disk.
 func (n *Node) loadMarks(context.Context) error {
 	err := n.marks.Load()
 	if errors.Is(n.recovery.Record(err), ErrDamaged) {
@@ -36,11 +37,13 @@ func (n *Node) loadMarks(context.Context) error {
 	return err
 }
 
+// quarantineDamage moves the node's data aside if damage has been recorded. The node then continues as if it had lost
+// its disk.
 func (n *Node) quarantineDamage(ctx context.Context) error {
 	outcome, err := n.recovery.Quarantine(ctx, n.mux.Visit)
 	switch outcome {
 	case recovery.Withdrawn:
-		return n.marks.Load() // the damaged file may have been the one with the marks
+		return n.marks.Load() // the operator has deleted the damage record; loadMarks may have failed on the damaged file, so try again
 	case recovery.Quarantined:
 		n.store.DeclareDiskLost()
 	case recovery.Untouched:
@@ -48,8 +51,9 @@ func (n *Node) quarantineDamage(ctx context.Context) error {
 	return err
 }
 
-// verifyChecksums verifies the files' checksums, and arranges to write new ones at shutdown. Because of its position in
-// the startup order, they are written after the stores close and before the node's port is released.
+// verifyChecksums verifies the checksums of the node's files, and arranges to write new checksums at shutdown. Parts
+// close in reverse order, so the new checksums are written after the stores have closed and before the node's ports are
+// released.
 func (n *Node) verifyChecksums(context.Context) error {
 	if err := n.recovery.VerifyChecksums(); err != nil {
 		return err
@@ -63,9 +67,11 @@ func (n *Node) verifyChecksums(context.Context) error {
 	return nil
 }
 
+// admitStore waits until the peers confirm that this data directory is the one that they expect for this node.
 func (n *Node) admitStore(ctx context.Context) error { return n.store.Admit(ctx, n.parts.failed) }
 
-// compareMeta checks this node's copy of the meta group against the status of all nodes.
+// compareMeta compares the digest of this node's cluster metadata with the digests that the other nodes report in their
+// status.
 func (n *Node) compareMeta(nodes []ProcessStatus) error {
 	var digests []recovery.MetaDigest
 	for i := range nodes {

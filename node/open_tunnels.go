@@ -16,10 +16,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// tunnelDrainInterval is how often a draining node checks for tunnels that it still has to move.
+// tunnelDrainInterval is how often a draining node (one that is being taken out of use) retries moving its remaining
+// tunnels to other storage nodes.
 const tunnelDrainInterval = time.Second
 
-// openTunnels starts the server on which a storage node serves the clients of keyless edges.
+// openTunnels starts a storage node's tunnel server. An edge node that has no app keys cannot authenticate clients. It
+// passes each client's connection to a storage node, on a stream that is called a tunnel.
 func (n *Node) openTunnels(newSession func(transport.ClientConn) *session.Session, web http.Handler) {
 	n.tunneled = tunnel.NewServer(tunnel.ServerOptions{
 		Table: n.table, BaseURL: n.baseURL, Isolated: n.links.Isolated, Grace: presence.Lease, Logger: n.env.Logger,
@@ -46,8 +48,8 @@ func (n *Node) draining() bool {
 	return own.State == cluster.NodeDraining
 }
 
-// drainsTunnels reports whether this node is draining and another storage node can take its tunnels. Without such a
-// node, it keeps serving the edges.
+// drainsTunnels reports whether this node is draining and another storage node can take over its tunnels. If no other
+// node can, this node keeps serving them.
 func (n *Node) drainsTunnels() bool {
 	return n.draining() && slices.ContainsFunc(n.table().Nodes(), func(other cluster.Node) bool {
 		return other.State == cluster.NodeJoined && n.mux.Connect(other.ID).Connected
@@ -87,8 +89,8 @@ func (n *Node) clientsLeft(ctx context.Context, id wire.NodeID) int {
 	return 0
 }
 
-// connectedSessions counts the native sessions whose clients are connected to this node. A tunneled session counts on
-// its edge, not on the storage node that runs it.
+// connectedSessions returns the number of native-protocol sessions whose clients are directly connected to this node. A
+// tunneled session is attributed to its edge node, not to the storage node that runs it.
 func (n *Node) connectedSessions() int {
 	switch {
 	case n.tunnels != nil:

@@ -15,8 +15,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// These are the handlers of [Node.peerTable]. The table exists before most parts of the node do, so
-// each handler looks up its part when it is called.
+// This file has the handlers of the RPCs between nodes, which [Node.peerTable] lists. That list is built before most
+// parts of the node exist. So each handler is a thin method that reads its part from the Node only when it is called.
 
 func (n *Node) servePropose(body []byte, reply func([]byte, error)) {
 	n.router.ServePropose(body, reply)
@@ -124,7 +124,7 @@ func (n *Node) serveCheck(ctx context.Context, body []byte, stream *mux.Stream) 
 }
 
 func (n *Node) serveVitals(ctx context.Context, from wire.NodeID, body []byte, stream *mux.Stream) {
-	n.longCall(func(ctx context.Context, body []byte, stream *mux.Stream) {
+	n.trackedStream(func(ctx context.Context, body []byte, stream *mux.Stream) {
 		peer.ServeStream(ctx, body, stream, n.vitalsProbe(from).Measure)
 	})(ctx, from, body, stream)
 }
@@ -160,9 +160,9 @@ func (n *Node) fromEdgeService(handle func(*edges.Service, context.Context, wire
 	}
 }
 
-// longCall adapts the handler of a streaming RPC. The node cancels the handler and waits for it before closing the
-// replicas.
-func (n *Node) longCall(serve func(context.Context, []byte, *mux.Stream)) peer.StreamHandler {
+// trackedStream adapts the handler of a long streaming RPC, so that it runs in n.requests. At shutdown, the node then
+// closes the stream and waits for the handler before it closes the replicas.
+func (n *Node) trackedStream(serve func(context.Context, []byte, *mux.Stream)) peer.StreamHandler {
 	return func(ctx context.Context, _ wire.NodeID, body []byte, stream *mux.Stream) {
 		defer context.AfterFunc(n.requests.Context(), func() { _ = stream.Close() })()
 		done := make(chan struct{})

@@ -8,10 +8,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// peerTable returns every RPC between nodes, with its rules and its handler.
+// peerTable returns every RPC between nodes, with its rules and its handler. Storage nodes hold the data, and may call
+// every method. Edge nodes only serve clients, and the field Callers says which methods they may call.
 func (n *Node) peerTable() peer.Table {
 	return peer.Table{
-		// Keyless edges may call these methods. Read the comment of peer.AllNodes before you add one.
+		// Even keyless edges, which are not trusted with the apps' keys, may call these methods. Read the comment of
+		// peer.AllNodes before you add one.
 		route.MethodTunnel:    {Callers: peer.AllNodes, Stream: n.serveTunnel},
 		route.MethodReady:     {Callers: peer.AllNodes, Inline: n.serveReady},
 		route.MethodClock:     {Callers: peer.AllNodes, OnEdges: true, WhileStarting: true, Inline: n.serveClock},
@@ -20,7 +22,8 @@ func (n *Node) peerTable() peer.Table {
 		route.MethodEdgeCerts: {Callers: peer.AllNodes, Handle: n.fromEdgeService((*edges.Service).Certificates)},
 		route.MethodEdgeLoad:  {Callers: peer.AllNodes, OnEdges: true, Handle: n.serveEdgeLoad},
 
-		// Edges with keys serve their clients with these. The guard also checks the kind of a command or query.
+		// Edges that have the apps' keys use these methods to serve their clients. For a command or a query, the guard
+		// (see peerGuard) also checks that edges may send that kind.
 		route.MethodPropose:     {Callers: peer.EdgesWithKeys, Inline: n.servePropose},
 		route.MethodQuery:       {Callers: peer.EdgesWithKeys, Handle: n.serveQuery},
 		route.MethodTail:        {Callers: peer.EdgesWithKeys, Stream: n.serveTail},
@@ -48,12 +51,12 @@ func (n *Node) peerTable() peer.Table {
 		route.MethodChatRecovery: {Handle: n.serveChatRecovery},
 		route.MethodWorkingSet:   {Handle: n.serveWorkingSet},
 		route.MethodKnownBackups: {Handle: peer.Answer(n.serveKnownBackups)},
-		route.MethodReclaim:      {Stream: n.longCall(n.serveReclaim)},
-		route.MethodCopy:         {Stream: n.longCall(n.serveCopy)},
-		route.MethodErase:        {Stream: n.longCall(n.serveErase)},
-		route.MethodPurge:        {Stream: n.longCall(n.servePurge)},
-		route.MethodDeleteApp:    {Stream: n.longCall(n.serveDeleteApp)},
-		route.MethodCheck:        {Stream: n.longCall(n.serveCheck)},
+		route.MethodReclaim:      {Stream: n.trackedStream(n.serveReclaim)},
+		route.MethodCopy:         {Stream: n.trackedStream(n.serveCopy)},
+		route.MethodErase:        {Stream: n.trackedStream(n.serveErase)},
+		route.MethodPurge:        {Stream: n.trackedStream(n.servePurge)},
+		route.MethodDeleteApp:    {Stream: n.trackedStream(n.serveDeleteApp)},
+		route.MethodCheck:        {Stream: n.trackedStream(n.serveCheck)},
 	}
 }
 
@@ -83,7 +86,7 @@ func (n *Node) peerServer() *peer.Server {
 	}
 }
 
-// notServing returns why the node does not serve, or nil if it does.
+// notServing returns an error that explains why the node is not serving requests, or nil if it is serving them.
 func (n *Node) notServing() error {
 	if err := n.wait.Err(n.cfg.Node); err != nil || n.serving.Load() {
 		return err

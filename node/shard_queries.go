@@ -32,13 +32,15 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Limits on concurrent chat list queries. They exceed the number of processors, because some queries wait for the disk.
+// Limits on concurrent chat list queries. They allow more queries than there are processors, because some queries wait
+// for the disk.
 const (
 	minChatQueries          = 8
 	chatQueriesPerProcessor = 4
 )
 
-// queryTable returns every kind of query to a shard, with its rules and its handler.
+// queryTable returns every kind of query to a shard, with its rules and its handler. In the rules, the field Edges lets
+// edge nodes send the query, and the field Running limits how many run at once.
 func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 	chats := query.Rules{Edges: true, Running: semaphore.NewWeighted(int64(max(minChatQueries, chatQueriesPerProcessor*n.env.Processors)))}
 	searches := query.Rules{Edges: true, Running: semaphore.NewWeighted(int64(max(1, n.env.Processors/2)))} // leaves half of the processors for other work
@@ -59,13 +61,13 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 		query.Handle(operations.ViewersQuery, clients, n.answerViewers),
 		query.Handle(people.CountQuery, clients, fromMemory(loginAttempts.Count)),
 		query.Handle(search.ShardQuery, searches, search.Handler(func(r *replicas.Replica) (*state.State, *search.Index) { return r.State, r.Search })),
-		query.Handle(search.DirectoryQuery, searches, scanning(operations.AnswerDirectory)),
-		query.Handle(search.UsersQuery, appScans, scanning(search.AnswerUsers)),
-		query.Handle(admin.DailyMessagesQuery, appScans, scanning(admin.AnswerDailyMessages)),
-		query.Handle(importedchats.Query, appScans, scanning(importedchats.Answer)),
+		query.Handle(search.DirectoryQuery, searches, fromStateWithContext(operations.AnswerDirectory)),
+		query.Handle(search.UsersQuery, appScans, fromStateWithContext(search.AnswerUsers)),
+		query.Handle(admin.DailyMessagesQuery, appScans, fromStateWithContext(admin.AnswerDailyMessages)),
+		query.Handle(importedchats.Query, appScans, fromStateWithContext(importedchats.Answer)),
 		query.Handle(userban.SummaryQuery, clients, fromState(userban.AnswerSummary)),
 		query.Handle(export.Query, searches, fromState(export.Answer)),
-		query.Handle(screening.Query, searches, scanning(screening.Answer)),
+		query.Handle(screening.Query, searches, fromStateWithContext(screening.Answer)),
 		query.Handle(audit.PageQuery, operators, fromState(audit.AnswerPage)),
 		query.Handle(chat.GeneralQuery, chats, fromChats(chat.Source.General)),
 		query.Handle(chat.ListQuery, chats, fromChats(chat.Source.List)),
@@ -91,8 +93,8 @@ func fromState[Request, Response any](answer func(*state.State, query.Header, Re
 	}
 }
 
-// scanning is like fromState, for a long-running handler that needs a context for cancellation.
-func scanning[Request, Response any](answer func(context.Context, *state.State, query.Header, Request) (Response, error)) func(context.Context, *replicas.Replica, query.Header, Request) (Response, error) {
+// fromStateWithContext is like fromState, for a long-running handler that needs a context for cancellation.
+func fromStateWithContext[Request, Response any](answer func(context.Context, *state.State, query.Header, Request) (Response, error)) func(context.Context, *replicas.Replica, query.Header, Request) (Response, error) {
 	return func(ctx context.Context, r *replicas.Replica, h query.Header, request Request) (Response, error) {
 		return answer(ctx, r.State, h, request)
 	}
@@ -109,6 +111,7 @@ func (n *Node) answerNative(st *state.State, h query.Header, req *pb.Request) (s
 	return operations.Answer(st, n.table(), h, req)
 }
 
+// answerAsk runs a query of package ask, which serves the LeanCloud frontends.
 func answerAsk(ctx context.Context, r *replicas.Replica, h query.Header, request ask.Request) (shardclient.AskResponse, error) {
 	return shardclient.AnswerAsk(ctx, ask.Source{State: r.State, Columns: r.Columns, Objects: r.Objects, Hooks: r.Delivery.Hooks}, h, &request)
 }
@@ -117,6 +120,8 @@ func (n *Node) answerViewers(_ context.Context, r *replicas.Replica, h query.Hea
 	return operations.AnswerViewers(r.State, r.Hub, h, req, n.env.Wall.Millis())
 }
 
+// noteAnnounced records in the app's settings that the app has sent a message to all its users. It is a query only
+// because edge nodes cannot change the cluster's metadata themselves.
 func (n *Node) noteAnnounced(ctx context.Context, _ *replicas.Replica, h query.Header, _ struct{}) (struct{}, error) {
 	return struct{}{}, propose.Meta(ctx, n.meta, cluster.SetAppSettings{App: h.App, Settings: map[string]string{appsettings.SettingAnnounced: "on"}})
 }
@@ -129,7 +134,7 @@ func (n *Node) shardQueries() route.Execute {
 		if r == nil || !r.Slots.Contains(q.Slot) {
 			return nil, false, wire.Errorf(wire.CodeStaleRoute, "", "no replica of shard %d here", id)
 		}
-		if q.AtLeast > 0 && n.disk.Full() && !r.Raft.IsLeader() { // a follower with a full disk may have missed deletions and removals for a long time
+		if q.AtLeast > 0 && n.disk.Full() && !r.Raft.IsLeader() { // AtLeast > 0 lets a follower respond, but one with a full disk may have long missed deletions and member removals
 			return nil, false, replicas.NotLeader(r)
 		}
 		response, enough, err := table.Serve(ctx, r, q)

@@ -9,12 +9,11 @@ import (
 	"time"
 )
 
-// stack is what a node has opened. It is closed from the top: what is opened
-// first is closed last.
+// stack holds the parts that a node has opened, so that they can be closed in reverse order.
 type stack struct {
 	items  []item
 	logger *slog.Logger
-	failed chan error // the first error of a part that ended by itself
+	failed chan error // receives the first failure, such as a background loop that ended early
 }
 
 type item struct {
@@ -26,13 +25,13 @@ func newStack(logger *slog.Logger) *stack {
 	return &stack{logger: logger, failed: make(chan error, 1)}
 }
 
-// push adds something that is open.
+// push adds an open part, with the function that closes it.
 func (s *stack) push(name string, closeIt func() error) {
 	s.items = append(s.items, item{name, closeIt})
 }
 
-// run starts a loop, which ends when the stack is closed down to it. A loop
-// that ends before is a failure of the node.
+// run starts a background loop as a part. Closing that part cancels the loop and waits for it. If the loop returns
+// before it is canceled, the node fails.
 func (s *stack) run(name string, loop func(context.Context) error) {
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan error, 1)
@@ -58,7 +57,7 @@ func (s *stack) fail(err error) {
 	}
 }
 
-// close closes everything, from the top.
+// close closes all parts, the most recently added first.
 func (s *stack) close() error {
 	var errs []error
 	for _, part := range slices.Backward(s.items) {

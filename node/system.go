@@ -24,8 +24,9 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// System returns the environment of a node on a real machine. It uses the system clock and disk, TLS over TCP between
-// nodes, and QUIC, HTTP and WebSocket for clients. The meta group is stored in bolt, and gossip uses memberlist.
+// System returns the environment of a node on a real machine. It uses the system clock and disk. Nodes connect to each
+// other with TLS over TCP, and clients use QUIC, HTTP or WebSocket. The cluster's metadata is stored in a bolt
+// database, and gossip uses the memberlist library.
 func System(cfg Config, logger *slog.Logger, fatal func(error)) (Env, error) {
 	certificates, err := certs.Open(cfg.certOptions(logger))
 	web, webErr := openWeb(cfg.Web)
@@ -100,6 +101,7 @@ func (t *tlsNetwork) Listen(ctx context.Context) (transport.NodeListener, error)
 	return transport.ListenNodes(ctx, t.addr, t.credentials, t.logger)
 }
 
+// gossip returns the value for [Env.Gossip].
 func gossip(cfg Config, logger *slog.Logger) (func(cluster.Presence, func() []string) (cluster.Gossip, error), error) {
 	key, err := membership.ParseGossipKey(cfg.Gossip.Key)
 	if err != nil {
