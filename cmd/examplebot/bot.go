@@ -13,12 +13,13 @@ import (
 )
 
 const (
-	contextMessages = 20
+	contextMessages = 20 // how many recent messages the model sees
 	answerTimeout   = 10 * time.Minute
-	// flushEvery is the interval between appends. It batches the tokens of a fast model.
+	// flushEvery is how often new text is appended to the streamed answer. The tokens of a fast model are batched in
+	// between.
 	flushEvery = 50 * time.Millisecond
-	// keepAliveEvery is the interval between empty appends while the model sends nothing. Their response shows whether
-	// a reader has stopped the stream.
+	// keepAliveEvery is how often the bot appends empty text when the model sends nothing. The response to an append
+	// shows whether a reader has stopped the stream.
 	keepAliveEvery = time.Second
 )
 
@@ -29,8 +30,8 @@ type bot struct {
 	model  model
 }
 
-// publicText returns the text of a message, or "" for a targeted message. All members see the answer, so the model must
-// not see targeted messages.
+// publicText returns the text of a message, or "" for a targeted message, which only some members may see. All members
+// see the bot's answer, so the model must not see targeted messages.
 func publicText(m *client.Message) string {
 	if text, ok := m.Text(); ok && len(m.Targets) == 0 {
 		return text
@@ -63,8 +64,8 @@ func (b bot) answer(ctx context.Context, question client.Message) error {
 	return errors.Join(err, in.Message(stream.ID).Stop(ctx))
 }
 
-// turns converts messages, newest first, into turns that begin with the user's and alternate. The chat
-// templates of some models refuse any other order.
+// turns converts messages, newest first, into the turns of a dialog for the model. The first turn is the user's, and
+// the roles alternate. The chat templates of some models refuse any other order.
 func (b bot) turns(messages []client.Message) (turns []turn) {
 	for _, m := range slices.Backward(messages) {
 		t := turn{Role: "user", Content: publicText(&m)}
@@ -82,7 +83,7 @@ func (b bot) turns(messages []client.Message) (turns []turn) {
 	return turns
 }
 
-// relay copies the model's answer into a stream. Returning cancels the model's request.
+// relay copies the model's answer into a streamed message. When relay returns, the request to the model is canceled.
 func (b bot) relay(ctx context.Context, turns []turn, stream *client.Stream) error {
 	var reader sync.WaitGroup
 	defer reader.Wait()

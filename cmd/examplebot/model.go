@@ -14,15 +14,16 @@ import (
 
 const maxLineBytes = 1 << 20
 
-// model is a client of the chat completions API.
+// model is a client of an OpenAI-compatible chat completions API.
 type model struct{ endpoint, name, key string }
 
+// turn is one message of the dialog. Its role is "user" or "assistant".
 type turn struct {
 	Role    string `json:"role"`
 	Content string `json:"content"`
 }
 
-// chunk is the data of one server-sent event. A chunk that only reports usage has no choices.
+// chunk is the data of one server-sent event. A chunk that only reports token usage has no Choices.
 type chunk struct {
 	Choices []struct {
 		Delta        struct{ Content, Refusal string } `json:"delta"`
@@ -31,7 +32,7 @@ type chunk struct {
 	Error any `json:"error"`
 }
 
-// complete requests the next turn from the model, and sends its text to tokens as it arrives.
+// complete requests the next turn from the model. It sends each piece of the text to the channel tokens as it arrives.
 func (m model) complete(ctx context.Context, turns []turn, tokens chan<- string) error {
 	body, _ := json.Marshal(map[string]any{"model": m.name, "messages": turns, "stream": true}) // strings always encode
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, strings.TrimSuffix(m.endpoint, "/")+"/chat/completions", bytes.NewReader(body))

@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// adminOpFlags holds the flags of a command that starts an admin operation (a [cluster.Wish]) and waits for it.
+// adminOpFlags holds the flags of a command that starts an admin operation and waits for it. An admin operation (a
+// [cluster.Wish]) is a long-running change, such as draining a node or splitting a shard.
 type adminOpFlags struct {
 	requestFlags
 	JSON bool `name:"json" help:"Print one line of JSON when the operation is done."`
@@ -25,37 +26,38 @@ const (
 	progressRepeatInterval = 10 * time.Second
 )
 
-// perform runs an admin operation to completion, and prints its progress. done is the final message.
-func (c *adminOpFlags) perform(ctx context.Context, e *env, wish cluster.Wish, done string) error {
-	c.refreshServers(ctx, e, wish)
-	return c.finish(ctx, e, wish, done)
+// perform runs an admin operation to completion, and prints its progress. It prints doneMessage at the end.
+func (c *adminOpFlags) perform(ctx context.Context, e *env, op cluster.Wish, doneMessage string) error {
+	c.refreshServers(ctx, e, op)
+	return c.finish(ctx, e, op, doneMessage)
 }
 
-// performOnNodes is like perform for each of the nodes. It starts the operation on all of them before it waits for any.
-// done is a format string that takes the node's name.
-func (c *adminOpFlags) performOnNodes(ctx context.Context, e *env, wish cluster.Wish, nodes []wire.NodeID, done string) error {
-	c.refreshServers(ctx, e, wish)
+// performOnNodes is like perform, but runs the operation once for each of the nodes. It starts all of these operations
+// before it waits for any. The final message for each node is doneFormat, formatted with the node's name.
+func (c *adminOpFlags) performOnNodes(ctx context.Context, e *env, op cluster.Wish, nodes []wire.NodeID, doneFormat string) error {
+	c.refreshServers(ctx, e, op)
 	if len(nodes) > 1 {
-		// The first pass does not wait, so that the planner has no time to move a replica to another node that is
-		// leaving.
-		for _, enough := range []func(cluster.Progress) bool{func(cluster.Progress) bool { return true }, func(p cluster.Progress) bool { return p.Begun }} {
+		// Two passes: the first only submits each operation, and the second waits until each has begun. If the first
+		// pass waited, the cluster would have time to move a replica to another node that is about to leave.
+		for _, shouldStop := range []func(cluster.Progress) bool{func(cluster.Progress) bool { return true }, func(p cluster.Progress) bool { return p.Begun }} {
 			for i := range nodes {
-				wish.Node = nodes[i]
-				if _, err := c.poll(ctx, e, wish, enough); err != nil {
+				op.Node = nodes[i]
+				if _, err := c.poll(ctx, e, op, shouldStop); err != nil {
 					return withStartedNodes(err, nodes[:i])
 				}
 			}
 		}
-		wish.Again = true
+		op.Again = true
 	}
-	for _, wish.Node = range nodes {
-		if err := c.finish(ctx, e, wish, fmt.Sprintf(done, wish.Node)); err != nil {
+	for _, op.Node = range nodes {
+		if err := c.finish(ctx, e, op, fmt.Sprintf(doneFormat, op.Node)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
+// withStartedNodes adds to err the nodes for which the operation has already been started.
 func withStartedNodes(err error, begun []wire.NodeID) error {
 	if len(begun) == 0 {
 		return err
@@ -64,69 +66,70 @@ func withStartedNodes(err error, begun []wire.NodeID) error {
 }
 
 // finish waits until the operation is done, and prints the result.
-func (c *adminOpFlags) finish(ctx context.Context, e *env, wish cluster.Wish, done string) error {
+func (c *adminOpFlags) finish(ctx context.Context, e *env, op cluster.Wish, doneMessage string) error {
 	began := time.Now()
-	p, err := c.poll(ctx, e, wish, func(cluster.Progress) bool { return false })
+	p, err := c.poll(ctx, e, op, func(cluster.Progress) bool { return false })
 	switch {
 	case err != nil:
 		return err
 	case c.JSON:
-		result := map[string]any{"do": wish.Do, "done": true, "cancel": wish.Cancel, "shards": p.Heirs, "seconds": time.Since(began).Round(time.Millisecond).Seconds()}
-		if wish.Node != "" {
-			result["node"] = wish.Node
+		result := map[string]any{"do": op.Do, "done": true, "cancel": op.Cancel, "shards": p.Heirs, "seconds": time.Since(began).Round(time.Millisecond).Seconds()}
+		if op.Node != "" {
+			result["node"] = op.Node
 		}
 		return e.printJSON(result)
 	case len(p.Heirs) > 0:
-		done += fmt.Sprint(" into ", p.Heirs)
+		doneMessage += fmt.Sprint(" into ", p.Heirs)
 	}
-	e.say("%s", done)
+	e.say("%s", doneMessage)
 	return nil
 }
 
-// poll resends the operation until it is done or enough returns true. It fails when no node has responded for the
-// duration of --timeout.
-func (c *adminOpFlags) poll(ctx context.Context, e *env, wish cluster.Wish, enough func(cluster.Progress) bool) (cluster.Progress, error) {
-	progress, accepted := progressReporter{began: time.Now()}, wish.Again
+// poll sends the operation repeatedly, and each response reports its progress. It returns when the operation is done,
+// or when shouldStop returns true. It fails when no node has responded for the duration of --timeout.
+func (c *adminOpFlags) poll(ctx context.Context, e *env, op cluster.Wish, shouldStop func(cluster.Progress) bool) (cluster.Progress, error) {
+	progress, accepted := progressReporter{began: time.Now()}, op.Again
 	for answered := time.Now(); ctx.Err() == nil; _ = clock.Sleep(ctx, pollInterval) {
 		var p cluster.Progress
-		err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/work", body: wish}, &p)
+		err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/work", body: op}, &p)
 		switch {
 		case errors.As(err, new(*refusedError)), errors.As(err, new(*misuseError)):
 			return p, err
 		case err != nil && time.Since(answered) > c.Timeout:
-			return p, lostServers(wish, accepted, err)
+			return p, lostServers(op, accepted, err)
 		case err != nil:
 			progress.report(e, cluster.Progress{Doing: "no node is available: " + userMessage(err)})
-		case p.Done || enough(p):
+		case p.Done || shouldStop(p):
 			return p, nil
 		default:
-			answered, accepted, wish.Again = time.Now(), true, wish.Again || p.Begun
+			answered, accepted, op.Again = time.Now(), true, op.Again || p.Begun
 			progress.report(e, p)
 		}
 	}
 	return cluster.Progress{}, errors.New("stopped waiting. The cluster continues what it has started: run the command again to finish, or see --help for how to cancel")
 }
 
-// refreshServers updates a saved profile that follows the nodes. For a removal, it also adds the other nodes to this
-// command's servers, because the removed node may be the only server that was given.
-func (c *adminOpFlags) refreshServers(ctx context.Context, e *env, wish cluster.Wish) {
+// refreshServers updates the server list in the saved profile (the file with the default servers and keys), if that
+// profile tracks the cluster's nodes. Before a node is removed, it also adds the other nodes to this command's servers,
+// because the removed node may be the only server that was given.
+func (c *adminOpFlags) refreshServers(ctx context.Context, e *env, op cluster.Wish) {
 	p, err := c.profile()
-	if err != nil || !p.Follows && wish.Do != cluster.Remove {
+	if err != nil || !p.Follows && op.Do != cluster.Remove {
 		return
 	}
-	if _, nodes, err := c.statusAndNodes(ctx, e); err == nil && wish.Do == cluster.Remove {
+	if _, nodes, err := c.statusAndNodes(ctx, e); err == nil && op.Do == cluster.Remove {
 		c.Server = appendMissing(p.Servers, nodes...)
 	}
 }
 
-// lostServers returns the error for when no server responds. During a removal it does not wrap the cause, whose hint
-// would advise restarting the node.
-func lostServers(wish cluster.Wish, accepted bool, cause error) error {
-	if !accepted || wish.Do != cluster.Remove {
+// lostServers returns the error for when no server responds. Once a node's removal was accepted, that node is expected
+// to exit. The error then does not wrap the cause, because [hint] would advise restarting the node.
+func lostServers(op cluster.Wish, accepted bool, cause error) error {
+	if !accepted || op.Do != cluster.Remove {
 		return cause
 	}
 	return fmt.Errorf(`node %s exits once it is removed, and no other server confirms the removal: check with "quorate node list --server URL" at another node (%s)`,
-		wish.Node, userMessage(cause))
+		op.Node, userMessage(cause))
 }
 
 // progressReporter prints an operation's progress, with an estimate of the remaining time.

@@ -119,8 +119,8 @@ func settingsFilter(settings map[string]string) func(name string) bool {
 	return func(name string) bool { _, ok := settings[name]; return ok }
 }
 
-// requestApp sends a request whose response is an app, and prints that app. Text output includes only the settings for
-// which show returns true.
+// requestApp sends a request whose response describes an app, and prints that app. The text output includes only the
+// settings for which the function show returns true.
 func (a *requestFlags) requestApp(ctx context.Context, e *env, q question, asJSON bool, show func(name string) bool) error {
 	var info node.AppInfo
 	if err := a.adminRequest(ctx, e, q, &info); err != nil {
@@ -167,11 +167,12 @@ func (e *env) printApp(a *node.AppInfo, show func(name string) bool) error {
 	return nil
 }
 
-// settingText formats a setting with its help, wrapped to the width of a terminal.
-func settingText(s appsettings.Setting, value string, set bool) string {
+// settingText formats a setting with its help, wrapped to the width of a terminal. If isSet is false, it shows the
+// default value.
+func settingText(s appsettings.Setting, value string, isSet bool) string {
 	const width, indent = 76, "   "
 	values := s.Values
-	if set {
+	if isSet {
 		values += "; default " + s.Default
 	} else {
 		value = s.Default

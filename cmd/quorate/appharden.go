@@ -24,7 +24,8 @@ func (appHardenCmd) Help() string {
 To undo a change, run "quorate app set" with the old value. "quorate doctor" lists what is still open.`
 }
 
-// Run changes the settings, prints each change, and counts the imported conversations.
+// Run changes the app's settings to safer values, and prints each change. It then reports how the change affects
+// conversations that were imported from another service.
 func (c *appHardenCmd) Run(ctx context.Context, e *env) error {
 	var app node.AppInfo
 	if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/app"}, &app); err != nil {
@@ -56,7 +57,7 @@ func (c *appHardenCmd) changeSettings(ctx context.Context, e *env, app *node.App
 	} else if err := c.adminRequest(ctx, e, question{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: settings}}, app); err != nil {
 		return err
 	}
-	w := table(e, false, "")
+	w := newTable(e, false, "")
 	for _, change := range changes {
 		if !c.JSON {
 			fmt.Fprintf(w, "%s\t%s → %s\t%s\n", change.Setting, change.From, change.To, change.Effect)

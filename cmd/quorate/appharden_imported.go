@@ -12,18 +12,19 @@ import (
 var errImportedOpen = errors.New("strangers can still join imported conversations, because nodes or edges of release 0.5.0 or earlier leave them open: " +
 	"upgrade all nodes and edges, and run this command again")
 
-// importedPage is the response of GET /v1/app/imported.
+// importedPage is the response of GET /v1/app/imported. It describes one page of the app's imported conversations.
 type importedPage struct {
-	Following int             `json:"following"`
-	Open      []string        `json:"open"`
-	Added     []importedLine  `json:"added"`
-	Next      json.RawMessage `json:"next"`
+	Following int             `json:"following"` // number of conversations for which the app setting conversation.join decides who can join
+	Open      []string        `json:"open"`      // ids of conversations whose own policy lets anyone join
+	Added     []importedLine  `json:"added"`     // members who were not in the imported data
+	Next      json.RawMessage `json:"next"`      // the cursor for the next page; empty after the last one
 
-	Outdated    int `json:"outdated"`
-	Unreachable int `json:"unreachable"`
+	Outdated    int `json:"outdated"`    // number of nodes whose release ignores conversation.join for imported conversations
+	Unreachable int `json:"unreachable"` // number of nodes that did not report their release
 }
 
-// importedLine is a line of --list-imported: an open conversation, or a member who was not imported.
+// importedLine is one line of the output of --list-imported. It names either a conversation that anyone can join, or a
+// member who was added after the import.
 type importedLine struct {
 	Conversation string `json:"conversation"`
 	Open         bool   `json:"open,omitempty"`
@@ -44,7 +45,8 @@ func (l importedLine) describe() string {
 	}
 }
 
-// reportImported says what conversation.join=invited does to imported conversations.
+// reportImported prints how the app setting conversation.join=invited affects imported conversations. The parameter
+// wasClosed is true if the app had that setting before this command ran.
 func (c *appHardenCmd) reportImported(ctx context.Context, e *env, wasClosed bool) error {
 	var following, open, added, outdated, unreachable int
 	for after, first := "", true; first || after != ""; first = false {
@@ -76,7 +78,8 @@ func (c *appHardenCmd) reportImported(ctx context.Context, e *env, wasClosed boo
 	return nil
 }
 
-// importedError explains a failed page. An old node lacks the route (404), or refuses the query of a new one (409).
+// importedError explains why the request for a page failed. Two statuses mean that the cluster has nodes of an old
+// release: 404 if the responding node lacks the route, and 409 if another node refused its query.
 func importedError(err error) error {
 	if refused, ok := errors.AsType[*refusedError](err); ok && (refused.status == http.StatusNotFound || refused.status == http.StatusConflict) {
 		return errImportedOpen
@@ -105,7 +108,7 @@ func (c *appHardenCmd) listImported(e *env, page *importedPage) error {
 	for _, id := range page.Open {
 		lines = append(lines, importedLine{Conversation: id, Open: true})
 	}
-	w := table(e, false, "")
+	w := newTable(e, false, "")
 	for _, line := range append(lines, page.Added...) {
 		if !c.JSON {
 			fmt.Fprintf(w, "%s\t%s\n", line.Conversation, line.describe())

@@ -31,7 +31,8 @@ Brings existing objects under the class rules "unique" and "autoIncrement", and 
 Needs the app's master key (QUORATE_MASTER_KEY or the profile). See docs/leancloud/unique.md.`
 }
 
-// Run finishes the backfills and lists the duplicates.
+// Run adds the existing objects to the unique indexes of their classes (LeanCloud's tables), and lists the duplicate
+// values that it finds.
 func (c *appIndexCmd) Run(ctx context.Context, e *env) error {
 	p, err := c.profile()
 	if err != nil {
@@ -51,7 +52,8 @@ func (c *appIndexCmd) Run(ctx context.Context, e *env) error {
 	return err
 }
 
-// The text report shows this many duplicates, and this many objects of each.
+// The text report lists at most shownDuplicates duplicate values, and at most shownDuplicateIDs object ids for each
+// value.
 const shownDuplicates, shownDuplicateIDs = 50, 10
 
 func duplicateLines(r *bring.IndexReport) (lines []string) {

@@ -103,7 +103,7 @@ After a leak:
 func (c *appKeyNewCmd) Run(ctx context.Context, e *env) error {
 	var p profile
 	var err error
-	if c.Use { // check the profile first, so that a failure leaves no unused key
+	if c.Use { // check the saved profile first, so that a failure does not leave a newly created key unused
 		if p, err = c.profileToUpdate(); err != nil {
 			return err
 		}
@@ -112,7 +112,7 @@ func (c *appKeyNewCmd) Run(ctx context.Context, e *env) error {
 	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/app/keys", body: node.NewAppKey{Master: c.Master, Signing: c.Signing}, once: true}, &k); err != nil {
 		return err
 	}
-	if c.Signing && !k.Signing { // an earlier version ignores the field
+	if c.Signing && !k.Signing { // a node of an earlier version ignores the request's field Signing
 		return fmt.Errorf(`the node runs an earlier version and created a new app key instead: revoke it with "quorate app key revoke %s --yes", and upgrade all nodes`, k.ID)
 	}
 	if c.JSON {
@@ -126,8 +126,8 @@ func (c *appKeyNewCmd) Run(ctx context.Context, e *env) error {
 	return p.storeKey(e, k)
 }
 
-// profileToUpdate returns the saved profile in which --use stores the new key. It fails unless that profile is for the
-// selected app.
+// profileToUpdate returns the saved profile (the file with the default app and keys), in which --use stores the new
+// key. It fails unless that profile is for the app that this command acts on.
 func (c *appKeyNewCmd) profileToUpdate() (profile, error) {
 	selected, err := c.profile()
 	if err != nil {

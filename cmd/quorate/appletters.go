@@ -27,7 +27,8 @@ func (appLettersListCmd) Help() string {
 	return "Each event is retried until the app's server (setting events.webhook) accepts it. An event that is refused five times, or not accepted within a day, becomes a dead letter: a range of a conversation's log. The messages themselves are not affected. Events for the after-hooks of classes are listed as class-hooks, with their object and hook."
 }
 
-// Run lists the dead letters and the size of each sink's retry queue.
+// Run lists the dead letters, which are events that could not be delivered. It also lists the size of the retry queue
+// of each sink (a receiver of events, such as a webhook).
 func (c *appLettersListCmd) Run(ctx context.Context, e *env) error {
 	var all node.Letters
 	if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/app/letters"}, &all); err != nil {
@@ -76,6 +77,7 @@ type deadLetterFlags struct {
 	JSON         bool   `name:"json" help:"Print JSON."`
 }
 
+// decide sends the decision to retry or drop dead letters, and prints how many were affected.
 func (c *deadLetterFlags) decide(ctx context.Context, e *env, d node.LetterDecision) error {
 	d.Conversation = wire.ConversationID(c.Conversation)
 	var decided node.LettersDecided

@@ -64,7 +64,7 @@ A cluster created by an early version has no operator app, and every master key 
 Example: quorate app operator 6565a1b20000c3d4e5f60718 --yes`
 }
 
-// Run sets the operator app.
+// Run chooses the operator app, whose master key also administers the cluster.
 func (c *appOperatorCmd) Run(ctx context.Context, e *env) error {
 	if !c.Yes {
 		return misused("after this, only the master key of app %s can create and list apps: add --yes to confirm", c.ID)

@@ -30,7 +30,7 @@ type appReportsListCmd struct {
 	JSON    bool `name:"json" help:"Print JSON."`
 }
 
-// Run lists the reports.
+// Run lists the moderation reports about messages and users.
 func (c *appReportsListCmd) Run(ctx context.Context, e *env) error {
 	query := url.Values{"limit": {strconv.Itoa(c.Limit)}, "decided": {strconv.FormatBool(c.Decided)}}
 	var all node.ReportList
@@ -104,7 +104,7 @@ func (c *appReportsKeepCmd) Run(ctx context.Context, e *env) error {
 
 type appReportsRemoveCmd struct{ verdictFlags }
 
-// Run upholds the report, which recalls a reported message.
+// Run upholds the report. If it is about a message, that message is recalled.
 func (c *appReportsRemoveCmd) Run(ctx context.Context, e *env) error {
 	return c.decide(ctx, e, moderation.Remove)
 }

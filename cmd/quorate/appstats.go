@@ -19,7 +19,7 @@ func (appStatsCmd) Help() string {
 	return "Prints how many users signed in on each of the last 31 days, in UTC, today first. Needs the app's master key."
 }
 
-// Run prints the counts.
+// Run prints the number of active users for each day.
 func (c *appStatsCmd) Run(ctx context.Context, e *env) error {
 	var stats node.AppStats
 	if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/app/stats"}, &stats); err != nil {

@@ -64,7 +64,8 @@ func (c *appWordsSetCmd) Run(ctx context.Context, e *env) error {
 	return c.setWordList(ctx, e, c.Action, list, c.JSON)
 }
 
-// setWordList replaces the word list for an action. An empty list deletes it.
+// setWordList replaces the word list for an action ("replace", "refuse" or "report"). An empty list deletes that word
+// list.
 func (a *requestFlags) setWordList(ctx context.Context, e *env, action string, list []string, asJSON bool) error {
 	var changed node.ListsChanged
 	q := question{method: http.MethodPatch, path: wordsPath, body: node.WordLists{action: list}}

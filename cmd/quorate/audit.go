@@ -16,7 +16,7 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// auditPageSize is the most entries that a node returns at once.
+// auditPageSize is the maximum number of audit log entries that a node returns in one response.
 const auditPageSize = 1000
 
 type auditCmd struct {
@@ -41,7 +41,7 @@ func (auditCmd) Help() string {
 Example: quorate audit --actor ann --kind read --since 7d`
 }
 
-// Run prints the entries page by page.
+// Run fetches the audit log page by page, and prints its entries.
 func (c *auditCmd) Run(ctx context.Context, e *env) error {
 	query, err := c.filters()
 	if err != nil {

@@ -40,9 +40,9 @@ func (a *archiveFlags) open(ctx context.Context, e *env, opts backup.Options) (*
 	return node.Backup{To: a.Dir, PassphraseFile: a.PassphraseFile}.Open(ctx, opts)
 }
 
-// each calls f for every readable backup, grouped by cluster and oldest first. It then returns the errors of the
-// unreadable backups.
-func (a *archiveFlags) each(ctx context.Context, e *env, f func(*backup.Archive, *backup.Manifest) error) error {
+// forEachBackup calls f for every readable backup, grouped by cluster and oldest first. It then returns the errors of
+// the unreadable backups.
+func (a *archiveFlags) forEachBackup(ctx context.Context, e *env, f func(*backup.Archive, *backup.Manifest) error) error {
 	archive, err := a.open(ctx, e, backup.Options{})
 	if err != nil {
 		return err
@@ -69,7 +69,8 @@ func (a *archiveFlags) each(ctx context.Context, e *env, f func(*backup.Archive,
 	return err
 }
 
-// adviseChoice extends a [backup.ChoiceError] with the flag that selects a backup. Other errors are returned unchanged.
+// adviseChoice adds advice to a [backup.ChoiceError]: it names the flag with which the user can select a backup. Other
+// errors are returned unchanged.
 func adviseChoice(err error, flag string) error {
 	if errors.As(err, new(*backup.ChoiceError)) {
 		return fmt.Errorf("%w.\nTo continue, name a backup with %s ID. \"quorate backup list\" shows them", err, flag)
@@ -85,7 +86,7 @@ type listedBackup struct {
 	Files   int          `json:"files"`
 	Bytes   int64        `json:"bytes"`
 	Added   int64        `json:"added_bytes"`
-	Base    string       `json:"logs_since,omitempty"`
+	Base    string       `json:"logs_since,omitempty"` // an earlier backup; any moment between that backup and this one can be restored
 
 	Missing []wire.ShardID `json:"missing_shards,omitempty"`
 }
@@ -129,7 +130,7 @@ func (c *backupCreateCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	defer adjustHeadroom(ctx, math.MaxUint64)() // this command often shares a machine with a node, and its heap is small
+	defer adjustHeadroom(ctx, math.MaxUint64)() // collect garbage less often: the heap is small, and this command often shares the CPU with a node
 	return c.create(ctx, e, from)
 }
 
@@ -155,7 +156,7 @@ func (backupListCmd) Help() string {
 // Run lists the backups.
 func (c *backupListCmd) Run(ctx context.Context, e *env) error {
 	var all []listedBackup
-	err := c.each(ctx, e, func(_ *backup.Archive, m *backup.Manifest) error {
+	err := c.forEachBackup(ctx, e, func(_ *backup.Archive, m *backup.Manifest) error {
 		if all = append(all, listedOf(m)); backup.InFuture(m.ID, clock.System()) {
 			e.say("warning: backup %s is dated in the future, by this machine's clock", m.ID)
 		}
@@ -249,7 +250,8 @@ func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 	return printList(e, c.JSON, []backup.Restored{r}, "RESTORED FROM\tROWS\tFILES\tAPPS", func(r backup.Restored) []any { return []any{r.Backup, r.Rows, r.Files, joined(r.Apps)} })
 }
 
-// adviseOperatorApp prints how to make the restored app the operator app again, unless the profile already uses it.
+// adviseOperatorApp prints how to make a restored app the operator app (whose master key administers the cluster)
+// again. It prints nothing if the profile already uses that app.
 func adviseOperatorApp(e *env, p profile, restored wire.AppID) {
 	if p.App == string(restored) {
 		return
@@ -272,12 +274,12 @@ func (backupFindCmd) Help() string {
 	return "Give either --user or --conversation. ROWS counts the rows that an erasure would delete. ENTRIES counts the entries in the saved logs that contain the id anywhere.\n\nExample: quorate backup find /mnt/backups --user jerry"
 }
 
-// backupMatches counts the data of the user or conversation in one backup.
+// backupMatches counts how much data of the requested user or conversation one backup contains.
 type backupMatches struct {
 	Backup  string       `json:"backup"`
 	Apps    []wire.AppID `json:"apps"`
-	Rows    int          `json:"rows"`
-	Entries int          `json:"entries"`
+	Rows    int          `json:"rows"`    // stored rows that an erasure would delete or change
+	Entries int          `json:"entries"` // saved Raft log entries that contain the id
 }
 
 // Run searches all backups.
@@ -286,7 +288,7 @@ func (c *backupFindCmd) Run(ctx context.Context, e *env) error {
 		return misused("add --user ID or --conversation ID")
 	}
 	var all []*backupMatches
-	if err := c.each(ctx, e, func(a *backup.Archive, m *backup.Manifest) (err error) {
+	if err := c.forEachBackup(ctx, e, func(a *backup.Archive, m *backup.Manifest) (err error) {
 		held := &backupMatches{Backup: m.ID, Apps: []wire.AppID{}}
 		all = append(all, held)
 		if held.Entries, err = a.Mentions(ctx, m, string(c.User)+string(c.Conversation)); err != nil {

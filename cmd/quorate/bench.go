@@ -109,7 +109,7 @@ func (p profile) target(ctx context.Context, transport string) (bench.Target, er
 	if p.MasterKey == "" {
 		return t, nil
 	}
-	t.Key = p.MasterKey // can sign users in even if the app key is public
+	t.Key = p.MasterKey // the master key can sign users in even if the app key is public, and so may not sign tokens
 	var status node.Status
 	if err := p.admin(ctx, http.MethodGet, "/v1/cluster/status", &status); err != nil {
 		return t, err

@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// tempClusterFlags holds the flags of benchmarks that start a temporary cluster, because they kill nodes or write a lot
-// of data.
+// tempClusterFlags holds the flags of benchmarks that start a temporary cluster. They cannot use an existing cluster,
+// because they kill nodes or write a lot of data.
 type tempClusterFlags struct {
 	Nodes     int    `help:"Number of nodes, one process each." default:"3"`
 	Shards    int    `help:"Number of shards." default:"16"`
@@ -31,7 +31,7 @@ type tempCluster struct {
 	dir string
 }
 
-// portTries is how many random port ranges start tries before it fails.
+// portTries is how many random port ranges [tempClusterFlags.start] tries before it fails.
 const portTries = 20
 
 // start starts a temporary cluster, and waits until it is ready.

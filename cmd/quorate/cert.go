@@ -166,8 +166,8 @@ func (c *certNodeCmd) write(e *env, ca *transport.CA, files map[string]*transpor
 	return nil
 }
 
-// hostsOf returns the hosts of the certificate at path, for its renewal. It returns nil if the file does not exist, or
-// if another CA issued the certificate.
+// hostsOf returns the host names and addresses in the certificate at path, so that a renewed certificate can have the
+// same ones. It returns nil if the file does not exist, or if another CA issued the certificate.
 func hostsOf(ca *transport.CA, path string) ([]string, error) {
 	if !exists(path) {
 		return nil, nil
@@ -211,7 +211,7 @@ func exists(path string) bool {
 	return err == nil
 }
 
-// requireAbsent returns a usage error, which ends with advice, if any of the files exists.
+// requireAbsent returns a usage error if any of the files exists. The error message ends with the given advice.
 func requireAbsent(advice string, paths ...string) error {
 	for _, path := range paths {
 		if exists(path) {

@@ -50,7 +50,7 @@ func utcText(t time.Time) string {
 	return t.UTC().Format(time.RFC3339)
 }
 
-// acmeNames are the arguments of the commands that change names.
+// acmeNames holds the arguments of the commands that add, renew or remove the certificates of DNS names.
 type acmeNames struct {
 	connection
 	Names   []string      `arg:"" name:"name" help:"DNS names, such as chat.example.org."`
@@ -121,7 +121,7 @@ func (p profile) changeACME(ctx context.Context, e *env, change *node.ACMEChange
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	var status node.ACMEStatus
-	if err := p.askWithRetry(ctx, question{method: http.MethodPatch, path: acmePath, body: change}, &status); err != nil {
+	if err := p.requestWithRetry(ctx, question{method: http.MethodPatch, path: acmePath, body: change}, &status); err != nil {
 		return err
 	}
 	var failures []error
@@ -134,7 +134,7 @@ func (p profile) changeACME(ctx context.Context, e *env, change *node.ACMEChange
 func (p profile) awaitCertificate(ctx context.Context, e *env, name string) error {
 	for first := true; ctx.Err() == nil; first = false {
 		var status node.ACMEStatus
-		err := p.askWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, &status)
+		err := p.requestWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, &status)
 		switch i := slices.IndexFunc(status.Domains, func(d node.DomainStatus) bool { return d.Name == name }); {
 		case ctx.Err() != nil:
 		case err != nil:
@@ -155,12 +155,12 @@ func (p profile) awaitCertificate(ctx context.Context, e *env, name string) erro
 	return fmt.Errorf(`stopped waiting for the certificate of %s. The cluster continues: see "quorate cert acme status"`, name)
 }
 
-// askWithRetry retries a request until it succeeds or is refused, for up to callTimeout. This outlasts a leader
-// election.
-func (p profile) askWithRetry(ctx context.Context, q question, into any) error {
+// requestWithRetry retries a request until it succeeds or is refused, for up to callTimeout. That is longer than a
+// leader election takes.
+func (p profile) requestWithRetry(ctx context.Context, q question, into any) error {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	var first error // the last error may be only a timeout
+	var first error // the first error is returned, because the last one may be only a timeout
 	for {
 		err := p.ask(ctx, q, into)
 		if err == nil || errors.As(err, new(*refusedError)) || errors.As(err, new(*misuseError)) {

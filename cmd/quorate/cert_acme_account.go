@@ -17,7 +17,7 @@ import (
 
 const letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory"
 
-// acmeFlags choose the CA of the public certificates.
+// acmeFlags holds the flags that choose the ACME CA, which issues the cluster's public certificates.
 type acmeFlags struct {
 	AgreeTOS  bool   `name:"agree-tos" help:"Agree to the CA's terms of service without being asked."`
 	Email     string `placeholder:"ADDRESS" help:"A contact address for the CA. Optional."`
@@ -26,8 +26,8 @@ type acmeFlags struct {
 	Challenge string `name:"acme-challenge" enum:",tls-alpn-01,http-01" default:"" help:"How the CA validates a name: tls-alpn-01 on port 443, which is the default, or http-01 on port 80."`
 }
 
-// account returns the cluster's ACME account with the flags applied. For a new CA, the operator must agree to its terms
-// of service.
+// account returns the cluster's current ACME account (the parameter old), with the flags applied. If that changes the
+// CA, the operator must agree to the new CA's terms of service.
 func (f *acmeFlags) account(ctx context.Context, e *env, old node.ACMEAccount) (node.ACMEAccount, error) {
 	a := node.ACMEAccount{Directory: cmp.Or(f.Directory, old.Directory, letsEncrypt), Email: cmp.Or(f.Email, old.Email), Challenge: cmp.Or(f.Challenge, old.Challenge)}
 	if f.Roots != "" {
@@ -54,8 +54,8 @@ func (f *acmeFlags) account(ctx context.Context, e *env, old node.ACMEAccount) (
 	return a, nil
 }
 
-// promptForTerms prompts the operator to agree to the terms of service. It returns false if stdin is not a terminal,
-// because a pipe may hold the rest of a script.
+// promptForTerms prompts the operator to agree to the terms of service. If stdin is not a terminal, it returns false
+// without reading. A pipe may hold the rest of a shell script, which must not be consumed.
 func promptForTerms(ctx context.Context, e *env, terms string) bool {
 	if file, ok := e.stdin.(*os.File); ok {
 		if info, err := file.Stat(); err != nil || info.Mode()&os.ModeCharDevice == 0 {
@@ -79,7 +79,7 @@ func promptForTerms(ctx context.Context, e *env, terms string) bool {
 // addNames adds DNS names to the cluster, and waits for their certificates.
 func (f *acmeFlags) addNames(ctx context.Context, e *env, p profile, names []string, timeout time.Duration) error {
 	var status node.ACMEStatus
-	if err := p.askWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
+	if err := p.requestWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
 		return err
 	}
 	account, err := f.account(ctx, e, status.ACMEAccount)

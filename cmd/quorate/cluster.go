@@ -80,19 +80,20 @@ func (a *requestFlags) status(ctx context.Context, e *env) (node.Status, error) 
 	return s, err
 }
 
-// statusAndNodes returns the cluster's status and the URLs of the nodes that commands may fail over to. It also updates
-// a saved profile that follows the nodes.
+// statusAndNodes returns the cluster's status, and the URLs of the nodes that commands may fail over to. If the saved
+// profile (the file with the default servers) tracks the cluster's nodes, it also stores those URLs there.
 func (a *requestFlags) statusAndNodes(ctx context.Context, e *env) (s node.Status, nodes []string, err error) {
 	var via string
 	if err := a.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/cluster/status", respondedBy: &via}, &s); err != nil {
 		return s, nil, err
 	}
 	nodes = nodeURLs(&s, via)
-	a.follow(nodes, via)
+	a.updateSavedServers(nodes, via)
 	return s, nodes, nil
 }
 
-// stateOf returns a node's state. Earlier versions do not report one, so it falls back to "up" or "down".
+// stateOf returns a node's state, such as "up" or "draining". Nodes of earlier versions do not report a state, so for
+// them it returns "up" or "down".
 func stateOf(n *node.ProcessStatus) string {
 	return cmp.Or(n.State, map[bool]string{true: "up", false: "down"}[n.Up])
 }
@@ -173,7 +174,8 @@ type clusterScrubCmd struct {
 // errReplicasDiffer makes a scrub exit with 1 if it found a difference.
 var errReplicasDiffer = errors.New("replicas differ")
 
-// Run scrubs all replicas, and prints the report.
+// Run starts a scrub, which reads all data back from every replica's disk and compares the replicas. It prints the
+// report.
 func (c *clusterScrubCmd) Run(ctx context.Context, e *env) error {
 	e.say("scrubbing all slots of all replicas…")
 	var r node.ScrubReport

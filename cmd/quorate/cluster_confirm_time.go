@@ -15,7 +15,7 @@ func (clusterConfirmTimeCmd) Help() string {
 	return `Retention and the pruning of backups wait after most clocks have jumped by more than 10 seconds, and after all nodes were off for more than a day. Check the time that "quorate doctor" shows before you confirm it: what has expired by that time is deleted. The command fails if this machine's time is not the cluster's.`
 }
 
-// Run confirms the time.
+// Run sends this machine's time to the cluster, to confirm that the cluster's clocks are correct.
 func (c *clusterConfirmTimeCmd) Run(ctx context.Context, e *env) error {
 	body := map[string]time.Time{"now": clock.System()}
 	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/confirm-time", body: body}, &body); err != nil {

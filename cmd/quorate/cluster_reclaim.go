@@ -58,8 +58,8 @@ func (c *clusterReclaimCmd) Run(ctx context.Context, e *env) error {
 	return err
 }
 
-// printReclaimable prints the cluster's total reclaimable space and the space held for backups. It omits a total below
-// 1 MiB.
+// printReclaimable prints two totals for the cluster: the disk space that can be reclaimed, and the space of the Raft
+// logs that are kept for point-in-time restores. It omits a total that is below 1 MiB.
 func printReclaimable(w io.Writer, s *node.Status) {
 	var reclaimable, held uint64
 	for i := range s.Nodes {

@@ -14,10 +14,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxListedZones bounds the rows of a summary.
+// maxListedZones is the maximum number of zones that the summary lists.
 const maxListedZones = 10
 
-// printSummary prints the status in a number of lines that does not depend on the size of the cluster.
+// printSummary prints the status of a large cluster in short form. The number of lines does not grow with the cluster.
 func (e *env) printSummary(s *node.Status) error {
 	w := tabwriter.NewWriter(e.stdout, 0, 0, 2, ' ', 0)
 	verdict := "healthy"
@@ -47,7 +47,7 @@ func countNodes(s *node.Status) string {
 
 func countShards(s *node.Status) string { return countStates(s.Shards, "shard", shardCondition) }
 
-// countStates counts items by their state, the most frequent first.
+// countStates returns a line with the number of items in each state, the most frequent state first.
 func countStates[T any](items []T, noun string, state func(*T) string) string {
 	counts := map[string]int{}
 	for i := range items {
@@ -76,7 +76,8 @@ func nodeCondition(n *node.ProcessStatus) string {
 	}
 }
 
-// shardCondition returns a shard's state, in the same terms as the console.
+// shardCondition returns a shard's state, in the same terms as the web console. "forked" means that the data of its
+// replicas differs.
 func shardCondition(s *node.ShardStatus) string {
 	switch {
 	case s.Leader == "":
@@ -102,7 +103,7 @@ type zoneRow struct {
 
 func (z *zoneRow) down() int { return z.nodes - len(z.leads) + z.edges - z.edgesUp }
 
-// zoneRows returns the zones, those with most nodes down first.
+// zoneRows returns one row for each zone, sorted by the number of nodes that are down, highest first.
 func zoneRows(s *node.Status) []*zoneRow {
 	held, lag := map[wire.NodeID]uint64{}, map[wire.NodeID]uint64{}
 	for i := range s.Shards {
@@ -154,7 +155,7 @@ func fraction(part, all int) string {
 	return fmt.Sprintf("%d of %d", part, all)
 }
 
-// valueRange returns "3 each" or "2-4 each".
+// valueRange formats the range of the nodes' values, such as "3 each" or "2-4 each".
 func valueRange(values []uint64) string {
 	switch {
 	case len(values) == 0:

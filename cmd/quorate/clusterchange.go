@@ -26,7 +26,7 @@ func (clusterTokenCmd) Help() string {
 	return "Anyone with the join token can become a node and read all data, so treat it like a password.\n\nOn the new machine:\n\n  quorate serve --join TOKEN --dir /var/lib/quorate"
 }
 
-// Run prints a token.
+// Run creates and prints a join token, which lets one new node join the cluster.
 func (c *clusterTokenCmd) Run(ctx context.Context, e *env) error {
 	var i node.Invitation
 	request := node.Invitation{Seconds: int64(c.TTL.Seconds()), Role: c.Role}
@@ -39,7 +39,7 @@ func (c *clusterTokenCmd) Run(ctx context.Context, e *env) error {
 	if c.Role == node.RoleEdge && i.Role != c.Role { // an old node ignored the role, so its token would hand out the CA's key
 		return cluster.ErrOldNodes
 	}
-	if request.Scope != nil && i.Scope == nil { // an old node ignored the scope, so the edge would get all keys
+	if request.Scope != nil && i.Scope == nil { // an old node ignored --apps and --domains, so the edge would get the keys of all apps
 		return cluster.ErrOldNodes
 	}
 	if c.JSON {
@@ -49,8 +49,8 @@ func (c *clusterTokenCmd) Run(ctx context.Context, e *env) error {
 	return err
 }
 
-// splitList splits a comma-separated flag. It keeps empty items, which the node rejects, so that an unset shell
-// variable cannot remove a restriction.
+// splitList splits a comma-separated flag. It keeps empty items, which the node then rejects. Otherwise an unset shell
+// variable would give an empty list, which means no restriction.
 func splitList[T ~string](flag *string) (items []T) {
 	if flag != nil {
 		for item := range strings.SplitSeq(*flag, ",") {

@@ -35,7 +35,8 @@ Example:
     quorate serve --dir /var/lib/quorate`
 }
 
-// Run creates the first node's directory and profile.
+// Run creates the first node's directory. It also writes a profile there: the file that gives other commands the
+// server's URL and the app's keys.
 func (c *clusterInitCmd) Run(ctx context.Context, e *env) error {
 	if err := cmp.Or(makeNodeDir(c.Dir), c.check(ctx)); err != nil {
 		return err
@@ -62,8 +63,8 @@ func (c *clusterInitCmd) Run(ctx context.Context, e *env) error {
 	return err
 }
 
-// createCluster writes the directory of a cluster's first node, with a new CA and an operator app. If appID is empty,
-// the app gets a random id.
+// createCluster writes the directory of a cluster's first node. It creates a new CA, and the operator app, whose master
+// key administers the cluster. If appID is empty, the app gets a random id.
 func (w locationFlags) createCluster(dir string, tls node.TLS, appID wire.AppID, appSettings map[string]string) (node.Config, *transport.CA, error) {
 	name := initPrefix + strings.ToLower(rand.Text()[:10])
 	ca, err := transport.NewCA(name, clock.System)

@@ -21,10 +21,11 @@ func (completionCmd) Help() string {
   fish: quorate completion fish | source`
 }
 
-// scripts holds the completion script for each shell. They call "quorate complete", so they work with any version.
+// completionScripts holds the completion script for each shell. The scripts call "quorate complete", so they work with
+// any version.
 //
 //nolint:gochecknoglobals // a lookup table
-var scripts = map[string]string{
+var completionScripts = map[string]string{
 	"bash": `_quorate() {
   local IFS=$'\n'
   COMPREPLY=($(quorate complete -- "${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null))
@@ -45,7 +46,7 @@ compdef _quorate quorate
 
 // Run prints the script.
 func (c *completionCmd) Run(e *env) error {
-	_, err := fmt.Fprint(e.stdout, scripts[c.Shell])
+	_, err := fmt.Fprint(e.stdout, completionScripts[c.Shell])
 	return err
 }
 
@@ -69,14 +70,14 @@ func (c *completeCmd) Run(e *env, app *kong.Kong) error {
 }
 
 // completions returns the completions of the last word: commands, flags or enum values.
-func completions(at *kong.Node, words []string) []string {
+func completions(command *kong.Node, words []string) []string {
 	if len(words) == 0 {
 		words = []string{""}
 	}
 	before, last := words[:len(words)-1], words[len(words)-1]
-	at = descend(at, before)
+	command = descend(command, before)
 	var all, old []string
-	for _, group := range at.AllFlags(true) {
+	for _, group := range command.AllFlags(true) {
 		for _, f := range group {
 			if len(before) > 0 && before[len(before)-1] == "--"+f.Name && f.Enum != "" {
 				return withPrefix(last, f.EnumSlice())
@@ -88,33 +89,33 @@ func completions(at *kong.Node, words []string) []string {
 		}
 	}
 	if strings.HasPrefix(last, "-") {
-		return preferred(last, all, old)
+		return preferCurrent(last, all, old)
 	}
 	all, old = nil, nil
-	for _, n := range at.Children {
+	for _, n := range command.Children {
 		if !n.Hidden {
 			all, old = append(all, n.Name), append(old, n.Aliases...)
 		}
 	}
-	for _, p := range at.Positional {
+	for _, p := range command.Positional {
 		all = append(all, p.EnumSlice()...)
 	}
-	return preferred(last, all, old)
+	return preferCurrent(last, all, old)
 }
 
-// descend returns the command that the words name, skipping flags and arguments.
-func descend(at *kong.Node, words []string) *kong.Node {
+// descend returns the subcommand of the given command that the words select. It skips flags and arguments.
+func descend(command *kong.Node, words []string) *kong.Node {
 	for _, word := range words {
-		if i := slices.IndexFunc(at.Children, func(n *kong.Node) bool { return n.Name == word || slices.Contains(n.Aliases, word) }); i >= 0 {
-			at = at.Children[i]
+		if i := slices.IndexFunc(command.Children, func(n *kong.Node) bool { return n.Name == word || slices.Contains(n.Aliases, word) }); i >= 0 {
+			command = command.Children[i]
 		}
 	}
-	return at
+	return command
 }
 
-// preferred returns the current names that start with prefix. It returns old names (aliases) only if no current name
-// matches.
-func preferred(prefix string, current, old []string) []string {
+// preferCurrent returns the current names that start with prefix. It returns old names (aliases) only if no current
+// name matches.
+func preferCurrent(prefix string, current, old []string) []string {
 	if found := withPrefix(prefix, current); len(found) > 0 {
 		return found
 	}

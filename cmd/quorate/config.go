@@ -17,9 +17,12 @@ import (
 // readConfig reads the configuration in a node's directory.
 func readConfig(path string) (node.Config, error) { return loadConfig(path, filepath.Dir(path)) }
 
-// loadConfig reads a node's configuration from the file at path, if path is not empty, and then applies the
-// environment. Relative paths are resolved against the file's directory. flagDir is the value of --dir, if any. For an
-// invalid configuration, the error lists every problem, including problems with the files that it names.
+// loadConfig reads a node's configuration from the file at path, if path is not empty, and then applies the environment
+// variables. Relative paths are resolved against the file's directory. The parameter flagDir is the value of --dir, if
+// any.
+//
+// If the configuration is invalid, the error lists every problem. That includes problems with the files that the
+// configuration refers to, such as certificates.
 func loadConfig(path, flagDir string) (_ node.Config, err error) {
 	var text []byte
 	var cfg node.Config
@@ -55,13 +58,13 @@ func loadConfig(path, flagDir string) (_ node.Config, err error) {
 	if err := cfg.Validate(); err != nil {
 		invalid = errors.Join(invalid, fmt.Errorf("%s:\n%w", configSources(path), err))
 	}
-	if invalid != nil { // a valid configuration has its files checked when the node starts
+	if invalid != nil { // check the files here only if loading fails anyway; otherwise the node checks them when it starts
 		return node.Config{}, misused("%v", errors.Join(invalid, node.CheckFiles(cfg)))
 	}
 	return cfg, nil
 }
 
-// configSources names the file and the variables that a configuration comes from.
+// configSources returns, for an error message, the file and the environment variables that a configuration comes from.
 func configSources(path string) string {
 	sources := []string{path}
 	for _, key := range configKeys(new(node.Config)) {

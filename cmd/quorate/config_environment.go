@@ -47,8 +47,9 @@ func applyEnvironment(cfg *node.Config) error {
 	return errors.Join(errs...)
 }
 
-// clearEnvironment zeroes each key whose environment variable is set. It runs before a configuration from another node
-// is stored. Otherwise those values would outlive their variables, and secrets would be written to disk.
+// clearEnvironment zeroes each key whose environment variable is set, except the keys that identify the node and its
+// cluster. A joining node calls it before it stores the configuration that it received from another node. Otherwise
+// secrets would be written to disk, and the stored values would take effect once the variables are removed.
 func clearEnvironment(cfg *node.Config) {
 	was := *cfg
 	for _, key := range configKeys(cfg) {
@@ -59,9 +60,9 @@ func clearEnvironment(cfg *node.Config) {
 	cfg.Cluster, cfg.Node, cfg.Role, cfg.Bootstrap = was.Cluster, was.Node, was.Role, was.Bootstrap
 }
 
-// clearCredentials is like [clearEnvironment], but clears only the bucket's credentials. It returns the names of their
-// variables. The bucket setting is kept, so a start without the variables fails instead of storing files on the node's
-// disk.
+// clearCredentials is like [clearEnvironment], but clears only the credentials of the S3 bucket. It returns the names
+// of their variables. The bucket itself stays in the configuration. A start without the variables therefore fails,
+// instead of storing files on the node's disk.
 func clearCredentials(cfg *node.Config) (variables []string) {
 	drop := func(key string, value *string) {
 		if name := variableOf(key); *value != "" && hasVariable(name) {
@@ -78,7 +79,8 @@ func validWithEnvironment(cfg node.Config) bool {
 	return applyEnvironment(&cfg) == nil && cfg.Validate() == nil
 }
 
-// set parses a value. It is TOML, except that strings, durations and lists of strings need no quotes.
+// set parses text and stores the value in the key's field. The syntax is TOML, except that strings, durations and lists
+// of strings need no quotes.
 func (k configKey) set(text string) (err error) {
 	expected := "a number"
 	switch field := k.field.Addr().Interface().(type) {

@@ -28,7 +28,7 @@ func (consoleCmd) Help() string {
 	return `Treat the link as a password. It contains a new key, which ends when you sign out of the console, or after 24 hours. If you use an operator key, the new one has its name and also ends with it.`
 }
 
-// Run prints the link.
+// Run prints a link that signs in to the web console.
 func (c *consoleCmd) Run(ctx context.Context, e *env) error {
 	p, err := c.profile()
 	if err != nil {
@@ -47,8 +47,8 @@ func (c *consoleCmd) Run(ctx context.Context, e *env) error {
 	return err
 }
 
-// consoleLink returns a sign-in link for the console at base. If base is empty, it uses the profile's public URL, or
-// else the server that responded.
+// consoleLink returns a sign-in link for the console at the URL base. If base is empty, it uses the profile's public
+// URL, or else the URL of the server that responded.
 func (p profile) consoleLink(ctx context.Context, base string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
@@ -56,13 +56,14 @@ func (p profile) consoleLink(ctx context.Context, base string) (string, error) {
 	return link, err
 }
 
-// signInLink creates a sign-in link. If the cluster refuses to create a link key, the link gets an ordinary operator
-// key, which signing out does not revoke. In that case, the cluster's refusal is returned too.
+// signInLink creates a sign-in link. The link normally contains a temporary key that is revoked when the user signs
+// out. If the cluster refuses to create such a key, the link contains an ordinary operator key, which stays valid after
+// signing out. In that case, the cluster's refusal is returned together with the link.
 func (p profile) signInLink(ctx context.Context, base string, readOnly bool) (link string, refusal *refusedError, err error) {
 	var server string
 	var key node.OperatorKey
 	err = p.ask(ctx, question{method: http.MethodPost, path: "/v1/operator/links", body: map[string]bool{"read_only": readOnly}, respondedBy: &server}, &key)
-	if errors.As(err, &refusal) { // for example, below format level 18
+	if errors.As(err, &refusal) { // for example, not all nodes support temporary link keys yet (format level 18)
 		key, server, err = p.ordinaryLinkKey(ctx, readOnly)
 	}
 	if err != nil {
@@ -71,7 +72,8 @@ func (p profile) signInLink(ctx context.Context, base string, readOnly bool) (li
 	return cmp.Or(base, p.PublicURL, server) + "/console/#key=" + key.Key, refusal, nil
 }
 
-// ordinaryLinkKey returns the operator's own key or a new one, and the URL of the server that responded.
+// ordinaryLinkKey returns an operator key for a link, and the URL of the server that responded. It reuses the profile's
+// key if that is an operator key and the link is not read-only. Otherwise it creates a new key.
 func (p profile) ordinaryLinkKey(ctx context.Context, readOnly bool) (key node.OperatorKey, server string, err error) {
 	key.Key = p.MasterKey
 	q := question{method: http.MethodGet, path: "/v1/whoami", respondedBy: &server} // reusing the key keeps the operator's name in the audit log

@@ -123,7 +123,7 @@ type conversationJSON struct {
 	Join        string   `json:"join,omitempty"` // who may join without being added
 }
 
-func describe(info *client.Info) conversationJSON {
+func toConversationJSON(info *client.Info) conversationJSON {
 	out := conversationJSON{
 		ID: string(info.ID), Name: info.Name, Creator: string(info.Creator), Members: []string{}, MemberCount: info.MemberCount,
 		LastSeq: uint64(info.LastSeq), LastOffset: uint64(info.LastOffset), CreatedAt: info.Created.UTC().Format(time.RFC3339Nano),
@@ -146,7 +146,7 @@ func describe(info *client.Info) conversationJSON {
 }
 
 func (e *env) printConversation(info *client.Info, asJSON bool) error {
-	out := describe(info)
+	out := toConversationJSON(info)
 	if asJSON {
 		return e.printJSON(out)
 	}

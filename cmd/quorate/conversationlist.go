@@ -37,7 +37,7 @@ type listedConversation struct {
 	conversationJSON
 
 	JoinedAt string   `json:"joined_at,omitempty"` // when the --as user joined
-	Members  []string `json:"members,omitempty"`   // always empty: hides the embedded, partial list
+	Members  []string `json:"members,omitempty"`   // always empty: it hides conversationJSON.Members, which is incomplete here
 }
 
 // Run lists the conversations.
@@ -65,7 +65,7 @@ func (c *conversationListCmd) Run(ctx context.Context, e *env) error {
 		for _, m := range page {
 			info, err := q.Conversation(m.Conversation).Get(ctx, 1)
 			if slices.Contains([]wire.Code{wire.CodeNotFound, wire.CodeGone, wire.CodeNotMember}, wire.CodeOf(err)) && err != nil {
-				continue // deleted, expired or left by the user since the list was read
+				continue // since the list was read, the conversation was deleted or has expired, or the user has left it
 			}
 			if err != nil {
 				return 0, "", fmt.Errorf("read the conversation %s: %w", m.Conversation, err)
@@ -112,7 +112,7 @@ func (c *conversationListCmd) appConversations(ctx context.Context, after string
 }
 
 func (c *conversationListCmd) print(e *env, w *tabwriter.Writer, info *client.Info, joined time.Time) error {
-	out := listedConversation{conversationJSON: describe(info)}
+	out := listedConversation{conversationJSON: toConversationJSON(info)}
 	if !joined.IsZero() {
 		out.JoinedAt = joined.UTC().Format(time.RFC3339Nano)
 	} else {
@@ -128,7 +128,8 @@ func (c *conversationListCmd) print(e *env, w *tabwriter.Writer, info *client.In
 // pageSize is the maximum number of items in one request.
 const pageSize = 100
 
-// eachPage reads up to limit items (0: all), page by page, and reports whether more remain.
+// eachPage calls the function read for one page after another, until it has limit items. A limit of 0 means all items.
+// It reports whether more items remain.
 func eachPage(limit int, read func(after string, limit int) (n int, next string, err error)) (more bool, err error) {
 	after := ""
 	for left := limit; ; {

@@ -19,8 +19,9 @@ type conversationFlags struct {
 	JSON bool    `name:"json" help:"Print JSON."`
 }
 
-// do signs in as the acting user, or as the app, and calls action with the conversation.
-func (f *conversationFlags) do(ctx context.Context, e *env, action func(context.Context, *client.Conversation) error) error {
+// withConversation signs in as the user in --as, or else as the app, and calls the function action with the
+// conversation.
+func (f *conversationFlags) withConversation(ctx context.Context, e *env, action func(context.Context, *client.Conversation) error) error {
 	q, err := f.dial(ctx, e, f.As)
 	if err != nil {
 		return err
@@ -109,7 +110,7 @@ func (conversationAddCmd) Help() string {
 
 // Run adds members.
 func (c *conversationAddCmd) Run(ctx context.Context, e *env) error {
-	return c.do(ctx, e, func(ctx context.Context, conv *client.Conversation) error {
+	return c.withConversation(ctx, e, func(ctx context.Context, conv *client.Conversation) error {
 		skipped, err := conv.Add(ctx, userIDs(c.Users)...)
 		if err != nil {
 			return conversationError("add members to", c.ID, err)
@@ -130,7 +131,7 @@ func (conversationRemoveCmd) Help() string {
 
 // Run removes members.
 func (c *conversationRemoveCmd) Run(ctx context.Context, e *env) error {
-	return c.do(ctx, e, func(ctx context.Context, conv *client.Conversation) error {
+	return c.withConversation(ctx, e, func(ctx context.Context, conv *client.Conversation) error {
 		skipped, err := conv.Remove(ctx, userIDs(c.Users)...)
 		if err != nil {
 			return conversationError("remove members from", c.ID, err)
@@ -194,7 +195,7 @@ func (conversationDeleteCmd) Help() string {
 
 // Run deletes the conversation.
 func (c *conversationDeleteCmd) Run(ctx context.Context, e *env) error {
-	return c.do(ctx, e, func(ctx context.Context, conv *client.Conversation) error {
+	return c.withConversation(ctx, e, func(ctx context.Context, conv *client.Conversation) error {
 		info, err := conv.Get(ctx, 1)
 		if err != nil {
 			return conversationError("read the conversation", c.ID, err)

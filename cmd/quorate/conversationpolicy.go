@@ -60,7 +60,7 @@ func (c *conversationPolicyCmd) Run(ctx context.Context, e *env) error {
 	if c.JSON {
 		return e.printJSON(got.Policy)
 	}
-	w := table(e, false, "")
+	w := newTable(e, false, "")
 	for _, name := range slices.Sorted(maps.Keys(got.Policy)) {
 		value := string(got.Policy[name])
 		if strings.HasPrefix(value, `"`) {
@@ -88,11 +88,13 @@ func policyOf(changes []string) (map[string]any, error) {
 	return policy, nil
 }
 
+// policyValue converts the text for one policy field to its JSON value. It takes the field's type from the protobuf
+// schema.
 func policyValue(name, text string) (any, error) {
 	switch f := (&pb.Policy{}).ProtoReflect().Descriptor().Fields().ByName(protoreflect.Name(name)); {
 	case f == nil || name == "preset":
 		return nil, misused("a policy has no field %q to change: --help lists the fields", name)
-	case name == "retention_seconds": // the retention command requires confirmation before it deletes
+	case name == "retention_seconds": // a shorter retention deletes messages, so it has its own command, which requires confirmation
 		return nil, misused(`use "quorate conversation retention" to change how long messages are kept`)
 	case f.Enum() != nil:
 		var words []string

@@ -52,10 +52,10 @@ A node that dies is not restarted automatically: run "quorate serve --config DIR
 // devReadyTimeout bounds how long the nodes may take to become ready.
 const devReadyTimeout = 60 * time.Second
 
-// devWaitingEvery is how often dev reports the node that it is waiting for.
+// devWaitingEvery is how often "quorate dev" prints which node it is waiting for.
 const devWaitingEvery = 5 * time.Second
 
-// devDemoPort is the offset of the demo chat's port from --port. It follows the first node's four ports.
+// devDemoPort is the offset of the demo chat's port from --port. The first node uses the four ports below it.
 const devDemoPort = 4
 
 // devStopTimeout bounds how long a node may take to stop; then it is killed.
@@ -127,7 +127,8 @@ func (c *devCmd) Run(ctx context.Context, e *env) error {
 	return d.serve(ctx, profile)
 }
 
-// serve starts the demo chat, announces that the cluster is ready, and blocks until ctx is canceled.
+// serve starts the demo chat, announces that the cluster is ready, and blocks until ctx is canceled. The parameter
+// profile is the path that the user must set in QUORATE_PROFILE to reach this cluster, or "" if none is needed.
 func (d *devCluster) serve(ctx context.Context, profile string) error {
 	backend := d.layout.forDemo()
 	backend.LiveKitURL = d.liveKitURL
@@ -141,14 +142,14 @@ func (d *devCluster) serve(ctx context.Context, profile string) error {
 		}
 	}
 	backend.Panel, d.control = d.panel(), make(chan struct{}, 1)
-	defer func() { d.control <- struct{}{} }() // never released, so the panel cannot restart a node during shutdown
+	defer func() { d.control <- struct{}{} }() // takes the semaphore for good, so that the demo page cannot restart a node during shutdown
 	demo, err := web.Start(ctx, d.cmd.Port+devDemoPort, backend, clock.System)
 	if err != nil {
 		return err
 	}
 	defer demo.Close()
 	console, err := d.layout.profile().consoleLink(ctx, "")
-	if err != nil { // for example, the profile's app is no longer the operator app
+	if err != nil { // for example, another app has since become the operator app, which administers the cluster
 		d.e.say(`no link to the console was created, try "quorate console": %s`, userMessage(err))
 	}
 	if err := d.announce(profile, demo.URL, console); err != nil {
@@ -165,10 +166,11 @@ type devCluster struct {
 	e      *env
 	layout *devLayout
 
-	// The nodes read this pipe, and stop at EOF. That happens when this process exits, even if it is killed.
+	// The nodes read from this pipe, and stop at EOF. The pipe reaches EOF when this process exits, even if it is
+	// killed.
 	pipeRead, pipeWrite *os.File
 
-	control chan struct{} // semaphore, held while the cluster panel kills or restarts a node
+	control chan struct{} // semaphore, held while the demo page's cluster panel kills or restarts a node
 
 	environment []string // environment variables for the nodes
 
@@ -212,14 +214,15 @@ func (d *devCluster) startNode(exe string, p devNodeSpec) error {
 	n := &devNode{spec: p, log: log, ended: make(chan struct{})}
 	n.cmd = exec.Command(exe, "serve", "--config", p.config) //nolint:noctx // must outlive ctx, so that it can stop gracefully
 	n.cmd.ExtraFiles = []*os.File{d.pipeRead}
-	// With an arena for each thread, glibc keeps up to three times the stores' cache. The user's own setting wins.
+	// By default, glibc has one malloc arena for each thread, and then uses up to three times the memory of Pebble's
+	// cache. If the user has set MALLOC_ARENA_MAX, their value comes later and takes precedence.
 	n.cmd.Env = append(append([]string{"MALLOC_ARENA_MAX=1"}, d.environment...), parentFD+"=3")
 	n.cmd.Stderr = log
 	if d.cmd.Verbose {
 		d.e.say("node %s: %s serve --config %s", p.name, exe, p.config)
 		n.cmd.Stderr = &prefixWriter{to: d.e, prefix: p.name + " | ", log: log}
 	}
-	n.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // only dev gets Ctrl-C, and then stops the nodes gracefully
+	n.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // only this process gets Ctrl-C, and then stops the nodes gracefully
 	if err := n.cmd.Start(); err != nil {
 		return errors.Join(fmt.Errorf("start node %s: %w", p.name, err), log.Close())
 	}
@@ -234,7 +237,7 @@ func (d *devCluster) startNode(exe string, p devNodeSpec) error {
 	return nil
 }
 
-// watch waits for a node's process to exit, and reports the exit unless dev is stopping.
+// watch waits for a node's process to exit, and reports the exit unless the whole cluster is being stopped.
 func (d *devCluster) watch(exe string, n *devNode) {
 	err := n.cmd.Wait()
 	close(n.ended)
@@ -495,6 +498,8 @@ func (p *prefixWriter) Write(b []byte) (int, error) {
 	}
 }
 
-func portOf(base, number, plus int) string {
-	return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+10*(number-1)+plus))
+// devAddress returns the loopback address of one port of the node with the given number, which starts at 1. Each node
+// has a range of ten ports, and offset selects one of them.
+func devAddress(base, number, offset int) string {
+	return net.JoinHostPort("127.0.0.1", strconv.Itoa(base+10*(number-1)+offset))
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// assistantPace is the time between two appends, of two words each.
+// assistantPace is the delay before each piece of a streamed answer. A piece has two words.
 const assistantPace = 80 * time.Millisecond
 
 const (
@@ -43,8 +43,8 @@ func scriptedAnswer(question string) string {
 	return "I know only a few answers. " + assistantTopics + assistantNote
 }
 
-// assistant is the sample bot. It answers in direct chats and when it is mentioned. It also greets each user's first
-// message of the day in the sample group, so that every newcomer gets a reply.
+// assistant is the sample bot of "quorate dev". It answers in direct chats and when it is mentioned. In the sample
+// group, it also greets each user at most once a day, so that every newcomer gets a reply.
 type assistant struct{ client *client.Client }
 
 // startAssistant runs the bot until ctx ends or stop is called.
@@ -64,7 +64,8 @@ func startAssistant(ctx context.Context, p profile, report func(error)) (stop fu
 }
 
 func (a assistant) answer(ctx context.Context, m client.Message) error {
-	// The prefix marks the sample messages and the cluster panel's test messages.
+	// Ignore generated messages, which have the prefix: the samples, and the test messages of the demo page. Also
+	// ignore messages from the app itself, streamed messages, and messages for only some members.
 	if strings.HasPrefix(m.ClientID, sampleIDPrefix) || m.From == "" || m.StreamEnd != 0 || len(m.Targets) > 0 {
 		return nil
 	}
@@ -79,7 +80,7 @@ func (a assistant) answer(ctx context.Context, m client.Message) error {
 	case info.Policy != nil && info.Policy.Preset == client.Pair, slices.Contains(m.Mentions, sampleAssistant):
 		return streamWords(ctx, chat, draft, scriptedAnswer(question))
 	case m.Conversation == sampleGroup:
-		draft.ClientID, draft.ReplyTo = string(m.From), m.ID // deduplicated for a day
+		draft.ClientID, draft.ReplyTo = string(m.From), m.ID // the server deduplicates by ClientID for a day, so each user is greeted once
 		return streamWords(ctx, chat, draft, "Welcome to the table! Type **@** to mention me, and I will answer. "+assistantTopics+assistantNote)
 	default:
 		return nil

@@ -11,7 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// startEdges registers the edges that have not joined the cluster yet, and then starts all edges.
+// startEdges starts the edge nodes, which only serve clients. It first registers those that have not joined the cluster
+// yet.
 func (d *devCluster) startEdges(ctx context.Context) error {
 	if len(d.layout.edges) == 0 {
 		return nil
@@ -40,8 +41,8 @@ func (d *devCluster) startEdges(ctx context.Context) error {
 	return d.awaitReady(ctx)
 }
 
-// joinEdge registers an edge with the cluster, and writes no files. Dev writes each node's configuration and
-// certificates itself.
+// joinEdge registers an edge with the cluster. Unlike a normal join, it writes no files, because "quorate dev" writes
+// each node's configuration and certificates itself.
 func (d *devCluster) joinEdge(ctx context.Context, at locationFlags) (refused bool, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, devReadyTimeout)
 	defer cancel()

@@ -8,13 +8,14 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// devEnvironment is the environment for the nodes of dev.
+// devEnvironment holds the environment variables for the nodes that "quorate dev" starts.
 type devEnvironment struct {
-	entries       []string
-	used, ignored []string // names of the variables that are node settings
+	entries       []string // NAME=value, as for exec.Cmd
+	used, ignored []string // names of the variables with node settings that are passed on, and that are dropped
 }
 
-// newDevEnvironment filters an environment for the nodes. It removes the settings that dev chooses itself.
+// newDevEnvironment filters an environment for the nodes. It removes the settings that "quorate dev" chooses itself.
+// The parameter hasWeb is true if --web is given.
 func newDevEnvironment(entries []string, hasWeb bool) (d devEnvironment, _ error) {
 	settings := serveVariables()
 	for _, entry := range entries {
@@ -42,7 +43,8 @@ func newDevEnvironment(entries []string, hasWeb bool) (d devEnvironment, _ error
 	return d, nil
 }
 
-// serveVariables returns the variables for the flags of serve and the keys of the configuration.
+// serveVariables returns the names of the environment variables that set a flag of "quorate serve" or a key of a node's
+// configuration.
 func serveVariables() (names []string) {
 	for _, key := range configKeys(new(node.Config)) {
 		names = append(names, key.variable)
@@ -55,9 +57,9 @@ func serveVariables() (names []string) {
 	return names
 }
 
-// devNodesShare reports whether all dev nodes can share one value of a setting. Identities, directories, addresses,
-// certificates and bootstrap settings cannot be shared. The bucket and the backup location are excluded too, because
-// the shell may have a production cluster's values.
+// devNodesShare reports whether all dev nodes can share one value of the given variable. Identities, directories,
+// addresses, certificates and bootstrap settings cannot be shared. The S3 bucket and the backup location are excluded
+// too, because the user's shell may have the values of a production cluster.
 func devNodesShare(variable string) bool {
 	return slices.ContainsFunc([]string{
 		"log", "web", "webhooks", "chat_page", "push", "shared_machine", "listen.per_address", "listen.no_webtransport", "proxy.trusted",

@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// panelStatus is the status of the nodes and of the shard that holds one conversation.
+// panelStatus is the data for the cluster panel, the part of the demo page that shows the nodes. It has the status of
+// the nodes and of the shard that holds the open conversation.
 type panelStatus struct {
 	Shard wire.ShardID `json:"shard"`
 	Nodes []panelNode  `json:"nodes"`
@@ -28,8 +29,8 @@ type panelNode struct {
 	Applied uint64 `json:"applied,omitempty"` // the replica's applied Raft index
 }
 
-// panel returns the back end of the demo's cluster panel. It has no authentication, so only the demo's
-// server may serve it: package web keeps other hosts and sites out.
+// panel returns the HTTP handler behind the cluster panel. It has no authentication, so only the demo's server in
+// package web may serve it. That server refuses requests from other hosts and sites.
 func (d *devCluster) panel() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /nodes", d.servePanelStatus)
@@ -70,8 +71,8 @@ func (n *devNode) describe(status *node.Status, shard *node.ShardStatus) panelNo
 	return out
 }
 
-// nodeAction returns a handler that runs act on the node named in the URL path. Actions run one at a time, and never
-// after shutdown has begun.
+// nodeAction returns a handler that calls the given function for the node that the URL path names. Actions run one at a
+// time, and never after shutdown has begun.
 func (d *devCluster) nodeAction(act func(context.Context, *devNode) error) http.HandlerFunc {
 	return func(rw http.ResponseWriter, r *http.Request) {
 		select {

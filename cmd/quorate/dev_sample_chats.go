@@ -14,7 +14,7 @@ const (
 	sampleAccount   = "sample-post"
 )
 
-// sampleIDPrefix is the prefix of the client ids of generated messages.
+// sampleIDPrefix is the prefix of the ClientID (the sender's own id for a message) of all generated messages.
 const sampleIDPrefix = "sample-"
 
 const sampleBrewing = `Use about **2 g of leaves** per cup:
@@ -35,8 +35,8 @@ type sampleMessage struct {
 	streamed   bool   // sent as a Markdown stream
 	pinned     bool
 	files      []sampleFile
-	options    []string // if set, this is a poll and text is its question
-	votes      map[string]int
+	options    []string       // if set, this is a poll and text is its question
+	votes      map[string]int // the index of the option that each user votes for
 	reactions  []sampleReaction
 }
 
@@ -73,10 +73,10 @@ func sampleGroupChat() []sampleMessage {
 // sampleChat is a conversation that all users share.
 type sampleChat struct {
 	id, name, emoji string
-	preset          string // empty: an official account
-	listed          bool
+	preset          string // the policy preset; empty for an official account, where only the app posts
+	listed          bool   // shown in the app's public directory of conversations
 	script          []sampleMessage
-	topics          []sampleChat
+	topics          []sampleChat // the sub-conversations of a community
 }
 
 func sampleChats() []sampleChat {

@@ -21,7 +21,7 @@ type sampleFile struct {
 	content func() ([]byte, error)
 }
 
-// samplePhoto returns a square detail of the sample picture.
+// samplePhoto returns a square crop of the sample picture, with its top left corner at x, y.
 func samplePhoto(name string, x, y, size int) sampleFile {
 	return sampleFile{name, func() ([]byte, error) {
 		whole, err := jpeg.Decode(bytes.NewReader(samplePicture))
@@ -38,7 +38,7 @@ func samplePhoto(name string, x, y, size int) sampleFile {
 
 // sampleTune returns a WAV file of "Twinkle, twinkle, little star", whistled.
 func sampleTune() ([]byte, error) {
-	const rate, beat = 8000, 3000 // samples per second, and per note
+	const rate, beat = 8000, 3000 // audio samples per second, and per note
 	var samples []int16
 	for _, hertz := range []float64{523, 523, 784, 784, 880, 880, 784, 0, 698, 698, 659, 659, 587, 587, 523, 0} {
 		for i := range beat {

@@ -14,9 +14,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// seededProperty is a profile property that marks users whose sample chats exist. On the group's owner, it marks the
-// shared chats as complete. Its value is samplesVersion, so a data directory from an older version gets the current
-// samples too.
+// seededProperty is a property in a user's profile. It records that the user's sample chats have been created. For the
+// owner of the sample group, it records that the chats shared by all users have been created. Its value is
+// samplesVersion, so a data directory with an older version of the samples gets the current ones too.
 const (
 	seededProperty = "has_samples"
 	samplesVersion = "2"
@@ -25,8 +25,9 @@ const (
 // jsonFields is a JSON object of the server API.
 type jsonFields = map[string]any
 
-// addSamples creates the shared chats, and installs a hook that gives each user their samples at sign-in. The app's
-// settings may forbid a step, so a failure is only reported: it fails neither the start nor the sign-in.
+// addSamples creates the shared chats, and installs a hook that creates each user's own sample chats at sign-in. The
+// app's settings may forbid a step. A failure is therefore only printed, and stops neither the cluster's start nor the
+// sign-in.
 func (d *devCluster) addSamples(ctx context.Context, demo *web.Cluster) {
 	once := func(ctx context.Context, user string, seed func(*seeder, context.Context, string)) {
 		ctx, cancel := context.WithTimeout(ctx, callTimeout)
@@ -49,8 +50,9 @@ func (d *devCluster) addSamples(ctx context.Context, demo *web.Cluster) {
 	}
 }
 
-// seeder writes samples through the server API, and does nothing after its first error. Steps are deduplicated for a
-// day, so an interrupted or concurrent run leaves no duplicates.
+// seeder creates the samples through the server API, the HTTP API for an app's back end. After its first error, its
+// methods do nothing. The server deduplicates the requests for a day, so an interrupted or concurrent run leaves no
+// duplicates.
 type seeder struct {
 	profile profile
 	err     error
@@ -106,10 +108,10 @@ func (s *seeder) createChats(ctx context.Context, owner string) {
 			fields["preset"], fields["owner"], fields["members"], policy["member_limit"] = chat.preset, owner, members, 10_000
 		}
 		s.create(ctx, "create_conversation", fields)
-		s.play(ctx, chat.id, chat.script)
+		s.sendScript(ctx, chat.id, chat.script)
 		for _, topic := range chat.topics {
 			if id := s.create(ctx, "create_topic", jsonFields{"conversation": chat.id, "name": topic.name, "key": topic.name}); id != "" {
-				s.play(ctx, id, topic.script)
+				s.sendScript(ctx, id, topic.script)
 			}
 		}
 	}
@@ -117,7 +119,7 @@ func (s *seeder) createChats(ctx context.Context, owner string) {
 }
 
 // create creates a conversation or topic, and returns its id. It ignores a refusal, because the conversation may exist
-// from an interrupted run. If it does not exist, the first send fails.
+// from an interrupted run. If the refusal had another cause, sending the first message fails instead.
 func (s *seeder) create(ctx context.Context, operation string, fields jsonFields) (id string) {
 	if s.err != nil {
 		return ""
@@ -129,9 +131,10 @@ func (s *seeder) create(ctx context.Context, operation string, fields jsonFields
 	return id
 }
 
+// welcome creates a new user's direct chats, and adds the user to the shared chats.
 func (s *seeder) welcome(ctx context.Context, user string) {
 	for _, chat := range sampleDirectChats() {
-		s.play(ctx, s.call(ctx, chat[0].from, "open_pair", jsonFields{"user": user}).ID, chat)
+		s.sendScript(ctx, s.call(ctx, chat[0].from, "open_pair", jsonFields{"user": user}).ID, chat)
 	}
 	for _, id := range []string{sampleAccount, sampleCommunity, sampleGroup} {
 		s.call(ctx, "", "add_members", jsonFields{"conversation": id, "users": []string{user}})
@@ -141,14 +144,15 @@ func (s *seeder) welcome(ctx context.Context, user string) {
 	s.call(ctx, sampleAlice, "send_message", fields)
 }
 
-// sampleFields returns the common fields of a sample message. The message is deduplicated by key, and sends no push
-// notification.
+// sampleFields returns the request fields that all sample messages have. The parameter key becomes part of the
+// message's client id, by which the server deduplicates it. The message causes no push notification.
 func sampleFields(conversation string, key any) jsonFields {
 	id := fmt.Sprintf("%s%s-%v", sampleIDPrefix, samplesVersion, key)
 	return jsonFields{"conversation": conversation, "client_id": id, "push_options": jsonFields{"disabled": true}}
 }
 
-func (s *seeder) play(ctx context.Context, conversation string, script []sampleMessage) {
+// sendScript sends the messages of a sample chat, with their votes and reactions.
+func (s *seeder) sendScript(ctx context.Context, conversation string, script []sampleMessage) {
 	var previous string // the last message outside a thread
 	for i, m := range script {
 		fields := sampleFields(conversation, i)
@@ -185,7 +189,8 @@ func (s *seeder) play(ctx context.Context, conversation string, script []sampleM
 	}
 }
 
-// elements uploads a message's files, and returns them with its text.
+// elements uploads a message's files, and returns the elements of the message's content: one for each file, and one for
+// the text.
 func (s *seeder) elements(ctx context.Context, conversation string, m sampleMessage) (elements []jsonFields) {
 	for _, f := range m.files {
 		content, err := f.content()

@@ -29,7 +29,7 @@ import (
 // devLayout describes the files of a development cluster:
 //
 //	DIR/cluster.json       the cluster's id, app and secrets
-//	DIR/profile.json       the profile for other commands
+//	DIR/profile.json       the profile: servers and keys for other commands
 //	DIR/ca.pem             the CA certificate with its key
 //	DIR/ca.crt             the CA certificate alone
 //	DIR/n1/quorate.toml    the first node's configuration
@@ -124,7 +124,7 @@ func (c *devCmd) nodeSpec(name, role string, number int) devNodeSpec {
 	dir := filepath.Join(c.Dir, name)
 	return devNodeSpec{
 		name: name, role: role, dir: dir, config: filepath.Join(dir, nodeConfig),
-		client: portOf(c.Port, number, 0), peer: portOf(c.Port, number, 1), gossip: portOf(c.Port, number, 2), metrics: portOf(c.Port, number, 3),
+		client: devAddress(c.Port, number, 0), peer: devAddress(c.Port, number, 1), gossip: devAddress(c.Port, number, 2), metrics: devAddress(c.Port, number, 3),
 	}
 }
 
@@ -250,14 +250,15 @@ func (l *devLayout) forDemo() web.Cluster {
 // ownProfile returns the path of the profile in the cluster's directory.
 func (l *devLayout) ownProfile() string { return filepath.Join(l.dir, "profile.json") }
 
-// renewKeys updates l.App to the newest keys that are known locally and still valid. "app key new --use" may have
-// stored newer keys in the cluster's profile or in the user's. Only the nodes can report which keys were revoked.
+// renewKeys updates the keys in l.App, which may have been rotated since the cluster was created. "app key new --use"
+// stores a new key either in the cluster's profile or in the user's default profile. renewKeys queries the nodes for
+// the keys that are still valid, and picks the newest ones that it finds locally.
 func (l *devLayout) renewKeys(ctx context.Context, say func(format string, args ...any)) error {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	known := []profile{l.profile()}
-	for _, path := range []string{l.ownProfile(), commonProfile()} {
-		if p, err := readProfile(path); err == nil && p.App == l.App.ID { // storeProfile deals with an unreadable profile
+	for _, path := range []string{l.ownProfile(), defaultProfilePath()} {
+		if p, err := readProfile(path); err == nil && p.App == l.App.ID { // an unreadable profile is handled later, by storeProfile
 			known = append(known, p)
 		}
 	}
@@ -293,20 +294,21 @@ func (l *devLayout) renewKeys(ctx context.Context, say func(format string, args 
 	return nil
 }
 
-// commonProfile returns the path of the user's default profile, or "" if it cannot be determined.
-func commonProfile() string {
+// defaultProfilePath returns the path of the user's default profile, or "" if it cannot be determined.
+func defaultProfilePath() string {
 	path, _ := ownProfilePath()
 	return path
 }
 
-// storeProfile writes the cluster's own profile and the user's default profile. It keeps a default profile that dev did
-// not create. It returns the path to set in QUORATE_PROFILE, or "" if the default profile was written.
+// storeProfile writes the cluster's own profile and the user's default profile. It does not overwrite a default profile
+// that "quorate dev" did not create. It returns the path to set in QUORATE_PROFILE, or "" if the default profile was
+// written.
 func (l *devLayout) storeProfile(say func(format string, args ...any)) (name string, err error) {
 	p := l.profile()
 	if err := p.storeIn(l.ownProfile()); err != nil {
 		return "", err
 	}
-	path := commonProfile()
+	path := defaultProfilePath()
 	if path == "" {
 		return l.ownProfile(), nil
 	}

@@ -78,7 +78,7 @@ func TestDevKeepsRenewedKeys(t *testing.T) {
 		"the profile is of another app":         {first, devApp{ID: "other", Key: "x", MasterKey: "y"}, []devApp{renewed, first}, first},
 	} {
 		good = c.good
-		for path, app := range map[string]devApp{l.ownProfile(): c.own, commonProfile(): c.common} {
+		for path, app := range map[string]devApp{l.ownProfile(): c.own, defaultProfilePath(): c.common} {
 			if err := (profile{App: app.ID, Key: app.Key, MasterKey: app.MasterKey}).storeIn(path); err != nil {
 				t.Fatal(err)
 			}

@@ -22,7 +22,7 @@ func (doctorCmd) Help() string {
 	return "Checks nodes, who answers at their addresses, shards, versions, certificates, clocks, disks, UDP buffers, open file limits, directories, backups, app keys, unsigned logins, and what is still open to abuse in each app. Exits with 1 if there is a problem; warnings do not count.\n\nThe findings of a large cluster are grouped by cause and zone, with the problems first."
 }
 
-// Run prints the findings.
+// Run has a node check the cluster, and prints the findings.
 func (c *doctorCmd) Run(ctx context.Context, e *env) error {
 	x := node.Examination{Fix: c.Fix}
 	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/doctor", body: x}, &x); err != nil {

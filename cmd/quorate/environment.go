@@ -27,7 +27,8 @@ const (
 // QUORATE_PORT=tcp://10.0.0.1:7400, which is not meant for --port.
 var serviceLink = regexp.MustCompile(`^\w+_(SERVICE_HOST=|SERVICE_PORT(_\w+)?=|PORT_\d+_(TCP|UDP|SCTP)\w*=|PORT=(tcp|udp|sctp)://)`)
 
-// variableOf returns the environment variable for a flag of serve or a key of the configuration.
+// variableOf returns the name of the environment variable for a flag of "quorate serve", or for a key of a node's
+// configuration.
 func variableOf(name string) string {
 	return variablePrefix + strings.ToUpper(strings.NewReplacer(".", "_", "-", "_").Replace(name))
 }
@@ -41,6 +42,7 @@ func getVariable(name string) string {
 	return value
 }
 
+// hasVariable reports whether NAME or NAME_FILE is set.
 func hasVariable(name string) bool { return getVariable(name)+getVariable(name+fileSuffix) != "" }
 
 // readVariable returns the value of NAME, or the text of the file at NAME_FILE. An empty variable counts as unset.
@@ -78,9 +80,11 @@ func readValueFile(path string) (string, error) {
 	return value, err
 }
 
-// resolveFlag is the kong resolver for flags that are missing from the command line. For serve, it reads the flag's
-// QUORATE_ variable. For other commands, it reads the _FILE form of the variable that the flag declares. It returns nil
-// if there is no value.
+// resolveFlag is the kong resolver that supplies flags that are missing from the command line. It returns nil if there
+// is no value.
+//
+// For "quorate serve", every flag can come from a QUORATE_ variable. For other commands, kong itself reads the variable
+// in the flag's env tag, and resolveFlag only adds support for the _FILE form of that variable.
 func resolveFlag(ctx *kong.Context, parent *kong.Path, flag *kong.Flag) (any, error) {
 	given := func(name string) bool {
 		return slices.ContainsFunc(ctx.Path, func(p *kong.Path) bool { return p.Flag != nil && p.Flag.Name == name })
@@ -93,7 +97,7 @@ func resolveFlag(ctx *kong.Context, parent *kong.Path, flag *kong.Flag) (any, er
 		}
 		name = flag.Envs[0]
 	case flag.Name == "config" && given("dir"),
-		flag.Name == "dir" && (given("config") || hasVariable(variableOf("config"))): // QUORATE_DIR then sets the configuration key dir
+		flag.Name == "dir" && (given("config") || hasVariable(variableOf("config"))): // with a configuration file, QUORATE_DIR sets its key "dir" instead of the flag --dir
 		return nil, nil
 	}
 	value, err := readVariable(name, flag.Target.Kind())
@@ -126,15 +130,16 @@ func (*serveCmd) AfterApply(ctx *kong.Context, e *env) error {
 	})
 	for _, entry := range os.Environ() {
 		if name, _, _ := strings.Cut(entry, "="); strings.HasPrefix(name, variablePrefix) && getVariable(name) != "" && !slices.Contains(known, name) {
-			closest := slices.MinFunc(known, func(a, b string) int { return difference(name, a) - difference(name, b) })
+			closest := slices.MinFunc(known, func(a, b string) int { return differingBytes(name, a) - differingBytes(name, b) })
 			e.say("quorate: warning: %s is not a setting, and is ignored. The most similar one is %s.", name, closest)
 		}
 	}
 	return err
 }
 
-// difference returns the total length of a and b without their common prefix and suffix.
-func difference(a, b string) int {
+// differingBytes estimates how different two names are. It returns the total length of a and b without their common
+// prefix and suffix.
+func differingBytes(a, b string) int {
 	for a != "" && b != "" && a[0] == b[0] {
 		a, b = a[1:], b[1:]
 	}

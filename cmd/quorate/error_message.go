@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// userMessage formats an error for the terminal. Each wire error in it becomes "text (code)", without the internal name
-// of the request. The code is kept because scripts match on it.
+// userMessage formats an error for the terminal. It rewrites each [wire.Error] (an error that a node returned) as "text
+// (code)", which omits the internal name of the request. The code is kept because scripts match on it.
 func userMessage(err error) string {
 	text := err.Error()
 	for _, e := range wireErrors(err) {

@@ -14,23 +14,26 @@ import (
 const (
 	// collectionSeconds is the target interval between garbage collections on a busy node.
 	collectionSeconds = 10
-	// The headroom for garbage is at most 1/headroomShare of the node's memory, and at most maxHeadroom bytes.
+	// Headroom is how much garbage may accumulate between collections. It is at most 1/headroomShare of the node's
+	// memory, and at most maxHeadroom bytes.
 	headroomShare, maxHeadroom = 128, 512 << 20
-	// GOGC is capped too, because it multiplies a live heap that can grow before the next adjustment.
+	// GOGC is capped too. It is a percentage of the live heap, and that heap can grow before the next adjustment.
 	defaultGCPercent, maxGCPercent = 100, 300
 )
 
-// gcPercent returns the GOGC value for a node with the given memory, live heap and allocations per second, all in
-// bytes.
+// gcPercent returns the GOGC value for a node. Its arguments are in bytes: the node's memory, the size of the live
+// heap, and the amount allocated in the last second.
 func gcPercent(memory, live, allocated uint64) int {
-	const step = 50 // each change stops the world briefly
+	const step = 50 // round GOGC, so that it changes rarely: each change stops the world briefly
 	headroom := min(allocated*collectionSeconds, memory/headroomShare, maxHeadroom)
 	return max(int(min(headroom*100/max(live, 1), maxGCPercent))/step*step, defaultGCPercent)
 }
 
-// adjustHeadroom spaces out the garbage collections of a busy node, and returns a function that undoes it.
-// Go collects whenever the heap has doubled, so a small heap is marked many times a second under load.
-// An idle node keeps Go's default, and so does one whose operator has set GOGC.
+// adjustHeadroom starts a goroutine that raises GOGC while the node is busy, and returns a function that stops it and
+// restores the default. By default, Go collects whenever the heap has doubled, so under load it collects a small heap
+// many times a second.
+//
+// An idle node keeps Go's default. If the operator has set GOGC, the function does nothing.
 func adjustHeadroom(ctx context.Context, memory uint64) (undo func()) {
 	if os.Getenv("GOGC") != "" {
 		return func() {}

@@ -53,9 +53,11 @@ func newParser(c *cli, options ...kong.Option) (*kong.Kong, error) {
 	}, options...)...)
 }
 
-// onlyCommand removes all other top-level commands from the parser, because building them delays every start. It
-// removes nothing if name is not a command. It also removes nothing for complete, which offers the other commands'
-// names, and for serve, which checks their variables.
+// onlyCommand returns an option that removes all top-level commands but the named one from the parser, because building
+// them would delay every start. It removes nothing if name is not a command.
+//
+// Two commands need the whole parser: "complete" offers the other commands' names, and "serve" must recognize their
+// environment variables.
 func onlyCommand(name string) kong.Option {
 	var others []string
 	found := false
@@ -75,7 +77,8 @@ func onlyCommand(name string) kong.Option {
 	return kong.IgnoreFields(`^cli\.(` + strings.Join(others, "|") + `)$`)
 }
 
-// helpCmd only lists "help" as a command. [asFlags] rewrites it to --help before parsing.
+// helpCmd exists only so that "help" is listed as a command. It never runs, because [asFlags] rewrites it to --help
+// before parsing.
 type helpCmd struct {
 	Command []string `arg:"" optional:"" help:"The command."`
 }
@@ -92,9 +95,9 @@ func asFlags(args []string) []string {
 	}
 }
 
-// printHelp prints kong's help with the aliases of commands in a sentence. Kong would put them
-// into every path, as in "app dead-letters (letters) retry (again)", which nobody can copy.
-// It changes the model, so nothing may be parsed afterwards.
+// printHelp prints kong's help, but mentions a command's old names (aliases) in a separate sentence. Kong would put
+// them into every command path, as in "app dead-letters (letters) retry (again)", which cannot be copied into a shell.
+// printHelp removes the aliases from kong's model, so nothing may be parsed afterwards.
 func printHelp(options kong.HelpOptions, ctx *kong.Context) error {
 	selected := ctx.Selected()
 	if selected == nil {

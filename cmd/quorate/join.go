@@ -22,7 +22,7 @@ import (
 // joinTimeout is how long a join is retried while no node responds or the cluster has no quorum.
 const joinTimeout = 20 * time.Second
 
-// join joins the token's cluster, and writes the new node's directory.
+// join joins the cluster that issued the token in --join, and writes the new node's directory.
 func (c *serveCmd) join(ctx context.Context, e *env) error {
 	token, err := node.ParseToken(c.Join)
 	if err != nil {
@@ -47,8 +47,8 @@ func warnOfUnusedToken(e *env, token, dir string) {
 	}
 }
 
-// pendingJoin is the file that holds a joining node's store id. It lets the node repeat the same request if the
-// response is lost.
+// pendingJoin is the file that holds the store id of a joining node. The store id is a random id of the node's data
+// directory. Keeping it lets the node repeat the same join request if the response is lost.
 const pendingJoin = "joining"
 
 // beginJoin creates the node's directory, and returns its store id. It reuses the id of an unfinished join.
@@ -71,7 +71,7 @@ func (c *serveCmd) finishJoin(e *env, w *node.Welcome, store string) error {
 	if err := c.writeNodeDir(w, store); err != nil {
 		return err
 	}
-	if c.public.domain == "" { // "quorate up" prints its own instructions
+	if c.public.domain == "" { // a domain is set only by "quorate up", which prints its own instructions
 		e.say("This is node %s of cluster %s. From now on, start it with: quorate serve --dir %s", w.Config.Node, w.Config.Cluster, quoted(c.Dir))
 	}
 	return os.Remove(filepath.Join(c.Dir, pendingJoin))
@@ -89,8 +89,8 @@ func (c *serveCmd) writeNodeDir(w *node.Welcome, store string) error {
 		return fmt.Errorf("read the cluster's CA: %w", err)
 	}
 	w.Config.Dir = c.Dir
-	w.Config.Proxy.Listen = "" // this address belongs to the responding node
-	if !c.DiskLost {           // with --disk-lost, the node records the id itself, after ruling out a duplicate process
+	w.Config.Proxy.Listen = "" // the configuration is a copy of the responding node's, and this address is specific to that node
+	if !c.DiskLost {           // with --disk-lost, the node records its store id later, once no other process is running as this node
 		err = node.NameStore(w.Config, store)
 	}
 	if err != nil {
@@ -99,8 +99,8 @@ func (c *serveCmd) writeNodeDir(w *node.Welcome, store string) error {
 	return c.writeWithCA(c.Dir, w.Config, authority)
 }
 
-// requestJoin sends a join request to the token's nodes in turn, until one admits or refuses this node, or joinTimeout
-// expires.
+// requestJoin sends a join request to each node that the token lists, in turn. It stops when one of them admits or
+// refuses this node, or when joinTimeout expires.
 func (c *serveCmd) requestJoin(ctx context.Context, e *env, token *node.Token, store string) (node.Welcome, error) {
 	ctx, cancel := context.WithTimeout(ctx, joinTimeout)
 	defer cancel()
@@ -116,7 +116,7 @@ func (c *serveCmd) requestJoin(ctx context.Context, e *env, token *node.Token, s
 		switch ended := clock.Sleep(ctx, time.Second); {
 		case errors.Is(ctx.Err(), context.Canceled):
 			return w, ctx.Err()
-		case ended != nil: // do not wrap the cause, whose hints apply only to clients
+		case ended != nil: // do not wrap the cause: [hint] would then print advice that is meant for clients
 			return w, cmp.Or(lastNodeErr, fmt.Errorf(unreachablePeersFormat, strings.Join(token.Peers, ", "), userMessage(err)))
 		case try < len(token.Peers):
 			e.say("not joined yet, retrying for %v: %s", joinTimeout, userMessage(err))
@@ -150,14 +150,14 @@ func parseWelcome(peer string, answer []byte) (w node.Welcome, _ error) {
 	return w, nil
 }
 
-// chooseHost defaults --host to local, the address from which this node reaches the cluster, if neither --host nor
-// --port is set. It rejects a loopback host if the cluster is on another machine.
-func (c *serveCmd) chooseHost(local string) error {
+// chooseHost sets the default for --host. If neither --host nor --port is given, it uses localIP, the address from
+// which this machine reaches the cluster. It rejects a loopback host if the cluster is on another machine.
+func (c *serveCmd) chooseHost(localIP string) error {
 	if c.Host == "" && c.Port == 0 {
-		c.Host = local
+		c.Host = localIP
 	}
-	if c.loopback() && !net.ParseIP(local).IsLoopback() {
-		return misused("the cluster's nodes could not reach this node on loopback: add --host %s", local)
+	if c.loopback() && !net.ParseIP(localIP).IsLoopback() {
+		return misused("the cluster's nodes could not reach this node on loopback: add --host %s", localIP)
 	}
 	return nil
 }

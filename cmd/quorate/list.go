@@ -6,11 +6,12 @@ import (
 	"text/tabwriter"
 )
 
-// printList prints rows as a table, or as one line of JSON each.
-func printList[T any](e *env, asJSON bool, rows []T, head string, cells func(T) []any) error {
+// printList prints rows as a table, or as one line of JSON each. The parameter header holds the column titles,
+// separated by tabs. The function cells returns the values of one row.
+func printList[T any](e *env, asJSON bool, rows []T, header string, cells func(T) []any) error {
 	w := tabwriter.NewWriter(e.stdout, 0, 0, 2, ' ', 0)
 	if !asJSON {
-		fmt.Fprintln(w, head)
+		fmt.Fprintln(w, header)
 	}
 	for _, row := range rows {
 		if asJSON {

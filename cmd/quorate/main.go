@@ -84,7 +84,7 @@ const (
 
 // run executes a command line and returns its exit code. It is separate from main so that tests can call it.
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) (code int) {
-	e := &env{stdin: os.Stdin, stdout: terminal{stdout}, stderr: stderr}
+	e := &env{stdin: os.Stdin, stdout: sanitizingWriter{stdout}, stderr: stderr}
 	for _, arg := range args {
 		if !utf8.ValidString(arg) { // kong would put U+FFFD into names and file paths
 			e.say("quorate: %q is not UTF-8: is the terminal set to another encoding?", arg)

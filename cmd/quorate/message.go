@@ -106,7 +106,8 @@ func readText(from io.Reader) (string, error) {
 	return string(text), nil
 }
 
-// sendProgress tracks the messages of a send command. The send callbacks update the counters under mu.
+// sendProgress tracks the messages that "message send" is sending. The callbacks of the asynchronous sends update the
+// fields below mu, which guards them.
 type sendProgress struct {
 	cmd      *messageSendCmd
 	e        *env

@@ -17,7 +17,7 @@ import (
 
 // sendFile uploads the file, and sends it with the text.
 func (c *messageSendCmd) sendFile(ctx context.Context, e *env, text string) error {
-	info, err := os.Stat(*c.File) // before Open, which would block on a named pipe
+	info, err := os.Stat(*c.File) // check before opening the file, because Open would block on a named pipe
 	switch {
 	case c.Count != 1:
 		return misused("a file belongs to one message: omit --count")
@@ -132,7 +132,7 @@ func (p *transferProgress) update(bytes int64) {
 	}
 }
 
-// Write implements io.Writer. It only counts.
+// Write implements io.Writer. It counts the bytes and discards them.
 func (p *transferProgress) Write(b []byte) (int, error) {
 	p.update(p.bytes + int64(len(b)))
 	return len(b), nil

@@ -36,7 +36,7 @@ func (c *messageListCmd) Run(ctx context.Context, e *env) error {
 	}
 	defer func() { _ = q.Close() }()
 	conv := q.Conversation(wire.ConversationID(c.Conversation))
-	first, older, err := c.first(ctx, e, conv)
+	first, older, err := c.findStart(ctx, e, conv)
 	if err != nil {
 		return err
 	}
@@ -78,9 +78,10 @@ func (c *messageListCmd) page(ctx context.Context, e *env, conv *client.Conversa
 	return page, nil
 }
 
-// first returns the sequence number at which the listing starts, and whether older messages exist. It pages backward
-// instead of subtracting the limit, because the reader may not see every message.
-func (c *messageListCmd) first(ctx context.Context, e *env, conv *client.Conversation) (from wire.Seq, older bool, err error) {
+// findStart returns the sequence number at which the listing starts, and whether older messages exist. It reads the
+// history backward to find that number. Subtracting --limit from the newest number would not work, because some
+// messages may be hidden from the reader.
+func (c *messageListCmd) findStart(ctx context.Context, e *env, conv *client.Conversation) (from wire.Seq, older bool, err error) {
 	if c.Limit == 0 || c.Before == 1 {
 		return 1, false, nil
 	}

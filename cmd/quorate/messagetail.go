@@ -84,7 +84,8 @@ func (c *messageTailCmd) subscribe(ctx context.Context, e *env, conv *client.Con
 	return conv.Subscribe(ctx, from)
 }
 
-// sayEntry prints a join, a leave or the conversation's deletion to stderr.
+// sayEntry prints an entry of the conversation's log that is not a message: a member's join or leave, or the
+// conversation's deletion. It prints to stderr.
 func (e *env) sayEntry(entry *client.Entry) {
 	users := make([]string, len(entry.Users))
 	for i, u := range entry.Users {

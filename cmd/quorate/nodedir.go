@@ -28,7 +28,7 @@ import (
 //	DIR/client.pem      the certificate for clients, which the node issues itself
 //	DIR/log, state …    the data
 //
-// An edge has neither ca.pem nor data, and storage nodes issue its certificates.
+// An edge node, which only serves clients, has neither ca.pem nor data. Storage nodes issue its certificates.
 const (
 	nodeConfig        = "quorate.toml"
 	nodeProfile       = "profile.json"
@@ -46,7 +46,7 @@ type locationFlags struct {
 	Port int         `placeholder:"P" help:"The client port. Peers use P+1, gossip P+2, and metrics P+3 on loopback. Default: 7400. Without --host, all ports are on loopback."`
 	Zone string      `help:"The node's failure domain, such as a rack. Replicas are spread across zones."`
 
-	public publicNode
+	public publicNode // the public domain and port; set only by "quorate up"
 }
 
 func (w locationFlags) check(ctx context.Context) error {
@@ -56,8 +56,8 @@ func (w locationFlags) check(ctx context.Context) error {
 	if strings.ContainsAny(w.Host, " /") || strings.Contains(w.Host, ":") && net.ParseIP(w.Host) == nil {
 		return misused("--host must be a name or an address, without a scheme or a port")
 	}
-	for plus := range 4 {
-		l, err := new(net.ListenConfig).Listen(ctx, "tcp", w.address("127.0.0.1", plus))
+	for offset := range 4 {
+		l, err := new(net.ListenConfig).Listen(ctx, "tcp", w.address("127.0.0.1", offset))
 		if err != nil {
 			return fmt.Errorf("%w: choose other ports with --port", err)
 		}
@@ -66,15 +66,16 @@ func (w locationFlags) check(ctx context.Context) error {
 	return nil
 }
 
-func (w locationFlags) address(host string, plus int) string {
-	return net.JoinHostPort(host, strconv.Itoa(cmp.Or(w.Port, defaultPort)+plus))
+// address returns host:port for the port at the given offset from --port.
+func (w locationFlags) address(host string, offset int) string {
+	return net.JoinHostPort(host, strconv.Itoa(cmp.Or(w.Port, defaultPort)+offset))
 }
 
 func (w locationFlags) loopback() bool {
 	return w.Host == "" || w.Host == "localhost" || net.ParseIP(w.Host).IsLoopback()
 }
 
-// listenHost is empty if the node listens on all addresses.
+// listenHost returns the host to listen on, or "" if the node listens on all addresses.
 func (w locationFlags) listenHost() string {
 	if w.loopback() {
 		return cmp.Or(w.Host, "127.0.0.1")

@@ -6,8 +6,9 @@ import (
 	"github.com/quorate/quorate/internal/fileowner"
 )
 
-// restoreOwners changes the owner of each directory's contents to the directory's owner, who could otherwise not open
-// files written by root. It skips directories that are missing or belong to root.
+// restoreOwners gives everything in each directory to the owner of that directory. If this command runs as root, the
+// node's user could otherwise not open the files that it has written. It skips directories that are missing or belong
+// to root.
 func restoreOwners(e *env, dirs ...string) {
 	for _, dir := range dirs {
 		if owner, ok := fileowner.Of(dir); ok {
@@ -16,7 +17,8 @@ func restoreOwners(e *env, dirs ...string) {
 	}
 }
 
-// restoreNodeOwners calls [restoreOwners] only if dir holds a node's data. A flag may name any directory.
+// restoreNodeOwners calls [restoreOwners] only if dir holds a node's data. The path comes from a flag, and a mistyped
+// path must not change the owner of unrelated files.
 func restoreNodeOwners(e *env, dir string) {
 	if exists(filepath.Join(dir, "store.json")) || exists(filepath.Join(dir, nodeConfig)) {
 		restoreOwners(e, dir)

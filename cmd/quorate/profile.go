@@ -26,27 +26,30 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// profile holds the default servers, app and keys of client commands. Flags and environment variables override it.
-// "profile save", "dev", "cluster init" and "up" write it.
+// profile holds the default servers, app and keys for commands that connect to a cluster. It is stored as a JSON file,
+// which the commands "profile save", "dev", "cluster init" and "up" write. Flags and environment variables override it.
 type profile struct {
 	Servers   []string `json:"servers"`
 	App       string   `json:"app"`
 	Key       string   `json:"key"`
-	MasterKey string   `json:"master_key"`   // or an operator key
+	MasterKey string   `json:"master_key"`   // the app's master key, or an operator's personal key
 	CA        string   `json:"ca,omitempty"` // PEM
-	// SystemCAs is true if the system's CAs are trusted in addition to CA. See [profile.withDefaultTrust].
+	// SystemCAs is true if the system's CAs are trusted in addition to the one in the field CA. See
+	// [profile.withDefaultTrust].
 	SystemCAs *bool `json:"system_cas,omitempty"`
-	// Follows is true if Servers is updated when the cluster's nodes change.
+	// The field Follows is true if commands update Servers when nodes join or leave the cluster.
 	Follows bool `json:"follows,omitempty"`
-	// Nodes lists the entries of Servers that came from the cluster. An update may remove only these.
+	// Nodes lists the entries of Servers that such an update has taken from the cluster's status. Later updates may
+	// remove only these entries.
 	Nodes []string `json:"nodes,omitempty"`
-	// PublicURL is where browsers reach the cluster, if not at Servers. "quorate up" sets it.
+	// PublicURL is the URL at which browsers reach the cluster, if that differs from Servers. "quorate up" sets it.
 	PublicURL string `json:"public_url,omitempty"`
 
 	config string // path of the local node's configuration, for a profile from "quorate up"
 }
 
-// profilePath returns the profile that commands use: the user's own, or else that of this machine's node.
+// profilePath returns the path of the profile that commands use: the user's own, or else the one in the directory of
+// this machine's node.
 func profilePath() (string, error) { return profilePathOr(filepath.Join(defaultDir, nodeProfile)) }
 
 func profilePathOr(fallback string) (string, error) {
@@ -154,8 +157,9 @@ func (c connection) resolve() (profile, *tls.Config, error) {
 	return p, conf, err
 }
 
-// withDevTrust trusts the CA of "quorate dev" and the system's CAs if all servers are on loopback. Those servers may be
-// edges or joined nodes of the dev cluster, which its profile does not list.
+// withDevTrust returns the profile with trust in the CA of "quorate dev" and in the system's CAs. It does so only if p
+// has no CA, the saved profile is that of a dev cluster, and all of p's servers are on loopback. Such servers may be
+// nodes of the dev cluster that the saved profile does not list, such as edge nodes.
 func (p profile) withDevTrust() profile {
 	remote := func(server string) bool {
 		u, err := url.Parse(server)
@@ -189,12 +193,12 @@ func (c connection) profile() (profile, error) {
 		if err != nil {
 			return profile{}, fmt.Errorf("read the CA certificate: %w", err)
 		}
-		p.CA, p.SystemCAs = string(textfile.Decode(text)), new(false) // decoded because it may be saved as JSON, which is UTF-8
+		p.CA, p.SystemCAs = string(textfile.Decode(text)), new(false) // convert to UTF-8, because the profile may be saved as JSON
 	}
 	switch {
 	case len(p.Servers) == 0:
 		return profile{}, misused(`no server is known: add --server, set QUORATE_SERVER, or create a profile with "quorate profile save" or "quorate dev". On a node's machine, use sudo`)
-	case p.App == "" && !operatorkey.Is(p.MasterKey): // with an operator key, the node defaults to the operator app
+	case p.App == "" && !operatorkey.Is(p.MasterKey): // with an operator key, the node uses the operator app (which administers the cluster) by default
 		return profile{}, misused("no app is known: add --app or set QUORATE_APP")
 	}
 	for _, server := range p.Servers {
@@ -207,7 +211,7 @@ func (c connection) profile() (profile, error) {
 
 // applyKeys overrides a profile's app and keys with the flags and the environment.
 func (c connection) applyKeys(p *profile) error {
-	// An environment file saved on Windows leaves "\r" after each value.
+	// Values are trimmed, because an environment file that was saved on Windows leaves "\r" after each one.
 	if app := strings.TrimSpace(c.App); app != "" && app != p.App { // the profile's keys belong to another app
 		if p.App, p.Key = app, ""; !operatorkey.Is(p.MasterKey) {
 			p.MasterKey = ""
@@ -251,8 +255,9 @@ func trimmed(list []string) []string {
 	return values
 }
 
-// withDefaultTrust makes a profile from "cluster init" trust the system's CAs too. The user did not choose its CA, and
-// the nodes may get a public certificate later. In other profiles, the CA is pinned.
+// withDefaultTrust makes a profile from "cluster init" trust the system's CAs too. That profile's CA was generated, not
+// chosen by the user, and the nodes may get a public certificate later. Other profiles that have a CA trust only that
+// CA, unless they set SystemCAs.
 func (p profile) withDefaultTrust() profile {
 	if p.SystemCAs == nil && p.Follows && strings.HasPrefix(p.caName(), "quorate "+initPrefix) {
 		p.SystemCAs = new(true)
@@ -297,8 +302,9 @@ func (p profile) signingKey() string {
 	return p.Key
 }
 
-// signIn returns the client options to sign in as user, or as the app itself if user is nil. The handlers keep ctx, so
-// it must be the command's context and not the dial's.
+// signIn returns the client options for signing in as the given user, or as the app itself if user is nil. The handlers
+// in the options keep using ctx. It must therefore be the context of the whole command, not one that ends after the
+// dial.
 func (c connection) signIn(ctx context.Context, e *env, user *string) (client.Options, error) {
 	if user != nil {
 		if err := wire.ValidID(*user); err != nil {
@@ -336,8 +342,8 @@ func (c connection) options(ctx context.Context, e *env) (client.Options, profil
 	}, p, nil
 }
 
-// waitNotices returns handlers that print why a command is waiting. A rate limit is reported only once, because it may
-// delay each of many messages.
+// waitNotices returns client handlers that print why a command is waiting. A rate limit is reported only once, because
+// a command that sends many messages may hit it for every message.
 func waitNotices(ctx context.Context, e *env) client.Handlers {
 	var limited sync.Once
 	return client.Handlers{

@@ -7,10 +7,13 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// follow updates the servers of a saved profile that has Follows set. via is the server that listed the nodes. If via
-// is not one of the nodes, it is a proxy or a tunnel. Nothing changes then, because the nodes' own addresses may be
-// unreachable from here.
-func (c connection) follow(nodes []string, via string) {
+// updateSavedServers replaces the node URLs in the saved profile (the file with the default servers), if the profile's
+// field Follows is set.
+//
+// The parameter via is the URL of the server that returned the list of nodes. If that URL is not one of the nodes, it
+// belongs to a proxy or a tunnel. The profile is then left unchanged, because the nodes' own addresses may be
+// unreachable from this machine.
+func (c connection) updateSavedServers(nodes []string, via string) {
 	p, err := loadProfile()
 	if err != nil || !p.Follows || len(c.Server) > 0 || !slices.Contains(nodes, via) {
 		return
@@ -24,19 +27,20 @@ func (c connection) follow(nodes []string, via string) {
 	}
 }
 
-// nodeURLs returns the node URLs that protect the master key in transit at least as well as via does.
+// nodeURLs returns the URLs of the nodes in s. It omits those with weaker transport security than the URL via, because
+// commands send the master key to them.
 func nodeURLs(s *node.Status, via string) (urls []string) {
 	for i := range s.Nodes {
-		if at := s.Nodes[i].URL; at != "" && protection(at) >= protection(via) {
+		if at := s.Nodes[i].URL; at != "" && transportSecurity(at) >= transportSecurity(via) {
 			urls = appendMissing(urls, at)
 		}
 	}
 	return urls
 }
 
-// protection ranks a URL's transport security: 2 for TLS, 1 for plain HTTP on loopback, and 0 for plain HTTP on a
+// transportSecurity ranks how secure a URL is: 2 for TLS, 1 for plain HTTP on loopback, and 0 for plain HTTP on a
 // network.
-func protection(server string) int {
+func transportSecurity(server string) int {
 	switch u, err := url.Parse(server); {
 	case err == nil && u.Scheme == "https":
 		return 2

@@ -43,7 +43,7 @@ func TestProfileFollowsNodes(t *testing.T) {
 			for at := range strings.FieldsSeq(urls) {
 				s.Nodes = append(s.Nodes, node.ProcessStatus{URL: at})
 			}
-			connection{}.follow(nodeURLs(&s, servers[0]), servers[0])
+			connection{}.updateSavedServers(nodeURLs(&s, servers[0]), servers[0])
 		}
 		if p, err := loadProfile(); err != nil || strings.Join(p.Servers, " ") != c.want {
 			t.Errorf("%s: the servers are %v (%v), want %s", c.name, p.Servers, err, c.want)

@@ -83,7 +83,7 @@ func (p profile) caName() string {
 	return all[0].Subject.CommonName
 }
 
-// isDev reports whether "quorate dev" wrote the profile, judging by the cluster id in the CA's name.
+// isDev reports whether "quorate dev" wrote the profile. It checks the CA's name, which contains the cluster id.
 func (p profile) isDev() bool { return strings.HasPrefix(p.caName(), "quorate "+devPrefix) }
 
 type profileSaveCmd struct {

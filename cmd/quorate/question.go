@@ -35,14 +35,15 @@ func (p profile) admin(ctx context.Context, method, path string, into any) error
 type question struct {
 	method, path string
 	body         any    // encoded as JSON, unless it is a json.RawMessage; nil: no body
-	user         string // the user to act as in the server API; empty: the app
+	user         string // the user to act as in the server API (the HTTP API for an app's back end); empty: the app
 	serverAPI    bool   // the path belongs to the server API, not the admin API
-	once         bool   // not idempotent, so never resent after an unknown outcome
+	once         bool   // the request is not idempotent, so it is never resent after an unknown outcome
 
 	respondedBy *string // if not nil, receives the base URL of the server that responded
 }
 
-// isAdmin reports whether the request goes to the admin API, where status 403 has only one cause.
+// isAdmin reports whether the request goes to the admin API. There, status 403 always means that the key is not that of
+// the operator app, which administers the cluster.
 func (q question) isAdmin() bool { return strings.HasPrefix(q.path, "/v1/") && !q.serverAPI }
 
 func (q question) recordResponder(base string) {
@@ -60,7 +61,10 @@ func (p profile) client() (*http.Client, error) {
 }
 
 // ask sends a request to the profile's servers in turn until one succeeds, and decodes the JSON response. It stops
-// early at a refusal or a usage error. A request with once set moves to the next server only after a [notStartedError].
+// early at a [refusedError] or a usage error. If q.once is set, it tries the next server only after a
+// [notStartedError].
+//
+// With more than maxShares servers, it first probes them, and sends the request to one that responds.
 func (p profile) ask(ctx context.Context, q question, into any) error {
 	hc, err := p.client()
 	if err != nil {
@@ -148,7 +152,8 @@ type notStartedError struct{ error }
 
 func (e *notStartedError) Unwrap() error { return e.error }
 
-// call sends a request to one node. It uses at most 1/shares of the remaining time, which leaves time for other nodes.
+// call sends a request to one node. It divides the time that ctx has left by the parameter shares, and waits only that
+// long. The rest is left for trying other nodes.
 func (p profile) call(ctx context.Context, hc *http.Client, base string, q question, shares int) ([]byte, error) {
 	if end, ok := ctx.Deadline(); ok {
 		var cancel context.CancelFunc

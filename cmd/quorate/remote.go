@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/node/backup"
 )
 
-// remote returns the cluster as a source or target for backups. A failed request is retried on each server in turn
-// until --timeout expires.
+// remote returns the function through which package backup reads from the cluster or restores to it. The function
+// retries a failed request on each server in turn, until --timeout expires.
 func (a *requestFlags) remote(e *env) (backup.Remote, error) {
 	p, err := a.profile()
 	if err != nil {
@@ -24,11 +24,11 @@ func (a *requestFlags) remote(e *env) (backup.Remote, error) {
 
 func (p profile) remote(e *env, timeout time.Duration) (backup.Remote, error) {
 	hc, err := p.client()
-	at := 0 // the server to try next, kept across requests
+	next := 0 // the server to try next, kept across requests
 	return func(ctx context.Context, path string, body func(io.Writer) error) (io.ReadCloser, error) {
 		var failing time.Time
-		for ; ; at++ {
-			answer, err := p.stream(ctx, hc, p.Servers[at%len(p.Servers)], path, body)
+		for ; ; next++ {
+			answer, err := p.stream(ctx, hc, p.Servers[next%len(p.Servers)], path, body)
 			if err == nil || errors.As(err, new(*refusedError)) || errors.As(err, new(*misuseError)) || clock.Sleep(ctx, pollInterval) != nil {
 				return answer, err
 			}

@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// shorteningFlags belong to the commands that can shorten how long data is kept.
+// shorteningFlags holds the flags of the commands that can shorten how long data is kept.
 type shorteningFlags struct {
 	DryRun bool `help:"Show how much would be deleted, and change nothing."`
 	Now    bool `help:"Apply a shorter retention at once, without the grace period in which it can be undone."`

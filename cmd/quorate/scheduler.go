@@ -14,11 +14,11 @@ import (
 // monitorSlack is the timer slack of the Go runtime's monitor thread (sysmon): how late the kernel may wake it.
 const monitorSlack = 5 * time.Millisecond
 
-// setThreads raises GOMAXPROCS above the number of processors, because each fsync blocks one thread. processors is the
-// number that Go detected for this process, which in a container may be less than the machine has.
+// setThreads sets GOMAXPROCS above the number of processors, because each fsync blocks one thread. The parameter
+// processors is the number that Go detected for this process, which in a container may be less than the machine has.
 //
-// On two cores, the extra threads raise a single process's command throughput by 75%. They lower it when three
-// processes share those cores, so a shared machine gets none.
+// On two cores, the extra threads raise the command throughput of a single node by 75%. But they lower it when three
+// nodes share those cores. So a node on a shared machine gets no extra threads.
 func setThreads(cfg node.Config, processors int) {
 	if os.Getenv("GOMAXPROCS") == "" {
 		runtime.GOMAXPROCS(threads(processors, cfg.SharedMachine))
@@ -32,13 +32,15 @@ func threads(processors int, shared bool) int {
 	return max(4, 2*processors)
 }
 
-// raiseMonitorSlack makes the Go runtime's monitor thread (sysmon) wake less often. The monitor polls every 20 µs while
-// a program makes many short system calls, as a node does for each fsync. On a small machine, that costs a tenth of all
-// CPU time and twice as many context switches. The monitor's job is to take a processor away from a goroutine that is
-// blocked in the kernel. That matters less when GOMAXPROCS exceeds the number of goroutines in fsync.
+// raiseMonitorSlack makes the Go runtime's monitor thread (sysmon) wake less often. The monitor polls every 20 µs as
+// long as a program makes many short system calls, as a node does for each fsync. On a small machine, that polling
+// takes a tenth of all CPU time, and doubles the number of context switches.
 //
-// The function raises the kernel's timer slack for that one thread, which is the first that the runtime starts after
-// the main thread. This needs CAP_SYS_NICE. Without it, nothing changes.
+// The monitor's job is to take a processor away from a goroutine that is blocked in the kernel. A delay in that job
+// matters little when GOMAXPROCS exceeds the number of goroutines in fsync.
+//
+// The function raises the kernel's timer slack for the monitor thread only. It finds that thread as the first one that
+// the runtime starts after the main thread. This needs CAP_SYS_NICE. Without it, nothing changes.
 func raiseMonitorSlack(logger *slog.Logger) {
 	threads, err := os.ReadDir("/proc/self/task")
 	if err != nil || len(threads) < 2 {

@@ -45,8 +45,8 @@ func (serveCmd) Help() string {
 // The default directory and configuration file, which the systemd unit and the container image use.
 const defaultDir, defaultConfig = "/var/lib/quorate", "/etc/quorate/quorate.toml"
 
-// parentFD names the environment variable that holds the file descriptor of a pipe from "quorate dev". The pipe reaches
-// EOF when dev exits, even if dev is killed.
+// parentFD names the environment variable that holds the file descriptor of a pipe from the parent process, "quorate
+// dev". The pipe reaches EOF when the parent exits, even if it is killed.
 const parentFD = "QUORATE_PARENT_FD"
 
 // Run runs the node until ctx is canceled.
@@ -70,7 +70,7 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	watchParent(cancel)
 
 	// After a fatal error, the process exits immediately. A graceful shutdown might hang, and keep other nodes from
-	// taking over its leaderships.
+	// taking over the shards that this node leads.
 	fatal := func(err error) {
 		e.say("quorate: node %s is exiting: %v", cfg.Node, err)
 		restartAfterDamage(e, err)
@@ -92,7 +92,7 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	setThreads(cfg, env.Processors)
 	defer limitHeap(env.Memory, storesOnHeap)()
 	defer adjustHeadroom(ctx, env.Memory)()
-	go reload(ctx, hangup, env.Certificates.Reload)
+	go onHangup(ctx, hangup, env.Certificates.Reload)
 	env.Waiting = func(reason string) { notifyStarted(ctx, e, "Waiting: "+reason) }
 	ready := func(*node.Node) {
 		clearDiskLost(e, cfg.Dir)
@@ -182,12 +182,12 @@ func (c *serveCmd) logger(e *env) (*slog.Logger, error) {
 	return slog.New(slog.NewTextHandler(e.stderr, opts)), nil
 }
 
-// reload calls read at each SIGHUP, which reloads the node's certificates.
-func reload(ctx context.Context, hangup <-chan os.Signal, read func()) {
+// onHangup calls the function reload at each SIGHUP, until ctx is done.
+func onHangup(ctx context.Context, hangup <-chan os.Signal, reload func()) {
 	for {
 		select {
 		case <-hangup:
-			read()
+			reload()
 		case <-ctx.Done():
 			return
 		}

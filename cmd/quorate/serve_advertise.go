@@ -17,7 +17,7 @@ import (
 // advertisedURL is where clients reach a node through a load balancer or a published port.
 type advertisedURL string
 
-// Validate is called by kong.
+// Validate checks the URL. Kong, the command-line parser, calls it.
 func (a advertisedURL) Validate() error {
 	if a != "" && a.hostPort() == "" {
 		return errors.New("expected a URL without a path, such as https://chat.example.org")
@@ -27,7 +27,7 @@ func (a advertisedURL) Validate() error {
 
 func (a advertisedURL) origin() string { return strings.TrimSuffix(string(a), "/") }
 
-// hostPort is empty unless the URL is valid.
+// hostPort returns the URL's host and port, or "" if the URL is invalid.
 func (a advertisedURL) hostPort() string {
 	u, err := url.Parse(a.origin())
 	if err != nil {
@@ -40,8 +40,11 @@ func (a advertisedURL) hostPort() string {
 	return net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), port))
 }
 
-// advertise updates the node's own addresses in a valid configuration. With --seeds, --host and --zone apply at every
-// start, because a container can move and its configuration file is hard to edit.
+// advertise applies the flags to the addresses under which this node is known to others. The configuration must be
+// valid.
+//
+// Normally --host and --zone matter only when a node joins. If the node uses --seeds, they apply at every start,
+// because a container can move and its configuration file is hard to edit.
 func (c *serveCmd) advertise(cfg *node.Config) {
 	own := &cfg.Bootstrap.Nodes[slices.IndexFunc(cfg.Bootstrap.Nodes, func(n node.BootstrapNode) bool { return n.ID == cfg.Node })]
 	if len(c.Seeds) > 0 {
@@ -60,11 +63,13 @@ func (c *serveCmd) advertise(cfg *node.Config) {
 	}
 }
 
-// ownNameTimeout is twice the usual cache time of the Kubernetes DNS.
+// ownNameTimeout bounds the wait in awaitOwnName. It is twice the time for which the DNS of Kubernetes usually caches a
+// name.
 const ownNameTimeout = time.Minute
 
-// awaitOwnName waits until host resolves to this machine, for up to ownNameTimeout. Gossip resolves the name only once.
-// At first, a new pod's name is unknown or still resolves to the previous pod.
+// awaitOwnName waits until host resolves to this machine, for up to ownNameTimeout. At first, a new pod's name is
+// unknown or still resolves to the previous pod. The node must wait, because its gossip library resolves the name only
+// once.
 func awaitOwnName(ctx context.Context, e *env, host string) error {
 	if host == "" || net.ParseIP(host) != nil {
 		return nil
@@ -81,5 +86,5 @@ func awaitOwnName(ctx context.Context, e *env, host string) error {
 			return errInterrupted
 		}
 	}
-	return nil // continue anyway: the host may forward its ports to this machine
+	return nil // continue anyway: the name may belong to another machine that forwards its ports to this one
 }

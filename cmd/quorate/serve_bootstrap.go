@@ -22,15 +22,18 @@ import (
 // seedRequestTTL is how long a join request counts as proof that its sender has no cluster.
 const seedRequestTTL = time.Minute
 
-// bootstrapper decides whether the first seed, whose directory is empty, may bootstrap a new cluster. It may do so only
-// after every other seed has sent it a join request, which a node with data never does. An unreachable seed does not
-// count. So a first seed that has lost its disk never bootstraps a second cluster, even if the others are down.
+// bootstrapper decides whether this node may bootstrap a new cluster. It runs on the first seed, if that node's
+// directory is empty. The seeds are the storage nodes that --seeds lists.
+//
+// The node may bootstrap only after every other seed has sent it a join request, which a node with data never does. It
+// is not enough that a seed is unreachable. So a first seed that has lost its disk never bootstraps a second cluster,
+// even if the other seeds are down.
 type bootstrapper struct {
 	seeds []string
 	close func() // frees the peer port; idempotent
 
 	mu          sync.Mutex
-	lastRequest map[string]time.Time
+	lastRequest map[string]time.Time // when each seed last sent a join request, by its peer address
 }
 
 func listenAsBootstrapper(ctx context.Context, address string, seeds []string, secret *transport.JoinSecret) (*bootstrapper, error) {

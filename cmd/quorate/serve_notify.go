@@ -22,7 +22,7 @@ const (
 // A node that waits for its peers counts as started. Otherwise a script that starts one server after
 // another would never get past the first.
 func notifyStarted(ctx context.Context, e *env, status string) {
-	socket := os.Getenv("NOTIFY_SOCKET") // not unset, because the process may re-execute itself
+	socket := os.Getenv("NOTIFY_SOCKET") // the variable stays set, because the process may re-execute itself
 	if socket == "" {
 		return
 	}

@@ -23,23 +23,24 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// seedRequest is a join request to a seed, which may not be a node yet.
+// seedRequest is a join request to a seed. The seeds are the storage nodes that --seeds lists. A seed may itself still
+// be waiting for a cluster.
 type seedRequest struct {
 	node.JoinRequest
 
-	FirstSeed string `json:"first_seed"` // the only seed that the sender allows to bootstrap
+	FirstSeed string `json:"first_seed"` // the only seed that the sender allows to bootstrap a new cluster
 }
 
 // seedJoiner sends a new node's join requests to the seeds.
 type seedJoiner struct {
 	flags        *serveCmd
 	secret       *transport.JoinSecret
-	store        string
+	store        string        // the random id of this node's data directory
 	bootstrapper *bootstrapper // nil unless this node may bootstrap the cluster
 }
 
-// joinSeeds joins or bootstraps the seeds' cluster, and writes the node's directory. It waits without a timeout, so
-// nodes can start in any order.
+// joinSeeds joins the seeds' cluster, or bootstraps it if there is none yet. It then writes the node's directory. It
+// waits without a timeout, so nodes can start in any order.
 func (c *serveCmd) joinSeeds(ctx context.Context, e *env) error {
 	var given node.Config
 	c.Role = cmp.Or(c.Role, node.RoleStorage)
@@ -122,8 +123,9 @@ func (c *serveCmd) peerListener() string {
 	return c.address("", 1)
 }
 
-// chooseName defaults the node's name to the host name, by which the cluster recognises a storage node that has lost
-// its disk. An edge without its directory counts as a new edge, so its name gets a random suffix.
+// chooseName uses the host name as the node's name, unless --name is given. A stable name lets the cluster recognise a
+// storage node that has lost its disk. An edge node (one that only serves clients) with an empty directory always joins
+// as a new node, so its name gets a random suffix.
 func (c *serveCmd) chooseName(store string) error {
 	if c.Name == "" {
 		host, err := os.Hostname()
@@ -195,8 +197,9 @@ func (s *seedJoiner) requestJoin(ctx context.Context, seed string) (node.Welcome
 	return parseWelcome(seed, response)
 }
 
-// forgetRemovedEdge deletes the configuration of a removed edge that uses --seeds, so that the edge joins again at its
-// next start. A pod keeps its directory when its container restarts, and would otherwise fail forever.
+// forgetRemovedEdge deletes the configuration of an edge that uses --seeds and was removed from the cluster. The edge
+// then joins again at its next start. A pod keeps its directory when its container restarts, so it would otherwise fail
+// forever.
 func (c *serveCmd) forgetRemovedEdge(cause error) error {
 	if len(c.Seeds) == 0 || !errors.Is(cause, node.ErrEdgeRemoved) {
 		return cause

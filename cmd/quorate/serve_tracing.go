@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// startTracing gives the node a tracer, if its configuration names a collector.
+// startTracing gives the node a tracer, if its configuration names an OpenTelemetry collector.
 func startTracing(ctx context.Context, cfg node.Config, env *node.Env) (stop func(), err error) {
 	if cfg.Tracing.Endpoint == "" {
 		return func() {}, nil

@@ -9,14 +9,16 @@ import (
 
 const (
 	// maxShares is the maximum number of servers among which a request's timeout is divided. With more servers, each
-	// share would be too short for a slow request, so the servers are probed first.
+	// share would be too short for a slow request. In that case the servers are first probed with a cheap HEAD request,
+	// to find one that is up.
 	maxShares = 3
-	// probeDelay is the delay between rounds of probes. Each round doubles the number of servers.
+	// probeDelay is the delay between rounds of probes. Each round about doubles the number of servers that have been
+	// probed.
 	probeDelay = 250 * time.Millisecond
 )
 
-// firstResponding returns the index of a server that responds to HTTP, or -1. It prefers earlier servers, uses at most
-// 1/maxShares of the remaining time, and sends no key.
+// firstResponding probes the servers at the given base URLs, and returns the index of one that responds, or -1. It
+// prefers earlier servers, and uses at most 1/maxShares of the time that ctx has left. The probes carry no credentials.
 func firstResponding(ctx context.Context, hc *http.Client, bases []string) int {
 	var probes sync.WaitGroup
 	defer probes.Wait()

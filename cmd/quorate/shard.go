@@ -37,7 +37,7 @@ type listedShard struct {
 	Last     wire.Slot     `json:"last_slot"`
 	Leader   wire.NodeID   `json:"leader"`
 	Replicas []wire.NodeID `json:"replicas"`
-	Target   []wire.NodeID `json:"target,omitempty"`
+	Target   []wire.NodeID `json:"target,omitempty"` // the nodes that the replicas are moving to
 	Healthy  bool          `json:"healthy"`
 	node.Load
 
@@ -78,9 +78,10 @@ func (c *shardListCmd) Run(ctx context.Context, e *env) error {
 	})
 }
 
-// performOnShards is like perform for the shards that currently have these ids. It sends each shard's Since value too,
-// because splits and merges reuse ids.
-func (c *adminOpFlags) performOnShards(ctx context.Context, e *env, wish cluster.Wish, ids []wire.ShardID, done string) error {
+// performOnShards runs an admin operation (a [cluster.Wish]) on the shards that currently have the given ids, and waits
+// for it. Splits and merges reuse ids, so it identifies each shard by its id and the epoch of its creation (the field
+// Since).
+func (c *adminOpFlags) performOnShards(ctx context.Context, e *env, op cluster.Wish, ids []wire.ShardID, doneMessage string) error {
 	s, err := c.status(ctx, e)
 	if err != nil {
 		return err
@@ -90,9 +91,9 @@ func (c *adminOpFlags) performOnShards(ctx context.Context, e *env, wish cluster
 		if i < 0 {
 			return fmt.Errorf("there is no shard %d: \"quorate shard list\" lists the shards", id)
 		}
-		wish.Shards = append(wish.Shards, cluster.Life{Shard: id, Since: s.Shards[i].Since})
+		op.Shards = append(op.Shards, cluster.Life{Shard: id, Since: s.Shards[i].Since})
 	}
-	return c.perform(ctx, e, wish, done)
+	return c.perform(ctx, e, op, doneMessage)
 }
 
 type shardSplitCmd struct {

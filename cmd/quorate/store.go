@@ -70,6 +70,7 @@ func (e *env) printContents(c *offline.Contents) error {
 	return w.Flush()
 }
 
+// joined returns the names as a comma-separated list.
 func joined[T ~string](names []T) string {
 	texts := make([]string, len(names))
 	for i, n := range names {
@@ -143,7 +144,8 @@ func (storeTrustCmd) Help() string {
 	return "Use this when two replicas have diverged, the cluster cannot determine which is correct, and you have found out with \"quorate store messages\". Trust the correct replica, and let the other node copy everything again. The node must be stopped. It serves the shard again from its next start."
 }
 
-// Run marks the diverged replica as trusted.
+// Run marks a replica as correct. The replica was taken out of service because its data differs from that of another
+// replica.
 func (c *storeTrustCmd) Run(e *env) error {
 	defer restoreNodeOwners(e, c.Dir)
 	if err := offline.Trust(c.Dir, c.Shard); err != nil {

@@ -10,8 +10,8 @@ import (
 	"github.com/alecthomas/kong"
 )
 
-// suggestCommand replaces the error for an unknown command with one that names the nearest
-// commands. Kong searches only one level, so it would not find "cluster status" for "status".
+// suggestCommand replaces the error for an unknown command with one that suggests the most similar commands. Kong's own
+// suggestions cover only one level of commands, so it would not suggest "cluster status" for "status".
 func suggestCommand(err error) error {
 	parseErr, ok := errors.AsType[*kong.ParseError](err)
 	rest, unexpected := strings.CutPrefix(err.Error(), "unexpected argument ")
@@ -30,8 +30,9 @@ func suggestCommand(err error) error {
 	return fmt.Errorf("unknown command %q: did you mean %s?", word, strings.Join(nearest, " or "))
 }
 
-// nearestCommands returns the quoted paths of the commands below parent with the smallest edit distance from word. In a
-// tie, it keeps the least nested ones. It allows one edit for every three letters.
+// nearestCommands returns the quoted paths of the commands below parent whose names have the smallest edit distance
+// from word. In a tie, it keeps the least nested ones. It ignores names that need more than one edit for every three
+// letters of word.
 func nearestCommands(parent *kong.Node, word string) (nearest []string) {
 	var best []int
 	for _, n := range commands(parent)[1:] {
@@ -53,7 +54,8 @@ func nearestCommands(parent *kong.Node, word string) (nearest []string) {
 	return nearest
 }
 
-// editDistance counts the bytes to insert, delete, replace or swap with a neighbour to turn a into b.
+// editDistance returns the number of edits that turn a into b. An edit inserts, deletes or replaces a byte, or swaps
+// two adjacent bytes.
 func editDistance(a, b string) int {
 	d := make([][]int, len(a)+1)
 	for i := range d {

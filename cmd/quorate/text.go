@@ -15,7 +15,7 @@ import (
 )
 
 // isUnsafe reports whether r is a control character, a line or paragraph separator, or a bidirectional control. These
-// can command a terminal, or reorder the displayed text.
+// can send commands to a terminal, or reorder the displayed text.
 func isUnsafe(r rune) bool {
 	switch {
 	case unicode.IsControl(r), r == '\u2028', r == '\u2029':
@@ -27,7 +27,8 @@ func isUnsafe(r rune) bool {
 	}
 }
 
-// safe sanitizes untrusted text for a terminal. It replaces each unsafe character with U+FFFD, except those in allowed.
+// safe sanitizes untrusted text for a terminal. It replaces each unsafe character with U+FFFD, unless the string
+// allowed contains that character.
 func safe(text, allowed string) string {
 	return strings.Map(func(r rune) rune {
 		if isUnsafe(r) && !strings.ContainsRune(allowed, r) {
@@ -37,24 +38,25 @@ func safe(text, allowed string) string {
 	}, text)
 }
 
-// terminal replaces unsafe characters, except line breaks and tabs, in a command's output. Untrusted text that may
-// contain line breaks or tabs still needs [oneLine]. Each write must hold whole characters.
-type terminal struct{ w io.Writer }
+// sanitizingWriter wraps a command's output, and replaces unsafe characters other than line breaks and tabs. Untrusted
+// text that may contain line breaks or tabs still needs [oneLine]. Each write must hold whole characters.
+type sanitizingWriter struct{ w io.Writer }
 
 // Write implements io.Writer.
-func (t terminal) Write(p []byte) (int, error) {
+func (t sanitizingWriter) Write(p []byte) (int, error) {
 	if _, err := io.WriteString(t.w, safe(string(p), "\n\t")); err != nil {
 		return 0, err
 	}
 	return len(p), nil
 }
 
-// jsonLines escapes the unsafe characters that a JSON encoder leaves. Each write must be one line.
+// jsonLines wraps the output of a JSON encoder, and escapes the unsafe characters that the encoder leaves unescaped.
+// Each write must be one line.
 type jsonLines struct{ w io.Writer }
 
 // Write implements io.Writer.
 func (j jsonLines) Write(p []byte) (int, error) {
-	if _, err := j.w.Write(append(escaped(bytes.TrimSuffix(p, []byte("\n"))), '\n')); err != nil {
+	if _, err := j.w.Write(append(escapeUnsafe(bytes.TrimSuffix(p, []byte("\n"))), '\n')); err != nil {
 		return 0, err
 	}
 	return len(p), nil
@@ -131,7 +133,7 @@ type messageJSON struct {
 	Edited       bool            `json:"edited,omitempty"`
 	Editor       string          `json:"editor,omitempty"` // the last editor, if not the sender
 	Recalled     bool            `json:"recalled,omitempty"`
-	Typed        json.RawMessage `json:"typed,omitempty"` // the body of a typed LeanMessage message, with its text in _lctext
+	Typed        json.RawMessage `json:"typed,omitempty"` // the body of a LeanMessage message that has a type, such as an image; its text is in _lctext
 	Bytes        []byte          `json:"bytes,omitempty"` // the body, if it is not UTF-8
 	Files        []string        `json:"files,omitempty"` // the ids of its uploads
 }
@@ -170,13 +172,13 @@ func (e *env) printJSON(v any) error {
 	if err != nil {
 		return fmt.Errorf("encode the output: %w", err)
 	}
-	_, err = e.stdout.Write(append(escaped(b), '\n'))
+	_, err = e.stdout.Write(append(escapeUnsafe(b), '\n'))
 	return err
 }
 
-// escaped replaces unsafe characters in compact JSON with \uXXXX escapes, because JSON may go to a terminal too. Such
-// characters occur only inside strings, so the result is equivalent.
-func escaped(text []byte) []byte {
+// escapeUnsafe replaces unsafe characters in compact JSON with \uXXXX escapes, because JSON may go to a terminal too.
+// Such characters occur only inside strings, so the result is equivalent.
+func escapeUnsafe(text []byte) []byte {
 	out := make([]byte, 0, len(text)+1)
 	for _, r := range string(text) {
 		if isUnsafe(r) {

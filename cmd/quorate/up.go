@@ -38,7 +38,7 @@ type upCmd struct {
 	upRecovery     `group:"Recovery"`
 }
 
-// upNetwork are the flags that apply only when the node is created.
+// upNetwork holds the flags that apply only when the node is created.
 type upNetwork struct {
 	Name         wire.NodeID `help:"The node's name. Default: the next of n1, n2, …"`
 	Zone         string      `help:"The node's failure domain, such as a rack."`
@@ -87,7 +87,7 @@ func (c *upCmd) Run(ctx context.Context, e *env) error {
 	if err := startService(ctx, c.Dir, c.Timeout); err != nil {
 		return err
 	}
-	c.repairOwners(e, local) // root may have owned the directory until now
+	c.repairOwners(e, local) // repeat this: startService has only now given the directory to the node's user
 	e.say("Started node %s as %s. Its log: journalctl -u quorate", local.cfg.Node, serviceUnit)
 	local.exited = serviceExited
 	return c.finish(ctx, e, local)
@@ -98,7 +98,7 @@ func (c *upCmd) repairOwners(e *env, local *localNode) {
 	restoreOwners(e, c.Dir)
 	restoreBackupOwners(e, local.cfg.Backup.To)
 	if owner, ok := fileowner.Of(c.Dir); ok && c.Dir == defaultDir && exists(defaultBackupDir) {
-		chownTree(e, owner, defaultBackupDir) // "cp -a" also changes the owner of the directory itself
+		chownTree(e, owner, defaultBackupDir) // a copy with "cp -a" can also leave the backup directory itself with the wrong owner
 	}
 }
 
@@ -120,7 +120,7 @@ func (c *upCmd) checkFlags() (err error) {
 	}
 }
 
-// prepare returns the node in the directory, which it creates if necessary.
+// prepare returns the node in --dir. If the directory has no node yet, it creates one.
 func (c *upCmd) prepare(ctx context.Context, e *env) (_ *localNode, err error) {
 	if err := c.checkFlags(); err != nil {
 		return nil, err
@@ -147,8 +147,8 @@ func (c *upCmd) prepare(ctx context.Context, e *env) (_ *localNode, err error) {
 	return local, cmp.Or(c.checkSameNode(local), c.checkSameRestore())
 }
 
-// challengeWarning returns a warning if http-01 is chosen for a node that does not listen on port 80, and otherwise "".
-// This is not an error, because a proxy may forward the challenges.
+// challengeWarning returns a warning if the ACME challenge http-01 is chosen for a node that does not listen on port
+// 80. Otherwise it returns "". This is not an error, because a proxy may forward the challenges.
 func (c *upCmd) challengeWarning(listenHTTP string) string {
 	if c.Challenge != cluster.ChallengeHTTP || listenHTTP != "" {
 		return ""
@@ -228,8 +228,8 @@ func (c *upCmd) checkSameNode(local *localNode) error {
 	return err
 }
 
-// serve runs the node in this process. It keeps running if the setup fails, because the cluster may
-// already need it for a quorum.
+// serve runs the node in this process, and completes the setup concurrently. The node keeps running if the setup fails,
+// because the cluster may already need it for a quorum.
 func (c *upCmd) serve(ctx context.Context, e *env, local *localNode) error {
 	e.say("Running node %s in the foreground. Ctrl-C stops it, and the same command starts it again.", local.cfg.Node)
 	setup, cancel := context.WithCancel(ctx)

@@ -10,15 +10,15 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// scheduleBackups sets the backup schedule from --backup or from the restored backup, and returns a description of the
-// schedule in effect. It never replaces an existing schedule.
+// scheduleBackups gives the cluster a backup schedule, and returns a description of the schedule in effect. The
+// schedule comes from --backup, or from the backup that --restore has restored. An existing schedule is never replaced.
 func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string, error) {
 	progress, err := readRestoreProgress(c.Dir)
 	if err != nil {
 		return "", err
 	}
 	var now node.Backups
-	if err := p.askWithRetry(ctx, question{method: http.MethodGet, path: "/v1/cluster/backups"}, &now); err != nil {
+	if err := p.requestWithRetry(ctx, question{method: http.MethodGet, path: "/v1/cluster/backups"}, &now); err != nil {
 		return "", fmt.Errorf("read the backup schedule: %w", err)
 	}
 	s := now.Schedule
@@ -33,20 +33,20 @@ func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string,
 	}
 	restoreBackupOwners(e, s.To)
 	if now.Schedule == nil {
-		if err := p.askWithRetry(ctx, question{method: http.MethodPut, path: schedulePath, body: s}, &now); err != nil {
+		if err := p.requestWithRetry(ctx, question{method: http.MethodPut, path: schedulePath, body: s}, &now); err != nil {
 			return "", fmt.Errorf("schedule backups to %s: %w.\nCorrect that, or name another location with --backup. Under systemd, the node reads a bucket's credentials from /etc/quorate/environment when it starts", s.To, err)
 		}
 	} else if c.PassphraseFile != "" && s.PassphraseFile == "" {
 		e.say(`The cluster's schedule does not encrypt, and --passphrase-file does not change it: use "quorate backup schedule".`)
 	}
-	if progress.Schedule != nil { // clear it, or a later "up" would undo "backup schedule --off"
+	if progress.Schedule != nil { // forget the restored schedule, or a later "quorate up" would undo "quorate backup schedule --off"
 		progress.Schedule = nil
 		err = progress.store(c.Dir)
 	}
 	return fmt.Sprintf("every %s to %s, keeping %d", s.Every, oneLine(s.To), s.Keep), err
 }
 
-// newSchedule applies the flags to the restored schedule, or to the default one.
+// newSchedule applies the flags to the restored schedule, or to the default schedule if the parameter restored is nil.
 func (c *upCmd) newSchedule(e *env, restored *node.BackupSchedule) *node.BackupSchedule {
 	s := *cmp.Or(restored, &node.BackupSchedule{Every: defaultBackupInterval, Keep: defaultBackupCount})
 	if len(s.Nodes) > 0 {
@@ -59,7 +59,8 @@ func (c *upCmd) newSchedule(e *env, restored *node.BackupSchedule) *node.BackupS
 	return &s
 }
 
-// restoreBackupOwners calls [restoreOwners] only if location is a local directory with backups.
+// restoreBackupOwners gives the files that root has written in a backup location to the owner of that directory. It
+// does nothing unless the location is a local directory with backups, which is recognized by its file "key".
 func restoreBackupOwners(e *env, location string) {
 	if filepath.IsAbs(location) && exists(filepath.Join(location, "key")) {
 		restoreOwners(e, location)

@@ -5,8 +5,9 @@ import (
 	"path/filepath"
 )
 
-// diskLostFile is a marker file in a node's directory with the effect of "serve --disk-lost". It exists because "up"
-// cannot pass flags through systemd. The node removes it once it has rejoined.
+// diskLostFile is a marker file in a node's directory. It has the same effect as "quorate serve --disk-lost": the node
+// copies all its data from the other nodes. The file is needed because "quorate up" starts the node through systemd,
+// and cannot pass flags to it. The node removes the file once it has rejoined.
 const diskLostFile = "disk-lost"
 
 func markDiskLost(dir string) error {

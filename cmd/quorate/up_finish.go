@@ -61,7 +61,7 @@ Node %[1]s is up at %[2]s
 
 %[8]s`
 
-// commandFor returns the shell command that runs quorate with the profile at path.
+// commandFor returns the shell command that runs quorate with the profile (the file with the servers and keys) at path.
 func commandFor(path string) string {
 	command := "quorate"
 	if used, _ := profilePath(); used != path {
@@ -73,11 +73,12 @@ func commandFor(path string) string {
 	return command
 }
 
-// nextNodes returns the node count and the commands that grow the cluster to three nodes, or by one if it has three
-// already. With --join it omits the commands, because the first node printed them.
+// nextNodes returns the part of the summary that gives the number of nodes, and the commands that add more. The
+// commands grow the cluster to three nodes, or add one node if it already has three. With --join the commands are
+// omitted, because the first node has printed them.
 func (c *upCmd) nextNodes(ctx context.Context, p profile, flags string) (string, error) {
 	var status node.Status
-	if err := p.askWithRetry(ctx, question{method: http.MethodGet, path: "/v1/cluster/status"}, &status); err != nil {
+	if err := p.requestWithRetry(ctx, question{method: http.MethodGet, path: "/v1/cluster/status"}, &status); err != nil {
 		return "", err
 	}
 	var text strings.Builder
@@ -94,7 +95,7 @@ func (c *upCmd) nextNodes(ctx context.Context, p profile, flags string) (string,
 	text.WriteString("Each command below adds one server, within an hour. Point its DNS name, or another of your choice, at that server first.\n")
 	for i := range max(missing, 1) {
 		token := node.Invitation{Seconds: int64(time.Hour.Seconds())}
-		if err := p.askWithRetry(ctx, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: token}, &token); err != nil {
+		if err := p.requestWithRetry(ctx, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: token}, &token); err != nil {
 			return "", fmt.Errorf("create a join token: %w", err)
 		}
 		fmt.Fprintf(&text, "\n  sudo quorate up --domain n%d.%s%s --join %s\n", count+1+i, c.Domain[len(c.Domain)-1], flags, token.Token)
@@ -102,11 +103,11 @@ func (c *upCmd) nextNodes(ctx context.Context, p profile, flags string) (string,
 	return text.String(), nil
 }
 
-// sharedFlags returns the flags that further nodes need too. It uses the cluster's current ACME challenge, because
-// --acme-challenge would change the cluster's setting.
+// sharedFlags returns the flags that "quorate up" needs on further servers too. It takes the ACME challenge type from
+// the cluster's current setting, because passing a different --acme-challenge there would change that setting.
 func sharedFlags(ctx context.Context, local *localNode) (flags string, _ error) {
 	var status node.ACMEStatus
-	if err := local.profile.askWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
+	if err := local.profile.requestWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
 		return "", err
 	}
 	if port := local.public.Port(); port != "" {

@@ -20,15 +20,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// localNode is the node on this machine. Commands reach it on loopback, and verify it with the cluster's own CA or its
-// tls.client certificate. This works even if DNS or the public certificate is broken.
+// localNode is the node on this machine. Commands connect to it on loopback. They accept its certificate if the
+// cluster's own CA issued it, or if it is the one that the node's setting tls.client names. This works even if DNS or
+// the public certificate is broken.
 type localNode struct {
 	cfg      node.Config
-	public   *url.URL
-	peer     string
-	profile  profile                     // has keys only after [localNode.saveProfile]
-	exited   func(context.Context) error // reports a crash; may be nil
-	restored bool                        // a restore has just replaced the operator app's temporary keys
+	public   *url.URL                    // the URL at which clients reach the node
+	peer     string                      // the address at which other nodes reach it
+	profile  profile                     // the connection settings for commands; has keys only after [localNode.saveProfile]
+	exited   func(context.Context) error // returns an error if the node's process has ended; may be nil
+	restored bool                        // a restore has just replaced the temporary keys that the cluster was created with
 }
 
 func openLocalNode(config string) (*localNode, error) {
@@ -77,13 +78,13 @@ func (n *localNode) probe(ctx context.Context) (running bool, notReady error) {
 	return true, errors.New(strings.TrimSpace(reason(body)))
 }
 
-// await waits until the node is ready, and saves a storage node's profile.
+// await waits until the node is ready. For a storage node, it also saves the profile.
 func (n *localNode) await(ctx context.Context, e *env, timeout time.Duration) error {
 	began := time.Now()
 	for reported := began; ; {
 		running, notReady := n.probe(ctx)
 		if notReady == nil && n.cfg.Role != node.RoleEdge {
-			notReady = n.saveProfile(ctx) // fails until new keys are in the meta snapshot
+			notReady = n.saveProfile(ctx) // fails until the metadata snapshot on disk has the current keys
 		}
 		switch {
 		case notReady == nil:
@@ -93,7 +94,7 @@ func (n *localNode) await(ctx context.Context, e *env, timeout time.Duration) er
 		case time.Since(reported) > progressRepeatInterval:
 			reported = time.Now()
 			e.say("Waiting for the node: %s", userMessage(notReady))
-		case !running && n.exited != nil && time.Since(began) > progressRepeatInterval: // by then systemd has retried an earlier failure
+		case !running && n.exited != nil && time.Since(began) > progressRepeatInterval: // wait first, so that systemd has had time to restart the node after an earlier failure
 			if err := n.exited(ctx); err != nil {
 				return err
 			}
@@ -106,10 +107,12 @@ func (n *localNode) await(ctx context.Context, e *env, timeout time.Duration) er
 
 func (n *localNode) profilePath() string { return filepath.Join(n.cfg.Dir, nodeProfile) }
 
-// saveProfile reads the operator app's current keys from the node's disk, and stores them for the other commands. It
-// does not overwrite a profile that another command wrote.
+// saveProfile reads the keys of the operator app (which administers the cluster) from the snapshot of the cluster's
+// metadata on the node's disk. It stores them in the profile file in the node's directory, for other commands to use.
+// It does not overwrite a profile that a command other than "up" wrote.
 func (n *localNode) saveProfile(ctx context.Context) error {
-	// Do not use offline.Keys: it tests the directory's lock, which would release the lock of a node in this process.
+	// Do not use offline.Keys here. It tests the directory's file lock, and if the node runs in this process, that test
+	// would release the node's lock.
 	meta, err := cluster.ReadSnapshotTable(filepath.Join(n.cfg.Dir, "meta"))
 	if err != nil {
 		return fmt.Errorf("read the app's keys: %w", err)
@@ -123,8 +126,9 @@ func (n *localNode) saveProfile(ctx context.Context) error {
 		return errors.New("it knows no operator app")
 	}
 	n.profile.App, n.profile.Key, n.profile.MasterKey = string(app.ID), string(app.Key), string(app.MasterKey)
-	// Only the current operator app may send this request, so it fails while the snapshot is outdated.
-	err = n.profile.askWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, new(node.ACMEStatus))
+	// Test the keys with a request that only the current operator app may send. It fails as long as the snapshot is
+	// outdated.
+	err = n.profile.requestWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, new(node.ACMEStatus))
 	if err != nil {
 		return fmt.Errorf("try the keys on its disk: %w", err)
 	}

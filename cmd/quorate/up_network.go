@@ -93,10 +93,10 @@ func (c *upCmd) peerHost(ctx context.Context, e *env, lookup lookupFunc) (string
 	return private.String(), nil
 }
 
-// sourceAddress returns the local address from which this machine would reach to, or zero if there is no route. It
-// sends no packet.
-func sourceAddress(to netip.Addr) netip.Addr {
-	conn, err := net.DialUDP("udp", nil, net.UDPAddrFromAddrPort(netip.AddrPortFrom(to, httpsPort)))
+// sourceAddress returns the local address from which this machine would reach the destination, or zero if there is no
+// route. It sends no packet.
+func sourceAddress(destination netip.Addr) netip.Addr {
+	conn, err := net.DialUDP("udp", nil, net.UDPAddrFromAddrPort(netip.AddrPortFrom(destination, httpsPort)))
 	if err != nil {
 		return netip.Addr{}
 	}

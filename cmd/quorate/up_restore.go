@@ -18,7 +18,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// upRecovery are the flags for a server or a cluster that was lost.
+// upRecovery holds the flags for recovering a lost server or a lost cluster.
 type upRecovery struct {
 	Restore            string `placeholder:"LOCATION" help:"Create the cluster from the newest backup in this directory or s3://bucket/prefix."`
 	Cluster            string `placeholder:"NAME" help:"The cluster to restore, if the location has the backups of several."`
@@ -27,15 +27,15 @@ type upRecovery struct {
 	DiskLost           bool   `help:"This node's data is lost: copy everything from the other nodes. If its directory is empty, add --name and --join."`
 }
 
-// maxBackupAge is the greatest plausible age of the newest backup. An older one suggests a stale copy, or a clock that
-// is ahead.
+// maxBackupAge is the greatest plausible age of the newest backup. If that backup is older, either the location is an
+// outdated copy, or this machine's clock is ahead.
 const maxBackupAge = 30 * 24 * time.Hour
 
 // restoreFile holds a node's [restoreProgress].
 const restoreFile = "restore.json"
 
-// restoreProgress lets a repeated command continue with the same backup. It is written before the
-// node's configuration, so a node without it was not created by --restore.
+// restoreProgress lets a repeated "quorate up --restore" continue with the same backup. Its file is written before the
+// node's configuration, so a node without that file was not created by --restore.
 type restoreProgress struct {
 	Backup  string `json:"backup"`
 	Cluster string `json:"cluster,omitempty"` // from --cluster, or else from the backup
@@ -113,8 +113,8 @@ func checkBackupAge(id string, now time.Time) error {
 	}
 }
 
-// refuseUsedLocation fails if the --backup location already holds backups. This stops an operator from creating an
-// empty cluster by repeating the original setup command after a loss.
+// refuseUsedLocation fails if the --backup location already holds backups. An operator who has lost a cluster might
+// repeat the original setup command. That would create an empty cluster instead of restoring the old one.
 func (c *upCmd) refuseUsedLocation(ctx context.Context, e *env) error {
 	if c.Backup == "" {
 		return nil
@@ -134,8 +134,9 @@ func (c *upCmd) refuseUsedLocation(ctx context.Context, e *env) error {
   For an empty cluster, choose another location`, c.Backup, quoted(c.Backup))
 }
 
-// beginRestore records the chosen backup, and returns the id for the cluster's first app. That app
-// gets new keys, so no client can write to it before the restore has filled it.
+// beginRestore records the chosen backup in the node's directory. It returns the id of the backup's operator app (which
+// administers the cluster), or "" if there is none. The new cluster's first app gets that id, but temporary keys, so no
+// client can write to it before the restore has filled it.
 func (c *upCmd) beginRestore(e *env, m *backup.Manifest) (wire.AppID, error) {
 	if m == nil {
 		return "", os.RemoveAll(filepath.Join(c.Dir, restoreFile)) // may be left from an attempt that created no node
@@ -172,7 +173,8 @@ func (c *upCmd) checkSameRestore() error {
 	}
 }
 
-// restore runs the remaining steps of --restore. Afterwards the profile has the restored keys.
+// restore runs the remaining steps of --restore. Afterwards local.profile, which this command connects with, has the
+// restored keys.
 func (c *upCmd) restore(ctx context.Context, e *env, local *localNode) error {
 	progress, err := readRestoreProgress(c.Dir)
 	if err != nil || c.Restore == "" {

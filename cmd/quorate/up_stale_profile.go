@@ -8,7 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// staleProfileHint returns advice if a key was refused and the profile was written by "up". Otherwise it returns "".
+// staleProfileHint returns advice if the cluster refused a key from a profile (the file with the default servers and
+// keys) that "quorate up" wrote. That profile is not updated when keys change. For any other error it returns "".
 func staleProfileHint(err error) string {
 	refused, ok := errors.AsType[*refusedError](err)
 	badKey := ok && (refused.wrongKey || refused.notOperator) || wire.CodeOf(err) == wire.CodeUnauthenticated

@@ -16,10 +16,10 @@ import (
 
 const (
 	serviceUnit      = "quorate.service"
-	defaultBackupDir = "/var/backups/quorate" // the unit may write there
+	defaultBackupDir = "/var/backups/quorate" // the unit's sandbox lets the node write there
 )
 
-// systemctl runs a command on the unit, and returns its output.
+// systemctl runs systemctl with the given arguments on Quorate's unit, and returns its output.
 func systemctl(ctx context.Context, args ...string) (string, error) {
 	cmd := exec.CommandContext(ctx, "systemctl", append(args, serviceUnit)...)
 	var stderr strings.Builder
@@ -31,7 +31,7 @@ func systemctl(ctx context.Context, args ...string) (string, error) {
 	return strings.TrimSpace(string(out)), nil
 }
 
-// hasService reports whether systemd runs this machine and has the unit.
+// hasService reports whether this machine uses systemd and has Quorate's unit.
 func hasService(ctx context.Context) bool {
 	if !exists("/run/systemd/system") { // see sd_booted(3)
 		return false

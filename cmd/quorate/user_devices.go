@@ -35,8 +35,8 @@ func (d *deviceJSON) state() string {
 
 // Run lists the devices.
 func (c *userDevicesCmd) Run(ctx context.Context, e *env) error {
-	w := table(e, c.JSON, "DEVICE\tPLATFORM\tSTATE\tSIGNED IN\tLAST LOGIN\tAGENT\n")
-	err := pages(ctx, e, &c.userFlags, apiOperation{name: "list_devices"}, pagedList[deviceJSON]{map[string]any{"user": c.User}, "devices", func(d *deviceJSON) {
+	w := newTable(e, c.JSON, "DEVICE\tPLATFORM\tSTATE\tSIGNED IN\tLAST LOGIN\tAGENT\n")
+	err := printAllPages(ctx, e, &c.userFlags, apiOperation{name: "list_devices"}, pagedList[deviceJSON]{map[string]any{"user": c.User}, "devices", func(d *deviceJSON) {
 		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s\n", oneLine(d.Name), oneLine(d.Platform), d.state(), d.SignedIn, d.LastLogin, oneLine(d.Agent))
 	}})
 	if err != nil {
@@ -73,7 +73,7 @@ func (c *userSignOutCmd) Run(ctx context.Context, e *env) error {
 	if len(names) == 0 {
 		return fmt.Errorf(`%s is not signed in on any named device: "quorate user kick" also signs out clients without a name`, c.User)
 	}
-	if !known { // a typo would leave the device signed in, or sign it out with --others
+	if !known { // with a typo in the name, the intended device would stay signed in, or with --others be signed out
 		return fmt.Errorf("%s is not signed in on %q; their devices are [%s]", c.User, c.Device, strings.Join(names, ", "))
 	}
 	request := map[string]any{"user": c.User, "device": c.Device, "others": c.Others}

@@ -27,7 +27,8 @@ func (userLinkCmd) Help() string {
 Example: quorate user link tom`
 }
 
-// Run prints the link. The access token is in its fragment, which browsers do not send.
+// Run prints a link that opens the chat page as the user. The access token is in the URL's fragment, which browsers do
+// not send to the server.
 func (c *userLinkCmd) Run(e *env) error {
 	if err := wire.ValidID(c.User); err != nil {
 		return misused("the user's id %v", err)
@@ -45,15 +46,16 @@ func (c *userLinkCmd) Run(e *env) error {
 	}
 	key := p.Key
 	if c.Key == "" {
-		if operatorkey.Is(p.MasterKey) { // the profile's app key would grant more than the chosen operator key
+		if operatorkey.Is(p.MasterKey) { // the operator chose an operator key; silently using the saved app key instead could grant more rights
 			return misused("an operator key cannot sign a link: set QUORATE_KEY to a key of the app")
 		}
-		key = cmp.Or(p.MasterKey, key) // a public app key cannot sign access tokens
+		key = cmp.Or(p.MasterKey, key) // prefer the master key: an app key that the app has declared public cannot sign access tokens
 	}
 	if key == "" || p.App == "" {
 		return misused("a link is signed with a key of the app: set QUORATE_APP, and QUORATE_KEY or QUORATE_MASTER_KEY")
 	}
-	// All browsers that open the link are one device, so signing out in any of them revokes the token.
+	// The token names one device, which all browsers that open the link share. Signing out in any of them revokes the
+	// token.
 	device := client.TokenDevice{Name: "link-" + strings.ToLower(rand.Text()[:10]), Platform: "web"}
 	token, err := client.SignDeviceToken(wire.AppID(p.App), wire.UserID(c.User), device, key, time.Now(), c.TTL)
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// personJSON holds the fields that these commands print from a server API person.
+// personJSON is the server API's description of a user. It has only the fields that the commands in this file print.
 type personJSON struct {
 	User    string
 	Profile struct {
@@ -37,9 +37,9 @@ func enumLabel(value string) string {
 	return strings.ReplaceAll(strings.ToLower(rest), "_", " ")
 }
 
-// pages fetches all pages of a list. With --json, it prints each item as the server API returned it. Otherwise it calls
-// list.show for each item.
-func pages[T any](ctx context.Context, e *env, f *userFlags, op apiOperation, list pagedList[T]) error {
+// printAllPages fetches all pages of a list from the server API. With --json, it prints each item as the API returned
+// it. Otherwise it calls list.show for each item.
+func printAllPages[T any](ctx context.Context, e *env, f *userFlags, op apiOperation, list pagedList[T]) error {
 	if err := wire.ValidID(f.User); err != nil {
 		return misused("the user's id %v", err)
 	}
@@ -68,16 +68,18 @@ func pages[T any](ctx context.Context, e *env, f *userFlags, op apiOperation, li
 	}
 }
 
+// pagedList describes a list for printAllPages.
 type pagedList[T any] struct {
 	request map[string]any
 	field   string // the response field that holds the items
 	show    func(*T)
 }
 
-func table(e *env, asJSON bool, head string) *tabwriter.Writer {
+// newTable returns a writer that aligns columns. It writes the header first, unless the output is JSON.
+func newTable(e *env, asJSON bool, header string) *tabwriter.Writer {
 	w := tabwriter.NewWriter(e.stdout, 0, 0, 2, ' ', 0)
 	if !asJSON {
-		fmt.Fprint(w, head)
+		fmt.Fprint(w, header)
 	}
 	return w
 }
@@ -89,8 +91,8 @@ func (userShowCmd) Help() string { return "Example: quorate user show ann" }
 
 // Run shows the user.
 func (c *userShowCmd) Run(ctx context.Context, e *env) error {
-	w := table(e, c.JSON, "")
-	err := pages(ctx, e, &c.userFlags, apiOperation{name: "get_people"}, pagedList[personJSON]{map[string]any{"users": []string{c.User}}, "people", func(p *personJSON) {
+	w := newTable(e, c.JSON, "")
+	err := printAllPages(ctx, e, &c.userFlags, apiOperation{name: "get_people"}, pagedList[personJSON]{map[string]any{"users": []string{c.User}}, "people", func(p *personJSON) {
 		fmt.Fprintf(w, "%s\nname\t%s\navatar\t%s\nonline\t%s\nseen\t%s\nstatus\t%s\nshown to\t%s\nfriends by\t%s\n",
 			oneLine(p.User), oneLine(p.Profile.Name), oneLine(p.Profile.Avatar), cmp.Or(enumLabel(p.Presence.Online), "not known: see the app's setting presence"),
 			p.Presence.Seen, oneLine(p.Presence.Status), enumLabel(p.Profile.Presence), enumLabel(p.Profile.Befriend))
@@ -114,8 +116,8 @@ type chatJSON struct {
 
 // Run lists the chats.
 func (c *userChatsCmd) Run(ctx context.Context, e *env) error {
-	w := table(e, c.JSON, "ID\tTITLE\tUNREAD\tACTIVE\tNOTIFY\tPINNED\n")
-	err := pages(ctx, e, &c.userFlags, apiOperation{"list_chats", c.User}, pagedList[chatJSON]{map[string]any{"limit": 100}, "chats", func(c *chatJSON) {
+	w := newTable(e, c.JSON, "ID\tTITLE\tUNREAD\tACTIVE\tNOTIFY\tPINNED\n")
+	err := printAllPages(ctx, e, &c.userFlags, apiOperation{"list_chats", c.User}, pagedList[chatJSON]{map[string]any{"limit": 100}, "chats", func(c *chatJSON) {
 		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%t\n", oneLine(c.Conversation), oneLine(c.Title), cmp.Or(c.Unread, "0"), c.Active, enumLabel(c.Notify), c.Pinned)
 	}})
 	if err != nil {
@@ -131,9 +133,9 @@ func (userContactsCmd) Help() string { return "Example: quorate user contacts an
 
 // Run lists the contacts.
 func (c *userContactsCmd) Run(ctx context.Context, e *env) error {
-	w := table(e, c.JSON, "USER\tNAME\tRELATIONSHIP\tREMARK\n")
+	w := newTable(e, c.JSON, "USER\tNAME\tRELATIONSHIP\tREMARK\n")
 	for _, relation := range []string{"RELATION_FRIENDS", "RELATION_REQUESTS", "RELATION_BLOCKED"} {
-		err := pages(ctx, e, &c.userFlags, apiOperation{"list_contacts", c.User}, pagedList[personJSON]{map[string]any{"relation": relation}, "people", func(p *personJSON) {
+		err := printAllPages(ctx, e, &c.userFlags, apiOperation{"list_contacts", c.User}, pagedList[personJSON]{map[string]any{"relation": relation}, "people", func(p *personJSON) {
 			is := "was asked"
 			switch {
 			case relation == "RELATION_FRIENDS":

@@ -17,8 +17,8 @@ type versionCmd struct {
 	JSON bool `name:"json" help:"Print JSON."`
 }
 
-// version returns the release with the commit, such as 0.3.0+1a2b3c4d5e6f. The commit distinguishes builds of one
-// release.
+// version returns the release number followed by the Git commit, such as 0.3.0+1a2b3c4d5e6f. The commit distinguishes
+// builds of one release.
 func version() string { return strings.TrimSuffix(release.Version+"+"+commit(), "+") }
 
 // commit returns the abbreviated Git commit, or "" for a build without version control information.
