@@ -22,15 +22,15 @@ type declaration struct {
 	file    *ast.File
 }
 
-// generator writes the file of one old package.
+// generator writes the alias file of one old package: a released import path whose code has moved to new packages.
 type generator struct {
 	aliases []alias
 	imports map[string]bool
 	body    bytes.Buffer
 }
 
-// generate returns the source of an old package. It only parses the new packages, so it also works while
-// the module does not compile.
+// generate returns the source of the alias file for the package at the path old. It only parses the new packages, so it
+// works even if the module does not compile.
 func generate(root, old string, aliases []alias) ([]byte, error) {
 	g := &generator{aliases: aliases, imports: map[string]bool{}}
 	packages := map[string]map[string]declaration{}
@@ -112,7 +112,7 @@ func addDeclaration(all map[string]declaration, file *ast.File, decl ast.Decl) {
 func (g *generator) forward(a alias, d declaration) {
 	g.imports[module+a.pkg] = true
 	target := path.Base(a.pkg) + "." + a.declared
-	if strings.Contains("/"+a.pkg, "/internal/") { // other modules cannot import the new name, so this one is not deprecated
+	if strings.Contains("/"+a.pkg, "/internal/") { // other modules cannot import the new package, so the old name is not marked as deprecated
 		fmt.Fprintf(&g.body, "\n// %s is [%s].\n", a.name, target)
 	} else {
 		fmt.Fprintf(&g.body, "\n// Deprecated: Use [%s].\n", target)
@@ -138,7 +138,8 @@ func (g *generator) forward(a alias, d declaration) {
 	fmt.Fprintf(&g.body, "func %s%s {\n%s\n}\n", a.name, strings.TrimPrefix(types.ExprString(d.fn), "func"), call)
 }
 
-// qualify rewrites the names in a signature from a file of pkg, so that they mean the same in the old package.
+// qualify rewrites the type names in a function's signature, so that they are valid in the old package. The function is
+// declared in the given file of the new package pkg.
 func (g *generator) qualify(signature ast.Node, pkg string, file *ast.File) {
 	ast.Inspect(signature, func(n ast.Node) bool {
 		switch n := n.(type) {

@@ -3,7 +3,7 @@
 //
 //	go run ./internal/aliasgen
 //
-// Only programs outside this module import the old packages, which a test checks.
+// Only programs outside this module may import the old packages. A test checks that this module does not.
 package main
 
 import (
@@ -48,7 +48,8 @@ func run() error {
 	return nil
 }
 
-// parseTable returns the aliases of each old package.
+// parseTable parses aliases.txt, and returns the aliases of each old package. A line has the old package, the new
+// package, and a list of names. A name that has changed is written as OLD=NEW.
 func parseTable(text string) map[string][]alias {
 	packages := map[string][]alias{}
 	for line := range strings.Lines(text) {

@@ -15,8 +15,8 @@ type Policy struct {
 	First, Max time.Duration
 }
 
-// Delay returns the delay that follows n earlier ones, so Delay(0) is the
-// first. A negative n counts as 0, and no n overflows.
+// Delay returns the delay to use after n earlier delays, so Delay(0) is the first. A negative n is treated as 0. A
+// large n gives Max, and never overflows.
 func (p Policy) Delay(n int) time.Duration {
 	n = max(n, 0)
 	if p.First > p.Max>>n {
@@ -25,8 +25,8 @@ func (p Policy) Delay(n int) time.Duration {
 	return p.First << n
 }
 
-// Next returns the delay that follows previous, for callers that keep the last
-// delay instead of a count. Next(0) is the first delay.
+// Next returns the next delay, given the previous one. It is for callers that keep the last delay instead of a count.
+// Next(0) is the first delay.
 func (p Policy) Next(previous time.Duration) time.Duration {
 	if previous > p.Max/2 {
 		return p.Max

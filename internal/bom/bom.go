@@ -12,9 +12,9 @@ import (
 	"unicode/utf8"
 )
 
-// Decode returns text in UTF-8, without a byte-order mark. It converts text that
-// is marked as UTF-16, or whose first character is ASCII beside a zero byte.
-// Anything else, valid or not, is returned unchanged and may share text's memory.
+// Decode returns text in UTF-8, without a byte-order mark. It treats text as UTF-16 if it starts with a UTF-16
+// byte-order mark, or if exactly one of its first two bytes is zero. Anything else, valid or not, is returned unchanged
+// and may share text's memory.
 func Decode(text []byte) []byte {
 	switch {
 	case len(text) < 2:

@@ -9,11 +9,11 @@ import (
 	"testing"
 )
 
-// TrackInputs makes a test's cached result depend on the files and environment variables that child reads.
-// child must be a test binary that has not been started yet, and it must exit before the test ends.
+// TrackInputs makes a test's cached result depend on the files and environment variables that a child process reads.
+// The child must be a test binary that has not been started yet, and it must exit before the test ends.
 //
-// "go test" records only what the parent reads, so it would report a cached pass after a change to a golden
-// file of the child. The child therefore writes the same kind of record, and the parent repeats its reads.
+// "go test" records only the reads of the parent process, so it would report a cached pass after one of the child's
+// golden files has changed. TrackInputs therefore makes the child log its reads, and repeats them in the parent.
 func TrackInputs(t testing.TB, child *exec.Cmd) {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "inputs")

@@ -1,11 +1,13 @@
-// Package failfast keeps a request on an isolated node from waiting for a leader that cannot be reached.
+// Package failfast keeps a request from waiting for a Raft leader that cannot be reached, because the node is isolated
+// (cut off from other nodes).
 //
-// The request's context carries the check to the code that waits for leaders. No route has to declare which groups it
-// needs, and requests that do not need a lost quorum keep working. Refusing requests at the listener would also block
-// local reads, and requests to the shards that the node can still reach.
+// The request's context carries a [Quorums] value, which the code that waits for leaders consults. So no HTTP route has
+// to declare which Raft groups it needs, and requests that need only reachable groups keep working. It would be simpler
+// to refuse all requests at the listener. But that would also block local reads, and requests to the shards that the
+// node can still reach.
 //
-// HTTP requests carry the check, because their callers can retry at another node. Background jobs do not carry it, so
-// they wait out a short partition.
+// HTTP requests carry the value, because their callers can retry at another node. Background jobs do not carry it, so
+// they wait until a short partition has ended.
 package failfast
 
 import (
@@ -23,9 +25,10 @@ var ErrIsolated = errors.New("the node is isolated")
 type Quorums interface {
 	// Isolated returns why the node is isolated, or nil.
 	Isolated() error
-	// ShardLost returns the error of Isolated if the slot's shard is lost, and otherwise nil.
+	// ShardLost returns the same error as Isolated if the shard that owns the slot (a hash bucket) is lost. Otherwise
+	// it returns nil.
 	ShardLost(wire.Slot) error
-	// MetaLost is ShardLost for the meta group.
+	// MetaLost is like ShardLost for the meta group, which holds the cluster's metadata.
 	MetaLost() error
 }
 
@@ -34,7 +37,7 @@ type key struct{}
 // With returns a context whose request does not wait for lost groups.
 func With(ctx context.Context, q Quorums) context.Context { return context.WithValue(ctx, key{}, q) }
 
-// Shard returns why the request should not wait for the shard of a slot, or nil.
+// Shard returns an error if the request should not wait for the shard that owns the slot, because that shard is lost.
 func Shard(ctx context.Context, slot wire.Slot) error {
 	if q, ok := ctx.Value(key{}).(Quorums); ok {
 		return q.ShardLost(slot)
@@ -42,7 +45,7 @@ func Shard(ctx context.Context, slot wire.Slot) error {
 	return nil
 }
 
-// Meta returns why the request should not wait for the meta group, or nil.
+// Meta returns an error if the request should not wait for the meta group, because that group is lost.
 func Meta(ctx context.Context) error {
 	if q, ok := ctx.Value(key{}).(Quorums); ok {
 		return q.MetaLost()

@@ -1,5 +1,5 @@
-// Package filecheck compares the content of a LeanCloud file with its row in _File. The fetch, the import and the nodes
-// share these rules.
+// Package filecheck compares the content of a LeanCloud file with the file's row in LeanCloud's _File table. The same
+// rules apply when files are downloaded from LeanCloud, when they are imported, and on the nodes.
 //
 // Clients write that row, and it can be wrong. So a mismatch is a reason to ask the operator, and
 // never a reason to discard content.
@@ -41,8 +41,8 @@ func Read(r io.Reader) (Digest, error) {
 	}, err
 }
 
-// Metadata holds the size and checksum from a file's metaData column. SDKs write a size of 0 and an empty checksum if
-// they are unknown, and apps may use these keys for something else. Such values are ignored.
+// Metadata holds the size and checksum from the metaData column of a file's row. Invalid values are ignored: SDKs write
+// a size of 0 and an empty checksum if those are unknown, and apps may use these keys for something else.
 type Metadata struct {
 	Size     json.RawMessage `json:"size"`
 	Checksum json.RawMessage `json:"_checksum"`

@@ -1,7 +1,7 @@
 package filecheck
 
-// Record is a line of files.jsonl: the result of fetching one file. Release 0.3.0 and earlier did no checks, and their
-// records have no MD5.
+// Record is one line of files.jsonl, which is written when an app's files are fetched (downloaded) from LeanCloud. It
+// holds the result for one file. Release 0.3.0 and earlier did no checks, so their records have no MD5.
 type Record struct {
 	ID   string `json:"objectId"`
 	File string `json:"file,omitempty"` // the file's name in the fetch directory
@@ -9,19 +9,19 @@ type Record struct {
 
 	URL      string `json:"url,omitempty"`      // set for an external file, which was never stored at LeanCloud and is not copied
 	Error    string `json:"error,omitempty"`    // why the file is missing, or must not be imported
-	Accepted bool   `json:"accepted,omitempty"` // the operator accepted the file, although it contradicts its row
+	Accepted bool   `json:"accepted,omitempty"` // the operator accepted the file, although it contradicts its row in LeanCloud's _File table
 	Damaged  bool   `json:"damaged,omitempty"`  // the file has changed on disk; Digest is the expected value
 }
 
-// Offer is an item of an import batch. It describes the content that the source has for a file. Without a SHA256, only
-// its size is compared.
+// Offer describes the content that an import has for one file. The import sends offers to a node in batches, and the
+// node compares each with the content that it already stores. If the offer has no SHA256, only the sizes are compared.
 type Offer struct {
 	ID string `json:"objectId"`
 	Digest
 
 	Trust Trust `json:"trust,omitempty"`
-	// Approve is set unless the import only compares. The node then allows the next upload to replace the file's
-	// content, if the offer's trust level permits that.
+	// Approve is false if the import only wants the comparison. If it is true, the node lets the next upload replace
+	// the file's content, provided that the offer's Trust permits that.
 	Approve bool `json:"approve,omitempty"`
 }
 
@@ -33,7 +33,7 @@ type Trust string
 const (
 	Rejected Trust = "rejected" // a fetch found that the content contradicts its row
 	Checked  Trust = "checked"  // a fetch found nothing wrong
-	Accepted Trust = "accepted" // see [Record.Accepted]; it never replaces existing content
+	Accepted Trust = "accepted" // see [Record.Accepted]; such content never replaces existing content
 	Forced   Trust = "forced"   // the operator explicitly named this file
 )
 

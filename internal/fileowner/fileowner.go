@@ -1,7 +1,8 @@
 // Package fileowner changes the owner of files that root creates, so that the user who runs the node can use them. It
 // does nothing unless the process runs as root.
 //
-// The node's user can create symbolic links in their directories, so links there are never followed.
+// The node's user could plant symbolic links in the node's directories to make root change other files. So this package
+// never follows links in those directories.
 package fileowner
 
 import (
@@ -22,8 +23,8 @@ func ownerOf(info fs.FileInfo) Owner {
 	return Owner{}
 }
 
-// isPublic reports whether a directory is world-writable. Ownership in such a directory does not identify the node's
-// user.
+// isPublic reports whether a directory is world-writable, like /tmp. The owner of such a directory need not be the
+// node's user.
 func isPublic(dir fs.FileInfo) bool { return dir.Mode()&0o002 != 0 }
 
 // Of returns the owner of a directory, and whether this process is root and should chown new files to that owner.
@@ -35,8 +36,8 @@ func Of(dir string) (Owner, bool) {
 	return ownerOf(info), ownerOf(info).UID != 0
 }
 
-// Inherit chowns a new file to the owner of its directory. If root owns the directory, it uses the owner of target,
-// which is the file in the same directory that the new one will replace.
+// Inherit chowns the new file at path to the owner of its directory. If root owns the directory, it uses the owner of
+// the file at target instead. That is the file in the same directory that the new file will replace.
 func Inherit(path, target string) error {
 	if os.Geteuid() != 0 {
 		return nil

@@ -1,8 +1,8 @@
 // Package fileurl reads and writes the URL token: the unguessable part of the URL of a LeanCloud
 // file. It follows the file's id, as in /files/APP/ID.TOKEN.png and /files/APP/ID.TOKEN/name.png.
 //
-// Release 0.3.0 and earlier ones ignore what follows the id, so they serve these URLs during an
-// upgrade. Their own URLs have no token, and are called id URLs.
+// Release 0.3.0 and earlier ones ignore the text after the id, so they can serve these URLs during an upgrade. The URLs
+// that those releases create have no token, and are called id URLs.
 package fileurl
 
 import (
@@ -21,8 +21,8 @@ var tokenPattern = regexp.MustCompile(`\.([0-9a-f]{32})([./?]|$)`)
 // NewToken returns a random token.
 func NewToken() string { return DeriveToken(rand.Text(), "") }
 
-// DeriveToken returns a token that is as hard to guess as the secret. Apps keep URLs, so the
-// function must never change.
+// DeriveToken returns a token that is as hard to guess as the secret. Apps store the resulting URLs, so the derivation
+// must never change.
 func DeriveToken(secret, id string) string {
 	mac := hmac.New(sha256.New, []byte(secret))
 	mac.Write([]byte("quorate file url 1\n" + id))
@@ -32,8 +32,8 @@ func DeriveToken(secret, id string) string {
 // ExportParameter is the query parameter for an [ExportToken].
 const ExportParameter = "export"
 
-// ExportToken lets the holder of a master key download a file by its id. The file's own URL may
-// still lead to LeanCloud.
+// ExportToken returns the token with which the holder of a master key downloads a file by its id. An export needs it
+// because the URL that is stored with the file may still point to LeanCloud.
 func ExportToken(masterKey, app, id string) string { return DeriveToken(masterKey, app+"/"+id) }
 
 // URL is a file's URL or path, split around its token.
@@ -43,7 +43,8 @@ type URL struct {
 	before, after string
 }
 
-// Parse splits a URL or a path. It returns false unless the text has files/APP/ID, with any app.
+// Parse splits the URL or path of the file with the given id. It returns false unless the text contains files/APP/ID,
+// where APP can be any app.
 func Parse(text, id string) (URL, bool) {
 	segments, offset := strings.Split(text, "/"), 0
 	for i, segment := range segments {
@@ -60,7 +61,7 @@ func Parse(text, id string) (URL, bool) {
 	return URL{before: text}, false
 }
 
-// With returns the URL with another token, or without one if that is empty.
+// With returns the URL with the given token in place of its own. An empty token gives a URL without a token.
 func (u URL) With(token string) string {
 	if token == "" {
 		return u.before + u.after

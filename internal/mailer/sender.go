@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	timeout     = 8 * time.Second // for one mail, including the wait for a slot; a request has 10 s
+	timeout     = 8 * time.Second // for one mail, including the wait at maxInFlight; below the 10 s timeout of the client's request
 	maxInFlight = 64              // connections to one server; further mails wait
 	maxReceived = 1 << 20         // bytes from the server in one connection
 )
@@ -162,14 +162,15 @@ func (s *Sender) deliver(ctx context.Context, d *delivery) (err error) {
 		return err
 	}
 	if err := d.authenticate(client); err != nil {
-		s.tokens.Refused(d.oauth, d.token) // a new token will include any permissions granted since
+		s.tokens.Refused(d.oauth, d.token) // drop the cached token: a new one will include permissions that were granted in the meantime
 		return err
 	}
 	return d.transfer(client)
 }
 
 func (d *delivery) transfer(client *smtp.Client) error {
-	// With SMTPUTF8, a relay may refuse to pass the mail to a server that lacks it.
+	// Use the SMTPUTF8 extension only if an address needs it. A relay may refuse to pass such a mail to a server that
+	// lacks the extension.
 	client.SkipSMTPUTF8(!strings.ContainsFunc(d.from+d.to, func(r rune) bool { return r > unicode.MaxASCII }))
 	d.step = "send from " + d.from + " (users.mail.from)"
 	if err := client.Mail("<" + d.from + ">"); err != nil {

@@ -106,8 +106,8 @@ func CheckSender(text string) error {
 // ErrRecipient is returned for a recipient that is not one bare address.
 var ErrRecipient = errors.New("the recipient is no e-mail address such as ann@example.com")
 
-// CheckRecipient accepts only a bare address. Otherwise the mail that verifies "boss@example.com <eve@example.org>"
-// would go to Eve.
+// CheckRecipient accepts only a bare address, without a display name. Otherwise a user could register "boss@example.com
+// <eve@example.org>", which looks like the boss's address, and the verification mail would go to Eve.
 func CheckRecipient(text string) error {
 	if to, err := mail.ParseAddress(text); err != nil || to.Name != "" || to.Address != text {
 		return ErrRecipient

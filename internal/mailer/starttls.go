@@ -14,7 +14,8 @@ import (
 	"github.com/wneessen/go-mail/smtp"
 )
 
-// open greets the server and sets up TLS.
+// open greets the server and sets up TLS. It continues without TLS only if the server does not offer it, and the server
+// is either on loopback, or in a private network and gets no credentials.
 func (d *delivery) open(ctx context.Context, conn net.Conn, roots *x509.CertPool) (*smtp.Client, error) {
 	peer, _ := netip.ParseAddrPort(conn.RemoteAddr().String()) // on failure, the peer counts as neither loopback nor private
 	local, private := peer.Addr().IsLoopback(), peer.Addr().IsPrivate()
@@ -38,7 +39,7 @@ func (d *delivery) open(ctx context.Context, conn net.Conn, roots *x509.CertPool
 	d.step = "STARTTLS"
 	switch offered, _ := client.Extension("STARTTLS"); {
 	case offered:
-		config.InsecureSkipVerify = local // a local relay has a self-signed certificate, and is allowed without TLS anyway
+		config.InsecureSkipVerify = local // a relay on loopback has a self-signed certificate, and would be accepted even without TLS
 		return client, client.StartTLS(config)
 	case local, private && d.password+d.token == "":
 		return client, nil
@@ -47,8 +48,8 @@ func (d *delivery) open(ctx context.Context, conn net.Conn, roots *x509.CertPool
 	}
 }
 
-// cipherSuites adds RSA key exchange to Go's defaults, since some mail providers in China offer nothing else.
-// It is used only with such a server.
+// cipherSuites adds RSA key exchange to Go's default cipher suites, since some mail providers in China offer nothing
+// else. Go chooses RSA key exchange only if the server offers nothing better.
 func cipherSuites() []uint16 {
 	suites := []uint16{
 		tls.TLS_RSA_WITH_AES_128_GCM_SHA256, tls.TLS_RSA_WITH_AES_256_GCM_SHA384, tls.TLS_RSA_WITH_AES_128_CBC_SHA, tls.TLS_RSA_WITH_AES_256_CBC_SHA,

@@ -72,7 +72,8 @@ func (t Template) Or(defaults Template) Template {
 	return Template{cmp.Or(t.Subject, defaults.Subject), cmp.Or(t.Body, defaults.Body)}
 }
 
-// Render returns the mail to v.Email. In HTML, values are always escaped, even with the {{{name}}} syntax.
+// Render fills in the template, and returns a mail that is addressed to v.Email. In HTML, values are always escaped,
+// even with the {{{name}}} syntax.
 func (t Template) Render(v *Values) *Message {
 	values := v.byName()
 	plain := func(name string) string { return oneLine(values[name]) }

@@ -9,7 +9,8 @@ import (
 
 const everybody = "*"
 
-// ACL holds rights by "*", user id or "role:NAME".
+// ACL maps each holder to a set of rights, such as "read" and "write". A holder is "*" (everybody), a user id or
+// "role:NAME".
 type ACL map[string]map[string]bool
 
 // Granted parses an ACL. It omits rights that are false, and a holder's rights that "*" already has. Malformed input

@@ -1,4 +1,5 @@
-// Package operatorkey defines the text of an operator key, for nodes and clients.
+// Package operatorkey defines the text format of an operator key: a named secret with which a person administers a
+// cluster. Both nodes and clients use this package.
 package operatorkey
 
 import (
@@ -32,12 +33,13 @@ func Hash(key string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// ModeratorHash is [Hash] for a moderator's key. A release without moderator support never computes this hash, so it
-// cannot mistake such a key for a full one.
+// ModeratorHash is like [Hash] for a moderator's key, which is an operator key with limited rights. A release without
+// moderator support never computes this hash, so it cannot mistake such a key for one with full rights.
 func ModeratorHash(key string) string { return Hash("moderator " + key) }
 
-// Token returns the token with which an operator key signs a session in as a user, or as the app if user is empty. It
-// contains the key itself, because a node has only the key's hash and could not verify a signature.
+// Token returns an access token for the holder of an operator key. The token signs in as the given user, or as the app
+// itself if the user is empty. It contains the key itself, because a node has only the key's hash and could not verify
+// a signature.
 func Token(key, user string) string { return key + " " + user }
 
 // ParseToken reverses [Token]. It returns false for any other kind of token.

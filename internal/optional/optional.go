@@ -1,17 +1,21 @@
 // Package optional declares interfaces that one package finds by type assertion and another implements.
 //
-// A failed type assertion is silent, so each implementation asserts its interface at compile time. Declaring the
-// interface here allows that without a new public name. The lowest layers use this package, so it imports nothing and
-// takes their types as type parameters. node/internal/requests/frontend/capability.go does the same for a node's features.
+// A failed type assertion is silent, so each implementation also asserts its interface at compile time. Both packages
+// must be able to name the interface for that. Declaring it in this internal package avoids adding a name to the public
+// API.
+//
+// The lowest layers use this package, so it imports nothing. The interfaces get the types of other packages as type
+// parameters. node/internal/requests/frontend/capability.go declares similar interfaces for a node's optional features.
 package optional
 
-// Sized is a command that may be large. Size estimates its encoding in bytes.
+// Sized is a shard command that may be large. Size estimates the length of its encoding in bytes.
 type Sized interface{ Size() int }
 
-// Brief is a command whose result is only partly stored for retries. Remembered returns the stored part.
+// Brief is a shard command that stores only a part of its result for answering retries. Remembered returns that part.
 type Brief[Result any] interface{ Remembered(r Result) Result }
 
-// Frequent is a command that is common enough to intern its ids. DecodeWith decodes it with a cache of id strings.
+// Frequent is a shard command that is so common that its id strings are interned. DecodeWith decodes the command, using
+// n as the cache of id strings.
 type Frequent[Reader, Names any] interface{ DecodeWith(in *Reader, n *Names) }
 
 // HalfCloser is a connection that can close only its sending side.
@@ -23,5 +27,5 @@ type PeerRole interface{ PeerIsEdge() bool }
 // Links is a peer RPC client that can report whether it is connected to a node.
 type Links[NodeID any] interface{ Linked(node NodeID) bool }
 
-// MemoryHost is a host with one pool for the memory of all requests.
+// MemoryHost is a node, as a protocol frontend sees it, that has one memory budget for all requests.
 type MemoryHost[Pool any] interface{ RequestMemory() *Pool }

@@ -16,9 +16,12 @@ const (
 	maxCacheBytes = 512 << 20
 )
 
-// BlockCacheBytes returns the size of the stores' block cache: 1/64 of the memory, within bounds.
-// If the cache cannot hold the tables' filters, every lookup of a missing key reads a file.
-// On a shared machine, the cache starts at the minimum size, and may add up to growth bytes as the state grows.
+// BlockCacheBytes returns the size of Pebble's block cache: 1/64 of the memory, between minCacheBytes and
+// maxCacheBytes. The size matters because the cache holds the SSTables' Bloom filters. If they do not fit, every lookup
+// of a missing key reads a file.
+//
+// On a machine that several nodes share, the cache starts at the minimum size. The second result is then the number of
+// bytes that it may add as the stored data grows.
 func BlockCacheBytes(memory uint64, sharedMachine bool) (initial, growth int64) {
 	size := int64(min(max(memory/64, minCacheBytes), maxCacheBytes))
 	if sharedMachine {

@@ -9,15 +9,16 @@ import (
 	"strings"
 )
 
-// cgroupLimit returns the memory limit that the process's control groups set, in version 1 or 2.
-// A container usually has less than its machine. root is the machine's file system.
+// cgroupLimit returns the memory limit of the process's control groups (cgroup v1 or v2), or math.MaxUint64 if there is
+// none. In a container, this limit is usually below the machine's memory. The parameter root is the machine's file
+// system.
 func cgroupLimit(root fs.FS) uint64 {
 	limit := uint64(math.MaxUint64)
 	groups, err := fs.ReadFile(root, "proc/self/cgroup")
 	if err != nil {
 		return limit // not Linux
 	}
-	// Each line is number:controllers:path; version 2 has one, without controllers.
+	// Each line is number:controllers:path. Cgroup v2 has a single line, whose list of controllers is empty.
 	for line := range strings.Lines(string(groups)) {
 		parts := strings.SplitN(strings.TrimSpace(line), ":", 3)
 		if len(parts) < 3 {
@@ -33,8 +34,8 @@ func cgroupLimit(root fs.FS) uint64 {
 	return limit
 }
 
-// smallestLimit returns the smallest limit of a group and its ancestors. In a container the path
-// may be that of the host, while only the files at the root of the mount exist.
+// smallestLimit returns the smallest limit of a control group and its ancestors. It skips missing files: in a
+// container, the group's path may be the one on the host, and only the files at the root of the mount exist.
 func smallestLimit(root fs.FS, mount, group, file string) uint64 {
 	limit := uint64(math.MaxUint64)
 	for at := path.Clean("/" + group); ; at = path.Dir(at) {

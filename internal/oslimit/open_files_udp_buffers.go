@@ -7,8 +7,8 @@ import (
 )
 
 const (
-	// reservedFiles is how many files a node may need besides its clients' sockets:
-	// twice the 1,000 tables of a Pebble store, and the connections to its peers.
+	// reservedFiles is how many file descriptors a node may need besides its clients' sockets. It covers two Pebble
+	// stores with 1,000 open SSTables each, and the connections to the node's peers.
 	reservedFiles = 2500
 	// EnoughFiles is the limit of open files below which operators are warned.
 	EnoughFiles = 16 << 10

@@ -1,14 +1,19 @@
-// Package peopleevent defines the events about people that an app can turn on for its webhook.
+// Package peopleevent defines the events about users, such as going online or adding a friend, that an app can turn on
+// for its webhook.
 //
-// Presence, friendships and read cursors have no log that event delivery could read later. So the command that changes
-// one also appends an [Event] to a per-slot log, and package delivery delivers these logs like conversation logs. The
-// logs are not per user, because that would put user ids into the retry queue and the dead letters, and an erasure
-// would have to remove them there.
+// Event delivery reads its events from logs, such as the log of a conversation's messages. Presence, friendships and
+// read cursors have no such log. So a command that changes one of them also appends an [Event] to an extra log. There
+// is one such log for each slot (a hash bucket of users and conversations), and package delivery treats it like a
+// conversation's log.
+//
+// The logs are not per user, because that would put user ids into the retry queue and the dead letters. Erasing a user
+// would then have to remove the ids there too.
 //
 // Invariants:
 //
-//   - A shard records only the types listed in the cursor row of the sink [SinkName]. Replicas therefore agree on them,
-//     and an app without that sink writes nothing.
+//   - A shard records only the event types that are stored with the delivery cursor of the sink (event receiver) named
+//     [SinkName]. That cursor is replicated, so all replicas record the same events. An app without that sink records
+//     none.
 //   - An event is stored atomically with its change. It is deleted only after it was delivered or dropped, or when a
 //     user that it names is erased.
 package peopleevent
@@ -25,11 +30,11 @@ import (
 const (
 	// SinkName is the name of the sink that receives these events. It receives no conversation entries.
 	SinkName = "people"
-	// Level is the format level from which shards record them.
+	// Level is the format level (the cluster-wide version of the durable formats) that added these events.
 	Level = 22
-	// ReportClass is the object class that stores moderation reports.
+	// ReportClass is the object class (a table of objects) that stores moderation reports.
 	ReportClass = "_Report"
-	// DecisionColumn is the column that holds a report's decision.
+	// DecisionColumn is the column of that class that holds the moderator's decision.
 	DecisionColumn = "decision"
 
 	logPrefix = SinkName + ":"
@@ -46,7 +51,8 @@ func LogID(slot wire.Slot) wire.ConversationID {
 	return wire.ConversationID(logPrefix + strconv.Itoa(int(slot)))
 }
 
-// SlotOf returns the slot of a log that a sink reads.
+// SlotOf returns the slot that holds the log with the given id. For the sink [SinkName], the id comes from [LogID]. For
+// any other sink, it is a conversation's id.
 func SlotOf(app wire.AppID, sink string, id wire.ConversationID) wire.Slot {
 	if sink != SinkName {
 		return wire.SlotOf(app, string(id))
@@ -67,14 +73,14 @@ type Event struct {
 	KeptDevice   string   // the device that stays signed in when all others are signed out
 	Ended        wire.EndReason
 	Report       string // the report's id
-	Text         string // a friend request's text; a status, or a join request's text or reason, is read at delivery
+	Text         string // a friend request's text; a status text, or a join request's text or reason, is not stored but filled in at delivery
 
 	// The profile fields are filled in at delivery.
 	Name, Avatar string
 	Properties   []byte // a JSON object
 }
 
-// Append appends the durable form: the fields in their order.
+// Append appends the event's durable encoding to b. The fields are encoded in the order of their declaration.
 func (e *Event) Append(b []byte) []byte {
 	b = bin.AppendString(bin.AppendString(append(b, byte(e.Type)), e.User), e.Other)
 	b = bin.AppendUvarint(bin.AppendString(bin.AppendString(b, e.By), e.Conversation), uint64(e.Seq))

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Type is the type of an event. Its numbers are durable.
+// Type is the type of an event. The numeric values are stored on disk, so they must not change.
 type Type uint8
 
 // The types, which [Type.Summary] describes.
@@ -67,9 +67,10 @@ func (t Type) Summary() string { return types[t].summary }
 type Set uint64
 
 const (
-	// All has every type. In a list of types its name is [SinkName].
+	// All has every type. In a list of type names, the name [SinkName] selects all types.
 	All Set = 1<<typeEnd - 1
-	// Recorded is all but reactions, which are entries of their conversation's log.
+	// Recorded has the types that shards record as an [Event]. It excludes reactions, which are already entries in
+	// their conversation's log.
 	Recorded = All &^ (1<<ReactionAdded | 1<<ReactionRemoved)
 )
 

@@ -1,5 +1,5 @@
-// Package record formats the records of a user's export as JSON that a person can read: fields keep
-// their order, empty ones are left out, and times and bytes become text.
+// Package record formats the records in an export of a user's data as JSON that a person can read. Fields keep their
+// order, empty fields are left out, and times and bytes become text.
 package record
 
 import (
@@ -15,7 +15,8 @@ import (
 // package json encodes.
 type Record []any
 
-// Of returns a record of a type, with alternating names and values.
+// Of returns a record whose first field is "type", with the value kind. The further fields are given as alternating
+// names and values.
 func Of(kind string, fields ...any) Record { return append(Record{"type", kind}, fields...) }
 
 // With returns the record with more fields.
@@ -29,7 +30,8 @@ func Time(millis int64) string {
 	return time.UnixMilli(millis).UTC().Format("2006-01-02T15:04:05.000Z")
 }
 
-// Bytes returns JSON as it is, other text as a string, and anything else as {"base64": …}.
+// Bytes returns the value under which b appears in a record. Valid JSON is embedded unchanged, other UTF-8 text becomes
+// a string, and anything else becomes {"base64": …}.
 func Bytes(b []byte) any {
 	switch {
 	case len(b) == 0:
@@ -43,8 +45,8 @@ func Bytes(b []byte) any {
 	}
 }
 
-// Encode returns the record with one field on each line, as an element of a list. Only nested records are
-// indented too: indenting a user's deeply nested JSON would square its size.
+// Encode returns the record with one field on each line, indented as an element of a list. Nested Records are indented
+// too, but other values stay compact. A user can store deeply nested JSON, whose indented size would be quadratic.
 func (r Record) Encode() ([]byte, error) {
 	var out bytes.Buffer
 	err := r.write(&out, "  ")

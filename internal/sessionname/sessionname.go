@@ -1,5 +1,6 @@
-// Package sessionname determines from the names of two sessions whether the same client opened both. Raft apply depends
-// on the result, so the format of a name may change only with a format level.
+// Package sessionname determines from the names of two sessions whether the same client opened both. Replicas use the
+// result when they apply Raft commands, so all nodes must agree on it. The format of a name may therefore change only
+// with a new format level (a cluster-wide version of the durable formats).
 package sessionname
 
 import (
@@ -8,11 +9,12 @@ import (
 	"slices"
 )
 
-// clientDigits is how many hex digits at the start of a native session's name identify its client.
+// clientDigits is how many hex digits at the start of a session's name identify its client. Only sessions of Quorate's
+// own (native) protocol have such names.
 const clientDigits = 12
 
-// OfClient returns a session name. It replaces the start of a random name with a hash that identifies one run of a
-// client on one device.
+// OfClient turns a random session name into one that identifies the client. It replaces the start of the name with a
+// hash of the device and of instance, which is the id of one run of the client.
 func OfClient(random string, instance []byte, device string) string {
 	sum := sha256.Sum256(slices.Concat(instance, []byte(device)))
 	return hex.EncodeToString(sum[:])[:clientDigits] + random[clientDigits:]

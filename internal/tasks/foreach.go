@@ -2,8 +2,8 @@ package tasks
 
 import "sync"
 
-// ForEach calls do for 0 to n-1, with at most limit calls running at a time,
-// and waits for all of them.
+// ForEach calls the function do for each i from 0 to n-1, and waits for all calls. No more than limit calls run at a
+// time.
 func ForEach(n, limit int, do func(i int)) {
 	slots := make(chan struct{}, limit)
 	var all sync.WaitGroup

@@ -29,7 +29,7 @@ func (g *Group) Go(work func()) bool {
 	return true
 }
 
-// Close refuses new work and waits for what is running.
+// Close makes the group refuse new work, and waits for the running goroutines.
 func (g *Group) Close() {
 	g.mu.Lock()
 	g.closed = true
@@ -38,7 +38,7 @@ func (g *Group) Close() {
 	g.running.Wait()
 }
 
-// All calls do for every item concurrently, and joins the errors.
+// All calls the function do for every item concurrently, and joins the errors.
 func All[T any](items []T, do func(i int, one T) error) error {
 	errs := make([]error, len(items))
 	var all sync.WaitGroup

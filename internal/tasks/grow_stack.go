@@ -1,8 +1,8 @@
 package tasks
 
-// GrowStack grows the calling goroutine's stack to 16 KiB in one step, which a query to a shard needs. Otherwise the
-// runtime doubles the stack several times, and adjusts more frames each time. That costs an eighth of the CPU time of
-// opening a chat list.
+// GrowStack grows the calling goroutine's stack to 16 KiB in one step. A query to a shard needs that much. Otherwise
+// the runtime doubles the stack several times, and has more frames to adjust each time. In the request that opens a
+// chat list, that took an eighth of the CPU time.
 //
 //go:noinline
 func GrowStack() {

@@ -5,17 +5,17 @@ import (
 	"sync/atomic"
 )
 
-// Order lets concurrent tasks with the same key finish in the order in which they entered. The zero
-// value is ready to use.
+// Order makes concurrent tasks with the same key finish in the order in which they called [Order.Enter]. The zero value
+// is ready to use.
 type Order[K comparable] struct {
-	entered atomic.Int64 // tasks that have not left
+	entered atomic.Int64 // number of tasks that have entered and not yet left
 
 	mu   sync.Mutex
-	last map[K]chan struct{} // closed when the last task with that key has left
+	last map[K]chan struct{} // for each key, a channel that is closed when its most recent task has left
 }
 
-// Enter queues a task. before is closed when the previous task with the same key has left, and is nil if there is none.
-// The task must wait for before, and then call leave.
+// Enter queues a task. The returned channel is closed when the previous task with the same key has left, and is nil if
+// there is no such task. The task must wait for a non-nil channel, and then call the returned function leave.
 func (o *Order[K]) Enter(key K) (before <-chan struct{}, leave func()) {
 	o.mu.Lock()
 	defer o.mu.Unlock()

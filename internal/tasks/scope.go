@@ -2,7 +2,7 @@ package tasks
 
 import "context"
 
-// Scope is a [Group] whose goroutines share a context that ends with it.
+// Scope is a [Group] whose goroutines share a context. Closing the scope cancels that context.
 type Scope struct {
 	group  Group
 	ctx    context.Context //nolint:containedctx // it ends with the scope, not with a call
@@ -21,7 +21,7 @@ func (s *Scope) Context() context.Context { return s.ctx }
 // Go starts work, and returns false if the scope is closed.
 func (s *Scope) Go(work func(context.Context)) bool { return s.group.Go(func() { work(s.ctx) }) }
 
-// GoPooled is Go with [Group.GoPooled].
+// GoPooled is like [Scope.Go], but reuses idle goroutines; see [Group.GoPooled].
 func (s *Scope) GoPooled(work func(context.Context)) bool {
 	return s.group.GoPooled(func() { work(s.ctx) })
 }

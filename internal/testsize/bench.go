@@ -2,7 +2,7 @@ package testsize
 
 import "testing"
 
-// Bench returns the size of a benchmark's input: n, or a twentieth of it with -short, which only
+// Bench returns the size of a benchmark's input. That is n normally, and n/20 with -short. A run with -short only
 // checks that the benchmark still works.
 func Bench(n int) int {
 	if testing.Short() {

@@ -1,8 +1,8 @@
 // Package throttle limits the bulk work of a node, such as snapshots, backups and retention, so that
 // requests keep their latency.
 //
-// Callers estimate the processor time of their work from rows and bytes. Timing it instead would
-// also count the waits for a slow network.
+// Callers estimate the processor time of their work from the number of rows and bytes. Measuring the elapsed time
+// instead would include waits for a slow network.
 package throttle
 
 import (
@@ -19,7 +19,8 @@ const (
 	// minDelay is the shortest sleep. Shorter delays accumulate, because each sleep has a cost too.
 	minDelay = 3 * time.Millisecond
 
-	// A node is busy if it had at least busyRate events per second, measured over at least sampleTime.
+	// A node is busy if it had at least busyRate foreground events (see [NewLimiter]) per second, measured over at
+	// least sampleTime.
 	busyRate   = 10
 	sampleTime = 250 * time.Millisecond
 )
@@ -29,22 +30,24 @@ func Streaming(rows, bytes int) time.Duration {
 	return time.Duration(rows)*2*time.Microsecond + time.Duration(bytes)*5*time.Nanosecond
 }
 
-// Replicated returns the work to charge for a command, given the time that it takes to apply. A node applies the
-// commands of about three times as many shards as it leads, and only leaders can pace them.
+// Replicated returns the work to charge for a Raft command, given the time that one replica takes to apply it. A node
+// can delay only the commands of the shards that it leads, but it applies those of about three times as many shards. So
+// each command that it can delay is charged three times.
 func Replicated(apply time.Duration) time.Duration { return 3 * apply }
 
 // Limiter is a token bucket that all bulk work of a node shares. It delays nothing while the node is idle.
 //
 // Each job is charged for one short step at a time, so a request never waits long behind bulk work:
 //
-//   - A compaction of the state is charged in timed slices of 0.5 ms.
+//   - A compaction of the state store is charged its measured time, in slices of 0.5 ms.
 //   - A snapshot is charged for every 64 KiB. That allows about 25 MB/s for each processor with large rows, and 5 MB/s
 //     with rows of 100 bytes. A backup gets half of that.
-//   - Retention is charged for each sweep of a backlog, and for visiting conversations. It is not delayed on a full
-//     disk, or while most conversations need a longer retention.
-//   - Search is charged for building filters and for loading its working set. The load is not delayed in a replica's
-//     first 10 s.
-//   - A shard is charged for loading its timers and the key filter in the background.
+//   - Retention is charged for each step that deletes a backlog of expired messages, and for the scan that applies an
+//     app's retention period to its conversations. It is not delayed on a full disk. The scan is also not delayed if it
+//     mostly lengthens retention periods, because a delay would then lose messages.
+//   - Search is charged for building its Bloom filters, and for loading those of recently searched conversations into
+//     memory. That loading is not delayed in the first 10 s after a replica opens.
+//   - A shard is charged for loading its timers and the filter of its keys in the background.
 type Limiter struct {
 	processors int
 	events     func() uint64
@@ -52,16 +55,17 @@ type Limiter struct {
 	mu        sync.Mutex
 	paidAt    time.Time // the time at which all work charged so far is within the limit
 	sampledAt time.Time
-	sampled   uint64
+	sampled   uint64 // the result of events() at sampledAt
 	busy      bool
 }
 
-// NewLimiter returns a limiter for a node. events counts its foreground activity.
+// NewLimiter returns a limiter for a node. The function events returns a running total of the node's foreground
+// activity, such as appends to the Raft log.
 func NewLimiter(processors int, events func() uint64) *Limiter {
 	return &Limiter{processors: max(processors, 1), events: events, sampledAt: time.Now(), sampled: events()}
 }
 
-// Reserve counts work, and returns how long the caller should wait before it does more.
+// Reserve charges the given processor time, and returns how long the caller should wait before it does more work.
 func (l *Limiter) Reserve(work time.Duration) time.Duration {
 	now := time.Now()
 	l.mu.Lock()

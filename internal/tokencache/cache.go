@@ -11,7 +11,7 @@ import (
 type Options struct {
 	// MaxTokens bounds the cache. When it is full, it is cleared. Default 1.
 	MaxTokens int
-	// MinAge is how old a token must be before a refusal drops it. If the service refuses a fresh token, fetching
+	// MinAge is how old a token must be before [Cache.Refused] drops it. If the service refuses a fresh token, fetching
 	// another would not help.
 	MinAge time.Duration
 	// SingleFlight allows one fetch at a time, so that concurrent callers share its token. It suits

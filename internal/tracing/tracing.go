@@ -1,8 +1,8 @@
 // Package tracing records the path of a message through the cluster as spans.
 //
-// No trace context travels with a message. Each node derives the trace id and the sampling
-// decision from the message's id, so tracing changes no stored or sent byte, and a trace continues
-// across failovers and retry queues. A nil [Tracer] records nothing and allocates nothing.
+// No trace context travels with a message. Instead, each node derives the trace id and the sampling decision from the
+// message's id. Tracing therefore changes nothing that is stored or sent, and a trace continues across failovers and
+// retries. A nil [Tracer] records nothing and allocates nothing.
 package tracing
 
 import (
@@ -38,7 +38,8 @@ type Span struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
 	Message      wire.MessageID // empty if the send failed
-	// Error is the class of a failure. Error texts are omitted, because they may contain user content.
+	// Error is the kind of a failure, such as an error code. Error texts are omitted, because they may contain user
+	// content.
 	Error string
 
 	Shard    wire.ShardID // only for Commit
@@ -65,7 +66,8 @@ func (t *Tracer) Spans() <-chan Span { return t.spans }
 // TakeDropped returns how many spans were dropped since the last call, because the queue was full.
 func (t *Tracer) TakeDropped() uint64 { return t.dropped.Swap(0) }
 
-// Sent records the outcome of an encoded command, if it sends a message.
+// Sent records a Send span with the outcome of an encoded shard command. It ignores commands that do not send a
+// message.
 func (t *Tracer) Sent(command []byte, start time.Time, retries int, result *kernel.Result, failure *wire.Error) {
 	if t == nil {
 		return
@@ -76,7 +78,7 @@ func (t *Tracer) Sent(command []byte, start time.Time, retries int, result *kern
 		return
 	}
 	s := Span{Name: Send, Start: start, App: header.App, Conversation: send.Conversation, Message: result.MessageID, Retries: retries}
-	s.Root = s.Message == "" || !result.Again || retries > 0 // a client's retry joins the first attempt's trace
+	s.Root = s.Message == "" || !result.Again || retries > 0 // result.Again marks a duplicate: if the client repeated the request, the first attempt already recorded the root span
 	if failure != nil {
 		s.Error = failure.Code.String()
 	} else if result.Refusal != kernel.None {
@@ -95,7 +97,8 @@ func (t *Tracer) Committed(shard wire.ShardID, a *state.Applied) {
 	}
 }
 
-// Now returns the start of a span. Without a tracer it does not read the clock.
+// Now returns the current time, for use as the start of a span. A nil Tracer returns the zero time without reading the
+// clock.
 func (t *Tracer) Now() time.Time {
 	if t == nil {
 		return time.Time{}
@@ -103,7 +106,8 @@ func (t *Tracer) Now() time.Time {
 	return time.Now()
 }
 
-// Delivered records that entries have been offered to a node's sessions.
+// Delivered records that new entries of a conversation were passed to the sessions on this node. Only entries that are
+// messages get a span.
 func (t *Tracer) Delivered(log state.LogKey, entries []*state.Entry, start time.Time, sessions int) {
 	if t == nil {
 		return
@@ -145,7 +149,7 @@ func (t *Tracer) record(s *Span) {
 	if float64(binary.BigEndian.Uint32(s.Trace[:])) >= t.ratio*(1<<32) {
 		return
 	}
-	if s.End = time.Now(); s.Start.After(s.End) { // an earlier leader's clock was ahead
+	if s.End = time.Now(); s.Start.After(s.End) { // Start can come from an earlier leader whose clock was ahead
 		s.Start = s.End
 	}
 	select {

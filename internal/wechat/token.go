@@ -13,8 +13,9 @@ const (
 	tokenMargin = 60 // seconds before its expiry at which a token is replaced
 )
 
-// fetchToken returns the access token of a mini program, and how long to use it. It uses stable_token,
-// because each call of /cgi-bin/token would invalidate the token that the app's own servers hold.
+// fetchToken returns the access token of a WeChat mini program, and how long to use it. It calls the endpoint
+// /cgi-bin/stable_token, because each call of /cgi-bin/token would invalidate the token that the app's own servers
+// hold.
 func (c *Client) fetchToken(ctx context.Context, app App) (string, time.Duration, error) {
 	if app.Secret == "" {
 		return "", 0, errNoSecret

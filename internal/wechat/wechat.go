@@ -23,9 +23,9 @@ import (
 const DefaultAPI = "https://api.weixin.qq.com"
 
 const (
-	timeout          = 5 * time.Second // for one login, including the wait for a slot
+	timeout          = 5 * time.Second // for one login, including the wait at maxInFlight
 	maxResponseBytes = 64 << 10
-	maxIdle          = 16
+	maxIdle          = 16  // idle HTTP connections
 	maxInFlight      = 256 // concurrent logins of all apps; further ones wait
 )
 
@@ -43,8 +43,8 @@ type Proof struct {
 
 // Identity is what WeChat has confirmed.
 type Identity struct {
-	OpenID  string
-	UnionID string // empty if WeChat does not return one
+	OpenID  string // the user's id within one app
+	UnionID string // the user's id across all apps of one developer; empty if WeChat does not return one
 
 	// Credentials holds the values that a code was exchanged for, keyed by WeChat's names, such as session_key.
 	Credentials map[string]json.RawMessage
@@ -57,7 +57,8 @@ type Client struct {
 	tokens   *tokencache.Cache[App] // access tokens of mini programs; WeChat issues them under a daily quota
 }
 
-// New returns a client that connects through the dialer. Millis is the time in milliseconds.
+// New returns a client that connects through the dialer. The function millis returns the current Unix time in
+// milliseconds.
 func New(dialer *outbound.Dialer, millis func() int64) *Client {
 	c := &Client{http: outbound.NewAsker(dialer, maxResponseBytes, maxIdle), inFlight: make(chan struct{}, maxInFlight)}
 	c.tokens = tokencache.New(c.fetchToken, tokencache.Options{MaxTokens: maxTokens, Now: func() time.Time { return time.UnixMilli(millis()) }})
@@ -91,6 +92,7 @@ func (c *Client) Identify(ctx context.Context, app App, proof Proof) (*Identity,
 	}
 }
 
+// exchange trades a single-use login code for the user's identity.
 func (c *Client) exchange(ctx context.Context, app App, path string, query url.Values) (*Identity, error) {
 	if app.Secret == "" {
 		return nil, errNoSecret
@@ -114,13 +116,13 @@ func (c *Client) exchange(ctx context.Context, app App, path string, query url.V
 	return identity, nil
 }
 
-// checkAccessToken verifies a user's access token. It requests the profile first, because only the profile has the
-// unionid. WeChat returns the profile of the token's user regardless of the requested openid, so the two must be
-// compared.
+// checkAccessToken verifies a user's access token. It requests the user's profile first, because only the profile has
+// the unionid. WeChat ignores the openid in that request, and returns the profile of the token's user. So the openid in
+// the response must be compared with the one that the client claims.
 func (c *Client) checkAccessToken(ctx context.Context, app App, proof Proof) (*Identity, error) {
 	query := url.Values{"access_token": {proof.AccessToken}, "openid": {proof.OpenID}}
 	a, err := c.get(ctx, app, "/sns/userinfo", query)
-	if codeOf(err) == codeUnauthorizedAPI { // the scope is snsapi_base
+	if codeOf(err) == codeUnauthorizedAPI { // the token has the scope snsapi_base, which does not allow reading the profile
 		if a, err = c.get(ctx, app, "/sns/auth", query); err != nil {
 			return nil, err
 		}

@@ -22,7 +22,8 @@ import (
 	"github.com/emersion/go-smtp"
 )
 
-// The only account of the server. Like QQ Mail and 163, it sends only from its own address.
+// The only account of the server. Like the providers QQ Mail and 163.com, the server requires the account's own address
+// as the sender.
 const (
 	User     = "no-reply@example.com"
 	Password = "authorization-code"

@@ -44,6 +44,7 @@ func encodeSpan(s tracing.Span) *tracepb.Span {
 	return out
 }
 
+// describe returns a span's OTLP kind, and the one attribute that is specific to spans of its name.
 func describe(s *tracing.Span) (tracepb.Span_SpanKind, *commonpb.KeyValue) {
 	switch s.Name {
 	case tracing.Send:

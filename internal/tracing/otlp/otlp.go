@@ -1,7 +1,7 @@
 // Package otlp exports the spans of package tracing to an OpenTelemetry collector over HTTP.
 //
-// Spans arrive finished and with their trace ids, so it uses OpenTelemetry's OTLP client without
-// the SDK's tracer.
+// Spans arrive already finished and with their trace ids. The package therefore uses only OpenTelemetry's OTLP client,
+// and not the SDK's tracer.
 package otlp
 
 import (
@@ -42,10 +42,11 @@ type exporter struct {
 	tracer *tracing.Tracer
 	client otlptrace.Client
 
-	failures, drops rate.Sometimes
+	failures, drops rate.Sometimes // limit how often failed uploads and dropped spans are logged
 }
 
-// Export sends a tracer's spans until stop is called, which flushes them.
+// Export starts sending a tracer's spans to the collector. The returned function stop sends the remaining spans and
+// ends the export.
 func Export(ctx context.Context, tracer *tracing.Tracer, o Options) (stop func(), err error) {
 	endpoint, err := url.JoinPath(strings.TrimSuffix(o.Endpoint, "/v1/traces"), "v1/traces")
 	if err != nil {
@@ -58,7 +59,7 @@ func Export(ctx context.Context, tracer *tracing.Tracer, o Options) (stop func()
 	if err := e.client.Start(ctx); err != nil {
 		return nil, fmt.Errorf("start the export of traces: %w", err)
 	}
-	uploading, abort := context.WithCancel(context.WithoutCancel(ctx)) // a stopping node still delivers messages
+	uploading, abort := context.WithCancel(context.WithoutCancel(ctx)) // outlives ctx, because a stopping node still delivers messages and produces spans
 	waiting, wake := context.WithCancel(uploading)
 	var running sync.WaitGroup
 	running.Go(func() {

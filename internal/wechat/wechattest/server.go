@@ -1,6 +1,9 @@
-// Package wechattest is a fake of WeChat's login API on loopback. It follows WeChat's documentation and public logs:
-// errors have status 200, the content type is text/plain, a code works once, a successful exchange has no errcode, and
-// each user is limited to 100 exchanges.
+// Package wechattest is a fake of WeChat's login API on loopback. It is modeled on WeChat's documentation and on
+// published logs:
+//
+//   - Errors have status 200, and the content type is text/plain.
+//   - A login code can be exchanged for credentials only once, and a successful exchange has no errcode.
+//   - Each user is limited to 100 exchanges.
 package wechattest
 
 import (
@@ -22,7 +25,7 @@ const Secret = "0123456789abcdef0123456789abcdef"
 // Grant is a user's authorization of an app.
 type Grant struct {
 	AppID, OpenID, UnionID string
-	Basic                  bool // the scope is snsapi_base
+	Basic                  bool // the scope is snsapi_base, which does not allow reading the user's profile
 }
 
 // Server is the fake API server.
@@ -52,7 +55,7 @@ func Start(t testing.TB) *Server {
 	return s
 }
 
-// Code returns what wx.login or the OAuth redirect gives a client.
+// Code issues a login code, as a client gets it from wx.login or from the OAuth redirect.
 func (s *Server) Code(g Grant) string { return s.issue(s.codes, g) }
 
 // AccessToken issues a user's access token, as if the client had exchanged the code itself.
@@ -79,7 +82,8 @@ func (s *Server) newSession(g Grant) string {
 	return key
 }
 
-// RevokeAppTokens has the effect of force_refresh.
+// RevokeAppTokens invalidates the apps' own access tokens, as WeChat does when an app's server requests one with
+// force_refresh.
 func (s *Server) RevokeAppTokens() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
