@@ -91,7 +91,7 @@ func (c *adminOpFlags) poll(ctx context.Context, e *env, op cluster.Wish, should
 	progress, accepted := progressReporter{began: time.Now()}, op.Again
 	for answered := time.Now(); ctx.Err() == nil; _ = clock.Sleep(ctx, pollInterval) {
 		var p cluster.Progress
-		err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/work", body: op}, &p)
+		err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodPost, path: "/v1/cluster/work", body: op}, &p)
 		switch {
 		case errors.As(err, new(*refusedError)), errors.As(err, new(*misuseError)):
 			return p, err

@@ -50,7 +50,7 @@ func (appShowCmd) Help() string {
 
 // Run shows the app.
 func (c *appShowCmd) Run(ctx context.Context, e *env) error {
-	return c.requestApp(ctx, e, question{method: http.MethodGet, path: "/v1/app"}, c.JSON, func(string) bool { return true })
+	return c.requestApp(ctx, e, nodeRequest{method: http.MethodGet, path: "/v1/app"}, c.JSON, func(string) bool { return true })
 }
 
 type appSetCmd struct {
@@ -74,7 +74,7 @@ func (c *appSetCmd) Run(ctx context.Context, e *env) error {
 	if err := appsettings.Check(c.Settings); err != nil {
 		return misused("%v", err)
 	}
-	q := question{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: c.Settings, Now: c.Now}}
+	q := nodeRequest{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: c.Settings, Now: c.Now}}
 	if c.DryRun {
 		q.method, q.path = http.MethodPost, "/v1/app/preview"
 		e.say("dry run: nothing is changed")
@@ -111,7 +111,7 @@ func (c *appCreateCmd) Run(ctx context.Context, e *env, parsed *kong.Context) er
 			return misused("--id needs the app's keys: set LEANCLOUD_APP_KEY and LEANCLOUD_APP_MASTER_KEY")
 		}
 	}
-	return c.requestApp(ctx, e, question{method: http.MethodPost, path: "/v1/apps", body: wanted, once: true}, c.JSON, settingsFilter(c.Settings))
+	return c.requestApp(ctx, e, nodeRequest{method: http.MethodPost, path: "/v1/apps", body: wanted, once: true}, c.JSON, settingsFilter(c.Settings))
 }
 
 // settingsFilter returns a filter that accepts only the keys of settings.
@@ -121,7 +121,7 @@ func settingsFilter(settings map[string]string) func(name string) bool {
 
 // requestApp sends a request whose response describes an app, and prints that app. The text output includes only the
 // settings for which the function show returns true.
-func (a *requestFlags) requestApp(ctx context.Context, e *env, q question, asJSON bool, show func(name string) bool) error {
+func (a *requestFlags) requestApp(ctx context.Context, e *env, q nodeRequest, asJSON bool, show func(name string) bool) error {
 	var info node.AppInfo
 	if err := a.adminRequest(ctx, e, q, &info); err != nil {
 		return err

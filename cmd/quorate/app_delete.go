@@ -37,7 +37,7 @@ func (c *appDeleteCmd) Run(ctx context.Context, e *env) error {
 		return misused("this permanently deletes app %s with all its messages, users, objects and files: add --yes to confirm", c.ID)
 	}
 	var app node.AppInfo
-	if err := c.adminRequest(ctx, e, question{method: http.MethodDelete, path: "/v1/apps/" + url.PathEscape(string(c.ID))}, &app); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodDelete, path: "/v1/apps/" + url.PathEscape(string(c.ID))}, &app); err != nil {
 		return err
 	}
 	if !c.NoWait {
@@ -60,7 +60,7 @@ func (c *appDeleteCmd) await(ctx context.Context, e *env) error {
 		var all struct {
 			Apps []node.AppInfo `json:"apps"`
 		}
-		err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/apps"}, &all)
+		err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodGet, path: "/v1/apps"}, &all)
 		if err != nil || !slices.ContainsFunc(all.Apps, func(a node.AppInfo) bool { return a.ID == c.ID }) {
 			return err
 		}

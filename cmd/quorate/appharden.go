@@ -28,7 +28,7 @@ To undo a change, run "quorate app set" with the old value. "quorate doctor" lis
 // conversations that were imported from another service.
 func (c *appHardenCmd) Run(ctx context.Context, e *env) error {
 	var app node.AppInfo
-	if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/app"}, &app); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodGet, path: "/v1/app"}, &app); err != nil {
 		return err
 	}
 	wasClosed := appsettings.ByInvitation(app.Settings)
@@ -54,7 +54,7 @@ func (c *appHardenCmd) changeSettings(ctx context.Context, e *env, app *node.App
 	}
 	if c.DryRun {
 		e.say("dry run: nothing is changed")
-	} else if err := c.adminRequest(ctx, e, question{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: settings}}, app); err != nil {
+	} else if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: settings}}, app); err != nil {
 		return err
 	}
 	w := newTable(e, false, "")

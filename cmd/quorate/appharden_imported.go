@@ -51,7 +51,7 @@ func (c *appHardenCmd) reportImported(ctx context.Context, e *env, wasClosed boo
 	var following, open, added, outdated, unreachable int
 	for after, first := "", true; first || after != ""; first = false {
 		var page importedPage
-		if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/app/imported?members=true&after=" + url.QueryEscape(after)}, &page); err != nil {
+		if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodGet, path: "/v1/app/imported?members=true&after=" + url.QueryEscape(after)}, &page); err != nil {
 			return importedError(err)
 		}
 		if err := c.listImported(e, &page); err != nil {

@@ -253,7 +253,7 @@ func (p profile) bringIn() func(ctx context.Context, b *intake.Batch) (*intake.A
 		first := int(turn.Add(1)) % max(len(servers), 1)
 		p.Servers = slices.Concat(servers[first:], servers[:first])
 		var a intake.Answer
-		err = p.ask(ctx, question{method: http.MethodPost, path: "/v1/app/import", body: json.RawMessage(text)}, &a)
+		err = p.request(ctx, nodeRequest{method: http.MethodPost, path: "/v1/app/import", body: json.RawMessage(text)}, &a)
 		if errors.As(err, new(*misuseError)) || errors.As(err, new(*refusedError)) {
 			return nil, bring.Final(err)
 		}
@@ -299,7 +299,7 @@ func (p profile) uploads() (func(ctx context.Context, id string, size int64, con
 		var said struct {
 			Error string `json:"error"`
 		}
-		_ = json.NewDecoder(io.LimitReader(answer.Body, maxAnswer)).Decode(&said) // then the status has to do
+		_ = json.NewDecoder(io.LimitReader(answer.Body, maxResponseBytes)).Decode(&said) // then the status has to do
 		switch {
 		case answer.StatusCode < http.StatusMultipleChoices:
 			return nil

@@ -30,11 +30,11 @@ func (appKeyListCmd) Help() string {
 
 // Run lists the app's keys.
 func (c *appKeyListCmd) Run(ctx context.Context, e *env) error {
-	return c.requestKeys(ctx, e, question{method: http.MethodGet, path: "/v1/app/keys"}, c.JSON)
+	return c.requestKeys(ctx, e, nodeRequest{method: http.MethodGet, path: "/v1/app/keys"}, c.JSON)
 }
 
 // requestKeys sends a request whose response lists the app's keys, and prints them.
-func (a *requestFlags) requestKeys(ctx context.Context, e *env, q question, asJSON bool) error {
+func (a *requestFlags) requestKeys(ctx context.Context, e *env, q nodeRequest, asJSON bool) error {
 	var all struct {
 		Keys []node.AppKey `json:"keys"`
 	}
@@ -109,7 +109,7 @@ func (c *appKeyNewCmd) Run(ctx context.Context, e *env) error {
 		}
 	}
 	var k node.AppKey
-	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/app/keys", body: node.NewAppKey{Master: c.Master, Signing: c.Signing}, once: true}, &k); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodPost, path: "/v1/app/keys", body: node.NewAppKey{Master: c.Master, Signing: c.Signing}, once: true}, &k); err != nil {
 		return err
 	}
 	if c.Signing && !k.Signing { // a node of an earlier version ignores the request's field Signing
@@ -186,5 +186,5 @@ func (c *appKeyWithdrawCmd) Run(ctx context.Context, e *env) error {
 	if !c.Yes {
 		return misused("this revokes key %s and ends the sessions that it signed in: add --yes to confirm", c.ID)
 	}
-	return c.requestKeys(ctx, e, question{method: http.MethodDelete, path: "/v1/app/keys/" + c.ID}, c.JSON)
+	return c.requestKeys(ctx, e, nodeRequest{method: http.MethodDelete, path: "/v1/app/keys/" + c.ID}, c.JSON)
 }

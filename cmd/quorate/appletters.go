@@ -31,7 +31,7 @@ func (appLettersListCmd) Help() string {
 // of each sink (a receiver of events, such as a webhook).
 func (c *appLettersListCmd) Run(ctx context.Context, e *env) error {
 	var all node.Letters
-	if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/app/letters"}, &all); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodGet, path: "/v1/app/letters"}, &all); err != nil {
 		return err
 	}
 	if c.JSON {
@@ -81,7 +81,7 @@ type deadLetterFlags struct {
 func (c *deadLetterFlags) decide(ctx context.Context, e *env, d node.LetterDecision) error {
 	d.Conversation = wire.ConversationID(c.Conversation)
 	var decided node.LettersDecided
-	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/app/letters", body: d}, &decided); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodPost, path: "/v1/app/letters", body: d}, &decided); err != nil {
 		return err
 	}
 	if c.JSON {

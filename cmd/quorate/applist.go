@@ -25,7 +25,7 @@ func (c *appListCmd) Run(ctx context.Context, e *env) error {
 	var all struct {
 		Apps []node.AppInfo `json:"apps"`
 	}
-	if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/apps"}, &all); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodGet, path: "/v1/apps"}, &all); err != nil {
 		return err
 	}
 	w := tabwriter.NewWriter(e.stdout, 0, 0, 2, ' ', 0)
@@ -69,6 +69,6 @@ func (c *appOperatorCmd) Run(ctx context.Context, e *env) error {
 	if !c.Yes {
 		return misused("after this, only the master key of app %s can create and list apps: add --yes to confirm", c.ID)
 	}
-	q := question{method: http.MethodPut, path: "/v1/operator", body: node.NewOperator{App: wire.AppID(c.ID)}}
+	q := nodeRequest{method: http.MethodPut, path: "/v1/operator", body: node.NewOperator{App: wire.AppID(c.ID)}}
 	return c.requestApp(ctx, e, q, c.JSON, func(string) bool { return false })
 }

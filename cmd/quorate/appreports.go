@@ -34,7 +34,7 @@ type appReportsListCmd struct {
 func (c *appReportsListCmd) Run(ctx context.Context, e *env) error {
 	query := url.Values{"limit": {strconv.Itoa(c.Limit)}, "decided": {strconv.FormatBool(c.Decided)}}
 	var all node.ReportList
-	if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: reportsPath + "?" + query.Encode()}, &all); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodGet, path: reportsPath + "?" + query.Encode()}, &all); err != nil {
 		return err
 	}
 	if c.JSON {
@@ -121,7 +121,7 @@ type verdictFlags struct {
 
 func (c *verdictFlags) decide(ctx context.Context, e *env, v moderation.Verdict) error {
 	var r moderation.Report
-	q := question{method: http.MethodPost, path: reportsPath + "/" + url.PathEscape(c.Report), body: node.ReportDecision{Verdict: v, By: c.By, Note: c.Note, All: c.All}}
+	q := nodeRequest{method: http.MethodPost, path: reportsPath + "/" + url.PathEscape(c.Report), body: node.ReportDecision{Verdict: v, By: c.By, Note: c.Note, All: c.All}}
 	if err := c.adminRequest(ctx, e, q, &r); err != nil {
 		return err
 	}

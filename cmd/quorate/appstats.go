@@ -22,7 +22,7 @@ func (appStatsCmd) Help() string {
 // Run prints the number of active users for each day.
 func (c *appStatsCmd) Run(ctx context.Context, e *env) error {
 	var stats node.AppStats
-	if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/app/stats"}, &stats); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodGet, path: "/v1/app/stats"}, &stats); err != nil {
 		return err
 	}
 	if c.JSON {

@@ -68,7 +68,7 @@ func (c *appWordsSetCmd) Run(ctx context.Context, e *env) error {
 // list.
 func (a *requestFlags) setWordList(ctx context.Context, e *env, action string, list []string, asJSON bool) error {
 	var changed node.ListsChanged
-	q := question{method: http.MethodPatch, path: wordsPath, body: node.WordLists{action: list}}
+	q := nodeRequest{method: http.MethodPatch, path: wordsPath, body: node.WordLists{action: list}}
 	if err := a.adminRequest(ctx, e, q, &changed); err != nil {
 		return err
 	}
@@ -109,7 +109,7 @@ func (c *appWordsListCmd) Run(ctx context.Context, e *env) error {
 
 func (a *requestFlags) wordLists(ctx context.Context, e *env) (node.WordLists, error) {
 	var all node.WordLists
-	err := a.adminRequest(ctx, e, question{method: http.MethodGet, path: wordsPath}, &all)
+	err := a.adminRequest(ctx, e, nodeRequest{method: http.MethodGet, path: wordsPath}, &all)
 	return all, err
 }
 

@@ -51,7 +51,7 @@ func (c *auditCmd) Run(ctx context.Context, e *env) error {
 	for left, first := cmp.Or(c.Limit, math.MaxInt), true; ; first = false {
 		query.Set("limit", strconv.Itoa(min(left, auditPageSize)))
 		var page node.AuditPage
-		if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/audit?" + query.Encode()}, &page); err != nil {
+		if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodGet, path: "/v1/audit?" + query.Encode()}, &page); err != nil {
 			return err
 		}
 		if first && page.Warning != "" {

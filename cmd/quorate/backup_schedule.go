@@ -31,20 +31,20 @@ func (backupScheduleCmd) Help() string {
 	return "A new schedule replaces the old one. If it keeps backups for a shorter time, those of the old one stay for another 24 hours, unless they are less than an hour old.\n\nExample: quorate backup schedule /var/backups/quorate --every 6h --keep 28"
 }
 
-func (c *backupScheduleCmd) request() (question, error) {
+func (c *backupScheduleCmd) request() (nodeRequest, error) {
 	switch {
 	case c.Location != "" && c.Off:
-		return question{}, misused("give a location or --off, not both")
+		return nodeRequest{}, misused("give a location or --off, not both")
 	case c.Location != "":
-		return question{method: http.MethodPut, path: schedulePath, body: node.BackupSchedule{
+		return nodeRequest{method: http.MethodPut, path: schedulePath, body: node.BackupSchedule{
 			To: c.Location, Every: *cmp.Or(c.Every, new(defaultBackupInterval)), Keep: *cmp.Or(c.Keep, new(defaultBackupCount)), PassphraseFile: c.PassphraseFile, Nodes: c.Nodes,
 		}}, nil
 	case c.Every != nil || c.Keep != nil || c.PassphraseFile != "" || len(c.Nodes) > 0:
-		return question{}, misused("give the location too: a new schedule replaces the old one")
+		return nodeRequest{}, misused("give the location too: a new schedule replaces the old one")
 	case c.Off:
-		return question{method: http.MethodDelete, path: schedulePath}, nil
+		return nodeRequest{method: http.MethodDelete, path: schedulePath}, nil
 	default:
-		return question{method: http.MethodGet, path: "/v1/cluster/backups"}, nil
+		return nodeRequest{method: http.MethodGet, path: "/v1/cluster/backups"}, nil
 	}
 }
 

@@ -30,7 +30,7 @@ type acmeStatusCmd struct {
 // Run lists the certificates.
 func (c *acmeStatusCmd) Run(ctx context.Context, e *env) error {
 	var status node.ACMEStatus
-	if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodGet, path: acmePath}, &status); err != nil {
 		return err
 	}
 	if len(status.Domains) == 0 {
@@ -121,7 +121,7 @@ func (p profile) changeACME(ctx context.Context, e *env, change *node.ACMEChange
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	var status node.ACMEStatus
-	if err := p.requestWithRetry(ctx, question{method: http.MethodPatch, path: acmePath, body: change}, &status); err != nil {
+	if err := p.requestWithRetry(ctx, nodeRequest{method: http.MethodPatch, path: acmePath, body: change}, &status); err != nil {
 		return err
 	}
 	var failures []error
@@ -134,7 +134,7 @@ func (p profile) changeACME(ctx context.Context, e *env, change *node.ACMEChange
 func (p profile) awaitCertificate(ctx context.Context, e *env, name string) error {
 	for first := true; ctx.Err() == nil; first = false {
 		var status node.ACMEStatus
-		err := p.requestWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, &status)
+		err := p.requestWithRetry(ctx, nodeRequest{method: http.MethodGet, path: acmePath}, &status)
 		switch i := slices.IndexFunc(status.Domains, func(d node.DomainStatus) bool { return d.Name == name }); {
 		case ctx.Err() != nil:
 		case err != nil:
@@ -157,12 +157,12 @@ func (p profile) awaitCertificate(ctx context.Context, e *env, name string) erro
 
 // requestWithRetry retries a request until it succeeds or is refused, for up to callTimeout. That is longer than a
 // leader election takes.
-func (p profile) requestWithRetry(ctx context.Context, q question, into any) error {
+func (p profile) requestWithRetry(ctx context.Context, q nodeRequest, into any) error {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	var first error // the first error is returned, because the last one may be only a timeout
 	for {
-		err := p.ask(ctx, q, into)
+		err := p.request(ctx, q, into)
 		if err == nil || errors.As(err, new(*refusedError)) || errors.As(err, new(*misuseError)) {
 			return err
 		}

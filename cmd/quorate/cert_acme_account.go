@@ -79,7 +79,7 @@ func promptForTerms(ctx context.Context, e *env, terms string) bool {
 // addNames adds DNS names to the cluster, and waits for their certificates.
 func (f *acmeFlags) addNames(ctx context.Context, e *env, p profile, names []string, timeout time.Duration) error {
 	var status node.ACMEStatus
-	if err := p.requestWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
+	if err := p.requestWithRetry(ctx, nodeRequest{method: http.MethodGet, path: acmePath}, &status); err != nil {
 		return err
 	}
 	account, err := f.account(ctx, e, status.ACMEAccount)

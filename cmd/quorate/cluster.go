@@ -84,7 +84,7 @@ func (a *requestFlags) status(ctx context.Context, e *env) (node.Status, error) 
 // profile (the file with the default servers) tracks the cluster's nodes, it also stores those URLs there.
 func (a *requestFlags) statusAndNodes(ctx context.Context, e *env) (s node.Status, nodes []string, err error) {
 	var via string
-	if err := a.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/cluster/status", respondedBy: &via}, &s); err != nil {
+	if err := a.adminRequest(ctx, e, nodeRequest{method: http.MethodGet, path: "/v1/cluster/status", respondedBy: &via}, &s); err != nil {
 		return s, nil, err
 	}
 	nodes = nodeURLs(&s, via)

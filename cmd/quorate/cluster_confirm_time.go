@@ -18,7 +18,7 @@ func (clusterConfirmTimeCmd) Help() string {
 // Run sends this machine's time to the cluster, to confirm that the cluster's clocks are correct.
 func (c *clusterConfirmTimeCmd) Run(ctx context.Context, e *env) error {
 	body := map[string]time.Time{"now": clock.System()}
-	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/confirm-time", body: body}, &body); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodPost, path: "/v1/cluster/confirm-time", body: body}, &body); err != nil {
 		return err
 	}
 	e.say("Confirmed: it is %s UTC. Retention continues.", body["now"].UTC().Format(time.DateTime))

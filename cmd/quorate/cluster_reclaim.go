@@ -41,7 +41,7 @@ func (c *clusterReclaimCmd) Run(ctx context.Context, e *env) error {
 		Nodes []reclaimedNode `json:"nodes"`
 	}
 	body := map[string]bool{"ignore_backups": c.IgnoreBackups}
-	if err := p.ask(ctx, question{method: http.MethodPost, path: "/v1/cluster/reclaim", body: body}, &response); err != nil {
+	if err := p.request(ctx, nodeRequest{method: http.MethodPost, path: "/v1/cluster/reclaim", body: body}, &response); err != nil {
 		return err
 	}
 	err = printList(e, c.JSON, response.Nodes, "NODE\tFREED\tLEFT\tHELD FOR BACKUP", func(n reclaimedNode) []any {

@@ -33,7 +33,7 @@ func (c *clusterTokenCmd) Run(ctx context.Context, e *env) error {
 	if c.Apps != nil || c.Domains != nil {
 		request.Scope = &cluster.EdgeScope{Apps: splitList[wire.AppID](c.Apps), Domains: splitList[string](c.Domains)}
 	}
-	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: request}, &i); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodPost, path: "/v1/cluster/tokens", body: request}, &i); err != nil {
 		return err
 	}
 	if c.Role == node.RoleEdge && i.Role != c.Role { // an old node ignored the role, so its token would hand out the CA's key
@@ -90,7 +90,7 @@ func (clusterSetCmd) Help() string { return "Example: quorate cluster set lost.a
 
 // Run changes settings, and shows them.
 func (c *clusterSetCmd) Run(ctx context.Context, e *env) error {
-	q := question{method: http.MethodGet, path: "/v1/cluster/settings"}
+	q := nodeRequest{method: http.MethodGet, path: "/v1/cluster/settings"}
 	if len(c.Settings) > 0 {
 		q.method, q.body = http.MethodPatch, c.Settings
 	}
@@ -110,7 +110,7 @@ func (clusterRotateKeyCmd) Help() string {
 
 // Run rotates the gossip key.
 func (c *clusterRotateKeyCmd) Run(ctx context.Context, e *env) error {
-	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/gossip-key"}, new(struct{})); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodPost, path: "/v1/cluster/gossip-key"}, new(struct{})); err != nil {
 		return err
 	}
 	e.say("the gossip key has been rotated")

@@ -62,7 +62,7 @@ func (p profile) consoleLink(ctx context.Context, base string) (string, error) {
 func (p profile) signInLink(ctx context.Context, base string, readOnly bool) (link string, refusal *refusedError, err error) {
 	var server string
 	var key node.OperatorKey
-	err = p.ask(ctx, question{method: http.MethodPost, path: "/v1/operator/links", body: map[string]bool{"read_only": readOnly}, respondedBy: &server}, &key)
+	err = p.request(ctx, nodeRequest{method: http.MethodPost, path: "/v1/operator/links", body: map[string]bool{"read_only": readOnly}, respondedBy: &server}, &key)
 	if errors.As(err, &refusal) { // for example, not all nodes support temporary link keys yet (format level 18)
 		key, server, err = p.ordinaryLinkKey(ctx, readOnly)
 	}
@@ -76,11 +76,11 @@ func (p profile) signInLink(ctx context.Context, base string, readOnly bool) (li
 // key if that is an operator key and the link is not read-only. Otherwise it creates a new key.
 func (p profile) ordinaryLinkKey(ctx context.Context, readOnly bool) (key node.OperatorKey, server string, err error) {
 	key.Key = p.MasterKey
-	q := question{method: http.MethodGet, path: "/v1/whoami", respondedBy: &server} // reusing the key keeps the operator's name in the audit log
+	q := nodeRequest{method: http.MethodGet, path: "/v1/whoami", respondedBy: &server} // reusing the key keeps the operator's name in the audit log
 	if readOnly || !operatorkey.Is(p.MasterKey) {
 		q.method, q.path, key.Key = http.MethodPost, operatorKeysPath, ""
 		q.body = node.NewOperatorKey{Name: "console-" + strings.ToLower(rand.Text()[:6]), ReadOnly: readOnly, Seconds: int64(consoleLinkTTL / time.Second)}
 	}
-	err = p.ask(ctx, q, &key)
+	err = p.request(ctx, q, &key)
 	return key, server, err
 }

@@ -101,7 +101,7 @@ func (c *conversationListCmd) appConversations(ctx context.Context, after string
 		} `json:"results"`
 		Cursor string `json:"cursor"`
 	}
-	if err := p.ask(ctx, question{method: http.MethodGet, path: "/1.2/rtm/all-conversations?" + query.Encode()}, &found); err != nil {
+	if err := p.request(ctx, nodeRequest{method: http.MethodGet, path: "/1.2/rtm/all-conversations?" + query.Encode()}, &found); err != nil {
 		return nil, "", err
 	}
 	for _, r := range found.Results {

@@ -319,8 +319,8 @@ func (d *devCluster) setUpApp(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	change := question{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: d.cmd.AppSettings, Now: true}}
-	if err := d.layout.profile().ask(ctx, change, new(node.AppInfo)); err != nil {
+	change := nodeRequest{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: d.cmd.AppSettings, Now: true}}
+	if err := d.layout.profile().request(ctx, change, new(node.AppInfo)); err != nil {
 		return fmt.Errorf("change settings of the app: %w", err)
 	}
 	return nil
@@ -332,7 +332,7 @@ func (d *devCluster) liveKitURL(ctx context.Context) string {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	var app node.AppInfo
-	if err := d.layout.profile().ask(ctx, question{method: http.MethodGet, path: "/v1/app"}, &app); err != nil {
+	if err := d.layout.profile().request(ctx, nodeRequest{method: http.MethodGet, path: "/v1/app"}, &app); err != nil {
 		return ""
 	}
 	return appsettings.ParseLiveKitSettings(app.Settings).URL

@@ -47,12 +47,12 @@ func (d *devCluster) joinEdge(ctx context.Context, at locationFlags) (refused bo
 	ctx, cancel := context.WithTimeout(ctx, devReadyTimeout)
 	defer cancel()
 	var status node.Status
-	err := d.layout.profile().ask(ctx, question{method: http.MethodGet, path: "/v1/cluster/status"}, &status)
+	err := d.layout.profile().request(ctx, nodeRequest{method: http.MethodGet, path: "/v1/cluster/status"}, &status)
 	if err != nil || slices.ContainsFunc(status.Edges, func(e node.ProcessStatus) bool { return e.ID == at.Name }) {
 		return false, err
 	}
 	i := node.Invitation{Seconds: int64(devReadyTimeout.Seconds()), Role: node.RoleEdge}
-	if err := d.layout.profile().ask(ctx, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: i}, &i); err != nil {
+	if err := d.layout.profile().request(ctx, nodeRequest{method: http.MethodPost, path: "/v1/cluster/tokens", body: i}, &i); err != nil {
 		return false, err
 	}
 	token, err := node.ParseToken(i.Token)

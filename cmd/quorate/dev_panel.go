@@ -44,7 +44,7 @@ func (d *devCluster) servePanelStatus(rw http.ResponseWriter, r *http.Request) {
 	defer cancel()
 	var status node.Status
 	var out panelStatus
-	if err := d.layout.profile().ask(ctx, question{method: http.MethodGet, path: "/v1/cluster/status"}, &status); err != nil {
+	if err := d.layout.profile().request(ctx, nodeRequest{method: http.MethodGet, path: "/v1/cluster/status"}, &status); err != nil {
 		out.Error = userMessage(err)
 	}
 	var shard node.ShardStatus

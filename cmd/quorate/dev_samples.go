@@ -70,15 +70,15 @@ type seederResponse struct {
 
 // call runs an operation as a user, or as the app if user is empty.
 func (s *seeder) call(ctx context.Context, user, operation string, body jsonFields) seederResponse {
-	return s.request(ctx, operation, question{method: http.MethodPost, path: "/v1/" + operation, body: body, user: user})
+	return s.request(ctx, operation, nodeRequest{method: http.MethodPost, path: "/v1/" + operation, body: body, user: user})
 }
 
-func (s *seeder) request(ctx context.Context, what string, q question) (response seederResponse) {
+func (s *seeder) request(ctx context.Context, what string, q nodeRequest) (response seederResponse) {
 	if s.err != nil {
 		return response
 	}
 	q.serverAPI = true
-	if err := s.profile.ask(ctx, q, &response); err != nil {
+	if err := s.profile.request(ctx, q, &response); err != nil {
 		s.err = fmt.Errorf("%s: %w", what, err)
 	}
 	return response
@@ -196,7 +196,7 @@ func (s *seeder) elements(ctx context.Context, conversation string, m sampleMess
 		content, err := f.content()
 		s.err = cmp.Or(s.err, err)
 		file := s.call(ctx, m.from, "begin_upload", jsonFields{"conversation": conversation, "name": f.name, "size": len(content)})
-		s.request(ctx, "upload "+f.name, question{method: http.MethodPut, path: file.URL, body: json.RawMessage(content)}) // a RawMessage is sent unencoded
+		s.request(ctx, "upload "+f.name, nodeRequest{method: http.MethodPut, path: file.URL, body: json.RawMessage(content)}) // a RawMessage is sent unencoded
 		file = s.call(ctx, m.from, "finish_upload", jsonFields{"conversation": conversation, "file_id": file.FileID})
 		if file.Audio != nil {
 			elements = append(elements, jsonFields{"audio": file.Audio})

@@ -268,7 +268,7 @@ func (l *devLayout) renewKeys(ctx context.Context, say func(format string, args 
 			continue
 		}
 		var valid struct{ Keys []node.AppKey }
-		err := candidate.ask(ctx, question{method: http.MethodGet, path: "/v1/app/keys"}, &valid)
+		err := candidate.request(ctx, nodeRequest{method: http.MethodGet, path: "/v1/app/keys"}, &valid)
 		switch {
 		case errors.As(err, new(*refusedError)):
 			continue // this master key was revoked

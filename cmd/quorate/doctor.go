@@ -25,7 +25,7 @@ func (doctorCmd) Help() string {
 // Run has a node check the cluster, and prints the findings.
 func (c *doctorCmd) Run(ctx context.Context, e *env) error {
 	x := node.Examination{Fix: c.Fix}
-	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/doctor", body: x}, &x); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodPost, path: "/v1/cluster/doctor", body: x}, &x); err != nil {
 		return err
 	}
 	shown := x.Findings

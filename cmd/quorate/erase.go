@@ -31,7 +31,7 @@ func (c *eraseFlags) erase(ctx context.Context, e *env, what state.Erasure, text
 	}
 	e.say("erasing %s…", text)
 	var proof node.Erased
-	if err := p.ask(ctx, question{method: http.MethodPost, path: "/v1/app/erase", body: what}, &proof); err != nil {
+	if err := p.request(ctx, nodeRequest{method: http.MethodPost, path: "/v1/app/erase", body: what}, &proof); err != nil {
 		return err
 	}
 	if c.JSON {

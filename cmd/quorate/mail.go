@@ -28,7 +28,7 @@ A node sends the mail using the users.mail.* settings (see docs/leancloud/mail.m
 // Run sends the mail.
 func (c *mailTestCmd) Run(ctx context.Context, e *env) error {
 	var tested node.MailTested
-	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/app/mail", body: node.MailTest{To: c.To}, once: true}, &tested); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodPost, path: "/v1/app/mail", body: node.MailTest{To: c.To}, once: true}, &tested); err != nil {
 		return err
 	}
 	if c.JSON {

@@ -61,7 +61,7 @@ func TestAskOnce(t *testing.T) {
 			p.Servers = append(p.Servers, s.URL)
 		}
 		asked.Store(0)
-		err := p.ask(t.Context(), question{method: http.MethodPost, path: "/v1/apps", body: node.NewApp{}, once: c.once}, new(node.AppInfo))
+		err := p.request(t.Context(), nodeRequest{method: http.MethodPost, path: "/v1/apps", body: node.NewApp{}, once: c.once}, new(node.AppInfo))
 		if (err == nil) != c.ok || asked.Load() != c.asked {
 			t.Errorf("%s: %d nodes are asked, %v, want %d, and success %t", c.name, asked.Load(), err, c.asked, c.ok)
 		}

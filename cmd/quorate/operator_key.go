@@ -55,7 +55,7 @@ func (c *operatorKeyCreateCmd) Run(ctx context.Context, e *env) error {
 			return misused("--moderates needs the id of an app")
 		}
 	}
-	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: operatorKeysPath, body: body, once: true}, &k); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodPost, path: operatorKeysPath, body: body, once: true}, &k); err != nil {
 		return err
 	}
 	if c.JSON {
@@ -102,11 +102,11 @@ func (operatorKeyListCmd) Help() string {
 
 // Run lists the keys.
 func (c *operatorKeyListCmd) Run(ctx context.Context, e *env) error {
-	return c.operatorKeys(ctx, e, question{method: http.MethodGet, path: operatorKeysPath}, c.JSON)
+	return c.operatorKeys(ctx, e, nodeRequest{method: http.MethodGet, path: operatorKeysPath}, c.JSON)
 }
 
 // operatorKeys prints the keys in the response to a request.
-func (a *requestFlags) operatorKeys(ctx context.Context, e *env, q question, asJSON bool) error {
+func (a *requestFlags) operatorKeys(ctx context.Context, e *env, q nodeRequest, asJSON bool) error {
 	var all node.OperatorKeys
 	if err := a.adminRequest(ctx, e, q, &all); err != nil {
 		return err
@@ -140,5 +140,5 @@ func (c *operatorKeyRevokeCmd) Run(ctx context.Context, e *env) error {
 	if !c.Yes {
 		return misused("this revokes the key %q and ends its sessions: add --yes to confirm", c.Name)
 	}
-	return c.operatorKeys(ctx, e, question{method: http.MethodDelete, path: operatorKeysPath + "/" + url.PathEscape(c.Name)}, c.JSON)
+	return c.operatorKeys(ctx, e, nodeRequest{method: http.MethodDelete, path: operatorKeysPath + "/" + url.PathEscape(c.Name)}, c.JSON)
 }

@@ -54,7 +54,7 @@ func (c *pushSetCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	return c.requestPushServices(ctx, e, question{method: http.MethodPut, path: "/v1/app/push/" + c.Name, body: credentials}, c.JSON)
+	return c.requestPushServices(ctx, e, nodeRequest{method: http.MethodPut, path: "/v1/app/push/" + c.Name, body: credentials}, c.JSON)
 }
 
 // readJSON reads and validates a JSON file. The path "-" means stdin.
@@ -85,7 +85,7 @@ func (e *env) readJSON(path string) (json.RawMessage, error) {
 }
 
 // requestPushServices sends a request whose response lists the app's push services, and prints them.
-func (a *requestFlags) requestPushServices(ctx context.Context, e *env, q question, asJSON bool) error {
+func (a *requestFlags) requestPushServices(ctx context.Context, e *env, q nodeRequest, asJSON bool) error {
 	var all node.Pushes
 	if err := a.adminRequest(ctx, e, q, &all); err != nil {
 		return err
@@ -108,7 +108,7 @@ type pushListCmd struct {
 
 // Run lists the push services.
 func (c *pushListCmd) Run(ctx context.Context, e *env) error {
-	return c.requestPushServices(ctx, e, question{method: http.MethodGet, path: "/v1/app/push"}, c.JSON)
+	return c.requestPushServices(ctx, e, nodeRequest{method: http.MethodGet, path: "/v1/app/push"}, c.JSON)
 }
 
 type pushDropCmd struct {
@@ -123,7 +123,7 @@ func (c *pushDropCmd) Run(ctx context.Context, e *env) error {
 	if !c.Yes {
 		return misused("this deletes the credentials of %s, which cannot be read back, and drops the push notifications queued for the service: add --yes to confirm, or replace them with \"push set\"", c.Name)
 	}
-	return c.requestPushServices(ctx, e, question{method: http.MethodDelete, path: "/v1/app/push/" + c.Name}, c.JSON)
+	return c.requestPushServices(ctx, e, nodeRequest{method: http.MethodDelete, path: "/v1/app/push/" + c.Name}, c.JSON)
 }
 
 type pushKeyCmd struct {
@@ -161,7 +161,7 @@ type pushTestCmd struct {
 func (c *pushTestCmd) Run(ctx context.Context, e *env) error {
 	var tried node.PushTried
 	trial := node.PushTrial{User: wire.UserID(c.User), Text: c.Text}
-	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/app/push", body: trial, once: true}, &tried); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodPost, path: "/v1/app/push", body: trial, once: true}, &tried); err != nil {
 		return err
 	}
 	if err := c.print(e, tried); err != nil {

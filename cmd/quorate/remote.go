@@ -52,7 +52,7 @@ func (p profile) stream(ctx context.Context, hc *http.Client, server, path strin
 	r, w := io.Pipe()
 	defer func() { _ = r.Close() }()
 	go func() { _ = w.CloseWithError(body(w)) }() // closing r ends this goroutine
-	q := question{method: http.MethodPost, path: path}
+	q := nodeRequest{method: http.MethodPost, path: path}
 	resp, err := p.send(ctx, hc, base, q, r)
 	if err != nil {
 		return nil, err

@@ -58,14 +58,14 @@ func (a *requestFlags) dial(ctx context.Context, e *env, user *string) (*client.
 }
 
 // adminRequest sends an HTTP request with the app's master key, and decodes the JSON response.
-func (a *requestFlags) adminRequest(ctx context.Context, e *env, q question, into any) error {
+func (a *requestFlags) adminRequest(ctx context.Context, e *env, q nodeRequest, into any) error {
 	ctx, cancel := a.withTimeout(ctx, e)
 	defer cancel()
 	p, err := a.profile()
 	if err != nil {
 		return err
 	}
-	return p.ask(ctx, q, into)
+	return p.request(ctx, q, into)
 }
 
 // hint returns advice on how to fix an error, or "" if there is none.

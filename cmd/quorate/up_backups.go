@@ -18,7 +18,7 @@ func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string,
 		return "", err
 	}
 	var now node.Backups
-	if err := p.requestWithRetry(ctx, question{method: http.MethodGet, path: "/v1/cluster/backups"}, &now); err != nil {
+	if err := p.requestWithRetry(ctx, nodeRequest{method: http.MethodGet, path: "/v1/cluster/backups"}, &now); err != nil {
 		return "", fmt.Errorf("read the backup schedule: %w", err)
 	}
 	s := now.Schedule
@@ -33,7 +33,7 @@ func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string,
 	}
 	restoreBackupOwners(e, s.To)
 	if now.Schedule == nil {
-		if err := p.requestWithRetry(ctx, question{method: http.MethodPut, path: schedulePath, body: s}, &now); err != nil {
+		if err := p.requestWithRetry(ctx, nodeRequest{method: http.MethodPut, path: schedulePath, body: s}, &now); err != nil {
 			return "", fmt.Errorf("schedule backups to %s: %w.\nCorrect that, or name another location with --backup. Under systemd, the node reads a bucket's credentials from /etc/quorate/environment when it starts", s.To, err)
 		}
 	} else if c.PassphraseFile != "" && s.PassphraseFile == "" {

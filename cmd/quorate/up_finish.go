@@ -78,7 +78,7 @@ func commandFor(path string) string {
 // omitted, because the first node has printed them.
 func (c *upCmd) nextNodes(ctx context.Context, p profile, flags string) (string, error) {
 	var status node.Status
-	if err := p.requestWithRetry(ctx, question{method: http.MethodGet, path: "/v1/cluster/status"}, &status); err != nil {
+	if err := p.requestWithRetry(ctx, nodeRequest{method: http.MethodGet, path: "/v1/cluster/status"}, &status); err != nil {
 		return "", err
 	}
 	var text strings.Builder
@@ -95,7 +95,7 @@ func (c *upCmd) nextNodes(ctx context.Context, p profile, flags string) (string,
 	text.WriteString("Each command below adds one server, within an hour. Point its DNS name, or another of your choice, at that server first.\n")
 	for i := range max(missing, 1) {
 		token := node.Invitation{Seconds: int64(time.Hour.Seconds())}
-		if err := p.requestWithRetry(ctx, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: token}, &token); err != nil {
+		if err := p.requestWithRetry(ctx, nodeRequest{method: http.MethodPost, path: "/v1/cluster/tokens", body: token}, &token); err != nil {
 			return "", fmt.Errorf("create a join token: %w", err)
 		}
 		fmt.Fprintf(&text, "\n  sudo quorate up --domain n%d.%s%s --join %s\n", count+1+i, c.Domain[len(c.Domain)-1], flags, token.Token)
@@ -107,7 +107,7 @@ func (c *upCmd) nextNodes(ctx context.Context, p profile, flags string) (string,
 // the cluster's current setting, because passing a different --acme-challenge there would change that setting.
 func sharedFlags(ctx context.Context, local *localNode) (flags string, _ error) {
 	var status node.ACMEStatus
-	if err := local.profile.requestWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
+	if err := local.profile.requestWithRetry(ctx, nodeRequest{method: http.MethodGet, path: acmePath}, &status); err != nil {
 		return "", err
 	}
 	if port := local.public.Port(); port != "" {

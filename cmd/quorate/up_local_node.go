@@ -128,7 +128,7 @@ func (n *localNode) saveProfile(ctx context.Context) error {
 	n.profile.App, n.profile.Key, n.profile.MasterKey = string(app.ID), string(app.Key), string(app.MasterKey)
 	// Test the keys with a request that only the current operator app may send. It fails as long as the snapshot is
 	// outdated.
-	err = n.profile.requestWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, new(node.ACMEStatus))
+	err = n.profile.requestWithRetry(ctx, nodeRequest{method: http.MethodGet, path: acmePath}, new(node.ACMEStatus))
 	if err != nil {
 		return fmt.Errorf("try the keys on its disk: %w", err)
 	}

@@ -52,7 +52,7 @@ func (c *userBanCmd) Run(ctx context.Context, e *env) error {
 	if c.For != "" && !ok {
 		return misused("--for must be a duration of at least a second, such as 12h or 7d")
 	}
-	u, err := c.ban(ctx, e, question{method: http.MethodPut, body: map[string]any{"reason": c.Reason, "seconds": int64(length.Seconds())}})
+	u, err := c.ban(ctx, e, nodeRequest{method: http.MethodPut, body: map[string]any{"reason": c.Reason, "seconds": int64(length.Seconds())}})
 	if err == nil && (c.For != "" && u.Until == 0 || c.Reason != "" && u.Reason == "") {
 		return errors.New(`the node is of an earlier release, so the ban has no reason and no end: lift it with "quorate user unban"`)
 	}
@@ -63,12 +63,12 @@ type userUnbanCmd struct{ userFlags }
 
 // Run lifts the user's ban.
 func (c *userUnbanCmd) Run(ctx context.Context, e *env) error {
-	_, err := c.ban(ctx, e, question{method: http.MethodDelete})
+	_, err := c.ban(ctx, e, nodeRequest{method: http.MethodDelete})
 	return err
 }
 
 // ban completes q with the path of the user's ban, sends it, and prints whether the user is now banned.
-func (f *userFlags) ban(ctx context.Context, e *env, q question) (u node.UserInfo, _ error) {
+func (f *userFlags) ban(ctx context.Context, e *env, q nodeRequest) (u node.UserInfo, _ error) {
 	if err := wire.ValidID(f.User); err != nil {
 		return u, misused("the user's id %v", err)
 	}
@@ -105,7 +105,7 @@ func (c *userKickCmd) Run(ctx context.Context, e *env) error {
 	if err := wire.ValidID(c.User); err != nil {
 		return misused("the user's id %v", err)
 	}
-	q := question{
+	q := nodeRequest{
 		method: http.MethodPost, path: "/1.2/rtm/clients/" + url.PathEscape(c.User) + "/kick", body: map[string]string{"reason": c.Reason},
 	}
 	if err := c.adminRequest(ctx, e, q, new(struct{})); err != nil {
@@ -138,7 +138,7 @@ func (c *userOnlineCmd) Run(ctx context.Context, e *env) error {
 		var online struct {
 			Results []string `json:"results"`
 		}
-		q := question{method: http.MethodPost, path: "/1.2/rtm/clients/check-online", body: map[string][]string{"client_ids": batch}}
+		q := nodeRequest{method: http.MethodPost, path: "/1.2/rtm/clients/check-online", body: map[string][]string{"client_ids": batch}}
 		if err := c.adminRequest(ctx, e, q, &online); err != nil {
 			return err
 		}

@@ -158,23 +158,23 @@ type skippedRange struct{ after, upto wire.Offset }
 type gaps []skippedRange
 
 // skip records a gap of the given length that starts after *last. It advances *last to the end of the gap.
-func (g *gaps) skip(last *wire.Offset, by wire.Offset) {
-	if by == 0 {
+func (g *gaps) skip(last *wire.Offset, length wire.Offset) {
+	if length == 0 {
 		return
 	}
-	*g = append(*g, skippedRange{*last, *last + by})
-	*last += by
+	*g = append(*g, skippedRange{*last, *last + length})
+	*last += length
 }
 
 // skipLost returns the end of the gap that contains the cursor. A cursor inside a gap means that its reader has seen
 // lost entries. Any other cursor is returned unchanged.
-func (g gaps) skipLost(at wire.Offset) wire.Offset {
+func (g gaps) skipLost(cursor wire.Offset) wire.Offset {
 	for _, s := range g {
-		if s.after < at && at < s.upto {
+		if s.after < cursor && cursor < s.upto {
 			return s.upto
 		}
 	}
-	return at
+	return cursor
 }
 
 // entries returns how many entries the log has in (after, upto].

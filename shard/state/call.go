@@ -130,17 +130,17 @@ func (c *Call) fields(f *fieldCodec) {
 }
 
 // Users returns the invitees who are in a state.
-func (c *Call) Users(in CallState) (users []wire.UserID) {
+func (c *Call) Users(state CallState) (users []wire.UserID) {
 	for _, i := range c.Invitees {
-		if i.State == in {
+		if i.State == state {
 			users = append(users, i.User)
 		}
 	}
 	return users
 }
 
-func (c *Call) has(in CallState) bool {
-	return slices.ContainsFunc(c.Invitees, func(i Invitee) bool { return i.State == in })
+func (c *Call) hasInviteeIn(state CallState) bool {
+	return slices.ContainsFunc(c.Invitees, func(i Invitee) bool { return i.State == state })
 }
 
 // stateOf returns 0 for a user who was not invited.
@@ -218,17 +218,17 @@ func (c *Call) advance(t *txn, conv *conversation, step callStep) wire.Offset {
 		Kind: EntryCallStarted + EntryKind(step.state-CallRinging), Stamp: conv.info.Patched, Users: step.users, Changed: []byte(c.ID), Expired: c.Dropped,
 		Until: c.blockedAmong(step.users),
 	})
-	if c.has(CallRinging) {
+	if c.hasInviteeIn(CallRinging) {
 		t.Put(callKey(conv.scope, true, c.ID), encodeRow(c))
 	} else {
 		c.finish(t, conv, !step.noRecord)
 	}
-	c.notify(t, conv, c.notified(step.users))
+	c.notify(t, conv, c.usersToNotify(step.users))
 	return offset
 }
 
 // finish moves a call that has stopped ringing to the key for finished calls, and optionally writes the call record.
-func (c *Call) finish(t *txn, conv *conversation, record bool) {
+func (c *Call) finish(t *txn, conv *conversation, withRecord bool) {
 	ringing, finished := callKey(conv.scope, true, c.ID), callKey(conv.scope, false, c.ID)
 	t.Delete(ringing)
 	t.ClearTimer(c.Deadline, timerCall, ringing)
@@ -240,8 +240,8 @@ func (c *Call) finish(t *txn, conv *conversation, record bool) {
 	c.Push, c.Face = nil, Face{}
 	t.Put(finished, encodeRow(c))
 	t.SetTimer(t.Stamp+keep, timerCall, finished)
-	if record {
-		c.record(t, conv, face)
+	if withRecord {
+		c.writeRecord(t, conv, face)
 	}
 }
 
@@ -259,7 +259,7 @@ func sweepCall(t *txn, key []byte) kernel.Refusal {
 	case conv == nil: // a restore may write the timer before the conversation
 		return kernel.NotFound
 	case conv.live(t.Stamp) != kernel.None:
-	case outboxFull(t, conv, call.notified(users)):
+	case outboxFull(t, conv, call.usersToNotify(users)):
 		return kernel.Backlogged
 	default:
 		call.advance(t, conv, callStep{actor: call.Caller, users: users, state: CallTimedOut})

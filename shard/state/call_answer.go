@@ -37,10 +37,10 @@ func (c *AnswerCall) apply(t *txn, h *kernel.Header) kernel.Result {
 	if step.users, r = c.invitees(t, call); r.Refusal != kernel.None {
 		return r
 	}
-	switch blocked := call.blocked(t, conv.scope, h.Actor, c.Rules); {
+	switch blocked := call.blockRefusal(t, conv.scope, h.Actor, c.Rules); {
 	case blocked != kernel.None && c.State == CallAccepted:
 		return refuseDirectChat(blocked)
-	case outboxFull(t, conv, call.notified(step.users)):
+	case outboxFull(t, conv, call.usersToNotify(step.users)):
 		return kernel.Refuse(kernel.Backlogged, "too many notifications wait for the members")
 	case blocked == kernel.None && conv.maySpeak(t, h.Actor) == kernel.None:
 		step.data = c.Data
@@ -73,7 +73,7 @@ func (c *AnswerCall) invitees(t *txn, call *Call) ([]wire.UserID, kernel.Result)
 		return nil, kernel.Refuse(kernel.Forbidden, "only the caller may cancel a call")
 	case !cancels && call.stateOf(actor) == 0:
 		return nil, kernel.Refuse(kernel.Forbidden, "the user was not invited to this call")
-	case t.Stamp >= call.Deadline, !call.has(CallRinging), !cancels && call.stateOf(actor) != CallRinging:
+	case t.Stamp >= call.Deadline, !call.hasInviteeIn(CallRinging), !cancels && call.stateOf(actor) != CallRinging:
 		return nil, kernel.Refuse(kernel.Conflict, "the call was already answered or cancelled, or has timed out")
 	case cancels:
 		return call.Users(CallRinging), kernel.Result{}
@@ -85,7 +85,7 @@ func (c *AnswerCall) invitees(t *txn, call *Call) ([]wire.UserID, kernel.Result)
 // blockRefusal returns a refusal if the user may not write to the other member of a direct chat. There is one
 // exception. If a block has silently dropped the call ([Call.Dropped]), the call reaches nobody, so its caller is
 // treated as if there were no block.
-func (c *Call) blocked(r kernel.Reader, s kernel.Scope, user wire.UserID, rules PairRules) kernel.Refusal {
+func (c *Call) blockRefusal(r kernel.Reader, s kernel.Scope, user wire.UserID, rules PairRules) kernel.Refusal {
 	refusal, silent := directChatRefusal(r, s, user, rules)
 	if silent && c.Dropped {
 		return kernel.None

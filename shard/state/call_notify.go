@@ -17,7 +17,7 @@ import (
 const maxUndeliveredCalls = 100
 
 // usersToNotify returns the users to notify when the state of some invitees changes.
-func (c *Call) notified(invitees []wire.UserID) []wire.UserID {
+func (c *Call) usersToNotify(invitees []wire.UserID) []wire.UserID {
 	return slices.DeleteFunc(append([]wire.UserID{c.Caller}, invitees...), func(u wire.UserID) bool { return u == Erased || c.hiddenFrom(u) })
 }
 
@@ -28,15 +28,15 @@ func (c *Call) notify(t *txn, conv *conversation, users []wire.UserID) {
 	if conv.head.flags&headGone == 0 {
 		ringing = ringingCalls(t, conv.scope)
 	}
-	current := t.AtLevel(notificationsLevel) // then OnlineOnly calls count too, so that blocks and bans can stop them
+	atLevel18 := t.AtLevel(notificationsLevel) // then OnlineOnly calls count too, so that blocks and bans can stop them
 	for _, user := range users {
 		ids := undeliveredCalls(t, conv, user)
 		if !slices.Contains(ids, c.ID) {
 			ids = append(ids, c.ID)
 		}
 		n := kernel.OutboxNote{Body: []byte(strings.Join(ids, " "))}
-		n.On = slices.ContainsFunc(ringing, func(call *Call) bool { return (current || !call.OnlineOnly) && call.involves(user) })
-		if current && n.On && c.stateOf(user) == CallRinging {
+		n.On = slices.ContainsFunc(ringing, func(call *Call) bool { return (atLevel18 || !call.OnlineOnly) && call.involves(user) })
+		if atLevel18 && n.On && c.stateOf(user) == CallRinging {
 			n.By = c.Caller
 		}
 		enqueueNote(t, conv.scope, OutboxCalls, n, user)

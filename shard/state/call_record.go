@@ -12,7 +12,7 @@ const MissedCallText = "[missed call]"
 
 // writeRecord writes the call record: a message from the caller about a call that has stopped ringing. Its text is a
 // fallback for clients that do not support calls. face is the caller's name and avatar.
-func (c *Call) record(t *txn, conv *conversation, face Face) {
+func (c *Call) writeRecord(t *txn, conv *conversation, face Face) {
 	if c.OnlineOnly || c.Caller == Erased || conv.maySend(t, c.Caller) != kernel.None {
 		return
 	}
@@ -40,16 +40,16 @@ func (c *Call) record(t *txn, conv *conversation, face Face) {
 	conv.send(t, m)
 }
 
-func (c *Call) wasAnswered() bool { return c.has(CallAccepted) || c.has(CallRejected) }
+func (c *Call) wasAnswered() bool { return c.hasInviteeIn(CallAccepted) || c.hasInviteeIn(CallRejected) }
 
 // setNotified sets who is notified of a call record: the invitees whose invitation timed out or was cancelled. Below
 // format level 18 the rule differs. All members are notified if nobody answered, and no member is notified otherwise.
 func (c *Call) setNotified(t *txn, conv *conversation, m *Message) {
 	missed := slices.Concat(c.Users(CallTimedOut), c.Users(CallCancelled))
-	switch current := t.AtLevel(notificationsLevel); {
-	case len(missed) == 0, !current && c.wasAnswered():
+	switch atLevel18 := t.AtLevel(notificationsLevel); {
+	case len(missed) == 0, !atLevel18 && c.wasAnswered():
 		m.More.Traits |= TraitUncounted | TraitNoPush
-	case current:
+	case atLevel18:
 		missed = slices.DeleteFunc(missed, func(u wire.UserID) bool { return !m.visibleTo(u) || t.member(conv.scope, u).User == "" })
 		m.More.Traits, m.More.Missed = m.More.Traits|TraitMissed, append(missed, c.Caller)
 	}

@@ -59,7 +59,7 @@ func (c *StartCall) apply(t *txn, h *kernel.Header) kernel.Result {
 	for _, user := range users {
 		call.Invitees = append(call.Invitees, Invitee{User: user, State: CallRinging, Blocked: slices.Contains(c.Blockers, user)})
 	}
-	if r := checkCallLimits(t, conv, call.notified(users)); r.Refusal != kernel.None {
+	if r := checkCallLimits(t, conv, call.usersToNotify(users)); r.Refusal != kernel.None {
 		return r
 	}
 	if r := conv.enforceSlowMode(t, h.Actor); r.Refusal != kernel.None {
@@ -76,7 +76,7 @@ func (c *StartCall) check(t *txn, conv *conversation) kernel.Result {
 	}
 	switch p, r := &conv.info.Policy, conv.maySpeak(t, t.Header.Actor); {
 	case r != kernel.None:
-		return conv.refuseSpeech(t, r)
+		return conv.refuseSending(t, r)
 	case t.Header.Actor == "", !p.Members, p.Preset == PresetRoom, p.Preset == PresetSystem:
 		return kernel.Refuse(kernel.Invalid, "calls are between the members of a direct chat or a group")
 	case c.TimeoutMillis <= 0, c.TimeoutMillis > MaxCallTimeoutMillis:

@@ -30,28 +30,28 @@ func (s *callStop) fields(f *fieldCodec) {
 
 // stopCallsOf stops the calls that are ringing for a user from blockedCaller, whom they have just blocked. If
 // blockedCaller is empty, the user was banned from the app, and the calls that they have started are stopped instead.
-func stopCallsOf(t *txn, user kernel.Scope, blocked wire.UserID) {
+func stopCallsOf(t *txn, user kernel.Scope, blockedCaller wire.UserID) {
 	if !t.AtLevel(notificationsLevel) {
 		return
 	}
 	prefix := user.Key(nil, tableUserCalls)
 	for _, key := range keysOf(t, prefix, kernel.PrefixEnd(prefix), maxCallConversations) {
-		queueCallStop(t, user, wire.ConversationID(key[len(prefix):]), blocked)
+		queueCallStop(t, user, wire.ConversationID(key[len(prefix):]), blockedCaller)
 	}
 }
 
 // queueCallStop queues an [OutboxCallStop] for one conversation, and merges it with any undelivered one. blockedCaller
 // is as in stopCallsOf.
-func queueCallStop(t *txn, user kernel.Scope, id wire.ConversationID, blocked wire.UserID) {
+func queueCallStop(t *txn, user kernel.Scope, id wire.ConversationID, blockedCaller wire.UserID) {
 	var stop callStop
 	ref := kernel.OutboxRef{Kind: OutboxCallStop, App: user.App, Conversation: id, User: wire.UserID(user.Root), Version: t.markNonce()}
 	if pending := t.PendingNote(&ref).Body; len(pending) > 0 {
 		readRow(t, pending, &stop)
 	}
-	if blocked == "" {
+	if blockedCaller == "" {
 		stop.Banned = true
-	} else if !slices.Contains(stop.Blocked, blocked) {
-		stop.Blocked = append(stop.Blocked[max(0, len(stop.Blocked)+1-maxStoppedCallers):], blocked)
+	} else if !slices.Contains(stop.Blocked, blockedCaller) {
+		stop.Blocked = append(stop.Blocked[max(0, len(stop.Blocked)+1-maxStoppedCallers):], blockedCaller)
 	}
 	t.Note(&kernel.OutboxRow{OutboxRef: ref, OutboxNote: kernel.OutboxNote{At: t.Stamp, Body: encodeRow(&stop)}})
 }
@@ -131,7 +131,7 @@ func (c roster) cancelCallsOf(users []wire.UserID) {
 func (c *conversation) endCalls(t *txn) {
 	if t.AtLevel(notificationsLevel) {
 		for _, call := range ringingCalls(t, c.scope) {
-			call.notify(t, c, call.notified(call.Users(CallRinging)))
+			call.notify(t, c, call.usersToNotify(call.Users(CallRinging)))
 		}
 	}
 }

@@ -40,7 +40,7 @@ type DirtyChat struct {
 
 // markDirty writes the conversation's dirty mark, and reports it to the [Options.Applied] hook. The parameters become
 // the fields of the [DirtyChat].
-func (c listing) markDirty(after wire.Offset, afterSeq wire.Seq, users []wire.UserID) {
+func (c listUpdater) markDirty(after wire.Offset, afterSeq wire.Seq, users []wire.UserID) {
 	t := c.t
 	if c.head.flags&headGone != 0 {
 		return
@@ -116,16 +116,16 @@ func (c *ClearDirty) apply(t *txn, _ *kernel.Header) (result kernel.Result) {
 
 // DirtyMarks returns a page of the shard's marks. startKey is nil for the first page, and then the previous page's
 // result next. After the last page, next is nil.
-func (s Chats) DirtyMarks(from []byte, limit int) (marks []DirtyMark, next []byte, _ error) {
+func (s Chats) DirtyMarks(startKey []byte, limit int) (marks []DirtyMark, next []byte, _ error) {
 	v, err := s.View()
 	if err != nil {
 		return nil, nil, err
 	}
-	if from == nil {
-		from = kernel.AppendTable(nil, s.Slots().First, tableDirty)
+	if startKey == nil {
+		startKey = kernel.AppendTable(nil, s.Slots().First, tableDirty)
 	}
 	for len(marks) < limit {
-		key, value := v.NextInTable(from)
+		key, value := v.NextInTable(startKey)
 		if key == nil {
 			return marks, nil, v.Close()
 		}
@@ -133,7 +133,7 @@ func (s Chats) DirtyMarks(from []byte, limit int) (marks []DirtyMark, next []byt
 		scope, _, err := kernel.SplitKey(key)
 		v.Fail(err)
 		readRow(v, value, &row)
-		marks, from = append(marks, DirtyMark{scope.App, wire.ConversationID(scope.Root), row.Nonce}), slices.Concat(key, []byte{0})
+		marks, startKey = append(marks, DirtyMark{scope.App, wire.ConversationID(scope.Root), row.Nonce}), slices.Concat(key, []byte{0})
 	}
-	return marks, from, v.Close()
+	return marks, startKey, v.Close()
 }

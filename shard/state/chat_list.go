@@ -78,7 +78,7 @@ func (c *ChatRow) fields(f *fieldCodec) {
 // Settled reports whether the row's Standing is current. If it is not, a reader must query the conversation.
 func (c *ChatRow) Settled() bool { return c.Joined != 0 && c.Cold == c.Joined }
 
-func (c *ChatRow) warm() bool { return c.Joined != 0 && !c.Settled() }
+func (c *ChatRow) isWarm() bool { return c.Joined != 0 && !c.Settled() }
 
 // IsAbsent reports whether the list leaves the chat out: it has neither a message nor a draft to show.
 func (c *ChatRow) IsAbsent() bool { return c.Absent && !c.Drafting }
@@ -151,90 +151,90 @@ type chatList struct {
 	Inbox   uint64 // the number of the inbox's next entry; 0: the user has no inbox
 }
 
-func (d *chatList) isExtended() bool { return d.Epoch|d.Tracked|d.Inbox != 0 }
+func (list *chatList) isExtended() bool { return list.Epoch|list.Tracked|list.Inbox != 0 }
 
-func (d *chatList) hasNested() bool { return d.Totals.hasNested() }
+func (list *chatList) hasNested() bool { return list.Totals.hasNested() }
 
 const maxWarmInHead = 32
 
-func (d *chatList) fields(f *fieldCodec) {
-	f.values(&d.Changes, &d.Totals.Unread, &d.Totals.Loud, &d.Before, &d.Strays, &d.Spilled)
-	if listField(f, &d.Warm); f.extended {
-		f.values(&d.Epoch, &d.Tracked, &d.Inbox)
+func (list *chatList) fields(f *fieldCodec) {
+	f.values(&list.Changes, &list.Totals.Unread, &list.Totals.Loud, &list.Before, &list.Strays, &list.Spilled)
+	if listField(f, &list.Warm); f.extended {
+		f.values(&list.Epoch, &list.Tracked, &list.Inbox)
 	}
 	if f.nested {
-		f.values(&d.Totals.Threads, &d.Totals.Topics)
+		f.values(&list.Totals.Threads, &list.Totals.Topics)
 	}
 }
 
 func loadChatList(r kernel.Reader, s kernel.Scope) (*chatList, bool) {
-	d := &chatList{scope: s}
-	return d, d.load(r)
+	list := &chatList{scope: s}
+	return list, list.load(r)
 }
 
-func (d *chatList) load(r kernel.Reader) bool {
+func (list *chatList) load(r kernel.Reader) bool {
 	var k keyBuffer
-	return chatListPool.load(r, appendListKey(k[:0], d.scope, listHead, ""), d)
+	return chatListPool.load(r, appendListKey(k[:0], list.scope, listHead, ""), list)
 }
 
 // openChatList loads a user's list, or creates it. The caller must close it.
 func openChatList(t *txn, s kernel.Scope) *chatList {
-	d, ok := loadChatList(t, s)
+	list, ok := loadChatList(t, s)
 	if !ok {
-		d.Before = loadUserHead(t, s).Last + 1
-		if d.fill(t); t.AtLevel(fanOutLevel) {
-			d.Epoch, d.Changes = t.Monotonic(), t.Monotonic()
+		list.Before = loadUserHead(t, s).Last + 1
+		if list.fill(t); t.AtLevel(fanOutLevel) {
+			list.Epoch, list.Changes = t.Monotonic(), t.Monotonic()
 		}
 	}
-	return d
+	return list
 }
 
 // track starts recording change numbers in the rows, from format level 17. It reports whether they are recorded.
-func (d *chatList) track(t *txn) bool {
-	if d.Tracked == 0 && t.AtLevel(fanOutLevel) {
-		d.Tracked = nextChange(t, d.Changes) - 1
+func (list *chatList) track(t *txn) bool {
+	if list.Tracked == 0 && t.AtLevel(fanOutLevel) {
+		list.Tracked = nextChange(t, list.Changes) - 1
 	}
-	return d.Tracked != 0
+	return list.Tracked != 0
 }
 
 // close writes the head, and notifies the list's subscribers of the chats that have changed. An empty id stands for all
 // chats.
-func (d *chatList) close(t *txn, changed ...wire.ConversationID) {
+func (list *chatList) close(t *txn, changed ...wire.ConversationID) {
 	for _, id := range changed {
-		tracked := d.track(t)
-		notifyFeed(t, d.scope, FeedChats, &d.Changes, &Entry{Conversation: id})
+		tracked := list.track(t)
+		notifyFeed(t, list.scope, FeedChats, &list.Changes, &Entry{Conversation: id})
 		if tracked && id == "" {
-			d.Tracked = d.Changes
+			list.Tracked = list.Changes
 		} else if tracked {
-			d.change(t, id, func(c *ChatRow) { c.Edited = d.Changes })
+			list.change(t, id, func(c *ChatRow) { c.Edited = list.Changes })
 		}
 	}
 	var k keyBuffer
-	chatListPool.store(t, appendListKey(k[:0], d.scope, listHead, ""), d)
+	chatListPool.store(t, appendListKey(k[:0], list.scope, listHead, ""), list)
 }
 
 // fillBatchSize bounds the chat rows that one call of fill creates.
 const fillBatchSize = 1000
 
 // fill creates chat rows for the next batch of memberships that predate the list, newest first.
-func (d *chatList) fill(t *txn) {
+func (list *chatList) fill(t *txn) {
 	var ids []wire.ConversationID
-	prefix, upto := d.scope.Key(nil, tableMembershipOrder), d.Before
-	t.ScanBack(prefix, d.scope.Number(nil, tableMembershipOrder, uint64(upto)), func(key, _ []byte) bool {
-		d.Before = wire.Offset(binary.BigEndian.Uint64(key[len(prefix):]))
+	prefix, upto := list.scope.Key(nil, tableMembershipOrder), list.Before
+	t.ScanBack(prefix, list.scope.Number(nil, tableMembershipOrder, uint64(upto)), func(key, _ []byte) bool {
+		list.Before = wire.Offset(binary.BigEndian.Uint64(key[len(prefix):]))
 		ids = append(ids, wire.ConversationID(key[len(prefix)+8:]))
 		return len(ids) < fillBatchSize
 	})
 	if len(ids) < fillBatchSize {
-		d.Before = 0
+		list.Before = 0
 	}
 	for _, id := range ids {
-		row, err := decodeMembershipRow(t.Get(d.scope.Name(nil, tableMembership, string(id))))
+		row, err := decodeMembershipRow(t.Get(list.scope.Name(nil, tableMembership, string(id))))
 		if err != nil {
 			t.Fail(err)
 			return
 		}
-		d.change(t, id, func(c *ChatRow) { c.Joined = row.Joined })
+		list.change(t, id, func(c *ChatRow) { c.Joined = row.Joined })
 	}
 }
 
@@ -246,25 +246,25 @@ func loadChat(r kernel.Reader, s kernel.Scope, id wire.ConversationID) ChatRow {
 }
 
 // change applies update to a chat's row, and keeps the order index and the totals consistent with it.
-func (d *chatList) change(t *txn, id wire.ConversationID, update func(*ChatRow)) {
-	c := loadChat(t, d.scope, id)
-	d.changeLoaded(t, &c, update)
+func (list *chatList) change(t *txn, id wire.ConversationID, update func(*ChatRow)) {
+	c := loadChat(t, list.scope, id)
+	list.changeLoaded(t, &c, update)
 }
 
-func (d *chatList) changeLoaded(t *txn, c *ChatRow, update func(*ChatRow)) {
+func (list *chatList) changeLoaded(t *txn, c *ChatRow, update func(*ChatRow)) {
 	old := *c
 	update(c)
-	d.replace(t, &old, c)
+	list.replace(t, &old, c)
 }
 
 // replace writes a chat in place of its old row.
-func (d *chatList) replace(t *txn, old, c *ChatRow) {
+func (list *chatList) replace(t *txn, old, c *ChatRow) {
 	var oldKey, k keyBuffer
-	id, was := old.Conversation, d.count(oldKey[:0], old, false)
-	if c.warm() != old.warm() {
-		d.setWarm(t, id, c.warm())
+	id, was := old.Conversation, list.adjustCounters(oldKey[:0], old, false)
+	if c.isWarm() != old.isWarm() {
+		list.setWarm(t, id, c.isWarm())
 	}
-	if now := d.count(k[:0], c, true); !slices.Equal(was, now) {
+	if now := list.adjustCounters(k[:0], c, true); !slices.Equal(was, now) {
 		if was != nil {
 			t.Delete(was)
 		}
@@ -272,35 +272,35 @@ func (d *chatList) replace(t *txn, old, c *ChatRow) {
 			t.Put(now, marker())
 		}
 	}
-	if key := appendListKey(k[:0], d.scope, listChat, id); c.Joined == 0 && c.Version == 0 && c.Revision == 0 && !c.isStray() {
+	if key := appendListKey(k[:0], list.scope, listChat, id); c.Joined == 0 && c.Version == 0 && c.Revision == 0 && !c.isStray() {
 		t.Delete(key) // otherwise ids that a client makes up would fill the disk
 	} else {
 		chatPool.store(t, key, c)
 	}
 }
 
-func (d *chatList) setWarm(t *txn, id wire.ConversationID, warm bool) {
-	switch i, inHead := slices.BinarySearch(d.Warm, id); {
+func (list *chatList) setWarm(t *txn, id wire.ConversationID, warm bool) {
+	switch i, inHead := slices.BinarySearch(list.Warm, id); {
 	case inHead:
-		d.Warm = slices.Delete(d.Warm, i, i+1)
+		list.Warm = slices.Delete(list.Warm, i, i+1)
 	case !warm:
-		d.Spilled--
-		t.Delete(listKey(d.scope, listWarm, id))
-	case len(d.Warm) < maxWarmInHead:
-		d.Warm = slices.Insert(d.Warm, i, id)
+		list.Spilled--
+		t.Delete(listKey(list.scope, listWarm, id))
+	case len(list.Warm) < maxWarmInHead:
+		list.Warm = slices.Insert(list.Warm, i, id)
 	default:
-		d.Spilled++
-		t.Put(listKey(d.scope, listWarm, id), marker())
+		list.Spilled++
+		t.Put(listKey(list.scope, listWarm, id), marker())
 	}
 }
 
 // warmChats returns the chats that are not settled.
-func (d *chatList) warm(r kernel.Reader) []wire.ConversationID {
-	ids := slices.Clone(d.Warm)
-	if d.Spilled > 0 {
-		scanAfter(r, listKey(d.scope, listWarm, ""), "", func(id wire.ConversationID, _ []byte) bool {
+func (list *chatList) warmChats(r kernel.Reader) []wire.ConversationID {
+	ids := slices.Clone(list.Warm)
+	if list.Spilled > 0 {
+		scanAfter(r, listKey(list.scope, listWarm, ""), "", func(id wire.ConversationID, _ []byte) bool {
 			ids = append(ids, id)
-			return len(ids) < len(d.Warm)+int(d.Spilled)
+			return len(ids) < len(list.Warm)+int(list.Spilled)
 		})
 	}
 	return ids
@@ -308,7 +308,7 @@ func (d *chatList) warm(r kernel.Reader) []wire.ConversationID {
 
 // adjustCounters adds a chat to the list's counters, or subtracts it if add is false. It appends the chat's key in the
 // order index to b. It returns nil for a chat that is not settled, which has no such key.
-func (d *chatList) count(b []byte, c *ChatRow, add bool) []byte {
+func (list *chatList) adjustCounters(b []byte, c *ChatRow, add bool) []byte {
 	step := uint64(1)
 	if !add {
 		step = -step
@@ -317,10 +317,10 @@ func (d *chatList) count(b []byte, c *ChatRow, add bool) []byte {
 	case c.Settled():
 		s := c.Standing
 		s.Unread, s.Nested.Threads, s.Nested.Topics = step*s.Unread, step*s.Nested.Threads, step*s.Nested.Topics
-		d.Totals.Add(s)
-		return c.appendSortKey(appendListKey(b, d.scope, listOrder, ""))
+		list.Totals.Add(s)
+		return c.appendSortKey(appendListKey(b, list.scope, listOrder, ""))
 	case c.isStray():
-		d.Strays += uint32(step)
+		list.Strays += uint32(step)
 	}
 	return nil
 }
@@ -328,20 +328,20 @@ func (d *chatList) count(b []byte, c *ChatRow, add bool) []byte {
 // setChatMembership records a membership in the user's list, if they have a list. The parameter joined is the offset at
 // which they joined, or 0 to end the membership.
 func setChatMembership(t *txn, s kernel.Scope, id wire.ConversationID, joined wire.Offset) {
-	d, ok := loadChatList(t, s)
+	list, ok := loadChatList(t, s)
 	if !ok {
 		return
 	}
-	d.change(t, id, func(c *ChatRow) {
-		if joined == 0 && c.Joined != 0 && d.track(t) {
+	list.change(t, id, func(c *ChatRow) {
+		if joined == 0 && c.Joined != 0 && list.track(t) {
 			c.Version = max(c.Version, 1) // keeps the row, for clients that resume
-			d.appendToInbox(t, LogRange{Conversation: id})
+			list.appendToInbox(t, LogRange{Conversation: id})
 		}
 		if c.Joined = joined; joined == 0 {
 			c.ChatSettings = ChatSettings{}
 		}
 	})
-	d.close(t, id)
+	list.close(t, id)
 }
 
 // OpenChats creates a user's chat list. If Result.More is set, the list is still incomplete, and the caller must repeat
@@ -355,10 +355,10 @@ func (c *OpenChats) Decode(in *bin.Reader)   { readFields(in, c) }
 func (c *OpenChats) fields(f *fieldCodec)    { f.values(&c.User) }
 
 func (c *OpenChats) apply(t *txn, _ *kernel.Header) kernel.Result {
-	d := openChatList(t, t.Scope)
-	if d.Before != 0 {
-		d.fill(t)
+	list := openChatList(t, t.Scope)
+	if list.Before != 0 {
+		list.fill(t)
 	}
-	d.close(t)
-	return kernel.Result{More: d.Before != 0, Timestamp: t.Stamp}
+	list.close(t)
+	return kernel.Result{More: list.Before != 0, Timestamp: t.Stamp}
 }

@@ -62,40 +62,40 @@ func (n *chatNote) applyByVersion(t *txn, s kernel.Scope, o *kernel.OutboxRow) b
 	if had := loadChat(t, s, o.Conversation); o.Version <= had.Version || had.Revision != 0 {
 		return false
 	}
-	d := openChatList(t, s)
-	d.change(t, o.Conversation, func(c *ChatRow) {
+	list := openChatList(t, s)
+	list.change(t, o.Conversation, func(c *ChatRow) {
 		c.Version = o.Version
 		n.copyTo(t, c, o.On)
 	})
-	d.close(t, o.Conversation)
+	list.close(t, o.Conversation)
 	return true
 }
 
 // applyByRevision stores a note from format level 17 on, unless the row already has the same or a higher revision.
 func (n *chatNote) applyByRevision(t *txn, s kernel.Scope, o *kernel.OutboxRow) bool {
-	d := &chatList{scope: s}
-	if !d.load(t) {
+	list := &chatList{scope: s}
+	if !list.load(t) {
 		// A note with version 0 has bypassed the outbox, so it may arrive after its user or app was erased, and must
 		// not create a list then. If it has merely arrived before the membership, dropping it is safe. The chat's row
 		// then counts as out of date, and its first reader requests another note.
 		if o.Version == 0 && t.Get(s.Name(nil, tableMembership, string(o.Conversation))) == nil {
 			return false
 		}
-		d = openChatList(t, s)
+		list = openChatList(t, s)
 	}
 	old := loadChat(t, s, o.Conversation)
 	if n.Revision <= old.Revision {
 		return false
 	}
-	d.track(t)
+	list.track(t)
 	c := old
-	added := d.advanceInbox(t, &c, n.Offset)
-	c.Revision, c.Noted = n.Revision, nextChange(t, d.Changes)
+	added := list.advanceInbox(t, &c, n.Offset)
+	c.Revision, c.Noted = n.Revision, nextChange(t, list.Changes)
 	n.copyTo(t, &c, o.On)
-	d.replace(t, &old, &c)
-	change := ListChange{Standing: c.Standing, Cold: c.Cold, Revision: c.Revision, Offset: c.Offset, Totals: d.Totals, Inbox: d.Inbox, Added: added}
-	notifyFeed(t, s, FeedChats, &d.Changes, t.newListEntry(o.Conversation, change))
-	d.close(t)
+	list.replace(t, &old, &c)
+	change := ListChange{Standing: c.Standing, Cold: c.Cold, Revision: c.Revision, Offset: c.Offset, Totals: list.Totals, Inbox: list.Inbox, Added: added}
+	notifyFeed(t, s, FeedChats, &list.Changes, t.newListEntry(o.Conversation, change))
+	list.close(t)
 	return true
 }
 

@@ -43,7 +43,7 @@ func standingOf(r kernel.Reader, c *conversation, m *Member) Standing {
 func standingAfter(r kernel.Reader, c *conversation, m *Member, read wire.Seq) Standing {
 	more, s := m.more(), m.Settings().standing()
 	s.Active, s.Unread, s.Absent = m.Joined, unreadCount(r, c, m, read), more.Dismissed
-	if one := lastListed(r, c, m, m.JoinedSeq, listedSearch{limit: activityScanLimit}); one != nil {
+	if one := lastChatMessage(r, c, m, m.JoinedSeq, chatMessageSearch{limit: activityScanLimit}); one != nil {
 		s.Active, s.Absent = max(s.Active, one.Arrived()), s.Absent && one.Seq <= more.ClearedSeq
 	}
 	if s.Absent = s.Absent && s.Unread == 0; c.head.nested != 0 {
@@ -53,9 +53,9 @@ func standingAfter(r kernel.Reader, c *conversation, m *Member, read wire.Seq) S
 }
 
 // chatMessageSearch is a search for the last message that a member's chat list shows for a conversation.
-type listedSearch struct {
+type chatMessageSearch struct {
 	limit  int               // how many more messages to examine
-	shown  bool              // skip messages that were deleted or have disappeared
+	skipDeleted  bool              // skip messages that were deleted or have disappeared
 	hidden map[wire.Seq]bool // also skip these messages
 
 	user  wire.UserID
@@ -63,9 +63,9 @@ type listedSearch struct {
 }
 
 // visit examines the next older message, and reports whether the search should continue.
-func (s *listedSearch) visit(one *Message) bool {
+func (s *chatMessageSearch) visit(one *Message) bool {
 	listed := one.asRecalled().visibleTo(s.user) && !one.Is(TraitUnlisted) // a chat keeps its position when messages disappear
-	if listed && (!s.shown || !one.Deleted) && !s.hidden[one.Seq] {
+	if listed && (!s.skipDeleted || !one.Deleted) && !s.hidden[one.Seq] {
 		s.found = one
 	}
 	s.limit--
@@ -74,7 +74,7 @@ func (s *listedSearch) visit(one *Message) bool {
 
 // lastChatMessage returns the newest message that matches the search, or nil. It considers only messages whose sequence
 // number is greater than the parameter after.
-func lastListed(r kernel.Reader, c *conversation, m *Member, after wire.Seq, s listedSearch) *Message {
+func lastChatMessage(r kernel.Reader, c *conversation, m *Member, after wire.Seq, s chatMessageSearch) *Message {
 	last := c.head.seq
 	if more := m.more(); more.Ignores {
 		last = more.IgnoredSeq
@@ -114,12 +114,12 @@ const maxMentions = 20
 
 // MentionOf returns how a message mentions a user, and whether it does.
 func MentionOf(m *Message, user wire.UserID) (Mention, bool) {
-	return Mention{m.Seq, slices.Contains(m.Mentions, user), m.MentionAll}, inConversation(m, user).mentioned
+	return Mention{m.Seq, slices.Contains(m.Mentions, user), m.MentionAll}, conversationVerdict(m, user).mentioned
 }
 
 // conversationVerdict returns how a new message affects the user's unread and mention counts for the conversation
 // itself. Those counts leave out replies in threads.
-func inConversation(m *Message, user wire.UserID) verdict {
+func conversationVerdict(m *Message, user wire.UserID) verdict {
 	return onArrival(m, user, ThreadCursor{Following: !m.Is(TraitThreadReply)})
 }
 
@@ -155,7 +155,7 @@ type ChatPreview struct {
 // Revision orders the previews of one member: a higher revision is newer. It is the sum of three numbers that only
 // grow, and from format level 17 every change raises one of them. A send raises Offset and a read mark raises Read, so
 // neither has to update Changes.
-func (g *ChatPreview) Revision() uint64 { return g.Changes + uint64(g.Offset) + uint64(g.Read) }
+func (cp *ChatPreview) Revision() uint64 { return cp.Changes + uint64(cp.Offset) + uint64(cp.Read) }
 
 // previewOf returns a preview without the fields of a full one.
 func previewOf(r kernel.Reader, c *conversation, m *Member) ChatPreview {
@@ -194,32 +194,32 @@ func (c *messageCache) load(s kernel.Scope, seq wire.Seq) *Message {
 
 // Add updates a full preview with the member's next message, with the same result as a new query. It does not update
 // the unread counts of threads, because those depend on which threads the member has subscribed to.
-func (g *ChatPreview) Add(m *Message, user wire.UserID) {
-	g.Offset, g.Seq, g.Sent = m.Offset, m.Seq, m.Arrived()
-	if g.Ignored {
+func (cp *ChatPreview) Add(m *Message, user wire.UserID) {
+	cp.Offset, cp.Seq, cp.Sent = m.Offset, m.Seq, m.Arrived()
+	if cp.Ignored {
 		return
 	}
-	if g.Preset == PresetBroadcast && isUnreadBroadcast(m, &Member{User: user}, m.Timestamp) {
-		g.Unread, g.Absent = min(g.Unread+1, maxAnnouncements), false
-	} else if inConversation(m, user).unread {
-		g.Unread, g.Absent = g.Unread+1, false
+	if cp.Preset == PresetBroadcast && isUnreadBroadcast(m, &Member{User: user}, m.Timestamp) {
+		cp.Unread, cp.Absent = min(cp.Unread+1, maxAnnouncements), false
+	} else if conversationVerdict(m, user).unread {
+		cp.Unread, cp.Absent = cp.Unread+1, false
 	}
-	if one, ok := MentionOf(m, user); ok && len(g.Mentions) < maxMentions {
-		g.Mentions = append(g.Mentions, one)
+	if one, ok := MentionOf(m, user); ok && len(cp.Mentions) < maxMentions {
+		cp.Mentions = append(cp.Mentions, one)
 	}
 	if !m.Is(TraitUnlisted) {
-		g.Last, g.Active, g.Absent = m, max(g.Active, m.Arrived()), false
+		cp.Last, cp.Active, cp.Absent = m, max(cp.Active, m.Arrived()), false
 	}
 }
 
 // MarkRead updates a full preview with the member's read cursor, with the same result as a new query. It reports
 // whether that was possible. It is possible if the cursor has not advanced, or if it is at the last message and the
 // member can see that message.
-func (g *ChatPreview) MarkRead(read wire.Seq) bool {
-	if read > g.Read && read == g.Seq && g.Last != nil && g.Last.Seq == read {
-		g.Read, g.Unread, g.Mentions = read, 0, nil
+func (cp *ChatPreview) MarkRead(read wire.Seq) bool {
+	if read > cp.Read && read == cp.Seq && cp.Last != nil && cp.Last.Seq == read {
+		cp.Read, cp.Unread, cp.Mentions = read, 0, nil
 	}
-	return read <= g.Read
+	return read <= cp.Read
 }
 
 // Previews returns a user's previews of conversations in this shard, in the order of ids.
@@ -251,22 +251,22 @@ const lastMessageScanLimit = 2 * maxHidden
 const maxAvatarProperty = 2 * maxAvatarBytes
 
 // fill sets the fields that only a full preview has.
-func (g *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
-	p, settings := &c.info.Policy, m.Settings()
-	g.Preset, g.Template, g.Name, g.Members = p.Preset, p.Chartered().Template, c.info.Name, c.head.members
-	g.Ignored, g.Muting = settings.Ignored, settings.Muting // the other settings are in Standing
+func (cp *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
+	policy, settings := &c.info.Policy, m.Settings()
+	cp.Preset, cp.Template, cp.Name, cp.Members = policy.Preset, policy.Chartered().Template, c.info.Name, c.head.members
+	cp.Ignored, cp.Muting = settings.Ignored, settings.Muting // the other settings are in Standing
 	if i, ok := findProperty(c.info.Properties, "avatar"); ok && len(c.info.Properties[i].Value) <= maxAvatarProperty {
-		g.Avatar = c.info.Properties[i].Value
+		cp.Avatar = c.info.Properties[i].Value
 	}
-	if IsPair(c.id()) && g.Peer == "" {
+	if IsPair(c.id()) && cp.Peer == "" {
 		b := loadRelationship(v, c.scope)
 		_, other := b.sides(m.User)
-		g.Peer = other.User
+		cp.Peer = other.User
 	}
 	hidden := loadHidden(v, c.scope, m, c.head.floorSeq)
-	g.Last = lastListed(v, c, m, m.visibleAfter(p), listedSearch{limit: lastMessageScanLimit, shown: true, hidden: hidden}).Preview()
-	if g.Unread > 0 {
-		g.Mentions = unreadMentions(v, c, m.User, max(g.Read, c.head.floorSeq), hidden)
+	cp.Last = lastChatMessage(v, c, m, m.visibleAfter(policy), chatMessageSearch{limit: lastMessageScanLimit, skipDeleted: true, hidden: hidden}).Preview()
+	if cp.Unread > 0 {
+		cp.Mentions = unreadMentions(v, c, m.User, max(cp.Read, c.head.floorSeq), hidden)
 	}
 }
 

@@ -21,12 +21,12 @@ const (
 
 // updateCommunity propagates a change of a topic to its community. The change affects the given members, or all members
 // if users is empty. It does nothing for a conversation that is not a topic.
-func (c listing) updateCommunity(users []wire.UserID) {
+func (c listUpdater) updateCommunity(users []wire.UserID) {
 	if !c.isTopic() {
 		return
 	}
 	t := c.t
-	community := listing{t.conversation(memberScope(c.scope)), t}
+	community := listUpdater{t.conversation(memberScope(c.scope)), t}
 	if community.live(t.Stamp) != kernel.None {
 		return
 	}
@@ -48,7 +48,7 @@ func (c listing) updateCommunity(users []wire.UserID) {
 
 // invalidateNested handles a change of the members' unread threads or topics that has no entry in this conversation's
 // log.
-func (c listing) invalidateNested() {
+func (c listUpdater) invalidateNested() {
 	if c.head.isSmall() {
 		c.invalidate()
 	} else if c.head.flags&headListed != 0 {
@@ -57,7 +57,7 @@ func (c listing) invalidateNested() {
 }
 
 // sweepTopicsLater sets the timer that runs sweepTopics, unless it is already set.
-func (c listing) sweepTopicsLater() {
+func (c listUpdater) sweepTopicsLater() {
 	if t, h := c.t, &c.head; h.nested&headTopicsChanged == 0 {
 		h.nested |= headTopicsChanged
 		c.touch(t)
@@ -74,13 +74,13 @@ func sweepTopics(t *txn, headKey []byte) kernel.Refusal {
 	case c.live(t.Stamp) == kernel.None && c.head.nested&headTopicsChanged != 0:
 		c.head.nested &^= headTopicsChanged
 		c.appendMetadataEntry(t, &Entry{Kind: EntryTopicActivity})
-		listing{c, t}.logTopicRanges()
+		listUpdater{c, t}.logTopicRanges()
 	}
 	return kernel.None
 }
 
 // staysWarm reports whether the conversation must stay warm, because updating all members' rows would take too long.
-func (c listing) staysWarm() bool {
+func (c listUpdater) staysWarm() bool {
 	if c.head.members > maxColdMembers || c.head.nested == 0 {
 		return c.head.members > maxColdMembers
 	}

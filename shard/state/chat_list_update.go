@@ -30,14 +30,14 @@ const (
 	MaxPushedMembers = 32
 
 	maxColdMembers     = 500            // a larger conversation stays warm; each user has few such conversations
-	coolMillis         = 10_000         // the idle time before a warm conversation becomes cold
-	coolMemberMillis   = 100            // added to that time for each member
+	baseIdleMillis         = 10_000         // the idle time before a warm conversation becomes cold
+	idleMillisPerMember   = 100            // added to that time for each member
 	largeRecheckMillis = 60 * 60 * 1000 // how often a large conversation checks whether it can become cold
 	dueImmediately     = 1              // a timer deadline that has passed on every leader's clock
 )
 
 // listUpdater updates the members' chat lists while a command changes their conversation.
-type listing roster
+type listUpdater roster
 
 func (h *head) isCold() bool { return h.flags&(headListed|headWarm) == headListed }
 
@@ -49,11 +49,11 @@ func (h *head) isSmall() bool {
 // isPushed reports whether the conversation is small, and no longer warm from a time when it did not push.
 func (h *head) isPushed() bool { return h.isSmall() && h.isCold() }
 
-func (c listing) idleMillis() int64 { return coolMillis + coolMemberMillis*int64(c.head.members) }
+func (c listUpdater) idleMillis() int64 { return baseIdleMillis + idleMillisPerMember*int64(c.head.members) }
 
 // migrate switches a listed conversation to the rules of format level 17, for the log entries after since. The switch
 // is permanent, even if a later Raft entry has a lower level.
-func (c listing) migrate(since wire.Offset) {
+func (c listUpdater) migrate(since wire.Offset) {
 	if c.head.listChanges == 0 && c.head.flags&headListed != 0 && c.t.AtLevel(fanOutLevel) {
 		c.head.listChanges, c.head.listedSince = 1, since
 		c.touch(c.t)
@@ -61,7 +61,7 @@ func (c listing) migrate(since wire.Offset) {
 }
 
 // countChange counts a change that may have no log entry, so that the members' [ChatPreview.Revision] grows.
-func (c listing) countChange() {
+func (c listUpdater) countChange() {
 	if c.migrate(c.head.offset); c.head.listChanges != 0 {
 		c.head.listChanges++
 		c.touch(c.t)
@@ -69,42 +69,42 @@ func (c listing) countChange() {
 }
 
 // begin makes a conversation listed. Its members' slots do not have its state yet.
-func (c listing) begin(coolsAt int64) {
+func (c listUpdater) begin(sweepAt int64) {
 	c.head.flags |= headListed
 	if c.migrate(0); c.head.isSmall() {
 		c.invalidate()
 	} else {
-		c.warm(coolsAt)
+		c.markWarm(sweepAt)
 	}
 }
 
 // markWarm makes the conversation warm, and sets the timer that runs sweepListing.
-func (c listing) warm(sweepAt int64) {
+func (c listUpdater) markWarm(sweepAt int64) {
 	c.head.flags |= headWarm
 	c.touch(c.t)
 	c.t.SetTimer(sweepAt, timerListing, c.scope.Key(nil, tableHead))
 }
 
 // onAppend handles a log entry that all members may see. seq is the last message before that entry.
-func (c listing) onAppend(seq wire.Seq) {
+func (c listUpdater) onAppend(seq wire.Seq) {
 	c.migrate(c.head.offset - 1)
 	c.updateAll(c.head.offset-1, seq)
 }
 
 // invalidate handles a change for all members that onAppend does not cover.
-func (c listing) invalidate() {
+func (c listUpdater) invalidate() {
 	c.countChange()
 	c.updateAll(c.head.offset, c.head.seq)
 }
 
 // updateAll starts an update of all members' rows. Its parameters are the end of the log before the change.
-func (c listing) updateAll(after wire.Offset, afterSeq wire.Seq) {
+func (c listUpdater) updateAll(after wire.Offset, afterSeq wire.Seq) {
 	switch {
 	case c.head.isSmall():
 		c.markDirty(after, afterSeq, nil)
 	case c.head.isCold():
 		c.head.flags |= headWarming
-		c.warm(dueImmediately)
+		c.markWarm(dueImmediately)
 	default:
 		c.updateCommunity(nil)
 	}
@@ -121,7 +121,7 @@ func changesLists(t *txn, kind EntryKind) bool {
 }
 
 // onRead handles a move of a member's read cursor.
-func (c listing) onRead(user wire.UserID) {
+func (c listUpdater) onRead(user wire.UserID) {
 	if c.migrate(c.head.offset); c.head.isSmall() {
 		c.markDirty(c.head.offset, c.head.seq, []wire.UserID{user})
 	} else if c.head.isCold() || c.isTopic() {
@@ -130,7 +130,7 @@ func (c listing) onRead(user wire.UserID) {
 }
 
 // updateMembers brings some members' rows up to date.
-func (c listing) updateMembers(users ...wire.UserID) {
+func (c listUpdater) updateMembers(users ...wire.UserID) {
 	if c.head.flags&headListed == 0 {
 		c.updateCommunity(users)
 		return
@@ -159,11 +159,11 @@ func (c listing) updateMembers(users ...wire.UserID) {
 
 // onMembersAdded runs after the log entry that added members. The new members must query the conversation until their
 // rows are updated.
-func (c listing) onMembersAdded(users []wire.UserID) {
+func (c listUpdater) onMembersAdded(users []wire.UserID) {
 	switch outgrown := c.head.listChanges != 0; {
 	case c.head.isSmall(), !c.head.isCold():
 	case outgrown && int(c.head.members) == len(users): // nobody has a row yet
-		c.warm(c.t.Stamp + coolMillis)
+		c.markWarm(c.t.Stamp + baseIdleMillis)
 	case outgrown, c.head.members > maxColdMembers:
 		c.invalidate()
 	default:
@@ -186,7 +186,7 @@ func (c *conversation) allMembers(r kernel.Reader) []wire.UserID {
 
 // sweepListing handles the timer that notifies the members' slots that a conversation has become warm, or cold again.
 func sweepListing(t *txn, headKey []byte) kernel.Refusal {
-	c := listing{t.conversationAt(headKey), t}
+	c := listUpdater{t.conversationAt(headKey), t}
 	if c.live(t.Stamp) != kernel.None || c.head.flags&headWarm == 0 {
 		return kernel.None
 	}
@@ -244,7 +244,7 @@ func (c *Enlist) apply(t *txn, h *kernel.Header) (result kernel.Result) {
 	for _, id := range c.Conversations {
 		s := conversationScope(h.App, id)
 		t.WriteBundlesOf(s.Slot)
-		switch conv := (listing{t.conversation(s), t}); {
+		switch conv := (listUpdater{t.conversation(s), t}); {
 		case conv.live(t.Stamp) != kernel.None || conv.isTopic() || t.member(s, h.Actor).User == "":
 		case conv.head.flags&headListed == 0:
 			conv.begin(dueImmediately)

@@ -56,7 +56,7 @@ func (c *SetChats) apply(t *txn, _ *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Limit, "the draft is too large")
 	}
 	return changeChats(t, c.Conversations, func(row *ChatRow) {
-		row.Pinned, row.Marks = c.Pinned.of(row.Pinned), (row.Marks|c.Mark)&^c.Unmark
+		row.Pinned, row.Marks = c.Pinned.applyTo(row.Pinned), (row.Marks|c.Mark)&^c.Unmark
 		if c.Draft != nil {
 			if row.Draft, row.Drafting = *c.Draft, *c.Draft != "" && t.AtLevel(chatSettingsLevel); row.Draft != "" {
 				row.Drafted = t.Stamp
@@ -87,14 +87,14 @@ func (c *ResetChat) apply(t *txn, h *kernel.Header) kernel.Result {
 // changeChats applies update to some chats of the command's user. Result.Users lists the chats that were refused, with
 // each conversation id in place of a user id.
 func changeChats(t *txn, ids []wire.ConversationID, update func(*ChatRow)) (result kernel.Result) {
-	d := openChatList(t, t.Scope)
+	list := openChatList(t, t.Scope)
 	for _, id := range ids {
-		if c := loadChat(t, d.scope, id); d.Strays >= maxStrays && c.Joined == 0 && !c.isStray() {
+		if c := loadChat(t, list.scope, id); list.Strays >= maxStrays && c.Joined == 0 && !c.isStray() {
 			result.Users = append(result.Users, kernel.UserResult{User: wire.UserID(id), Refusal: kernel.NotMember})
 			continue
 		}
-		d.change(t, id, update)
+		list.change(t, id, update)
 	}
-	d.close(t, ids...)
+	list.close(t, ids...)
 	return result
 }

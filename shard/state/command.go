@@ -11,22 +11,22 @@ import (
 // ofConversation returns the [kernel.Subject] of a command that changes a conversation. The subject determines the
 // command's slot, and where its result is stored for retries.
 func ofConversation(id wire.ConversationID) kernel.Subject {
-	return kernel.Subject{Root: string(id), Answers: conversationAnswers()}
+	return kernel.Subject{Root: string(id), Answers: conversationResultTables()}
 }
 
 // ofUser returns the [kernel.Subject] of a command that changes a user's own rows.
 func ofUser(id wire.UserID) kernel.Subject {
-	return kernel.Subject{Root: string(id), Answers: userAnswers(), Owner: id}
+	return kernel.Subject{Root: string(id), Answers: userResultTables(), Owner: id}
 }
 
 // conversationResultTables names the tables that store the results of a conversation's commands. There is one table for
 // each kind of idempotency key.
-func conversationAnswers() kernel.Answers {
+func conversationResultTables() kernel.Answers {
 	return kernel.Answers{Native: tableToken, Random: tableRandomToken}
 }
 
 // userResultTables is like conversationResultTables, for a user's commands.
-func userAnswers() kernel.Answers {
+func userResultTables() kernel.Answers {
 	return kernel.Answers{Native: tableUserToken, Random: tableUserRandomToken}
 }
 

@@ -457,9 +457,9 @@ func (c *conversation) appendAs(t *txn, actor wire.UserID, e *Entry) wire.Offset
 	e.Actor = actor
 	c.touch(t)
 	t.appendEntry(c.scope, c.log(), e)
-	c.settleRewrite(t, e.Target)
+	c.clearPendingRewrite(t, e.Target)
 	if changesLists(t, e.Kind) {
-		listing{c, t}.onAppend(c.head.seq)
+		listUpdater{c, t}.onAppend(c.head.seq)
 	}
 	return e.Offset
 }

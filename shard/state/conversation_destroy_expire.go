@@ -75,7 +75,7 @@ func (c *conversation) destroy(t *txn, expired bool) (wire.Offset, kernel.Refusa
 		return 0, kernel.Backlogged
 	}
 	offset := c.markGone(t, expired)
-	c.remove(t, users)
+	c.removeMemberBatch(t, users)
 	return offset, kernel.None
 }
 
@@ -97,7 +97,7 @@ func (c *conversation) markGone(t *txn, expired bool) wire.Offset {
 
 // removeMemberBatch removes a batch of members from a destroyed conversation. If members remain, it sets a timer for
 // the next batch. Otherwise it deletes all rows except the tombstone.
-func (c *conversation) remove(t *txn, users []wire.UserID) {
+func (c *conversation) removeMemberBatch(t *txn, users []wire.UserID) {
 	for _, u := range users {
 		roster{c, t}.deleteMemberRows(u)
 		enqueueMembership(t, c, membershipChange{
@@ -186,7 +186,7 @@ func sweepExpired(t *txn, headKey []byte) kernel.Refusal {
 // next batch is only notified. A refusal keeps the timer.
 func sweepRemoved(t *txn, headKey []byte) kernel.Refusal {
 	if kernel.KeyTable(headKey) == tableUndo {
-		return sweepAnnouncement(t, headKey)
+		return sweepNotifyMembers(t, headKey)
 	}
 	c := t.conversationAt(headKey)
 	if c == nil || c.head.flags&headGone == 0 || c.head.members == 0 {
@@ -196,7 +196,7 @@ func sweepRemoved(t *txn, headKey []byte) kernel.Refusal {
 	if outboxFull(t, c, users) {
 		return kernel.Backlogged
 	}
-	c.remove(t, users)
+	c.removeMemberBatch(t, users)
 	return kernel.None
 }
 

@@ -16,9 +16,9 @@ type Known struct {
 
 // KnownOf returns the precondition that a conversation is unchanged. If includeMessages is true, a new message also
 // counts as a change.
-func KnownOf(c *Conversation, messages bool) Known {
+func KnownOf(c *Conversation, includeMessages bool) Known {
 	k := Known{Updated: c.Updated}
-	if messages {
+	if includeMessages {
 		k.Offset = c.LastOffset
 	}
 	return k

@@ -117,6 +117,6 @@ func (n *Founding) setUp(t *txn, conv *conversation) {
 		conv.head.flags |= headRetains
 	}
 	if conv.info.Policy.Members {
-		listing{conv, t}.begin(t.Stamp + coolMillis)
+		listUpdater{conv, t}.begin(t.Stamp + baseIdleMillis)
 	}
 }

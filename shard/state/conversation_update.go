@@ -20,7 +20,7 @@ const (
 )
 
 // applyTo returns the new value of a setting, given its current value.
-func (s Switch) of(on bool) bool { return s == SwitchOn || on && s == SwitchKeep }
+func (s Switch) applyTo(current bool) bool { return s == SwitchOn || current && s == SwitchKeep }
 
 // UpdateConversation changes a conversation's name or properties, or mutes or unmutes all its members.
 type UpdateConversation struct {
@@ -134,7 +134,7 @@ func (c *UpdateConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := c.If.check(conv); r.Refusal != kernel.None {
 		return r
 	}
-	if r := c.allowed(t, conv, h.Actor); r.Refusal != kernel.None {
+	if r := c.checkPermissions(t, conv, h.Actor); r.Refusal != kernel.None {
 		return r
 	}
 	changes := c.changesInfo()
@@ -143,7 +143,7 @@ func (c *UpdateConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := e.applyAll(c); r.Refusal != kernel.None {
 		return r
 	}
-	diff, err := e.changed(c.removed(t))
+	diff, err := e.diffJSON(c.nullProperties(t))
 	if err != nil {
 		return kernel.Refuse(kernel.Invalid, err.Error())
 	}
@@ -174,7 +174,7 @@ func (c *UpdateConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 
 // nullProperties returns the deleted properties that the update's log entry shows as null, from format level 11. It
 // returns none if the field Sent is set, because that already names them.
-func (c *UpdateConversation) removed(t *txn) []string {
+func (c *UpdateConversation) nullProperties(t *txn) []string {
 	if !t.AtLevel(11) || len(c.Sent) > 0 {
 		return nil
 	}
@@ -187,7 +187,7 @@ func (c *UpdateConversation) changesInfo() bool {
 }
 
 // checkPermissions refuses an actor who lacks a permission that the update needs.
-func (c *UpdateConversation) allowed(t *txn, conv *conversation, actor wire.UserID) kernel.Result {
+func (c *UpdateConversation) checkPermissions(t *txn, conv *conversation, actor wire.UserID) kernel.Result {
 	if c.Muted > SwitchOff {
 		return kernel.Refuse(kernel.Invalid, "no such switch")
 	}

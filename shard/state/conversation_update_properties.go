@@ -144,7 +144,7 @@ func (e *edit) encode() error {
 
 // diffJSON returns a JSON object that has the current value of each changed path. It omits deleted values and values
 // that are not JSON. The exception is the deleted properties that the parameter lists, which appear as null.
-func (e *edit) changed(removed []string) ([]byte, error) {
+func (e *edit) diffJSON(removed []string) ([]byte, error) {
 	diff := map[string]any{}
 	for _, name := range removed {
 		if name != namePath && !slices.ContainsFunc(e.properties, func(p Property) bool { return p.Name == name }) {

@@ -63,7 +63,7 @@ func (c *MoveCursors) Decode(in *bin.Reader) {
 }
 
 func (c *MoveCursors) apply(t *txn, h *kernel.Header) kernel.Result {
-	if r := c.refuseMoved(t, h); r.Refusal != kernel.None {
+	if r := c.checkSlotsOwned(t, h); r.Refusal != kernel.None {
 		return r
 	}
 	var result kernel.Result
@@ -85,7 +85,7 @@ func (c *MoveCursors) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-func (c *MoveCursors) refuseMoved(t *txn, h *kernel.Header) kernel.Result {
+func (c *MoveCursors) checkSlotsOwned(t *txn, h *kernel.Header) kernel.Result {
 	for i := range c.Moves {
 		if !t.Owns(wire.SlotOf(h.App, string(c.Moves[i].Conversation))) {
 			return kernel.Refuse(kernel.Moved, "a conversation's slot is another shard's")
@@ -102,7 +102,7 @@ type MarkDelivered struct{ MoveCursors }
 func (*MarkDelivered) Kind() kernel.Kind { return kindMarkDelivered }
 
 func (c *MarkDelivered) apply(t *txn, h *kernel.Header) kernel.Result {
-	result := c.refuseMoved(t, h)
+	result := c.checkSlotsOwned(t, h)
 	if result.Refusal != kernel.None {
 		return result
 	}
@@ -113,7 +113,7 @@ func (c *MarkDelivered) apply(t *txn, h *kernel.Header) kernel.Result {
 		noReceipts := kernel.UserResult{User: wire.UserID(m.Conversation), Refusal: kernel.Forbidden}
 		switch conv := t.conversation(scope); {
 		case conv.live(t.Stamp) != kernel.None:
-		case conv.info.Policy.Members && conv.sharesCursors(), conv.countsReach(t):
+		case conv.info.Policy.Members && conv.sharesCursors(), conv.tracksReach(t):
 			m.apply(t, h)
 		case !slices.Contains(result.Users, noReceipts):
 			result.Users = append(result.Users, noReceipts)
@@ -135,7 +135,7 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 	if IsPair(c.id()) && t.AtLevel(11) {
 		move.Read, move.Delivered = c.beforeDropped(t, m.User, old.Read, m.Read), c.beforeDropped(t, m.User, old.Delivered, m.Delivered)
 	}
-	now = move.moved(t, old, c)
+	now = move.newCursors(t, old, c)
 	if now == old {
 		return now, false, kernel.None
 	}
@@ -148,7 +148,7 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 		c.pruneUnreadThreads(t, m.User)
 	}
 	if now.Read != old.Read {
-		listing{c, t}.onRead(m.User)
+		listUpdater{c, t}.onRead(m.User)
 		c.recordRead(t, m.User, now.Read)
 	}
 	if t.report != nil {
@@ -189,15 +189,15 @@ func (c *conversation) recordRead(t *txn, user wire.UserID, upto wire.Seq) {
 
 // newCursors returns the cursors after the move. They never go back, never pass the last message, and never have a time
 // in the future.
-func (m *CursorMove) moved(t *txn, old cursorRow, c *conversation) cursorRow {
+func (m *CursorMove) newCursors(t *txn, old cursorRow, c *conversation) cursorRow {
 	now, stamp := old, t.Stamp
 	if read := min(m.Read, c.head.seq); read > old.Read || mutant.On(mutant.CursorGoesBack) && read > 0 { // a planted bug, see package mutant
 		now.Read, now.ReadAt = read, max(t.unlessFuture(old.ReadAt), clampTime(m.ReadAt, stamp))
 	}
 	if m.Read != 0 && m.Read >= now.Read {
-		now.ReadAt = c.pastStreamEnds(t, now.Read, now.ReadAt, clampTime(m.ReadAt, stamp))
+		now.ReadAt = c.readTimeAfterStreamEnds(t, now.Read, now.ReadAt, clampTime(m.ReadAt, stamp))
 	}
-	if !c.sharesCursors() && !c.countsReach(t) {
+	if !c.sharesCursors() && !c.tracksReach(t) {
 		return now
 	}
 	// A message that was read has also been delivered.

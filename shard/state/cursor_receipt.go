@@ -23,8 +23,8 @@ func (m *CursorMove) receipts(t *txn, c *conversation, old, now cursorRow) []Ask
 		return nil
 	}
 	joined := t.member(c.scope, m.User).JoinedSeq
-	delivered := m.passed(t, c, max(old.Delivered, joined), now.Delivered)
-	read := m.passed(t, c, max(old.Read, joined), now.Read)
+	delivered := m.receiptRequests(t, c, max(old.Delivered, joined), now.Delivered)
+	read := m.receiptRequests(t, c, max(old.Read, joined), now.Read)
 	for i := range read {
 		read[i].Read = true
 	}
@@ -32,7 +32,7 @@ func (m *CursorMove) receipts(t *txn, c *conversation, old, now cursorRow) []Ask
 }
 
 // receiptRequests returns the newest messages in (after, upto] that requested a receipt.
-func (m *CursorMove) passed(t *txn, c *conversation, after, upto wire.Seq) []Asked {
+func (m *CursorMove) receiptRequests(t *txn, c *conversation, after, upto wire.Seq) []Asked {
 	if upto = min(upto, c.head.lastReceiptSeq); upto <= after {
 		return nil
 	}

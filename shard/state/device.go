@@ -177,7 +177,7 @@ func (d *Devices) Records(c *SignInDevice, now int64) bool {
 	}
 	one := d.Find(c.Name)
 	return one != nil && one.SignedIn && one.DeviceInfo == c.DeviceInfo && (c.Token == 0 || c.Token == one.Token) &&
-		one.LastLogin/dayOfLoginMillis >= now/dayOfLoginMillis
+		one.LastLogin/millisPerDay >= now/millisPerDay
 }
 
 // nextEnd returns the time to record when a login ends: now, or just after the latest end if that is later.

@@ -11,9 +11,9 @@ const (
 	// one does not sign the device out.
 	MaxDevices = 64
 
-	dayOfLoginMillis = 24 * 60 * 60 * 1000
+	millisPerDay = 24 * 60 * 60 * 1000
 	// revocationMillis is longer than the lifetime of any access token.
-	revocationMillis = dayOfLoginMillis + 60*60*1000
+	revocationMillis = millisPerDay + 60*60*1000
 )
 
 // ensure returns the device with this name. If there is none, it adds one that is signed out.
@@ -55,7 +55,7 @@ func (d *Devices) dropOne(now int64) {
 			return costRevocation, one.End.At
 		case one.SignedIn:
 			return costListing, one.LastLogin
-		case one.isPageLoad():
+		case one.isLeanCloudWebSDK():
 			return costNothing, one.End.At
 		case signedIn > MaxDevices/2:
 			return costLastPushBlock, one.End.At
@@ -84,17 +84,17 @@ func (d *Devices) dropOne(now int64) {
 
 // isLeanCloudWebSDK reports whether the device is LeanCloud's web SDK, which is a new device on each page load and has
 // no push token. Quorate's own web clients differ in that they sign in with an access token.
-func (d *Device) isPageLoad() bool {
+func (d *Device) isLeanCloudWebSDK() bool {
 	return d.Platform == "web" && d.PushID == "" && d.Token == 0 && d.Revoked == 0
 }
 
 // enforceLimit limits how many devices are signed in, by signing out the oldest. It considers only the devices for
 // which isCounted returns true. A limit of 0 means no limit.
-func (u *user) enforceLimit(t *txn, d *Devices, limit uint32, counts func(*Device) bool) {
+func (u *user) enforceLimit(t *txn, d *Devices, limit uint32, isCounted func(*Device) bool) {
 	seen := uint32(0)
 	for i := len(d.All) - 1; i >= 0 && limit > 0; i-- {
 		one := &d.All[i]
-		if !one.SignedIn || !counts(one) {
+		if !one.SignedIn || !isCounted(one) {
 			continue
 		}
 		if seen++; seen > limit {

@@ -139,7 +139,7 @@ func TestReconnectNeedsNoWrite(t *testing.T) {
 	w := newDeviceWorld(t)
 	phone := deviceNamed("phone")
 	w.signIn(phone)
-	if d := w.devices(); !d.Records(&phone, w.stamp+1000) || d.Records(&phone, w.stamp+dayOfLoginMillis) {
+	if d := w.devices(); !d.Records(&phone, w.stamp+1000) || d.Records(&phone, w.stamp+millisPerDay) {
 		t.Error("want a write on the next day only")
 	}
 }

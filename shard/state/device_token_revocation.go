@@ -47,15 +47,15 @@ func (e LoginEnd) revokedFor() wire.EndReason {
 
 // Reaches reports whether notifications may be sent to a push token. The parameters describe the token's registration:
 // the device's name, its login number (0 if unknown), and the time in milliseconds.
-func (d *Devices) Reaches(name string, login, registered int64) bool {
+func (d *Devices) Reaches(name string, login, registeredAt int64) bool {
 	switch one := d.Find(name); {
-	case d.Banned, one == nil && d.Forgotten != 0 && registered <= d.Forgotten:
+	case d.Banned, one == nil && d.Forgotten != 0 && registeredAt <= d.Forgotten:
 		return false
 	case login != 0:
 		return login > d.lastEnd(name).At
 	case one != nil:
 		return one.SignedIn
 	default:
-		return registered > d.lastEnd(name).At
+		return registeredAt > d.lastEnd(name).At
 	}
 }

@@ -77,7 +77,7 @@ func (c *OpenPair) fields(f *fieldCodec) {
 }
 
 // checkUserPair refuses a command unless it names two different users, and its actor is the first user or the app.
-func checkTwo(h *kernel.Header, user, other wire.UserID) kernel.Result {
+func checkUserPair(h *kernel.Header, user, other wire.UserID) kernel.Result {
 	switch {
 	case user == "" || other == "" || user == other:
 		return kernel.Refuse(kernel.Invalid, "it takes two users")
@@ -89,7 +89,7 @@ func checkTwo(h *kernel.Header, user, other wire.UserID) kernel.Result {
 }
 
 func (c *OpenPair) apply(t *txn, h *kernel.Header) kernel.Result {
-	if r := checkTwo(h, c.User, c.Other); r.Refusal != kernel.None {
+	if r := checkUserPair(h, c.User, c.Other); r.Refusal != kernel.None {
 		return r
 	}
 	conv := t.conversation(t.Scope)
@@ -150,7 +150,7 @@ func (c *OpenPair) initConversation(t *txn, conv *conversation) *conversation {
 	}
 	conv.writeInfo(t)
 	conv.append(t, &Entry{Kind: EntryCreated})
-	listing{conv, t}.begin(t.Stamp + coolMillis)
+	listUpdater{conv, t}.begin(t.Stamp + baseIdleMillis)
 	return conv
 }
 
@@ -169,7 +169,7 @@ const erasedPeerLevel = 22
 func (c *conversation) hasErasedPeer() bool { return c.head.members < 2 && IsPair(c.id()) }
 
 // refuseSending turns a refusal from [conversation.maySpeak] into a result with an explanation.
-func (c *conversation) refuseSpeech(t *txn, r kernel.Refusal) kernel.Result {
+func (c *conversation) refuseSending(t *txn, r kernel.Refusal) kernel.Result {
 	if r == kernel.Forbidden && c.hasErasedPeer() && t.AtLevel(erasedPeerLevel) {
 		return kernel.Refuse(r, erasedPeerText)
 	}

@@ -52,7 +52,7 @@ func (e *Erasure) scrub(t *txn, r Row) bool {
 		if c := t.conversation(o.conversationScope()); c != nil { // during a restore, the conversation may not exist yet
 			c.noteRewritten(t, wire.Seq(kernel.LastNumber(r.Key)))
 			c.dropSearchFilter(t, wire.Seq(kernel.LastNumber(r.Key)))
-			listing{c, t}.invalidate()
+			listUpdater{c, t}.invalidate()
 		}
 	}
 	return true

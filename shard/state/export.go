@@ -145,7 +145,7 @@ type exportedRow struct {
 
 // record returns an export record of the given kind that names the row's conversation. For a direct chat it adds the
 // other user, because the chat's id is only a hash.
-func (x *exportedRow) in(kind string, fields ...any) record.Record {
+func (x *exportedRow) record(kind string, fields ...any) record.Record {
 	r := record.Of(kind, "conversation", x.Conversation)
 	if IsPair(x.Conversation) {
 		b := loadRelationship(x.rows, x.conversationScope())

@@ -12,15 +12,15 @@ func inviteFields(x *exportedRow) (Invite, record.Record) {
 
 func exportInviteLink(x *exportedRow) record.Record {
 	i, times := inviteFields(x)
-	return x.in("invite_link", times...).With("uses", i.Uses, "max_uses", i.MaxUses)
+	return x.record("invite_link", times...).With("uses", i.Uses, "max_uses", i.MaxUses)
 }
 
 func exportInvitation(x *exportedRow) record.Record {
 	i, times := inviteFields(x)
 	if i.By == x.user {
-		return x.in("invitation_sent", times...).With("user", string(x.rest), "text", i.Text)
+		return x.record("invitation_sent", times...).With("user", string(x.rest), "text", i.Text)
 	}
-	return x.in("invitation_received", times...).With("from", i.By, "text", i.Text, "declined", i.Declined)
+	return x.record("invitation_received", times...).With("from", i.By, "text", i.Text, "declined", i.Declined)
 }
 
 func exportUserInvitation(x *exportedRow) record.Record {

@@ -60,9 +60,9 @@ func exportEntry(x *exportedRow) record.Record {
 		if !moderation {
 			return nil
 		}
-		return x.in("done_to_you", eventFields(e)...).With("role", roleName(e.Role), "reason", e.RemovalReason())
+		return x.record("done_to_you", eventFields(e)...).With("role", roleName(e.Role), "reason", e.RemovalReason())
 	}
-	r := x.in("done_by_you", eventFields(e)...).With("seq", e.Target, "reason", e.RemovalReason())
+	r := x.record("done_by_you", eventFields(e)...).With("seq", e.Target, "reason", e.RemovalReason())
 	if moderation {
 		return r.With("users", e.Users, "role", roleName(e.Role))
 	}

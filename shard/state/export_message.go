@@ -29,11 +29,11 @@ func exportMessage(x *exportedRow) record.Record {
 		return x.call(m.More.Call)
 	case m.From == x.user:
 		(&conversation{scope: x.conversationScope()}).loadStreamText(x.rows, m)
-		return x.in("message", which...).With(ownMessageFields(m)...)
+		return x.record("message", which...).With(ownMessageFields(m)...)
 	case m.More != nil && m.More.Editor == x.user:
-		return x.in("message_edited_by_you", which...).With("edited", record.Time(m.Edited))
+		return x.record("message_edited_by_you", which...).With("edited", record.Time(m.Edited))
 	case slices.Contains(m.Targets, x.user) && x.isMember():
-		return x.in("message_to_you", which...)
+		return x.record("message_to_you", which...)
 	default:
 		return nil
 	}
@@ -66,7 +66,7 @@ func exportScheduled(x *exportedRow) record.Record {
 	if x.read(&s); !keyBeginsWithUser(x.RowOwner, nil, x.user) && s.Send.From != x.user {
 		return nil
 	}
-	r := x.in("scheduled_message", "time", record.Time(s.At), "failed", s.Refusal != 0).With(contentFields(s.Send.ContentType, s.Send.Body)...).
+	r := x.record("scheduled_message", "time", record.Time(s.At), "failed", s.Refusal != 0).With(contentFields(s.Send.ContentType, s.Send.Body)...).
 		With("mentions", s.Send.Mentions, "only_for", s.Send.Targets, "push", record.Bytes(s.Send.Push))
 	if s.Send.More != nil {
 		r = r.With(carriedFields(&s.Send.More.Carried)...)
@@ -94,7 +94,7 @@ func exportFile(x *exportedRow) record.Record {
 	}
 	r := record.Of("forwarded_copy")
 	if f.Owner == x.user {
-		r = x.in("file", "id", string(x.rest), "seq", f.Seq)
+		r = x.record("file", "id", string(x.rest), "seq", f.Seq)
 	}
 	return r.With("name", f.Name, "content_type", f.Type, "size", f.Size, "unfinished", !f.Finished, "deleted", f.Dropped, "merged_messages", f.Copy.Merged)
 }
@@ -103,7 +103,7 @@ func exportMention(x *exportedRow) record.Record {
 	if !x.isMember() {
 		return nil
 	}
-	return x.about("mention", x.key[len(x.key)-8:])
+	return x.messageRecord("mention", x.key[len(x.key)-8:])
 }
 
 // isMember reports whether the user is in the row's conversation. A message can mention or target any user, and the
@@ -114,12 +114,12 @@ func (x *exportedRow) isMember() bool {
 }
 
 func exportHidden(x *exportedRow) record.Record {
-	return x.about("message_deleted_for_you", x.key[len(x.key)-8:])
+	return x.messageRecord("message_deleted_for_you", x.key[len(x.key)-8:])
 }
 
 // messageRecord returns a record about the message whose sequence number is at the start of b.
-func (x *exportedRow) about(kind string, b []byte) record.Record {
-	r := x.in(kind, "seq", binary.BigEndian.Uint64(b))
+func (x *exportedRow) messageRecord(kind string, b []byte) record.Record {
+	r := x.record(kind, "seq", binary.BigEndian.Uint64(b))
 	if m := x.message(b); m != nil {
 		r = r.With("message", m.ID)
 	}
@@ -132,22 +132,22 @@ func (x *exportedRow) about(kind string, b []byte) record.Record {
 //nolint:gochecknoglobals // a lookup table
 var asideExports = map[byte]func(*exportedRow) record.Record{
 	asideTally: nil, asideReach: nil, asideQuote: nil, asideReply: nil, asideHidden: nil, asideVoter: nil,
-	asideReceipt: func(x *exportedRow) record.Record { return x.about("read_receipt", x.rest) },
+	asideReceipt: func(x *exportedRow) record.Record { return x.messageRecord("read_receipt", x.rest) },
 	asideReaction: func(x *exportedRow) record.Record {
-		return x.about("reaction", x.rest).With("emoji", readAside(x.rest, x.value).emoji)
+		return x.messageRecord("reaction", x.rest).With("emoji", readAside(x.rest, x.value).emoji)
 	},
 	asideExtension: func(x *exportedRow) record.Record {
-		return x.about("message_extension", x.rest).With(extensionFields(x)...)
+		return x.messageRecord("message_extension", x.rest).With(extensionFields(x)...)
 	},
 	asideVote: func(x *exportedRow) record.Record {
 		var c Choices
 		x.read(&c)
-		return x.about("vote", x.rest).With("options", c.Options())
+		return x.messageRecord("vote", x.rest).With("options", c.Options())
 	},
 	asideFollower: func(x *exportedRow) record.Record {
 		var c ThreadCursor
 		x.read(&c)
-		return x.about("thread", x.rest).With("following", c.Following, "read_seq", c.Read, "read", record.Time(c.ReadAt))
+		return x.messageRecord("thread", x.rest).With("following", c.Following, "read_seq", c.Read, "read", record.Time(c.ReadAt))
 	},
 }
 
@@ -164,7 +164,7 @@ func extensionFields(x *exportedRow) record.Record {
 	return record.Record{"key", e.Key, "value", e.Value}
 }
 
-func exportAttribute(x *exportedRow) record.Record { return x.in("attribute", extensionFields(x)...) }
+func exportAttribute(x *exportedRow) record.Record { return x.record("attribute", extensionFields(x)...) }
 
 func exportCall(x *exportedRow) record.Record {
 	var c Call
@@ -176,7 +176,7 @@ func (x *exportedRow) call(c *Call) record.Record {
 	if c.Caller != x.user && (c.Dropped || c.isBlockedBy(x.user)) {
 		return nil
 	}
-	r := x.in("call", "id", c.ID, "time", record.Time(c.Started), "caller", c.Caller, "video", c.Video)
+	r := x.record("call", "id", c.ID, "time", record.Time(c.Started), "caller", c.Caller, "video", c.Video)
 	var invitees record.Record
 	for _, one := range c.Invitees {
 		state := record.Record{"state", nameOfValue(one.State, "", "ringing", "accepted", "rejected", "cancelled", "timed out")}

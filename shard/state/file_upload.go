@@ -32,7 +32,7 @@ func (c *BeginUpload) begin(t *txn, h *kernel.Header, origin FileCopy) kernel.Re
 		return kernel.Refuse(r, "")
 	}
 	if r := conv.maySend(t, h.Actor); r != kernel.None {
-		return conv.refuseSpeech(t, r)
+		return conv.refuseSending(t, r)
 	}
 	if r, silent := directChatRefusal(t, conv.scope, h.Actor, c.Rules); r != kernel.None && !silent {
 		return refuseDirectChat(r)

@@ -25,24 +25,24 @@ const (
 )
 
 // reset empties the filter. Every conversation must then load its ids again.
-func (g *importedIDFilter) reset() { g.parts, g.generation = nil, g.generation+1 }
+func (f *importedIDFilter) reset() { f.parts, f.generation = nil, f.generation+1 }
 
-func (g *importedIDFilter) add(h uint64) {
-	switch n := len(g.parts); {
+func (f *importedIDFilter) add(h uint64) {
+	switch n := len(f.parts); {
 	case n == 0:
-		g.parts = append(g.parts, kernel.NewFilter(firstFilterSize))
-	case !g.parts[n-1].Full():
+		f.parts = append(f.parts, kernel.NewFilter(firstFilterSize))
+	case !f.parts[n-1].Full():
 	case n < maxFilterParts:
-		g.parts = append(g.parts, kernel.NewFilter(firstFilterSize<<n))
+		f.parts = append(f.parts, kernel.NewFilter(firstFilterSize<<n))
 	default:
-		g.reset()
+		f.reset()
 		return
 	}
-	g.parts[len(g.parts)-1].Add(h)
+	f.parts[len(f.parts)-1].Add(h)
 }
 
-func (g *importedIDFilter) mayHave(h uint64) bool {
-	for _, p := range g.parts {
+func (f *importedIDFilter) mayHave(h uint64) bool {
+	for _, p := range f.parts {
 		if p.MayHave(h) {
 			return true
 		}

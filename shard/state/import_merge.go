@@ -91,7 +91,7 @@ func (c *MergeConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 		return r
 	}
 	if c.Import != 0 && len(c.Undo) > 0 {
-		conv.recordColumns(t, c.Import, c.Undo)
+		conv.saveColumnUndo(t, c.Import, c.Undo)
 	}
 	record.Edited = conv.editedHere(record)
 	if info, updated := &conv.info, min(c.Updated, t.Stamp); updated > 0 {

@@ -97,14 +97,14 @@ func (c *MergeUsers) hasNoEffect(r kernel.Reader, conv *conversation, user wire.
 
 // refusal returns why a user cannot be added to the set. addedBefore is how many users the same command adds before
 // them.
-func (c *MergeUsers) refusal(r kernel.Reader, conv *conversation, user wire.UserID, others uint32) kernel.Refusal {
-	policy, mutes := &conv.info.Policy, conv.head.mutes+others
+func (c *MergeUsers) refusal(r kernel.Reader, conv *conversation, user wire.UserID, addedBefore uint32) kernel.Refusal {
+	policy, mutes := &conv.info.Policy, conv.head.mutes+addedBefore
 	m, isMember := loadMember(r, conv.scope, user)
 	switch {
 	case c.As == ImportedMember:
 		return c.joinRefusal(r, conv, user)
 	case c.As == ImportedBlocked:
-		return conv.banRefusal(m.Role, others)
+		return conv.banRefusal(m.Role, addedBefore)
 	case policy.Members && !isMember:
 		return kernel.NotMember
 	case c.As == ImportedMuted && (policy.Members && mutes >= maxMutes || mutes >= maxRoomMutes):
@@ -124,11 +124,11 @@ func (c *MergeUsers) joinRefusal(r kernel.Reader, conv *conversation, user wire.
 	return kernel.None
 }
 
-func (c *conversation) banRefusal(role Role, others uint32) kernel.Refusal {
+func (c *conversation) banRefusal(role Role, addedBefore uint32) kernel.Refusal {
 	switch {
 	case role == RoleOwner && c.info.Policy.OwnerStays && c.head.flags&headRoles != 0:
 		return kernel.NeedOwner
-	case c.head.bans+others >= c.info.Policy.maxBans():
+	case c.head.bans+addedBefore >= c.info.Policy.maxBans():
 		return kernel.BlockListFull
 	default:
 		return kernel.None

@@ -53,14 +53,14 @@ func (c *conversation) recordTrimmed(t *txn, trimmed []*Message) {
 
 // hasLocalOverride reports whether a change made in this cluster takes precedence over a message that is being
 // imported. The parameter stored is this cluster's copy of the message, or nil if there is none.
-func (c *conversation) overrides(r kernel.Reader, here *Message, source *ImportedMessage, digest func() uint64) bool {
-	if here == nil {
+func (c *conversation) hasLocalOverride(r kernel.Reader, stored *Message, source *ImportedMessage, digest func() uint64) bool {
+	if stored == nil {
 		return c.head.floorSeq > 0 && source.Timestamp <= c.importRecord(r).Trimmed
 	}
-	if here.Deleted || here.Recalled || here.Brought == 0 || source.Edited < here.Edited {
+	if stored.Deleted || stored.Recalled || stored.Brought == 0 || source.Edited < stored.Edited {
 		return true
 	}
 	var replaced replacedRow
-	return loadRow(r, c.scope.Number(nil, tableReplaced, uint64(here.Seq)), &replaced) &&
+	return loadRow(r, c.scope.Number(nil, tableReplaced, uint64(stored.Seq)), &replaced) &&
 		(replaced.At != 0 && source.Edited <= replaced.At || slices.Contains(replaced.Undone, digest()))
 }

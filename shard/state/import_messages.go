@@ -182,16 +182,16 @@ func (m *ImportedMessage) check(now int64) kernel.Result {
 }
 
 // importMessage imports one message and returns the outcome.
-func (c roster) importMessage(from *ImportedMessage, by *ImportMessages) Import {
+func (c roster) importMessage(source *ImportedMessage, cmd *ImportMessages) Import {
 	t := c.t
-	old := c.findImported(t, from.ID)
-	if old != nil && from.sameContent(old) || c.overrides(t, old, from, from.Digest) {
+	old := c.findImported(t, source.ID)
+	if old != nil && source.sameContent(old) || c.hasLocalOverride(t, old, source, source.Digest) {
 		return ImportThere
 	}
 	if old != nil {
-		if !by.HoldChanges {
-			c.recordMessage(by.Import, old, from)
-			from.copyContentTo(old)
+		if !cmd.HoldChanges {
+			c.saveMessageUndo(cmd.Import, old, source)
+			source.copyContentTo(old)
 			c.writeMessage(t, old)
 		}
 		return ImportChanged
@@ -200,11 +200,11 @@ func (c roster) importMessage(from *ImportedMessage, by *ImportMessages) Import 
 	before := h.timestamp
 	h.seq++
 	h.offset++
-	h.timestamp = max(from.Timestamp, h.timestamp)
+	h.timestamp = max(source.Timestamp, h.timestamp)
 	m := t.newMessage()
-	m.Seq, m.Offset, m.Timestamp, m.Brought = h.seq, h.offset, h.timestamp, from.Timestamp
-	m.ID, m.From = from.ID, from.From
-	from.copyContentTo(m)
+	m.Seq, m.Offset, m.Timestamp, m.Brought = h.seq, h.offset, h.timestamp, source.Timestamp
+	m.ID, m.From = source.ID, source.From
+	source.copyContentTo(m)
 	if m.Imported = m.ID != wire.NewMessageID(c.id(), m.Timestamp, m.Seq); m.Imported {
 		c.indexImported(t, m)
 	}

@@ -60,7 +60,7 @@ func (c *RetractConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv.writeInfo(t)
 	deleteAll(t, conv.scope.Key(nil, tableCall))
 	deleteAll(t, conv.scope.Key(nil, tableScheduled))
-	roster{conv, t}.announce(&undoRow{Import: c.Import, Deletion: deletionUndo{Proven: c.Proven, Offset: offset}})
+	roster{conv, t}.notifyNextMembers(&undoRow{Import: c.Import, Deletion: deletionUndo{Proven: c.Proven, Offset: offset}})
 	return kernel.Result{Conversation: c.ID, Offset: offset, Timestamp: conv.info.Patched}
 }
 
@@ -74,7 +74,7 @@ func (c *conversation) isRetracted(r kernel.Reader) bool {
 }
 
 // liveOrRetracted is like [conversation.live], but also accepts a retracted conversation.
-func (c *conversation) stored(r kernel.Reader, now int64) kernel.Refusal {
+func (c *conversation) liveOrRetracted(r kernel.Reader, now int64) kernel.Refusal {
 	if c.isRetracted(r) {
 		return kernel.None
 	}
@@ -88,7 +88,7 @@ func (c *conversation) purge(t *txn) kernel.Refusal {
 		return kernel.Backlogged
 	}
 	t.Delete(undoKey(c.scope, UndoDeletion))
-	c.remove(t, users)
+	c.removeMemberBatch(t, users)
 	return kernel.None
 }
 
@@ -112,11 +112,11 @@ func (c roster) revive(row *undoRow, inSource bool) {
 	c.head.flags, c.head.gone = c.head.flags&^headGone, 0
 	t.invalidate(c.scope.App, c.id(), 0)
 	if c.head.flags&headListed != 0 { // its chat list timer may have fired while it was retracted
-		listing(c).begin(dueImmediately)
+		listUpdater(c).begin(dueImmediately)
 	}
 	c.withoutEdit(t.Stamp, func() { c.append(t, &Entry{Kind: EntryCreated}) })
 	row.Deletion.Revived, row.Deletion.Next = true, ""
-	c.announce(row)
+	c.notifyNextMembers(row)
 	// Clients may still have copies of messages that were trimmed or erased meanwhile.
 	if c.head.floorSeq > 0 {
 		c.logTrimmed(t)
@@ -128,7 +128,7 @@ func (c roster) revive(row *undoRow, inSource bool) {
 }
 
 // notifyNextMembers notifies the next batch of members of a retraction or revival, and sets a timer if there are more.
-func (c roster) announce(row *undoRow) {
+func (c roster) notifyNextMembers(row *undoRow) {
 	t, key := c.t, undoKey(c.scope, UndoDeletion)
 	users, next := c.membersFrom(row.Deletion.Next)
 	if row.Deletion.Revived {
@@ -177,14 +177,14 @@ func (c roster) membersFrom(first wire.UserID) (users []wire.UserID, next wire.U
 }
 
 // sweepNotifyMembers handles the timer that continues [roster.notifyNextMembers]. A refusal keeps the timer.
-func sweepAnnouncement(t *txn, key []byte) kernel.Refusal {
+func sweepNotifyMembers(t *txn, key []byte) kernel.Refusal {
 	var row undoRow
 	s, _, err := kernel.SplitKey(key)
 	if err != nil || !loadRow(t, key, &row) || row.Deletion.Next == "" {
 		return kernel.None
 	}
 	c := roster{t.conversation(s), t}
-	switch r := c.stored(t, t.Stamp); {
+	switch r := c.liveOrRetracted(t, t.Stamp); {
 	case r == kernel.Gone: // it was destroyed after its revival
 		return kernel.None
 	case r != kernel.None: // during a restore, the conversation may not exist yet
@@ -193,6 +193,6 @@ func sweepAnnouncement(t *txn, key []byte) kernel.Refusal {
 	if users, _ := c.membersFrom(row.Deletion.Next); outboxFull(t, c.conversation, users) {
 		return kernel.Backlogged
 	}
-	c.announce(&row)
+	c.notifyNextMembers(&row)
 	return kernel.None
 }

@@ -76,14 +76,14 @@ func (i *undoItem) seq() wire.Seq {
 
 // outcome returns what restoring the item would result in. restoredBefore is how many items the same command restores
 // before it. Applying the command and previewing an undo both use this method.
-func (i *undoItem) outcome(r kernel.Reader, c *conversation, others int) UndoOutcome {
+func (i *undoItem) outcome(r kernel.Reader, c *conversation, restoredBefore int) UndoOutcome {
 	switch {
 	case i.kind == UndoDeletion && !c.isRetracted(r):
 		return UndoNotNeeded
 	case i.kind == UndoMessage:
 		return i.Message.outcome(loadMessage(r, c.scope, i.seq()))
 	case i.kind.isSet():
-		return i.userOutcome(r, c, others)
+		return i.userOutcome(r, c, restoredBefore)
 	default:
 		return UndoRestored
 	}

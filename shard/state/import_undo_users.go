@@ -44,7 +44,7 @@ func (c *MergeUsers) removeUndoably(members roster, users []wire.UserID) {
 // invalidateUndo records that a user's place in a set has changed since an import removed them, so that an undo does
 // not revert that change. The set alone cannot reveal such a change: a user who has rejoined and left again looks the
 // same as one whom only the import removed.
-func (c roster) overrideUndo(as ImportedAs, user wire.UserID) {
+func (c roster) invalidateUndo(as ImportedAs, user wire.UserID) {
 	if c.info.Brought == 0 {
 		return
 	}
@@ -62,7 +62,7 @@ func (i *undoItem) member() Member {
 }
 
 // userOutcome is [undoItem.outcome] for a user whom an import has removed from a set.
-func (i *undoItem) userOutcome(r kernel.Reader, c *conversation, others int) UndoOutcome {
+func (i *undoItem) userOutcome(r kernel.Reader, c *conversation, restoredBefore int) UndoOutcome {
 	as, user := ImportedAs(i.kind), i.user()
 	now, isMember := loadMember(r, c.scope, user)
 	switch {
@@ -75,7 +75,7 @@ func (i *undoItem) userOutcome(r kernel.Reader, c *conversation, others int) Und
 	case as == ImportedMuted && c.info.Policy.Members && !isMember: // the mute applies when they rejoin
 		return UndoRestored
 	}
-	switch (&MergeUsers{As: as}).refusal(r, c, user, uint32(others)) {
+	switch (&MergeUsers{As: as}).refusal(r, c, user, uint32(restoredBefore)) {
 	case kernel.None:
 		return UndoRestored
 	case kernel.MuteListFull, kernel.BlockListFull:

@@ -23,8 +23,8 @@ func (c *ColumnUndo) fields(f *fieldCodec) { f.values(&c.Name, &c.Before, &c.Was
 
 // saveColumnUndo adds overwritten columns to an import's undo row. If the import overwrites a column twice with no
 // other change in between, the original value is kept.
-func (c *conversation) recordColumns(t *txn, id int64, columns []ColumnUndo) {
-	key, row := undoKey(c.scope, UndoColumns, uint64(id)), undoRow{Import: id}
+func (c *conversation) saveColumnUndo(t *txn, importID int64, columns []ColumnUndo) {
+	key, row := undoKey(c.scope, UndoColumns, uint64(importID)), undoRow{Import: importID}
 	loadRow(t, key, &row)
 	for _, column := range columns {
 		switch i := slices.IndexFunc(row.Columns, func(o ColumnUndo) bool { return o.Name == column.Name }); {
@@ -67,11 +67,11 @@ func contentDigest(recalled bool, contentType string, body []byte) uint64 {
 }
 
 // saveMessageUndo saves the content that an import is about to replace.
-func (c roster) recordMessage(id int64, old *Message, next *ImportedMessage) {
-	if id == 0 || old.contentDigest() == next.Digest() {
+func (c roster) saveMessageUndo(importID int64, old *Message, next *ImportedMessage) {
+	if importID == 0 || old.contentDigest() == next.Digest() {
 		return
 	}
-	key, row := undoKey(c.scope, UndoMessage, uint64(old.Seq), uint64(id)), undoRow{Import: id}
+	key, row := undoKey(c.scope, UndoMessage, uint64(old.Seq), uint64(importID)), undoRow{Import: importID}
 	if !loadRow(c.t, key, &row) || row.Message.Became != old.contentDigest() {
 		row.Message = messageUndo{Body: old.Body, ContentType: old.ContentType, Mentions: old.Mentions, MentionAll: old.MentionAll, Edited: old.Edited}
 	}

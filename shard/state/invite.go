@@ -35,21 +35,21 @@ func (i *Invite) expired(now int64) bool { return i.Expires != 0 && now >= i.Exp
 const maxInvites = 1000
 
 // inviteKey is the key of an [Invite]. Its methods keep the row and its expiry timer consistent.
-type inviteRow []byte
+type inviteKey []byte
 
-func inviteAt[S ~string](s kernel.Scope, table byte, id S) inviteRow {
+func inviteKeyOf[S ~string](s kernel.Scope, table byte, id S) inviteKey {
 	return s.Name(nil, table, string(id))
 }
 
 // load returns the row, or nil if there is none or it has expired.
-func (key inviteRow) load(r kernel.Reader) *Invite {
+func (key inviteKey) load(r kernel.Reader) *Invite {
 	if i := new(Invite); loadRow(r, key, i) && !i.expired(r.Now()) {
 		return i
 	}
 	return nil
 }
 
-func (key inviteRow) store(t *txn, i *Invite) {
+func (key inviteKey) store(t *txn, i *Invite) {
 	key.remove(t)
 	if t.Put(key, encodeRow(i)); i.Expires != 0 {
 		t.SetTimer(i.Expires, timerInvite, key)
@@ -57,7 +57,7 @@ func (key inviteRow) store(t *txn, i *Invite) {
 }
 
 // remove deletes the row and its timer, and reports whether the row existed. If it did not, remove writes nothing.
-func (key inviteRow) remove(t *txn) bool {
+func (key inviteKey) remove(t *txn) bool {
 	var old Invite
 	if !loadRow(t, key, &old) {
 		return false
@@ -69,7 +69,7 @@ func (key inviteRow) remove(t *txn) bool {
 }
 
 // sweepInvite handles the timer that deletes an expired invite.
-func sweepInvite(t *txn, key inviteRow) {
+func sweepInvite(t *txn, key inviteKey) {
 	if t.Get(key) != nil && key.load(t) == nil {
 		t.Delete(key)
 	}
@@ -146,7 +146,7 @@ func (c roster) mayRevoke(i *Invite) kernel.Refusal {
 
 // usableInvite returns a link or an invitation with which a user can join now, or nil.
 func (c *conversation) usableInvite(r kernel.Reader, table byte, id string) *Invite {
-	i := inviteAt(c.scope, table, id).load(r)
+	i := inviteKeyOf(c.scope, table, id).load(r)
 	if i == nil || i.Declined || !c.admits(r, i.By) {
 		return nil
 	}

@@ -37,7 +37,7 @@ func (c *CreateInviteLink) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := checkInviter(t, conv); r.Refusal != kernel.None {
 		return r
 	}
-	row := inviteAt(conv.scope, tableInviteLink, c.Secret)
+	row := inviteKeyOf(conv.scope, tableInviteLink, c.Secret)
 	switch {
 	case c.Millis < 0 || c.Millis > maxLinkMillis:
 		return kernel.Refuse(kernel.Limit, "a link lasts at most 366 days, or until it is revoked")
@@ -79,7 +79,7 @@ func (c *RevokeInviteLink) apply(t *txn, _ *kernel.Header) kernel.Result {
 	if r := checkInvites(t, conv); r.Refusal != kernel.None {
 		return r
 	}
-	row := inviteAt(conv.scope, tableInviteLink, c.Secret)
+	row := inviteKeyOf(conv.scope, tableInviteLink, c.Secret)
 	if r := (roster{conv, t}).mayRevoke(row.load(t)); r != kernel.None {
 		return kernel.Refuse(r, "there is no such link, or only its creator and managers may revoke it")
 	}
@@ -108,7 +108,7 @@ func (c *JoinByLink) apply(t *txn, h *kernel.Header) kernel.Result {
 	if result.Refusal != kernel.None {
 		return result
 	}
-	row := inviteAt(conv.scope, tableInviteLink, c.Secret)
+	row := inviteKeyOf(conv.scope, tableInviteLink, c.Secret)
 	if link.Uses++; link.Uses == link.MaxUses {
 		row.remove(t)
 	} else {

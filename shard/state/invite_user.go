@@ -44,7 +44,7 @@ func (c *InviteUsers) apply(t *txn, h *kernel.Header) kernel.Result {
 	remaining := maxInvites - countRows(t, conv.scope.Key(nil, tableInvitation), maxInvites)
 	for _, user := range users {
 		r := conv.invitable(user)
-		if r == kernel.None && t.Get(inviteAt(conv.scope, tableInvitation, user)) == nil {
+		if r == kernel.None && t.Get(inviteKeyOf(conv.scope, tableInvitation, user)) == nil {
 			if remaining--; remaining < 0 {
 				r = kernel.Limit
 			}
@@ -81,14 +81,14 @@ func (c *InviteUsers) check(conv roster, users []wire.UserID) kernel.Result {
 
 // invite stores an invitation. It keeps a pending invitation instead if that one has the same inviter, or if the user
 // blocks the new inviter.
-func (c roster) invite(user wire.UserID, i *Invite, blocks bool) {
-	row := inviteAt(c.scope, tableInvitation, user)
-	if old := row.load(c.t); old != nil && !old.Declined && (old.By == i.By || blocks) {
+func (c roster) invite(user wire.UserID, i *Invite, blocksInviter bool) {
+	row := inviteKeyOf(c.scope, tableInvitation, user)
+	if old := row.load(c.t); old != nil && !old.Declined && (old.By == i.By || blocksInviter) {
 		i = old
 	} else {
 		row.store(c.t, i)
 	}
-	if !blocks {
+	if !blocksInviter {
 		c.notifyInvitee(user, i) // even for a kept invitation, because an earlier block may have suppressed its notification
 	}
 }
@@ -131,7 +131,7 @@ func (c *AnswerInvitation) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the users")
 	default:
 		invitation.Declined = true
-		t.Put(inviteAt(conv.scope, tableInvitation, h.Actor), encodeRow(invitation))
+		t.Put(inviteKeyOf(conv.scope, tableInvitation, h.Actor), encodeRow(invitation))
 		conv.notifyInvitee(h.Actor, nil)
 		return kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
 	}
@@ -166,7 +166,7 @@ func (c *RevokeInvitations) apply(t *txn, _ *kernel.Header) kernel.Result {
 	}
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
 	for _, user := range users {
-		if r := conv.mayRevoke(inviteAt(conv.scope, tableInvitation, user).load(t)); r != kernel.None {
+		if r := conv.mayRevoke(inviteKeyOf(conv.scope, tableInvitation, user).load(t)); r != kernel.None {
 			result.Users = append(result.Users, kernel.UserResult{User: user, Refusal: r})
 		} else {
 			conv.endInvitation(user)
@@ -178,7 +178,7 @@ func (c *RevokeInvitations) apply(t *txn, _ *kernel.Header) kernel.Result {
 // endInvitation deletes a user's invitation, if they have one. It is also called when they join in any way, or are
 // banned.
 func (c roster) endInvitation(user wire.UserID) {
-	if inviteAt(c.scope, tableInvitation, user).remove(c.t) {
+	if inviteKeyOf(c.scope, tableInvitation, user).remove(c.t) {
 		c.notifyInvitee(user, nil)
 	}
 }
@@ -200,7 +200,7 @@ func applyInvitation(t *txn, o *kernel.OutboxRow) bool {
 		return false
 	}
 	u := t.user(o.App, o.User)
-	row := inviteAt(u.scope, tableUserInvitation, o.Conversation)
+	row := inviteKeyOf(u.scope, tableUserInvitation, o.Conversation)
 	switch old := row.load(t); {
 	case o.On && (old == nil || *old != times):
 		row.store(t, &times)

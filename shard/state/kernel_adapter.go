@@ -202,17 +202,17 @@ func (s *subjects) Take(o *kernel.OutboxRow) bool {
 	case OutboxScheduled:
 		return applyScheduledChange(t, o)
 	case OutboxBan:
-		return takeBan(t, o)
+		return applyBanNotice(t, o)
 	case OutboxChat:
 		return applyChatNote(t, o)
 	case OutboxApplicants:
-		return takeApplicants(t, o)
+		return applyJoinRequestNotice(t, o)
 	case OutboxCalls:
 		return applyCalls(t, o)
 	case OutboxCallStop:
 		return applyCallStop(t, o)
 	case OutboxDecision:
-		return takeDecision(t, o)
+		return applyJoinDecision(t, o)
 	case outboxInvitation:
 		return applyInvitation(t, o)
 	case OutboxBond:

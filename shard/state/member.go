@@ -151,7 +151,7 @@ func (t *txn) member(s kernel.Scope, user wire.UserID) *member {
 		t.members.Put(t.KeyBuf, m)
 	}
 	if memberScope(s) != s {
-		return m.followCommunity(t, s, user)
+		return m.refreshFromCommunity(t, s, user)
 	}
 	m.Member, _ = loadMember(t, s, user)
 	return m

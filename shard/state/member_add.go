@@ -163,6 +163,6 @@ func (c roster) add(users []wire.UserID, role func(wire.UserID) Role) wire.Offse
 	if c.t.AtLevel(11) && c.info.Policy.membersApprove() {
 		joinRequests(c).remind(users[:min(len(users), maxNotifiedApprovers)]...)
 	}
-	listing(c).onMembersAdded(users)
+	listUpdater(c).onMembersAdded(users)
 	return offset
 }

@@ -171,7 +171,7 @@ func (c roster) unban(user wire.UserID) kernel.Refusal {
 	if _, found := c.banOf(c.t, user); !found {
 		return kernel.NotFound
 	}
-	c.overrideUndo(ImportedBlocked, user)
+	c.invalidateUndo(ImportedBlocked, user)
 	c.head.bans--
 	c.touch(c.t)
 	c.t.Delete(c.scope.Name(nil, tableBanned, string(user)))
@@ -219,7 +219,7 @@ func (c roster) notifyBans(users []wire.UserID, offset wire.Offset, banned bool)
 
 // applyBanNotice appends the ban or unban in an [OutboxBan] row to the user's log. It reports false for a duplicate or
 // outdated row.
-func takeBan(t *txn, o *kernel.OutboxRow) bool {
+func applyBanNotice(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false
 	}

@@ -50,12 +50,12 @@ func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, 
 
 // refusalForAll returns a refusal if the command with the result r was refused, either as a whole or for all of its
 // userCount users. A user who was already in the requested state does not count as refused.
-func refusalForAll(r *kernel.Result, named int) kernel.Result {
+func refusalForAll(r *kernel.Result, userCount int) kernel.Result {
 	already := func(r kernel.Refusal) bool { return r == kernel.Exists || r == kernel.NotMember }
 	if r.Refusal != kernel.None && !already(r.Refusal) {
 		return kernel.Refuse(r.Refusal, r.Text)
 	}
-	if len(r.Users) < named {
+	if len(r.Users) < userCount {
 		return kernel.Result{}
 	}
 	for _, u := range r.Users {

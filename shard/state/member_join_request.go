@@ -166,7 +166,7 @@ func (c joinRequests) notify(n kernel.OutboxNote, users []wire.UserID) {
 
 // applyJoinRequestNotice applies an [OutboxApplicants] row in an approver's slot: it records whether a conversation has
 // pending requests. It reports false for a duplicate or outdated row.
-func takeApplicants(t *txn, o *kernel.OutboxRow) bool {
+func applyJoinRequestNotice(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false
 	}
@@ -182,7 +182,7 @@ func takeApplicants(t *txn, o *kernel.OutboxRow) bool {
 
 // applyJoinDecision applies an [OutboxDecision] row: it appends the decision to the requester's user log. In that
 // entry, Expired means that the request was refused.
-func takeDecision(t *txn, o *kernel.OutboxRow) bool {
+func applyJoinDecision(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false
 	}

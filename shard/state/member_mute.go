@@ -68,7 +68,7 @@ func (c *Mute) apply(t *txn, h *kernel.Header) kernel.Result {
 			result.Users = append(result.Users, kernel.UserResult{User: u, Refusal: r})
 			continue
 		}
-		roster{conv, t}.overrideUndo(ImportedMuted, u)
+		roster{conv, t}.invalidateUndo(ImportedMuted, u)
 		e.Users = append(e.Users, u)
 	}
 	if len(users) == 1 && len(result.Users) == 1 && result.Users[0].Refusal == kernel.MuteListFull {

@@ -135,8 +135,8 @@ func (c roster) setNotifications(m *member, quiet, ignores bool) {
 func (c roster) setNotificationsWith(m *member, quiet, ignores bool, muting Muting) {
 	if c.isTopic() {
 		user := m.User
-		c.notifyInTopic(user, quiet, ignores, muting)
-		listing(c).updateMembers(user)
+		c.setTopicNotifications(user, quiet, ignores, muting)
+		listUpdater(c).updateMembers(user)
 		return
 	}
 	if more := m.more(); more.Muting != muting {
@@ -150,10 +150,10 @@ func (c roster) setNotificationsWith(m *member, quiet, ignores bool, muting Muti
 			topic.reportChanged(c.t)
 		}
 	}
-	c.overrideUndo(ImportedQuiet, m.User)
+	c.invalidateUndo(ImportedQuiet, m.User)
 	m.Quiet = quiet
 	c.t.writeMember(c.scope, m)
-	listing(c).updateMembers(m.User)
+	listUpdater(c).updateMembers(m.User)
 }
 
 // replaceMuting reschedules a member's timer, and returns the [Muting] to store. A timed mute keeps the old
@@ -186,7 +186,7 @@ func sweepQuiet(t *txn, w kernel.Timer) {
 		return
 	}
 	c, user := t.conversation(s), wire.UserID(name)
-	if c.stored(t, t.Stamp) != kernel.None {
+	if c.liveOrRetracted(t, t.Stamp) != kernel.None {
 		return
 	}
 	m := t.member(s, user)
@@ -202,6 +202,6 @@ func sweepQuiet(t *txn, w kernel.Timer) {
 	}
 	if c.live(t.Stamp) == kernel.None { // if an import has deleted the conversation, undoing that import updates the chat lists instead
 		c.update(t)
-		listing{c, t}.updateMembers(user)
+		listUpdater{c, t}.updateMembers(user)
 	}
 }

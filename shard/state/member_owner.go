@@ -20,21 +20,21 @@ func (c roster) hasOwnerExcept(user wire.UserID) bool { return len(c.ownersExcep
 
 // replacedOwners returns the owners to demote when the command's actor makes newOwner the owner. A user demotes only
 // themselves. The app (an empty actor) demotes all other owners, from format level 11.
-func (c roster) replacedOwners(next *member) []wire.UserID {
+func (c roster) replacedOwners(newOwner *member) []wire.UserID {
 	switch actor := c.t.Header.Actor; {
-	case actor != "" && next.Role != RoleOwner:
+	case actor != "" && newOwner.Role != RoleOwner:
 		return []wire.UserID{actor}
 	case actor == "" && c.t.AtLevel(11):
-		return c.ownersExcept(next.User, maxOwnersReplaced)
+		return c.ownersExcept(newOwner.User, maxOwnersReplaced)
 	default:
 		return nil
 	}
 }
 
 // transfer makes newOwner the owner and demotes the former owners. It returns the offset of the last log entry.
-func (c roster) transfer(next *member, former []wire.UserID) (offset wire.Offset) {
-	if next.Role != RoleOwner {
-		offset = c.setRole(next, RoleOwner)
+func (c roster) transfer(newOwner *member, former []wire.UserID) (offset wire.Offset) {
+	if newOwner.Role != RoleOwner {
+		offset = c.setRole(newOwner, RoleOwner)
 	}
 	role := RoleManager
 	if !c.info.Policy.Has(FeatureManagers) {
@@ -45,9 +45,9 @@ func (c roster) transfer(next *member, former []wire.UserID) (offset wire.Offset
 	}
 	// Lift the new owner's mute: no user outranks the owner, so no user could lift it later. If only the app may mute,
 	// the mute stays.
-	if c.t.AtLevel(11) && next.mutedAt(c.t.Stamp) && c.info.Policy.Who(MayMute) != WhoApp {
-		c.mute(next.User, mutedRow{}, false)
-		offset = c.append(c.t, &Entry{Kind: EntryUnmuted, Users: []wire.UserID{next.User}})
+	if c.t.AtLevel(11) && newOwner.mutedAt(c.t.Stamp) && c.info.Policy.Who(MayMute) != WhoApp {
+		c.mute(newOwner.User, mutedRow{}, false)
+		offset = c.append(c.t, &Entry{Kind: EntryUnmuted, Users: []wire.UserID{newOwner.User}})
 	}
 	return offset
 }

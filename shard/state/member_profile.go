@@ -68,9 +68,9 @@ func (c *PropertyChange) applyTo(old []Property, bytesLeft int) ([]Property, boo
 }
 
 // setText overwrites *text with *newText, unless newText is nil. It reports whether *text then has at most limit bytes.
-func setText(text, to *string, limit int) bool {
-	if to != nil {
-		*text = *to
+func setText(text, newText *string, limit int) bool {
+	if newText != nil {
+		*text = *newText
 	}
 	return len(*text) <= limit
 }

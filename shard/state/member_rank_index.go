@@ -23,15 +23,15 @@ func (c roster) hasRankIndex() bool { return c.t.Get(rankKey(c.scope, RoleNone, 
 
 // reindexRank updates the index for a change of a user's role. oldRole is [RoleNone] when the user joins, and newRole
 // is [RoleNone] when they leave.
-func (c roster) reindexRank(user wire.UserID, from, to Role) {
-	if max(from, to) <= RoleMember || !c.hasRankIndex() {
+func (c roster) reindexRank(user wire.UserID, oldRole, newRole Role) {
+	if max(oldRole, newRole) <= RoleMember || !c.hasRankIndex() {
 		return
 	}
-	if from > RoleMember {
-		c.t.Delete(rankKey(c.scope, from, user))
+	if oldRole > RoleMember {
+		c.t.Delete(rankKey(c.scope, oldRole, user))
 	}
-	if to > RoleMember {
-		c.t.Put(rankKey(c.scope, to, user), marker())
+	if newRole > RoleMember {
+		c.t.Put(rankKey(c.scope, newRole, user), marker())
 	}
 }
 

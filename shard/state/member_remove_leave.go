@@ -109,7 +109,7 @@ func (c roster) removeWithReason(users []wire.UserID, reason string) wire.Offset
 	offset := c.append(c.t, &Entry{Kind: EntryMembersRemoved, Users: users, Sent: text})
 	c.leaveTopics(users)
 	for _, u := range users {
-		c.overrideUndo(ImportedMember, u)
+		c.invalidateUndo(ImportedMember, u)
 		c.keepMute(&c.t.member(c.scope, u).Member)
 		c.deleteMemberRows(u)
 		enqueueMembership(c.t, c.conversation, membershipChange{user: u, offset: offset, stamp: c.info.Updated, by: c.t.Header.Actor, reason: text})

@@ -102,7 +102,7 @@ func (p *Policy) whoAssignsRoles() Who {
 const maxManagers = 50
 
 func (c roster) setRole(m *member, role Role) wire.Offset {
-	c.overrideUndo(ImportedManager, m.User)
+	c.invalidateUndo(ImportedManager, m.User)
 	c.reindexRank(m.User, m.Role, role)
 	c.head.uncountManager(m)
 	if m.Role = role; role == RoleManager {

@@ -46,8 +46,8 @@ func (m *Member) SetSettings(s MemberSettings) {
 }
 
 // Settings returns the member's settings. Ignored and Muting are valid only if the preview was read with all details.
-func (g *ChatPreview) Settings() MemberSettings {
-	return MemberSettings{Quiet: g.Quiet, Ignored: g.Ignored, Muting: g.Muting, Archived: g.Archived, Options: g.Options}
+func (cp *ChatPreview) Settings() MemberSettings {
+	return MemberSettings{Quiet: cp.Quiet, Ignored: cp.Ignored, Muting: cp.Muting, Archived: cp.Archived, Options: cp.Options}
 }
 
 // standing returns the settings that are copied into the member's chat list, which is filtered and counted by them.
@@ -83,7 +83,7 @@ func changeSettings(t *txn, topicRefusal string, change func(*MemberSettings)) k
 	}
 	m.SetSettings(s)
 	t.writeMember(conv.scope, m)
-	listing{conv, t}.updateMembers(m.User)
+	listUpdater{conv, t}.updateMembers(m.User)
 	return kernel.Result{}
 }
 

@@ -39,7 +39,7 @@ func (c *conversation) noteRewritten(t *txn, seq wire.Seq) {
 }
 
 // clearPendingRewrite clears the pending changes of a message, because a log entry now reports them.
-func (c *conversation) settleRewrite(t *txn, seq wire.Seq) {
+func (c *conversation) clearPendingRewrite(t *txn, seq wire.Seq) {
 	t.rewrites = slices.DeleteFunc(t.rewrites, func(r rewrite) bool { return r == rewrite{c, seq} })
 }
 

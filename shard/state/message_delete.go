@@ -47,7 +47,7 @@ func replaceWithPlaceholder(t *txn, conv *conversation, m *Message) {
 	m.Deleted, m.Body, m.ContentType, m.Push, m.Mentions, m.MentionAll = true, nil, "", nil, nil, false
 	stripMetadata(t, conv, m)
 	m.More = nil
-	listing{conv, t}.invalidate()
+	listUpdater{conv, t}.invalidate()
 	conv.writeMessage(t, m)
 }
 

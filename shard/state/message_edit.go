@@ -97,7 +97,7 @@ func (c *EditMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	case m.Is(TraitPoll):
 		return refusePollEdit()
 	}
-	c.keepWrapped(t, conv, m)
+	c.keepBroadcastMetadata(t, conv, m)
 	if r := c.check(t, conv, m); r.Refusal != kernel.None {
 		return r
 	}
@@ -105,7 +105,7 @@ func (c *EditMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 		return r
 	}
 	conv.attachFiles(t, c.Files, m.Seq)
-	unquoteEditor(t, conv, m)
+	dropQuotesOnEditorChange(t, conv, m)
 	c.More.apply(m, h.Actor)
 	if m.Counted {
 		deleteMentions(t, conv.scope, m)

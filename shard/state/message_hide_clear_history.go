@@ -16,12 +16,12 @@ func hiddenPrefix(s kernel.Scope, user wire.UserID) []byte {
 
 // loadHidden returns the sequence numbers of the messages that a member has deleted for themselves. It returns only
 // numbers greater than afterSeq.
-func loadHidden(r kernel.Reader, s kernel.Scope, m *Member, after wire.Seq) map[wire.Seq]bool {
+func loadHidden(r kernel.Reader, s kernel.Scope, m *Member, afterSeq wire.Seq) map[wire.Seq]bool {
 	if m.more().Hidden == 0 {
 		return nil
 	}
 	hidden := map[wire.Seq]bool{}
-	lo := s.NameNumber(nil, tableHidden, string(m.User), uint64(after)+1)
+	lo := s.NameNumber(nil, tableHidden, string(m.User), uint64(afterSeq)+1)
 	r.Scan(lo, kernel.PrefixEnd(hiddenPrefix(s, m.User)), func(key, _ []byte) bool {
 		hidden[wire.Seq(kernel.LastNumber(key))] = true
 		return true
@@ -85,7 +85,7 @@ func (c *Hide) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Result{Existed: true}
 	}
 	more.Hidden += uint32(len(seqs))
-	return changeView(t, conv, member, more, &Entry{Kind: EntryHidden, Changed: encodeRow(&seqs)})
+	return changeVisibleHistory(t, conv, member, more, &Entry{Kind: EntryHidden, Changed: encodeRow(&seqs)})
 }
 
 // Clear deletes all messages so far for the actor alone.
@@ -109,15 +109,15 @@ func (c *Clear) apply(t *txn, h *kernel.Header) kernel.Result {
 	more := member.more()
 	more.ClearedSeq, more.ClearedOffset, more.Hidden, more.Dismissed = conv.head.seq, conv.head.offset+1, 0, c.Dismiss
 	more.Archived = more.Archived && !c.Dismiss
-	return changeView(t, conv, member, more, &Entry{Kind: EntryCleared})
+	return changeVisibleHistory(t, conv, member, more, &Entry{Kind: EntryCleared})
 }
 
 // changeVisibleHistory stores which messages a member sees. It also appends a log entry that only this member can read,
 // so that their other devices apply the change.
-func changeView(t *txn, conv *conversation, m *member, more MemberMore, e *Entry) kernel.Result {
+func changeVisibleHistory(t *txn, conv *conversation, m *member, more MemberMore, e *Entry) kernel.Result {
 	m.More, e.Users = &more, []wire.UserID{m.User}
 	t.writeMember(conv.scope, m)
 	result := conv.appendMetadataEntry(t, e)
-	listing{conv, t}.updateMembers(m.User)
+	listUpdater{conv, t}.updateMembers(m.User)
 	return result
 }

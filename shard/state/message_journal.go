@@ -133,7 +133,7 @@ func readJournal(in *bin.Reader) journal {
 type journalEnd struct {
 	journalRecord // the numbers of the last record; also the sender, if hasSender is set
 
-	listed            bool // the sender already has a record
+	hasSender            bool // the sender already has a record
 	position, records byte // the sender's position, and the number of records
 }
 
@@ -143,7 +143,7 @@ func (j journal) endFor(sender *journalSender) journalEnd {
 	}
 	e := journalEnd{journalRecord: r.journalRecord, position: byte(r.senderCount), records: byte(r.records)}
 	if at := slices.IndexFunc(r.senders[:r.senderCount], sender.equal); at >= 0 {
-		e.journalSender, e.listed, e.position = r.senders[at], true, byte(at)
+		e.journalSender, e.hasSender, e.position = r.senders[at], true, byte(at)
 	}
 	return e
 }
@@ -154,7 +154,7 @@ func (e *journalEnd) append(j journal, add *journalRecord) journal {
 	if add.counted {
 		first++
 	}
-	if e.listed {
+	if e.hasSender {
 		j = append(j, first)
 	} else {
 		const numbers = 24 // enough bytes for the numeric fields of most records
@@ -225,7 +225,7 @@ func (c *conversation) addToJournal(t *txn, m *Message) {
 		add.user = []byte(m.From)
 	}
 	end := &c.journalEnd
-	if !end.listed || !end.equal(add.journalSender) {
+	if !end.hasSender || !end.equal(add.journalSender) {
 		*end = c.head.journal.endFor(&add.journalSender)
 	}
 	if end.records == maxJournalRecords || len(c.head.journal) >= maxJournalBytes {
@@ -250,7 +250,7 @@ func (c *conversation) flushJournal(t *txn) {
 		}
 		if r.n != 0 {
 			response := r.response(c.id())
-			t.StoreResponse(c.scope, conversationAnswers(), kernel.Token{Instance: [16]byte(r.instance), N: r.n}, &response)
+			t.StoreResponse(c.scope, conversationResultTables(), kernel.Token{Instance: [16]byte(r.instance), N: r.n}, &response)
 		}
 	}
 	c.head.journal, c.journalEnd = c.head.journal[:0], journalEnd{}
@@ -274,7 +274,7 @@ func (s *subjects) Deferred(table byte, scope kernel.Scope, token *kernel.Token)
 	if c == nil {
 		return d
 	}
-	if end := &c.journalEnd; end.listed && token.N > end.n && bytes.Equal(end.instance, token.Instance[:]) {
+	if end := &c.journalEnd; end.hasSender && token.N > end.n && bytes.Equal(end.instance, token.Instance[:]) {
 		return kernel.Deferred{Highest: end.n, Stamp: end.timestamp}
 	}
 	r := c.head.journal.reader()

@@ -104,11 +104,11 @@ func (c *Vote) check(t *txn, m *Message) kernel.Result {
 	}
 }
 
-func (p *Poll) replaceVote(old, now Choices) {
+func (p *Poll) replaceVote(old, current Choices) {
 	for i := range p.Counts {
-		p.Counts[i] = p.Counts[i] - uint32(old>>i&1) + uint32(now>>i&1)
+		p.Counts[i] = p.Counts[i] - uint32(old>>i&1) + uint32(current>>i&1)
 	}
-	p.Voters = p.Voters - uint32(min(old, 1)) + uint32(min(now, 1))
+	p.Voters = p.Voters - uint32(min(old, 1)) + uint32(min(current, 1))
 }
 
 // uncountVote removes the vote of an erased user from the poll's counts. An anonymous vote stays in the counts, because

@@ -18,20 +18,20 @@ func (m *MessageMore) resolveReply(t *txn, conv *conversation) kernel.Result {
 	if m.ReplyTo == "" {
 		return kernel.Result{}
 	}
-	_, to, r := findVisibleMessage(t, t.Header, conv.id(), m.ReplyTo)
+	_, original, r := findVisibleMessage(t, t.Header, conv.id(), m.ReplyTo)
 	if r != kernel.None {
 		return kernel.Refuse(r, "the message that is replied to is not there")
 	}
-	if m.ReplySeq = to.Seq; m.Quote == "" {
+	if m.ReplySeq = original.Seq; m.Quote == "" {
 		return kernel.Result{}
 	}
-	conv.loadStreamText(t, to)
-	switch text, _ := wire.TextOf(ShownType(to.ContentType), to.Body); {
+	conv.loadStreamText(t, original)
+	switch text, _ := wire.TextOf(ShownType(original.ContentType), original.Body); {
 	case !strings.Contains(text, m.Quote): // prevents forged quotes, and ensures that the quoted text has passed the app's moderation
 		return kernel.Refuse(kernel.Invalid, "the quote is no part of the text that is replied to")
-	case len(to.Targets) > 0 && to.From != t.Header.Actor:
+	case len(original.Targets) > 0 && original.From != t.Header.Actor:
 		return kernel.Refuse(kernel.Forbidden, "only its sender quotes a message that is for some members")
-	case countRows(t, asideKey(conv.scope, to.Seq, asideQuote), maxQuotes) == maxQuotes:
+	case countRows(t, asideKey(conv.scope, original.Seq, asideQuote), maxQuotes) == maxQuotes:
 		return kernel.Refuse(kernel.Limit, "the message is quoted as often as it may be: reply without a quote")
 	default:
 		return kernel.Result{}
@@ -60,7 +60,7 @@ func unquote(t *txn, c *conversation, m *Message) (replies []wire.Seq) {
 // dropQuotesOnEditorChange removes the quotes of a message if a different user edits it than the one in
 // [MessageMore.Editor]. The quotes may contain the previous editor's text, which would then be attributed to somebody
 // else.
-func unquoteEditor(t *txn, c *conversation, m *Message) {
+func dropQuotesOnEditorChange(t *txn, c *conversation, m *Message) {
 	if m.More == nil || m.More.Editor == "" || m.More.Editor == t.Header.Actor || !t.AtLevel(notificationsLevel) {
 		return
 	}

@@ -74,14 +74,14 @@ func (c *SendMessage) Append(b []byte) []byte {
 	if more == nil && len(c.Files) > 0 {
 		more = new(SendMore)
 	}
-	pushes := len(c.Push) > 0 || more != nil
-	if c.Receipt || c.ID != "" || pushes {
+	encodesPush := len(c.Push) > 0 || more != nil
+	if c.Receipt || c.ID != "" || encodesPush {
 		b = bin.AppendBool(b, c.Receipt) // optional trailing fields are omitted to keep the older encoding
 	}
-	if c.ID != "" || pushes {
+	if c.ID != "" || encodesPush {
 		b = bin.AppendString(b, c.ID)
 	}
-	if pushes {
+	if encodesPush {
 		b = bin.AppendString(b, c.Push)
 	}
 	if more != nil {
@@ -138,7 +138,7 @@ func (c *SendMessage) send(t *txn, h *kernel.Header, scheduled bool) kernel.Resu
 		from = c.From
 	}
 	if r := conv.maySend(t, h.Actor); r != kernel.None {
-		return conv.refuseSpeech(t, r)
+		return conv.refuseSending(t, r)
 	}
 	if r := checkContent(c.Body, c.ContentType, c.Mentions); r.Refusal != kernel.None {
 		return r
@@ -268,19 +268,19 @@ func (c *conversation) send(t *txn, m *Message) {
 
 // storeNewMessage writes a message that already has its sequence number, and updates the indexes. previousTimestamp is
 // the timestamp of the message before it.
-func (c *conversation) storeNewMessage(t *txn, m *Message, before int64) {
+func (c *conversation) storeNewMessage(t *txn, m *Message, previousTimestamp int64) {
 	h, policy := &c.head, &c.info.Policy
 	m.Count = h.count
 	c.touch(t)
 	c.putMessage(t, m)
 	indexQuote(t, c.scope, m)
-	listing{c, t}.onAppend(m.Seq - 1)
+	listUpdater{c, t}.onAppend(m.Seq - 1)
 	if m.Counted {
 		writeMentions(t, c.scope, m)
 	}
 	// The first message of a day gets a [DayRow]. From format level 11, so does a message whose predecessors were all
 	// deleted by retention, because the day's row was deleted with them.
-	if m.Seq == 1 || before/dayMillis != m.Timestamp/dayMillis || m.Seq == h.floorSeq+1 && t.AtLevel(11) {
+	if m.Seq == 1 || previousTimestamp/dayMillis != m.Timestamp/dayMillis || m.Seq == h.floorSeq+1 && t.AtLevel(11) {
 		t.Put(c.dayKey(m.Timestamp), appendDay(nil, m.Seq))
 	}
 	if policy.RetentionMillis > 0 && m.Seq == h.floorSeq+1 {
@@ -290,6 +290,6 @@ func (c *conversation) storeNewMessage(t *txn, m *Message, before int64) {
 		t.appendEntry(c.scope, c.log(), t.sent.toEntry())
 	}
 	if m.Brought == 0 && !m.Is(TraitStreamed) {
-		listing{c, t}.completedMessage(m.Offset)
+		listUpdater{c, t}.logCompletedMessage(m.Offset)
 	}
 }

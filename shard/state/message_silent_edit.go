@@ -57,6 +57,6 @@ func (c *ReplaceMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	if t.AtLevel(11) {
 		unquote(t, conv, m)
 	}
-	listing{conv, t}.invalidate()
+	listUpdater{conv, t}.invalidate()
 	return kernel.Result{MessageID: m.ID, Seq: m.Seq, Timestamp: m.Timestamp}
 }

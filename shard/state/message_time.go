@@ -32,7 +32,7 @@ func (c *conversation) redate(t *txn, m *Message) {
 	if t.InFuture(m.Arrived()) {
 		m.Redated = t.Stamp
 		c.putMessage(t, m)
-		listing{c, t}.invalidate()
+		listUpdater{c, t}.invalidate()
 	}
 }
 

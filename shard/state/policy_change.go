@@ -243,7 +243,7 @@ func (c *SetPolicy) store(t *txn, conv *conversation, policy Policy) kernel.Resu
 	}
 	if c.Change.RetentionMillis != nil {
 		conv.head.flags |= headRetains
-		retainFromNow(t, conv)
+		scheduleRetention(t, conv)
 	}
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: conv.update(t)}
 	result.Offset = conv.append(t, &Entry{Kind: EntryPolicy, Expired: policy.Members && old.Past && !policy.Past, Changed: noticesChange(&old, &policy)})

@@ -21,11 +21,11 @@ func (c *PolicyChange) switchNotices(p *Policy) kernel.Result {
 }
 
 // noticesChange returns the Changed field of the log entry for a policy change. It is nil if Notices stays the same.
-func noticesChange(old, now *Policy) []byte {
+func noticesChange(old, current *Policy) []byte {
 	switch {
-	case old.Notices == now.Notices:
+	case old.Notices == current.Notices:
 		return nil
-	case now.Notices:
+	case current.Notices:
 		return []byte(noticesOn)
 	default:
 		return []byte(noticesOff)

@@ -173,15 +173,15 @@ func (c *conversation) may(t *txn, actor wire.UserID, may Permission) kernel.Ref
 
 // checkRole refuses an actor whose rank is lower than the required one. It ignores custom roles and bans. The app
 // always passes.
-func (c *conversation) checkRole(t *txn, actor wire.UserID, who Who) kernel.Refusal {
-	if actor == "" || who == WhoAnyone {
+func (c *conversation) checkRole(t *txn, actor wire.UserID, required Who) kernel.Refusal {
+	if actor == "" || required == WhoAnyone {
 		return kernel.None
 	}
 	role := c.role(t, actor)
 	if role == RoleNone {
 		return kernel.NotMember
 	}
-	if who == WhoApp || role < who.minRole() {
+	if required == WhoApp || role < required.minRole() {
 		return kernel.Forbidden
 	}
 	return kernel.None

@@ -65,12 +65,12 @@ func newQueries(rows *kernel.Source, cache *runCache) Queries {
 
 // eachInTable calls f with an app's rows of one table, slot by slot. In each slot it starts at the app's key prefix
 // followed by startSuffix. The key and the value are valid until f uses the view.
-func (s *source) eachInTable(v *kernel.View, table byte, app wire.AppID, from []byte, f func(key, value []byte)) {
+func (s *source) eachInTable(v *kernel.View, table byte, app wire.AppID, startSuffix []byte, f func(key, value []byte)) {
 	var at, prefix []byte
 	slot := s.Slots().First
 	enter := func(next wire.Slot) {
 		slot, prefix = next, kernel.AppendShort(kernel.AppendTable(prefix[:0], next, table), app)
-		at = append(append(at[:0], prefix...), from...)
+		at = append(append(at[:0], prefix...), startSuffix...)
 	}
 	for enter(slot); ; {
 		switch key, value := v.NextInTable(at); {

@@ -142,8 +142,8 @@ func (p *appPage) bounds() (at, end AppMessagesPlace) {
 
 // addFrom adds the run's messages between the positions start and end to the page. It returns false if the page is
 // full, the end is reached, or reading failed.
-func (p *appPage) addFrom(r *run, at, end AppMessagesPlace) bool {
-	for _, m := range r.after(at) {
+func (p *appPage) addFrom(r *run, start, end AppMessagesPlace) bool {
+	for _, m := range r.after(start) {
 		switch {
 		case r.compare(m.place, end) >= 0:
 			return false

@@ -155,8 +155,8 @@ type runBuilder struct {
 
 // buildRun builds a run that begins after the position start. It uses the next day that has messages, and returns nil
 // if there is no such day before the position end.
-func (p *appPage) buildRun(at, end AppMessagesPlace) *run {
-	first, last := at.Timestamp, end.Timestamp
+func (p *appPage) buildRun(start, end AppMessagesPlace) *run {
+	first, last := start.Timestamp, end.Timestamp
 	if p.q.NewestFirst {
 		first, last = last, first
 	}
@@ -164,18 +164,18 @@ func (p *appPage) buildRun(at, end AppMessagesPlace) *run {
 	if !ok {
 		return nil
 	}
-	r := &run{runKey: p.key(), from: at, upto: AppMessagesPlace{Timestamp: (day + 1) * dayMillis}}
+	r := &run{runKey: p.key(), from: start, upto: AppMessagesPlace{Timestamp: (day + 1) * dayMillis}}
 	if p.q.NewestFirst {
 		r.upto = AppMessagesPlace{Timestamp: day*dayMillis - 1, ID: lastID}
 	}
 	rows := p.dayRows(uint32(day))
-	g := runBuilder{run: r, v: p.v, limit: min(max(len(rows), minRun), maxRun), day: day * dayMillis}
+	builder := runBuilder{run: r, v: p.v, limit: min(max(len(rows), minRun), maxRun), day: day * dayMillis}
 	for _, row := range rows {
-		g.addConversation(row)
+		builder.addConversation(row)
 	}
-	g.prune()
-	if g.cutoff != nil {
-		r.upto = *g.cutoff
+	builder.prune()
+	if builder.cutoff != nil {
+		r.upto = *builder.cutoff
 	}
 	return r
 }
@@ -197,86 +197,86 @@ func (p *appPage) dayRows(day uint32) (rows []DayRow) {
 }
 
 // addConversation adds a conversation's messages that fall into the run's range.
-func (g *runBuilder) addConversation(row DayRow) {
-	c := conversationView{conversation: &conversation{scope: conversationScope(g.app, row.Conversation)}, v: g.v}
-	b := g.v.Get(c.scope.Key(nil, tableHead))
+func (rb *runBuilder) addConversation(row DayRow) {
+	c := conversationView{conversation: &conversation{scope: conversationScope(rb.app, row.Conversation)}, v: rb.v}
+	b := rb.v.Get(c.scope.Key(nil, tableHead))
 	if b == nil {
 		return
 	}
 	var err error
 	if c.head, err = decodeHead(b); err != nil {
-		g.v.Fail(err)
+		rb.v.Fail(err)
 		return
 	}
 	lo, hi := max(row.First, c.head.floorSeq+1), c.head.seq
-	if !g.newestFirst {
-		if c.head.timestamp < g.from.Timestamp {
+	if !rb.newestFirst {
+		if c.head.timestamp < rb.from.Timestamp {
 			return
 		}
-		if g.from.Timestamp > g.day {
-			lo = max(lo, c.seqAtTime(g.from.Timestamp))
+		if rb.from.Timestamp > rb.day {
+			lo = max(lo, c.seqAtTime(rb.from.Timestamp))
 		}
-	} else if last := min(g.from.Timestamp, g.day+dayMillis-1); c.head.timestamp > last {
+	} else if last := min(rb.from.Timestamp, rb.day+dayMillis-1); c.head.timestamp > last {
 		hi = c.seqAtTime(last+1) - 1
 	}
 	from, to := c.scope.Number(nil, tableMessage, uint64(lo)), c.scope.Number(nil, tableMessage, uint64(hi)+1)
 	switch {
 	case lo > hi:
-	case g.newestFirst:
-		g.v.ScanBack(from, to, g.reader(row.Conversation))
+	case rb.newestFirst:
+		rb.v.ScanBack(from, to, rb.reader(row.Conversation))
 	default:
-		g.v.Scan(from, to, g.reader(row.Conversation))
+		rb.v.Scan(from, to, rb.reader(row.Conversation))
 	}
 }
 
 // reader returns a scan callback that adds a conversation's messages, and stops at the end of the run's range.
-func (g *runBuilder) reader(id wire.ConversationID) func(key, value []byte) bool {
-	at := uint32(len(g.conversations))
+func (rb *runBuilder) reader(id wire.ConversationID) func(key, value []byte) bool {
+	at := uint32(len(rb.conversations))
 	return func(key, value []byte) bool {
-		if isDeleted(value) || !bytes.Contains(value, []byte(g.sender)) {
+		if isDeleted(value) || !bytes.Contains(value, []byte(rb.sender)) {
 			return true
 		}
 		m, err := decodeMessage(id, wire.Seq(kernel.LastNumber(key)), value)
 		if err != nil {
-			g.v.Fail(err)
+			rb.v.Fail(err)
 			return false
 		}
 		place := AppMessagesPlace{Timestamp: m.Timestamp, ID: m.ID}
 		switch {
-		case g.compare(place, g.from) <= 0, g.sender != "" && m.From != g.sender:
+		case rb.compare(place, rb.from) <= 0, rb.sender != "" && m.From != rb.sender:
 			return true
-		case g.compare(place, g.upto) > 0, g.cutoff != nil && m.Timestamp != g.cutoff.Timestamp && g.compare(place, *g.cutoff) > 0:
+		case rb.compare(place, rb.upto) > 0, rb.cutoff != nil && m.Timestamp != rb.cutoff.Timestamp && rb.compare(place, *rb.cutoff) > 0:
 			return false
 		}
-		if int(at) == len(g.conversations) {
-			g.conversations = append(g.conversations, id)
+		if int(at) == len(rb.conversations) {
+			rb.conversations = append(rb.conversations, id)
 		}
-		if g.places = append(g.places, messageRef{place, m.Seq, at}); len(g.places) >= 2*g.limit {
-			g.prune()
+		if rb.places = append(rb.places, messageRef{place, m.Seq, at}); len(rb.places) >= 2*rb.limit {
+			rb.prune()
 		}
 		return true
 	}
 }
 
 // prune sorts the positions and keeps the first rb.limit of them, plus any that equal the last one kept.
-func (g *runBuilder) prune() {
-	slices.SortFunc(g.places, func(a, b messageRef) int {
-		if order := g.compare(a.place, b.place); order != 0 {
+func (rb *runBuilder) prune() {
+	slices.SortFunc(rb.places, func(a, b messageRef) int {
+		if order := rb.compare(a.place, b.place); order != 0 {
 			return order
 		}
-		copies := cmp.Compare(g.conversations[a.conversation], g.conversations[b.conversation])
-		if g.newestFirst {
+		copies := cmp.Compare(rb.conversations[a.conversation], rb.conversations[b.conversation])
+		if rb.newestFirst {
 			return -copies
 		}
 		return copies
 	})
-	n := g.limit
-	if len(g.places) <= n {
+	n := rb.limit
+	if len(rb.places) <= n {
 		return
 	}
-	for n < len(g.places) && g.places[n].place == g.places[n-1].place {
+	for n < len(rb.places) && rb.places[n].place == rb.places[n-1].place {
 		n++
 	}
-	cutoff := g.places[n-1].place
-	g.places, g.cutoff = g.places[:n], &cutoff
+	cutoff := rb.places[n-1].place
+	rb.places, rb.cutoff = rb.places[:n], &cutoff
 }

@@ -44,10 +44,10 @@ func (s Calls) Get(r Reader, id string) (found *Call, err error) {
 
 // Ringing returns a conversation's newest ringing calls: see [NewestCalls]. If onlyOwn is set, it returns only the
 // reader's incoming and outgoing calls.
-func (s Calls) Ringing(r Reader, own bool) (calls []*Call, err error) {
+func (s Calls) Ringing(r Reader, onlyOwn bool) (calls []*Call, err error) {
 	err = s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		calls = slices.DeleteFunc(ringingCalls(c.v, c.scope), func(call *Call) bool {
-			return call.OnlineOnly || !call.readableBy(r.User, a) || own && !call.involves(r.User)
+			return call.OnlineOnly || !call.readableBy(r.User, a) || onlyOwn && !call.involves(r.User)
 		})
 		return kernel.None
 	})
@@ -86,12 +86,12 @@ func (s Calls) MayJoin(r Reader, id string, rules PairRules) (speaks bool, err e
 		switch {
 		case r.User != call.Caller && call.stateOf(r.User) != CallAccepted:
 			return kernel.Forbidden
-		case !call.has(CallRinging) && !call.has(CallAccepted):
+		case !call.hasInviteeIn(CallRinging) && !call.hasInviteeIn(CallAccepted):
 			return kernel.Gone
 		}
 		m, _ := loadMember(c.v, c.scope, r.User)
 		speaks = c.checkSpeaker(r.User, &m, c.v.Now()) == kernel.None
-		return call.blocked(c.v, c.scope, r.User, rules)
+		return call.blockRefusal(c.v, c.scope, r.User, rules)
 	})
 	return speaks, err
 }
@@ -103,9 +103,9 @@ func (s Calls) ToPush(app wire.AppID, ref CallRef) (found *Call, users []wire.Us
 		barred := c.isBarred(c.v, call.Caller)
 		users = slices.DeleteFunc(call.Users(CallRinging), func(user wire.UserID) bool {
 			m, ok := loadMember(c.v, c.scope, user)
-			at := m.recipientState()
-			at.barred = barred
-			return !ok || !decide(notifiable{call: call}, &at).pushed
+			recipient := m.recipientState()
+			recipient.barred = barred
+			return !ok || !decide(notifiable{call: call}, &recipient).pushed
 		})
 		return kernel.None
 	})

@@ -13,7 +13,7 @@ import (
 // recall has the message's current version.
 //
 // It does not check access: the caller filters with [Entry.For].
-func (s *Listings) LogSince(app wire.AppID, id wire.ConversationID, since int64, limit int) (entries []*Entry, cut bool, err error) {
+func (s *Listings) LogSince(app wire.AppID, id wire.ConversationID, sinceMillis int64, limit int) (entries []*Entry, truncated bool, err error) {
 	v, err := s.View()
 	if err != nil {
 		return nil, false, err
@@ -22,24 +22,24 @@ func (s *Listings) LogSince(app wire.AppID, id wire.ConversationID, since int64,
 	if r := c.live(v.Now()); r != kernel.None {
 		return nil, false, closeRefused(v, &kernel.RefusedError{Refusal: r})
 	}
-	entries, cut = entryScanner{v: v, scope: c.scope, table: tableEntry}.newerThan(since, limit)
+	entries, truncated = entryScanner{v: v, scope: c.scope, table: tableEntry}.newerThan(sinceMillis, limit)
 	for _, e := range entries {
 		if e.Target != 0 {
 			e.Message = loadMessage(v, c.scope, e.Target).Preview()
 		}
 	}
-	return entries, cut, v.Close()
+	return entries, truncated, v.Close()
 }
 
 // UserLogSince returns the newest entries of a user's log that are stamped later than sinceMillis, in ascending order.
 // truncated reports whether older ones were left out.
-func (s *Listings) UserLogSince(app wire.AppID, user wire.UserID, since int64, limit int) (entries []*Entry, cut bool, err error) {
+func (s *Listings) UserLogSince(app wire.AppID, user wire.UserID, sinceMillis int64, limit int) (entries []*Entry, truncated bool, err error) {
 	v, err := s.View()
 	if err != nil {
 		return nil, false, err
 	}
-	entries, cut = entryScanner{v: v, scope: userScope(app, user), table: tableUserEntry}.newerThan(since, limit)
-	return entries, cut, v.Close()
+	entries, truncated = entryScanner{v: v, scope: userScope(app, user), table: tableUserEntry}.newerThan(sinceMillis, limit)
+	return entries, truncated, v.Close()
 }
 
 // entryScanner scans a table of log entries backwards, by time.
@@ -52,26 +52,26 @@ type entryScanner struct {
 // each calls f with the entries stamped later than sinceMillis, newest first, until f returns false. It stops at the
 // first entry that is not later. The entries before that one were written earlier, even if a wrong clock gave them
 // later stamps.
-func (y entryScanner) each(since int64, f func(*Entry) bool) {
-	prefix := y.scope.Key(nil, y.table)
-	y.v.ScanBack(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
+func (s entryScanner) each(sinceMillis int64, f func(*Entry) bool) {
+	prefix := s.scope.Key(nil, s.table)
+	s.v.ScanBack(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
 		e, err := decodeEntryRow(wire.Offset(kernel.LastNumber(key)), value)
 		if err != nil {
-			y.v.Fail(err)
+			s.v.Fail(err)
 			return false
 		}
-		return e.Stamp > since && f(e)
+		return e.Stamp > sinceMillis && f(e)
 	})
 }
 
 // newerThan returns the newest entries stamped later than sinceMillis, in ascending order.
-func (y entryScanner) newerThan(since int64, limit int) (entries []*Entry, cut bool) {
+func (s entryScanner) newerThan(sinceMillis int64, limit int) (entries []*Entry, truncated bool) {
 	size := 0
-	y.each(since, func(e *Entry) bool {
+	s.each(sinceMillis, func(e *Entry) bool {
 		if e.Kind >= EntryPolicy && e.Kind < EntryJoined || e.Kind >= EntryApplied {
 			return true // skip the kinds that LeanCloud's protocol, which syncs by time, cannot represent
 		}
-		if cut = len(entries) == limit || size > pageBytes; cut {
+		if truncated = len(entries) == limit || size > pageBytes; truncated {
 			return false
 		}
 		entries = append(entries, e)
@@ -79,7 +79,7 @@ func (y entryScanner) newerThan(since int64, limit int) (entries []*Entry, cut b
 		return true
 	})
 	slices.Reverse(entries)
-	return entries, cut
+	return entries, truncated
 }
 
 // MessageChanges lists the messages of a conversation that were edited or recalled after a time.
@@ -91,7 +91,7 @@ type MessageChanges struct {
 
 // MessagesChanged returns the first page of messages that were edited or recalled after sinceMillis, and that the
 // reader may see.
-func (s *Listings) MessagesChanged(app wire.AppID, id wire.ConversationID, reader wire.UserID, since int64) (MessageChanges, error) {
+func (s *Listings) MessagesChanged(app wire.AppID, id wire.ConversationID, reader wire.UserID, sinceMillis int64) (MessageChanges, error) {
 	v, err := s.View()
 	if err != nil {
 		return MessageChanges{}, err
@@ -101,16 +101,16 @@ func (s *Listings) MessagesChanged(app wire.AppID, id wire.ConversationID, reade
 		return MessageChanges{}, closeRefused(v, refused)
 	}
 	var changes MessageChanges
-	if c.info.Patched <= since {
+	if c.info.Patched <= sinceMillis {
 		return changes, v.Close() // Patched is the time of the last change
 	}
-	targets := c.changedSince(since, a.AfterSeq, &changes)
+	targets := c.changedSince(sinceMillis, a.AfterSeq, &changes)
 	size := 0
 	for _, t := range targets {
 		if changes.More = len(changes.Messages) == wire.MaxPageEntries || size > pageBytes; changes.More {
 			break
 		}
-		if m := loadMessage(v, c.scope, t).asRecalled(); m != nil && m.Edited > since && m.visibleTo(reader) && !c.hidden[t] {
+		if m := loadMessage(v, c.scope, t).asRecalled(); m != nil && m.Edited > sinceMillis && m.visibleTo(reader) && !c.hidden[t] {
 			changes.Messages = append(changes.Messages, m)
 			size += m.size()
 		}
@@ -121,10 +121,10 @@ func (s *Listings) MessagesChanged(app wire.AppID, id wire.ConversationID, reade
 
 // changedSince lists the messages after afterSeq that were changed after sinceMillis, in the order of their last
 // changes. It also sets changes.Recalled.
-func (c conversationView) changedSince(since int64, afterSeq wire.Seq, changes *MessageChanges) []wire.Seq {
+func (c conversationView) changedSince(sinceMillis int64, afterSeq wire.Seq, changes *MessageChanges) []wire.Seq {
 	var targets []wire.Seq
 	seen := map[wire.Seq]bool{}
-	entryScanner{v: c.v, scope: c.scope, table: tableEntry}.each(since, func(e *Entry) bool {
+	entryScanner{v: c.v, scope: c.scope, table: tableEntry}.each(sinceMillis, func(e *Entry) bool {
 		if e.Kind != EntryEdited && e.Kind != EntryRecalled && e.Kind != EntryDisappeared || e.Target <= afterSeq {
 			return true
 		}

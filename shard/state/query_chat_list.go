@@ -25,7 +25,7 @@ type ChatFilter struct {
 
 // Excludes reports whether the Absent or Archived setting rejects a chat.
 func (f *ChatFilter) Excludes(c *ChatRow) bool {
-	return c.IsAbsent() && !f.Absent || f.Archived.of(c.Archived) != c.Archived
+	return c.IsAbsent() && !f.Absent || f.Archived.applyTo(c.Archived) != c.Archived
 }
 
 func (f *ChatFilter) isUnread(c *ChatRow) bool { return c.Unread > 0 || f.Nested && c.hasNested() }
@@ -114,7 +114,7 @@ func (s Chats) List(app wire.AppID, user wire.UserID, q *ChatListQuery, pending 
 	if q.Filter.Folder != "" && out.Labels.find(false, q.Filter.Folder) < 0 {
 		return out, closeRefused(v, &kernel.RefusedError{Refusal: kernel.NotFound, Text: "there is no such folder"})
 	}
-	for _, id := range d.warm(v) {
+	for _, id := range d.warmChats(v) {
 		out.Warm = append(out.Warm, loadChat(v, sc, id))
 	}
 	for _, id := range slices.Sorted(maps.Keys(pending)) {
@@ -154,7 +154,7 @@ func (out *ChatRows) readRemarks(v *kernel.View, s kernel.Scope) {
 
 func (q *ChatListQuery) matches(c *ChatRow, labels *Labels, now int64) bool {
 	filter := q.Filter
-	if q.Recent && c.Active >= now-coolMillis {
+	if q.Recent && c.Active >= now-baseIdleMillis {
 		filter.Unread = false
 	}
 	return filter.Wants(c, labels)

@@ -77,20 +77,20 @@ func (c conversationView) listMembers(d *ConversationDetail, want Detail) {
 // EachDetail calls f with each existing conversation of an app in this shard, with the requested details, until f
 // returns false. The order is by slot and then by id. The scan starts behind the conversation afterID, or at the first
 // conversation if afterID is empty.
-func (s *Listings) EachDetail(app wire.AppID, after wire.ConversationID, want Detail, f func(ConversationDetail) bool) error {
-	return s.each(app, after, func(c conversationView) bool { return c.live(c.v.Now()) != kernel.None || f(c.detail(want)) })
+func (s *Listings) EachDetail(app wire.AppID, afterID wire.ConversationID, want Detail, f func(ConversationDetail) bool) error {
+	return s.each(app, afterID, func(c conversationView) bool { return c.live(c.v.Now()) != kernel.None || f(c.detail(want)) })
 }
 
 // each is like EachDetail, but f reads the details itself. It also visits conversations that are gone.
-func (s *Listings) each(app wire.AppID, after wire.ConversationID, f func(conversationView) bool) error {
+func (s *Listings) each(app wire.AppID, afterID wire.ConversationID, f func(conversationView) bool) error {
 	v, err := s.View()
 	if err != nil {
 		return err
 	}
 	v.Pace(s.pace)
 	at := kernel.AppendShort(kernel.AppendTable(nil, s.Slots().First, tableHead), app)
-	if after != "" {
-		switch sc := conversationScope(app, after); {
+	if afterID != "" {
+		switch sc := conversationScope(app, afterID); {
 		case sc.Slot > s.Slots().Last:
 			return v.Close() // afterID belongs to a later shard
 		case sc.Slot >= s.Slots().First:
@@ -113,12 +113,12 @@ func (s *Listings) each(app wire.AppID, after wire.ConversationID, f func(conver
 
 // nextHead finds the app's first conversation at or after the key start, in that key's slot or a later one. It scans
 // the head rows, of which each conversation has one.
-func (s *Listings) nextHead(v *kernel.View, at []byte, app wire.AppID) (found kernel.Scope, ok bool) {
+func (s *Listings) nextHead(v *kernel.View, start []byte, app wire.AppID) (found kernel.Scope, ok bool) {
 	for more := true; more && v.Failed() == nil; {
 		more = false
-		slot := kernel.KeySlot(at)
+		slot := kernel.KeySlot(start)
 		prefix := kernel.AppendShort(kernel.AppendTable(nil, slot, tableHead), app)
-		v.Scan(at, s.End(), func(key, _ []byte) bool {
+		v.Scan(start, s.End(), func(key, _ []byte) bool {
 			if bytes.HasPrefix(key, prefix) {
 				var err error
 				if found, _, err = kernel.SplitKey(bytes.Clone(key)); err != nil {
@@ -134,7 +134,7 @@ func (s *Listings) nextHead(v *kernel.View, at []byte, app wire.AppID) (found ke
 				}
 				next++
 			}
-			at, more = kernel.AppendShort(kernel.AppendTable(nil, next, tableHead), app), true
+			start, more = kernel.AppendShort(kernel.AppendTable(nil, next, tableHead), app), true
 			return false
 		})
 	}

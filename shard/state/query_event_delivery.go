@@ -9,45 +9,45 @@ import (
 // each conversation of an app in this shard that has log entries stamped sinceMillis or later, until f returns false. f
 // also gets the offset after which those entries begin. The order and the meaning of afterID are as in
 // [Listings.EachDetail].
-func (s *Listings) Grown(app wire.AppID, after wire.ConversationID, since int64, f func(id wire.ConversationID, start wire.Offset) bool) error {
-	return s.each(app, after, func(c conversationView) bool {
+func (s *Listings) Grown(app wire.AppID, afterID wire.ConversationID, sinceMillis int64, f func(id wire.ConversationID, start wire.Offset) bool) error {
+	return s.each(app, afterID, func(c conversationView) bool {
 		start := c.head.offset
 		switch {
-		case c.head.gone > 0 && c.head.gone >= since:
+		case c.head.gone > 0 && c.head.gone >= sinceMillis:
 			start--
 		case c.live(c.v.Now()) == kernel.None:
-			start = c.catchUpOffset(since)
+			start = c.catchUpOffset(sinceMillis)
 		}
 		return start == c.head.offset || f(c.id(), start)
 	})
 }
 
 // catchUpOffset returns an offset that precedes all entries stamped sinceMillis or later.
-func (c conversationView) catchUpOffset(since int64) wire.Offset {
+func (c conversationView) catchUpOffset(sinceMillis int64) wire.Offset {
 	start := c.head.offset
-	if c.head.timestamp >= since {
-		if m := loadMessage(c.v, c.scope, c.seqAtTime(since)); m != nil {
+	if c.head.timestamp >= sinceMillis {
+		if m := loadMessage(c.v, c.scope, c.seqAtTime(sinceMillis)); m != nil {
 			start = min(start, m.Offset-1)
 		}
 	}
-	if c.info.Updated >= since || c.info.Patched >= since {
-		entryScanner{v: c.v, scope: c.scope, table: tableEntry}.each(since-1, func(e *Entry) bool {
+	if c.info.Updated >= sinceMillis || c.info.Patched >= sinceMillis {
+		entryScanner{v: c.v, scope: c.scope, table: tableEntry}.each(sinceMillis-1, func(e *Entry) bool {
 			start = min(start, e.Offset-1)
 			return true
 		})
 	}
-	return max(start, c.lastCorrectedBefore(since))
+	return max(start, c.lastCorrectedBefore(sinceMillis))
 }
 
 // lastCorrectedBefore handles messages whose timestamps are in the future, because a clock was ahead. It returns the
 // offset of the last such message that really arrived before sinceMillis, or 0. Without this bound, each catch-up would
 // deliver all such messages again.
-func (c conversationView) lastCorrectedBefore(since int64) wire.Offset {
-	for seq := c.head.seq; seq > c.head.floorSeq && c.head.timestamp >= since; seq-- {
+func (c conversationView) lastCorrectedBefore(sinceMillis int64) wire.Offset {
+	for seq := c.head.seq; seq > c.head.floorSeq && c.head.timestamp >= sinceMillis; seq-- {
 		switch m := loadMessage(c.v, c.scope, seq); {
 		case m == nil || m.Arrived() == m.Timestamp:
 			return 0
-		case m.Arrived() < since:
+		case m.Arrived() < sinceMillis:
 			return m.Offset
 		}
 	}

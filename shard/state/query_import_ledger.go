@@ -54,15 +54,15 @@ func (s Imports) Ledger(q *LedgerQuery) (*LedgerPage, error) {
 		w := &ledgerWalk{v: v, app: s.app, query: q}
 		switch {
 		case q.Undo != 0 && q.Blocks:
-			page.Next = w.walk(tableImportedBlock, slots.Last, w.liftedBlock)
+			page.Next = w.walk(tableImportedBlock, slots.Last, w.visitLiftedBlock)
 		case q.Undo != 0:
-			page.Next = w.walk(tableUndo, slots.Last, w.undoRow)
+			page.Next = w.walk(tableUndo, slots.Last, w.visitUndoRow)
 		case q.Blocks:
-			page.Next = w.walk(tableImportedBlock, slots.Last, w.block)
+			page.Next = w.walk(tableImportedBlock, slots.Last, w.visitBlock)
 		case q.As != 0:
-			page.Next = w.walk(tableBrought, slots.Last, w.marker)
+			page.Next = w.walk(tableBrought, slots.Last, w.visitMarker)
 		default:
-			page.Next = w.walk(tableInfo, slots.Last, w.conversation)
+			page.Next = w.walk(tableInfo, slots.Last, w.visitConversation)
 		}
 		page.Entries, page.Undo = w.entries, w.undo
 	})
@@ -132,7 +132,7 @@ func (w *ledgerWalk) load(s kernel.Scope) bool {
 }
 
 // visitConversation adds a conversation to the page, if it belongs in the ledger.
-func (w *ledgerWalk) conversation(s kernel.Scope, _, _ []byte) []byte {
+func (w *ledgerWalk) visitConversation(s kernel.Scope, _, _ []byte) []byte {
 	if !w.load(s) {
 		return nil
 	}
@@ -150,7 +150,7 @@ func (w *ledgerWalk) conversation(s kernel.Scope, _, _ []byte) []byte {
 
 // visitMarker adds a user whose status in a conversation was imported. It skips the rows of statuses other than the
 // query's.
-func (w *ledgerWalk) marker(s kernel.Scope, rest, value []byte) []byte {
+func (w *ledgerWalk) visitMarker(s kernel.Scope, rest, value []byte) []byte {
 	as, end := w.query.As, append(s.Key(nil, tableBrought), 0xff)
 	if len(rest) == 0 || rest[0] < byte(as) {
 		return append(s.Key(nil, tableBrought), byte(as))
@@ -166,7 +166,7 @@ func (w *ledgerWalk) marker(s kernel.Scope, rest, value []byte) []byte {
 }
 
 // visitBlock adds a user's imported block of a conversation.
-func (w *ledgerWalk) block(s kernel.Scope, rest, value []byte) []byte {
+func (w *ledgerWalk) visitBlock(s kernel.Scope, rest, value []byte) []byte {
 	var marker blockMarker
 	if readRow(w.v, value, &marker) && marker.InSource && marker.Origin.CoveredBy(w.query.Source) {
 		w.entries = append(w.entries, LedgerEntry{Conversation: wire.ConversationID(rest), User: wire.UserID(s.Root), Origin: marker.Origin})

@@ -18,7 +18,7 @@ type UndoEntry struct {
 }
 
 // visitUndoRow adds a row of tableUndo to the page, if the query's import has written it.
-func (w *ledgerWalk) undoRow(s kernel.Scope, rest, value []byte) []byte {
+func (w *ledgerWalk) visitUndoRow(s kernel.Scope, rest, value []byte) []byte {
 	var item undoItem
 	if len(rest) == 0 || !readRow(w.v, value, &item) || item.Import != w.query.Undo {
 		return nil
@@ -39,7 +39,7 @@ func (w *ledgerWalk) undoRow(s kernel.Scope, rest, value []byte) []byte {
 }
 
 // visitLiftedBlock adds a user's block of a conversation to the page, if the query's import has removed it.
-func (w *ledgerWalk) liftedBlock(s kernel.Scope, rest, value []byte) []byte {
+func (w *ledgerWalk) visitLiftedBlock(s kernel.Scope, rest, value []byte) []byte {
 	var marker blockMarker
 	if id := wire.ConversationID(rest); readRow(w.v, value, &marker) && marker.Import == w.query.Undo {
 		w.undo = append(w.undo, UndoEntry{Conversation: id, What: UndoBlock, User: wire.UserID(s.Root), Outcome: marker.undoOutcome(w.v, s, id)})

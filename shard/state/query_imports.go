@@ -141,7 +141,7 @@ func (s Imports) Overridden(q *ImportMessages) (overridden []bool, err error) {
 			if i < len(q.Digests) {
 				digest = func() uint64 { return q.Digests[i] }
 			}
-			overridden = append(overridden, c.overrides(c.v, findMessage(c.v, c.scope, m.ID), m, digest))
+			overridden = append(overridden, c.hasLocalOverride(c.v, findMessage(c.v, c.scope, m.ID), m, digest))
 		}
 	})
 	return overridden, err

@@ -56,13 +56,13 @@ func (s Groups) PreviewInvitation(r Reader) (InvitePreview, error) {
 }
 
 // preview describes the invite that findInvite returns. If that invite is nil, preview returns findInvite's refusal.
-func (s Groups) preview(r Reader, open func(conversationView) (*Invite, *kernel.RefusedError)) (InvitePreview, error) {
+func (s Groups) preview(r Reader, findInvite func(conversationView) (*Invite, *kernel.RefusedError)) (InvitePreview, error) {
 	v, err := s.View()
 	if err != nil {
 		return InvitePreview{}, err
 	}
 	c := conversationView{conversation: loadConversation(v, conversationScope(r.App, r.Conversation)), v: v}
-	i, refused := open(c)
+	i, refused := findInvite(c)
 	if i == nil {
 		return InvitePreview{}, closeRefused(v, refused)
 	}

@@ -177,7 +177,7 @@ func idsSize(ids []wire.UserID) int {
 //
 // Only non-message entries are stored by offset. Between two of them, offsets and sequence numbers advance together,
 // which locates the messages.
-func (c conversationView) walk(after, upto wire.Offset, f func(*Entry) bool) (reached wire.Offset, all bool) {
+func (c conversationView) walk(after, upto wire.Offset, f func(*Entry) bool) (reachedOffset wire.Offset, finished bool) {
 	if after >= upto {
 		return upto, true
 	}
@@ -339,11 +339,11 @@ func position(v *kernel.View, k LogKey) Position {
 
 // position returns the position of a conversation's log. A nil conversation has an empty log. refusal is the result of
 // [conversation.live].
-func (c *conversation) position(gone kernel.Refusal) Position {
+func (c *conversation) position(refusal kernel.Refusal) Position {
 	if c == nil {
 		return Position{}
 	}
-	return Position{Last: c.head.offset, Floor: c.head.floorOffset, Seq: c.head.seq, Gone: gone == kernel.Gone}
+	return Position{Last: c.head.offset, Floor: c.head.floorOffset, Seq: c.head.seq, Gone: refusal == kernel.Gone}
 }
 
 func (h *userHead) position() Position { return Position{Last: h.Last, Floor: h.Floor} }

@@ -66,13 +66,13 @@ func (s Chats) Nested(r Reader, q NestedQuery) (page NestedPage, err error) {
 
 // readChat visits a conversation and then its topics, until visit returns false. If firstTopic is not empty, it starts
 // at that topic.
-func (s Chats) readChat(r Reader, from wire.ConversationID, visit func(c conversationView, topic wire.ConversationID) bool) error {
+func (s Chats) readChat(r Reader, firstTopic wire.ConversationID, visit func(c conversationView, topic wire.ConversationID) bool) error {
 	return s.read(r, func(c conversationView, _ *Access) kernel.Refusal {
-		if from == "" && !visit(c, "") {
+		if firstTopic == "" && !visit(c, "") {
 			return kernel.None
 		}
 		for _, topic := range c.liveTopics(c.v) {
-			if topic.id() >= from && !visit(conversationView{conversation: topic, v: c.v}, topic.id()) {
+			if topic.id() >= firstTopic && !visit(conversationView{conversation: topic, v: c.v}, topic.id()) {
 				break
 			}
 		}
@@ -121,7 +121,7 @@ func (r *nestedReader) addOwnMentions() bool {
 	for more := !r.to.member.more().Ignores; more; {
 		found := unreadMentions(r.v, r.conversation, r.to.member.User, max(r.at.Seq, r.to.unreadRange(cursor).From-1), nil)
 		for _, one := range found {
-			if m := loadMessage(r.v, r.scope, one.Seq); m == nil || !r.consider(m, cursor) {
+			if m := loadMessage(r.v, r.scope, one.Seq); m == nil || !r.addIfMentioned(m, cursor) {
 				return m == nil
 			}
 		}
@@ -137,7 +137,7 @@ func (r *nestedReader) addThreadMentions(row unreadThreadRow) bool {
 	for before := alwaysListed; before != r.at.Seq; {
 		before = r.at.Seq
 		for m := range r.walkReplies(r.v, row.Root, SeqRange{max(in.From, min(before, in.Upto)+1), min(in.Upto, row.Mentioned)}, true) {
-			if !r.consider(m, cursor) {
+			if !r.addIfMentioned(m, cursor) {
 				return false
 			}
 		}
@@ -146,7 +146,7 @@ func (r *nestedReader) addThreadMentions(row unreadThreadRow) bool {
 }
 
 // addIfMentioned adds a message if it mentions the reader, and moves past it. It returns false if the page is full.
-func (r *nestedReader) consider(m *Message, cursor ThreadCursor) bool {
+func (r *nestedReader) addIfMentioned(m *Message, cursor ThreadCursor) bool {
 	if r.isFull() {
 		return false
 	}

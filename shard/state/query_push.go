@@ -32,7 +32,7 @@ func liveMessage(r kernel.Reader, c *conversation, seq wire.Seq) *Message {
 // StillUnread filters the messages in candidates. For each user, it returns those that should still appear as push
 // notifications, ignoring whether the chat is muted. Users without such messages are left out. It refuses a
 // conversation that this replica does not have. A conversation that is gone has no unread messages.
-func (s Chats) StillUnread(app wire.AppID, id wire.ConversationID, of map[wire.UserID][]wire.Seq) (map[wire.UserID][]wire.Seq, error) {
+func (s Chats) StillUnread(app wire.AppID, id wire.ConversationID, candidates map[wire.UserID][]wire.Seq) (map[wire.UserID][]wire.Seq, error) {
 	v, err := s.View()
 	if err != nil {
 		return nil, err
@@ -44,13 +44,13 @@ func (s Chats) StillUnread(app wire.AppID, id wire.ConversationID, of map[wire.U
 		return nil, v.Close()
 	}
 	unread, messages := map[wire.UserID][]wire.Seq{}, map[wire.Seq]*Message{}
-	for _, user := range slices.Sorted(maps.Keys(of)) {
+	for _, user := range slices.Sorted(maps.Keys(candidates)) {
 		member, ok := loadMember(v, c.scope, user)
 		if !ok {
 			continue
 		}
 		to := recipient{v, c, member}
-		for _, seq := range of[user] {
+		for _, seq := range candidates[user] {
 			m, loaded := messages[seq]
 			if !loaded {
 				m = liveMessage(v, c, seq)

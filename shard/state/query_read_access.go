@@ -111,16 +111,16 @@ func (s *Queries) CanReadEach(app wire.AppID, id wire.ConversationID, users []wi
 		return nil, Position{}, err
 	}
 	c := conversationView{conversation: loadConversation(v, conversationScope(app, id)), v: v}
-	gone := c.live(v.Now())
-	each := make([]UserAccess, 0, len(users))
+	refusal := c.live(v.Now())
+	results := make([]UserAccess, 0, len(users))
 	for _, u := range users {
-		one := UserAccess{User: u, Refusal: gone}
-		if gone == kernel.None {
+		one := UserAccess{User: u, Refusal: refusal}
+		if refusal == kernel.None {
 			one.Access, one.Refusal = c.access(u)
 		}
-		each = append(each, one)
+		results = append(results, one)
 	}
-	return each, c.position(gone), v.Close()
+	return results, c.position(refusal), v.Close()
 }
 
 // readable returns a conversation and the reader's membership, and refuses non-members. The empty reader is the app,

@@ -39,7 +39,7 @@ type RoomAccess struct {
 func (s *Queries) RoomAccess(r Reader) (room RoomAccess, _ error) {
 	err := s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		room = RoomAccess{IsRoom: a.Policy.Preset == PresetRoom, MayMark: c.permitted(r.User, MayAppoint) == kernel.None}
-		if c.budgeted(r.User) {
+		if c.isSubjectToBudget(r.User) {
 			room.Budget = loadRoomSettings(c.v, c.conversation).Budget
 		}
 		return kernel.None

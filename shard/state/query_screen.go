@@ -143,12 +143,12 @@ func (p *Policy) covers(other Policy) bool {
 	if other.Join > p.Join || other.MemberLimit > p.MemberLimit {
 		return false
 	}
-	return reflect.DeepEqual(p.uncompared(), other.uncompared())
+	return reflect.DeepEqual(p.exactFields(), other.exactFields())
 }
 
 // exactFields returns a copy of the policy with only the fields that an export must preserve exactly. It clears the
 // permissions and the member limit, which [Policy.covers] compares itself, and the fields that an export may lose.
-func (p Policy) uncompared() Policy {
+func (p Policy) exactFields() Policy {
 	c := p.Chartered()
 	p.Charter = &c
 	for _, who := range p.who() {

@@ -242,7 +242,7 @@ func (r *threadReader) thread(root wire.Seq, q *ThreadQuery) (one Thread, wanted
 
 // stub returns a placeholder for a root, or nil if the reader can read none of the replies.
 func (r *threadReader) stub(root wire.Seq) (stub *Message) {
-	for m := range r.walkReplies(r.v, root, SeqRange{r.to.after() + 1, r.head.seq}, false) {
+	for m := range r.walkReplies(r.v, root, SeqRange{r.to.visibleAfter() + 1, r.head.seq}, false) {
 		if r.work++; !r.to.verdict(m, ThreadCursor{}).visible {
 			continue
 		}

@@ -47,10 +47,10 @@ func (s People) Summaries(ctx context.Context, app wire.AppID, p Paging, onlyBan
 	}
 	v.Pace(ctx.Err)
 	page := userPage{v: v, Paging: p, onlyBanned: onlyBanned, matches: matches}
-	s.eachInTable(v, tableUser, app, nil, page.offer)
+	s.eachInTable(v, tableUser, app, nil, page.addRow)
 	if !onlyBanned {
-		s.eachInTable(v, tableCard, app, nil, page.offer)
-		s.eachInTable(v, tableDevices, app, nil, page.offer)
+		s.eachInTable(v, tableCard, app, nil, page.addRow)
+		s.eachInTable(v, tableDevices, app, nil, page.addRow)
 	}
 	return page.users, v.Close()
 }
@@ -68,7 +68,7 @@ type userPage struct {
 
 // addRow adds the user whom a row belongs to, if they match and sort within the page. It drops the last user from a
 // full page.
-func (p *userPage) offer(key, value []byte) {
+func (p *userPage) addRow(key, value []byte) {
 	s, _, err := kernel.SplitKey(key)
 	if p.v.Fail(err); err != nil || s.Root <= string(p.After) || strings.HasPrefix(s.Root, string(Erased)) {
 		return

@@ -130,13 +130,13 @@ func (c *Restore) apply(t *txn, h *kernel.Header) kernel.Result {
 	if result.Refusal != kernel.None {
 		return result
 	}
-	var last wire.ConversationID
+	var lastID wire.ConversationID
 	var exists bool // whether the conversation lastID already exists
 	for _, r := range c.Rows {
 		o, _ := OwnerOf(r.Key)
 		content := o.Conversation != "" && !o.Timer
-		if content && o.Conversation != last {
-			last, exists = o.Conversation, t.conversation(conversationScope(o.App, o.Conversation)) != nil
+		if content && o.Conversation != lastID {
+			lastID, exists = o.Conversation, t.conversation(conversationScope(o.App, o.Conversation)) != nil
 		}
 		if o.Pass() == 0 || content && exists || !content && t.Get(r.Key) != nil {
 			continue

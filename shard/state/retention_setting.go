@@ -61,12 +61,12 @@ func (c *Retain) apply(t *txn, h *kernel.Header) kernel.Result {
 	conv.info.Grace = conv.graceFor(c.Millis, c.GraceMillis, t.Stamp)
 	conv.info.Policy.RetentionMillis = c.Millis
 	conv.writeInfo(t)
-	retainFromNow(t, conv)
+	scheduleRetention(t, conv)
 	return kernel.Result{Conversation: c.Conversation}
 }
 
 // scheduleRetention sets the timer that deletes the oldest message, after the retention has changed.
-func retainFromNow(t *txn, c *conversation) {
+func scheduleRetention(t *txn, c *conversation) {
 	if due, ok := c.nextExpiry(t); ok {
 		t.SetTimer(due, timerRetention, c.scope.Key(nil, tableHead))
 	}
@@ -116,8 +116,8 @@ func (s *Listings) retaining(app wire.AppID, after wire.ConversationID, limit in
 
 // EachRetention calls f with each conversation that uses the app's default retention, until f returns false. The order
 // and the meaning of afterID are as in [Listings.EachDetail].
-func (s *Listings) EachRetention(app wire.AppID, after wire.ConversationID, f func(id wire.ConversationID, millis int64) bool) error {
-	return s.each(app, after, func(c conversationView) bool {
-		return c.stored(c.v, c.v.Now()) != kernel.None || c.head.flags&headRetains != 0 || f(c.id(), c.info.Policy.RetentionMillis)
+func (s *Listings) EachRetention(app wire.AppID, afterID wire.ConversationID, f func(id wire.ConversationID, millis int64) bool) error {
+	return s.each(app, afterID, func(c conversationView) bool {
+		return c.liveOrRetracted(c.v, c.v.Now()) != kernel.None || c.head.flags&headRetains != 0 || f(c.id(), c.info.Policy.RetentionMillis)
 	})
 }

@@ -141,7 +141,7 @@ func (c *conversation) trim(t *txn, upto wire.Seq) {
 	c.head.floorSeq, c.head.floorOffset, c.head.floorCount = upto, last.Offset, last.Count
 	c.head.gaps = c.head.gaps.since(last.Offset)
 	c.touch(t)
-	listing{c, t}.invalidate()
+	listUpdater{c, t}.invalidate()
 	c.logTrimmed(t)
 }
 
@@ -216,7 +216,7 @@ func sweepRetention(t *txn, headKey []byte) {
 		return
 	}
 	c, now := t.conversationAt(headKey), t.TrustedTime()
-	if c.stored(t, now) != kernel.None || c.info.Policy.RetentionMillis == 0 {
+	if c.liveOrRetracted(t, now) != kernel.None || c.info.Policy.RetentionMillis == 0 {
 		return
 	}
 	upto := c.head.floorSeq

@@ -128,7 +128,7 @@ func repairMember(t *txn, r *storedRow) int {
 	if m := t.member(r.scope, stored.User); until != m.MutedUntil || t.InFuture(m.Joined) {
 		m.Joined, m.MutedUntil = t.clampToNow(m.Joined), until
 		t.writeMember(r.scope, m)
-		listing{c, t}.invalidate()
+		listUpdater{c, t}.invalidate()
 	}
 	return visited
 }

@@ -119,7 +119,7 @@ func TestChatListAfterRewind(t *testing.T) {
 	afterJumps(t, func(w *timedWorld, ahead func(func())) {
 		cool := func() (row ChatRow) {
 			for range 2 {
-				w.wait(2 * coolMillis)
+				w.wait(2 * baseIdleMillis)
 				w.settle()
 			}
 			w.read(func(v *kernel.View) { row = loadChat(v, userScope(worldApp, "bob"), "tea") })

@@ -72,7 +72,7 @@ func repairStream(t *txn, w kernel.Timer) int64 {
 
 func repairCall(t *txn, w kernel.Timer) int64 {
 	var call Call
-	if !loadRow(t, w.Row, &call) || !call.has(CallRinging) || !t.InFuture(call.Started) {
+	if !loadRow(t, w.Row, &call) || !call.hasInviteeIn(CallRinging) || !t.InFuture(call.Started) {
 		return w.Due
 	}
 	call.Started, call.Deadline = t.Stamp, t.Stamp+call.Deadline-call.Started

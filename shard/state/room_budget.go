@@ -31,7 +31,7 @@ func (u *BudgetUse) Spend(perSecond uint32, p Priority, now int64) bool {
 }
 
 // isSubjectToBudget reports whether a budget, if there is one, applies to the user. The app and the owner are exempt.
-func (c *conversation) budgeted(user wire.UserID) bool {
+func (c *conversation) isSubjectToBudget(user wire.UserID) bool {
 	return !c.info.Policy.Members && user != "" && user != c.info.Creator
 }
 
@@ -39,7 +39,7 @@ func (c *conversation) budgeted(user wire.UserID) bool {
 // applies. The caller saves the row after all other checks have passed. The refusal has no retry time, because clients
 // would then queue the load that the room is shedding.
 func (c *conversation) checkBudget(t *txn, actor wire.UserID, p Priority) (*roomSettings, kernel.Result) {
-	if !c.budgeted(actor) {
+	if !c.isSubjectToBudget(actor) {
 		return nil, kernel.Result{}
 	}
 	t.KeyBuf = c.scope.Key(t.KeyBuf[:0], tableRoomSettings)

@@ -8,10 +8,10 @@ import (
 
 // scanAfter scans the rows with a prefix, and calls f with the rest of each key and its value. It starts behind the key
 // that consists of prefix and afterName, or at the first row if afterName is empty.
-func scanAfter[S ~string](r kernel.Reader, prefix []byte, after S, f func(rest S, value []byte) bool) {
+func scanAfter[S ~string](r kernel.Reader, prefix []byte, afterName S, f func(rest S, value []byte) bool) {
 	lo := prefix
-	if after != "" {
-		lo = append(append(bytes.Clone(prefix), after...), 0)
+	if afterName != "" {
+		lo = append(append(bytes.Clone(prefix), afterName...), 0)
 	}
 	r.Scan(lo, kernel.PrefixEnd(prefix), func(key, value []byte) bool { return f(S(key[len(prefix):]), value) })
 }

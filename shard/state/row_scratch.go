@@ -53,7 +53,7 @@ func getRow(r kernel.Reader, key []byte) []byte {
 
 // scanFrom scans the rows whose keys are a prefix followed by a number, starting at the number first. The prefix does
 // not escape.
-func scanFrom(r kernel.Reader, prefix []byte, from uint64, f func(key, value []byte) bool) {
+func scanFrom(r kernel.Reader, prefix []byte, first uint64, f func(key, value []byte) bool) {
 	lo, hi := keyBuffers.get(), keyBuffers.get()
 	defer keyBuffers.put(lo)
 	defer keyBuffers.put(hi)
@@ -62,7 +62,7 @@ func scanFrom(r kernel.Reader, prefix []byte, from uint64, f func(key, value []b
 		end = end[:len(end)-1]
 	}
 	end[len(end)-1]++
-	r.Scan(binary.BigEndian.AppendUint64(append(lo[:0], prefix...), from), end, f)
+	r.Scan(binary.BigEndian.AppendUint64(append(lo[:0], prefix...), first), end, f)
 }
 
 // rowPool reads and writes the rows of one type without making them escape.

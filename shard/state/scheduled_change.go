@@ -50,7 +50,7 @@ func (c *Schedule) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(r, "may not speak here")
 	}
 	list := t.scheduleList(conv.scope, h.Actor)
-	if i := slices.IndexFunc(list.all, c.repeats); i >= 0 && t.AtLevel(notificationsLevel) {
+	if i := slices.IndexFunc(list.all, c.isDuplicateOf); i >= 0 && t.AtLevel(notificationsLevel) {
 		return kernel.Result{Existed: true, Count: list.all[i].ID, Timestamp: list.all[i].At}
 	}
 	if r := c.check(conv, list); r.Refusal != kernel.None {
@@ -60,25 +60,25 @@ func (c *Schedule) apply(t *txn, h *kernel.Header) kernel.Result {
 	if old != nil {
 		send, at = cmp.Or(send, new(list.sendOf(old))), cmp.Or(at, old.At)
 	}
-	now := &Scheduled{ScheduleStatus: ScheduleStatus{ID: c.ID, At: max(at, t.Stamp)}}
+	updated := &Scheduled{ScheduleStatus: ScheduleStatus{ID: c.ID, At: max(at, t.Stamp)}}
 	send.setRules(c.Rules)
-	if r := send.checkScheduled(t, conv, now.At); r.Refusal != kernel.None {
+	if r := send.checkScheduled(t, conv, updated.At); r.Refusal != kernel.None {
 		return r
 	}
 	if old == nil {
-		now.ID = nextNoteVersion(t, conv.scope)
+		updated.ID = nextNoteVersion(t, conv.scope)
 	} else {
 		list.remove(old)
 	}
-	now.setSend(t, *send)
-	list.add(now)
+	updated.setSend(t, *send)
+	list.add(updated)
 	list.notify()
-	return kernel.Result{Count: now.ID, Timestamp: now.At}
+	return kernel.Result{Count: updated.ID, Timestamp: updated.At}
 }
 
 // isDuplicateOf reports whether the command creates a message with the same [Carried.ClientID] as the pending message
 // s. As with ordinary sends, messages count as duplicates only if their times are within a day of each other.
-func (c *Schedule) repeats(s *Scheduled) bool {
+func (c *Schedule) isDuplicateOf(s *Scheduled) bool {
 	if c.ID != 0 || c.Send == nil || c.Send.More == nil || s.Send.More == nil || s.Refusal != kernel.None {
 		return false
 	}

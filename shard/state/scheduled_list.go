@@ -34,7 +34,7 @@ func (l *scheduleList) add(s *Scheduled) {
 	l.all = append(l.all, s)
 	l.t.Put(l.key(s), encodeRow(s))
 	l.t.SetTimer(s.due(), timerScheduled, l.key(s))
-	l.holdFiles(s, s.At+failedMillis)
+	l.setFilesExpiry(s, s.At+failedMillis)
 }
 
 // remove deletes a scheduled message. Its files then expire in a day unless another message uses them, like new
@@ -43,11 +43,11 @@ func (l *scheduleList) remove(s *Scheduled) {
 	l.all = slices.DeleteFunc(l.all, func(other *Scheduled) bool { return other == s })
 	l.t.Delete(l.key(s))
 	l.t.ClearTimer(s.due(), timerScheduled, l.key(s))
-	l.holdFiles(s, l.t.Stamp+unsentMillis)
+	l.setFilesExpiry(s, l.t.Stamp+unsentMillis)
 }
 
 // setFilesExpiry sets when the message's uploaded files are deleted if they are still unsent.
-func (l *scheduleList) holdFiles(s *Scheduled, until int64) {
+func (l *scheduleList) setFilesExpiry(s *Scheduled, until int64) {
 	for _, id := range s.Send.Files {
 		if file := loadFile(l.t, l.scope, id); file != nil && file.Seq == 0 && !file.Dropped {
 			file.Expires = until

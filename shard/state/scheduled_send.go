@@ -101,7 +101,7 @@ func (c *SendScheduled) sendOnce(t *txn, send SendMessage) kernel.Result {
 	if send.More.ClientID == "" || !t.AtLevel(notificationsLevel) {
 		return apply()
 	}
-	r := t.Once(t.Scope, conversationAnswers(), ClientIDToken(t.Header.Actor, send.More.ClientID), apply)
+	r := t.Once(t.Scope, conversationResultTables(), ClientIDToken(t.Header.Actor, send.More.ClientID), apply)
 	if r.Again && r.Timestamp+dayMillis <= t.Stamp { // an idempotency key can outlive its day while the clock is in doubt; honoring such a key would drop the message silently
 		return apply()
 	}

@@ -107,13 +107,13 @@ func (c *conversation) dropSearchFilter(t *txn, seq wire.Seq) {
 // dropOutdatedSearchFilter is called before a stored message is replaced by m. It deletes the block's filter if the
 // change can affect it. Reactions, votes and pins cannot.
 func (c *conversation) dropOutdatedSearchFilter(t *txn, m *Message) {
-	if c.hasSearchFilter(t, m.Seq) && !m.searchesLike(loadMessage(t, c.scope, m.Seq)) {
+	if c.hasSearchFilter(t, m.Seq) && !m.hasSameSearchFields(loadMessage(t, c.scope, m.Seq)) {
 		t.Delete(searchFilterKey(c.scope, SearchBlockOf(m.Seq).From))
 	}
 }
 
 // hasSameSearchFields reports whether m and old are equal in all fields on which a filter may depend.
-func (m *Message) searchesLike(old *Message) bool {
+func (m *Message) hasSameSearchFields(old *Message) bool {
 	return old != nil && m.From == old.From && m.Timestamp == old.Timestamp && m.Deleted == old.Deleted && m.Recalled == old.Recalled &&
 		m.ContentType == old.ContentType && bytes.Equal(m.Body, old.Body) && slices.Equal(m.Targets, old.Targets)
 }

@@ -57,7 +57,7 @@ func isUnreadBroadcast(one *Message, m *Member, now int64) bool {
 
 // keepBroadcastMetadata wraps the new body of an edited broadcast (see [WrapBroadcast]), so that the broadcast keeps
 // its service and its expiry.
-func (c *EditMessage) keepWrapped(t *txn, conv *conversation, m *Message) {
+func (c *EditMessage) keepBroadcastMetadata(t *txn, conv *conversation, m *Message) {
 	if !conv.isBroadcasts() || c.ContentType == BroadcastContent || !t.AtLevel(announcementsLevel) {
 		return
 	}

@@ -20,19 +20,19 @@ type Reach struct{ Received, Read uint64 }
 func (r *Reach) fields(f *fieldCodec) { f.values(&r.Received, &r.Read) }
 
 // tracksReach reports whether the conversation keeps a [Reach] for its messages. If so, it also keeps delivery cursors.
-func (c *conversation) countsReach(t *txn) bool {
+func (c *conversation) tracksReach(t *txn) bool {
 	return c.info.Policy.Preset.isAppOnly() && t.AtLevel(announcementsLevel)
 }
 
 // addReach increments the counts of the messages that a user's cursors have just passed.
-func (c *conversation) addReach(t *txn, user wire.UserID, old, now cursorRow) {
-	if !c.countsReach(t) {
+func (c *conversation) addReach(t *txn, user wire.UserID, old, current cursorRow) {
+	if !c.tracksReach(t) {
 		return
 	}
 	member := &Member{User: user, JoinedSeq: t.member(c.scope, user).JoinedSeq}
 	received := max(old.Delivered, old.Read) // older releases stored only the read cursor
-	after, upto := received, now.Delivered
-	if now.Read > old.Read {
+	after, upto := received, current.Delivered
+	if current.Read > old.Read {
 		after = old.Read
 	}
 	after = max(after, c.head.floorSeq, member.JoinedSeq, upto-min(upto, maxAnnouncements))
@@ -45,7 +45,7 @@ func (c *conversation) addReach(t *txn, user wire.UserID, old, now cursorRow) {
 		if loadRow(t, key, &reach); seq > received {
 			reach.Received++
 		}
-		if seq <= now.Read {
+		if seq <= current.Read {
 			reach.Read++
 		}
 		t.Put(key, encodeRow(&reach))

@@ -32,8 +32,8 @@ func (u *user) kickLogins(t *txn, e *Entry) {
 
 // EndsLogin reports whether an [EntryKicked] ends the login that a device began at loginTime. A loginTime of 0 matches
 // any login.
-func (e *Entry) EndsLogin(device string, login int64) bool {
-	if e.Login != 0 && e.Until < login { // e.Login is 0 in entries of earlier format levels, which have no exact time in e.Until
+func (e *Entry) EndsLogin(device string, loginTime int64) bool {
+	if e.Login != 0 && e.Until < loginTime { // e.Login is 0 in entries of earlier format levels, which have no exact time in e.Until
 		return false
 	}
 	if e.Device != "" {

@@ -33,18 +33,18 @@ func (s *Queries) SessionsElsewhere(liveNodes map[string]bool) ([]EdgeSession, e
 		})
 		found.endSlot()
 	}
-	return found.all, v.Close()
+	return found.sessions, v.Close()
 }
 
 // nextSessionSlot returns the first slot at or after start that has a tag, a will or a room. It returns wire.Slots if
 // there is none.
-func nextSessionSlot(v *kernel.View, from int) int {
+func nextSessionSlot(v *kernel.View, start int) int {
 	next := wire.Slots
 	for _, table := range []byte{tableTag, tableWill, tableRoom} {
-		if next == from {
+		if next == start {
 			break
 		}
-		if key, _ := v.NextInTable(kernel.AppendTable(nil, wire.Slot(from), table)); key != nil {
+		if key, _ := v.NextInTable(kernel.AppendTable(nil, wire.Slot(start), table)); key != nil {
 			next = min(next, int(kernel.KeySlot(key)))
 		}
 	}
@@ -55,11 +55,11 @@ func nextSessionSlot(v *kernel.View, from int) int {
 // slot.
 type edgeSessions struct {
 	liveNodes map[string]bool
-	all       []EdgeSession
-	slot      int // the index in sessions of the current slot's first session
+	sessions       []EdgeSession
+	slotStart      int // the index in sessions of the current slot's first session
 }
 
-func (e *edgeSessions) endSlot() { e.slot = len(e.all) }
+func (e *edgeSessions) endSlot() { e.slotStart = len(e.sessions) }
 
 // addRow records a tag, will or room row, unless its session is on a live node.
 func (e *edgeSessions) addRow(key, value []byte) error {
@@ -74,7 +74,7 @@ func (e *edgeSessions) addRow(key, value []byte) error {
 			return err
 		}
 		if !e.liveNodes[row.Node] {
-			e.all = append(e.all, EdgeSession{
+			e.sessions = append(e.sessions, EdgeSession{
 				App: s.App, User: wire.UserID(s.Root), Session: row.Session, Tag: string(tag),
 			})
 		}
@@ -100,13 +100,13 @@ func (e *edgeSessions) addRow(key, value []byte) error {
 
 // session finds or adds a session in the current slot.
 func (e *edgeSessions) session(s kernel.Scope, name string) *EdgeSession {
-	for i := e.slot; i < len(e.all); i++ {
-		if o := &e.all[i]; o.Session == name && o.User == wire.UserID(s.Root) && o.App == s.App {
+	for i := e.slotStart; i < len(e.sessions); i++ {
+		if o := &e.sessions[i]; o.Session == name && o.User == wire.UserID(s.Root) && o.App == s.App {
 			return o
 		}
 	}
-	e.all = append(e.all, EdgeSession{App: s.App, User: wire.UserID(s.Root), Session: name})
-	return &e.all[len(e.all)-1]
+	e.sessions = append(e.sessions, EdgeSession{App: s.App, User: wire.UserID(s.Root), Session: name})
+	return &e.sessions[len(e.sessions)-1]
 }
 
 func (c *SessionsLost) apply(t *txn, h *kernel.Header) kernel.Result {

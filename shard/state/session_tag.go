@@ -63,7 +63,7 @@ func loadTag(r kernel.Reader, s kernel.Scope, tag string) *tagRow {
 
 // isSameClient reports whether the holder of the tag is an earlier session of the same device or, from format level 22,
 // of the same client instance. That happens because a stopping node does not release its sessions' tags.
-func (c *Login) continues(t *txn, holder *tagRow) bool {
+func (c *Login) isSameClient(t *txn, holder *tagRow) bool {
 	return c.Device != "" && holder.Device == c.Device || t.AtLevel(22) && sessionname.SameClient(holder.Session, c.Session)
 }
 
@@ -83,7 +83,7 @@ func (c *Login) apply(t *txn, h *kernel.Header) kernel.Result {
 	case holder == nil:
 	case holder.Session == c.Session:
 		return kernel.Result{Login: holder.Login, Existed: true}
-	case c.Reconnect && !c.continues(t, holder):
+	case c.Reconnect && !c.isSameClient(t, holder):
 		return kernel.Refuse(kernel.Conflict, "another device holds the tag")
 	}
 	if u.tracksLogins(t) {

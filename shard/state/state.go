@@ -36,7 +36,7 @@ func Open(db *pebble.DB, rng wire.SlotRange, opts Options) (*State, error) {
 	core, err := kernel.Open(db, rng, kernel.Options{
 		ScrubAt: opts.ScrubAt, Tokens: opts.Tokens, BatchBytes: opts.BatchBytes, Waiting: opts.Waiting,
 		Packed: opts.Packed, Keys: opts.Keys, Hints: tableHints(), Parent: parent,
-		Answers: []kernel.Answers{conversationAnswers(), userAnswers(), document.Answers()}, Cleanups: []kernel.TimerKind{timerRetention, timerPeopleLog},
+		Answers: []kernel.Answers{conversationResultTables(), userResultTables(), document.Answers()}, Cleanups: []kernel.TimerKind{timerRetention, timerPeopleLog},
 	}, func(t *kernel.Txn) kernel.Subjects { return newSubjects(t, opts, cache) })
 	if err != nil {
 		return nil, err

@@ -137,7 +137,7 @@ func (c *conversation) endStream(t *txn, m *Message, s *Stream, why StreamEnd) k
 	t.Put(key, encodeRow(&left))
 	m.changeMore().StreamEnd = why
 	result := c.changeMessageWith(t, &Entry{Kind: EntryEdited, Expired: true}, m)
-	listing{c, t}.completedMessage(result.Offset)
+	listUpdater{c, t}.logCompletedMessage(result.Offset)
 	return result
 }
 

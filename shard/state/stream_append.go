@@ -74,7 +74,7 @@ func (c *AppendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	loadRow(t, streamKey(conv.scope, m.Seq), &s)
 	if at := *cmp.Or(c.At, &s.Written); at != s.Written || !m.Streaming() {
 		conv.loadStreamText(t, m)
-		return c.answerRetry(m, &s, at)
+		return c.handleRetry(m, &s, at)
 	}
 	if r := conv.maySpeak(t, h.Actor); r != kernel.None {
 		return kernel.Refuse(r, "may not speak here")
@@ -133,7 +133,7 @@ func (c *AppendMessage) advance(s *Stream) []byte {
 
 // handleRetry handles an append that is not at the end of an open stream. It succeeds if the same append was already
 // applied.
-func (c *AppendMessage) answerRetry(m *Message, s *Stream, at uint32) kernel.Result {
+func (c *AppendMessage) handleRetry(m *Message, s *Stream, at uint32) kernel.Result {
 	text, upto := slices.Concat(m.Body, s.Withheld), uint64(at)+uint64(len(c.Text))
 	done := upto <= uint64(s.Written) && (s.Altered || upto <= uint64(len(text)) && bytes.Equal(text[at:upto], c.Text))
 	if c.End {

@@ -34,12 +34,12 @@ const maxStreamScan = 32
 // time now. The cursor is at the message readSeq, and last moved at movedAt. The result is normally movedAt. But if a
 // stream up to readSeq has ended between the two times, the result is a time after that end, because the user has now
 // seen the complete message.
-func (c *conversation) pastStreamEnds(t *txn, read wire.Seq, movedAt, now int64) int64 {
+func (c *conversation) readTimeAfterStreamEnds(t *txn, readSeq wire.Seq, movedAt, now int64) int64 {
 	if c.info.Patched < movedAt || !t.AtLevel(notificationsLevel) { // the end of a stream is an edit, so it advances Info.Patched
 		return movedAt
 	}
 	first, scanned, result := streamKey(c.scope, 0), 0, movedAt
-	t.ScanBack(first, streamKey(c.scope, read+1), func(key, value []byte) bool {
+	t.ScanBack(first, streamKey(c.scope, readSeq+1), func(key, value []byte) bool {
 		var s Stream
 		if len(key) == len(first) && readRow(t, value, &s) && s.Ended != 0 && movedAt <= s.Ended && s.Ended <= now {
 			result = max(result, now, s.Ended+1)

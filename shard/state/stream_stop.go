@@ -50,6 +50,6 @@ func (c *conversation) mayStop(t *txn, user wire.UserID, m *Message) bool {
 	if user == m.From || c.info.Policy.Members && c.maySpeak(t, user) == kernel.None || c.may(t, user, MayRecall) == kernel.None {
 		return true
 	}
-	question := loadMessage(t, c.scope, m.More.ReplySeq)
-	return question != nil && question.From == user
+	repliedTo := loadMessage(t, c.scope, m.More.ReplySeq)
+	return repliedTo != nil && repliedTo.From == user
 }

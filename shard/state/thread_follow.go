@@ -58,7 +58,7 @@ func (f *followers) addReply(reply *Message, rootSender wire.UserID, scheduled b
 	if _, found := f.cursor(reply.From); !f.indexed || scheduled && !found {
 		f.follow(reply.From, reply, ThreadCursor{Read: reply.Seq})
 	} else if !scheduled {
-		f.follow(reply.From, reply, ThreadCursor{Read: reply.Seq, ReadAt: f.c.pastStreamEnds(f.t, reply.Seq, f.t.Stamp, f.t.Stamp)})
+		f.follow(reply.From, reply, ThreadCursor{Read: reply.Seq, ReadAt: f.c.readTimeAfterStreamEnds(f.t, reply.Seq, f.t.Stamp, f.t.Stamp)})
 	}
 	if f.indexed {
 		f.indexReply(reply)
@@ -82,12 +82,12 @@ func (f *followers) follow(user wire.UserID, reply *Message, at ThreadCursor) {
 }
 
 // editReply updates the followers after an edit of a reply. Only users who are not in oldMentions start to follow.
-func (c *conversation) editReply(t *txn, reply *Message, named []wire.UserID) {
+func (c *conversation) editReply(t *txn, reply *Message, oldMentions []wire.UserID) {
 	if !reply.Is(TraitThreadReply) || !c.indexesThreads(t) {
 		return
 	}
 	added := *reply
-	added.Mentions = slices.DeleteFunc(slices.Clone(reply.Mentions), func(u wire.UserID) bool { return slices.Contains(named, u) })
+	added.Mentions = slices.DeleteFunc(slices.Clone(reply.Mentions), func(u wire.UserID) bool { return slices.Contains(oldMentions, u) })
 	f := c.followers(t, reply.More.ThreadSeq)
 	f.addMentioned(&added)
 	f.indexReply(reply)
@@ -123,7 +123,7 @@ func (c *MoveThreadCursor) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	offset, moved := conv.followers(t, anchor.rootSeq()).move(h.Actor, anchor, c.Follow, c.Read)
 	if moved && conv.head.nested&headHasThreads != 0 {
-		listing{conv, t}.updateMembers(h.Actor)
+		listUpdater{conv, t}.updateMembers(h.Actor)
 	}
 	return kernel.Result{Offset: offset, Existed: !moved}
 }
@@ -132,13 +132,13 @@ func (c *MoveThreadCursor) apply(t *txn, h *kernel.Header) kernel.Result {
 // message of the thread that the member can read, and the log entry refers to it.
 func (f *followers) move(user wire.UserID, anchor *Message, follow Switch, upto wire.Seq) (_ wire.Offset, moved bool) {
 	old, found := f.cursor(user)
-	now := f.moved(old, follow, upto)
-	if now == old && (found || follow == SwitchKeep) {
+	next := f.nextCursor(old, follow, upto)
+	if next == old && (found || follow == SwitchKeep) {
 		return 0, false
 	}
 	wasLarge := f.isLarge()
-	if f.put(user, now); f.indexed {
-		f.indexCursor(user, now)
+	if f.put(user, next); f.indexed {
+		f.indexCursor(user, next)
 	}
 	if f.isLarge() && !wasLarge {
 		for _, other := range f.users {
@@ -149,26 +149,26 @@ func (f *followers) move(user wire.UserID, anchor *Message, follow Switch, upto 
 	if anchor == nil {
 		return 0, true
 	}
-	return f.c.logThread(f.t, &Entry{Kind: EntryThreadCursor, Target: anchor.Seq, Message: anchor, Users: []wire.UserID{user}, Changed: encodeRow(&now)}), true
+	return f.c.logThread(f.t, &Entry{Kind: EntryThreadCursor, Target: anchor.Seq, Message: anchor, Users: []wire.UserID{user}, Changed: encodeRow(&next)}), true
 }
 
 // nextCursor returns the cursor after a [MoveThreadCursor], without storing it.
-func (f *followers) moved(old ThreadCursor, follow Switch, upto wire.Seq) ThreadCursor {
-	now, t := old, f.t
-	if now.Following = follow.of(old.Following); !now.Following {
-		return now
+func (f *followers) nextCursor(old ThreadCursor, follow Switch, upto wire.Seq) ThreadCursor {
+	next, t := old, f.t
+	if next.Following = follow.applyTo(old.Following); !next.Following {
+		return next
 	}
 	read := SeqRange{old.Read + 1, f.c.head.seq}
 	if old.Following {
 		read.Upto = min(read.Upto, upto)
 	}
 	if last := f.c.replies(t, f.root, read, false, 1); len(last) > 0 {
-		if now.Read = last[0]; f.indexed {
-			now.ReadAt = t.Stamp
+		if next.Read = last[0]; f.indexed {
+			next.ReadAt = t.Stamp
 		}
 	}
-	if now.ReadAt != 0 && read.Upto >= old.Read {
-		now.ReadAt = f.c.pastStreamEnds(t, now.Read, now.ReadAt, t.Stamp)
+	if next.ReadAt != 0 && read.Upto >= old.Read {
+		next.ReadAt = f.c.readTimeAfterStreamEnds(t, next.Read, next.ReadAt, t.Stamp)
 	}
-	return now
+	return next
 }

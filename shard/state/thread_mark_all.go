@@ -45,7 +45,7 @@ func (c *MarkThreadsRead) apply(t *txn, h *kernel.Header) kernel.Result {
 		result.Seq = row.Root + 1
 	}
 	if result.More = len(rows) == threadsMarkedAtOnce; result.Count > 0 {
-		listing{conv, t}.updateMembers(h.Actor)
+		listUpdater{conv, t}.updateMembers(h.Actor)
 	}
 	return result
 }

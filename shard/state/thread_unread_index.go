@@ -32,12 +32,12 @@ func (c *conversation) unreadThreadKey(user wire.UserID, root wire.Seq) []byte {
 }
 
 // unreadThreadRows returns up to limit of the member's index rows. It skips threads whose root is before firstRoot.
-func (to *recipient) unreadThreadRows(from wire.Seq, oldestFirst bool, limit int) (rows []unreadThreadRow) {
+func (to *recipient) unreadThreadRows(firstRoot wire.Seq, oldestFirst bool, limit int) (rows []unreadThreadRow) {
 	scan := to.r.ScanBack
 	if oldestFirst {
 		scan = to.r.Scan
 	}
-	scan(to.c.unreadThreadKey(to.member.User, from), to.c.unreadThreadKey(to.member.User, math.MaxUint64), func(key, value []byte) bool {
+	scan(to.c.unreadThreadKey(to.member.User, firstRoot), to.c.unreadThreadKey(to.member.User, math.MaxUint64), func(key, value []byte) bool {
 		rows = append(rows, unreadThreadRow{Root: wire.Seq(kernel.LastNumber(key))})
 		return readRow(to.r, value, &rows[len(rows)-1]) && len(rows) < limit
 	})
@@ -99,11 +99,11 @@ func (f *followers) indexReply(reply *Message) {
 		case f.isLarge(), user == reply.From:
 			f.indexCursor(user, cursor)
 		case v.mentioned:
-			f.list(user, f.c.head.seq, reply.Seq)
+			f.putIndexRow(user, f.c.head.seq, reply.Seq)
 		case notifies && previous > cursor.Read: // if there is no row yet, the earlier unread replies predate the index and may have mentions
-			f.list(user, previous, 0)
+			f.putIndexRow(user, previous, 0)
 		case notifies:
-			f.list(user, 0, 0)
+			f.putIndexRow(user, 0, 0)
 		}
 	}
 }
@@ -112,9 +112,9 @@ func (f *followers) indexReply(reply *Message) {
 func (f *followers) indexCursor(user wire.UserID, cursor ThreadCursor) {
 	switch key := f.c.unreadThreadKey(user, f.root); {
 	case cursor.Following && f.isLarge():
-		f.list(user, alwaysListed, alwaysListed)
+		f.putIndexRow(user, alwaysListed, alwaysListed)
 	case cursor.Following && len(f.c.replies(f.t, f.root, SeqRange{cursor.Read + 1, f.c.head.seq}, false, 1)) > 0:
-		f.list(user, f.c.head.seq, 0)
+		f.putIndexRow(user, f.c.head.seq, 0)
 	case f.t.Get(key) != nil:
 		f.t.Delete(key)
 	}
@@ -122,13 +122,13 @@ func (f *followers) indexCursor(user wire.UserID, cursor ThreadCursor) {
 
 // putIndexRow writes a user's index row. A new row's Mentioned is set to initialMention. An existing row's is raised to
 // minMention.
-func (f *followers) list(user wire.UserID, initial, atLeast wire.Seq) {
+func (f *followers) putIndexRow(user wire.UserID, initialMention, minMention wire.Seq) {
 	var row unreadThreadRow
 	switch key := f.c.unreadThreadKey(user, f.root); {
 	case !loadRow(f.t, key, &row):
-		f.t.Put(key, encodeRow(&unreadThreadRow{Mentioned: initial}))
-	case row.Mentioned < atLeast:
-		f.t.Put(key, encodeRow(&unreadThreadRow{Mentioned: atLeast}))
+		f.t.Put(key, encodeRow(&unreadThreadRow{Mentioned: initialMention}))
+	case row.Mentioned < minMention:
+		f.t.Put(key, encodeRow(&unreadThreadRow{Mentioned: minMention}))
 	}
 	f.c.markThreaded(f.t)
 }
@@ -151,8 +151,8 @@ func (c *conversation) pruneUnreadThreads(t *txn, user wire.UserID) {
 		return
 	}
 	var n nestedCounter
-	for _, row := range to.unreadThreadRows(0, false, nestedWork) {
-		if n.work >= nestedWork {
+	for _, row := range to.unreadThreadRows(0, false, maxNestedWork) {
+		if n.work >= maxNestedWork {
 			return
 		}
 		before := n.Threads

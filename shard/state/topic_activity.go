@@ -32,12 +32,12 @@ func (e *Entry) topicRange() (r LogRange, ok bool) {
 
 // logCompletedMessage records in the community that a topic's message became complete at an offset. A message whose
 // text is appended in pieces is complete only after the last piece. It does nothing outside of topics.
-func (c listing) completedMessage(offset wire.Offset) {
+func (c listUpdater) logCompletedMessage(offset wire.Offset) {
 	t := c.t
 	if c.head.flags&headListed != 0 || !c.isTopic() || !t.AtLevel(topicRangeLevel) {
 		return
 	}
-	switch community := (listing{t.conversation(memberScope(c.scope)), t}); {
+	switch community := (listUpdater{t.conversation(memberScope(c.scope)), t}); {
 	case community.live(t.Stamp) != kernel.None:
 	case community.head.nested&headTopicsChanged != 0: // a timer is set; wait for it even if the community has become small, to keep the ranges in order
 		var row topicRow
@@ -50,12 +50,12 @@ func (c listing) completedMessage(offset wire.Offset) {
 	}
 }
 
-func (c listing) logTopicRange(r LogRange) {
+func (c listUpdater) logTopicRange(r LogRange) {
 	c.appendAs(c.t, "", &Entry{Kind: EntryTopicActivity, Stamp: max(c.t.Stamp, c.info.Patched, c.info.Updated), Changed: encodeRow(&r)})
 }
 
 // logTopicRanges logs the unlogged ranges of all of a community's topics.
-func (c listing) logTopicRanges() {
+func (c listUpdater) logTopicRanges() {
 	t, left := c.t, maxSweptRanges
 	for _, row := range c.topicRows(t) {
 		if row.Unlogged == 0 {

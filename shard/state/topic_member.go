@@ -66,7 +66,7 @@ func (m *Member) addTopicSettings(r kernel.Reader, topic kernel.Scope) {
 	var own topicSettings
 	if shared := m.more(); loadRow(r, topic.Name(nil, tableTopicSettings, string(m.User)), &own) || m.More != nil {
 		s := m.Settings()
-		s.Quiet = s.Ignored || own.Muting.Until != 0 || own.Quiet.of(s.Quiet)
+		s.Quiet = s.Ignored || own.Muting.Until != 0 || own.Quiet.applyTo(s.Quiet)
 		s.Ignored, s.Muting = s.Ignored || own.Ignores, own.muting(s.Muting)
 		m.More = &MemberMore{
 			Title: shared.Title, Properties: shared.Properties,
@@ -92,7 +92,7 @@ func adaptToTopic(r kernel.Reader, s kernel.Scope, members []Member) {
 }
 
 // refreshFromCommunity derives a topic's cached member again, if the community's member has changed.
-func (m *member) followCommunity(t *txn, topic kernel.Scope, user wire.UserID) *member {
+func (m *member) refreshFromCommunity(t *txn, topic kernel.Scope, user wire.UserID) *member {
 	if source := &t.member(memberScope(topic), user).Member; m.source == nil || *m.source != *source {
 		m.Member, m.source = *source, new(*source)
 		m.inTopic(t, topic)
@@ -125,7 +125,7 @@ func (t *txn) writeTopicMember(topic kernel.Scope, m *Member) {
 }
 
 // setTopicNotifications stores a member's notification settings for a topic.
-func (c roster) notifyInTopic(user wire.UserID, quiet, ignores bool, muting Muting) {
+func (c roster) setTopicNotifications(user wire.UserID, quiet, ignores bool, muting Muting) {
 	c.t.changeTopicSettings(c.scope, user, func(own *topicSettings) {
 		switch own.Muting = c.replaceMuting(user, own.Muting, muting); {
 		case muting.Until != 0 && (own.Quiet == SwitchKeep || own.Muting.MentionsOnly): // keep Quiet, which applies again when the timed mute ends

@@ -28,7 +28,7 @@ type unreadBackfill struct {
 	// The conversation that was visited last.
 	scope    kernel.Scope
 	c        *conversation // nil: skip this conversation
-	chat     listing       // the conversation that chat lists show: c, or its community if c is a topic
+	chat     listUpdater       // the conversation that chat lists show: c, or its community if c is a topic
 	reported bool          // an update of the chat lists was already triggered
 
 	// The thread that was visited last.
@@ -42,11 +42,11 @@ const backfillScanWork, backfillReportWork = 4, 50
 // RowBackfills implements [kernel.Backfiller].
 func (s *subjects) RowBackfills() map[byte]kernel.RowRepair {
 	b := &unreadBackfill{t: &s.txn}
-	return map[byte]kernel.RowRepair{tableAside: b.counted(b.visitMetadata), tableTopic: b.counted(b.visitTopic)}
+	return map[byte]kernel.RowRepair{tableAside: b.withCost(b.visitMetadata), tableTopic: b.withCost(b.visitTopic)}
 }
 
 // withCost adapts visit to a [kernel.RowRepair] that returns the cost of the row.
-func (b *unreadBackfill) counted(visit func(*storedRow)) kernel.RowRepair {
+func (b *unreadBackfill) withCost(visit func(*storedRow)) kernel.RowRepair {
 	return b.t.scopedRepair(func(_ *txn, r *storedRow) int {
 		b.work = 0
 		visit(r)
@@ -72,7 +72,7 @@ func (b *unreadBackfill) open(s kernel.Scope) bool {
 	t := b.t
 	*b = unreadBackfill{t: t, work: backfillScanWork, scope: s}
 	c, chat := t.conversation(s), t.conversation(memberScope(s))
-	if c.stored(t, t.Stamp) != kernel.None || chat.stored(t, t.Stamp) != kernel.None {
+	if c.liveOrRetracted(t, t.Stamp) != kernel.None || chat.liveOrRetracted(t, t.Stamp) != kernel.None {
 		return false
 	}
 	topics := chat.topicRows(t)
@@ -80,7 +80,7 @@ func (b *unreadBackfill) open(s kernel.Scope) bool {
 	if slices.ContainsFunc(topics, func(row topicRow) bool { return t.conversation(conversationScope(s.App, row.ID)) == nil }) {
 		return false
 	}
-	b.c, b.chat = c, listing{chat, t}
+	b.c, b.chat = c, listUpdater{chat, t}
 	return true
 }
 
@@ -91,7 +91,7 @@ func (b *unreadBackfill) visitTopic(r *storedRow) {
 	if topic := b.c.topic(b.t, wire.ConversationID(r.rest)); topic != nil && topic.head.seq > 0 {
 		b.c.head.nested |= headHasTopics
 		b.c.touch(b.t)
-		b.report()
+		b.updateChatLists()
 	}
 }
 
@@ -136,13 +136,13 @@ func (b *unreadBackfill) visitFollower(user wire.UserID) {
 	}
 	if large || b.t.member(b.scope, user).User != "" && b.c.recipient(b.t, user).unreadRange(cursor).From <= b.lastReply {
 		b.thread.indexCursor(user, cursor)
-		b.report()
+		b.updateChatLists()
 	}
 }
 
 // updateChatLists triggers an update of the members' chat lists. The update runs after the Raft entry, so one call is
 // enough.
-func (b *unreadBackfill) report() {
+func (b *unreadBackfill) updateChatLists() {
 	if b.reported || b.chat.live(b.t.Stamp) != kernel.None { // if an import has deleted the conversation, undoing that import updates the lists anyway
 		return
 	}

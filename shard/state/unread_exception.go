@@ -88,7 +88,7 @@ func decodeException(b []byte) (exceptionRow, error) {
 }
 
 // sumAt returns the sum at the given distance after the row's own sequence number.
-func (r exceptionRow) after(distance uint64) int64 {
+func (r exceptionRow) sumAt(distance uint64) int64 {
 	for i, step := range r.steps {
 		if step > distance {
 			return r.sum - int64(i)
@@ -118,10 +118,10 @@ func exceptionSums(r kernel.Reader, s kernel.Scope, user wire.UserID, last, p wi
 		}
 		seq := kernel.LastNumber(k)
 		if rows == 0 {
-			atLast = row.after(uint64(last) - seq)
+			atLast = row.sumAt(uint64(last) - seq)
 		}
 		if seq <= uint64(p) {
-			atP = row.after(uint64(p) - seq)
+			atP = row.sumAt(uint64(p) - seq)
 			return false
 		}
 		rows++

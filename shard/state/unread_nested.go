@@ -21,7 +21,7 @@ const (
 	// maxUnreadThreads caps a chat's count of unread threads.
 	maxUnreadThreads = 100
 	// maxNestedWork is the most threads and replies that are scanned for that count.
-	nestedWork = 2000
+	maxNestedWork = 2000
 )
 
 // addNested sets s.Nested to a member's counts of unread threads and topics. s.Absent means that the chat is not shown
@@ -61,8 +61,8 @@ func (n *nestedCounter) addThreads(to *recipient) {
 	if to.c.head.nested&headHasThreads == 0 || to.member.more().Ignores {
 		return
 	}
-	for _, row := range to.unreadThreadRows(0, false, nestedWork-n.work) {
-		if n.Threads == maxUnreadThreads || n.work >= nestedWork {
+	for _, row := range to.unreadThreadRows(0, false, maxNestedWork-n.work) {
+		if n.Threads == maxUnreadThreads || n.work >= maxNestedWork {
 			return
 		}
 		n.addThread(to, row)

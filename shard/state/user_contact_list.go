@@ -70,12 +70,12 @@ func (b *Bond) Relation() (r Relation) {
 func applyRelationship(t *txn, o *kernel.OutboxRow) bool {
 	u := t.user(o.App, o.User)
 	c := loadContact(t, u.scope, o.By)
-	var now Bond
-	if o.Version <= c.Version || decodeRow(o.Body, &now) != nil {
+	var bond Bond
+	if o.Version <= c.Version || decodeRow(o.Body, &bond) != nil {
 		return false
 	}
 	was := c.Relation()
-	if c.Version, c.Bond = o.Version, now; !c.isFriendOrRequested() {
+	if c.Version, c.Bond = o.Version, bond; !c.isFriendOrRequested() {
 		if c.Remark != "" && t.AtLevel(fanOutLevel) {
 			remarkChanged(t, u.scope, c.User)
 		}

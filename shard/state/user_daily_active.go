@@ -23,7 +23,7 @@ func (a *activeUsers) fields(f *fieldCodec) {
 }
 
 // countOn returns the count of a day.
-func (a *activeUsers) on(day int64) uint32 {
+func (a *activeUsers) countOn(day int64) uint32 {
 	if age := a.Day - day; age >= 0 && age < int64(len(a.Counts)) {
 		return a.Counts[age]
 	}
@@ -35,7 +35,7 @@ func (a *activeUsers) add(day int64) {
 	day = max(day, a.Day) // a restored row may be from a clock that was ahead
 	counts := make([]uint32, ActiveDays)
 	for age := range counts {
-		counts[age] = a.on(day - int64(age))
+		counts[age] = a.countOn(day - int64(age))
 	}
 	counts[0]++
 	for counts[len(counts)-1] == 0 && len(counts) > 1 {
@@ -82,7 +82,7 @@ func (s *State) ActiveUsers(app wire.AppID, millis int64) (counts [ActiveDays]in
 		var row activeUsers
 		if bytes.Equal(key, want) && readRow(v, value, &row) {
 			for age := range counts {
-				counts[age] += int64(row.on(millis/dayMillis - int64(age)))
+				counts[age] += int64(row.countOn(millis/dayMillis - int64(age)))
 			}
 		}
 		slot = max(slot+1, int(kernel.KeySlot(key)))

@@ -54,9 +54,9 @@ func (l *Labels) Names(numbers []uint32) (names []string) {
 
 // withLabel returns a copy of numbers in which the label number is added, or removed if include is false. It also drops
 // the numbers of deleted labels.
-func (l *Labels) with(numbers []uint32, number uint32, in bool) (kept []uint32) {
+func (l *Labels) withLabel(numbers []uint32, number uint32, include bool) (kept []uint32) {
 	for _, one := range l.All {
-		if one.Number == number && in || one.Number != number && slices.Contains(numbers, one.Number) {
+		if one.Number == number && include || one.Number != number && slices.Contains(numbers, one.Number) {
 			kept = append(kept, one.Number)
 		}
 	}
@@ -98,7 +98,7 @@ func (c *ChangeLabel) apply(t *txn, h *kernel.Header) kernel.Result {
 	t.Put(listKey(t.Scope, listLabels, ""), encodeRow(&labels))
 	for i, subjects := range [...][]wire.UserID{c.Add, c.Remove} {
 		for _, subject := range subjects {
-			result.Users = append(result.Users, c.relabel(t, subject, func(numbers []uint32) []uint32 { return labels.with(numbers, number, i == 0) })...)
+			result.Users = append(result.Users, c.relabel(t, subject, func(numbers []uint32) []uint32 { return labels.withLabel(numbers, number, i == 0) })...)
 		}
 	}
 	what := OwnFriendLists
@@ -116,13 +116,13 @@ func (c *ChangeLabel) apply(t *txn, h *kernel.Header) kernel.Result {
 // updateLabels creates, renames or deletes the command's label in l, and returns its number.
 func (c *ChangeLabel) updateLabels(l *Labels) (uint32, kernel.Result) {
 	i := l.find(c.Friends, c.Name)
-	others := len(slices.DeleteFunc(slices.Clone(l.All), func(one Label) bool { return one.Friends != c.Friends }))
+	sameKindCount := len(slices.DeleteFunc(slices.Clone(l.All), func(one Label) bool { return one.Friends != c.Friends }))
 	switch {
 	case c.Name == "":
 		return 0, kernel.Refuse(kernel.Invalid, "the name is empty")
 	case c.Create && i >= 0, c.Rename != "" && l.find(c.Friends, c.Rename) >= 0:
 		return 0, kernel.Refuse(kernel.Exists, "there is one with this name")
-	case c.Create && others >= maxLabels:
+	case c.Create && sameKindCount >= maxLabels:
 		return 0, kernel.Refuse(kernel.Limit, "the user has as many as one may")
 	case c.Create:
 		l.Last++

@@ -107,7 +107,7 @@ func (c *Relate) fields(f *fieldCodec) {
 }
 
 func (c *Relate) apply(t *txn, h *kernel.Header) kernel.Result {
-	if r := checkTwo(h, c.User, c.Other); r.Refusal != kernel.None {
+	if r := checkUserPair(h, c.User, c.Other); r.Refusal != kernel.None {
 		return r
 	}
 	if outboxFull(t, &conversation{scope: t.Scope}, []wire.UserID{c.User, c.Other}) {

@@ -63,7 +63,7 @@ type Membership struct {
 
 // UserConversations returns a page of a user's conversations, newest membership first. Unless beforeEntry is 0, it
 // returns only memberships whose Entry is less than beforeEntry. The result more reports whether there is another page.
-func (s *Queries) UserConversations(app wire.AppID, id wire.UserID, before wire.Offset, limit int) (page []Membership, more bool, err error) {
+func (s *Queries) UserConversations(app wire.AppID, id wire.UserID, beforeEntry wire.Offset, limit int) (page []Membership, more bool, err error) {
 	v, err := s.View()
 	if err != nil {
 		return nil, false, err
@@ -71,8 +71,8 @@ func (s *Queries) UserConversations(app wire.AppID, id wire.UserID, before wire.
 	sc := userScope(app, id)
 	prefix := sc.Key(nil, tableMembershipOrder)
 	hi := kernel.PrefixEnd(prefix)
-	if before != 0 {
-		hi = sc.Number(nil, tableMembershipOrder, uint64(before))
+	if beforeEntry != 0 {
+		hi = sc.Number(nil, tableMembershipOrder, uint64(beforeEntry))
 	}
 	v.ScanBack(prefix, hi, func(key, _ []byte) bool {
 		if len(page) == limit {

@@ -16,7 +16,7 @@ type Person struct {
 
 // Persons returns users of the shard as a reader may see them. The empty reader is the app. maxAudience is the app's
 // setting for who may see presence at most; each user can restrict it further.
-func (s People) Persons(app wire.AppID, reader wire.UserID, users []wire.UserID, widest Audience) ([]Person, error) {
+func (s People) Persons(app wire.AppID, reader wire.UserID, users []wire.UserID, maxAudience Audience) ([]Person, error) {
 	v, err := s.View()
 	if err != nil {
 		return nil, err
@@ -29,11 +29,11 @@ func (s People) Persons(app wire.AppID, reader wire.UserID, users []wire.UserID,
 		p.Erased = !p.Online && isVacant(v, sc, &p.Card)
 		p.NextPulse = startOffsetOf(v, sc.Slot) + wire.Offset(p.Pulse) + 1
 		if reader != "" && reader != user {
-			c, audience := loadContact(v, sc, reader), max(widest, p.Audience)
+			c, audience := loadContact(v, sc, reader), max(maxAudience, p.Audience)
 			p.Private = c.Blocks || audience == AudienceNobody || audience == AudienceFriends && !c.Friend
 			p.Audience, p.Barred = 0, false
 		}
-		if p.Private = p.Private || widest == AudienceNobody; p.Private {
+		if p.Private = p.Private || maxAudience == AudienceNobody; p.Private {
 			p.Online, p.Seen, p.Away, p.StatusLasts = false, 0, false, false
 		}
 		if !p.Online {

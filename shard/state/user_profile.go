@@ -120,7 +120,7 @@ func (c *SetProfile) apply(t *txn, h *kernel.Header) kernel.Result {
 	if c.Audience != 0 {
 		profile.Audience = c.Audience - 1
 	}
-	profile.Barred, profile.Updated = c.Barred.of(profile.Barred), max(t.Stamp, profile.Updated+1)
+	profile.Barred, profile.Updated = c.Barred.applyTo(profile.Barred), max(t.Stamp, profile.Updated+1)
 	changeProfile(t, t.Scope, func(to *Card) { *to = profile })
 	t.recordPeopleEvent(t.Scope, &peopleevent.Event{Type: peopleevent.UserUpdated, User: c.User, By: h.Actor})
 	return kernel.Result{Offset: t.user(h.App, c.User).appendAndWrite(t, &Entry{Kind: EntryProfile, Actor: h.Actor}), Timestamp: profile.Updated}

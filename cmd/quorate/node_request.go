@@ -18,7 +18,7 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// admin sends an admin API request without a body, and decodes the JSON response. See [profile.ask].
+// admin sends an admin API request without a body, and decodes the JSON response. See [profile.request].
 func (c connection) admin(ctx context.Context, method, path string, into any) error {
 	p, err := c.profile()
 	if err != nil {
@@ -28,11 +28,11 @@ func (c connection) admin(ctx context.Context, method, path string, into any) er
 }
 
 func (p profile) admin(ctx context.Context, method, path string, into any) error {
-	return p.ask(ctx, question{method: method, path: path}, into)
+	return p.request(ctx, nodeRequest{method: method, path: path}, into)
 }
 
-// question is an HTTP request to a node, authenticated with the master key or an operator key.
-type question struct {
+// nodeRequest is an HTTP request to a node, authenticated with the master key or an operator key.
+type nodeRequest struct {
 	method, path string
 	body         any    // encoded as JSON, unless it is a json.RawMessage; nil: no body
 	user         string // the user to act as in the server API (the HTTP API for an app's back end); empty: the app
@@ -44,9 +44,9 @@ type question struct {
 
 // isAdmin reports whether the request goes to the admin API. There, status 403 always means that the key is not that of
 // the operator app, which administers the cluster.
-func (q question) isAdmin() bool { return strings.HasPrefix(q.path, "/v1/") && !q.serverAPI }
+func (q nodeRequest) isAdmin() bool { return strings.HasPrefix(q.path, "/v1/") && !q.serverAPI }
 
-func (q question) recordResponder(base string) {
+func (q nodeRequest) recordResponder(base string) {
 	if q.respondedBy != nil {
 		*q.respondedBy = base
 	}
@@ -60,12 +60,12 @@ func (p profile) client() (*http.Client, error) {
 	return &http.Client{Transport: &http.Transport{TLSClientConfig: conf}}, err
 }
 
-// ask sends a request to the profile's servers in turn until one succeeds, and decodes the JSON response. It stops
+// request sends a request to the profile's servers in turn until one succeeds, and decodes the JSON response. It stops
 // early at a [refusedError] or a usage error. If q.once is set, it tries the next server only after a
 // [notStartedError].
 //
 // With more than maxShares servers, it first probes them, and sends the request to one that responds.
-func (p profile) ask(ctx context.Context, q question, into any) error {
+func (p profile) request(ctx context.Context, q nodeRequest, into any) error {
 	hc, err := p.client()
 	if err != nil {
 		return err
@@ -134,8 +134,8 @@ func httpURL(server string) (string, bool) {
 	}
 }
 
-// maxAnswer is the maximum size of a response body, in bytes.
-const maxAnswer = 64 << 20
+// maxResponseBytes is the maximum size of a response body, in bytes.
+const maxResponseBytes = 64 << 20
 
 // refusedError is a definitive refusal. Other nodes would refuse the request too, so it is not retried.
 type refusedError struct {
@@ -154,7 +154,7 @@ func (e *notStartedError) Unwrap() error { return e.error }
 
 // call sends a request to one node. It divides the time that ctx has left by the parameter shares, and waits only that
 // long. The rest is left for trying other nodes.
-func (p profile) call(ctx context.Context, hc *http.Client, base string, q question, shares int) ([]byte, error) {
+func (p profile) call(ctx context.Context, hc *http.Client, base string, q nodeRequest, shares int) ([]byte, error) {
 	if end, ok := ctx.Deadline(); ok {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, time.Until(end)/time.Duration(shares))
@@ -176,7 +176,7 @@ func (p profile) call(ctx context.Context, hc *http.Client, base string, q quest
 }
 
 // send sends a request with the given body, and ignores q.body. The caller must close the response body.
-func (p profile) send(ctx context.Context, hc *http.Client, base string, q question, body io.Reader) (*http.Response, error) {
+func (p profile) send(ctx context.Context, hc *http.Client, base string, q nodeRequest, body io.Reader) (*http.Response, error) {
 	reached := false
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { reached = true }})
 	req, err := http.NewRequestWithContext(ctx, q.method, base+q.path, body)
@@ -206,8 +206,8 @@ func (p profile) send(ctx context.Context, hc *http.Client, base string, q quest
 }
 
 // read returns the body of a successful response, and converts any other response to an error.
-func (p profile) read(resp *http.Response, base string, q question) ([]byte, error) {
-	answer, err := io.ReadAll(io.LimitReader(resp.Body, maxAnswer))
+func (p profile) read(resp *http.Response, base string, q nodeRequest) ([]byte, error) {
+	answer, err := io.ReadAll(io.LimitReader(resp.Body, maxResponseBytes))
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("read the response of %s: %w", base, err)
