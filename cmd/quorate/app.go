@@ -50,7 +50,7 @@ func (appShowCmd) Help() string {
 
 // Run shows the app.
 func (c *appShowCmd) Run(ctx context.Context, e *env) error {
-	return c.requestApp(ctx, e, question{method: http.MethodGet, path: "/v1/app"}, c.JSON, func(string) bool { return true })
+	return c.requestApp(ctx, e, nodeRequest{method: http.MethodGet, path: "/v1/app"}, c.JSON, func(string) bool { return true })
 }
 
 type appSetCmd struct {
@@ -74,7 +74,7 @@ func (c *appSetCmd) Run(ctx context.Context, e *env) error {
 	if err := appsettings.Check(c.Settings); err != nil {
 		return misused("%v", err)
 	}
-	q := question{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: c.Settings, Now: c.Now}}
+	q := nodeRequest{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: c.Settings, Now: c.Now}}
 	if c.DryRun {
 		q.method, q.path = http.MethodPost, "/v1/app/preview"
 		e.say("dry run: nothing is changed")
@@ -111,7 +111,7 @@ func (c *appCreateCmd) Run(ctx context.Context, e *env, parsed *kong.Context) er
 			return misused("--id needs the app's keys: set LEANCLOUD_APP_KEY and LEANCLOUD_APP_MASTER_KEY")
 		}
 	}
-	return c.requestApp(ctx, e, question{method: http.MethodPost, path: "/v1/apps", body: wanted, once: true}, c.JSON, settingsFilter(c.Settings))
+	return c.requestApp(ctx, e, nodeRequest{method: http.MethodPost, path: "/v1/apps", body: wanted, once: true}, c.JSON, settingsFilter(c.Settings))
 }
 
 // settingsFilter returns a filter that accepts only the keys of settings.
@@ -119,9 +119,9 @@ func settingsFilter(settings map[string]string) func(name string) bool {
 	return func(name string) bool { _, ok := settings[name]; return ok }
 }
 
-// requestApp sends a request whose response is an app, and prints that app. Text output includes only the settings for
-// which show returns true.
-func (a *requestFlags) requestApp(ctx context.Context, e *env, q question, asJSON bool, show func(name string) bool) error {
+// requestApp sends a request whose response describes an app, and prints that app. The text output includes only the
+// settings for which the function show returns true.
+func (a *requestFlags) requestApp(ctx context.Context, e *env, q nodeRequest, asJSON bool, show func(name string) bool) error {
 	var info node.AppInfo
 	if err := a.adminRequest(ctx, e, q, &info); err != nil {
 		return err
@@ -167,11 +167,12 @@ func (e *env) printApp(a *node.AppInfo, show func(name string) bool) error {
 	return nil
 }
 
-// settingText formats a setting with its help, wrapped to the width of a terminal.
-func settingText(s appsettings.Setting, value string, set bool) string {
+// settingText formats a setting with its help, wrapped to the width of a terminal. If isSet is false, it shows the
+// default value.
+func settingText(s appsettings.Setting, value string, isSet bool) string {
 	const width, indent = 76, "   "
 	values := s.Values
-	if set {
+	if isSet {
 		values += "; default " + s.Default
 	} else {
 		value = s.Default

@@ -30,11 +30,11 @@ func (appKeyListCmd) Help() string {
 
 // Run lists the app's keys.
 func (c *appKeyListCmd) Run(ctx context.Context, e *env) error {
-	return c.requestKeys(ctx, e, question{method: http.MethodGet, path: "/v1/app/keys"}, c.JSON)
+	return c.requestKeys(ctx, e, nodeRequest{method: http.MethodGet, path: "/v1/app/keys"}, c.JSON)
 }
 
 // requestKeys sends a request whose response lists the app's keys, and prints them.
-func (a *requestFlags) requestKeys(ctx context.Context, e *env, q question, asJSON bool) error {
+func (a *requestFlags) requestKeys(ctx context.Context, e *env, q nodeRequest, asJSON bool) error {
 	var all struct {
 		Keys []node.AppKey `json:"keys"`
 	}
@@ -103,16 +103,16 @@ After a leak:
 func (c *appKeyNewCmd) Run(ctx context.Context, e *env) error {
 	var p profile
 	var err error
-	if c.Use { // check the profile first, so that a failure leaves no unused key
+	if c.Use { // check the saved profile first, so that a failure does not leave a newly created key unused
 		if p, err = c.profileToUpdate(); err != nil {
 			return err
 		}
 	}
 	var k node.AppKey
-	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/app/keys", body: node.NewAppKey{Master: c.Master, Signing: c.Signing}, once: true}, &k); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodPost, path: "/v1/app/keys", body: node.NewAppKey{Master: c.Master, Signing: c.Signing}, once: true}, &k); err != nil {
 		return err
 	}
-	if c.Signing && !k.Signing { // an earlier version ignores the field
+	if c.Signing && !k.Signing { // a node of an earlier version ignores the request's field Signing
 		return fmt.Errorf(`the node runs an earlier version and created a new app key instead: revoke it with "quorate app key revoke %s --yes", and upgrade all nodes`, k.ID)
 	}
 	if c.JSON {
@@ -126,8 +126,8 @@ func (c *appKeyNewCmd) Run(ctx context.Context, e *env) error {
 	return p.storeKey(e, k)
 }
 
-// profileToUpdate returns the saved profile in which --use stores the new key. It fails unless that profile is for the
-// selected app.
+// profileToUpdate returns the saved profile (the file with the default app and keys), in which --use stores the new
+// key. It fails unless that profile is for the app that this command acts on.
 func (c *appKeyNewCmd) profileToUpdate() (profile, error) {
 	selected, err := c.profile()
 	if err != nil {
@@ -186,5 +186,5 @@ func (c *appKeyWithdrawCmd) Run(ctx context.Context, e *env) error {
 	if !c.Yes {
 		return misused("this revokes key %s and ends the sessions that it signed in: add --yes to confirm", c.ID)
 	}
-	return c.requestKeys(ctx, e, question{method: http.MethodDelete, path: "/v1/app/keys/" + c.ID}, c.JSON)
+	return c.requestKeys(ctx, e, nodeRequest{method: http.MethodDelete, path: "/v1/app/keys/" + c.ID}, c.JSON)
 }

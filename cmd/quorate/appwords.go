@@ -64,10 +64,11 @@ func (c *appWordsSetCmd) Run(ctx context.Context, e *env) error {
 	return c.setWordList(ctx, e, c.Action, list, c.JSON)
 }
 
-// setWordList replaces the word list for an action. An empty list deletes it.
+// setWordList replaces the word list for an action ("replace", "refuse" or "report"). An empty list deletes that word
+// list.
 func (a *requestFlags) setWordList(ctx context.Context, e *env, action string, list []string, asJSON bool) error {
 	var changed node.ListsChanged
-	q := question{method: http.MethodPatch, path: wordsPath, body: node.WordLists{action: list}}
+	q := nodeRequest{method: http.MethodPatch, path: wordsPath, body: node.WordLists{action: list}}
 	if err := a.adminRequest(ctx, e, q, &changed); err != nil {
 		return err
 	}
@@ -108,7 +109,7 @@ func (c *appWordsListCmd) Run(ctx context.Context, e *env) error {
 
 func (a *requestFlags) wordLists(ctx context.Context, e *env) (node.WordLists, error) {
 	var all node.WordLists
-	err := a.adminRequest(ctx, e, question{method: http.MethodGet, path: wordsPath}, &all)
+	err := a.adminRequest(ctx, e, nodeRequest{method: http.MethodGet, path: wordsPath}, &all)
 	return all, err
 }
 

@@ -41,7 +41,7 @@ func (c *clusterReclaimCmd) Run(ctx context.Context, e *env) error {
 		Nodes []reclaimedNode `json:"nodes"`
 	}
 	body := map[string]bool{"ignore_backups": c.IgnoreBackups}
-	if err := p.ask(ctx, question{method: http.MethodPost, path: "/v1/cluster/reclaim", body: body}, &response); err != nil {
+	if err := p.request(ctx, nodeRequest{method: http.MethodPost, path: "/v1/cluster/reclaim", body: body}, &response); err != nil {
 		return err
 	}
 	err = printList(e, c.JSON, response.Nodes, "NODE\tFREED\tLEFT\tHELD FOR BACKUP", func(n reclaimedNode) []any {
@@ -58,8 +58,8 @@ func (c *clusterReclaimCmd) Run(ctx context.Context, e *env) error {
 	return err
 }
 
-// printReclaimable prints the cluster's total reclaimable space and the space held for backups. It omits a total below
-// 1 MiB.
+// printReclaimable prints two totals for the cluster: the disk space that can be reclaimed, and the space of the Raft
+// logs that are kept for point-in-time restores. It omits a total that is below 1 MiB.
 func printReclaimable(w io.Writer, s *node.Status) {
 	var reclaimable, held uint64
 	for i := range s.Nodes {

@@ -26,20 +26,20 @@ func (clusterTokenCmd) Help() string {
 	return "Anyone with the join token can become a node and read all data, so treat it like a password.\n\nOn the new machine:\n\n  quorate serve --join TOKEN --dir /var/lib/quorate"
 }
 
-// Run prints a token.
+// Run creates and prints a join token, which lets one new node join the cluster.
 func (c *clusterTokenCmd) Run(ctx context.Context, e *env) error {
 	var i node.Invitation
 	request := node.Invitation{Seconds: int64(c.TTL.Seconds()), Role: c.Role}
 	if c.Apps != nil || c.Domains != nil {
 		request.Scope = &cluster.EdgeScope{Apps: splitList[wire.AppID](c.Apps), Domains: splitList[string](c.Domains)}
 	}
-	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: request}, &i); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodPost, path: "/v1/cluster/tokens", body: request}, &i); err != nil {
 		return err
 	}
 	if c.Role == node.RoleEdge && i.Role != c.Role { // an old node ignored the role, so its token would hand out the CA's key
 		return cluster.ErrOldNodes
 	}
-	if request.Scope != nil && i.Scope == nil { // an old node ignored the scope, so the edge would get all keys
+	if request.Scope != nil && i.Scope == nil { // an old node ignored --apps and --domains, so the edge would get the keys of all apps
 		return cluster.ErrOldNodes
 	}
 	if c.JSON {
@@ -49,8 +49,8 @@ func (c *clusterTokenCmd) Run(ctx context.Context, e *env) error {
 	return err
 }
 
-// splitList splits a comma-separated flag. It keeps empty items, which the node rejects, so that an unset shell
-// variable cannot remove a restriction.
+// splitList splits a comma-separated flag. It keeps empty items, which the node then rejects. Otherwise an unset shell
+// variable would give an empty list, which means no restriction.
 func splitList[T ~string](flag *string) (items []T) {
 	if flag != nil {
 		for item := range strings.SplitSeq(*flag, ",") {
@@ -90,7 +90,7 @@ func (clusterSetCmd) Help() string { return "Example: quorate cluster set lost.a
 
 // Run changes settings, and shows them.
 func (c *clusterSetCmd) Run(ctx context.Context, e *env) error {
-	q := question{method: http.MethodGet, path: "/v1/cluster/settings"}
+	q := nodeRequest{method: http.MethodGet, path: "/v1/cluster/settings"}
 	if len(c.Settings) > 0 {
 		q.method, q.body = http.MethodPatch, c.Settings
 	}
@@ -110,7 +110,7 @@ func (clusterRotateKeyCmd) Help() string {
 
 // Run rotates the gossip key.
 func (c *clusterRotateKeyCmd) Run(ctx context.Context, e *env) error {
-	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/gossip-key"}, new(struct{})); err != nil {
+	if err := c.adminRequest(ctx, e, nodeRequest{method: http.MethodPost, path: "/v1/cluster/gossip-key"}, new(struct{})); err != nil {
 		return err
 	}
 	e.say("the gossip key has been rotated")

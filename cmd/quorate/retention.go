@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// shorteningFlags belong to the commands that can shorten how long data is kept.
+// shorteningFlags holds the flags of the commands that can shorten how long data is kept.
 type shorteningFlags struct {
 	DryRun bool `help:"Show how much would be deleted, and change nothing."`
 	Now    bool `help:"Apply a shorter retention at once, without the grace period in which it can be undone."`
@@ -37,7 +37,7 @@ func (c *conversationRetainCmd) Run(ctx context.Context, e *env) error {
 		return misused("this deletes messages older than %s, existing and future ones: add --yes to confirm, or --dry-run to count them", c.Keep)
 	}
 	r := node.Retention{Keep: c.Keep, Now: c.Now}
-	q := question{method: http.MethodPut, path: "/v1/conversations/" + url.PathEscape(c.ID) + "/retention", body: r}
+	q := nodeRequest{method: http.MethodPut, path: "/v1/conversations/" + url.PathEscape(c.ID) + "/retention", body: r}
 	if c.DryRun {
 		q.method, q.path = http.MethodPost, q.path+"/preview"
 	}

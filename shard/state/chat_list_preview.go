@@ -8,11 +8,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Standing is a member's state of a chat: the values that determine its position in their list, and the unread totals.
+// Standing is one member's state of a chat: the values that determine its position in their chat list, and its unread
+// counts.
 type Standing struct {
 	Active int64  `json:",omitempty"` // time of the last message they can see, or of their joining; Unix milliseconds
 	Unread uint64 `json:",omitempty"`
-	Quiet  bool   `json:",omitempty"`
+	Quiet  bool   `json:",omitempty"` // notifications are muted
 	Absent bool   `json:",omitempty"` // the member deleted the chat, and no message has arrived since
 
 	Archived bool          `json:",omitempty"` // the chat is left out of the totals
@@ -29,18 +30,20 @@ func (s *Standing) fields(f *fieldCodec) {
 	}
 }
 
-// activityScanLimit bounds the messages that are scanned for the newest one that a member can see. If all of them are
-// for other members, an older message is still counted and shown, but does not move the chat up.
+// activityScanLimit bounds the messages that are scanned to find the newest one that a member can see. If all scanned
+// messages are targeted at other members, an older visible message still counts as unread and is shown. But it does not
+// move the chat up in the list.
 const activityScanLimit = 256
 
 func standingOf(r kernel.Reader, c *conversation, m *Member) Standing {
 	return standingAfter(r, c, m, readPosition(r, c, m))
 }
 
+// standingAfter is standingOf for a caller that has already loaded the member's read cursor.
 func standingAfter(r kernel.Reader, c *conversation, m *Member, read wire.Seq) Standing {
 	more, s := m.more(), m.Settings().standing()
 	s.Active, s.Unread, s.Absent = m.Joined, unreadCount(r, c, m, read), more.Dismissed
-	if one := lastListed(r, c, m, m.JoinedSeq, listedSearch{limit: activityScanLimit}); one != nil {
+	if one := lastChatMessage(r, c, m, m.JoinedSeq, chatMessageSearch{limit: activityScanLimit}); one != nil {
 		s.Active, s.Absent = max(s.Active, one.Arrived()), s.Absent && one.Seq <= more.ClearedSeq
 	}
 	if s.Absent = s.Absent && s.Unread == 0; c.head.nested != 0 {
@@ -49,10 +52,10 @@ func standingAfter(r kernel.Reader, c *conversation, m *Member, read wire.Seq) S
 	return s
 }
 
-// listedSearch is a search for the last message of a member's chat.
-type listedSearch struct {
+// chatMessageSearch is a search for the last message that a member's chat list shows for a conversation.
+type chatMessageSearch struct {
 	limit  int               // how many more messages to examine
-	shown  bool              // skip messages that have disappeared
+	skipDeleted  bool              // skip messages that were deleted or have disappeared
 	hidden map[wire.Seq]bool // also skip these messages
 
 	user  wire.UserID
@@ -60,17 +63,18 @@ type listedSearch struct {
 }
 
 // visit examines the next older message, and reports whether the search should continue.
-func (s *listedSearch) visit(one *Message) bool {
+func (s *chatMessageSearch) visit(one *Message) bool {
 	listed := one.asRecalled().visibleTo(s.user) && !one.Is(TraitUnlisted) // a chat keeps its position when messages disappear
-	if listed && (!s.shown || !one.Deleted) && !s.hidden[one.Seq] {
+	if listed && (!s.skipDeleted || !one.Deleted) && !s.hidden[one.Seq] {
 		s.found = one
 	}
 	s.limit--
 	return s.found == nil && s.limit > 0
 }
 
-// lastListed returns the newest message above the sequence number after that matches the search, or nil.
-func lastListed(r kernel.Reader, c *conversation, m *Member, after wire.Seq, s listedSearch) *Message {
+// lastChatMessage returns the newest message that matches the search, or nil. It considers only messages whose sequence
+// number is greater than the parameter after.
+func lastChatMessage(r kernel.Reader, c *conversation, m *Member, after wire.Seq, s chatMessageSearch) *Message {
 	last := c.head.seq
 	if more := m.more(); more.Ignores {
 		last = more.IgnoredSeq
@@ -110,11 +114,12 @@ const maxMentions = 20
 
 // MentionOf returns how a message mentions a user, and whether it does.
 func MentionOf(m *Message, user wire.UserID) (Mention, bool) {
-	return Mention{m.Seq, slices.Contains(m.Mentions, user), m.MentionAll}, inConversation(m, user).mentioned
+	return Mention{m.Seq, slices.Contains(m.Mentions, user), m.MentionAll}, conversationVerdict(m, user).mentioned
 }
 
-// inConversation returns what a new message adds to the conversation's own counts, which leave out replies.
-func inConversation(m *Message, user wire.UserID) verdict {
+// conversationVerdict returns how a new message affects the user's unread and mention counts for the conversation
+// itself. Those counts leave out replies in threads.
+func conversationVerdict(m *Message, user wire.UserID) verdict {
 	return onArrival(m, user, ThreadCursor{Following: !m.Is(TraitThreadReply)})
 }
 
@@ -127,12 +132,12 @@ type ChatPreview struct {
 	Seq    wire.Seq    `json:",omitempty"` // the last message, even if the user cannot see it
 	Sent   int64       `json:",omitempty"` // the time of that message
 	Read   wire.Seq    `json:",omitempty"`
-	Warm   bool        `json:",omitempty"` // if false, the user's slot should have the current Standing
+	Warm   bool        `json:",omitempty"` // the [ChatRow] in the user's slot is out of date; if false, it should be current
 
 	Changes uint64      `json:",omitempty"` // see [ChatPreview.Revision]
 	Joined  wire.Offset `json:",omitempty"` // the offset at which the user joined
 	Pushed  bool        `json:",omitempty"` // its changes reach the member as [ChatUpdate]s
-	Dirty   bool        `json:",omitempty"` // some member's slot has yet to store a change
+	Dirty   bool        `json:",omitempty"` // the conversation has a change that some member's slot has not stored yet
 
 	// The remaining fields are set only in a full preview.
 	Preset   Preset      `json:",omitempty"`
@@ -147,9 +152,10 @@ type ChatPreview struct {
 	Mentions []Mention   `json:",omitempty"`
 }
 
-// Revision orders the previews of one member. Each of its parts only grows, and from format level 17
-// every change raises one of them. So a send or a read mark needs no counter of its own.
-func (g *ChatPreview) Revision() uint64 { return g.Changes + uint64(g.Offset) + uint64(g.Read) }
+// Revision orders the previews of one member: a higher revision is newer. It is the sum of three numbers that only
+// grow, and from format level 17 every change raises one of them. A send raises Offset and a read mark raises Read, so
+// neither has to update Changes.
+func (cp *ChatPreview) Revision() uint64 { return cp.Changes + uint64(cp.Offset) + uint64(cp.Read) }
 
 // previewOf returns a preview without the fields of a full one.
 func previewOf(r kernel.Reader, c *conversation, m *Member) ChatPreview {
@@ -160,8 +166,8 @@ func previewOf(r kernel.Reader, c *conversation, m *Member) ChatPreview {
 	}
 }
 
-// messageCache is a reader in which [loadMessage] caches the last few messages. Callers must not modify them. One
-// preview reads the same messages several times, and so do the previews of different members.
+// messageCache wraps a reader, so that [loadMessage] can cache the last few messages in it. Callers must not modify
+// them. One preview reads the same messages several times, and so do the previews of different members.
 type messageCache struct {
 	kernel.Reader
 	scope  kernel.Scope
@@ -187,33 +193,33 @@ func (c *messageCache) load(s kernel.Scope, seq wire.Seq) *Message {
 }
 
 // Add updates a full preview with the member's next message, with the same result as a new query. It does not update
-// the counts of threads, which depend on the threads that the member follows.
-func (g *ChatPreview) Add(m *Message, user wire.UserID) {
-	g.Offset, g.Seq, g.Sent = m.Offset, m.Seq, m.Arrived()
-	if g.Ignored {
+// the unread counts of threads, because those depend on which threads the member has subscribed to.
+func (cp *ChatPreview) Add(m *Message, user wire.UserID) {
+	cp.Offset, cp.Seq, cp.Sent = m.Offset, m.Seq, m.Arrived()
+	if cp.Ignored {
 		return
 	}
-	if g.Preset == PresetBroadcast && isUnreadBroadcast(m, &Member{User: user}, m.Timestamp) {
-		g.Unread, g.Absent = min(g.Unread+1, maxAnnouncements), false
-	} else if inConversation(m, user).unread {
-		g.Unread, g.Absent = g.Unread+1, false
+	if cp.Preset == PresetBroadcast && isUnreadBroadcast(m, &Member{User: user}, m.Timestamp) {
+		cp.Unread, cp.Absent = min(cp.Unread+1, maxAnnouncements), false
+	} else if conversationVerdict(m, user).unread {
+		cp.Unread, cp.Absent = cp.Unread+1, false
 	}
-	if one, ok := MentionOf(m, user); ok && len(g.Mentions) < maxMentions {
-		g.Mentions = append(g.Mentions, one)
+	if one, ok := MentionOf(m, user); ok && len(cp.Mentions) < maxMentions {
+		cp.Mentions = append(cp.Mentions, one)
 	}
 	if !m.Is(TraitUnlisted) {
-		g.Last, g.Active, g.Absent = m, max(g.Active, m.Arrived()), false
+		cp.Last, cp.Active, cp.Absent = m, max(cp.Active, m.Arrived()), false
 	}
 }
 
 // MarkRead updates a full preview with the member's read cursor, with the same result as a new query. It reports
 // whether that was possible. It is possible if the cursor has not advanced, or if it is at the last message and the
 // member can see that message.
-func (g *ChatPreview) MarkRead(read wire.Seq) bool {
-	if read > g.Read && read == g.Seq && g.Last != nil && g.Last.Seq == read {
-		g.Read, g.Unread, g.Mentions = read, 0, nil
+func (cp *ChatPreview) MarkRead(read wire.Seq) bool {
+	if read > cp.Read && read == cp.Seq && cp.Last != nil && cp.Last.Seq == read {
+		cp.Read, cp.Unread, cp.Mentions = read, 0, nil
 	}
-	return read <= g.Read
+	return read <= cp.Read
 }
 
 // Previews returns a user's previews of conversations in this shard, in the order of ids.
@@ -244,26 +250,28 @@ const lastMessageScanLimit = 2 * maxHidden
 // maxAvatarProperty bounds the "avatar" property that a preview includes, in bytes. A larger value is not a URL.
 const maxAvatarProperty = 2 * maxAvatarBytes
 
-func (g *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
-	p, settings := &c.info.Policy, m.Settings()
-	g.Preset, g.Template, g.Name, g.Members = p.Preset, p.Chartered().Template, c.info.Name, c.head.members
-	g.Ignored, g.Muting = settings.Ignored, settings.Muting // the standing has the rest
+// fill sets the fields that only a full preview has.
+func (cp *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
+	policy, settings := &c.info.Policy, m.Settings()
+	cp.Preset, cp.Template, cp.Name, cp.Members = policy.Preset, policy.Chartered().Template, c.info.Name, c.head.members
+	cp.Ignored, cp.Muting = settings.Ignored, settings.Muting // the other settings are in Standing
 	if i, ok := findProperty(c.info.Properties, "avatar"); ok && len(c.info.Properties[i].Value) <= maxAvatarProperty {
-		g.Avatar = c.info.Properties[i].Value
+		cp.Avatar = c.info.Properties[i].Value
 	}
-	if IsPair(c.id()) && g.Peer == "" {
+	if IsPair(c.id()) && cp.Peer == "" {
 		b := loadRelationship(v, c.scope)
 		_, other := b.sides(m.User)
-		g.Peer = other.User
+		cp.Peer = other.User
 	}
 	hidden := loadHidden(v, c.scope, m, c.head.floorSeq)
-	g.Last = lastListed(v, c, m, m.visibleAfter(p), listedSearch{limit: lastMessageScanLimit, shown: true, hidden: hidden}).Preview()
-	if g.Unread > 0 {
-		g.Mentions = unreadMentions(v, c, m.User, max(g.Read, c.head.floorSeq), hidden)
+	cp.Last = lastChatMessage(v, c, m, m.visibleAfter(policy), chatMessageSearch{limit: lastMessageScanLimit, skipDeleted: true, hidden: hidden}).Preview()
+	if cp.Unread > 0 {
+		cp.Mentions = unreadMentions(v, c, m.User, max(cp.Read, c.head.floorSeq), hidden)
 	}
 }
 
-// unreadMentions returns the first maxMentions messages above the sequence number after that mention a user.
+// unreadMentions returns the first maxMentions messages that mention a user. It considers only messages whose sequence
+// number is greater than the parameter after.
 func unreadMentions(r kernel.Reader, c *conversation, user wire.UserID, after wire.Seq, hidden map[wire.Seq]bool) (found []Mention) {
 	var named, all keyBuffer
 	for _, prefix := range [...][]byte{kernel.AppendShort(c.scope.Key(named[:0], tableMention), user), c.scope.Key(all[:0], tableMentionAll)} {

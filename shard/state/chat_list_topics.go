@@ -5,25 +5,28 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A topic has no row in chat lists. Its changes count as changes of its community, whose preview reads
-// the topics.
+// A topic is a conversation inside another one, its community. A topic has no row in chat lists. Its changes count as
+// changes of the community, whose preview reads the topics.
+//
+// A small conversation pushes each change to its members. A larger one is either cold (its members' chat list rows are
+// current) or warm (readers must query the conversation): see chat_list_update.go.
 const (
-	// topicActivityMillis is the minimum interval at which a community that is too large to push updates reports
-	// changes of its topics.
+	// topicActivityMillis is the minimum interval between two reports that a community's topics have changed. It
+	// applies to communities that are too large to push each change.
 	topicActivityMillis = 1000
-	// maxColdReads bounds the reads that it takes to make a conversation cold: its members times its topics, plus its
-	// members' listed threads.
+	// maxColdReads bounds the reads that it takes to make a conversation cold. The estimate is the number of members
+	// times the number of topics, plus the rows in the members' index of unread threads.
 	maxColdReads = 2000
 )
 
 // updateCommunity propagates a change of a topic to its community. The change affects the given members, or all members
 // if users is empty. It does nothing for a conversation that is not a topic.
-func (c listing) updateCommunity(users []wire.UserID) {
+func (c listUpdater) updateCommunity(users []wire.UserID) {
 	if !c.isTopic() {
 		return
 	}
 	t := c.t
-	community := listing{t.conversation(memberScope(c.scope)), t}
+	community := listUpdater{t.conversation(memberScope(c.scope)), t}
 	if community.live(t.Stamp) != kernel.None {
 		return
 	}
@@ -45,7 +48,7 @@ func (c listing) updateCommunity(users []wire.UserID) {
 
 // invalidateNested handles a change of the members' unread threads or topics that has no entry in this conversation's
 // log.
-func (c listing) invalidateNested() {
+func (c listUpdater) invalidateNested() {
 	if c.head.isSmall() {
 		c.invalidate()
 	} else if c.head.flags&headListed != 0 {
@@ -53,7 +56,8 @@ func (c listing) invalidateNested() {
 	}
 }
 
-func (c listing) sweepTopicsLater() {
+// sweepTopicsLater sets the timer that runs sweepTopics, unless it is already set.
+func (c listUpdater) sweepTopicsLater() {
 	if t, h := c.t, &c.head; h.nested&headTopicsChanged == 0 {
 		h.nested |= headTopicsChanged
 		c.touch(t)
@@ -61,22 +65,22 @@ func (c listing) sweepTopicsLater() {
 	}
 }
 
-// sweepTopics logs that a community's topics have changed. The entry makes the community warm, and makes watches read
-// it again.
+// sweepTopics appends an entry to a community's log, which says that its topics have changed. The entry makes the
+// community warm, and makes open chat lists read the community again.
 func sweepTopics(t *txn, headKey []byte) kernel.Refusal {
 	switch c := t.conversationAt(headKey); {
-	case c == nil: // a restore may write the timer before the head
+	case c == nil: // a restore may write the timer before the conversation
 		return kernel.NotFound
 	case c.live(t.Stamp) == kernel.None && c.head.nested&headTopicsChanged != 0:
 		c.head.nested &^= headTopicsChanged
 		c.appendMetadataEntry(t, &Entry{Kind: EntryTopicActivity})
-		listing{c, t}.logTopicRanges()
+		listUpdater{c, t}.logTopicRanges()
 	}
 	return kernel.None
 }
 
-// staysWarm reports whether updating all members' rows would take too long.
-func (c listing) staysWarm() bool {
+// staysWarm reports whether the conversation must stay warm, because updating all members' rows would take too long.
+func (c listUpdater) staysWarm() bool {
 	if c.head.members > maxColdMembers || c.head.nested == 0 {
 		return c.head.members > maxColdMembers
 	}

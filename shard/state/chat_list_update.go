@@ -7,34 +7,37 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// This file keeps members' chat lists up to date, although a send writes none of their rows. See
-// docs/design/chat-list.md. A conversation that updates chat lists is called listed.
+// Each member's slot has a row for each of their chats, with its list position and unread counts. Sending a message
+// writes none of those rows. This file brings them up to date afterwards: see docs/design/chat-list.md. A conversation
+// that updates its members' rows is called listed. Its state is kept in the flags of its [head], the row with its
+// counters.
 //
-// A small conversation writes a dirty mark, and its leader pushes the change: see chat_dirty.go.
+// From format level 17, a small conversation writes a dirty mark, and the shard's leader pushes the change to the
+// members: see chat_dirty.go.
 //
-// A larger conversation is either cold or warm. Below format level 17, so is every listed conversation.
+// Every other listed conversation is either cold or warm:
 //
-//   - Cold: the members' rows have its current position and unread counts, so their chats are settled.
+//   - Cold: the members' rows are current.
 //   - Warm: those rows are out of date, so readers must query the conversation.
 //
 // The first message makes a cold conversation warm, and a timer notifies the members' slots. Once the conversation has
 // been idle for a while, another timer sends them the new state and makes it cold again. The idle time grows with the
-// number of members, so no conversation causes more than about 20 rows a second.
+// number of members, so no conversation causes more than about 20 row updates a second.
 const (
-	fanOutLevel = 17
+	fanOutLevel = 17 // the format level from which small conversations push their changes
 
 	// MaxPushedMembers is the size up to which a conversation pushes its changes to each member.
 	MaxPushedMembers = 32
 
-	maxColdMembers     = 500 // a larger conversation stays warm; each user has few such conversations
-	coolMillis         = 10_000
-	coolMemberMillis   = 100
+	maxColdMembers     = 500            // a larger conversation stays warm; each user has few such conversations
+	baseIdleMillis         = 10_000         // the idle time before a warm conversation becomes cold
+	idleMillisPerMember   = 100            // added to that time for each member
 	largeRecheckMillis = 60 * 60 * 1000 // how often a large conversation checks whether it can become cold
 	dueImmediately     = 1              // a timer deadline that has passed on every leader's clock
 )
 
-// listing updates the members' chat lists while a command changes their conversation.
-type listing roster
+// listUpdater updates the members' chat lists while a command changes their conversation.
+type listUpdater roster
 
 func (h *head) isCold() bool { return h.flags&(headListed|headWarm) == headListed }
 
@@ -43,21 +46,22 @@ func (h *head) isSmall() bool {
 	return h.listChanges != 0 && h.flags&headListed != 0 && h.members <= MaxPushedMembers
 }
 
+// isPushed reports whether the conversation is small, and no longer warm from a time when it did not push.
 func (h *head) isPushed() bool { return h.isSmall() && h.isCold() }
 
-func (c listing) idleMillis() int64 { return coolMillis + coolMemberMillis*int64(c.head.members) }
+func (c listUpdater) idleMillis() int64 { return baseIdleMillis + idleMillisPerMember*int64(c.head.members) }
 
 // migrate switches a listed conversation to the rules of format level 17, for the log entries after since. The switch
 // is permanent, even if a later Raft entry has a lower level.
-func (c listing) migrate(since wire.Offset) {
+func (c listUpdater) migrate(since wire.Offset) {
 	if c.head.listChanges == 0 && c.head.flags&headListed != 0 && c.t.AtLevel(fanOutLevel) {
 		c.head.listChanges, c.head.listedSince = 1, since
 		c.touch(c.t)
 	}
 }
 
-// countChange raises the members' revisions, for a change that may have no log entry.
-func (c listing) countChange() {
+// countChange counts a change that may have no log entry, so that the members' [ChatPreview.Revision] grows.
+func (c listUpdater) countChange() {
 	if c.migrate(c.head.offset); c.head.listChanges != 0 {
 		c.head.listChanges++
 		c.touch(c.t)
@@ -65,48 +69,50 @@ func (c listing) countChange() {
 }
 
 // begin makes a conversation listed. Its members' slots do not have its state yet.
-func (c listing) begin(coolsAt int64) {
+func (c listUpdater) begin(sweepAt int64) {
 	c.head.flags |= headListed
 	if c.migrate(0); c.head.isSmall() {
 		c.invalidate()
 	} else {
-		c.warm(coolsAt)
+		c.markWarm(sweepAt)
 	}
 }
 
-func (c listing) warm(sweepAt int64) {
+// markWarm makes the conversation warm, and sets the timer that runs sweepListing.
+func (c listUpdater) markWarm(sweepAt int64) {
 	c.head.flags |= headWarm
 	c.touch(c.t)
 	c.t.SetTimer(sweepAt, timerListing, c.scope.Key(nil, tableHead))
 }
 
 // onAppend handles a log entry that all members may see. seq is the last message before that entry.
-func (c listing) onAppend(seq wire.Seq) {
+func (c listUpdater) onAppend(seq wire.Seq) {
 	c.migrate(c.head.offset - 1)
 	c.updateAll(c.head.offset-1, seq)
 }
 
 // invalidate handles a change for all members that onAppend does not cover.
-func (c listing) invalidate() {
+func (c listUpdater) invalidate() {
 	c.countChange()
 	c.updateAll(c.head.offset, c.head.seq)
 }
 
-func (c listing) updateAll(after wire.Offset, afterSeq wire.Seq) {
+// updateAll starts an update of all members' rows. Its parameters are the end of the log before the change.
+func (c listUpdater) updateAll(after wire.Offset, afterSeq wire.Seq) {
 	switch {
 	case c.head.isSmall():
 		c.markDirty(after, afterSeq, nil)
 	case c.head.isCold():
 		c.head.flags |= headWarming
-		c.warm(dueImmediately)
+		c.markWarm(dueImmediately)
 	default:
 		c.updateCommunity(nil)
 	}
 }
 
-// changesLists reports whether an entry affects the lists of all members. From format level 11 nearly every entry does,
-// so that no list can miss a change. The exceptions are private entries and a deletion, whose commands update the
-// affected members themselves.
+// changesLists reports whether a log entry affects the chat lists of all members. From format level 11 nearly every
+// entry does, so that no list can miss a change. The exceptions are entries that only one member sees, and the deletion
+// of the conversation. The commands that write those entries update the affected members themselves.
 func changesLists(t *txn, kind EntryKind) bool {
 	if t.AtLevel(11) {
 		return !kind.IsPrivate() && kind != EntryDestroyed
@@ -115,7 +121,7 @@ func changesLists(t *txn, kind EntryKind) bool {
 }
 
 // onRead handles a move of a member's read cursor.
-func (c listing) onRead(user wire.UserID) {
+func (c listUpdater) onRead(user wire.UserID) {
 	if c.migrate(c.head.offset); c.head.isSmall() {
 		c.markDirty(c.head.offset, c.head.seq, []wire.UserID{user})
 	} else if c.head.isCold() || c.isTopic() {
@@ -124,7 +130,7 @@ func (c listing) onRead(user wire.UserID) {
 }
 
 // updateMembers brings some members' rows up to date.
-func (c listing) updateMembers(users ...wire.UserID) {
+func (c listUpdater) updateMembers(users ...wire.UserID) {
 	if c.head.flags&headListed == 0 {
 		c.updateCommunity(users)
 		return
@@ -151,12 +157,13 @@ func (c listing) updateMembers(users ...wire.UserID) {
 	}
 }
 
-// onMembersAdded runs after the log entry that added members. The chat is warm for them until their rows are updated.
-func (c listing) onMembersAdded(users []wire.UserID) {
+// onMembersAdded runs after the log entry that added members. The new members must query the conversation until their
+// rows are updated.
+func (c listUpdater) onMembersAdded(users []wire.UserID) {
 	switch outgrown := c.head.listChanges != 0; {
 	case c.head.isSmall(), !c.head.isCold():
 	case outgrown && int(c.head.members) == len(users): // nobody has a row yet
-		c.warm(c.t.Stamp + coolMillis)
+		c.markWarm(c.t.Stamp + baseIdleMillis)
 	case outgrown, c.head.members > maxColdMembers:
 		c.invalidate()
 	default:
@@ -164,7 +171,7 @@ func (c listing) onMembersAdded(users []wire.UserID) {
 	}
 }
 
-// allMembers returns the members in order. Those of a direct chat need no scan.
+// allMembers returns the members in the order of their ids. For a direct chat it needs no scan.
 func (c *conversation) allMembers(r kernel.Reader) []wire.UserID {
 	if IsPair(c.id()) && c.head.members == 2 {
 		b := loadRelationship(r, c.scope)
@@ -179,7 +186,7 @@ func (c *conversation) allMembers(r kernel.Reader) []wire.UserID {
 
 // sweepListing handles the timer that notifies the members' slots that a conversation has become warm, or cold again.
 func sweepListing(t *txn, headKey []byte) kernel.Refusal {
-	c := listing{t.conversationAt(headKey), t}
+	c := listUpdater{t.conversationAt(headKey), t}
 	if c.live(t.Stamp) != kernel.None || c.head.flags&headWarm == 0 {
 		return kernel.None
 	}
@@ -212,8 +219,8 @@ func sweepListing(t *txn, headKey []byte) kernel.Refusal {
 	return kernel.None
 }
 
-// Enlist makes conversations of one shard update their members' chat lists from now on. A conversation that already
-// does so, and is cold, sends its state to the actor's slot again.
+// Enlist makes conversations of one shard listed, so that they update their members' chat lists from now on. A
+// conversation that is already listed and cold sends its state to the acting user's slot again.
 type Enlist struct{ Conversations []wire.ConversationID }
 
 func (*Enlist) Kind() kernel.Kind        { return kindEnlist }
@@ -237,7 +244,7 @@ func (c *Enlist) apply(t *txn, h *kernel.Header) (result kernel.Result) {
 	for _, id := range c.Conversations {
 		s := conversationScope(h.App, id)
 		t.WriteBundlesOf(s.Slot)
-		switch conv := (listing{t.conversation(s), t}); {
+		switch conv := (listUpdater{t.conversation(s), t}); {
 		case conv.live(t.Stamp) != kernel.None || conv.isTopic() || t.member(s, h.Actor).User == "":
 		case conv.head.flags&headListed == 0:
 			conv.begin(dueImmediately)

@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// MoveCursors advances a batch of members' cursors, in any conversations of one shard. The larger value wins.
+// MoveCursors advances the read and delivery cursors of a batch of members, in any conversations of one shard. A cursor
+// never moves back.
 type MoveCursors struct {
 	Moves []CursorMove
 }
@@ -22,7 +23,7 @@ type CursorMove struct {
 	User         wire.UserID
 	Read         wire.Seq // 0: not moved
 	ReadAt       int64    // milliseconds
-	Delivered    wire.Seq // 0: not moved; kept only where the policy has receipts, and for a [Reach]
+	Delivered    wire.Seq // 0: not moved; stored only if the policy has receipts, or the conversation counts its readers ([Reach])
 	DeliveredAt  int64    // milliseconds
 }
 
@@ -62,7 +63,7 @@ func (c *MoveCursors) Decode(in *bin.Reader) {
 }
 
 func (c *MoveCursors) apply(t *txn, h *kernel.Header) kernel.Result {
-	if r := c.refuseMoved(t, h); r.Refusal != kernel.None {
+	if r := c.checkSlotsOwned(t, h); r.Refusal != kernel.None {
 		return r
 	}
 	var result kernel.Result
@@ -84,7 +85,7 @@ func (c *MoveCursors) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-func (c *MoveCursors) refuseMoved(t *txn, h *kernel.Header) kernel.Result {
+func (c *MoveCursors) checkSlotsOwned(t *txn, h *kernel.Header) kernel.Result {
 	for i := range c.Moves {
 		if !t.Owns(wire.SlotOf(h.App, string(c.Moves[i].Conversation))) {
 			return kernel.Refuse(kernel.Moved, "a conversation's slot is another shard's")
@@ -94,13 +95,14 @@ func (c *MoveCursors) refuseMoved(t *txn, h *kernel.Header) kernel.Result {
 }
 
 // MarkDelivered is MoveCursors for the delivery receipts that clients send automatically. It silently skips a move that
-// is refused. Result.Users lists the conversations that keep no receipts.
+// is refused. Result.Users lists the conversations that keep no receipts, with each conversation id in place of a user
+// id.
 type MarkDelivered struct{ MoveCursors }
 
 func (*MarkDelivered) Kind() kernel.Kind { return kindMarkDelivered }
 
 func (c *MarkDelivered) apply(t *txn, h *kernel.Header) kernel.Result {
-	result := c.refuseMoved(t, h)
+	result := c.checkSlotsOwned(t, h)
 	if result.Refusal != kernel.None {
 		return result
 	}
@@ -111,7 +113,7 @@ func (c *MarkDelivered) apply(t *txn, h *kernel.Header) kernel.Result {
 		noReceipts := kernel.UserResult{User: wire.UserID(m.Conversation), Refusal: kernel.Forbidden}
 		switch conv := t.conversation(scope); {
 		case conv.live(t.Stamp) != kernel.None:
-		case conv.info.Policy.Members && conv.sharesCursors(), conv.countsReach(t):
+		case conv.info.Policy.Members && conv.sharesCursors(), conv.tracksReach(t):
 			m.apply(t, h)
 		case !slices.Contains(result.Users, noReceipts):
 			result.Users = append(result.Users, noReceipts)
@@ -133,7 +135,7 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 	if IsPair(c.id()) && t.AtLevel(11) {
 		move.Read, move.Delivered = c.beforeDropped(t, m.User, old.Read, m.Read), c.beforeDropped(t, m.User, old.Delivered, m.Delivered)
 	}
-	now = move.moved(t, old, c)
+	now = move.newCursors(t, old, c)
 	if now == old {
 		return now, false, kernel.None
 	}
@@ -146,7 +148,7 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 		c.pruneUnreadThreads(t, m.User)
 	}
 	if now.Read != old.Read {
-		listing{c, t}.onRead(m.User)
+		listUpdater{c, t}.onRead(m.User)
 		c.recordRead(t, m.User, now.Read)
 	}
 	if t.report != nil {
@@ -177,24 +179,25 @@ func (m *CursorMove) check(t *txn, h *kernel.Header, c *conversation) kernel.Ref
 	}
 }
 
-// recordRead records a people event for an advanced read cursor, except in [BroadcastLog].
+// recordRead records an event for the app's webhook (see package peopleevent) when a read cursor has advanced. It
+// records none for [BroadcastLog], the conversation of messages to all users.
 func (c *conversation) recordRead(t *txn, user wire.UserID, upto wire.Seq) {
 	if c.id() != BroadcastLog {
 		t.recordPeopleEvent(c.scope, &peopleevent.Event{Type: peopleevent.ConversationRead, User: user, Conversation: c.id(), Seq: upto})
 	}
 }
 
-// moved returns the cursors after the move. They never go back, never pass the last message, and never have a time in
-// the future.
-func (m *CursorMove) moved(t *txn, old cursorRow, c *conversation) cursorRow {
+// newCursors returns the cursors after the move. They never go back, never pass the last message, and never have a time
+// in the future.
+func (m *CursorMove) newCursors(t *txn, old cursorRow, c *conversation) cursorRow {
 	now, stamp := old, t.Stamp
 	if read := min(m.Read, c.head.seq); read > old.Read || mutant.On(mutant.CursorGoesBack) && read > 0 { // a planted bug, see package mutant
 		now.Read, now.ReadAt = read, max(t.unlessFuture(old.ReadAt), clampTime(m.ReadAt, stamp))
 	}
 	if m.Read != 0 && m.Read >= now.Read {
-		now.ReadAt = c.pastStreamEnds(t, now.Read, now.ReadAt, clampTime(m.ReadAt, stamp))
+		now.ReadAt = c.readTimeAfterStreamEnds(t, now.Read, now.ReadAt, clampTime(m.ReadAt, stamp))
 	}
-	if !c.sharesCursors() && !c.countsReach(t) {
+	if !c.sharesCursors() && !c.tracksReach(t) {
 		return now
 	}
 	// A message that was read has also been delivered.
@@ -208,7 +211,7 @@ func (m *CursorMove) moved(t *txn, old cursorRow, c *conversation) cursorRow {
 	return now
 }
 
-// clampTime caps a client's time at stamp. A time of 0 becomes stamp.
+// clampTime limits a client's time to stamp, the time of the Raft entry. A time of 0 becomes stamp.
 func clampTime(at, stamp int64) int64 {
 	if at <= 0 || at > stamp {
 		return stamp

@@ -2,7 +2,8 @@ package state
 
 import "github.com/quorate/quorate/internal/record"
 
-// inviteFields leaves out the key, which is a link's secret.
+// inviteFields decodes an invite for a user's data export, and returns it with the record fields for its times. The
+// fields leave out the row's key, because a link's key is its secret.
 func inviteFields(x *exportedRow) (Invite, record.Record) {
 	var i Invite
 	x.read(&i)
@@ -11,15 +12,15 @@ func inviteFields(x *exportedRow) (Invite, record.Record) {
 
 func exportInviteLink(x *exportedRow) record.Record {
 	i, times := inviteFields(x)
-	return x.in("invite_link", times...).With("uses", i.Uses, "max_uses", i.MaxUses)
+	return x.record("invite_link", times...).With("uses", i.Uses, "max_uses", i.MaxUses)
 }
 
 func exportInvitation(x *exportedRow) record.Record {
 	i, times := inviteFields(x)
 	if i.By == x.user {
-		return x.in("invitation_sent", times...).With("user", string(x.rest), "text", i.Text)
+		return x.record("invitation_sent", times...).With("user", string(x.rest), "text", i.Text)
 	}
-	return x.in("invitation_received", times...).With("from", i.By, "text", i.Text, "declined", i.Declined)
+	return x.record("invitation_received", times...).With("from", i.By, "text", i.Text, "declined", i.Declined)
 }
 
 func exportUserInvitation(x *exportedRow) record.Record {

@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The functions for [exportRule.record] of messages and their related rows. For another user's message they export only
-// the id and the time. None of them reveals that someone blocks the user.
+// These functions convert messages and their related rows into records of a user's data export: see
+// [exportRule.record]. For another user's message they export only the id and the time. None of them reveals that
+// someone blocks the user.
 
 // message loads the message in the row's conversation whose sequence number is at the start of b. It returns nil if the
 // message no longer exists.
@@ -28,11 +29,11 @@ func exportMessage(x *exportedRow) record.Record {
 		return x.call(m.More.Call)
 	case m.From == x.user:
 		(&conversation{scope: x.conversationScope()}).loadStreamText(x.rows, m)
-		return x.in("message", which...).With(ownMessageFields(m)...)
+		return x.record("message", which...).With(ownMessageFields(m)...)
 	case m.More != nil && m.More.Editor == x.user:
-		return x.in("message_edited_by_you", which...).With("edited", record.Time(m.Edited))
+		return x.record("message_edited_by_you", which...).With("edited", record.Time(m.Edited))
 	case slices.Contains(m.Targets, x.user) && x.isMember():
-		return x.in("message_to_you", which...)
+		return x.record("message_to_you", which...)
 	default:
 		return nil
 	}
@@ -51,7 +52,8 @@ func ownMessageFields(m *Message) record.Record {
 	return r
 }
 
-// carriedFields leaves out the quote, which is another user's text.
+// carriedFields returns the metadata that the sender attached to a message. It leaves out the quote, which is another
+// user's text.
 func carriedFields(c *Carried) record.Record {
 	return record.Record{
 		"reply_to", c.ReplyTo, "thread", c.Thread, "forwarded", c.Traits&TraitForwarded != 0, "custom", record.Bytes(c.Custom),
@@ -64,7 +66,7 @@ func exportScheduled(x *exportedRow) record.Record {
 	if x.read(&s); !keyBeginsWithUser(x.RowOwner, nil, x.user) && s.Send.From != x.user {
 		return nil
 	}
-	r := x.in("scheduled_message", "time", record.Time(s.At), "failed", s.Refusal != 0).With(contentFields(s.Send.ContentType, s.Send.Body)...).
+	r := x.record("scheduled_message", "time", record.Time(s.At), "failed", s.Refusal != 0).With(contentFields(s.Send.ContentType, s.Send.Body)...).
 		With("mentions", s.Send.Mentions, "only_for", s.Send.Targets, "push", record.Bytes(s.Send.Push))
 	if s.Send.More != nil {
 		r = r.With(carriedFields(&s.Send.More.Carried)...)
@@ -72,7 +74,8 @@ func exportScheduled(x *exportedRow) record.Record {
 	return r
 }
 
-// exportMerged leaves out who forwarded the message, and to which conversation.
+// exportMerged exports a copy of the user's message that someone has forwarded in a bundle ([MergedMessage]). It leaves
+// out who forwarded the message, and to which conversation.
 func exportMerged(x *exportedRow) record.Record {
 	var m MergedMessage
 	if x.read(&m); m.From != x.user {
@@ -82,7 +85,8 @@ func exportMerged(x *exportedRow) record.Record {
 		With("custom", record.Bytes(m.Custom), "sender_name", m.Face.Name, "sender_avatar", m.Face.Avatar)
 }
 
-// exportFile leaves out the secret that signs links, and where another user has forwarded the file.
+// exportFile exports a file's metadata. It leaves out the secret that signs the file's links. For a copy that another
+// user has forwarded, it also leaves out the conversation.
 func exportFile(x *exportedRow) record.Record {
 	f := decoded(x, DecodeFile)
 	if f == nil {
@@ -90,7 +94,7 @@ func exportFile(x *exportedRow) record.Record {
 	}
 	r := record.Of("forwarded_copy")
 	if f.Owner == x.user {
-		r = x.in("file", "id", string(x.rest), "seq", f.Seq)
+		r = x.record("file", "id", string(x.rest), "seq", f.Seq)
 	}
 	return r.With("name", f.Name, "content_type", f.Type, "size", f.Size, "unfinished", !f.Finished, "deleted", f.Dropped, "merged_messages", f.Copy.Merged)
 }
@@ -99,50 +103,51 @@ func exportMention(x *exportedRow) record.Record {
 	if !x.isMember() {
 		return nil
 	}
-	return x.about("mention", x.key[len(x.key)-8:])
+	return x.messageRecord("mention", x.key[len(x.key)-8:])
 }
 
-// isMember reports whether the user is in the row's conversation. A private conversation can name any user, and the
-// export must not reveal it to a non-member.
+// isMember reports whether the user is in the row's conversation. A message can mention or target any user, and the
+// export must not reveal a private conversation to a non-member.
 func (x *exportedRow) isMember() bool {
 	_, ok := loadMember(x.rows, x.conversationScope(), x.user)
 	return ok
 }
 
 func exportHidden(x *exportedRow) record.Record {
-	return x.about("message_deleted_for_you", x.key[len(x.key)-8:])
+	return x.messageRecord("message_deleted_for_you", x.key[len(x.key)-8:])
 }
 
-// about returns a record about the message whose sequence is at the start of b.
-func (x *exportedRow) about(kind string, b []byte) record.Record {
-	r := x.in(kind, "seq", binary.BigEndian.Uint64(b))
+// messageRecord returns a record about the message whose sequence number is at the start of b.
+func (x *exportedRow) messageRecord(kind string, b []byte) record.Record {
+	r := x.record(kind, "seq", binary.BigEndian.Uint64(b))
 	if m := x.message(b); m != nil {
 		r = r.With("message", m.ID)
 	}
 	return r
 }
 
-// asideExports lists the kinds of rows in tableAside. A kind with nil belongs to no user, or only indexes another row.
+// asideExports has the export function for each kind of row in tableAside, which holds reactions, votes and other
+// metadata of messages. The function is nil for a kind that belongs to no user, or that only indexes another row.
 //
 //nolint:gochecknoglobals // a lookup table
 var asideExports = map[byte]func(*exportedRow) record.Record{
 	asideTally: nil, asideReach: nil, asideQuote: nil, asideReply: nil, asideHidden: nil, asideVoter: nil,
-	asideReceipt: func(x *exportedRow) record.Record { return x.about("read_receipt", x.rest) },
+	asideReceipt: func(x *exportedRow) record.Record { return x.messageRecord("read_receipt", x.rest) },
 	asideReaction: func(x *exportedRow) record.Record {
-		return x.about("reaction", x.rest).With("emoji", readAside(x.rest, x.value).emoji)
+		return x.messageRecord("reaction", x.rest).With("emoji", readAside(x.rest, x.value).emoji)
 	},
 	asideExtension: func(x *exportedRow) record.Record {
-		return x.about("message_extension", x.rest).With(extensionFields(x)...)
+		return x.messageRecord("message_extension", x.rest).With(extensionFields(x)...)
 	},
 	asideVote: func(x *exportedRow) record.Record {
 		var c Choices
 		x.read(&c)
-		return x.about("vote", x.rest).With("options", c.Options())
+		return x.messageRecord("vote", x.rest).With("options", c.Options())
 	},
 	asideFollower: func(x *exportedRow) record.Record {
 		var c ThreadCursor
 		x.read(&c)
-		return x.about("thread", x.rest).With("following", c.Following, "read_seq", c.Read, "read", record.Time(c.ReadAt))
+		return x.messageRecord("thread", x.rest).With("following", c.Following, "read_seq", c.Read, "read", record.Time(c.ReadAt))
 	},
 }
 
@@ -159,7 +164,7 @@ func extensionFields(x *exportedRow) record.Record {
 	return record.Record{"key", e.Key, "value", e.Value}
 }
 
-func exportAttribute(x *exportedRow) record.Record { return x.in("attribute", extensionFields(x)...) }
+func exportAttribute(x *exportedRow) record.Record { return x.record("attribute", extensionFields(x)...) }
 
 func exportCall(x *exportedRow) record.Record {
 	var c Call
@@ -171,7 +176,7 @@ func (x *exportedRow) call(c *Call) record.Record {
 	if c.Caller != x.user && (c.Dropped || c.isBlockedBy(x.user)) {
 		return nil
 	}
-	r := x.in("call", "id", c.ID, "time", record.Time(c.Started), "caller", c.Caller, "video", c.Video)
+	r := x.record("call", "id", c.ID, "time", record.Time(c.Started), "caller", c.Caller, "video", c.Video)
 	var invitees record.Record
 	for _, one := range c.Invitees {
 		state := record.Record{"state", nameOfValue(one.State, "", "ringing", "accepted", "rejected", "cancelled", "timed out")}

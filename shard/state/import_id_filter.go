@@ -7,10 +7,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// importedIDFilter is a Bloom filter of imported message ids, with no false negatives for the conversations loaded
-// into it. It lets an import skip the lookup for most new ids. Nearly all messages are imported only once, and looking
-// up a missing row reads every level of the store. The filter is only in memory, and never changes the result of a
-// command.
+// importedIDFilter is a Bloom filter of imported message ids, with no false negatives for the conversations loaded into
+// it. It lets an import skip the lookup for most new ids. That matters because nearly all messages are imported only
+// once, and looking up a missing row reads every level of the store's LSM tree. The filter is only in memory, and never
+// changes the result of a command.
 type importedIDFilter struct {
 	parts      []*kernel.Filter // oldest first; each is twice as large as the previous one
 	generation uint64           // starts at 1, and increases with each reset
@@ -25,24 +25,24 @@ const (
 )
 
 // reset empties the filter. Every conversation must then load its ids again.
-func (g *importedIDFilter) reset() { g.parts, g.generation = nil, g.generation+1 }
+func (f *importedIDFilter) reset() { f.parts, f.generation = nil, f.generation+1 }
 
-func (g *importedIDFilter) add(h uint64) {
-	switch n := len(g.parts); {
+func (f *importedIDFilter) add(h uint64) {
+	switch n := len(f.parts); {
 	case n == 0:
-		g.parts = append(g.parts, kernel.NewFilter(firstFilterSize))
-	case !g.parts[n-1].Full():
+		f.parts = append(f.parts, kernel.NewFilter(firstFilterSize))
+	case !f.parts[n-1].Full():
 	case n < maxFilterParts:
-		g.parts = append(g.parts, kernel.NewFilter(firstFilterSize<<n))
+		f.parts = append(f.parts, kernel.NewFilter(firstFilterSize<<n))
 	default:
-		g.reset()
+		f.reset()
 		return
 	}
-	g.parts[len(g.parts)-1].Add(h)
+	f.parts[len(f.parts)-1].Add(h)
 }
 
-func (g *importedIDFilter) mayHave(h uint64) bool {
-	for _, p := range g.parts {
+func (f *importedIDFilter) mayHave(h uint64) bool {
+	for _, p := range f.parts {
 		if p.MayHave(h) {
 			return true
 		}
@@ -50,7 +50,8 @@ func (g *importedIDFilter) mayHave(h uint64) bool {
 	return false
 }
 
-// indexImported writes the row that maps a message's id to its sequence, for an id that was not generated here.
+// indexImported writes the row that maps a message's id to its sequence number. It is needed for ids that this cluster
+// did not generate.
 func (c *conversation) indexImported(t *txn, m *Message) {
 	t.KeyBuf = c.scope.Name(t.KeyBuf[:0], tableImported, string(m.ID))
 	if c.idFilterGeneration == t.importedIDs.generation {

@@ -10,21 +10,21 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ImportMessages imports messages from another system, with their original ids and times. Only the app may propose it.
-// The messages are appended after the existing ones, and do not count as unread. A message that already exists is not
-// added again. But if it was edited or recalled in the source, and has no later change here, it gets the source's
-// content.
+// ImportMessages imports messages from another system, the source, with their original ids and times. Only the app may
+// propose it. The messages are appended after the existing ones, and do not count as unread. A message that already
+// exists is not added again. But if it was edited or recalled in the source, and has no later change in this cluster,
+// it gets the source's content.
 //
 // Result.Data has one byte for each message: its outcome, an [Import].
 type ImportMessages struct {
 	Conversation wire.ConversationID
 	Messages     []ImportedMessage // at most 256, oldest first
 
-	Import      int64 `json:",omitempty"` // unless 0, [UndoImport] can revert changes; needs format level 21
+	Import      int64 `json:",omitempty"` // the import's id; unless 0, [UndoImport] can revert changes; needs format level 21
 	HoldChanges bool  `json:",omitempty"` // report changed messages without updating them; needs format level 21
 
-	// Digests has the [ImportedMessage.Digest] of each message, for [Imports.Overridden], which is called without
-	// bodies. It is not part of the encoded command.
+	// Digests has the [ImportedMessage.Digest] of each message. It is only for the query [Imports.Overridden], which
+	// gets the messages without their bodies. It is not part of the encoded command.
 	Digests []uint64 `json:",omitempty"`
 }
 
@@ -168,7 +168,7 @@ func (c *ImportMessages) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// check refuses an invalid message, and caps its times at now.
+// check refuses an invalid message. It also lowers times that are in the future to the present.
 func (m *ImportedMessage) check(now int64) kernel.Result {
 	switch {
 	case m.ID == "":
@@ -182,16 +182,16 @@ func (m *ImportedMessage) check(now int64) kernel.Result {
 }
 
 // importMessage imports one message and returns the outcome.
-func (c roster) importMessage(from *ImportedMessage, by *ImportMessages) Import {
+func (c roster) importMessage(source *ImportedMessage, cmd *ImportMessages) Import {
 	t := c.t
-	old := c.findImported(t, from.ID)
-	if old != nil && from.sameContent(old) || c.overrides(t, old, from, from.Digest) {
+	old := c.findImported(t, source.ID)
+	if old != nil && source.sameContent(old) || c.hasLocalOverride(t, old, source, source.Digest) {
 		return ImportThere
 	}
 	if old != nil {
-		if !by.HoldChanges {
-			c.recordMessage(by.Import, old, from)
-			from.copyContentTo(old)
+		if !cmd.HoldChanges {
+			c.saveMessageUndo(cmd.Import, old, source)
+			source.copyContentTo(old)
 			c.writeMessage(t, old)
 		}
 		return ImportChanged
@@ -200,11 +200,11 @@ func (c roster) importMessage(from *ImportedMessage, by *ImportMessages) Import 
 	before := h.timestamp
 	h.seq++
 	h.offset++
-	h.timestamp = max(from.Timestamp, h.timestamp)
+	h.timestamp = max(source.Timestamp, h.timestamp)
 	m := t.newMessage()
-	m.Seq, m.Offset, m.Timestamp, m.Brought = h.seq, h.offset, h.timestamp, from.Timestamp
-	m.ID, m.From = from.ID, from.From
-	from.copyContentTo(m)
+	m.Seq, m.Offset, m.Timestamp, m.Brought = h.seq, h.offset, h.timestamp, source.Timestamp
+	m.ID, m.From = source.ID, source.From
+	source.copyContentTo(m)
 	if m.Imported = m.ID != wire.NewMessageID(c.id(), m.Timestamp, m.Seq); m.Imported {
 		c.indexImported(t, m)
 	}

@@ -12,8 +12,9 @@ const maxLinkMillis = 366 * dayMillis
 // conversation.
 var ErrNoLink = &kernel.RefusedError{Refusal: kernel.NotFound, Text: "the invite link is unknown, expired, revoked or used up: ask for a new one"}
 
-// CreateInviteLink creates an [Invite] that anyone with its secret can use. Result.Data is the secret. Each attempt of
-// a request generates a new secret, so a retry needs the result to learn which one was stored.
+// CreateInviteLink creates an [Invite] that anyone with its secret can use. Result.Data is the secret. The node
+// generates a new secret for each attempt of a request, but only the first is stored. So after a retry, the caller must
+// take the secret from the result.
 type CreateInviteLink struct {
 	Conversation wire.ConversationID
 	Secret       string
@@ -36,7 +37,7 @@ func (c *CreateInviteLink) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := checkInviter(t, conv); r.Refusal != kernel.None {
 		return r
 	}
-	row := inviteAt(conv.scope, tableInviteLink, c.Secret)
+	row := inviteKeyOf(conv.scope, tableInviteLink, c.Secret)
 	switch {
 	case c.Millis < 0 || c.Millis > maxLinkMillis:
 		return kernel.Refuse(kernel.Limit, "a link lasts at most 366 days, or until it is revoked")
@@ -78,7 +79,7 @@ func (c *RevokeInviteLink) apply(t *txn, _ *kernel.Header) kernel.Result {
 	if r := checkInvites(t, conv); r.Refusal != kernel.None {
 		return r
 	}
-	row := inviteAt(conv.scope, tableInviteLink, c.Secret)
+	row := inviteKeyOf(conv.scope, tableInviteLink, c.Secret)
 	if r := (roster{conv, t}).mayRevoke(row.load(t)); r != kernel.None {
 		return kernel.Refuse(r, "there is no such link, or only its creator and managers may revoke it")
 	}
@@ -107,7 +108,7 @@ func (c *JoinByLink) apply(t *txn, h *kernel.Header) kernel.Result {
 	if result.Refusal != kernel.None {
 		return result
 	}
-	row := inviteAt(conv.scope, tableInviteLink, c.Secret)
+	row := inviteKeyOf(conv.scope, tableInviteLink, c.Secret)
 	if link.Uses++; link.Uses == link.MaxUses {
 		row.remove(t)
 	} else {

@@ -19,7 +19,7 @@ type InviteUsers struct {
 	Millis       int64 // the lifetime
 
 	// Blockers are the users who have blocked the actor. They appear to be invited, so that the block stays private.
-	// But their own slots are not notified, and an invitation from another member is kept.
+	// But they are not notified, and any invitation that they have from another member is kept.
 	Blockers []wire.UserID
 }
 
@@ -44,7 +44,7 @@ func (c *InviteUsers) apply(t *txn, h *kernel.Header) kernel.Result {
 	remaining := maxInvites - countRows(t, conv.scope.Key(nil, tableInvitation), maxInvites)
 	for _, user := range users {
 		r := conv.invitable(user)
-		if r == kernel.None && t.Get(inviteAt(conv.scope, tableInvitation, user)) == nil {
+		if r == kernel.None && t.Get(inviteKeyOf(conv.scope, tableInvitation, user)) == nil {
 			if remaining--; remaining < 0 {
 				r = kernel.Limit
 			}
@@ -79,17 +79,17 @@ func (c *InviteUsers) check(conv roster, users []wire.UserID) kernel.Result {
 	}
 }
 
-// invite stores an invitation. It keeps a pending one instead if that has the same inviter, or if the user blocks the
-// new inviter.
-func (c roster) invite(user wire.UserID, i *Invite, blocks bool) {
-	row := inviteAt(c.scope, tableInvitation, user)
-	if old := row.load(c.t); old != nil && !old.Declined && (old.By == i.By || blocks) {
+// invite stores an invitation. It keeps a pending invitation instead if that one has the same inviter, or if the user
+// blocks the new inviter.
+func (c roster) invite(user wire.UserID, i *Invite, blocksInviter bool) {
+	row := inviteKeyOf(c.scope, tableInvitation, user)
+	if old := row.load(c.t); old != nil && !old.Declined && (old.By == i.By || blocksInviter) {
 		i = old
 	} else {
 		row.store(c.t, i)
 	}
-	if !blocks {
-		c.notifyInvitee(user, i) // even for a kept invitation, which an earlier block may have hidden
+	if !blocksInviter {
+		c.notifyInvitee(user, i) // even for a kept invitation, because an earlier block may have suppressed its notification
 	}
 }
 
@@ -101,7 +101,8 @@ func (c roster) invitable(user wire.UserID) kernel.Refusal {
 	return kernel.None
 }
 
-// AnswerInvitation accepts or declines the actor's invitation. A member's acceptance changes nothing (Result.Existed).
+// AnswerInvitation accepts or declines the invitation that the actor has received. If the actor accepts but is already
+// a member, nothing changes and Result.Existed is set.
 type AnswerInvitation struct {
 	Conversation wire.ConversationID
 	Accept       bool
@@ -130,7 +131,7 @@ func (c *AnswerInvitation) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the users")
 	default:
 		invitation.Declined = true
-		t.Put(inviteAt(conv.scope, tableInvitation, h.Actor), encodeRow(invitation))
+		t.Put(inviteKeyOf(conv.scope, tableInvitation, h.Actor), encodeRow(invitation))
 		conv.notifyInvitee(h.Actor, nil)
 		return kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
 	}
@@ -165,7 +166,7 @@ func (c *RevokeInvitations) apply(t *txn, _ *kernel.Header) kernel.Result {
 	}
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
 	for _, user := range users {
-		if r := conv.mayRevoke(inviteAt(conv.scope, tableInvitation, user).load(t)); r != kernel.None {
+		if r := conv.mayRevoke(inviteKeyOf(conv.scope, tableInvitation, user).load(t)); r != kernel.None {
 			result.Users = append(result.Users, kernel.UserResult{User: user, Refusal: r})
 		} else {
 			conv.endInvitation(user)
@@ -177,13 +178,13 @@ func (c *RevokeInvitations) apply(t *txn, _ *kernel.Header) kernel.Result {
 // endInvitation deletes a user's invitation, if they have one. It is also called when they join in any way, or are
 // banned.
 func (c roster) endInvitation(user wire.UserID) {
-	if inviteAt(c.scope, tableInvitation, user).remove(c.t) {
+	if inviteKeyOf(c.scope, tableInvitation, user).remove(c.t) {
 		c.notifyInvitee(user, nil)
 	}
 }
 
-// notifyInvitee sends a user's invitation to their slot through the outbox. A nil i means that the invitation has
-// ended.
+// notifyInvitee sends a user's invitation to their own slot through the outbox, the durable queue between slots. If i
+// is nil, the invitation has ended.
 func (c roster) notifyInvitee(user wire.UserID, i *Invite) {
 	n := kernel.OutboxNote{On: i != nil, By: c.t.Header.Actor}
 	if i != nil {
@@ -199,7 +200,7 @@ func applyInvitation(t *txn, o *kernel.OutboxRow) bool {
 		return false
 	}
 	u := t.user(o.App, o.User)
-	row := inviteAt(u.scope, tableUserInvitation, o.Conversation)
+	row := inviteKeyOf(u.scope, tableUserInvitation, o.Conversation)
 	switch old := row.load(t); {
 	case o.On && (old == nil || *old != times):
 		row.store(t, &times)

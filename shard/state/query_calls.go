@@ -9,17 +9,17 @@ import (
 )
 
 const (
-	// maxListedCalls bounds a list of calls, so that it fits into a frame even if all of them are large.
+	// maxListedCalls bounds a list of calls, so that it fits into a protocol frame even if all of them are large.
 	maxListedCalls = 25
 	// maxCallConversations is the most conversations with ringing calls that are scanned for one user.
 	maxCallConversations = 10_000
 )
 
-// Calls are the queries about calls.
+// Calls has the queries about voice and video calls.
 type Calls struct{ *source }
 
-// readableBy reports whether a member may see a call: they take part in it, or may read the part of the log in which it
-// began.
+// readableBy reports whether a member may see a call. They may if they take part in it, or if they may read the part of
+// the conversation's log in which it began.
 func (c *Call) readableBy(user wire.UserID, a *Access) bool {
 	return c != nil && decide(notifiable{call: c}, &recipientState{user: user, first: a.First}).visible
 }
@@ -42,12 +42,12 @@ func (s Calls) Get(r Reader, id string) (found *Call, err error) {
 	return found, err
 }
 
-// Ringing returns a conversation's ringing calls, as limited by [NewestCalls]. With own, it returns only the reader's
-// incoming and outgoing calls.
-func (s Calls) Ringing(r Reader, own bool) (calls []*Call, err error) {
+// Ringing returns a conversation's newest ringing calls: see [NewestCalls]. If onlyOwn is set, it returns only the
+// reader's incoming and outgoing calls.
+func (s Calls) Ringing(r Reader, onlyOwn bool) (calls []*Call, err error) {
 	err = s.read(r, func(c conversationView, a *Access) kernel.Refusal {
 		calls = slices.DeleteFunc(ringingCalls(c.v, c.scope), func(call *Call) bool {
-			return call.OnlineOnly || !call.readableBy(r.User, a) || own && !call.involves(r.User)
+			return call.OnlineOnly || !call.readableBy(r.User, a) || onlyOwn && !call.involves(r.User)
 		})
 		return kernel.None
 	})
@@ -86,12 +86,12 @@ func (s Calls) MayJoin(r Reader, id string, rules PairRules) (speaks bool, err e
 		switch {
 		case r.User != call.Caller && call.stateOf(r.User) != CallAccepted:
 			return kernel.Forbidden
-		case !call.has(CallRinging) && !call.has(CallAccepted):
+		case !call.hasInviteeIn(CallRinging) && !call.hasInviteeIn(CallAccepted):
 			return kernel.Gone
 		}
 		m, _ := loadMember(c.v, c.scope, r.User)
 		speaks = c.checkSpeaker(r.User, &m, c.v.Now()) == kernel.None
-		return call.blocked(c.v, c.scope, r.User, rules)
+		return call.blockRefusal(c.v, c.scope, r.User, rules)
 	})
 	return speaks, err
 }
@@ -103,9 +103,9 @@ func (s Calls) ToPush(app wire.AppID, ref CallRef) (found *Call, users []wire.Us
 		barred := c.isBarred(c.v, call.Caller)
 		users = slices.DeleteFunc(call.Users(CallRinging), func(user wire.UserID) bool {
 			m, ok := loadMember(c.v, c.scope, user)
-			at := m.recipientState()
-			at.barred = barred
-			return !ok || !decide(notifiable{call: call}, &at).pushed
+			recipient := m.recipientState()
+			recipient.barred = barred
+			return !ok || !decide(notifiable{call: call}, &recipient).pushed
 		})
 		return kernel.None
 	})

@@ -10,14 +10,15 @@ type UndoEntry struct {
 	Conversation wire.ConversationID
 	What         UndoKind
 	Key          []byte      `json:",omitempty"` // for [UndoImport]
-	Outcome      UndoOutcome // the outcome of undoing it now, assuming that the conversation is not deleted
+	Outcome      UndoOutcome // what undoing it now would do, assuming that the conversation is not deleted
 
 	User    wire.UserID    `json:",omitempty"`
 	Message wire.MessageID `json:",omitempty"`
-	Columns []ColumnUndo   `json:",omitempty"`
+	Columns []ColumnUndo   `json:",omitempty"` // the conversation's name and properties that the import has overwritten
 }
 
-func (w *ledgerWalk) undoRow(s kernel.Scope, rest, value []byte) []byte {
+// visitUndoRow adds a row of tableUndo to the page, if the query's import has written it.
+func (w *ledgerWalk) visitUndoRow(s kernel.Scope, rest, value []byte) []byte {
 	var item undoItem
 	if len(rest) == 0 || !readRow(w.v, value, &item) || item.Import != w.query.Undo {
 		return nil
@@ -37,7 +38,8 @@ func (w *ledgerWalk) undoRow(s kernel.Scope, rest, value []byte) []byte {
 	return nil
 }
 
-func (w *ledgerWalk) liftedBlock(s kernel.Scope, rest, value []byte) []byte {
+// visitLiftedBlock adds a user's block of a conversation to the page, if the query's import has removed it.
+func (w *ledgerWalk) visitLiftedBlock(s kernel.Scope, rest, value []byte) []byte {
 	var marker blockMarker
 	if id := wire.ConversationID(rest); readRow(w.v, value, &marker) && marker.Import == w.query.Undo {
 		w.undo = append(w.undo, UndoEntry{Conversation: id, What: UndoBlock, User: wire.UserID(s.Root), Outcome: marker.undoOutcome(w.v, s, id)})
@@ -45,8 +47,8 @@ func (w *ledgerWalk) liftedBlock(s kernel.Scope, rest, value []byte) []byte {
 	return nil
 }
 
-// Retraction returns the command that retracted a conversation, without its precondition. It returns nil if the
-// conversation cannot be revived.
+// Retraction returns the command with which an import has deleted a conversation, without the command's precondition.
+// It returns nil if there is no such deletion that can still be undone.
 func (s Imports) Retraction(id wire.ConversationID) (retraction *RetractConversation, err error) {
 	err = s.view(func(v *kernel.View) {
 		var row undoRow

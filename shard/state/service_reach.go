@@ -9,27 +9,30 @@ import (
 // most broadcasts that can be unread.
 const maxAnnouncements = 100
 
-// Reach counts the users who have received and read a message of a service. Each move of a cursor adds
-// to the messages that it passes, so reading the counts costs the same for any audience. Counting the
-// cursors instead would include users who came after the message had expired, and lose those who have left.
+// Reach counts the users who have received and read a message of a service (an official account of the app). When a
+// user's delivery or read cursor moves, the counts of the messages that it passes are incremented. So reading the
+// counts costs the same for any number of users.
+//
+// Counting the cursors at query time would be wrong. It would include users who came after the message had expired, and
+// miss those who have left.
 type Reach struct{ Received, Read uint64 }
 
 func (r *Reach) fields(f *fieldCodec) { f.values(&r.Received, &r.Read) }
 
-// countsReach reports whether the conversation keeps a [Reach] for its messages. If so, it also keeps delivery cursors.
-func (c *conversation) countsReach(t *txn) bool {
+// tracksReach reports whether the conversation keeps a [Reach] for its messages. If so, it also keeps delivery cursors.
+func (c *conversation) tracksReach(t *txn) bool {
 	return c.info.Policy.Preset.isAppOnly() && t.AtLevel(announcementsLevel)
 }
 
-// addReach counts a user for the messages that their cursors have passed.
-func (c *conversation) addReach(t *txn, user wire.UserID, old, now cursorRow) {
-	if !c.countsReach(t) {
+// addReach increments the counts of the messages that a user's cursors have just passed.
+func (c *conversation) addReach(t *txn, user wire.UserID, old, current cursorRow) {
+	if !c.tracksReach(t) {
 		return
 	}
 	member := &Member{User: user, JoinedSeq: t.member(c.scope, user).JoinedSeq}
 	received := max(old.Delivered, old.Read) // older releases stored only the read cursor
-	after, upto := received, now.Delivered
-	if now.Read > old.Read {
+	after, upto := received, current.Delivered
+	if current.Read > old.Read {
 		after = old.Read
 	}
 	after = max(after, c.head.floorSeq, member.JoinedSeq, upto-min(upto, maxAnnouncements))
@@ -42,7 +45,7 @@ func (c *conversation) addReach(t *txn, user wire.UserID, old, now cursorRow) {
 		if loadRow(t, key, &reach); seq > received {
 			reach.Received++
 		}
-		if seq <= now.Read {
+		if seq <= current.Read {
 			reach.Read++
 		}
 		t.Put(key, encodeRow(&reach))

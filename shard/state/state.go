@@ -10,18 +10,18 @@ import (
 )
 
 // State is one replica's copy of a shard. It combines the kernel, which applies Raft entries to conversations, users
-// and documents, with the queries that read them.
+// and documents (an app's own objects), with the queries that read them.
 type State struct {
 	*kernel.Core
 	Queries
 
 	Documents document.Queries
-	Outlets   outlet.Queries
+	Outlets   outlet.Queries // the cursors and retry queues of event delivery
 
 	PeopleEvents PeopleEvents
 
 	Groups Groups
-	Asides Asides
+	Asides Asides // data attached to messages, such as reactions and threads
 	Calls  Calls
 	Files  Files
 	Chats  Chats
@@ -36,7 +36,7 @@ func Open(db *pebble.DB, rng wire.SlotRange, opts Options) (*State, error) {
 	core, err := kernel.Open(db, rng, kernel.Options{
 		ScrubAt: opts.ScrubAt, Tokens: opts.Tokens, BatchBytes: opts.BatchBytes, Waiting: opts.Waiting,
 		Packed: opts.Packed, Keys: opts.Keys, Hints: tableHints(), Parent: parent,
-		Answers: []kernel.Answers{conversationAnswers(), userAnswers(), document.Answers()}, Cleanups: []kernel.TimerKind{timerRetention, timerPeopleLog},
+		Answers: []kernel.Answers{conversationResultTables(), userResultTables(), document.Answers()}, Cleanups: []kernel.TimerKind{timerRetention, timerPeopleLog},
 	}, func(t *kernel.Txn) kernel.Subjects { return newSubjects(t, opts, cache) })
 	if err != nil {
 		return nil, err

@@ -5,9 +5,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A member of a topic is derived, whenever it is read, from the member row of the community. So
-// access ends with that row, and a community of 100,000 needs no rows for a new topic.
-// [loadMember] and [txn.member] do this, and code that uses them works in topics unchanged.
+// A topic is a sub-conversation of a community, and has no member rows. Each time a member of a topic is read, it is
+// derived from the community's member row. So access ends with that row, and a new topic needs no rows even in a
+// community of 100,000. [loadMember] and [txn.member] do the deriving, so code that uses them works in topics
+// unchanged.
 
 // topicSettings is a member's settings in one topic. The row is deleted when they leave the community.
 type topicSettings struct {
@@ -18,8 +19,8 @@ type topicSettings struct {
 	Ignores       bool
 	IgnoredSeq    wire.Seq
 
-	Quiet  Switch // SwitchKeep: as in the community
-	Muting Muting // its Until overrides Quiet
+	Quiet  Switch // whether push notifications are off; SwitchKeep: as in the community
+	Muting Muting // if Muting.Until is set, notifications are off whatever Quiet is
 }
 
 func (s *topicSettings) fields(f *fieldCodec) {
@@ -65,7 +66,7 @@ func (m *Member) addTopicSettings(r kernel.Reader, topic kernel.Scope) {
 	var own topicSettings
 	if shared := m.more(); loadRow(r, topic.Name(nil, tableTopicSettings, string(m.User)), &own) || m.More != nil {
 		s := m.Settings()
-		s.Quiet = s.Ignored || own.Muting.Until != 0 || own.Quiet.of(s.Quiet)
+		s.Quiet = s.Ignored || own.Muting.Until != 0 || own.Quiet.applyTo(s.Quiet)
 		s.Ignored, s.Muting = s.Ignored || own.Ignores, own.muting(s.Muting)
 		m.More = &MemberMore{
 			Title: shared.Title, Properties: shared.Properties,
@@ -90,8 +91,8 @@ func adaptToTopic(r kernel.Reader, s kernel.Scope, members []Member) {
 	}
 }
 
-// followCommunity derives a cached member of a topic again if the community's member has changed.
-func (m *member) followCommunity(t *txn, topic kernel.Scope, user wire.UserID) *member {
+// refreshFromCommunity derives a topic's cached member again, if the community's member has changed.
+func (m *member) refreshFromCommunity(t *txn, topic kernel.Scope, user wire.UserID) *member {
 	if source := &t.member(memberScope(topic), user).Member; m.source == nil || *m.source != *source {
 		m.Member, m.source = *source, new(*source)
 		m.inTopic(t, topic)
@@ -123,7 +124,8 @@ func (t *txn) writeTopicMember(topic kernel.Scope, m *Member) {
 	})
 }
 
-func (c roster) notifyInTopic(user wire.UserID, quiet, ignores bool, muting Muting) {
+// setTopicNotifications stores a member's notification settings for a topic.
+func (c roster) setTopicNotifications(user wire.UserID, quiet, ignores bool, muting Muting) {
 	c.t.changeTopicSettings(c.scope, user, func(own *topicSettings) {
 		switch own.Muting = c.replaceMuting(user, own.Muting, muting); {
 		case muting.Until != 0 && (own.Quiet == SwitchKeep || own.Muting.MentionsOnly): // keep Quiet, which applies again when the timed mute ends
