@@ -40,7 +40,9 @@ func (c *Call) writeRecord(t *txn, conv *conversation, face Face) {
 	conv.send(t, m)
 }
 
-func (c *Call) wasAnswered() bool { return c.hasInviteeIn(CallAccepted) || c.hasInviteeIn(CallRejected) }
+func (c *Call) wasAnswered() bool {
+	return c.hasInviteeIn(CallAccepted) || c.hasInviteeIn(CallRejected)
+}
 
 // setNotified sets who is notified of a call record: the invitees whose invitation timed out or was cancelled. Below
 // format level 18 the rule differs. All members are notified if nobody answered, and no member is notified otherwise.

@@ -54,9 +54,9 @@ func standingAfter(r kernel.Reader, c *conversation, m *Member, read wire.Seq) S
 
 // chatMessageSearch is a search for the last message that a member's chat list shows for a conversation.
 type chatMessageSearch struct {
-	limit  int               // how many more messages to examine
-	skipDeleted  bool              // skip messages that were deleted or have disappeared
-	hidden map[wire.Seq]bool // also skip these messages
+	limit       int               // how many more messages to examine
+	skipDeleted bool              // skip messages that were deleted or have disappeared
+	hidden      map[wire.Seq]bool // also skip these messages
 
 	user  wire.UserID
 	found *Message

@@ -29,11 +29,11 @@ const (
 	// MaxPushedMembers is the size up to which a conversation pushes its changes to each member.
 	MaxPushedMembers = 32
 
-	maxColdMembers     = 500            // a larger conversation stays warm; each user has few such conversations
-	baseIdleMillis         = 10_000         // the idle time before a warm conversation becomes cold
-	idleMillisPerMember   = 100            // added to that time for each member
-	largeRecheckMillis = 60 * 60 * 1000 // how often a large conversation checks whether it can become cold
-	dueImmediately     = 1              // a timer deadline that has passed on every leader's clock
+	maxColdMembers      = 500            // a larger conversation stays warm; each user has few such conversations
+	baseIdleMillis      = 10_000         // the idle time before a warm conversation becomes cold
+	idleMillisPerMember = 100            // added to that time for each member
+	largeRecheckMillis  = 60 * 60 * 1000 // how often a large conversation checks whether it can become cold
+	dueImmediately      = 1              // a timer deadline that has passed on every leader's clock
 )
 
 // listUpdater updates the members' chat lists while a command changes their conversation.
@@ -49,7 +49,9 @@ func (h *head) isSmall() bool {
 // isPushed reports whether the conversation is small, and no longer warm from a time when it did not push.
 func (h *head) isPushed() bool { return h.isSmall() && h.isCold() }
 
-func (c listUpdater) idleMillis() int64 { return baseIdleMillis + idleMillisPerMember*int64(c.head.members) }
+func (c listUpdater) idleMillis() int64 {
+	return baseIdleMillis + idleMillisPerMember*int64(c.head.members)
+}
 
 // migrate switches a listed conversation to the rules of format level 17, for the log entries after since. The switch
 // is permanent, even if a later Raft entry has a lower level.

@@ -164,7 +164,9 @@ func extensionFields(x *exportedRow) record.Record {
 	return record.Record{"key", e.Key, "value", e.Value}
 }
 
-func exportAttribute(x *exportedRow) record.Record { return x.record("attribute", extensionFields(x)...) }
+func exportAttribute(x *exportedRow) record.Record {
+	return x.record("attribute", extensionFields(x)...)
+}
 
 func exportCall(x *exportedRow) record.Record {
 	var c Call

@@ -133,7 +133,7 @@ func readJournal(in *bin.Reader) journal {
 type journalEnd struct {
 	journalRecord // the numbers of the last record; also the sender, if hasSender is set
 
-	hasSender            bool // the sender already has a record
+	hasSender         bool // the sender already has a record
 	position, records byte // the sender's position, and the number of records
 }
 

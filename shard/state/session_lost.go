@@ -55,8 +55,8 @@ func nextSessionSlot(v *kernel.View, start int) int {
 // slot.
 type edgeSessions struct {
 	liveNodes map[string]bool
-	sessions       []EdgeSession
-	slotStart      int // the index in sessions of the current slot's first session
+	sessions  []EdgeSession
+	slotStart int // the index in sessions of the current slot's first session
 }
 
 func (e *edgeSessions) endSlot() { e.slotStart = len(e.sessions) }

@@ -28,7 +28,7 @@ type unreadBackfill struct {
 	// The conversation that was visited last.
 	scope    kernel.Scope
 	c        *conversation // nil: skip this conversation
-	chat     listUpdater       // the conversation that chat lists show: c, or its community if c is a topic
+	chat     listUpdater   // the conversation that chat lists show: c, or its community if c is a topic
 	reported bool          // an update of the chat lists was already triggered
 
 	// The thread that was visited last.
