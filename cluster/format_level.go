@@ -99,7 +99,7 @@ func KnowsObjectEvents(t *Table) bool { return Knows(t, objectsLevel) }
 
 // FormatLevel is the newest format level that this build reads and writes. The cluster's level is the newest that all
 // its nodes can read.
-const FormatLevel = 22
+const FormatLevel = release.FormatLevel
 
 // The format levels that introduced these features:
 //

@@ -1,6 +1,9 @@
-// Package release holds the version of Quorate. Scripts read it from this file, and a test checks
-// that the changelog, the Helm chart and the npm and Maven packages agree with it.
+// Package release holds the version of Quorate and its format level. Scripts read the version from this file, and a
+// test checks that the changelog, the Helm chart and the npm and Maven packages agree with it.
 package release
 
 // Version is the number of this release.
 const Version = "0.6.0"
+
+// FormatLevel is the newest format level that this build supports. docs/design/formats.md lists what each level adds.
+const FormatLevel = 22

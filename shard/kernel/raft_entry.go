@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/quorate/quorate/internal/release"
 	"github.com/quorate/quorate/wire/bin"
 )
 
@@ -24,7 +25,7 @@ const (
 	firstMarkedLevel = 11 // the level that introduced the mark
 
 	// MaxLevel is the newest level whose rules this build can apply. It equals cluster.FormatLevel.
-	MaxLevel = 22
+	MaxLevel = release.FormatLevel
 )
 
 // AppendEntry packs commands, as [EncodeCommand] wrote them, into one entry:

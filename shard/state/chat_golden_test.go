@@ -55,7 +55,7 @@ func full[T any](v *T) *T {
 	return v
 }
 
-// chatCommands has one full example of each command that format level 8 has brought or changed.
+// chatCommands has one full example of each command that was added or changed from format level 8 on.
 func chatCommands() []kernel.Command {
 	send, edit := full(&SendMessage{}), full(&EditMessage{})
 	send.Files, edit.Files = nil, nil // as before level 12
