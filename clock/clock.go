@@ -1,13 +1,13 @@
 // Package clock is the one place where the wall clock is read.
 //
-// Timeouts, tickers and deadlines use package time directly. They are monotonic, and testing/synctest can run them in
-// virtual time. Times that are shown to a user or stored come from a [Wall], so that a test can make one node's clock
-// jump without moving its timers.
+// Timeouts, tickers and deadlines use package time directly. Its timers are monotonic, and testing/synctest can run
+// them in virtual time. Times that are shown to a user or stored come from a [Wall], so that a test can make one node's
+// wall clock jump without affecting that node's timers.
 package clock
 
 import "time"
 
-// Wall returns the wall time. It may jump in either direction.
+// Wall returns the wall time. That time can jump forward or backward.
 type Wall func() time.Time
 
 // Trusted returns the wall time, and whether that time is reliable enough for deleting data by age. Code that deletes

@@ -28,7 +28,8 @@ type ACMEAccount struct {
 	Key       Secret `json:"key,omitempty"` // the account's private key, as PEM; never sent to edge nodes
 }
 
-// Domain is a DNS name with its own certificate, so a failed order for one name does not block the others.
+// Domain is a DNS name with its own certificate. Each certificate is ordered separately, so a failed order for one name
+// does not block the other names.
 type Domain struct {
 	Name        string            `json:"name"`
 	Version     uint64            `json:"version,omitempty"` // rises by one with each change
@@ -46,9 +47,10 @@ type DomainCertificate struct {
 // DomainOrder is the state of the order for a domain's next certificate. The zero value means that an order is due now.
 type DomainOrder struct {
 	Next     int64  `json:"next,omitempty"`     // no attempt starts before this time, in Unix milliseconds
-	Attempts int    `json:"attempts,omitempty"` // started since the last success
+	Attempts int    `json:"attempts,omitempty"` // the number of attempts started since the last success
 	Error    string `json:"error,omitempty"`    // why the last attempt failed
-	// RateLimited is true if the field Next comes from the CA's rate limit. An operator then cannot retry earlier.
+	// RateLimited is true if the field Next comes from the CA's rate limit. An operator then cannot force a retry
+	// before that time.
 	RateLimited bool `json:"rate_limited,omitempty"`
 	// Token and Response belong to the pending challenge. Response is the HTTP body for http-01, and a certificate with
 	// its key for tls-alpn-01.
@@ -78,19 +80,21 @@ func (t *Table) findDomain(name string) int {
 // ClientAddresses returns the addresses to advertise to TLS clients for a node.
 //
 // Clients reject a node whose host name has no public certificate. So once any domain has a certificate, a node without
-// one is advertised under a substitute address. The first choice is another node that has a certificate and the same
-// role (storage or edge). The second choice is a domain that has a certificate. The substitute is never an edge that
-// serves fewer apps. The address of a node behind a proxy is a URL, and is returned unchanged.
+// a certificate is advertised under a substitute address. The first choice is another node that has a certificate and
+// the same role (storage or edge). The second choice is a domain that has a certificate. The substitute is never an
+// edge that lacks any of the apps that n serves.
+//
+// The address of a node behind a proxy is a URL, and is returned unchanged.
 func (t *Table) ClientAddresses(n *Node) Addresses {
 	if !slices.ContainsFunc(t.rec.Domains, func(d Domain) bool { return d.issued() }) || t.certified(n) || strings.Contains(n.Addresses.HTTP, "://") {
 		return n.Addresses
 	}
-	own, _ := t.Edge(n.ID) // for a storage node, the scope is nil, which means all apps
+	edge, _ := t.Edge(n.ID) // for a storage node, the scope is nil, which means all apps
 	others := t.rec.Nodes
 	if t.IsEdge(n.ID) {
 		others = nil
 		for i := range t.rec.Edges {
-			if t.rec.Edges[i].Scope.Covers(own.Scope) {
+			if t.rec.Edges[i].Scope.Covers(edge.Scope) {
 				others = append(others, t.rec.Edges[i].Node)
 			}
 		}
@@ -100,7 +104,7 @@ func (t *Table) ClientAddresses(n *Node) Addresses {
 			return others[i].Addresses
 		}
 	}
-	first := slices.IndexFunc(t.rec.Domains, func(d Domain) bool { return d.issued() && t.mayRedirectTo(d.Name, own.Scope) })
+	first := slices.IndexFunc(t.rec.Domains, func(d Domain) bool { return d.issued() && t.mayRedirectTo(d.Name, edge.Scope) })
 	if first < 0 {
 		return n.Addresses
 	}

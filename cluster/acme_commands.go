@@ -4,8 +4,8 @@ import "slices"
 
 // ConfigureACME atomically changes the ACME account and the list of domains.
 type ConfigureACME struct {
-	// Account replaces the current account, unless it is zero. If the directory is unchanged, the old key is kept.
-	// Otherwise all certificates are ordered again.
+	// Account replaces the current account, unless this field is zero. If [ACMEAccount.Directory] is unchanged, the
+	// current account's key is kept. If the directory changes, all certificates are ordered again.
 	Account ACMEAccount `json:"account,omitzero"`
 	// Add lists domains to add. If a domain already exists and its last order failed, the order is retried.
 	Add    []string `json:"add,omitempty"`
@@ -14,8 +14,9 @@ type ConfigureACME struct {
 	Renew []string `json:"renew,omitempty"`
 }
 
-// RecordOrder stores the state of an order, as a compare-and-swap on the domain's Version, so that only one node orders
-// at a time. An issued certificate is stored whatever the version, because CAs limit how many they issue.
+// RecordOrder stores the state of an order. It is a compare-and-swap on the domain's Version, so that only one node
+// orders a domain's certificate at a time. If the command contains an issued certificate, the version is not compared.
+// CAs limit how many certificates they issue, so none should be discarded.
 type RecordOrder struct {
 	Directory string `json:"directory"`
 	Domain

@@ -18,7 +18,7 @@ type Wish struct {
 
 	Fewer  bool `json:"fewer,omitempty"`  // allow shards to end up with fewer replicas
 	Cancel bool `json:"cancel,omitempty"` // cancel a drain, a move or rebalancing
-	Again  bool `json:"again,omitempty"`  // this repeats an operation that has begun; do not restart it if it was cancelled since
+	Again  bool `json:"again,omitempty"`  // the request repeats an operation that has begun; if the operation has since been cancelled, do not restart it
 }
 
 // Work is the kind of an admin operation.
@@ -131,8 +131,9 @@ func (g adminOperation) checkDrain() error {
 	return nil
 }
 
-// nodesNeeded returns how many nodes must remain besides the one that is drained. It considers all shards, not only the
-// shards on that node. Another node may be draining too, and its shards may need that node as a destination.
+// nodesNeeded returns how many nodes must remain besides g.Node, the node that is being drained. It considers all
+// shards, not only the shards on g.Node. The reason is that a second node might be draining too, and the second node's
+// shards might need g.Node as a destination.
 func (g adminOperation) nodesNeeded() (copies int) {
 	if g.Fewer {
 		return 0

@@ -50,16 +50,16 @@ func (g adminOperation) findChildren() (Progress, error) {
 	return Progress{Done: true, Heirs: heirs}, nil
 }
 
-// reshape moves the shards of a split or merge onto the same nodes, and then proposes the [Reshape] command that starts
-// it.
+// reshape moves the shards of a split or merge onto the same nodes. It then proposes the [Reshape] command, which
+// starts the split or merge.
 func (g adminOperation) reshape(c Reshape, parents []Shard) (Progress, error) {
 	if err := c.check(g.planner.Table.Shards()); err != nil {
 		return Progress{}, err
 	}
 	first, last := &parents[0], &parents[len(parents)-1]
-	switch now := Reshaping(g.planner.Table); {
-	case now != nil:
-		return waiting("shard %d is sealed", now.Parents[0])
+	switch current := Reshaping(g.planner.Table); {
+	case current != nil:
+		return waiting("shard %d is sealed", current.Parents[0])
 	case first.Placement.isMoving() || last.Placement.isMoving():
 		return g.moveProgress(parents)
 	case !g.planner.steady(first) || !g.planner.steady(last):
@@ -98,8 +98,8 @@ func (g adminOperation) move(s *Shard) (Progress, error) {
 	return Progress{Done: true}, nil
 }
 
-// beginMove sets the shard's target voters. If the operator named no source node, it gives up the replica whose removal
-// leaves the best spread over zones. On a tie, it picks the node with the most replicas.
+// beginMove sets the shard's target voters. If the operator named no source node, beginMove picks the node whose
+// removal leaves the best spread over zones. On a tie, it picks the node with the most replicas.
 func (g adminOperation) beginMove(s *Shard) (Progress, error) {
 	if g.Again {
 		return Progress{}, errCancelled
@@ -118,8 +118,8 @@ func (g adminOperation) beginMove(s *Shard) (Progress, error) {
 	return proposing(s.updatePlacement(func(p *Placement) { p.Target, p.Pinned = after(from), true }))
 }
 
-// cancelMove stops a move as soon as the shard has the right number of voters. A move that the shard needs for repair
-// or draining cannot be cancelled.
+// cancelMove cancels a move. It first waits until the shard has as many voters as the move's target, and then keeps the
+// shard's current voters. A move that the shard needs for repair or draining cannot be cancelled.
 func (g adminOperation) cancelMove(s *Shard) (Progress, error) {
 	p := &s.Placement
 	switch {

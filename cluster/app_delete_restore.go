@@ -55,7 +55,8 @@ func (t *Table) Deleting(id wire.AppID) bool {
 	return closed.Deleting
 }
 
-// An appCommand deletes or restores an app. It may be proposed only once every node supports it: see [KnowsOperations].
+// An appCommand deletes or restores an app. It must not be proposed until every node supports it: see
+// [KnowsOperations].
 type appCommand interface {
 	lifecycleCommand
 	app() wire.AppID
@@ -69,7 +70,7 @@ type DeleteApp struct {
 	App wire.AppID `json:"app"`
 }
 
-// CloseApp takes an app out of service, so that a restore can fill it.
+// CloseApp takes an app out of service, so that the app's data can be restored from a backup.
 type CloseApp struct {
 	App wire.AppID `json:"app"`
 }
@@ -184,7 +185,7 @@ func (t *Table) dropApp(id wire.AppID) {
 }
 
 // copyWithout returns a copy of a slice without the elements for which shouldDrop returns true. An empty result is nil,
-// so that it equals the slice that is decoded from a snapshot.
+// because an empty list is also nil after it is decoded from a snapshot, and the two must be equal.
 func copyWithout[E any](all []E, shouldDrop func(E) bool) []E {
 	if left := slices.DeleteFunc(slices.Clone(all), shouldDrop); len(left) > 0 {
 		return left

@@ -11,9 +11,9 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// AppState holds the settings and the closed apps from a [Table]. Commands about apps and settings depend on this
-// state, in addition to the apps themselves. A backup saves it, so that the [AppChange] list of the next backup can be
-// replayed on top of it.
+// AppState holds the settings and the closed apps from a [Table]. The effect of a command about an app or a setting
+// depends on this state, as well as on the apps themselves. Each backup saves an AppState, so that the next backup's
+// list of [AppChange] values can be replayed on top of the saved state.
 type AppState struct {
 	Index    uint64            `json:"index"` // the table's index
 	Settings map[string]string `json:"settings,omitempty"`

@@ -22,11 +22,12 @@ type AppKey struct {
 	Master bool   `json:"master,omitempty"` // grants full access to the app
 	Since  int64  `json:"since,omitempty"`  // creation time in Unix milliseconds; 0: created with the app
 
-	// Signing marks a key that signs users' access tokens. It stays secret even if the app key is public.
+	// Signing marks a key that signs users' access tokens. A signing key stays secret even if the app key ([App.Key])
+	// is public.
 	Signing bool `json:"signing,omitempty"`
 }
 
-// KeyID identifies a key in output and in tokens without revealing it. 0 means no key.
+// KeyID identifies a key in output and in tokens without revealing the key. 0 means no key.
 type KeyID uint32
 
 // String returns the id as 8 hexadecimal digits, the form that CLI commands accept.
@@ -106,7 +107,8 @@ type RenewAppKey struct {
 	Key AppKey     `json:"key"`
 }
 
-// WithdrawAppKey revokes a key of an app. The only app key and the only master key cannot be revoked.
+// WithdrawAppKey revokes a key of an app. An app's last remaining app key and its last remaining master key cannot be
+// revoked.
 type WithdrawAppKey struct {
 	App wire.AppID `json:"app"`
 	Key KeyID      `json:"key"`
@@ -115,8 +117,8 @@ type WithdrawAppKey struct {
 func (RenewAppKey) kind() string    { return "renew_app_key" }
 func (WithdrawAppKey) kind() string { return "withdraw_app_key" }
 
-// isKeyCommand reports whether c rotates or revokes a key. These commands need the format level [storesLevel]. An older
-// node cannot apply them, and would exit.
+// isKeyCommand reports whether c rotates or revokes a key. These commands need the format level [storesLevel]. A node
+// below that level cannot apply them, and would exit.
 func isKeyCommand(c Command) bool {
 	switch c.(type) {
 	case RenewAppKey, WithdrawAppKey:

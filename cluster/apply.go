@@ -42,7 +42,8 @@ func (t *Table) apply(index uint64, c Command) (*Table, Result) {
 			res = c.apply(next)
 		}
 	default:
-		// A newer leader wrote this command. Guessing its effect would make the replicas diverge, so stop.
+		// A leader that runs a newer version wrote this command. Guessing the command's effect would make the replicas
+		// diverge, so stop.
 		panic(fmt.Sprintf("cluster: entry %d: unknown command %T", index, c))
 	}
 	next.rec.Version = next.rec.minVersion()

@@ -1,7 +1,8 @@
 package cluster
 
-// shardsPerNode limits the splits that load triggers: they stop once the cluster has this many shards for each node.
-// More shards would apply more commands in parallel, but their extra Raft traffic would cost more than that gains.
+// shardsPerNode limits the splits that are triggered by load. Those splits stop once the cluster has this many shards
+// for each node. More shards would apply more commands in parallel, but the cost of their extra Raft traffic would
+// outweigh the gain.
 const shardsPerNode = 4
 
 // toSplit returns the shard with the most slots among those that should be split, or nil. A shard should be split if it

@@ -106,7 +106,7 @@ func OpenBolt(dir string, opts BoltOptions) (*Bolt, error) {
 		return nil, errors.Join(err, store.Close())
 	}
 	b := &Bolt{store: store, snapshots: checksumSnapshots{snaps, filepath.Join(dir, "snapshots")}, watchdog: &watchdog{limit: opts.HungAfter, fatal: opts.Fatal}}
-	// Raft writes a vote as two values; the guard makes it one write.
+	// Raft stores a vote with two separate writes. GuardVotes combines them into one write.
 	b.stable = raftlog.GuardVotes(watchedStable{StableStore: checksumStable{store}, watchdog: b.watchdog})
 	return b, nil
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Bootstrap is the initial configuration of a new cluster. Every initial node must get the same one. Restarting a node
-// with it has no effect. A node that joins an existing cluster uses the zero value.
+// Bootstrap is the initial configuration of a new cluster. Every initial node must get the same Bootstrap. Passing it
+// again when a node restarts has no effect. A node that joins an existing cluster uses the zero value.
 type Bootstrap struct {
 	// ClusterID identifies the cluster. It never changes.
 	ClusterID string
@@ -32,7 +32,7 @@ type Bootstrap struct {
 	Apps []App
 
 	// Stores identify the data directories of the initial nodes. A node that has not started yet has a [Store] without
-	// an id. It sets the id later, with [ClaimStore].
+	// an id. That node sets the id later, with [ClaimStore].
 	Stores []Store
 
 	// Settings are the cluster's first settings.

@@ -23,13 +23,14 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// checksumLog adds a checksum to each log entry, because bolt has none. The checksum is stored in the entry's
-// Extensions, which older versions ignore. Entries written by those versions have no checksum.
+// checksumLog adds a checksum to each log entry, because bolt does not checksum its data. The checksum is stored in the
+// entry's Extensions field, which older versions of Quorate ignore. Entries written by those versions have no checksum.
 type checksumLog struct {
 	raft.LogStore
 }
 
-// errMisplaced means that an entry's key may be corrupt. The log may then be longer than it appears.
+// errMisplaced means that an entry is stored under a key other than its index, so the key might be corrupt. The log
+// might then be longer than it appears.
 var errMisplaced = errors.New("is stored under another index")
 
 func sumOf(l *raft.Log) []byte {
@@ -62,8 +63,8 @@ func (s checksumLog) GetLog(index uint64, l *raft.Log) error {
 	return nil
 }
 
-// check verifies all entries. Entries up to snapshotIndex are also in a snapshot, so they may be missing or corrupt. It
-// returns the index of the last corrupt entry among those, or 0 if there is none.
+// check verifies all entries. Entries up to snapshotIndex are also in a snapshot, so they are allowed to be missing or
+// corrupt. check returns the index of the last corrupt entry up to snapshotIndex, or 0 if there is none.
 func (s checksumLog) check(snapshotIndex uint64) (lastCorrupt uint64, err error) {
 	first, err := s.FirstIndex()
 	if err != nil {
@@ -85,9 +86,9 @@ func (s checksumLog) check(snapshotIndex uint64) (lastCorrupt uint64, err error)
 	return lastCorrupt, nil
 }
 
-// checksumSnapshots adds a checksum for each snapshot's meta.json; raft checksums only state.bin. The checksum is
-// stored in the name of an empty file next to meta.json, so a crash cannot leave it partly written. The file may be
-// absent.
+// checksumSnapshots adds a checksum for each snapshot's meta.json, because raft has a checksum only for state.bin. The
+// added checksum is stored in the name of an empty file next to meta.json, so a crash cannot leave the checksum partly
+// written. A snapshot without that empty file is still valid.
 type checksumSnapshots struct {
 	raft.SnapshotStore
 

@@ -66,9 +66,9 @@ func better(a, b *Node, zones map[string]int, held map[wire.NodeID]int) bool {
 	return held[a.ID] < held[b.ID] // on a tie, the earlier node wins
 }
 
-// metaVoters returns the nodes that vote in the meta group. An even number of voters tolerates no more failures than
-// one voter fewer, so only three of four nodes vote. With two nodes both vote, so that every acknowledged change is on
-// two disks.
+// metaVoters returns the nodes that vote in the meta group. It normally picks an odd number, because an even number of
+// voters tolerates no more failures than the odd number below it. For example, only three of four nodes vote. The
+// exception is a cluster of two nodes. Both vote, so that every acknowledged change is on two disks.
 func metaVoters(nodes []Node) []wire.NodeID {
 	n := min(len(nodes), maxMetaVoters)
 	if n > 2 && n%2 == 0 {
@@ -84,9 +84,11 @@ func (a *planner) acceptsReplicas(id wire.NodeID) bool {
 }
 
 // chooseNeeded returns a node for a replica that the shard must have. The shard's remaining replicas are on the nodes
-// in others. The first choice is successor, the node that an operator named as the replacement, if the replica fits
-// there. Otherwise it returns the best other node. It uses a nearly full disk as a last resort, because a missing
-// replica or zone is the greater risk.
+// in others. The parameter successor is the node that an operator named as the replacement. It is the first choice, if
+// the replica fits there. Otherwise chooseNeeded returns the best other node.
+//
+// As a last resort, chooseNeeded picks a node whose disk is nearly full. A missing replica or a worse spread over zones
+// is a greater risk than a nearly full disk.
 func (a *planner) chooseNeeded(s *Shard, others []wire.NodeID, successor wire.NodeID) (wire.NodeID, bool) {
 	if a.fits(s, successor) && !slices.Contains(others, successor) {
 		return successor, true
@@ -124,8 +126,9 @@ func (a *planner) zones(nodes []wire.NodeID) map[string]int {
 	return zones
 }
 
-// sameZonePairs returns how many pairs of the nodes share a zone. Unlike a count of zones, it distinguishes a 2+2+1
-// layout, which survives the loss of any zone, from 3+1+1.
+// sameZonePairs returns how many pairs of the nodes share a zone. Fewer pairs mean a better spread. A count of zones
+// would not be enough: five replicas in three zones survive the loss of any zone if they are spread 2+2+1, but not if
+// they are spread 3+1+1.
 func (a *planner) sameZonePairs(nodes []wire.NodeID) (pairs int) {
 	for _, n := range a.zones(nodes) {
 		pairs += n * (n - 1) / 2

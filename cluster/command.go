@@ -140,16 +140,16 @@ func decodeBody(kind string, body []byte) (Command, error) {
 }
 
 // A lifecycleCommand is a command that was introduced with the format level [lifecycleLevel] or later, such as a join
-// or a split. It has its own apply method. It may be proposed only once every node has reached that level: see
+// or a split. It has its own apply method. It must not be proposed until every node has reached lifecycleLevel: see
 // [KnowsLife].
 type lifecycleCommand interface {
 	Command
-	// apply modifies t, which is not published yet. Older tables share t's slices, so apply must replace them rather
-	// than modify them.
+	// apply modifies t, which is not published yet. Older tables share t's slices, so apply must replace a slice rather
+	// than modify it.
 	apply(t *Table) Result
 }
 
-// A leveledCommand is proposed only when every node has reached its format level.
+// A leveledCommand is proposed only when every node has reached the format level that the level method returns.
 type leveledCommand interface{ level() uint32 }
 
 var _ = []leveledCommand{ConfigureACME{}, RecordOrder{}, AddOperatorKey{}, RevokeOperatorKey{}}

@@ -1,7 +1,7 @@
 package cluster
 
-// DiskSpace describes a node's disk, in bytes. A node that runs an older version reports a Reserve of 0. Its disk is
-// assumed to have enough space until the node reports it full.
+// DiskSpace describes a node's disk, in bytes. A node whose version is too old to report its disk space has a Reserve
+// of 0. Such a node's disk is assumed to have enough space until the node reports that the disk is full.
 type DiskSpace struct {
 	Free, Size uint64
 	// Reserve is the free space below which the disk is full.
@@ -12,7 +12,8 @@ type DiskSpace struct {
 // reserve plus 1.5 margins. The margin equals the reserve, but is at most one eighth of the space outside the reserve.
 func (d DiskSpace) Margin() uint64 { return min(d.Reserve, (d.Size-min(d.Size, d.Reserve))/8) }
 
-// Filling reports whether replicas should move off the disk. By default that is below 12.5% free.
+// Filling reports whether replicas should move off the disk. With the default reserve, that happens when less than
+// 12.5% of the disk is free.
 func (d DiskSpace) Filling() bool { return d.Free < d.Reserve+d.Margin()*3/2 }
 
 // Exhausted reports whether half of the reserve is used. The other half is kept for flushes of the store and for Raft

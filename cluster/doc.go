@@ -23,11 +23,11 @@
 //   - A retried command is a no-op or is refused. It never takes effect twice.
 //   - Apply is deterministic: no clock, no randomness, no I/O. An unknown command stops the node before it can diverge
 //     from the others.
-//   - The table's index never decreases. An older snapshot, whether local or from the leader, never replaces a newer
-//     one.
+//   - The table's index never decreases. A snapshot, whether local or from the leader, never replaces a newer snapshot
+//     or a newer table.
 //
-// Commands and snapshots are versioned JSON: there are few of them, and operators can read them with ordinary tools.
-// Golden files test the formats. A released format must stay readable forever. A node rejects unknown fields, because
-// ignoring one would make it diverge. New fields therefore need a new version, which is written only once every node
-// can read it.
+// Commands and snapshots are versioned JSON. JSON is efficient enough because commands and snapshots are rare, and
+// operators can read it with ordinary tools. Golden files test the formats. A released format must stay readable
+// forever. A node rejects unknown fields, because a node that ignored a field would diverge from the others. New fields
+// therefore need a new format version, which is written only once every node can read it.
 package cluster

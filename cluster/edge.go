@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxRemovedEdges limits the list of removed edge nodes. Their ids are kept so that their certificates are still
-// rejected.
+// maxRemovedEdges limits the list of removed edge nodes. The cluster keeps the ids of removed edges so that it can keep
+// rejecting their certificates.
 const maxRemovedEdges = 100_000
 
 // Edge is a node that serves clients and stores nothing. Edges are not in [Table.Nodes], so no placement, quorum or
@@ -18,13 +18,13 @@ const maxRemovedEdges = 100_000
 type Edge struct {
 	Node
 
-	// Host is the name or address that the edge joined with. Its client-facing certificates are issued only for this
-	// host.
+	// Host is the name or address that the edge joined with. The edge's client-facing certificates are issued only for
+	// this host.
 	Host string `json:"host"`
 	// JoinID is a copy of [Join.Store], the ID that the edge sent when it joined. A Join with the same ID is a retry.
 	JoinID string `json:"join_id,omitempty"`
-	// Scope limits the apps and domains that the edge serves. It is copied from the edge's join token. It may be nil,
-	// and must not be modified.
+	// Scope limits the apps and domains that the edge serves. It is copied from the edge's join token. It is nil if the
+	// token had no scope. It must not be modified.
 	Scope *EdgeScope `json:"scope,omitempty"`
 }
 

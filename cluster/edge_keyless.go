@@ -18,8 +18,8 @@ const (
 	SettingEdgesDomains = "edges.domains"
 )
 
-// EdgeScope holds the restrictions that a join token places on an edge. It never changes. An edge with a scope is
-// always keyless, regardless of [SettingEdgesKeys], because the scope could not be enforced on an edge with keys.
+// EdgeScope holds the restrictions that a join token places on an edge. An edge's scope never changes. An edge with a
+// scope is always keyless, regardless of [SettingEdgesKeys], because an edge with keys could bypass its scope.
 type EdgeScope struct {
 	Apps    []wire.AppID `json:"apps,omitempty"`    // empty: every app that edges may serve
 	Domains []string     `json:"domains,omitempty"` // empty: the edge's host and [SettingEdgesDomains]
@@ -45,8 +45,9 @@ func (s *EdgeScope) Covers(other *EdgeScope) bool {
 
 func (s *EdgeScope) allApps() bool { return s == nil || len(s.Apps) == 0 }
 
-// mayRedirectTo reports whether the clients of an edge with the given scope may be redirected to a domain name. They
-// may if the scope lists the name, or if every edge that uses the name serves all of the scope's apps.
+// mayRedirectTo reports whether the clients of an edge with the given scope are allowed to be redirected to a domain
+// name. The redirect is allowed if the scope lists the name. It is also allowed if every edge that uses the name serves
+// all of the scope's apps.
 func (t *Table) mayRedirectTo(name string, scope *EdgeScope) bool {
 	if scope != nil && slices.Contains(scope.Domains, name) {
 		return true
@@ -57,7 +58,7 @@ func (t *Table) mayRedirectTo(name string, scope *EdgeScope) bool {
 }
 
 // EdgeDomains returns the domains whose ACME certificates a keyless edge receives. The result does not depend on the
-// edge's announced addresses, because a compromised edge could change them.
+// edge's announced addresses, because a compromised edge could announce another host to obtain that host's certificate.
 func (t *Table) EdgeDomains(e *Edge) []string {
 	if e.Scope != nil && len(e.Scope.Domains) > 0 {
 		return e.Scope.Domains
@@ -82,8 +83,8 @@ func parseDomains(text string) (names []string, _ error) {
 	return names, nil
 }
 
-// isKeylessCommand reports whether c configures keyless edges. Such a command may be proposed only once every node can
-// enforce the restrictions.
+// isKeylessCommand reports whether c configures keyless edges. Such a command must not be proposed until every node can
+// enforce the restrictions on keyless edges.
 func isKeylessCommand(c Command) bool {
 	switch c := c.(type) {
 	case Invite:
@@ -95,8 +96,8 @@ func isKeylessCommand(c Command) bool {
 	}
 }
 
-// IsKeylessSetting reports whether a cluster setting configures keyless edges. It may be set only if [KnowsKeyless] is
-// true.
+// IsKeylessSetting reports whether a cluster setting configures keyless edges. Such a setting must not be set unless
+// [KnowsKeyless] is true.
 func IsKeylessSetting(name string) bool {
 	return name == SettingEdgesKeys || name == SettingEdgesDomains
 }

@@ -12,15 +12,16 @@ import (
 // safeguardsLevel is the format level that allows setting a shard's time back, and undoing a shortened retention.
 //
 // A format level is a version of the cluster's durable formats and commands. A feature is used only once every node
-// supports its level, because an older node exits when it has to apply a command that it does not support. The Knows
-// functions in this file check for that. docs/design/formats.md lists what each level added.
+// supports the feature's level, because a node exits when it has to apply a command that it does not support. Each
+// function in this file whose name starts with Knows checks that every node supports a level. docs/design/formats.md
+// lists what each level added.
 const safeguardsLevel = 16
 
 // KnowsSafeguards reports whether every node has reached format level 16.
 func KnowsSafeguards(t *Table) bool { return Knows(t, safeguardsLevel) }
 
-// fanOutLevel is the format level that added pushing changes of a conversation to its members' chat lists. It also lets
-// a sent message write fewer rows.
+// fanOutLevel is the format level from which a conversation's changes are pushed to its members' chat lists. From this
+// level on, sending a message also writes fewer rows than at earlier levels.
 const fanOutLevel = 17
 
 // KnowsFanOut reports whether every node has reached format level 17.
@@ -45,8 +46,8 @@ const largeShardsLevel = 20
 // KnowsLargeShards reports whether every node has reached format level 20.
 func KnowsLargeShards(t *Table) bool { return Knows(t, largeShardsLevel) }
 
-// mergeLevel is the format level that added imports that merge with changed data. It also added unique indexes and
-// auto-increment columns for objects.
+// mergeLevel is the format level from which an import can be merged with data that has changed. It also added unique
+// indexes and auto-increment columns for objects.
 const mergeLevel = 15
 
 // KnowsMerge reports whether every node has reached format level 15.
@@ -69,8 +70,9 @@ func KnowsRules(t *Table) bool { return Knows(t, rulesLevel) }
 // until the cluster is set up.
 func ReachedLevel(t *Table) uint32 { return min(t.Level(), FormatLevel) }
 
-// Level returns the cluster's format level: the lowest that a node or an edge has announced. It is
-// above [FormatLevel] if this build is too old for the cluster, and 0 until the cluster is set up.
+// Level returns the cluster's format level. Each storage node and edge announces the newest level that it reads, and
+// the cluster's level is the lowest of these. The result is above [FormatLevel] if this build is too old for the
+// cluster. It is 0 until the cluster is set up.
 func (t *Table) Level() uint32 {
 	if !t.Ready() {
 		return 0
@@ -90,8 +92,8 @@ func (t *Table) Level() uint32 {
 // objectsLevel is the format level with objects of up to 1 MiB and with durable object events.
 const objectsLevel = 10
 
-// KnowsLargeObjects reports whether every node accepts objects of up to 1 MiB. A node that
-// does not would stop at the command that saves one.
+// KnowsLargeObjects reports whether every node accepts objects of up to 1 MiB. A node that does not accept them would
+// stop when it had to apply a command that saves such an object.
 func KnowsLargeObjects(t *Table) bool { return Knows(t, objectsLevel) }
 
 // KnowsObjectEvents reports whether every node can store the events for hooks that run after an object has changed.
@@ -129,8 +131,8 @@ func KnowsDocuments(t *Table) bool { return allSupport(t, documentsLevel, "") }
 // KnowsOutlets reports whether every node supports the commands that track event delivery to sinks.
 func KnowsOutlets(t *Table) bool { return allSupport(t, outletsLevel, "") }
 
-// KnowsUnread reports whether every node supports imported unread counts. An older node would refuse a command that the
-// others accept.
+// KnowsUnread reports whether every node supports imported unread counts. A node without that support would refuse a
+// command that the other nodes accept.
 func KnowsUnread(t *Table) bool { return allSupport(t, outletsLevel, "") }
 
 // KnowsLife reports whether every node supports joins, moves, splits, restores and erasures.

@@ -47,8 +47,8 @@ func (f *fsm) StoreConfiguration(uint64, raft.Configuration) {}
 // snapshot.
 func (f *fsm) Snapshot() (raft.FSMSnapshot, error) { return tableSnapshot{f.tables.table.Load()}, nil }
 
-// Restore implements raft.FSM. It rejects a snapshot that is older than the current table. Raft does not check this: a
-// leader may send its snapshot to a follower that is already ahead of it.
+// Restore implements raft.FSM. It rejects a snapshot that is older than the current table. Raft has no such check, and
+// a leader might send a snapshot to a follower that has already applied later entries.
 func (f *fsm) Restore(r io.ReadCloser) error {
 	data, err := io.ReadAll(io.LimitReader(r, maxRecordBytes+1))
 	if err != nil {

@@ -8,9 +8,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Gossip reports which nodes are alive, and their addresses. It is only a hint: it may be stale, and any node with the
-// gossip key can impersonate another. Use it to discover nodes and to notice changes sooner. A node's permissions come
-// from its certificate and from the meta group, the raft group for the cluster's metadata.
+// Gossip reports which nodes are alive, and their addresses. Its reports are only a hint: they might be stale, and any
+// node with the gossip key can impersonate another. Use Gossip only to discover nodes and as an early sign of changes.
+// A node's permissions come from its certificate and from the meta group, the raft group for the cluster's metadata.
 type Gossip interface {
 	// Members returns the nodes believed to be alive, including this one, sorted by id.
 	Members() []Presence
@@ -19,8 +19,9 @@ type Gossip interface {
 	Changed() <-chan struct{}
 	// Announce replaces this node's [Presence.Facts] and gossips them.
 	Announce(ctx context.Context, facts []byte) error
-	// UseKey replaces all encryption keys with key. Nodes receive a new key from the meta group at almost the same
-	// time, so they switch before the failure detector marks any of them dead.
+	// UseKey replaces all encryption keys with key. Nodes with different keys cannot gossip with each other. But all
+	// nodes receive a new key from the meta group at almost the same time, so they switch keys before the failure
+	// detector marks any node dead.
 	UseKey(key Secret) error
 	// Close leaves the gossip group and stops.
 	Close() error

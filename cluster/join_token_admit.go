@@ -57,7 +57,7 @@ func (t *Table) Ticket(hash string) (Ticket, bool) {
 const JoinedGeneration = 2
 
 // Join consumes a join token, adds a node, and records the node's id in the [Ticket]. The response can be lost, so the
-// node may retry with the same value in Store until it starts serving.
+// node is allowed to retry the Join until the node starts serving. A retry must have the same value in the field Store.
 type Join struct {
 	Hash  string `json:"hash"`  // the token's [Ticket.Hash]
 	Now   int64  `json:"now"`   // the proposer's clock, in Unix milliseconds
@@ -143,8 +143,8 @@ func (t *Table) freeName(prefix string, after int) wire.NodeID {
 
 var errOldProgram = errors.New("this program is older than the cluster's: upgrade it")
 
-// checkNewNode rejects an id that any node has ever had. It also rejects a node that supports a lower format level than
-// the cluster's oldest storage node.
+// checkNewNode rejects an id that any node has ever had. It also rejects a node whose newest format level is lower than
+// that of every storage node in the cluster.
 func (t *Table) checkNewNode(n *Node) error {
 	if t.IsEdge(n.ID) {
 		return fmt.Errorf("there is an edge %s, or was: choose another name", n.ID)

@@ -11,8 +11,8 @@ import (
 )
 
 // leaderMemory is how long a nonvoter assumes that the leader is unchanged, counted from its last contact with the
-// leader. Raft itself forgets the leader after 1 to 2 seconds without contact. That is too soon for a nonvoter, which
-// receives heartbeats less often.
+// leader. Raft itself forgets the leader after 1 to 2 seconds without contact. That is too soon for a nonvoter, whose
+// heartbeats can be [raftnet.IdleHeartbeat] apart.
 const leaderMemory = raftnet.IdleHeartbeat + 2*time.Second
 
 // rememberLeaders registers an observer that stores the last known leader in m.lastLeader.
@@ -29,8 +29,8 @@ func (m *Meta) rememberLeaders() {
 }
 
 // Leader returns the leader of the meta group, the raft group for the cluster's metadata, as seen by this node. It
-// returns "" if the leader is unknown. If raft has forgotten the leader, a nonvoter returns the last known one,
-// provided that it is still connected to that node.
+// returns "" if the leader is unknown. If this node is a nonvoter and raft has forgotten the leader, Leader returns the
+// last known leader. It does so only for [leaderMemory], and only while this node is connected to that leader.
 func (m *Meta) Leader() wire.NodeID {
 	if _, id := m.raft.LeaderWithID(); id != "" {
 		return raftnet.ServerOf(id).Node

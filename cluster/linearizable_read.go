@@ -16,7 +16,7 @@ type refreshResult struct {
 
 // Refresh returns once this node's [Table] contains everything that was committed before the call. Call it before
 // rejecting a request for something that the table lacks, such as an unknown app. The leader answers all waiting calls
-// with one quorum check. It writes to the raft log only once per term, for a barrier.
+// with one quorum check. To serve these calls, the leader writes only one barrier entry to the raft log in each term.
 func (m *Meta) Refresh(ctx context.Context) error {
 	res, err := m.atLeader(ctx,
 		func() (Result, error) { return m.refreshHere(ctx) },

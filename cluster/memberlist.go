@@ -30,7 +30,7 @@ type GossipSecret struct {
 
 // GossipOptions tune the gossip. The zero value is ready to use.
 type GossipOptions struct {
-	// Listen is the host:port to bind for TCP and UDP, if it differs from the advertised address. Port 0 picks a free
+	// Listen is the host:port to bind for TCP and UDP. Default: the advertised gossip address. Port 0 picks a free
 	// port.
 	Listen string
 
@@ -79,8 +79,8 @@ var _ Gossip = (*Memberlist)(nil)
 const gossipKeyBytes = 32
 
 // OpenMemberlist starts listening, and contacts the seeds in the background. Seeds are the gossip addresses of possible
-// members, and may include this node's own. It returns without waiting for any seed, and keeps retrying those that are
-// not members.
+// members, and are allowed to include this node's own address. OpenMemberlist returns without waiting for any seed. The
+// Memberlist keeps retrying the seeds that are not members.
 func OpenMemberlist(self Presence, secret GossipSecret, seeds func() []string, opts GossipOptions) (*Memberlist, error) {
 	opts = opts.withDefaults(self)
 	if err := wire.ValidID(string(self.Node)); err != nil {

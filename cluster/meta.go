@@ -17,8 +17,8 @@ import (
 
 // Errors of a Meta.
 var (
-	// ErrUncertain is returned when a command was submitted to raft but its outcome is unknown: it may still be
-	// applied. It is safe to propose it again.
+	// ErrUncertain is returned when a command was submitted to raft but its outcome is unknown. The command might still
+	// be applied. It is safe to propose the command again.
 	ErrUncertain = errors.New("cluster: outcome unknown")
 
 	// ErrOverloaded is returned when too many calls are already waiting.
@@ -53,8 +53,8 @@ type Forward func(ctx context.Context, to wire.NodeID, body []byte) ([]byte, err
 type Links struct {
 	Raft    raft.Transport // its addresses are node ids
 	Forward Forward
-	// Connected reports whether a node can be reached. It must be set if the leader sends idle followers fewer
-	// heartbeats; see [raftnet.Options.Idle].
+	// Connected reports whether a node can be reached. It must be set if the leader reduces its heartbeats to idle
+	// followers; see [raftnet.Options.Idle].
 	Connected func(wire.NodeID) bool
 }
 
@@ -131,14 +131,14 @@ func raftConfig(self wire.NodeID, opts Options) *raft.Config {
 	c.LocalID = raftnet.Server{Node: self, Generation: opts.Generation}.ID()
 	c.HeartbeatTimeout = time.Second
 	c.ElectionTimeout = time.Second
-	c.LeaderLeaseTimeout = time.Second // no successor is elected sooner
+	c.LeaderLeaseTimeout = time.Second // no successor is elected before this lease ends
 	c.CommitTimeout = 500 * time.Millisecond
 	c.TrailingLogs = opts.TrailingLogs
 	c.NoLegacyTelemetry = true
 	c.ShutdownOnRemove = false // keep raft answering pending calls; a removed node shuts itself down
 	c.Logger = raftnet.Logger(opts.Logger)
-	// BatchApplyCh stays false: a command waiting in its buffer when raft is
-	// shut down is never answered.
+	// BatchApplyCh stays false. If it were true, commands would wait in a buffer, and raft would never answer those
+	// that are still buffered at shutdown.
 	return c
 }
 
@@ -177,9 +177,10 @@ func bootstrapRaft(conf *raft.Config, stores Stores, t raft.Transport, boot *Boo
 	return nil
 }
 
-// finishBootstrap completes a bootstrap that crashed between raft's two writes, the term and the configuration entry.
-// Raft would treat the term alone as existing state, so a cluster whose nodes all crashed there would never start. The
-// configuration entry is identical on all nodes, so it is safe to write it late.
+// finishBootstrap completes a bootstrap that was interrupted by a crash. Raft bootstraps with two writes: first the
+// term, then the configuration entry. After a crash between them, raft would treat the term as existing state and never
+// write the configuration. A cluster whose nodes all crashed at that point would never start. The configuration entry
+// is identical on all nodes, so it is safe to write it late.
 func finishBootstrap(stores Stores, boot *Bootstrap) error {
 	last, err := stores.Log.LastIndex()
 	if err != nil {
@@ -250,8 +251,9 @@ func (m *Meta) LastSnapshot() (index, term uint64) {
 	return meta.Index, meta.Term
 }
 
-// Resign transfers leadership of the meta group to another voter, if this node is the leader. Call it only before
-// shutdown, to avoid an election. An interrupted transfer can leave raft refusing commands until it restarts.
+// Resign transfers leadership of the meta group to another voter, if this node is the leader. That spares the group an
+// election when this node shuts down. Call Resign only just before shutdown, because an interrupted transfer can leave
+// raft refusing commands until the node restarts.
 func (m *Meta) Resign() error {
 	if !m.IsLeader() {
 		return nil
@@ -265,8 +267,8 @@ func (m *Meta) Resign() error {
 // HandOver transfers leadership to a voter. The parameter applied is the last index that this voter has applied. Unlike
 // [Meta.Resign], HandOver is safe on a node that keeps running. It fails if another HandOver is in progress.
 //
-// Raft can hang in a transfer if the voter lacks entries that were in the log at the end of the previous transfer
-// attempt. It then refuses all commands. HandOver therefore rejects such a voter.
+// Raft can hang in a transfer if the voter lacks entries that were in the leader's log when the previous transfer
+// attempt ended. Raft then refuses all commands. HandOver therefore rejects such a voter.
 func (m *Meta) HandOver(to raftnet.Server, applied uint64) error {
 	if m.transferring.Swap(true) {
 		return fmt.Errorf("hand over the meta group: %w", raft.ErrLeadershipTransferInProgress)

@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// mayMove reports whether the concurrency limits allow a shard to start moving to the voters in target. The shard's
-// leader sends the data, so the limit for each node also applies to the leader.
+// mayMove reports whether the concurrency limits allow a shard to start moving to the voters in target. The per-node
+// limit, movesPerNode, applies to each destination. It also applies to the shard's leader, because the leader sends the
+// data.
 func (a *planner) mayMove(s *Shard, target []wire.NodeID) bool {
 	busy := func(id wire.NodeID) bool { return a.copies[id] >= movesPerNode }
 	return a.moving < baseMoves || !busy(a.Shards[s.ID].Leader) && !slices.ContainsFunc(without(target, s.Placement.Voters...), busy)
@@ -63,7 +64,7 @@ func (a *planner) target(s *Shard) []wire.NodeID {
 			target = with(rest, next)
 		case n.State == NodeDraining && len(rest) >= want, mutant.On(mutant.LostReplicaDropped):
 			target = rest
-		case a.full(id) && !p.votes(id): // the new replica cannot finish copying, so keep the voter that it would replace
+		case a.full(id) && !p.votes(id): // the new replica's disk is full, so keep the voter that the new replica was meant to replace
 			target = rest
 			if leaving := without(p.Voters, rest...); len(leaving) > 0 {
 				target = with(rest, leaving[0])
@@ -81,7 +82,7 @@ const giveUpAfter = 30 * time.Second
 //
 //	{a b c}  admit  {a b c (d)}  promote  {a b c d}  demote  {a b (c) d}  release  {a b d}
 //
-// A node deletes its replica only after it is released.
+// A node deletes its replica only after the release step.
 func (a *planner) advance(s *Shard, view ShardView) Command {
 	p, goal := &s.Placement, s.Placement.goal()
 	if mutant.On(mutant.TwoVotersAtOnce) { // a planted bug, see package mutant
@@ -114,9 +115,11 @@ func (a *planner) changeVoter(s *Shard, view ShardView) Command {
 	}
 	if len(p.Voters) > len(p.Target) {
 		id := slices.Concat(without(leaving, view.Ready...), leaving)[0]
-		// Count only the replicas that report being voters. If the new replica died before its promotion took effect,
-		// the demotion would leave only two voters. A voter that lags because its disk is full is counted anyway. It
-		// must not block this move, because it will be moved next.
+		// Count only the replicas that report being voters. Otherwise, if the new replica died before its promotion
+		// took effect, the demotion would leave only two voters.
+		//
+		// The exception is a voter that lags because its disk is full. Such a voter is counted anyway. It must not
+		// block this move, because its own replica can move only after this move has finished.
 		behind := len(without(filterNodes(without(p.Voters, leaving...), a.full), view.Ready...))
 		if rest := len(without(view.Ready, id)); rest+behind >= len(p.Target) && rest > (len(p.Voters)-1)/2 {
 			return s.updatePlacement(func(p *Placement) { p.demote(id) })

@@ -37,12 +37,12 @@ type OperatorKey struct {
 	CreatedBy string `json:"created_by"`
 	Expires   int64  `json:"expires,omitempty"` // Unix milliseconds; 0: never
 
-	// Moderates limits the key to the reports, users and bans of this app. Such a key is hashed differently. If an
-	// older version drops this field, for example when restoring a backup, the key stops working instead of gaining
-	// full access.
+	// Moderates, if set, limits the key to the reports, users and bans of this app. A moderator's key is hashed
+	// differently from other operator keys. An older version of Quorate might drop this field, for example when
+	// restoring a backup. The key then no longer matches its hash, so it stops working instead of gaining full access.
 	Moderates wire.AppID `json:"moderates,omitempty"`
 
-	// Link marks the key of a sign-in link. Signing out revokes it.
+	// Link marks the key of a sign-in link. Signing out revokes such a key.
 	Link bool `json:"link,omitempty"`
 	// Parent is the hash of the operator key that created the link, if any. The link shares its parent's name, and is
 	// revoked with its parent.

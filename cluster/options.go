@@ -13,9 +13,8 @@ type Options struct {
 	// [Store]. Default 1.
 	Generation uint32
 
-	// MaxPending is how many proposals, and how many calls of Refresh, may wait
-	// at once on this node. Beyond it they fail with ErrOverloaded without
-	// waiting. Default 256.
+	// MaxPending is how many proposals, and how many calls of Refresh, can wait at once on this node. Further calls
+	// fail immediately with ErrOverloaded. Default 256.
 	MaxPending int
 
 	// SnapshotDelay is the delay between a change and the snapshot that includes it. Changes within the delay share one
@@ -23,8 +22,8 @@ type Options struct {
 	SnapshotDelay time.Duration
 
 	// TrailingLogs is how many entries raft keeps after a snapshot, for followers that were offline. Default 10240,
-	// minimum 64. The minimum exists because raft resends the same snapshot forever to a follower that has more
-	// uncommitted entries than this.
+	// minimum 64. The minimum exists because raft resends the same snapshot forever to a follower that has more than
+	// TrailingLogs uncommitted entries.
 	TrailingLogs uint64
 
 	// Fatal is called when this replica cannot decode a committed entry. It must end the process; if it returns, the

@@ -18,8 +18,9 @@ type Placement struct {
 	Preferred wire.NodeID   `json:"preferred,omitempty"` // the voter that should lead when it is healthy
 
 	// Seats holds the placement version at which each node got its replica. A node without an entry has had its replica
-	// since bootstrap. The value is part of the replica's raft server id. So a node that gets a replica for the second
-	// time has a new id, as it does after losing its disk.
+	// since bootstrap. That version is part of the replica's raft server id. So when a node gets a replica of the same
+	// shard for the second time, the replica has a new raft server id. The id also changes when the node loses its
+	// disk.
 	Seats map[wire.NodeID]uint32 `json:"seats,omitempty"`
 	// Target lists the voters that the current move will end with, sorted.
 	Target []wire.NodeID `json:"target,omitempty"`

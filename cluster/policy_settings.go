@@ -31,8 +31,8 @@ type PolicySetting struct {
 
 const settingBalance = "balance"
 
-// settings returns all policy settings with their default values. Parsing a setting stores its value in p, if p has a
-// field for it.
+// settings returns all policy settings with their default values. If p has a field for a setting, [PolicySetting.read]
+// stores the parsed value in that field.
 func (p *Policy) settings() []PolicySetting {
 	return []PolicySetting{
 		{settingBalance, "on", "Keep replicas and leaders evenly spread, and split shards when nodes join.", &p.Balance},

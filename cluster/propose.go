@@ -44,8 +44,8 @@ type outcome struct {
 }
 
 // Propose commits and applies a command, forwarding it to the leader if necessary. A refusal is returned in the Result,
-// not as an error; see [Result.Err]. Propose waits for a leader until ctx is done. This node's table may reach the
-// result's index slightly later; see [Meta.Wait].
+// not as an error; see [Result.Err]. Propose waits for a leader until ctx is done. When Propose returns, this node's
+// table might not include the command yet. To wait for it, pass the result's index to [Meta.Wait].
 //
 // After ErrUncertain, the command may or may not have been applied. It is safe to propose it again.
 func (m *Meta) Propose(ctx context.Context, c Command) (Result, error) {
@@ -253,9 +253,9 @@ func (m *Meta) commit(data []byte) (Result, error) {
 	}
 }
 
-// announceCommit appends a barrier entry, so that followers learn of the last commit immediately. Otherwise they learn
-// of it with the next entry or after half a second. Commands for a shard that is being split would stall that long. It
-// does nothing in a cluster that has never used joins, moves or splits.
+// announceCommit appends a barrier entry, so that followers learn of the last commit immediately. Without the barrier,
+// they learn of the commit with the next entry or after half a second. Commands for a shard that is being split would
+// stall that long. announceCommit does nothing in a cluster that has never used joins, moves or splits.
 func (m *Meta) announceCommit() {
 	if m.Table().rec.usesLifecycleFields() {
 		_ = m.raft.Barrier(enqueueTimeout).Error() // on failure, followers only learn of the commit later

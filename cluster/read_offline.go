@@ -105,7 +105,7 @@ func readAll(f io.ReadCloser) (*record, error) {
 }
 
 // ReadSnapshotTable reads the newest snapshot in the directory that was passed to OpenBolt. Unlike [ReadTable], it
-// works while the node runs. The result then lags by about [Options.SnapshotDelay].
+// works while the node runs. The result then lags behind the running node's table by about [Options.SnapshotDelay].
 func ReadSnapshotTable(dir string) (*Table, error) {
 	snaps, err := surveySnapshots(filepath.Join(dir, "snapshots"))
 	if err != nil {

@@ -17,8 +17,8 @@ func (a *planner) footprint(s *Shard) uint64 {
 	return view.Bytes + min(view.Bytes, maxLogBytes) + view.FileBytes
 }
 
-// fits reports whether a node can store a replica of s without its disk becoming full. It includes the replicas that
-// are already moving to the node.
+// fits reports whether a node can store a replica of s without the node's disk becoming full. The check includes the
+// space for replicas that are already moving to the node.
 func (a *planner) fits(s *Shard, id wire.NodeID) bool {
 	return a.acceptsReplicas(id) && a.Nodes[id].Disk.fits(a.incoming[id]+a.footprint(s))
 }
@@ -91,7 +91,7 @@ func (a *planner) evacuationTarget(s *Shard) []wire.NodeID {
 	if p.Pinned || !a.policy.Balance || !a.steady(s) || mutant.On(mutant.NoEvacuation) {
 		return nil
 	}
-	// Move one replica at a time off a nearly full disk, since one may be enough.
+	// Move only one replica at a time off a nearly full disk, because moving one might free enough space.
 	sheds := func(id wire.NodeID) bool { return a.filling(id) && !a.shedding[id] && !a.Nodes[id].Freeing }
 	return a.replaceOne(s, a.mostReplicasFirst(filterNodes(p.Voters, sheds)), true, a.fitsEasily)
 }
@@ -102,7 +102,7 @@ func (a *planner) evacuationTarget(s *Shard) []wire.NodeID {
 func (a *planner) replaceOne(s *Shard, candidates []wire.NodeID, keepZones bool, hasSpace func(*Shard, wire.NodeID) bool) []wire.NodeID {
 	voters := s.Placement.Voters
 	if holder := a.onlyFileHolder(voters); slices.Contains(candidates, holder) {
-		candidates = without(voters, holder) // the other voters have no space for the files, so move them first
+		candidates = without(voters, holder) // the other voters have no space for the files, so move their replicas first
 	}
 	for _, from := range candidates {
 		rest := without(voters, from)

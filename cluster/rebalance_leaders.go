@@ -21,8 +21,9 @@ type TransferLeader struct {
 
 func (TransferLeader) step() {}
 
-// maxTransfers limits the transfers away from one node in one plan. A shard accepts no commands during a transfer, so a
-// restarted node regains its leaderships a few at a time.
+// maxTransfers limits the transfers away from one node in one plan. A shard accepts no commands during a transfer, so
+// the limit keeps many shards from stalling at once. As a result, a restarted node regains its leaderships a few at a
+// time.
 const maxTransfers = 4
 
 // Plan returns the leadership transfers to perform; [Arrange] plans everything else. It is a pure function that visits
@@ -96,9 +97,9 @@ func leastLed(s *Shard, ready []wire.NodeID, led map[wire.NodeID]int) (wire.Node
 	return best, best != ""
 }
 
-// balanceLeaders assigns a preferred leader to each shard that has none. Once all shards have one, it evens out the
-// counts. If a node is the preferred leader of at least two more shards than another node, it moves one preference away
-// from the first node.
+// balanceLeaders assigns a preferred leader to each shard that has none. Once every shard has a preferred leader,
+// balanceLeaders evens out the number of shards that prefer each node. If one node is preferred by at least two more
+// shards than another node, one of the first node's shards gets a different preferred leader.
 func (a *planner) balanceLeaders() (commands []Command) {
 	led := a.Table.rec.preferredLeaderCounts()
 	for s := range a.shards() {
@@ -125,10 +126,11 @@ func (a *planner) balanceLeaders() (commands []Command) {
 	return commands
 }
 
-// shiftLeadership returns commands that make the given node the preferred leader of one shard fewer. The node that
-// gains a shard must have at least two fewer than the given node. The two nodes need not share a shard. So
-// shiftLeadership searches breadth-first for the shortest chain of nodes between them, in which each node passes one
-// shard to the next.
+// shiftLeadership returns commands that make the node named from the preferred leader of one shard fewer. Another node
+// gains a shard. That node must be preferred by at least two fewer shards than the source node. The two nodes might
+// have no shard in common, so a direct transfer is not always possible. shiftLeadership therefore searches
+// breadth-first for the shortest chain of nodes between the two. Each node in the chain passes one shard to the next
+// node.
 func (a *planner) shiftLeadership(from wire.NodeID, led map[wire.NodeID]int) []Command {
 	paths := map[wire.NodeID][]Command{from: nil}
 	for queue := []wire.NodeID{from}; len(queue) > 0; queue = queue[1:] {

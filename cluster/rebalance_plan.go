@@ -7,14 +7,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Up to baseMoves shards may always move at once. A further move starts only if each node that it involves is sending
-// or receiving fewer than movesPerNode replicas. A large cluster thus rebuilds faster, with no extra load per node.
+// Up to baseMoves shards are always allowed to move at once. A further move starts only if each node that it involves
+// is sending or receiving fewer than movesPerNode replicas. A large cluster thus rebuilds faster than a small one, with
+// no extra load per node.
 const baseMoves, movesPerNode = 4, 2
 
-// Arrange returns the commands that should be proposed next to repair and balance the cluster. The leader of the meta
-// group, the Raft group for the cluster's metadata, proposes them. Arrange is a pure function, and returns nothing if
-// the cluster is in the desired state. Each command names the version that it replaces, so stale commands from a
-// deposed leader are harmless.
+// Arrange returns the commands that should be proposed next to repair and balance the cluster. The commands are
+// proposed by the leader of the meta group, the Raft group for the cluster's metadata. Arrange is a pure function, and
+// returns nothing if the cluster is in the desired state. Each command is a compare-and-swap, which is refused if the
+// state has changed since it was planned. Stale commands from a deposed leader are therefore harmless.
 //
 // The [Table] holds the desired state, with a [Placement] for each shard. Moving a replica takes four changes to the
 // placement. Each change waits until the shard's leader has reconfigured Raft for the previous one:
@@ -24,12 +25,13 @@ const baseMoves, movesPerNode = 4, 2
 //  3. Demote the old replica.
 //  4. Remove the old replica.
 //
-// The new voter is added first even when it replaces a dead one, because a group of two would not survive a lost disk.
-// A node that gets a replica for the second time has a new Raft identity, so Raft never relies on the votes or entries
-// of the deleted replica.
+// The new voter is added first even when it replaces a dead voter. Removing the dead voter first would leave a group of
+// two, which would not survive a lost disk. When a node gets a replica of the same shard for the second time, the
+// replica has a new Raft identity. So Raft never relies on the votes or entries of the node's earlier, deleted replica.
 //
-// A replica's disk usage includes its rows, its Raft log and its files. Moves in progress count toward their
-// destination. A node needs more free space to take a replica than to keep it, so replicas do not move back and forth.
+// A replica's disk usage includes its rows, its Raft log and its files. A replica that is still being moved already
+// counts toward the disk usage of its destination. A node needs more free space to take a replica than to keep one, so
+// replicas do not move back and forth.
 func Arrange(w World) []Command {
 	if !KnowsLife(w.Table) {
 		return nil

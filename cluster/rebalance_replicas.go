@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// unhealthyNode returns a joined node that is down or lacks files, or "". Optional moves and splits wait until there is
-// none.
+// unhealthyNode returns a joined node that is down or lacks uploaded files. It returns "" if there is no such node.
+// Optional moves and splits wait while any node is unhealthy.
 func (a *planner) unhealthyNode() wire.NodeID {
 	for _, n := range a.Table.rec.nodesIn(NodeJoined) {
 		if !a.Nodes[n.ID].Up || a.Nodes[n.ID].LacksFiles {

@@ -32,11 +32,11 @@ func surveySnapshots(dir string) (s snapshotSurvey, err error) {
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return s, fmt.Errorf("list snapshots of the meta group: %w", err)
 	}
-	for _, one := range all {
-		if !one.IsDir() || strings.HasSuffix(one.Name(), tmpSuffix) {
+	for _, entry := range all {
+		if !entry.IsDir() || strings.HasSuffix(entry.Name(), tmpSuffix) {
 			continue
 		}
-		path := filepath.Join(dir, one.Name())
+		path := filepath.Join(dir, entry.Name())
 		meta, err := checkSnapshot(path)
 		switch damage, isDamage := errors.AsType[*raftlog.DamageError](err); {
 		case errors.Is(err, os.ErrNotExist): // a crash interrupted its deletion
@@ -52,13 +52,13 @@ func surveySnapshots(dir string) (s snapshotSurvey, err error) {
 }
 
 // checkRecoverable checks that the state in each corrupt snapshot can be rebuilt from the newest intact snapshot and
-// the raft log. If it cannot, checkRecoverable returns that snapshot's error. Dropping the snapshot would then lose
-// entries that this node has acknowledged.
+// the raft log. If a corrupt snapshot's state cannot be rebuilt, checkRecoverable returns that snapshot's corruption
+// error. Dropping such a snapshot would lose entries that this node has acknowledged.
 func (s snapshotSurvey) checkRecoverable(log raft.LogStore) error {
-	for _, one := range s.corrupt {
-		term, index, ok := snapshotEnd(one.dir)
+	for _, snapshot := range s.corrupt {
+		term, index, ok := snapshotEnd(snapshot.dir)
 		if !ok || index > s.covered && !logCovers(log, s.covered, index, term) {
-			return one.damage
+			return snapshot.damage
 		}
 	}
 	return nil
@@ -90,10 +90,11 @@ func salvage(log checksumLog, path string, snaps snapshotSurvey, logger *slog.Lo
 	if err := cmp.Or(unrecoverable, err); err != nil {
 		return err
 	}
-	for _, one := range snaps.corrupt {
-		logger.Warn("a damaged snapshot of the meta group is removed: other files have all that it had", "damage", one.damage.Err, "file", one.damage.Path)
-		// Rename it first, so that the next start removes any remains after a crash.
-		if err := errors.Join(os.Rename(one.dir, one.dir+tmpSuffix), syncDir(filepath.Dir(one.dir)), os.RemoveAll(one.dir+tmpSuffix)); err != nil {
+	for _, snapshot := range snaps.corrupt {
+		logger.Warn("a damaged snapshot of the meta group is removed: other files have all that it had", "damage", snapshot.damage.Err, "file", snapshot.damage.Path)
+		// Rename the directory first. If a crash interrupts the removal, the next start finds tmpSuffix and removes the
+		// rest.
+		if err := errors.Join(os.Rename(snapshot.dir, snapshot.dir+tmpSuffix), syncDir(filepath.Dir(snapshot.dir)), os.RemoveAll(snapshot.dir+tmpSuffix)); err != nil {
 			return fmt.Errorf("remove a damaged snapshot of the meta group: %w", err)
 		}
 	}

@@ -55,8 +55,8 @@ func openSnapshots(dir string, logger *slog.Logger) (raft.SnapshotStore, error) 
 func syncDir(dir string) error { return raftlog.SyncDir(vfs.Default, dir) }
 
 // snapshots wraps a snapshot store. It rejects a snapshot that does not decode as valid cluster metadata (a [record]),
-// or that is older than the newest stored one. The metadata is small, so each snapshot is buffered in memory and then
-// written at once.
+// or that is older than the newest stored snapshot. The metadata is small, so each snapshot is buffered in memory and
+// then stored with a single write.
 type snapshots struct {
 	raft.SnapshotStore
 	writeSlot chan struct{}                     // semaphore of capacity 1, held while a snapshot is being stored

@@ -7,11 +7,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Reshape is the command that starts to split a shard, or to merge two. A raft group's slots never change. Instead, the
-// parent shards are sealed, which means that they accept no more writes. New child groups on the same nodes then take
-// over their rows. This takes two commands:
+// Reshape is the command that starts to split a shard, or to merge two shards. A raft group's slots never change.
+// Instead, the parent shards are sealed, which means that they accept no more writes. New child groups on the same
+// nodes then take over the parents' rows. This takes two commands:
 //
-//   - Reshape freezes the parents' placements. Their leaders then seal them.
+//   - Reshape freezes the parents' placements. Each parent's leader then seals that parent.
 //   - [Succeed] gives the slots to the children, once a majority of the parents' voters have the sealed rows on disk.
 //
 // Only one split or merge runs at a time, and it cannot be cancelled.
@@ -46,7 +46,8 @@ func (s *Shard) Life() Life {
 // Reshaping returns the split or merge that is under way, or nil.
 func Reshaping(t *Table) *Reshape { return t.rec.Reshape }
 
-// Ends reports whether the shard is one of the parents. It returns false if c is nil.
+// Ends reports whether the split or merge replaces the given shard, that is, whether the shard is one of the parents.
+// It returns false if c is nil.
 func (c *Reshape) Ends(id wire.ShardID) bool { return c != nil && slices.Contains(c.Parents, id) }
 
 func (Reshape) kind() string { return "reshape" }

@@ -11,7 +11,7 @@ import (
 )
 
 // Store identifies a node's data directory in the cluster's metadata. A node that lost its disk returns with a new
-// store of the next generation. Raft treats that node as a new server, but the node keeps its id.
+// store of the next generation. Raft treats that node as a new server, but the node keeps its node id.
 type Store struct {
 	Node       wire.NodeID `json:"node"`
 	ID         string      `json:"store,omitempty"` // random and fixed; empty until a store of this generation is claimed
@@ -24,8 +24,8 @@ type ClaimStore struct {
 	Store Store `json:"store"`
 }
 
-// LoseStore declares that a node's store of the given generation, and all earlier ones, are lost. The node may then
-// rejoin with an empty store.
+// LoseStore declares that a node's store of the given generation, and all its earlier stores, are lost. The node is
+// then allowed to rejoin with an empty store.
 type LoseStore struct {
 	Node       wire.NodeID `json:"node"`
 	Generation uint32      `json:"generation"`
@@ -55,8 +55,9 @@ func (t *Table) Store(node wire.NodeID) (Store, bool) {
 	return t.rec.Stores[i], true
 }
 
-// KnowsStores reports whether every node supports [ClaimStore] and [LoseStore]. An older node cannot apply them, and
-// would exit. The check skips ignoredNode, which is a node that is about to announce its support.
+// KnowsStores reports whether every node supports [ClaimStore] and [LoseStore]. A node without that support would exit
+// when it had to apply one of these commands. The check skips ignoredNode, which is a node that is about to announce
+// its support.
 func (t *Table) KnowsStores(ignoredNode wire.NodeID) bool {
 	return allSupport(t, storesLevel, ignoredNode)
 }

@@ -32,8 +32,8 @@ type Route struct {
 	Voters    []wire.NodeID // shared, not to be changed
 	Preferred wire.NodeID   // a first guess at the leader
 	Since     uint64        // the epoch since which the shard has owned its current slots
-	// Part groups the slots that one request may address together. Slots with the same Part are in the same shard, and
-	// will still be after the split in progress, if any.
+	// Part groups the slots that one request is allowed to address together. Slots with the same Part are in the same
+	// shard. If a split is in progress, they will still be in the same shard after the split.
 	Part wire.Slot
 }
 

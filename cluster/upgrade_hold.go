@@ -8,18 +8,19 @@ import (
 
 // SettingUpgradeHold is the setting that keeps the cluster at its format level, so that an upgrade can be rolled back.
 // The cluster's level is the lowest level that any node has announced. As long as the setting is on, storage nodes
-// announce the cluster's current level instead of the newest one that they support. The hold therefore also works on
-// releases that predate this setting.
+// announce the cluster's current level instead of the newest level that they support. Releases that predate this
+// setting also compute the cluster's level from the announcements, so the hold works on those releases too.
 const SettingUpgradeHold = "upgrade.hold"
 
 // UpgradeHeld reports whether [SettingUpgradeHold] is on.
 func UpgradeHeld(t *Table) bool { return t.Setting(SettingUpgradeHold) == "on" }
 
-// guardLevel refuses a command that would lower the cluster's format level, or raise it during a hold. The sender may
-// have built the command from a stale [Table].
+// guardLevel refuses a command that would lower the cluster's format level, or raise the level while
+// [SettingUpgradeHold] is on. The check is needed because the sender might have built the command from a stale [Table].
 //
 // The state machine cannot do this check when it applies the command, because replicas on older releases would skip the
-// check and diverge. The leader's proposer goroutine can do it safely, because it commits one command at a time.
+// check and diverge. So the leader's proposer goroutine does the check. That goroutine commits one command at a time,
+// so no other command can change the table between the check and the commit.
 func (m *Meta) guardLevel(ctx context.Context, data []byte) (Result, error) {
 	c, err := decodeCommand(data)
 	if err != nil {
@@ -30,7 +31,7 @@ func (m *Meta) guardLevel(ctx context.Context, data []byte) (Result, error) {
 	default:
 		return Result{}, nil
 	}
-	if _, err := m.refreshHere(ctx); err != nil { // a new leader may not have applied everything
+	if _, err := m.refreshHere(ctx); err != nil { // a new leader might not have applied all committed entries yet
 		return Result{}, err
 	}
 	t := m.Table()

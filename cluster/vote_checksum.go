@@ -15,21 +15,23 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// checksumStable adds a checksum to the term and the vote. The checksum is appended to the value, so both are written
-// atomically. Values written by older versions have no checksum, and are accepted. The format is:
+// checksumStable adds a checksum to the stored term and to the stored vote. Each checksum is appended to its value, so
+// the value and the checksum are written atomically. Values written by older versions have no checksum, and are
+// accepted. The format is:
 //
 //	+-------+---------+-----------+
 //	| value | sumMark | crc32 u32 |
 //	+-------+---------+-----------+
 //
-// The format is safe after a downgrade. An older version reads only the first 8 bytes of a term. It reads a vote's
-// checksum as part of the candidate's name, so it grants no further vote in that term, even to the same candidate.
+// The format is safe after a downgrade. An older version reads only the first 8 bytes of a term, and so ignores the
+// term's checksum. It reads a vote's checksum as part of the candidate's name. That name matches no candidate, so the
+// node grants no further vote in that term, even to the candidate that it voted for.
 type checksumStable struct {
 	raft.StableStore
 }
 
-// sumMark separates a value from its checksum. It cannot occur in a value without a checksum, because no term is that
-// high and the candidates' names are UTF-8.
+// sumMark separates a value from its checksum. The mark cannot occur inside a value. As a term, it would be the largest
+// uint64, which no term reaches. A candidate's name is UTF-8, which never contains the byte 0xff.
 const sumMark = "\xff\xff\xff\xff\xff\xff\xff\xff"
 
 func withSum(value []byte) []byte {
@@ -78,9 +80,9 @@ func (s checksumStable) check() error {
 	return nil
 }
 
-// checkNames detects a corrupted byte in the bucket names and keys that hold the term, the vote and the log. Raft would
-// treat that data as missing, and continue as if it had never voted. Names that differ by more than one byte are
-// allowed, because a later version may add some.
+// checkNames detects a corrupt byte in the names of the bolt buckets and keys that hold the term, the vote and the log.
+// Raft would treat the data under a corrupt name as missing, and continue as if it had never voted. A name that differs
+// from every known name by more than one byte is allowed, because a later version might add new names.
 func checkNames(path string, options *bbolt.Options) (err error) {
 	db, err := bbolt.Open(path, 0o600, options)
 	if err != nil {

@@ -15,8 +15,8 @@ import (
 const (
 	contextMessages = 20 // how many recent messages the model sees
 	answerTimeout   = 10 * time.Minute
-	// flushEvery is how often new text is appended to the streamed answer. The tokens of a fast model are batched in
-	// between.
+	// flushEvery is how often new text is appended to the streamed answer. The tokens that arrive between two flushes
+	// are appended as one batch.
 	flushEvery = 50 * time.Millisecond
 	// keepAliveEvery is how often the bot appends empty text when the model sends nothing. The response to an append
 	// shows whether a reader has stopped the stream.
@@ -30,8 +30,8 @@ type bot struct {
 	model  model
 }
 
-// publicText returns the text of a message, or "" for a targeted message, which only some members may see. All members
-// see the bot's answer, so the model must not see targeted messages.
+// publicText returns the text of a message, or "" for a targeted message, which only some members are allowed to see.
+// The model must not see targeted messages, because its answer could reveal them, and all members see that answer.
 func publicText(m *client.Message) string {
 	if text, ok := m.Text(); ok && len(m.Targets) == 0 {
 		return text
@@ -39,8 +39,8 @@ func publicText(m *client.Message) string {
 	return ""
 }
 
-// isQuestion reports whether the bot should answer m. It excludes streamed messages, so that two bots do not answer
-// each other forever.
+// isQuestion reports whether the bot should answer m. It excludes streamed messages, because bots stream their answers.
+// Otherwise two bots would answer each other forever.
 func (b bot) isQuestion(m *client.Message) bool {
 	return (b.only == "" || m.Conversation == b.only) && publicText(m) != "" && m.StreamEnd == 0
 }

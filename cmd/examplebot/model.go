@@ -32,7 +32,8 @@ type chunk struct {
 	Error any `json:"error"`
 }
 
-// complete requests the next turn from the model. It sends each piece of the text to the channel tokens as it arrives.
+// complete requests the next turn from the model. It sends each piece of text to the channel named tokens as soon as
+// the piece arrives.
 func (m model) complete(ctx context.Context, turns []turn, tokens chan<- string) error {
 	body, _ := json.Marshal(map[string]any{"model": m.name, "messages": turns, "stream": true}) // strings always encode
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, strings.TrimSuffix(m.endpoint, "/")+"/chat/completions", bytes.NewReader(body))

@@ -38,7 +38,8 @@ func (c *adminOpFlags) performOnNodes(ctx context.Context, e *env, op cluster.Wi
 	c.refreshServers(ctx, e, op)
 	if len(nodes) > 1 {
 		// Two passes: the first only submits each operation, and the second waits until each has begun. If the first
-		// pass waited, the cluster would have time to move a replica to another node that is about to leave.
+		// pass waited for each operation, the cluster would have time to move a replica to a node that comes later in
+		// the list, and that is about to leave too.
 		for _, shouldStop := range []func(cluster.Progress) bool{func(cluster.Progress) bool { return true }, func(p cluster.Progress) bool { return p.Begun }} {
 			for i := range nodes {
 				op.Node = nodes[i]
@@ -85,8 +86,9 @@ func (c *adminOpFlags) finish(ctx context.Context, e *env, op cluster.Wish, done
 	return nil
 }
 
-// poll sends the operation repeatedly, and each response reports its progress. It returns when the operation is done,
-// or when shouldStop returns true. It fails when no node has responded for the duration of --timeout.
+// poll sends the operation repeatedly, and each response reports the operation's progress. poll returns when the
+// operation is done, or when shouldStop returns true. It fails when no node has responded for the duration of
+// --timeout.
 func (c *adminOpFlags) poll(ctx context.Context, e *env, op cluster.Wish, shouldStop func(cluster.Progress) bool) (cluster.Progress, error) {
 	progress, accepted := progressReporter{began: time.Now()}, op.Again
 	for answered := time.Now(); ctx.Err() == nil; _ = clock.Sleep(ctx, pollInterval) {
@@ -110,8 +112,8 @@ func (c *adminOpFlags) poll(ctx context.Context, e *env, op cluster.Wish, should
 }
 
 // refreshServers updates the server list in the saved profile (the file with the default servers and keys), if that
-// profile tracks the cluster's nodes. Before a node is removed, it also adds the other nodes to this command's servers,
-// because the removed node may be the only server that was given.
+// profile tracks the cluster's nodes. If the operation removes a node, refreshServers also adds the cluster's other
+// nodes to this command's servers. The node that is being removed might be the only server that the user gave.
 func (c *adminOpFlags) refreshServers(ctx context.Context, e *env, op cluster.Wish) {
 	p, err := c.profile()
 	if err != nil || !p.Follows && op.Do != cluster.Remove {
@@ -122,8 +124,9 @@ func (c *adminOpFlags) refreshServers(ctx context.Context, e *env, op cluster.Wi
 	}
 }
 
-// lostServers returns the error for when no server responds. Once a node's removal was accepted, that node is expected
-// to exit. The error then does not wrap the cause, because [hint] would advise restarting the node.
+// lostServers returns the error for when no server responds. Once the cluster has accepted a node's removal, that node
+// is expected to exit. In that case the error does not wrap the cause, because [hint] would recognize the cause and
+// advise restarting the node.
 func lostServers(op cluster.Wish, accepted bool, cause error) error {
 	if !accepted || op.Do != cluster.Remove {
 		return cause

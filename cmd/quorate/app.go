@@ -161,7 +161,7 @@ func (e *env) printApp(a *node.AppInfo, show func(name string) bool) error {
 			fmt.Fprint(e.stdout, "\n", settingText(s, value, set))
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(others)) { // settings that only newer nodes have
+	for _, name := range slices.Sorted(maps.Keys(others)) { // settings that the node has, but that this older build does not define
 		fmt.Fprintf(e.stdout, "\n%s = %s\n", name, others[name])
 	}
 	return nil

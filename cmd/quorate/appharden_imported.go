@@ -78,8 +78,9 @@ func (c *appHardenCmd) reportImported(ctx context.Context, e *env, wasClosed boo
 	return nil
 }
 
-// importedError explains why the request for a page failed. Two statuses mean that the cluster has nodes of an old
-// release: 404 if the responding node lacks the route, and 409 if another node refused its query.
+// importedError explains why the request for a page failed. Two HTTP statuses mean that the cluster has nodes of an old
+// release. 404 means that the responding node lacks the route. 409 means that another node refused the responding
+// node's query.
 func importedError(err error) error {
 	if refused, ok := errors.AsType[*refusedError](err); ok && (refused.status == http.StatusNotFound || refused.status == http.StatusConflict) {
 		return errImportedOpen

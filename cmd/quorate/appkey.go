@@ -145,7 +145,7 @@ func (c *appKeyNewCmd) profileToUpdate() (profile, error) {
 	return p, nil
 }
 
-// storeKey saves a new key in the profile, and warns if an environment variable overrides it.
+// storeKey saves a new key in the profile, and warns if an environment variable overrides the saved key.
 func (p profile) storeKey(e *env, k node.AppKey) error {
 	if k.Master {
 		p.MasterKey = k.Key

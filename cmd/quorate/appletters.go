@@ -46,12 +46,12 @@ func (c *appLettersListCmd) Run(ctx context.Context, e *env) error {
 		fmt.Fprintln(w, "\nSINK\tCONVERSATION\tENTRIES\tSINCE\tATTEMPTS\tREASON")
 	}
 	for _, l := range all.Letters {
-		of, what := string(l.Conversation), fmt.Sprintf("%d to %d", l.After+1, l.Upto)
+		subject, entries := string(l.Conversation), fmt.Sprintf("%d to %d", l.After+1, l.Upto)
 		if l.Object != "" {
-			of, what = l.Object, l.Hook
+			subject, entries = l.Object, l.Hook
 		}
 		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%d\t%s\n",
-			oneLine(l.Outlet), oneLine(of), oneLine(what), formatLocalTime(time.UnixMilli(l.Since)), l.Tries, oneLine(l.Reason))
+			oneLine(l.Outlet), oneLine(subject), oneLine(entries), formatLocalTime(time.UnixMilli(l.Since)), l.Tries, oneLine(l.Reason))
 	}
 	return w.Flush()
 }

@@ -250,8 +250,8 @@ func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 	return printList(e, c.JSON, []backup.Restored{r}, "RESTORED FROM\tROWS\tFILES\tAPPS", func(r backup.Restored) []any { return []any{r.Backup, r.Rows, r.Files, joined(r.Apps)} })
 }
 
-// adviseOperatorApp prints how to make a restored app the operator app (whose master key administers the cluster)
-// again. It prints nothing if the profile already uses that app.
+// adviseOperatorApp prints how to make a restored app the operator app again. The operator app is the app whose master
+// key administers the cluster. Nothing is printed if the profile already uses the restored app.
 func adviseOperatorApp(e *env, p profile, restored wire.AppID) {
 	if p.App == string(restored) {
 		return

@@ -109,7 +109,7 @@ func (p profile) target(ctx context.Context, transport string) (bench.Target, er
 	if p.MasterKey == "" {
 		return t, nil
 	}
-	t.Key = p.MasterKey // the master key can sign users in even if the app key is public, and so may not sign tokens
+	t.Key = p.MasterKey // the master key can always sign users in; an app key that is public is not allowed to sign access tokens
 	var status node.Status
 	if err := p.admin(ctx, http.MethodGet, "/v1/cluster/status", &status); err != nil {
 		return t, err
@@ -158,9 +158,9 @@ func queryNodes[T any](ctx context.Context, p profile, s *node.Status, method, p
 	var requests sync.WaitGroup
 	for i, n := range s.Nodes {
 		requests.Go(func() {
-			one := p
-			one.Servers = []string{node.BaseURL(scheme, n.HTTP)}
-			errs[i] = one.admin(ctx, method, path, &all[i])
+			nodeOnly := p
+			nodeOnly.Servers = []string{node.BaseURL(scheme, n.HTTP)}
+			errs[i] = nodeOnly.admin(ctx, method, path, &all[i])
 		})
 	}
 	requests.Wait()

@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// tempClusterFlags holds the flags of benchmarks that start a temporary cluster. They cannot use an existing cluster,
-// because they kill nodes or write a lot of data.
+// tempClusterFlags holds the flags of benchmarks that start a temporary cluster. These benchmarks cannot use an
+// existing cluster, because they kill nodes or write a lot of data.
 type tempClusterFlags struct {
 	Nodes     int    `help:"Number of nodes, one process each." default:"3"`
 	Shards    int    `help:"Number of shards." default:"16"`
@@ -78,8 +78,8 @@ func (f *tempClusterFlags) start(ctx context.Context, e *env) (_ *tempCluster, e
 	return c, c.awaitReady(ctx)
 }
 
-// close kills the nodes and removes their data. An orderly stop would take seconds and save nothing:
-// each node would try to hand its leaderships to others that are stopping too.
+// close kills the nodes and removes their data. An orderly stop would take seconds and gain nothing: each node would
+// try to hand its leaderships to other nodes that are stopping too.
 func (c *tempCluster) close() error {
 	if c.devCluster != nil {
 		c.stop(syscall.SIGKILL)

@@ -190,8 +190,8 @@ func hostsIn(cert *x509.Certificate) []string {
 	return hosts
 }
 
-// loadCA loads the CA in dir. It reads ca.crt and ca.key, or the combined ca.pem of "quorate dev" if there is no
-// ca.key.
+// loadCA loads the CA in dir from ca.crt and ca.key. If there is no ca.key, it reads ca.pem instead, the combined file
+// that "quorate dev" writes.
 func loadCA(dir string) (*transport.CA, error) {
 	paths := []string{filepath.Join(dir, caCertFile), filepath.Join(dir, caKeyFile)}
 	if _, err := os.Stat(paths[1]); errors.Is(err, fs.ErrNotExist) {

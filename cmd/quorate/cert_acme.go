@@ -155,8 +155,8 @@ func (p profile) awaitCertificate(ctx context.Context, e *env, name string) erro
 	return fmt.Errorf(`stopped waiting for the certificate of %s. The cluster continues: see "quorate cert acme status"`, name)
 }
 
-// requestWithRetry retries a request until it succeeds or is refused, for up to callTimeout. That is longer than a
-// leader election takes.
+// requestWithRetry retries a request until the request succeeds or is refused, for up to callTimeout. That timeout is
+// long enough to outlast a leader election.
 func (p profile) requestWithRetry(ctx context.Context, q nodeRequest, into any) error {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()

@@ -55,7 +55,8 @@ func (f *acmeFlags) account(ctx context.Context, e *env, old node.ACMEAccount) (
 }
 
 // promptForTerms prompts the operator to agree to the terms of service. If stdin is not a terminal, it returns false
-// without reading. A pipe may hold the rest of a shell script, which must not be consumed.
+// without reading. The reason is that stdin might be a pipe that holds the rest of a shell script, and reading would
+// consume that script.
 func promptForTerms(ctx context.Context, e *env, terms string) bool {
 	if file, ok := e.stdin.(*os.File); ok {
 		if info, err := file.Stat(); err != nil || info.Mode()&os.ModeCharDevice == 0 {

@@ -80,8 +80,9 @@ func (a *requestFlags) status(ctx context.Context, e *env) (node.Status, error) 
 	return s, err
 }
 
-// statusAndNodes returns the cluster's status, and the URLs of the nodes that commands may fail over to. If the saved
-// profile (the file with the default servers) tracks the cluster's nodes, it also stores those URLs there.
+// statusAndNodes returns the cluster's status, and the URLs of the nodes that commands can fail over to. If the saved
+// profile (the file with the default servers) tracks the cluster's nodes, statusAndNodes also stores those URLs in the
+// profile.
 func (a *requestFlags) statusAndNodes(ctx context.Context, e *env) (s node.Status, nodes []string, err error) {
 	var via string
 	if err := a.adminRequest(ctx, e, nodeRequest{method: http.MethodGet, path: "/v1/cluster/status", respondedBy: &via}, &s); err != nil {
@@ -126,8 +127,8 @@ func (e *env) printStatus(s *node.Status) error {
 	return w.Flush()
 }
 
-// inReadingOrder sorts the nodes of a large cluster by zone and then by name, with n2 before n10. A small cluster keeps
-// its order.
+// inReadingOrder sorts the nodes of a large cluster by zone and then by name, with n2 before n10. The nodes of a small
+// cluster are returned in their original order.
 func inReadingOrder(s *node.Status, nodes []node.ProcessStatus) []node.ProcessStatus {
 	if !s.Large() {
 		return nodes

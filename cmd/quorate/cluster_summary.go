@@ -76,8 +76,8 @@ func nodeCondition(n *node.ProcessStatus) string {
 	}
 }
 
-// shardCondition returns a shard's state, in the same terms as the web console. "forked" means that the data of its
-// replicas differs.
+// shardCondition returns a shard's state, in the same terms as the web console. "forked" means that the shard's
+// replicas hold different data.
 func shardCondition(s *node.ShardStatus) string {
 	switch {
 	case s.Leader == "":

@@ -49,8 +49,9 @@ func (c *clusterTokenCmd) Run(ctx context.Context, e *env) error {
 	return err
 }
 
-// splitList splits a comma-separated flag. It keeps empty items, which the node then rejects. Otherwise an unset shell
-// variable would give an empty list, which means no restriction.
+// splitList splits a comma-separated flag. It keeps empty items, which the node then rejects. If empty items were
+// dropped, an unset shell variable in the flag's value would give an empty list, and an empty list means no
+// restriction.
 func splitList[T ~string](flag *string) (items []T) {
 	if flag != nil {
 		for item := range strings.SplitSeq(*flag, ",") {
@@ -94,11 +95,11 @@ func (c *clusterSetCmd) Run(ctx context.Context, e *env) error {
 	if len(c.Settings) > 0 {
 		q.method, q.body = http.MethodPatch, c.Settings
 	}
-	var now struct{ Settings []cluster.PolicySetting }
-	if err := c.adminRequest(ctx, e, q, &now); err != nil {
+	var response struct{ Settings []cluster.PolicySetting }
+	if err := c.adminRequest(ctx, e, q, &response); err != nil {
 		return err
 	}
-	return printList(e, c.JSON, now.Settings, "SETTING\tVALUE\tMEANING", func(s cluster.PolicySetting) []any { return []any{s.Name, s.Value, s.Help} })
+	return printList(e, c.JSON, response.Settings, "SETTING\tVALUE\tMEANING", func(s cluster.PolicySetting) []any { return []any{s.Name, s.Value, s.Help} })
 }
 
 type clusterRotateKeyCmd struct{ requestFlags }

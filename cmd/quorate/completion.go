@@ -21,8 +21,8 @@ func (completionCmd) Help() string {
   fish: quorate completion fish | source`
 }
 
-// completionScripts holds the completion script for each shell. The scripts call "quorate complete", so they work with
-// any version.
+// completionScripts holds the completion script for each shell. The scripts get their completions from "quorate
+// complete", so a saved script keeps working with any version of quorate.
 //
 //nolint:gochecknoglobals // a lookup table
 var completionScripts = map[string]string{

@@ -48,21 +48,22 @@ func applyEnvironment(cfg *node.Config) error {
 }
 
 // clearEnvironment zeroes each key whose environment variable is set, except the keys that identify the node and its
-// cluster. A joining node calls it before it stores the configuration that it received from another node. Otherwise
-// secrets would be written to disk, and the stored values would take effect once the variables are removed.
+// cluster. A joining node receives its configuration from another node, and calls clearEnvironment before storing that
+// configuration. Otherwise secrets would be written to disk. The stored values would also take effect if the variables
+// were later removed.
 func clearEnvironment(cfg *node.Config) {
-	was := *cfg
+	original := *cfg
 	for _, key := range configKeys(cfg) {
 		if hasVariable(key.variable) {
 			key.field.SetZero()
 		}
 	}
-	cfg.Cluster, cfg.Node, cfg.Role, cfg.Bootstrap = was.Cluster, was.Node, was.Role, was.Bootstrap
+	cfg.Cluster, cfg.Node, cfg.Role, cfg.Bootstrap = original.Cluster, original.Node, original.Role, original.Bootstrap
 }
 
 // clearCredentials is like [clearEnvironment], but clears only the credentials of the S3 bucket. It returns the names
-// of their variables. The bucket itself stays in the configuration. A start without the variables therefore fails,
-// instead of storing files on the node's disk.
+// of the variables for the cleared credentials. The bucket itself stays in the configuration. A node that starts
+// without those variables therefore fails, instead of storing files on its own disk.
 func clearCredentials(cfg *node.Config) (variables []string) {
 	drop := func(key string, value *string) {
 		if name := variableOf(key); *value != "" && hasVariable(name) {

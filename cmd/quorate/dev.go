@@ -55,7 +55,7 @@ const devReadyTimeout = 60 * time.Second
 // devWaitingEvery is how often "quorate dev" prints which node it is waiting for.
 const devWaitingEvery = 5 * time.Second
 
-// devDemoPort is the offset of the demo chat's port from --port. The first node uses the four ports below it.
+// devDemoPort is the offset of the demo chat's port from --port. The first node uses the offsets 0 to 3.
 const devDemoPort = 4
 
 // devStopTimeout bounds how long a node may take to stop; then it is killed.
@@ -142,7 +142,7 @@ func (d *devCluster) serve(ctx context.Context, profile string) error {
 		}
 	}
 	backend.Panel, d.control = d.panel(), make(chan struct{}, 1)
-	defer func() { d.control <- struct{}{} }() // takes the semaphore for good, so that the demo page cannot restart a node during shutdown
+	defer func() { d.control <- struct{}{} }() // takes the semaphore and never releases it, so that the demo page cannot restart a node during shutdown
 	demo, err := web.Start(ctx, d.cmd.Port+devDemoPort, backend, clock.System)
 	if err != nil {
 		return err
@@ -214,15 +214,15 @@ func (d *devCluster) startNode(exe string, p devNodeSpec) error {
 	n := &devNode{spec: p, log: log, ended: make(chan struct{})}
 	n.cmd = exec.Command(exe, "serve", "--config", p.config) //nolint:noctx // must outlive ctx, so that it can stop gracefully
 	n.cmd.ExtraFiles = []*os.File{d.pipeRead}
-	// By default, glibc has one malloc arena for each thread, and then uses up to three times the memory of Pebble's
-	// cache. If the user has set MALLOC_ARENA_MAX, their value comes later and takes precedence.
+	// By default, glibc has one malloc arena for each thread. Pebble's cache then occupies up to three times its size
+	// in memory. If the user has set MALLOC_ARENA_MAX, the user's value comes later in the list and takes precedence.
 	n.cmd.Env = append(append([]string{"MALLOC_ARENA_MAX=1"}, d.environment...), parentFD+"=3")
 	n.cmd.Stderr = log
 	if d.cmd.Verbose {
 		d.e.say("node %s: %s serve --config %s", p.name, exe, p.config)
 		n.cmd.Stderr = &prefixWriter{to: d.e, prefix: p.name + " | ", log: log}
 	}
-	n.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // only this process gets Ctrl-C, and then stops the nodes gracefully
+	n.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // Ctrl-C then reaches only this process, which stops the nodes gracefully
 	if err := n.cmd.Start(); err != nil {
 		return errors.Join(fmt.Errorf("start node %s: %w", p.name, err), log.Close())
 	}
@@ -436,12 +436,12 @@ func exampleCommands(exe, profile string) []string {
 }
 
 func sameFile(a, b string) bool {
-	one, err := os.Stat(a)
+	infoA, err := os.Stat(a)
 	if err != nil {
 		return false
 	}
-	other, err := os.Stat(b)
-	return err == nil && os.SameFile(one, other)
+	infoB, err := os.Stat(b)
+	return err == nil && os.SameFile(infoA, infoB)
 }
 
 // quoted quotes a path for a POSIX shell, if necessary.
@@ -456,13 +456,13 @@ func quoted(path string) string {
 }
 
 // stop sends a signal to all nodes that this process started, and waits until they have ended.
-func (d *devCluster) stop(with syscall.Signal) {
+func (d *devCluster) stop(sig syscall.Signal) {
 	d.mu.Lock()
 	d.stopped = true
 	nodes := d.nodes
 	d.mu.Unlock()
 	for _, n := range nodes {
-		_ = n.cmd.Process.Signal(with) // it may have exited already
+		_ = n.cmd.Process.Signal(sig) // it may have exited already
 	}
 	timeout := time.AfterFunc(devStopTimeout, func() {
 		for _, n := range nodes {

@@ -49,9 +49,9 @@ type assistant struct{ client *client.Client }
 
 // startAssistant runs the bot until ctx ends or stop is called.
 func startAssistant(ctx context.Context, p profile, report func(error)) (stop func(), _ error) {
-	dialing, cancel := context.WithTimeout(ctx, callTimeout)
+	dialCtx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	c, err := client.Dial(dialing, client.Options{Servers: p.Servers, App: wire.AppID(p.App), User: sampleAssistant, Key: p.MasterKey})
+	c, err := client.Dial(dialCtx, client.Options{Servers: p.Servers, App: wire.AppID(p.App), User: sampleAssistant, Key: p.MasterKey})
 	if err != nil {
 		return nil, err
 	}
@@ -64,8 +64,9 @@ func startAssistant(ctx context.Context, p profile, report func(error)) (stop fu
 }
 
 func (a assistant) answer(ctx context.Context, m client.Message) error {
-	// Ignore generated messages, which have the prefix: the samples, and the test messages of the demo page. Also
-	// ignore messages from the app itself, streamed messages, and messages for only some members.
+	// Ignore generated messages, whose ClientID starts with sampleIDPrefix. These are the samples and the test messages
+	// of the demo page. Also ignore messages from the app itself, streamed messages, and messages for only some
+	// members.
 	if strings.HasPrefix(m.ClientID, sampleIDPrefix) || m.From == "" || m.StreamEnd != 0 || len(m.Targets) > 0 {
 		return nil
 	}

@@ -11,7 +11,7 @@ import (
 // devEnvironment holds the environment variables for the nodes that "quorate dev" starts.
 type devEnvironment struct {
 	entries       []string // NAME=value, as for exec.Cmd
-	used, ignored []string // names of the variables with node settings that are passed on, and that are dropped
+	used, ignored []string // names of the variables with node settings: used are passed on to the nodes, and ignored are dropped
 }
 
 // newDevEnvironment filters an environment for the nodes. It removes the settings that "quorate dev" chooses itself.

@@ -29,8 +29,8 @@ type panelNode struct {
 	Applied uint64 `json:"applied,omitempty"` // the replica's applied Raft index
 }
 
-// panel returns the HTTP handler behind the cluster panel. It has no authentication, so only the demo's server in
-// package web may serve it. That server refuses requests from other hosts and sites.
+// panel returns the HTTP handler behind the cluster panel. The handler has no authentication, so it must be served only
+// by the demo's server in package web. That server refuses requests from other hosts and sites.
 func (d *devCluster) panel() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /nodes", d.servePanelStatus)
@@ -102,8 +102,8 @@ func killNode(_ context.Context, n *devNode) error {
 	return nil
 }
 
-// restartNode starts a stopped node. It does nothing if the node is running, because two browser tabs may request a
-// restart.
+// restartNode starts a stopped node. It does nothing if the node is running, because two browser tabs might both
+// request the restart.
 func (d *devCluster) restartNode(ctx context.Context, n *devNode) error {
 	hc := &http.Client{Timeout: time.Second}
 	defer hc.CloseIdleConnections()

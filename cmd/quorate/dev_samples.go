@@ -16,7 +16,8 @@ import (
 
 // seededProperty is a property in a user's profile. It records that the user's sample chats have been created. For the
 // owner of the sample group, it records that the chats shared by all users have been created. Its value is
-// samplesVersion, so a data directory with an older version of the samples gets the current ones too.
+// samplesVersion. A profile with any other value is seeded again, so a data directory with an older version of the
+// samples gets the current samples too.
 const (
 	seededProperty = "has_samples"
 	samplesVersion = "2"
@@ -118,8 +119,9 @@ func (s *seeder) createChats(ctx context.Context, owner string) {
 	s.call(ctx, "", "change_counters", jsonFields{"conversation": sampleRoom, "set": jsonFields{"likes": 42}})
 }
 
-// create creates a conversation or topic, and returns its id. It ignores a refusal, because the conversation may exist
-// from an interrupted run. If the refusal had another cause, sending the first message fails instead.
+// create creates a conversation or topic, and returns its id. It ignores a refusal, because the conversation might
+// already exist from an interrupted run. If the refusal had another cause, the error shows up later, when the
+// conversation's first message is sent.
 func (s *seeder) create(ctx context.Context, operation string, fields jsonFields) (id string) {
 	if s.err != nil {
 		return ""
@@ -145,7 +147,7 @@ func (s *seeder) welcome(ctx context.Context, user string) {
 }
 
 // sampleFields returns the request fields that all sample messages have. The parameter key becomes part of the
-// message's client id, by which the server deduplicates it. The message causes no push notification.
+// message's client id, which the server uses to deduplicate messages. The message causes no push notification.
 func sampleFields(conversation string, key any) jsonFields {
 	id := fmt.Sprintf("%s%s-%v", sampleIDPrefix, samplesVersion, key)
 	return jsonFields{"conversation": conversation, "client_id": id, "push_options": jsonFields{"disabled": true}}

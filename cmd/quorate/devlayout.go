@@ -93,8 +93,8 @@ func lockDev(dir string) (*os.File, error) {
 	return f, nil
 }
 
-// prepareDev creates the cluster's missing files. It always reissues the storage nodes' certificates, and rewrites their
-// configurations because the ports may have changed.
+// prepareDev creates the cluster's missing files. It always reissues the storage nodes' certificates. It also always
+// rewrites those nodes' configurations, because the ports might have changed.
 func prepareDev(c *devCmd) (*devLayout, error) {
 	l := &devLayout{dir: c.Dir, web: c.Web}
 	if err := l.loadSecrets(c); err != nil {
@@ -236,7 +236,7 @@ func (l *devLayout) config(p devNodeSpec) node.Config {
 
 // forDemo returns the cluster's addresses and keys for the demo chat.
 func (l *devLayout) forDemo() web.Cluster {
-	c := web.Cluster{App: wire.AppID(l.App.ID), Key: l.App.Key, SigningKey: l.App.MasterKey} // the app key may be public
+	c := web.Cluster{App: wire.AppID(l.App.ID), Key: l.App.Key, SigningKey: l.App.MasterKey} // the app key might be public, so the master key signs the access tokens
 	serving := l.storageNodes
 	if len(l.edges) > 0 {
 		serving = l.edges
@@ -250,9 +250,10 @@ func (l *devLayout) forDemo() web.Cluster {
 // ownProfile returns the path of the profile in the cluster's directory.
 func (l *devLayout) ownProfile() string { return filepath.Join(l.dir, "profile.json") }
 
-// renewKeys updates the keys in l.App, which may have been rotated since the cluster was created. "app key new --use"
+// renewKeys updates the keys in l.App, which might have been rotated since the cluster was created. "app key new --use"
 // stores a new key either in the cluster's profile or in the user's default profile. renewKeys queries the nodes for
-// the keys that are still valid, and picks the newest ones that it finds locally.
+// the ids of the keys that are still valid. Of those keys, it picks the newest app key and the newest master key that
+// it finds in l.App or in the two profiles.
 func (l *devLayout) renewKeys(ctx context.Context, say func(format string, args ...any)) error {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()

@@ -41,17 +41,17 @@ func (d *devCluster) portConflictAdvice(ctx context.Context, client string) stri
 	if port+10*d.cmd.Nodes > 65535 {
 		port = d.cmd.Port - 1000
 	}
-	others := fmt.Sprintf("stop it, or choose other ports with --port %d (make run ARGS=\"--port %d\")", port, port)
+	advice := fmt.Sprintf("stop it, or choose other ports with --port %d (make run ARGS=\"--port %d\")", port, port)
 	info := identifyListener(ctx, client)
 	switch {
 	case info.Service == "quorate" && info.Cluster == d.layout.Cluster:
 		return fmt.Sprintf("node %s of this cluster was started there by hand: stop it first, with Ctrl-C in its terminal", info.Node)
 	case info.Service == "quorate":
-		return fmt.Sprintf("node %s of cluster %s runs there: %s", info.Node, info.Cluster, others)
+		return fmt.Sprintf("node %s of cluster %s runs there: %s", info.Node, info.Cluster, advice)
 	case info.starting:
-		return info.Status + ": " + others
+		return info.Status + ": " + advice
 	default:
-		return "another program listens there: " + others
+		return "another program listens there: " + advice
 	}
 }
 

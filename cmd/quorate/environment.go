@@ -80,8 +80,8 @@ func readValueFile(path string) (string, error) {
 	return value, err
 }
 
-// resolveFlag is the kong resolver that supplies flags that are missing from the command line. It returns nil if there
-// is no value.
+// resolveFlag is the kong resolver for flags that are missing from the command line. It returns the flag's value from
+// the environment, or nil if there is no value.
 //
 // For "quorate serve", every flag can come from a QUORATE_ variable. For other commands, kong itself reads the variable
 // in the flag's env tag, and resolveFlag only adds support for the _FILE form of that variable.
@@ -97,7 +97,7 @@ func resolveFlag(ctx *kong.Context, parent *kong.Path, flag *kong.Flag) (any, er
 		}
 		name = flag.Envs[0]
 	case flag.Name == "config" && given("dir"),
-		flag.Name == "dir" && (given("config") || hasVariable(variableOf("config"))): // with a configuration file, QUORATE_DIR sets its key "dir" instead of the flag --dir
+		flag.Name == "dir" && (given("config") || hasVariable(variableOf("config"))): // with a configuration file, QUORATE_DIR sets the configuration key "dir" instead of the flag --dir
 		return nil, nil
 	}
 	value, err := readVariable(name, flag.Target.Kind())
@@ -112,7 +112,8 @@ func resolveFlag(ctx *kong.Context, parent *kong.Path, flag *kong.Flag) (any, er
 	return value, nil
 }
 
-// AfterApply warns about unknown QUORATE_ variables. They are not errors, since scripts may define their own.
+// AfterApply warns about unknown QUORATE_ variables. They are not errors, because scripts might define their own
+// variables with that prefix.
 func (*serveCmd) AfterApply(ctx *kong.Context, e *env) error {
 	known := []string{parentFD, "QUORATE_PROFILE", "QUORATE_MASTER_KEY", "QUORATE_OPERATOR_KEY", "QUORATE_S3_ADDRESSING"}
 	known = append(known, "QUORATE_MASTER_KEY_FILE", "QUORATE_OPERATOR_KEY_FILE")

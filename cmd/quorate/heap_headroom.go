@@ -14,10 +14,11 @@ import (
 const (
 	// collectionSeconds is the target interval between garbage collections on a busy node.
 	collectionSeconds = 10
-	// Headroom is how much garbage may accumulate between collections. It is at most 1/headroomShare of the node's
-	// memory, and at most maxHeadroom bytes.
+	// Headroom is how much garbage is allowed to accumulate between collections. It is at most 1/headroomShare of the
+	// node's memory, and at most maxHeadroom bytes.
 	headroomShare, maxHeadroom = 128, 512 << 20
-	// GOGC is capped too. It is a percentage of the live heap, and that heap can grow before the next adjustment.
+	// GOGC is capped too. GOGC is a percentage of the live heap, and that heap can grow before the next adjustment.
+	// With a very high GOGC, the headroom would then grow far beyond its limits.
 	defaultGCPercent, maxGCPercent = 100, 300
 )
 
@@ -29,11 +30,11 @@ func gcPercent(memory, live, allocated uint64) int {
 	return max(int(min(headroom*100/max(live, 1), maxGCPercent))/step*step, defaultGCPercent)
 }
 
-// adjustHeadroom starts a goroutine that raises GOGC while the node is busy, and returns a function that stops it and
-// restores the default. By default, Go collects whenever the heap has doubled, so under load it collects a small heap
-// many times a second.
+// adjustHeadroom starts a goroutine that raises GOGC while the node is busy. It returns a function that stops the
+// goroutine and restores the default GOGC. By default, Go collects garbage whenever the heap has doubled. Under load, a
+// small heap doubles many times a second.
 //
-// An idle node keeps Go's default. If the operator has set GOGC, the function does nothing.
+// An idle node keeps Go's default. If the operator has set GOGC, adjustHeadroom does nothing.
 func adjustHeadroom(ctx context.Context, memory uint64) (undo func()) {
 	if os.Getenv("GOGC") != "" {
 		return func() {}

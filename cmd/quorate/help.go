@@ -53,8 +53,8 @@ func newParser(c *cli, options ...kong.Option) (*kong.Kong, error) {
 	}, options...)...)
 }
 
-// onlyCommand returns an option that removes all top-level commands but the named one from the parser, because building
-// them would delay every start. It removes nothing if name is not a command.
+// onlyCommand returns an option that removes all top-level commands except the named one from the parser. Building the
+// parser for the other commands would delay every start. The option removes nothing if name is not a command.
 //
 // Two commands need the whole parser: "complete" offers the other commands' names, and "serve" must recognize their
 // environment variables.
@@ -95,9 +95,9 @@ func asFlags(args []string) []string {
 	}
 }
 
-// printHelp prints kong's help, but mentions a command's old names (aliases) in a separate sentence. Kong would put
-// them into every command path, as in "app dead-letters (letters) retry (again)", which cannot be copied into a shell.
-// printHelp removes the aliases from kong's model, so nothing may be parsed afterwards.
+// printHelp prints kong's help, but mentions a command's old names (aliases) in a separate sentence. Kong would put the
+// aliases into every command path, as in "app dead-letters (letters) retry (again)". Such a path cannot be copied into
+// a shell. printHelp removes the aliases from kong's model, so the parser must not be used afterwards.
 func printHelp(options kong.HelpOptions, ctx *kong.Context) error {
 	selected := ctx.Selected()
 	if selected == nil {
@@ -112,7 +112,7 @@ func printHelp(options kong.HelpOptions, ctx *kong.Context) error {
 	return kong.DefaultHelpPrinter(options, ctx)
 }
 
-// flagHelp adds a flag's old name to its help, which kong does not show.
+// flagHelp adds a flag's old name to the flag's help, because kong does not show old names.
 func flagHelp(v *kong.Value) string {
 	sentences := []string{kong.DefaultHelpValueFormatter(v)}
 	for _, old := range v.Tag.Aliases {

@@ -48,7 +48,7 @@ func warnOfUnusedToken(e *env, token, dir string) {
 }
 
 // pendingJoin is the file that holds the store id of a joining node. The store id is a random id of the node's data
-// directory. Keeping it lets the node repeat the same join request if the response is lost.
+// directory. Keeping the id lets the node repeat the same join request if the response is lost.
 const pendingJoin = "joining"
 
 // beginJoin creates the node's directory, and returns its store id. It reuses the id of an unfinished join.

@@ -86,7 +86,7 @@ const (
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) (code int) {
 	e := &env{stdin: os.Stdin, stdout: sanitizingWriter{stdout}, stderr: stderr}
 	for _, arg := range args {
-		if !utf8.ValidString(arg) { // kong would put U+FFFD into names and file paths
+		if !utf8.ValidString(arg) { // kong would replace the invalid bytes in names and file paths with U+FFFD
 			e.say("quorate: %q is not UTF-8: is the terminal set to another encoding?", arg)
 			return exitMisused
 		}

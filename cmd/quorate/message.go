@@ -137,9 +137,9 @@ func (s *sendProgress) run(ctx context.Context, conv *client.Conversation) error
 		if !s.verbatim {
 			text = strings.ReplaceAll(text, "%d", strconv.Itoa(i))
 		}
-		one, cancel := context.WithTimeout(ctx, s.cmd.Timeout)
+		sendCtx, cancel := context.WithTimeout(ctx, s.cmd.Timeout)
 		waits.Add(1)
-		conv.SendAsync(one, client.Text(text), func(sent client.Sent, err error) {
+		conv.SendAsync(sendCtx, client.Text(text), func(sent client.Sent, err error) {
 			defer waits.Done()
 			defer cancel()
 			s.done(conv.ID(), text, sent, err)

@@ -61,15 +61,15 @@ func (c *nodeListCmd) Run(ctx context.Context, e *env) error {
 		if c.Zone != nil && n.Zone != *c.Zone || c.Problems && nodeCondition(&n) == "up" {
 			continue
 		}
-		one := listedNode{Name: n.ID, State: stateOf(&n), Leads: n.Leads, HTTP: cmp.Or(n.URL, n.HTTP), Zone: n.Zone, Role: node.RoleStorage, Sessions: n.Sessions}
+		row := listedNode{Name: n.ID, State: stateOf(&n), Leads: n.Leads, HTTP: cmp.Or(n.URL, n.HTTP), Zone: n.Zone, Role: node.RoleStorage, Sessions: n.Sessions}
 		if i >= len(s.Nodes) {
-			one.Role = node.RoleEdge
+			row.Role = node.RoleEdge
 		}
 		if !c.JSON && (s.Large() || c.Problems) {
-			one.State = nodeCondition(&n)
+			row.State = nodeCondition(&n)
 		}
-		one.Replicas = len(shardsOn(&s, n.ID))
-		all = append(all, one)
+		row.Replicas = len(shardsOn(&s, n.ID))
+		all = append(all, row)
 	}
 	return printList(e, c.JSON, all, "NODE\tSTATE\tLEADS\tREPLICAS\tZONE\tHTTP\tROLE", func(n listedNode) []any {
 		return []any{n.Name, n.State, n.Leads, n.Replicas, n.Zone, n.HTTP, n.Role}

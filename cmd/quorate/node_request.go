@@ -42,8 +42,8 @@ type nodeRequest struct {
 	respondedBy *string // if not nil, receives the base URL of the server that responded
 }
 
-// isAdmin reports whether the request goes to the admin API. There, status 403 always means that the key is not that of
-// the operator app, which administers the cluster.
+// isAdmin reports whether the request goes to the admin API. In that API, status 403 always means that the key does not
+// belong to the operator app, the app whose master key administers the cluster.
 func (q nodeRequest) isAdmin() bool { return strings.HasPrefix(q.path, "/v1/") && !q.serverAPI }
 
 func (q nodeRequest) recordResponder(base string) {
@@ -64,7 +64,8 @@ func (p profile) client() (*http.Client, error) {
 // early at a [refusedError] or a usage error. If q.once is set, it tries the next server only after a
 // [notStartedError].
 //
-// With more than maxShares servers, it first probes them, and sends the request to one that responds.
+// If the profile has more than maxShares servers, request first probes the servers, and sends the request to one that
+// responds.
 func (p profile) request(ctx context.Context, q nodeRequest, into any) error {
 	hc, err := p.client()
 	if err != nil {
@@ -152,8 +153,8 @@ type notStartedError struct{ error }
 
 func (e *notStartedError) Unwrap() error { return e.error }
 
-// call sends a request to one node. It divides the time that ctx has left by the parameter shares, and waits only that
-// long. The rest is left for trying other nodes.
+// call sends a request to one node. It divides the time that ctx has left by the parameter shares, and waits for only
+// one such share. The remaining time is left for trying other nodes.
 func (p profile) call(ctx context.Context, hc *http.Client, base string, q nodeRequest, shares int) ([]byte, error) {
 	if end, ok := ctx.Deadline(); ok {
 		var cancel context.CancelFunc
