@@ -1,9 +1,9 @@
 // Package golden compares a test's output with a checked-in file. It guards the formats that are stored on users'
 // disks, or are exchanged between nodes and clients of different versions.
 //
-// The files are testdata/NAME.golden. The test flag -rewrite updates them. It is the same flag that the data-driven
-// tests use. A changed file means a changed format. That needs a new version, a way to read the old one, and a note in
-// the commit message.
+// The files are testdata/NAME.golden. The test flag -rewrite updates them. The data-driven tests use the same flag. A
+// changed file means a changed format. Such a change needs a new format version, code that still reads the old format,
+// and a note in the commit message.
 package golden
 
 import (

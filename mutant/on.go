@@ -9,7 +9,7 @@ import (
 )
 
 // chosen returns the selected mutant, which never changes. The environment variable is read on first use instead of at
-// init, so that go test records it as an input of its cached results.
+// init, because go test does not record reads during init. Cached test results thus depend on the variable.
 //
 //nolint:gochecknoglobals // process-wide, like the environment
 var chosen = sync.OnceValue(func() Mutant {
@@ -28,5 +28,5 @@ func On(m Mutant) bool { return m == chosen() }
 func Chosen() Mutant { return chosen() }
 
 // Pause lets time pass between two writes that should have been one. A simulation never preempts a goroutine, so
-// without the pause no crash could fall between them.
+// without the pause no simulated crash could happen between the two writes.
 func Pause() { time.Sleep(time.Millisecond) }

@@ -5,7 +5,7 @@ import "github.com/quorate/quorate/node/internal/admin/adminapi"
 // The JSON bodies of the admin API.
 
 // HeaderDone is the name of a response header. Its value is "no" if the node has not started to execute the request.
-// The client can then retry, also at another node, and the request does not run twice.
+// The client can then retry at any node, without the risk that the request runs twice.
 const HeaderDone = adminapi.HeaderDone
 
 // The levels of a [Finding].

@@ -5,9 +5,9 @@ import (
 	"github.com/quorate/quorate/node/internal/meta/startup"
 )
 
-// Certificates are a node's TLS certificates. When their files change, the node soon reloads them and uses them for new
-// connections. The method Reload reloads them at once. If a file is unusable, the node logs that and keeps the old
-// certificate.
+// Certificates are a node's TLS certificates. When the certificate files change, the node soon reloads them, and uses
+// the new certificates for new connections. The method Reload reloads the files at once. If a file is unusable, the
+// node logs the problem and keeps the old certificate.
 type Certificates = certs.Manager
 
 // Certificate describes a certificate for an operator.

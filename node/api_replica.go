@@ -12,7 +12,7 @@ import (
 )
 
 // Replica is one replica of a running node, for programs that embed the node. A simulator uses it to inspect each
-// node's data directly. It is valid until Run returns.
+// node's data directly. A Replica is valid until [Run] returns.
 type Replica struct{ h *replicas.Replica }
 
 // Replicas returns the node's replicas, ordered by shard.
@@ -28,8 +28,8 @@ func (n *Node) Replicas() []Replica {
 // Shard returns the shard's id.
 func (r Replica) Shard() wire.ShardID { return r.h.ID }
 
-// Since returns the epoch (version) of the cluster's slot-to-shard map in which the shard was created. A split or merge
-// may reuse a shard's id, and this value distinguishes the shards with the same id.
+// Since returns the epoch in which the shard was created. An epoch is a version of the cluster's slot-to-shard map. A
+// split or merge can reuse a shard's id, and the epoch distinguishes the shards with the same id.
 func (r Replica) Since() uint64 { return r.h.Life.Since }
 
 // Slots returns the range of slots (hash buckets) that the shard owns.

@@ -34,13 +34,13 @@ type profile struct {
 	Key       string   `json:"key"`
 	MasterKey string   `json:"master_key"`   // the app's master key, or an operator's personal key
 	CA        string   `json:"ca,omitempty"` // PEM
-	// SystemCAs is true if the system's CAs are trusted in addition to the one in the field CA. See
+	// SystemCAs is true if the system's CAs are trusted in addition to the profile's own CA. See
 	// [profile.withDefaultTrust].
 	SystemCAs *bool `json:"system_cas,omitempty"`
 	// The field Follows is true if commands update Servers when nodes join or leave the cluster.
 	Follows bool `json:"follows,omitempty"`
-	// Nodes lists the entries of Servers that such an update has taken from the cluster's status. Later updates may
-	// remove only these entries.
+	// Nodes lists the entries of Servers that were copied from the cluster's status because Follows is true. When a
+	// node leaves the cluster, its entry is removed from Servers only if it is listed here.
 	Nodes []string `json:"nodes,omitempty"`
 	// PublicURL is the URL at which browsers reach the cluster, if that differs from Servers. "quorate up" sets it.
 	PublicURL string `json:"public_url,omitempty"`
@@ -48,8 +48,8 @@ type profile struct {
 	config string // path of the local node's configuration, for a profile from "quorate up"
 }
 
-// profilePath returns the path of the profile that commands use: the user's own, or else the one in the directory of
-// this machine's node.
+// profilePath returns the path of the profile that commands use. That is the user's own profile, or else the profile in
+// the directory of this machine's node.
 func profilePath() (string, error) { return profilePathOr(filepath.Join(defaultDir, nodeProfile)) }
 
 func profilePathOr(fallback string) (string, error) {
@@ -157,9 +157,9 @@ func (c connection) resolve() (profile, *tls.Config, error) {
 	return p, conf, err
 }
 
-// withDevTrust returns the profile with trust in the CA of "quorate dev" and in the system's CAs. It does so only if p
-// has no CA, the saved profile is that of a dev cluster, and all of p's servers are on loopback. Such servers may be
-// nodes of the dev cluster that the saved profile does not list, such as edge nodes.
+// withDevTrust returns p with added trust in the CA of "quorate dev" and in the system's CAs. It adds that trust only
+// if p has no CA, the saved profile belongs to a dev cluster, and all of p's servers are on loopback. Servers on
+// loopback might be nodes of the dev cluster even if the saved profile does not list them. Edge nodes are an example.
 func (p profile) withDevTrust() profile {
 	remote := func(server string) bool {
 		u, err := url.Parse(server)
@@ -198,7 +198,7 @@ func (c connection) profile() (profile, error) {
 	switch {
 	case len(p.Servers) == 0:
 		return profile{}, misused(`no server is known: add --server, set QUORATE_SERVER, or create a profile with "quorate profile save" or "quorate dev". On a node's machine, use sudo`)
-	case p.App == "" && !operatorkey.Is(p.MasterKey): // with an operator key, the node uses the operator app (which administers the cluster) by default
+	case p.App == "" && !operatorkey.Is(p.MasterKey): // the app is optional with an operator key: the node then uses the operator app, which administers the cluster
 		return profile{}, misused("no app is known: add --app or set QUORATE_APP")
 	}
 	for _, server := range p.Servers {
@@ -256,8 +256,8 @@ func trimmed(list []string) []string {
 }
 
 // withDefaultTrust makes a profile from "cluster init" trust the system's CAs too. That profile's CA was generated, not
-// chosen by the user, and the nodes may get a public certificate later. Other profiles that have a CA trust only that
-// CA, unless they set SystemCAs.
+// chosen by the user, and the nodes might later get a certificate from a public CA. Any other profile with a CA trusts
+// only that CA, unless the profile sets SystemCAs.
 func (p profile) withDefaultTrust() profile {
 	if p.SystemCAs == nil && p.Follows && strings.HasPrefix(p.caName(), "quorate "+initPrefix) {
 		p.SystemCAs = new(true)
@@ -303,8 +303,7 @@ func (p profile) signingKey() string {
 }
 
 // signIn returns the client options for signing in as the given user, or as the app itself if user is nil. The handlers
-// in the options keep using ctx. It must therefore be the context of the whole command, not one that ends after the
-// dial.
+// in the options keep using ctx after the dial. So ctx must be the context of the whole command.
 func (c connection) signIn(ctx context.Context, e *env, user *string) (client.Options, error) {
 	if user != nil {
 		if err := wire.ValidID(*user); err != nil {
@@ -343,7 +342,7 @@ func (c connection) options(ctx context.Context, e *env) (client.Options, profil
 }
 
 // waitNotices returns client handlers that print why a command is waiting. A rate limit is reported only once, because
-// a command that sends many messages may hit it for every message.
+// a command that sends many messages might hit the limit for every message.
 func waitNotices(ctx context.Context, e *env) client.Handlers {
 	var limited sync.Once
 	return client.Handlers{

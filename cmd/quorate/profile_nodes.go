@@ -27,8 +27,8 @@ func (c connection) updateSavedServers(nodes []string, via string) {
 	}
 }
 
-// nodeURLs returns the URLs of the nodes in s. It omits those with weaker transport security than the URL via, because
-// commands send the master key to them.
+// nodeURLs returns the URLs of the nodes in s. The parameter via is the URL of the server that returned s. URLs with
+// weaker transport security than via are omitted, because commands will send the master key to every URL in the result.
 func nodeURLs(s *node.Status, via string) (urls []string) {
 	for i := range s.Nodes {
 		if at := s.Nodes[i].URL; at != "" && transportSecurity(at) >= transportSecurity(via) {

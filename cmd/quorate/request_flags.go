@@ -26,8 +26,8 @@ type requestFlags struct {
 // slowReportDelay is how long a request or a transfer runs before the command reports that it is still waiting.
 const slowReportDelay = 3 * time.Second
 
-// withTimeout returns a context for one request, limited by --timeout. If the caller has not canceled the context after
-// slowReportDelay, it prints that the command is still waiting.
+// withTimeout returns a context for one request, limited by --timeout. If the caller has not called the returned cancel
+// function within slowReportDelay, the command prints that it is still waiting.
 func (a *requestFlags) withTimeout(ctx context.Context, e *env) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithTimeout(ctx, a.Timeout)
 	slowTimer := time.AfterFunc(slowReportDelay, func() { e.say("no response yet, waiting up to %v (--timeout)", a.Timeout) })
@@ -86,7 +86,7 @@ func hint(err error) string {
 		return "A limit has held the request back. Try again later, or wait for it with a longer --timeout."
 	case wire.CodeOf(err) == wire.CodeStorageFull:
 		return `Free some space, delete data, or add a node. "quorate doctor" shows which disks are full.`
-	case errors.Is(err, syscall.ECONNREFUSED): // checked before the timeout: if this node is down, the others may time out for lack of a quorum
+	case errors.Is(err, syscall.ECONNREFUSED): // checked before the timeout: if one node is down, requests to the other nodes might time out for lack of a quorum
 		return `A node that refuses connections is not running, and the cluster needs a quorum (two of three nodes). Start the node with "quorate serve --config FILE". If you have no cluster yet, "quorate dev" starts one on this machine.`
 	case errors.Is(err, context.DeadlineExceeded):
 		return `Is the cluster up? It needs a quorum (two of three nodes). "quorate cluster status" shows which nodes are running.`

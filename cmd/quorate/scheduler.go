@@ -11,14 +11,16 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// monitorSlack is the timer slack of the Go runtime's monitor thread (sysmon): how late the kernel may wake it.
+// monitorSlack is the timer slack of the Go runtime's monitor thread (sysmon). The kernel is allowed to wake that
+// thread this much later than requested.
 const monitorSlack = 5 * time.Millisecond
 
 // setThreads sets GOMAXPROCS above the number of processors, because each fsync blocks one thread. The parameter
-// processors is the number that Go detected for this process, which in a container may be less than the machine has.
+// processors is the number of processors that Go detected for this process. In a container, that number can be lower
+// than the machine's.
 //
-// On two cores, the extra threads raise the command throughput of a single node by 75%. But they lower it when three
-// nodes share those cores. So a node on a shared machine gets no extra threads.
+// On two cores, the extra threads raise the command throughput of a single node by 75%. But they lower the throughput
+// when three nodes share those cores. So a node on a shared machine gets no extra threads.
 func setThreads(cfg node.Config, processors int) {
 	if os.Getenv("GOMAXPROCS") == "" {
 		runtime.GOMAXPROCS(threads(processors, cfg.SharedMachine))
@@ -37,10 +39,12 @@ func threads(processors int, shared bool) int {
 // takes a tenth of all CPU time, and doubles the number of context switches.
 //
 // The monitor's job is to take a processor away from a goroutine that is blocked in the kernel. A delay in that job
-// matters little when GOMAXPROCS exceeds the number of goroutines in fsync.
+// matters little when GOMAXPROCS exceeds the number of goroutines in fsync, because other goroutines still have
+// processors to run on.
 //
-// The function raises the kernel's timer slack for the monitor thread only. It finds that thread as the first one that
-// the runtime starts after the main thread. This needs CAP_SYS_NICE. Without it, nothing changes.
+// raiseMonitorSlack raises the kernel's timer slack for the monitor thread only. It assumes that the monitor is the
+// first thread that the runtime starts after the main thread. Raising the slack needs the capability CAP_SYS_NICE.
+// Without that capability, nothing changes.
 func raiseMonitorSlack(logger *slog.Logger) {
 	threads, err := os.ReadDir("/proc/self/task")
 	if err != nil || len(threads) < 2 {

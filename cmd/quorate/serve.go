@@ -46,7 +46,7 @@ func (serveCmd) Help() string {
 const defaultDir, defaultConfig = "/var/lib/quorate", "/etc/quorate/quorate.toml"
 
 // parentFD names the environment variable that holds the file descriptor of a pipe from the parent process, "quorate
-// dev". The pipe reaches EOF when the parent exits, even if it is killed.
+// dev". The pipe reaches EOF when the parent exits, even if the parent is killed.
 const parentFD = "QUORATE_PARENT_FD"
 
 // Run runs the node until ctx is canceled.

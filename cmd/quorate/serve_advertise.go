@@ -43,7 +43,7 @@ func (a advertisedURL) hostPort() string {
 // advertise applies the flags to the addresses under which this node is known to others. The configuration must be
 // valid.
 //
-// Normally --host and --zone matter only when a node joins. If the node uses --seeds, they apply at every start,
+// Normally --host and --zone matter only when a node joins. If the node uses --seeds, both flags apply at every start,
 // because a container can move and its configuration file is hard to edit.
 func (c *serveCmd) advertise(cfg *node.Config) {
 	own := &cfg.Bootstrap.Nodes[slices.IndexFunc(cfg.Bootstrap.Nodes, func(n node.BootstrapNode) bool { return n.ID == cfg.Node })]
@@ -67,9 +67,9 @@ func (c *serveCmd) advertise(cfg *node.Config) {
 // name.
 const ownNameTimeout = time.Minute
 
-// awaitOwnName waits until host resolves to this machine, for up to ownNameTimeout. At first, a new pod's name is
-// unknown or still resolves to the previous pod. The node must wait, because its gossip library resolves the name only
-// once.
+// awaitOwnName waits until host resolves to this machine, for up to ownNameTimeout. In Kubernetes, a new pod's DNS name
+// is at first unknown, or still resolves to the previous pod. The node must wait, because its gossip library resolves
+// the name only once.
 func awaitOwnName(ctx context.Context, e *env, host string) error {
 	if host == "" || net.ParseIP(host) != nil {
 		return nil

@@ -22,12 +22,12 @@ import (
 // seedRequestTTL is how long a join request counts as proof that its sender has no cluster.
 const seedRequestTTL = time.Minute
 
-// bootstrapper decides whether this node may bootstrap a new cluster. It runs on the first seed, if that node's
-// directory is empty. The seeds are the storage nodes that --seeds lists.
+// bootstrapper decides whether this node is allowed to bootstrap a new cluster. The seeds are the storage nodes that
+// --seeds lists. A bootstrapper runs only on the first seed, and only if that node's directory is empty.
 //
-// The node may bootstrap only after every other seed has sent it a join request, which a node with data never does. It
-// is not enough that a seed is unreachable. So a first seed that has lost its disk never bootstraps a second cluster,
-// even if the other seeds are down.
+// The node is allowed to bootstrap only after every other seed has sent it a join request. A node with data never sends
+// one, so the requests prove that no cluster exists. A seed that is merely unreachable proves nothing. So a first seed
+// that has lost its disk never bootstraps a second cluster, even if the other seeds are down.
 type bootstrapper struct {
 	seeds []string
 	close func() // frees the peer port; idempotent

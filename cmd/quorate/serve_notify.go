@@ -16,11 +16,11 @@ const (
 	maxStatusBytes = 1000        // systemd drops a message of over 4 KiB
 )
 
-// notifyStarted notifies systemd, if it runs this process, that the start has succeeded. Further calls update the
-// status. See sd_notify(3).
+// notifyStarted notifies systemd that the start has succeeded. It does nothing unless systemd runs this process.
+// Further calls update the status. See sd_notify(3).
 //
-// A node that waits for its peers counts as started. Otherwise a script that starts one server after
-// another would never get past the first.
+// A node that waits for its peers counts as started. Otherwise a script that starts one server after another would wait
+// forever for the first server, whose peers are not running yet.
 func notifyStarted(ctx context.Context, e *env, status string) {
 	socket := os.Getenv("NOTIFY_SOCKET") // the variable stays set, because the process may re-execute itself
 	if socket == "" {

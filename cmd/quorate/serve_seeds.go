@@ -39,8 +39,8 @@ type seedJoiner struct {
 	bootstrapper *bootstrapper // nil unless this node may bootstrap the cluster
 }
 
-// joinSeeds joins the seeds' cluster, or bootstraps it if there is none yet. It then writes the node's directory. It
-// waits without a timeout, so nodes can start in any order.
+// joinSeeds joins the seeds' cluster, or bootstraps a cluster if there is none yet. It then writes the node's
+// directory. It waits for the seeds without a timeout, so nodes can start in any order.
 func (c *serveCmd) joinSeeds(ctx context.Context, e *env) error {
 	var given node.Config
 	c.Role = cmp.Or(c.Role, node.RoleStorage)
@@ -124,8 +124,10 @@ func (c *serveCmd) peerListener() string {
 }
 
 // chooseName uses the host name as the node's name, unless --name is given. A stable name lets the cluster recognise a
-// storage node that has lost its disk. An edge node (one that only serves clients) with an empty directory always joins
-// as a new node, so its name gets a random suffix.
+// storage node that has lost its disk.
+//
+// An edge node (a node that only serves clients) always joins as a new node if its directory is empty. It then needs an
+// unused name, so its name gets a random suffix.
 func (c *serveCmd) chooseName(store string) error {
 	if c.Name == "" {
 		host, err := os.Hostname()
@@ -197,9 +199,9 @@ func (s *seedJoiner) requestJoin(ctx context.Context, seed string) (node.Welcome
 	return parseWelcome(seed, response)
 }
 
-// forgetRemovedEdge deletes the configuration of an edge that uses --seeds and was removed from the cluster. The edge
-// then joins again at its next start. A pod keeps its directory when its container restarts, so it would otherwise fail
-// forever.
+// forgetRemovedEdge deletes the configuration of an edge node that uses --seeds and was removed from the cluster. The
+// node then joins again at its next start. Otherwise a node in Kubernetes would fail at every start, because a pod
+// keeps its directory when its container restarts.
 func (c *serveCmd) forgetRemovedEdge(cause error) error {
 	if len(c.Seeds) == 0 || !errors.Is(cause, node.ErrEdgeRemoved) {
 		return cause

@@ -9,8 +9,8 @@ import (
 
 const (
 	// maxShares is the maximum number of servers among which a request's timeout is divided. With more servers, each
-	// share would be too short for a slow request. In that case the servers are first probed with a cheap HEAD request,
-	// to find one that is up.
+	// share would be too short for a slow request. So if there are more servers, they are first probed with a cheap
+	// HEAD request, to find one that is up.
 	maxShares = 3
 	// probeDelay is the delay between rounds of probes. Each round about doubles the number of servers that have been
 	// probed.
@@ -18,7 +18,8 @@ const (
 )
 
 // firstResponding probes the servers at the given base URLs, and returns the index of one that responds, or -1. It
-// prefers earlier servers, and uses at most 1/maxShares of the time that ctx has left. The probes carry no credentials.
+// prefers servers that are earlier in the list, and uses at most 1/maxShares of the time that ctx has left. The probes
+// carry no credentials.
 func firstResponding(ctx context.Context, hc *http.Client, bases []string) int {
 	var probes sync.WaitGroup
 	defer probes.Wait()

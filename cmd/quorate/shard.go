@@ -79,8 +79,8 @@ func (c *shardListCmd) Run(ctx context.Context, e *env) error {
 }
 
 // performOnShards runs an admin operation (a [cluster.Wish]) on the shards that currently have the given ids, and waits
-// for it. Splits and merges reuse ids, so it identifies each shard by its id and the epoch of its creation (the field
-// Since).
+// for the operation to finish. Splits and merges reuse ids. So the operation identifies each shard by both its id and
+// the epoch in which the shard was created (the field Since).
 func (c *adminOpFlags) performOnShards(ctx context.Context, e *env, op cluster.Wish, ids []wire.ShardID, doneMessage string) error {
 	s, err := c.status(ctx, e)
 	if err != nil {

@@ -10,8 +10,9 @@ import (
 	"github.com/alecthomas/kong"
 )
 
-// suggestCommand replaces the error for an unknown command with one that suggests the most similar commands. Kong's own
-// suggestions cover only one level of commands, so it would not suggest "cluster status" for "status".
+// suggestCommand replaces the error for an unknown command with an error that suggests the most similar commands. Kong,
+// the command-line parser, searches only one level of commands for its own suggestions. So Kong would not suggest
+// "cluster status" for "status".
 func suggestCommand(err error) error {
 	parseErr, ok := errors.AsType[*kong.ParseError](err)
 	rest, unexpected := strings.CutPrefix(err.Error(), "unexpected argument ")
@@ -30,9 +31,9 @@ func suggestCommand(err error) error {
 	return fmt.Errorf("unknown command %q: did you mean %s?", word, strings.Join(nearest, " or "))
 }
 
-// nearestCommands returns the quoted paths of the commands below parent whose names have the smallest edit distance
-// from word. In a tie, it keeps the least nested ones. It ignores names that need more than one edit for every three
-// letters of word.
+// nearestCommands searches the commands below parent for the names with the smallest edit distance from word. It
+// returns the quoted paths of those commands. In a tie, it keeps the least nested commands. It ignores names that need
+// more than one edit for every three letters of word.
 func nearestCommands(parent *kong.Node, word string) (nearest []string) {
 	var best []int
 	for _, n := range commands(parent)[1:] {

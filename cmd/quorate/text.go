@@ -27,8 +27,8 @@ func isUnsafe(r rune) bool {
 	}
 }
 
-// safe sanitizes untrusted text for a terminal. It replaces each unsafe character with U+FFFD, unless the string
-// allowed contains that character.
+// safe sanitizes untrusted text for a terminal. It replaces each unsafe character with U+FFFD, except for the
+// characters in the parameter allowed.
 func safe(text, allowed string) string {
 	return strings.Map(func(r rune) rune {
 		if isUnsafe(r) && !strings.ContainsRune(allowed, r) {
@@ -133,9 +133,9 @@ type messageJSON struct {
 	Edited       bool            `json:"edited,omitempty"`
 	Editor       string          `json:"editor,omitempty"` // the last editor, if not the sender
 	Recalled     bool            `json:"recalled,omitempty"`
-	Typed        json.RawMessage `json:"typed,omitempty"` // the body of a LeanMessage message that has a type, such as an image; its text is in _lctext
+	Typed        json.RawMessage `json:"typed,omitempty"` // the body, if it is a typed LeanMessage message such as an image; the key _lctext holds the text
 	Bytes        []byte          `json:"bytes,omitempty"` // the body, if it is not UTF-8
-	Files        []string        `json:"files,omitempty"` // the ids of its uploads
+	Files        []string        `json:"files,omitempty"` // the ids of the message's uploaded files
 }
 
 func jsonOf(m *client.Message) messageJSON {

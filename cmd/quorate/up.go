@@ -93,7 +93,8 @@ func (c *upCmd) Run(ctx context.Context, e *env) error {
 	return c.finish(ctx, e, local)
 }
 
-// repairOwners makes the node's user the owner of files that root has written or copied into the node's directories.
+// repairOwners finds the files that root has written or copied into the node's directories, and makes the node's user
+// their owner.
 func (c *upCmd) repairOwners(e *env, local *localNode) {
 	restoreOwners(e, c.Dir)
 	restoreBackupOwners(e, local.cfg.Backup.To)
@@ -148,7 +149,7 @@ func (c *upCmd) prepare(ctx context.Context, e *env) (_ *localNode, err error) {
 }
 
 // challengeWarning returns a warning if the ACME challenge http-01 is chosen for a node that does not listen on port
-// 80. Otherwise it returns "". This is not an error, because a proxy may forward the challenges.
+// 80. Otherwise it returns "". The mismatch is not an error, because a proxy might forward the challenges to the node.
 func (c *upCmd) challengeWarning(listenHTTP string) string {
 	if c.Challenge != cluster.ChallengeHTTP || listenHTTP != "" {
 		return ""
@@ -229,7 +230,7 @@ func (c *upCmd) checkSameNode(local *localNode) error {
 }
 
 // serve runs the node in this process, and completes the setup concurrently. The node keeps running if the setup fails,
-// because the cluster may already need it for a quorum.
+// because the cluster might already need the node for a quorum.
 func (c *upCmd) serve(ctx context.Context, e *env, local *localNode) error {
 	e.say("Running node %s in the foreground. Ctrl-C stops it, and the same command starts it again.", local.cfg.Node)
 	setup, cancel := context.WithCancel(ctx)

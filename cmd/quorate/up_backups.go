@@ -59,8 +59,9 @@ func (c *upCmd) newSchedule(e *env, restored *node.BackupSchedule) *node.BackupS
 	return &s
 }
 
-// restoreBackupOwners gives the files that root has written in a backup location to the owner of that directory. It
-// does nothing unless the location is a local directory with backups, which is recognized by its file "key".
+// restoreBackupOwners chowns the files that root has written in a backup directory, so that they belong to the
+// directory's owner. It does nothing unless the location is a local directory that holds backups. Such a directory
+// contains a file named "key".
 func restoreBackupOwners(e *env, location string) {
 	if filepath.IsAbs(location) && exists(filepath.Join(location, "key")) {
 		restoreOwners(e, location)

@@ -61,7 +61,8 @@ Node %[1]s is up at %[2]s
 
 %[8]s`
 
-// commandFor returns the shell command that runs quorate with the profile (the file with the servers and keys) at path.
+// commandFor returns the shell command that runs quorate with the profile at path. A profile is a file with the default
+// servers and keys.
 func commandFor(path string) string {
 	command := "quorate"
 	if used, _ := profilePath(); used != path {
@@ -73,9 +74,9 @@ func commandFor(path string) string {
 	return command
 }
 
-// nextNodes returns the part of the summary that gives the number of nodes, and the commands that add more. The
-// commands grow the cluster to three nodes, or add one node if it already has three. With --join the commands are
-// omitted, because the first node has printed them.
+// nextNodes returns the part of the summary that gives the number of nodes, and the commands that add more nodes. The
+// commands grow the cluster to three nodes. If the cluster already has three or more, a single command adds one node.
+// With --join the commands are omitted, because the first node has printed them.
 func (c *upCmd) nextNodes(ctx context.Context, p profile, flags string) (string, error) {
 	var status node.Status
 	if err := p.requestWithRetry(ctx, nodeRequest{method: http.MethodGet, path: "/v1/cluster/status"}, &status); err != nil {
@@ -103,8 +104,9 @@ func (c *upCmd) nextNodes(ctx context.Context, p profile, flags string) (string,
 	return text.String(), nil
 }
 
-// sharedFlags returns the flags that "quorate up" needs on further servers too. It takes the ACME challenge type from
-// the cluster's current setting, because passing a different --acme-challenge there would change that setting.
+// sharedFlags returns the flags that "quorate up" must also be given on the servers that join later. It takes the ACME
+// challenge type from the cluster's current setting, because passing a different --acme-challenge on one of those
+// servers would change the setting.
 func sharedFlags(ctx context.Context, local *localNode) (flags string, _ error) {
 	var status node.ACMEStatus
 	if err := local.profile.requestWithRetry(ctx, nodeRequest{method: http.MethodGet, path: acmePath}, &status); err != nil {

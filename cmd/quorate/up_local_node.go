@@ -20,9 +20,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// localNode is the node on this machine. Commands connect to it on loopback. They accept its certificate if the
-// cluster's own CA issued it, or if it is the one that the node's setting tls.client names. This works even if DNS or
-// the public certificate is broken.
+// localNode is the node on this machine. Commands connect to it on loopback. They accept the node's certificate if the
+// cluster's own CA issued it, or if it is in the file that the node's setting tls.client names. So commands can connect
+// even if DNS or the public certificate is broken.
 type localNode struct {
 	cfg      node.Config
 	public   *url.URL                    // the URL at which clients reach the node
@@ -107,9 +107,9 @@ func (n *localNode) await(ctx context.Context, e *env, timeout time.Duration) er
 
 func (n *localNode) profilePath() string { return filepath.Join(n.cfg.Dir, nodeProfile) }
 
-// saveProfile reads the keys of the operator app (which administers the cluster) from the snapshot of the cluster's
-// metadata on the node's disk. It stores them in the profile file in the node's directory, for other commands to use.
-// It does not overwrite a profile that a command other than "up" wrote.
+// saveProfile reads the keys of the operator app, which is the app that administers the cluster. It takes them from the
+// node's on-disk snapshot of the cluster's metadata. It then stores the keys in the profile file in the node's
+// directory, for other commands to use. It does not overwrite a profile that was written by a command other than "up".
 func (n *localNode) saveProfile(ctx context.Context) error {
 	// Do not use offline.Keys here. It tests the directory's file lock, and if the node runs in this process, that test
 	// would release the node's lock.
@@ -126,8 +126,8 @@ func (n *localNode) saveProfile(ctx context.Context) error {
 		return errors.New("it knows no operator app")
 	}
 	n.profile.App, n.profile.Key, n.profile.MasterKey = string(app.ID), string(app.Key), string(app.MasterKey)
-	// Test the keys with a request that only the current operator app may send. It fails as long as the snapshot is
-	// outdated.
+	// Test the keys with a request that only the current operator app is allowed to send. The request fails as long as
+	// the snapshot has outdated keys.
 	err = n.profile.requestWithRetry(ctx, nodeRequest{method: http.MethodGet, path: acmePath}, new(node.ACMEStatus))
 	if err != nil {
 		return fmt.Errorf("try the keys on its disk: %w", err)

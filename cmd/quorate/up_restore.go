@@ -34,8 +34,9 @@ const maxBackupAge = 30 * 24 * time.Hour
 // restoreFile holds a node's [restoreProgress].
 const restoreFile = "restore.json"
 
-// restoreProgress lets a repeated "quorate up --restore" continue with the same backup. Its file is written before the
-// node's configuration, so a node without that file was not created by --restore.
+// restoreProgress lets a repeated "quorate up --restore" continue with the same backup. It is written to restoreFile
+// before the node's configuration is written. So if a node has a configuration but no restoreFile, the node was not
+// created by --restore.
 type restoreProgress struct {
 	Backup  string `json:"backup"`
 	Cluster string `json:"cluster,omitempty"` // from --cluster, or else from the backup
@@ -121,7 +122,7 @@ func (c *upCmd) refuseUsedLocation(ctx context.Context, e *env) error {
 	}
 	archive, err := c.openArchive(ctx, e, c.Backup)
 	used := errors.Is(err, backup.ErrEncrypted)
-	if err == nil { // ignore other errors: the node reports them, and may have credentials that this process lacks
+	if err == nil { // ignore other errors: the node reports them later, and might have credentials that this process lacks
 		ids, _ := archive.IDs(ctx)
 		used = len(ids) > 0
 	}
@@ -134,9 +135,9 @@ func (c *upCmd) refuseUsedLocation(ctx context.Context, e *env) error {
   For an empty cluster, choose another location`, c.Backup, quoted(c.Backup))
 }
 
-// beginRestore records the chosen backup in the node's directory. It returns the id of the backup's operator app (which
-// administers the cluster), or "" if there is none. The new cluster's first app gets that id, but temporary keys, so no
-// client can write to it before the restore has filled it.
+// beginRestore records the chosen backup in the node's directory. It returns the id of the backup's operator app (the
+// app that administers the cluster), or "" if there is none. The new cluster's first app gets that id, but it gets
+// temporary keys. No client has those keys, so no client can write to the app before the restore has filled it.
 func (c *upCmd) beginRestore(e *env, m *backup.Manifest) (wire.AppID, error) {
 	if m == nil {
 		return "", os.RemoveAll(filepath.Join(c.Dir, restoreFile)) // may be left from an attempt that created no node
@@ -173,8 +174,8 @@ func (c *upCmd) checkSameRestore() error {
 	}
 }
 
-// restore runs the remaining steps of --restore. Afterwards local.profile, which this command connects with, has the
-// restored keys.
+// restore runs the remaining steps of --restore. Afterwards, the restored keys are in local.profile, which this command
+// uses to connect to the node.
 func (c *upCmd) restore(ctx context.Context, e *env, local *localNode) error {
 	progress, err := readRestoreProgress(c.Dir)
 	if err != nil || c.Restore == "" {

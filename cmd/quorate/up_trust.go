@@ -16,9 +16,9 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// localConfig returns the path of the node configuration that belongs to a profile (the file with the default servers
-// and keys) from "quorate up". The configuration is normally next to the profile. If the profile is a copy made by
-// "profile save", the node is assumed to be in the default directory.
+// localConfig returns the path of the node configuration that belongs to a profile from "quorate up". A profile is a
+// file with the default servers and keys. The configuration is normally next to the profile. If the profile is a copy
+// made by "profile save", the node is assumed to be in the default directory.
 func localConfig(profileFile string) string {
 	if beside := filepath.Join(filepath.Dir(profileFile), nodeConfig); exists(beside) {
 		return beside
@@ -26,9 +26,9 @@ func localConfig(profileFile string) string {
 	return filepath.Join(defaultDir, nodeConfig)
 }
 
-// localCertificates returns the certificates that a node presents to clients, from the file that its setting tls.client
-// names. It returns nil on failure. It does not validate the configuration, which may depend on environment variables
-// that only the systemd service has.
+// localCertificates returns the certificates that a node presents to clients. It reads them from the file that the
+// node's setting tls.client names, and returns nil on failure. It does not validate the node's configuration, because
+// the configuration might depend on environment variables that only the systemd service has.
 func localCertificates(config string) []*x509.Certificate {
 	var cfg node.Config
 	if text, err := os.ReadFile(config); err != nil || toml.Unmarshal(textfile.Decode(text), &cfg) != nil {
@@ -43,9 +43,9 @@ func localCertificates(config string) []*x509.Certificate {
 	return all
 }
 
-// trustLocalNode makes conf also accept the certificate in the local node's tls.client file. A profile from "quorate
-// up" connects on loopback. If the operator has installed their own certificate, normal verification would fail: the
-// certificate does not cover the loopback address, and its CA may be unknown.
+// trustLocalNode makes conf also accept the certificate in the local node's tls.client file. Commands that use a
+// profile from "quorate up" connect on loopback. If the operator has installed their own certificate, normal
+// verification would fail: the certificate does not cover the loopback address, and its CA might be unknown.
 func (p profile) trustLocalNode(conf *tls.Config) *tls.Config {
 	if p.config == "" || len(p.Servers) != 1 {
 		return conf
@@ -66,8 +66,9 @@ func (p profile) trustLocalNode(conf *tls.Config) *tls.Config {
 			return err
 		}
 		err := verify(cmp.Or(state.ServerName, server.Hostname())) // an IP address is not sent as a server name
-		// For some seconds after a renewal, the node still presents the previous certificate. So on a connection to an
-		// IP address, also accept a valid certificate for one of the DNS names in the new one.
+		// For some seconds after a renewal, the node still presents the previous certificate, which is no longer in the
+		// file. So on a connection to an IP address, also accept any certificate that is valid for one of the new
+		// certificate's DNS names.
 		if err == nil || state.ServerName == "" && slices.ContainsFunc(own[0].DNSNames, func(name string) bool { return name != "" && verify(name) == nil }) {
 			return nil
 		}

@@ -67,7 +67,7 @@ func (c *userUnbanCmd) Run(ctx context.Context, e *env) error {
 	return err
 }
 
-// ban completes q with the path of the user's ban, sends it, and prints whether the user is now banned.
+// ban sets q's path to the URL path of the user's ban, and sends q. It prints whether the user is now banned.
 func (f *userFlags) ban(ctx context.Context, e *env, q nodeRequest) (u node.UserInfo, _ error) {
 	if err := wire.ValidID(f.User); err != nil {
 		return u, misused("the user's id %v", err)

@@ -49,13 +49,13 @@ func (c *userLinkCmd) Run(e *env) error {
 		if operatorkey.Is(p.MasterKey) { // the operator chose an operator key; silently using the saved app key instead could grant more rights
 			return misused("an operator key cannot sign a link: set QUORATE_KEY to a key of the app")
 		}
-		key = cmp.Or(p.MasterKey, key) // prefer the master key: an app key that the app has declared public cannot sign access tokens
+		key = cmp.Or(p.MasterKey, key) // prefer the master key, because the app key cannot sign access tokens if it has been declared public
 	}
 	if key == "" || p.App == "" {
 		return misused("a link is signed with a key of the app: set QUORATE_APP, and QUORATE_KEY or QUORATE_MASTER_KEY")
 	}
-	// The token names one device, which all browsers that open the link share. Signing out in any of them revokes the
-	// token.
+	// The token names a single device. All browsers that open the link count as that device, so signing out in any of
+	// them revokes the token.
 	device := client.TokenDevice{Name: "link-" + strings.ToLower(rand.Text()[:10]), Platform: "web"}
 	token, err := client.SignDeviceToken(wire.AppID(p.App), wire.UserID(c.User), device, key, time.Now(), c.TTL)
 	if err != nil {

@@ -29,8 +29,8 @@ type generator struct {
 	body    bytes.Buffer
 }
 
-// generate returns the source of the alias file for the package at the path old. It only parses the new packages, so it
-// works even if the module does not compile.
+// generate returns the source of the alias file for an old package, whose path is in the parameter old. It parses the
+// new packages without type-checking them, so it works even if the module does not compile.
 func generate(root, old string, aliases []alias) ([]byte, error) {
 	g := &generator{aliases: aliases, imports: map[string]bool{}}
 	packages := map[string]map[string]declaration{}
@@ -138,8 +138,8 @@ func (g *generator) forward(a alias, d declaration) {
 	fmt.Fprintf(&g.body, "func %s%s {\n%s\n}\n", a.name, strings.TrimPrefix(types.ExprString(d.fn), "func"), call)
 }
 
-// qualify rewrites the type names in a function's signature, so that they are valid in the old package. The function is
-// declared in the given file of the new package pkg.
+// qualify rewrites the type names in a function's signature, so that they are valid in the old package. The parameters
+// pkg and file are the new package and the file that declare the function.
 func (g *generator) qualify(signature ast.Node, pkg string, file *ast.File) {
 	ast.Inspect(signature, func(n ast.Node) bool {
 		switch n := n.(type) {

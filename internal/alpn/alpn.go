@@ -1,11 +1,12 @@
-// Package alpn names the TLS application protocols (ALPN) of a node's peer port, on which it accepts other nodes.
-// Several packages need these names.
+// Package alpn names the TLS application protocols (ALPN) of the peer port, on which a node accepts connections from
+// other nodes. Several packages need these names.
 package alpn
 
 const (
 	// Node is the protocol of connections between nodes.
 	Node = "quorate-node/1"
 	// Probe is the protocol of a caller that only wants to read the node's certificate. The handshake always fails, and
-	// the node does not log the failure. Earlier versions do not support Probe, so callers offer the protocol Node too.
+	// the node does not log the failure. Nodes of earlier releases do not support Probe, so callers offer the protocol
+	// Node too.
 	Probe = "quorate-probe/1"
 )

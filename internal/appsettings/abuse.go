@@ -10,13 +10,13 @@ import (
 
 // AbuseSettings limit what an app's users can do, in all protocols. The zero value limits nothing.
 type AbuseSettings struct {
-	PerUser  [ratelimit.Classes]int64 // the limit for each class of requests, per that class's period; 0: no limit
+	PerUser  [ratelimit.Classes]int64 // for each class of requests, the limit per user in that class's period; 0: no limit
 	Exempt   string                   // the users to whom PerUser does not apply, separated by commas
 	Storage  int64                    // the app's storage quota in bytes; 0: no limit
-	Sessions int64                    // the quota of user sessions; 0: no limit
+	Sessions int64                    // the most user sessions in the whole cluster; 0: no limit
 
-	AppChoosesIDs     bool // clients can only propose generated ids for new conversations
-	AppListsGroups    bool // clients cannot put a conversation into the directory
+	AppChoosesIDs     bool // when clients create a conversation, they must use a randomly generated id
+	AppListsGroups    bool // clients cannot put a conversation into the public directory of groups
 	AppWritesProfiles bool // clients cannot change their user's name, avatar and properties
 	AppCreatesClasses bool // clients can create stored objects only in classes (tables) that already exist
 }

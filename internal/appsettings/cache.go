@@ -15,9 +15,10 @@ const maxCachedSettings = 4096
 // settingsIdleTime is the minimum time that a version stays cached after its last use.
 const settingsIdleTime = time.Minute
 
-// settingsCache memoizes the parsing of settings, which takes hundreds of allocations. Its key is the unparsed settings
-// themselves. So a change takes effect at once, apps with equal settings share an entry, and no invalidation is needed.
-// Versions that are no longer used are evicted when a new one is added.
+// settingsCache memoizes the parsing of settings, which takes hundreds of allocations. The cache key is derived from
+// the unparsed settings themselves, and not from the app. So a changed setting takes effect at once, apps with equal
+// settings share a cached version, and no invalidation is needed. Versions that are no longer used are evicted when a
+// new one is added.
 type settingsCache struct {
 	seed maphash.Seed
 

@@ -13,7 +13,7 @@ type ChatSettings struct {
 	Pairs        state.PairRules // the rules for direct chats
 	RecallMillis *int64          // how long messages in new conversations can be recalled; nil: the preset's default
 
-	BlocksStopAdds bool // a user cannot add somebody who has blocked them to a conversation
+	BlocksStopAdds bool // a user cannot be added to a conversation by somebody whom they have blocked
 	Announced      bool // the app has sent a message to all users, so chat lists include such broadcasts
 }
 
@@ -31,7 +31,7 @@ const SettingAnnounced = "chats.announced"
 
 const onlyUnblocked = "unblocked"
 
-// ParseChatSettings returns the chat settings without copying all settings.
+// ParseChatSettings returns only the chat settings, which is cheaper than copying the whole result of [Parse].
 func ParseChatSettings(texts map[string]string) (s ChatSettings) {
 	if len(texts[settingPresence])+len(texts[settingWriters])+len(texts[settingBlocked])+len(texts[settingRecall])+len(texts[settingAdders]) > 0 {
 		s = parsedSettings.get(texts).chats

@@ -24,7 +24,8 @@ type FileSettings struct {
 // settingDomains names the setting for [FileSettings.Domains], which few apps set.
 const settingDomains = filesPrefix + "domains"
 
-// IsFileDomain reports whether a domain served an app's files before their import. It does not parse all settings.
+// IsFileDomain reports whether a domain served an app's files before they were imported from LeanCloud. It reads only
+// one setting, so it is cheaper than [Parse].
 func IsFileDomain(texts map[string]string, name string) bool {
 	domains := texts[settingDomains]
 	return domains != "" && slices.Contains(strings.Fields(domains), strings.ToLower(name))

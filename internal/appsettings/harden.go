@@ -60,12 +60,12 @@ func Harden(texts map[string]string) (changes []Hardening) {
 		{ratelimit.Sends, 60, "send messages"},
 		{ratelimit.Conversations, 60, "create conversations"},
 		{ratelimit.FriendRequests, 30, "send friend requests"},
-		{ratelimit.UploadBytes, max(1<<30, int64(s.Files.MaxBytes)), "upload bytes"}, // the largest file still fits
+		{ratelimit.UploadBytes, max(1<<30, int64(s.Files.MaxBytes)), "upload bytes"}, // large enough for the largest file that the app allows
 		{ratelimit.Writes, 300, "make other changes"},
 		{ratelimit.Reads, 1200, "run queries"},
 		{ratelimit.Searches, 120, "search"},
 		{ratelimit.Background, 3000, "send cursors and receipts"},
-		{ratelimit.SignIns, 120, "sign in"}, // all of a user's devices can reconnect at once
+		{ratelimit.SignIns, 120, "sign in"}, // high enough for all of a user's devices to reconnect at once
 	} {
 		now := s.Abuse.Limit(l.class)
 		h := Hardening{Setting: l.class.Setting(), To: strconv.FormatInt(l.limit, 10)}

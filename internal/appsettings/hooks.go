@@ -10,7 +10,7 @@ import (
 // HookSettings configure the hooks that nodes call on the app's own server, which LeanCloud calls a LeanEngine.
 type HookSettings struct {
 	Names    string        // the LeanEngine hooks to call, separated by spaces
-	Key      string        // the hook key, which the engine gets as LEANCLOUD_APP_HOOK_KEY
+	Key      string        // the hook key, which the LeanEngine gets as LEANCLOUD_APP_HOOK_KEY
 	Patience time.Duration // the timeout of one call
 	Down     string        // HookDownPass or HookDownRefuse: the outcome of a request whose hook does not respond
 	Services string        // URL of the webhook that receives users' messages to service conversations (official accounts); empty: none

@@ -13,7 +13,8 @@ import (
 // toggle returns an on/off setting that is off by default. Like the other constructors in this file, it takes a pointer
 // to the field in which the parsed value is stored.
 //
-// The functions toggle, number and duration put settingPrefix before the name. The others do not.
+// The constructors toggle, number and duration put settingPrefix before the setting's name. The other constructors do
+// not.
 func toggle(name string, field *bool, help string) setting {
 	return setting{Setting{settingPrefix + name, "off", "on, off", help}, func(text string) error {
 		switch {
@@ -110,7 +111,8 @@ func numbered(name string, choose func(int), help string, values ...string) sett
 	}}
 }
 
-// checked returns a string setting that is validated by check. Its default is stored as the empty string.
+// checked returns a string setting that is validated by the function check. If the setting has its default value, the
+// field is set to the empty string.
 func checked(s Setting, field *string, check func(string) error) setting {
 	return setting{s, func(text string) error {
 		if text == s.Default {

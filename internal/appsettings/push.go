@@ -16,10 +16,10 @@ type PushSettings struct {
 	Withdraw bool   // notifications are withdrawn when their messages are read
 	Clients  bool   // clients may send push notifications without a message
 
-	PerUser      bool   // a session in the foreground silences all of its user's devices
+	PerUser      bool   // a session in the foreground suppresses notifications on all of its user's devices
 	Placeholders string // a JSON object with the text that a notification shows for each kind of attachment, such as "[Photo]"
 
-	VerifiedSender bool // if a user sets a notification's content, its title is that user's name
+	VerifiedSender bool // if a user sets a notification's content, the notification's title is that user's name
 }
 
 const (
@@ -27,8 +27,8 @@ const (
 	pushVerifiedSender = "push.verified_sender"
 
 	// pushServices is the name of an internal setting. Its value lists the push services for which the app has
-	// credentials, followed by versionMark and the version of those credentials. It changes only together with the
-	// credentials.
+	// credentials. The list is followed by versionMark and the version of those credentials. The value changes only
+	// together with the credentials.
 	pushServices = "push.services"
 	versionMark  = "@"
 

@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/node/ratelimit"
 )
 
-// RateLimit is a pair of hourly limits: per client address and per app. If the app has not set a limit, the default
-// applies only if the app's key is public, which means embedded in its clients. Otherwise there is no limit.
+// RateLimit is a pair of hourly limits: per client address and per app. A limit that the app has not set depends on the
+// app's key. If the key is public (embedded in the app's clients), the default limit applies. If the key is not public,
+// there is no limit.
 type RateLimit struct {
 	ratelimit.Limit
 
@@ -21,7 +22,8 @@ const (
 	maxRateLimit  = 1 << 42
 )
 
-// settings returns the limit's two settings. The parameters address and app are their defaults.
+// settings returns the two settings of l. The parameters address and app are the default limits per client address and
+// per app.
 func (l *RateLimit) settings(name string, address, app int64, what string) []setting {
 	l.Name = name
 	return []setting{
@@ -59,7 +61,7 @@ func (s *Settings) resolveRateLimits(texts map[string]string) {
 	}
 }
 
-// mapDefaults replaces the values that the app has not set.
+// mapDefaults applies f to each limit that the app has not set explicitly.
 func (l *RateLimit) mapDefaults(f func(int64) int64) {
 	if !l.AddressSet {
 		l.Address = f(l.Address)

@@ -12,8 +12,8 @@ import (
 // SettingRetention sets how long an app's conversations keep their messages.
 const SettingRetention = "messages.retention"
 
-// SettingRetentionGrace sets the grace period: how long a shortened retention waits before it takes effect. It can be
-// undone during that time.
+// SettingRetentionGrace sets the grace period: the delay before a shortened retention takes effect. The change of
+// retention can be undone during that period.
 const SettingRetentionGrace = SettingRetention + "-grace"
 
 // SettingIdle sets the period of inactivity after which an app's conversations are deleted.

@@ -16,9 +16,9 @@ import (
 // Settings are an app's parsed settings. [Parse] creates them, and [List] gives the name and meaning of each.
 type Settings struct {
 	Invited   bool // users cannot join new basic (ordinary group) conversations unless they are added
-	KeyPublic bool // the app key is declared to be embedded in clients; [auth.KeyIsPublic] also checks the settings that imply this
+	KeyPublic bool // the app key is declared public (embedded in clients); [auth.KeyIsPublic] also checks other settings that imply a public key
 
-	RetentionGrace time.Duration // how long a shortened retention or idle limit can be undone
+	RetentionGrace time.Duration // how long a shortening of the retention or of the idle limit can be undone
 
 	Defaults [state.TemplatePair]string // the app's changes to each preset (predefined group policy), in JSON
 
@@ -114,15 +114,16 @@ type Setting struct {
 // settingPrefix is the prefix of the settings that concern only LeanMessage, the protocol of LeanCloud's SDKs.
 const settingPrefix = "leanmessage."
 
-// The setting that decides who can join new basic conversations, in all protocols, and its values.
+// The name and the values of the setting that decides who can join new basic conversations. It applies in all
+// protocols.
 const (
 	settingJoin = "conversation.join"
 	joinAnyone  = "anyone"
 	joinInvited = "invited"
 )
 
-// ByInvitation reports whether an app keeps users from joining new basic conversations on their own. It does not parse
-// all settings.
+// ByInvitation reports whether an app keeps users from joining new basic conversations on their own. It reads only one
+// setting, so it is cheaper than [Parse].
 func ByInvitation(texts map[string]string) bool { return texts[settingJoin] == joinInvited }
 
 // setting is a [Setting] with a parser that stores its value in a field of [Settings].
@@ -161,8 +162,9 @@ func Redact(texts map[string]string) map[string]string {
 	return shown
 }
 
-// Parse parses the settings of an app. An invalid value gets its default, because frontends must keep working with
-// values that only a newer node accepts. [Check] validates values when they are set.
+// Parse parses the settings of an app. A setting with an invalid value gets its default. Such a value might have been
+// accepted by a newer node, and this node's protocol frontends must keep working. [Check] validates values when they
+// are set.
 //
 // Results are cached, so Parse is cheap enough to call for each request.
 func Parse(texts map[string]string) Settings { return parsedSettings.get(texts).all }

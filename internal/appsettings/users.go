@@ -17,7 +17,7 @@ type UserSettings struct {
 
 	SignUps, Codes RateLimit // the limits on new accounts, and on verification codes sent
 
-	Language    string // the language of mails, of the web pages that they link to, and of some errors: "en" or "zh"
+	Language    string // the language of mails, of the web pages that mails link to, and of some errors: "en" or "zh"
 	VerifyEmail string // VerifyOnRequest, VerifyAlways or VerifyRequired
 	Mail        mailer.Settings
 	WeChat      WeChatSettings

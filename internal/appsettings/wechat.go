@@ -13,8 +13,8 @@ import (
 // WeChatSettings say which third-party logins are verified with WeChat. In LeanCloud's API, such a login names its
 // platform in the field authData.
 //
-// The fields with ids and secrets are space-separated lists of PLATFORM=VALUE. A value without a platform applies to
-// the default platform of LeanCloud's SDKs.
+// The fields with ids and secrets are space-separated lists of PLATFORM=VALUE. A value without "PLATFORM=" applies to
+// the platform name that LeanCloud's SDKs use by default.
 type WeChatSettings struct {
 	API string // base URL; empty: WeChat's own
 

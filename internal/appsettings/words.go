@@ -30,5 +30,5 @@ func wordList(action string, at *string, help string) setting {
 	}}
 }
 
-// errWords refuses a direct change of a word list setting, whose value must refer to a stored list.
+// errWords refuses a direct change of a word list setting, because the setting's value must refer to a stored list.
 var errWords = errors.New(`only "quorate app words set" can change it`)

@@ -1,8 +1,7 @@
 // Package bom converts text with a byte-order mark, or in UTF-16, to plain UTF-8.
 //
-// It is the part of package textfile that the Go client needs for certificates.
-// It uses only the standard library, so that programs that import the client
-// neither download golang.org/x/text nor link its tables.
+// This package is the part of package textfile that the Go client needs for certificates. It uses only the standard
+// library. So programs that import the client do not download golang.org/x/text or link that module's tables.
 package bom
 
 import (
@@ -12,9 +11,9 @@ import (
 	"unicode/utf8"
 )
 
-// Decode returns text in UTF-8, without a byte-order mark. It treats text as UTF-16 if it starts with a UTF-16
-// byte-order mark, or if exactly one of its first two bytes is zero. Anything else, valid or not, is returned unchanged
-// and may share text's memory.
+// Decode returns text in UTF-8, without a byte-order mark. The input counts as UTF-16 if it starts with a UTF-16
+// byte-order mark, or if exactly one of its first two bytes is zero. Any other input, valid or not, only loses a
+// leading UTF-8 byte-order mark. In that case the result shares the input's memory.
 func Decode(text []byte) []byte {
 	switch {
 	case len(text) < 2:

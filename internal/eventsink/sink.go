@@ -24,12 +24,12 @@ type Sink interface {
 // After a few attempts the entry becomes a dead letter, and delivery continues with the next one.
 var ErrRefused = errors.New("refused")
 
-// Filter is a sink that ignores most conversations. Delivery does not read the logs of ignored conversations.
+// Filter is a sink that ignores most conversations. Event delivery does not read the logs of ignored conversations.
 type Filter interface {
-	// Sift selects the conversations whose entries the sink wants. The candidates are in ids, and their new entries are
-	// no later than the parameter until, in Unix milliseconds. If in doubt, Sift must include a conversation. It may
-	// delay its result, so that more entries are delivered in one batch. The sink may still receive conversations that
-	// it left out.
+	// Sift selects the conversations whose entries the sink wants. The candidates are in ids. The parameter until is an
+	// upper bound on the times of their new entries, in Unix milliseconds. If in doubt, Sift must include a
+	// conversation. Sift is allowed to delay its result, so that more entries are delivered in one batch. The sink
+	// might still receive entries of conversations that Sift left out.
 	Sift(ctx context.Context, ids []wire.ConversationID, until int64) map[wire.ConversationID]bool
 }
 

@@ -44,8 +44,8 @@ var types = map[state.EntryKind]struct{ name, summary string }{
 	state.EntryScheduleFailed:  {"message.schedule_failed", "A scheduled message could not be sent"},
 }
 
-// TypeOf returns the type of an entry's event, or "" if it causes none. An optional type is sent only if the app turns
-// it on.
+// TypeOf returns the type of the event that a log entry causes, or "" if the entry causes none. If optional is true,
+// events of that type are sent only if the app turns the type on.
 func TypeOf(e *state.Entry) (name string, optional bool) {
 	switch {
 	case e.CompletesMessage():

@@ -1,4 +1,4 @@
-// Package exectest starts child processes that end with the test binary. That holds even if the binary is killed,
+// Package exectest starts child processes that end when the test binary ends. They end even if the binary is killed,
 // panics or times out without running its cleanups.
 package exectest
 

@@ -1,13 +1,13 @@
-// Package failfast keeps a request from waiting for a Raft leader that cannot be reached, because the node is isolated
-// (cut off from other nodes).
+// Package failfast makes a request fail at once if it needs a Raft leader that this node cannot reach. That happens
+// when the node is isolated (cut off from other nodes).
 //
-// The request's context carries a [Quorums] value, which the code that waits for leaders consults. So no HTTP route has
+// The request's context carries a [Quorums] value. Code that waits for a leader checks that value. So no HTTP route has
 // to declare which Raft groups it needs, and requests that need only reachable groups keep working. It would be simpler
 // to refuse all requests at the listener. But that would also block local reads, and requests to the shards that the
 // node can still reach.
 //
 // HTTP requests carry the value, because their callers can retry at another node. Background jobs do not carry it, so
-// they wait until a short partition has ended.
+// they wait out a short network partition instead of failing.
 package failfast
 
 import (
@@ -20,8 +20,9 @@ import (
 // ErrIsolated is the cause of every error from [Quorums].
 var ErrIsolated = errors.New("the node is isolated")
 
-// Quorums reports which Raft groups are lost, which means that an isolated node cannot reach their quorum. A group
-// whose quorum is reachable is not lost, even while it has no leader. The errors are of type [*wire.Error].
+// Quorums reports which Raft groups are lost. A group is lost if this node is isolated and cannot reach a quorum of the
+// group. A group whose quorum is reachable is not lost, even while it has no leader. The methods return errors of type
+// [*wire.Error].
 type Quorums interface {
 	// Isolated returns why the node is isolated, or nil.
 	Isolated() error

@@ -41,8 +41,9 @@ func Read(r io.Reader) (Digest, error) {
 	}, err
 }
 
-// Metadata holds the size and checksum from the metaData column of a file's row. Invalid values are ignored: SDKs write
-// a size of 0 and an empty checksum if those are unknown, and apps may use these keys for something else.
+// Metadata holds the size and checksum from the metaData column of a file's row. Invalid values are ignored, for two
+// reasons. SDKs write 0 for an unknown size, and "" for an unknown checksum. Apps might also use these JSON keys for
+// something else.
 type Metadata struct {
 	Size     json.RawMessage `json:"size"`
 	Checksum json.RawMessage `json:"_checksum"`
@@ -83,7 +84,8 @@ func (m Metadata) Mismatch(d Digest, mediaType string) string {
 	}
 }
 
-// isBinary reports whether content of a type never begins like a web page. SVG can.
+// isBinary reports whether content of the given media type never begins like a web page. SVG is excluded, because an
+// SVG image can begin like one.
 func isBinary(mediaType string) bool {
 	family, format, _ := strings.Cut(mediaType, "/")
 	return family == "image" && !strings.HasPrefix(format, "svg") || family == "audio" || family == "video" || format == "pdf" || format == "zip"

@@ -13,8 +13,9 @@ type Record struct {
 	Damaged  bool   `json:"damaged,omitempty"`  // the file has changed on disk; Digest is the expected value
 }
 
-// Offer describes the content that an import has for one file. The import sends offers to a node in batches, and the
-// node compares each with the content that it already stores. If the offer has no SHA256, only the sizes are compared.
+// Offer describes the content that an import has for one file. The import sends offers to a node in batches. The node
+// compares each offer with the content that the node already stores. If the offer has no SHA256, only the sizes are
+// compared.
 type Offer struct {
 	ID string `json:"objectId"`
 	Digest
@@ -25,8 +26,8 @@ type Offer struct {
 	Approve bool `json:"approve,omitempty"`
 }
 
-// Trust is how far offered content has been verified. The zero value means unverified: the node then checks the content
-// against the file's row.
+// Trust says how well the content of an [Offer] has been verified. The zero value means unverified: the node then
+// checks the content against the file's row.
 type Trust string
 
 // The other levels of trust.
@@ -37,5 +38,5 @@ const (
 	Forced   Trust = "forced"   // the operator explicitly named this file
 )
 
-// Replaceable is the message that a node returns for a file whose content the offer should replace.
+// Replaceable is the message that a node returns for a file if the offered content should replace the stored content.
 const Replaceable = "its content here is another one, or has no checksum: an import replaces it"

@@ -36,8 +36,9 @@ func Of(dir string) (Owner, bool) {
 	return ownerOf(info), ownerOf(info).UID != 0
 }
 
-// Inherit chowns the new file at path to the owner of its directory. If root owns the directory, it uses the owner of
-// the file at target instead. That is the file in the same directory that the new file will replace.
+// Inherit chowns the new file at path to the owner of its directory. If root owns the directory, Inherit uses the owner
+// of the file at target instead. The target is the file that the new file will replace, and must be in the same
+// directory.
 func Inherit(path, target string) error {
 	if os.Geteuid() != 0 {
 		return nil

@@ -1,5 +1,5 @@
-// Package fileurl reads and writes the URL token: the unguessable part of the URL of a LeanCloud
-// file. It follows the file's id, as in /files/APP/ID.TOKEN.png and /files/APP/ID.TOKEN/name.png.
+// Package fileurl reads and writes the URL token: the unguessable part of the URL of a LeanCloud file. The token
+// follows the file's id, as in /files/APP/ID.TOKEN.png and /files/APP/ID.TOKEN/name.png.
 //
 // Release 0.3.0 and earlier ones ignore the text after the id, so they can serve these URLs during an upgrade. The URLs
 // that those releases create have no token, and are called id URLs.
@@ -32,8 +32,8 @@ func DeriveToken(secret, id string) string {
 // ExportParameter is the query parameter for an [ExportToken].
 const ExportParameter = "export"
 
-// ExportToken returns the token with which the holder of a master key downloads a file by its id. An export needs it
-// because the URL that is stored with the file may still point to LeanCloud.
+// ExportToken returns the token with which the holder of a master key downloads a file by its id. An export needs this
+// token, because the URL that is stored with the file might still point to LeanCloud.
 func ExportToken(masterKey, app, id string) string { return DeriveToken(masterKey, app+"/"+id) }
 
 // URL is a file's URL or path, split around its token.

@@ -8,8 +8,8 @@ import (
 // providerDomains belong to LeanCloud, or to the object stores that it has used for files.
 const providerDomains = "lcfile.com lncld.net clouddn.com qiniudn.com qbox.me"
 
-// IsProviderHost reports whether a lowercase host name is one under which LeanCloud has served files. An app does not
-// control the DNS of such a name, so it cannot point the name at its own nodes.
+// IsProviderHost reports whether LeanCloud has served files under the given host name, which must be lowercase. An app
+// does not control the DNS of such a name, so the app cannot point the name at its own nodes.
 func IsProviderHost(host string) bool {
 	if host == "s3.amazonaws.com" { // exact match: LeanCloud's URLs have the bucket in the path, so a subdomain is somebody else's bucket
 		return true

@@ -1,5 +1,5 @@
-// Package keyedsem limits concurrency separately for each key, such as a host or a URL. A server
-// that hangs then uses up only its own permits.
+// Package keyedsem limits concurrency separately for each key, such as a host or a URL. Requests to a server that hangs
+// then use up only the permits for that server's key.
 package keyedsem
 
 import (
@@ -7,8 +7,8 @@ import (
 	"sync"
 )
 
-// Semaphore has the same number of permits for each key. A key takes memory only while its permits
-// are held or waited for. It is safe for concurrent use.
+// Semaphore has the same number of permits for each key. A key takes memory only while its permits are held or waited
+// for. A Semaphore is safe for concurrent use.
 type Semaphore[K comparable] struct {
 	permits int
 

@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	// MicrosoftScope is the scope of SMTP at Microsoft 365, and the default.
+	// MicrosoftScope is the OAuth scope for SMTP at Microsoft 365. It is the default for [OAuth.Scope].
 	MicrosoftScope = "https://outlook.office365.com/.default"
 
 	maxTokenResponse = 64 << 10
@@ -72,7 +72,7 @@ func fetchToken(ctx context.Context, client *http.Client, o OAuth) (string, time
 	defer func() { _ = response.Body.Close() }()
 	var answer struct {
 		Token       string      `json:"access_token"`
-		Seconds     json.Number `json:"expires_in"` // some servers quote it
+		Seconds     json.Number `json:"expires_in"` // some servers send the number as a string
 		Error       string      `json:"error"`
 		Description string      `json:"error_description"`
 	}

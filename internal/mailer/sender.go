@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	timeout     = 8 * time.Second // for one mail, including the wait at maxInFlight; below the 10 s timeout of the client's request
+	timeout     = 8 * time.Second // for one mail, including the wait for a free connection; below the 10 s timeout of the client's request
 	maxInFlight = 64              // connections to one server; further mails wait
 	maxReceived = 1 << 20         // bytes from the server in one connection
 )
@@ -46,7 +46,7 @@ func NewSender(dial Dial, roots *x509.CertPool) *Sender {
 }
 
 // Send returns once the server has accepted the mail. An error names the step that failed and includes the server's
-// response, so show it only to the operator, not to users.
+// response, so show the error only to the operator, not to users.
 func (s *Sender) Send(ctx context.Context, settings *Settings, m *Message) error {
 	if err := cmp.Or(settings.Complete(), CheckRecipient(m.To)); err != nil {
 		return err
@@ -108,8 +108,8 @@ func newDelivery(settings *Settings, m *Message) (*delivery, error) {
 	}, nil
 }
 
-// helloName returns the name for the EHLO command: the host of the nodes' public URL. Some relays refuse "localhost",
-// and a container's host name is meaningless to them.
+// helloName returns the name for the EHLO command, which is the host in the nodes' public URL. The machine's own name
+// is unsuitable: some mail relays refuse "localhost", and a container's host name is meaningless to a relay.
 func helloName(base string) string {
 	u, err := url.Parse(base)
 	if err != nil {
@@ -169,8 +169,8 @@ func (s *Sender) deliver(ctx context.Context, d *delivery) (err error) {
 }
 
 func (d *delivery) transfer(client *smtp.Client) error {
-	// Use the SMTPUTF8 extension only if an address needs it. A relay may refuse to pass such a mail to a server that
-	// lacks the extension.
+	// Use the SMTPUTF8 extension only if an address needs it. A relay might refuse to pass a mail that uses the
+	// extension to a server that lacks it.
 	client.SkipSMTPUTF8(!strings.ContainsFunc(d.from+d.to, func(r rune) bool { return r > unicode.MaxASCII }))
 	d.step = "send from " + d.from + " (users.mail.from)"
 	if err := client.Mail("<" + d.from + ">"); err != nil {

@@ -1,8 +1,7 @@
 // Package mailer sends the verification and password reset mails of an app through SMTP.
 //
-// A password, client secret or access token leaves the machine only over TLS with a verified certificate,
-// and no error contains it.
-// A mail goes to exactly one address, and text from users can add neither headers nor markup.
+// A password, client secret or access token leaves the machine only over TLS with a verified certificate. No error
+// contains such a secret. A mail goes to exactly one address, and text from users can add neither headers nor markup.
 package mailer
 
 import (
@@ -31,18 +30,18 @@ type Settings struct {
 // ErrIncomplete is returned if a setting that every mail needs is missing.
 var ErrIncomplete = errors.New("the app's mail settings are incomplete")
 
-// Complete returns an error that names the missing settings, or nil if there are none.
+// Complete returns an error that names the missing settings, or nil if no setting is missing.
 func (s *Settings) Complete() error {
 	var missing []string
-	for _, one := range [][2]string{{"server", s.Server}, {"from", s.From}, {"url", s.URL}} {
-		if one[1] == "" {
-			missing = append(missing, "users.mail."+one[0])
+	for _, setting := range [][2]string{{"server", s.Server}, {"from", s.From}, {"url", s.URL}} {
+		if setting[1] == "" {
+			missing = append(missing, "users.mail."+setting[0])
 		}
 	}
 	if o := s.OAuth; o.URL+o.Client+o.Secret != "" {
-		for _, one := range [][2]string{{"url", o.URL}, {"client", o.Client}, {"secret", o.Secret}} {
-			if one[1] == "" {
-				missing = append(missing, "users.mail.oauth."+one[0])
+		for _, setting := range [][2]string{{"url", o.URL}, {"client", o.Client}, {"secret", o.Secret}} {
+			if setting[1] == "" {
+				missing = append(missing, "users.mail.oauth."+setting[0])
 			}
 		}
 	} else if s.User != "" && s.Password == "" {
@@ -77,7 +76,7 @@ func CheckServer(text string) error {
 	return err
 }
 
-// parseServer does not repeat the text in its errors, since somebody may have put a password into it.
+// parseServer does not repeat the text in its errors, since the text might contain a password.
 func parseServer(text string) (endpoint, error) {
 	errForm := errors.New("must be smtps://HOST:465 for TLS or smtp://HOST:587 for STARTTLS, without a user or a password")
 	u, err := url.Parse(strings.TrimSuffix(text, "/"))

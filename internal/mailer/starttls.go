@@ -14,8 +14,11 @@ import (
 	"github.com/wneessen/go-mail/smtp"
 )
 
-// open greets the server and sets up TLS. It continues without TLS only if the server does not offer it, and the server
-// is either on loopback, or in a private network and gets no credentials.
+// open greets the server and sets up TLS. If the server does not offer TLS, open continues without it in only two
+// cases:
+//
+//   - The server is on loopback.
+//   - The server is in a private network, and no credentials will be sent to it.
 func (d *delivery) open(ctx context.Context, conn net.Conn, roots *x509.CertPool) (*smtp.Client, error) {
 	peer, _ := netip.ParseAddrPort(conn.RemoteAddr().String()) // on failure, the peer counts as neither loopback nor private
 	local, private := peer.Addr().IsLoopback(), peer.Addr().IsPrivate()
@@ -60,7 +63,8 @@ func cipherSuites() []uint16 {
 	return suites
 }
 
-// authenticate logs in, if there are credentials. It does not check for TLS, because open has done that.
+// authenticate logs in, if there are credentials. It does not check for TLS, because the method open has already done
+// that.
 func (d *delivery) authenticate(client *smtp.Client) error {
 	if d.token != "" {
 		return d.authenticateWithToken(client)
@@ -90,8 +94,9 @@ func (d *delivery) authenticateWithToken(client *smtp.Client) error {
 	return client.Auth(&xoauth2{response: []byte("user=" + d.user + "\x01auth=Bearer " + d.token + "\x01\x01")})
 }
 
-// xoauth2 implements AUTH XOAUTH2, and sends the token after the server's prompt. The library's version puts the token
-// in the AUTH command. That line is limited to 512 bytes (RFC 4954, section 4), and tokens are longer.
+// xoauth2 implements AUTH XOAUTH2, and sends the token after the server's prompt. The SMTP library's own implementation
+// is unusable, because it puts the token in the AUTH command. That command is limited to 512 bytes (RFC 4954, section
+// 4), and tokens are longer.
 type xoauth2 struct{ response []byte }
 
 // Start implements [smtp.Auth].

@@ -103,7 +103,7 @@ func oneLine(text string) string {
 }
 
 // The default templates omit the username. Otherwise anyone could sign up with a stranger's address, and use the
-// username to send them arbitrary text.
+// username to send arbitrary text to that stranger.
 
 // DefaultVerify returns the mail that asks to verify an address.
 func DefaultVerify(chinese bool) Template {

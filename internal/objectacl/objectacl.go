@@ -1,5 +1,5 @@
-// Package objectacl compares the ACLs of LeanCloud objects. It does not resolve roles, so a user and
-// one of their roles count as different holders.
+// Package objectacl compares the ACLs of LeanCloud objects. It does not look up the members of roles. So a right that
+// is granted to a role does not count as granted to the users who have that role.
 package objectacl
 
 import (
@@ -13,8 +13,8 @@ const everybody = "*"
 // "role:NAME".
 type ACL map[string]map[string]bool
 
-// Granted parses an ACL. It omits rights that are false, and a holder's rights that "*" already has. Malformed input
-// grants nothing.
+// Granted parses an ACL. It omits rights whose value is false. If "*" has a right, Granted also omits that right for
+// all other holders. Malformed input grants nothing.
 func Granted(value json.RawMessage) ACL {
 	var stated map[string]map[string]any
 	_ = json.Unmarshal(value, &stated)
@@ -42,8 +42,8 @@ func (a ACL) gives(holder, right string) bool { return a[holder][right] || a[eve
 // Intersect returns the rights that both ACLs grant.
 func (a ACL) Intersect(b ACL) ACL {
 	both := ACL{}
-	for _, one := range []ACL{a, b} {
-		for holder, rights := range one {
+	for _, acl := range []ACL{a, b} {
+		for holder, rights := range acl {
 			for right := range rights {
 				if a.gives(holder, right) && b.gives(holder, right) {
 					both.Grant(holder, right)
@@ -54,10 +54,11 @@ func (a ACL) Intersect(b ACL) ACL {
 	return both
 }
 
-// Equal compares results of Granted or Intersect.
+// Equal reports whether two ACLs are the same. Both must be results of [Granted] or [ACL.Intersect].
 func (a ACL) Equal(b ACL) bool { return maps.EqualFunc(a, b, maps.Equal) }
 
-// Widens reports whether after grants a right that before does not.
+// Widens reports whether a change of an ACL grants a new right. The parameters before and after are the old ACL and the
+// new ACL.
 func Widens(before, after json.RawMessage) bool {
 	had := Granted(before)
 	for holder, rights := range Granted(after) {

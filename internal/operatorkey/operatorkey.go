@@ -27,19 +27,21 @@ func Is(secret string) bool {
 	return strings.HasPrefix(secret, Prefix) && len(secret) == len(Prefix)+base64.RawURLEncoding.EncodedLen(randomBytes)
 }
 
-// Hash returns the hash of a key, which is all that a cluster stores. Keys are random, so a fast hash is enough.
+// Hash returns the hash of a key. A cluster stores only this hash, and never the key. Keys are random and cannot be
+// guessed, so a fast hash is enough.
 func Hash(key string) string {
 	sum := sha256.Sum256([]byte(key))
 	return hex.EncodeToString(sum[:])
 }
 
 // ModeratorHash is like [Hash] for a moderator's key, which is an operator key with limited rights. A release without
-// moderator support never computes this hash, so it cannot mistake such a key for one with full rights.
+// moderator support computes only [Hash]. Such a release finds no match for a moderator's key, so it cannot mistake the
+// key for one with full rights.
 func ModeratorHash(key string) string { return Hash("moderator " + key) }
 
 // Token returns an access token for the holder of an operator key. The token signs in as the given user, or as the app
-// itself if the user is empty. It contains the key itself, because a node has only the key's hash and could not verify
-// a signature.
+// itself if the user is empty. The token contains the key itself instead of a signature. A node has only the key's
+// hash, so it would be unable to verify a signature.
 func Token(key, user string) string { return key + " " + user }
 
 // ParseToken reverses [Token]. It returns false for any other kind of token.

@@ -1,11 +1,12 @@
 // Package optional declares interfaces that one package finds by type assertion and another implements.
 //
-// A failed type assertion is silent, so each implementation also asserts its interface at compile time. Both packages
-// must be able to name the interface for that. Declaring it in this internal package avoids adding a name to the public
-// API.
+// A failed type assertion is silent, so each implementation also asserts its interface at compile time. For that, both
+// packages must be able to name the interface. Declaring the interface in this internal package avoids adding a name to
+// the public API.
 //
-// The lowest layers use this package, so it imports nothing. The interfaces get the types of other packages as type
-// parameters. node/internal/requests/frontend/capability.go declares similar interfaces for a node's optional features.
+// The lowest layers use this package, so it imports nothing. Where an interface needs a type of another package, it
+// takes that type as a type parameter. node/internal/requests/frontend/capability.go declares similar interfaces for a
+// node's optional features.
 package optional
 
 // Sized is a shard command that may be large. Size estimates the length of its encoding in bytes.
@@ -27,5 +28,6 @@ type PeerRole interface{ PeerIsEdge() bool }
 // Links is a peer RPC client that can report whether it is connected to a node.
 type Links[NodeID any] interface{ Linked(node NodeID) bool }
 
-// MemoryHost is a node, as a protocol frontend sees it, that has one memory budget for all requests.
+// MemoryHost is implemented by a node that has one memory budget for all requests. Protocol frontends use it to get
+// that budget.
 type MemoryHost[Pool any] interface{ RequestMemory() *Pool }

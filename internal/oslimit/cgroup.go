@@ -34,8 +34,9 @@ func cgroupLimit(root fs.FS) uint64 {
 	return limit
 }
 
-// smallestLimit returns the smallest limit of a control group and its ancestors. It skips missing files: in a
-// container, the group's path may be the one on the host, and only the files at the root of the mount exist.
+// smallestLimit returns the smallest limit of a control group and its ancestors. It skips missing files, which are
+// normal in a container. There, the group's path might be its path on the host, while only the files at the root of the
+// mount exist.
 func smallestLimit(root fs.FS, mount, group, file string) uint64 {
 	limit := uint64(math.MaxUint64)
 	for at := path.Clean("/" + group); ; at = path.Dir(at) {

@@ -10,14 +10,14 @@ const (
 	// reservedFiles is how many file descriptors a node may need besides its clients' sockets. It covers two Pebble
 	// stores with 1,000 open SSTables each, and the connections to the node's peers.
 	reservedFiles = 2500
-	// EnoughFiles is the limit of open files below which operators are warned.
+	// EnoughFiles is the recommended minimum for the limit on open files. Operators are warned if the limit is lower.
 	EnoughFiles = 16 << 10
 	// QUICBuffer is the size in bytes that quic-go requests for the buffers of a UDP socket.
 	QUICBuffer = 7 << 20
 )
 
-// OpenFiles returns how many files this process may have open. The Go runtime has
-// already raised that to the hard limit.
+// OpenFiles returns how many files this process is allowed to have open. The Go runtime has already raised this soft
+// limit to the hard limit.
 func OpenFiles() uint64 {
 	var limit syscall.Rlimit
 	if err := syscall.Getrlimit(syscall.RLIMIT_NOFILE, &limit); err != nil {

@@ -1,21 +1,21 @@
-// Package peopleevent defines the events about users, such as going online or adding a friend, that an app can turn on
-// for its webhook.
+// Package peopleevent defines the events about users, such as going online or adding a friend. An app can turn these
+// events on for its webhook.
 //
 // Event delivery reads its events from logs, such as the log of a conversation's messages. Presence, friendships and
 // read cursors have no such log. So a command that changes one of them also appends an [Event] to an extra log. There
-// is one such log for each slot (a hash bucket of users and conversations), and package delivery treats it like a
-// conversation's log.
+// is one extra log for each slot (a hash bucket of users and conversations). Package delivery treats each extra log
+// like a conversation's log.
 //
-// The logs are not per user, because that would put user ids into the retry queue and the dead letters. Erasing a user
-// would then have to remove the ids there too.
+// There is no log per user, because the id of such a log would contain the user's id. Log ids are stored in the retry
+// queue and in the dead letters, so erasing a user would have to remove the user's id there too.
 //
 // Invariants:
 //
-//   - A shard records only the event types that are stored with the delivery cursor of the sink (event receiver) named
-//     [SinkName]. That cursor is replicated, so all replicas record the same events. An app without that sink records
-//     none.
-//   - An event is stored atomically with its change. It is deleted only after it was delivered or dropped, or when a
-//     user that it names is erased.
+//   - The sink (event receiver) named [SinkName] has a delivery cursor, and a set of event types is stored with that
+//     cursor. A shard records only events of those types. The cursor is replicated, so all replicas record the same
+//     events. No events are recorded for an app without that sink.
+//   - An event is stored atomically with the change that it describes. The event is deleted only after it was delivered
+//     or dropped, or when a user that it names is erased.
 package peopleevent
 
 import (
@@ -46,7 +46,7 @@ type Sink interface {
 	Types() Set
 }
 
-// LogID returns the pseudo conversation id under which event delivery tracks a slot's log.
+// LogID returns the id of a slot's log. Event delivery uses this id in place of a conversation's id.
 func LogID(slot wire.Slot) wire.ConversationID {
 	return wire.ConversationID(logPrefix + strconv.Itoa(int(slot)))
 }
@@ -73,7 +73,7 @@ type Event struct {
 	KeptDevice   string   // the device that stays signed in when all others are signed out
 	Ended        wire.EndReason
 	Report       string // the report's id
-	Text         string // a friend request's text; a status text, or a join request's text or reason, is not stored but filled in at delivery
+	Text         string // the text of a friend request (stored), or of a status or join request or its decision (filled in at delivery)
 
 	// The profile fields are filled in at delivery.
 	Name, Avatar string

@@ -25,13 +25,16 @@ type Caller struct {
 	Operator bool // an operator key has authenticated the request
 }
 
-// Asker is an alias of [Caller], kept because it was released. A struct that embeds it has a field named Asker.
+// Asker is an alias of [Caller], kept because the name is part of the released API. A struct that embeds the alias has
+// a field named Asker.
 type Asker = Caller
 
-// Header returns the header of the command for a request, with its idempotency key.
+// Header returns the header for the shard command that executes a request. The header includes the request's
+// idempotency key.
 //
-// A session's key is usually the request's number. The client takes that number from a counter for the conversation, or
-// from one for its user. The number is valid as a key only for commands on that conversation or user.
+// In a session, the key is usually the request's number. The client has one counter for each conversation, and one
+// counter for its user. It takes the number from one of these counters. The number is valid as a key only for commands
+// on the conversation or user that the counter belongs to.
 func Header(c *Caller, req *pb.Request) kernel.Header {
 	h := kernel.Header{App: c.App, Actor: c.User, Origin: c.Origin, Age: uint64(req.GetAgeMillis())}
 	switch id := req.GetSendMessage().GetClientId(); {
@@ -54,8 +57,9 @@ func Idempotent(req *pb.Request) bool {
 	return req.GetSendReceipts() != nil
 }
 
-// FollowUpHeader is like [Header], for a request that was numbered in a conversation but whose command changes the
-// caller's own data. It derives a key from the number and the conversation's id.
+// FollowUpHeader is like [Header], for a request that has a number from a conversation's counter, but whose command
+// changes the caller's own data. The number alone is not a valid key for that command, so FollowUpHeader derives a key
+// from the number and the conversation's id.
 func FollowUpHeader(c Caller, req *pb.Request, id wire.ConversationID) kernel.Header {
 	h := Header(&c, req)
 	if h.Token.N != 0 {
@@ -64,8 +68,9 @@ func FollowUpHeader(c Caller, req *pb.Request, id wire.ConversationID) kernel.He
 	return h
 }
 
-// ForeignHeader is like [Header], for a request that was numbered in the user's counter but whose command changes other
-// data, such as a conversation. It derives a key from the number.
+// ForeignHeader is like [Header], for a request that has a number from the user's counter, but whose command changes
+// other data, such as a conversation. The number itself is not a valid key for that command, so ForeignHeader derives a
+// key from the number.
 func ForeignHeader(c Caller, req *pb.Request) kernel.Header {
 	h := Header(&c, req)
 	if h.Token.N != 0 {

@@ -6,12 +6,13 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// A message consists of elements: texts and attachments. Its JSON body ([typed]) has only one text field, so that
-// hooks, word lists, search and LeanCloud's SDKs see all of its text. Several text elements are therefore joined with
-// line breaks.
+// A message consists of elements: texts and attachments. The message's JSON body ([typed]) has only one text field, so
+// that hooks, word lists, search and LeanCloud's SDKs see all of the message's text. If a message has several text
+// elements, they are therefore joined with line breaks.
 //
-// The field typed.Order records how to split them again. It has one item for each element. For a text, the item is its
-// number of lines. For an attachment, it is one of these constants.
+// The field typed.Order records how to split the joined text again, and where the attachments belong. It has one item
+// for each element. The item for a text is the text's number of lines. The item for an attachment is one of these
+// constants.
 const (
 	orderFirst = -1 // the attachment in the body's top-level fields
 	orderMore  = 0  // the next attachment in typed.More

@@ -13,9 +13,10 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// typed is the JSON body of a message that consists of elements, such as texts, images and locations. It has the format
-// that LeanCloud's SDKs send. So the native protocol, LeanCloud's protocol, word lists and push notifications all read
-// one format. That format allows only one attachment, so further elements are in the field More.
+// typed is the JSON body of a message that consists of elements, such as texts, images and locations. The body has the
+// format that LeanCloud's SDKs send. So the native protocol, LeanCloud's protocol, word lists and push notifications
+// all read one format. LeanCloud's format allows only one attachment, so further attachments are in the added field
+// More.
 type typed struct {
 	Type     int64          `json:"_lctype"`
 	Text     string         `json:"_lctext,omitempty"`
@@ -36,7 +37,7 @@ type typedMerged struct {
 type typedFile struct {
 	URL string `json:"url"`
 	ID  string `json:"_upload,omitempty"`
-	// ObjectID repeats ID, because LeanCloud's JavaScript SDK cannot parse a file without one.
+	// ObjectID repeats ID, because LeanCloud's JavaScript SDK cannot parse a file that has no objId.
 	ObjectID string `json:"objId,omitempty"`
 	Meta     struct {
 		Name     string  `json:"name,omitempty"`
@@ -58,8 +59,8 @@ type typedCustom struct {
 	Data string `json:"data"`
 }
 
-// EncodeElements returns the body of a message that is given as elements. The parameter hasBody says that the request
-// also has a body or content type, which is an error.
+// EncodeElements returns the body of a message that is given as elements. The parameter hasBody is true if the request
+// also has a body or content type. EncodeElements then returns an error.
 func EncodeElements(op string, elements []*pb.Element, hasBody bool) ([]byte, error) {
 	if hasBody {
 		return nil, wire.Errorf(wire.CodeInvalid, op, "a message has elements or a body, not both")
@@ -67,16 +68,16 @@ func EncodeElements(op string, elements []*pb.Element, hasBody bool) ([]byte, er
 	var texts []string
 	body := typed{Type: wire.TypeText}
 	for _, e := range elements {
-		switch one := typedOf(e); {
+		switch encoded := typedOf(e); {
 		case e.GetWhat() == nil:
 			return nil, wire.Errorf(wire.CodeInvalid, op, "an element is empty, or of a kind that this node does not know")
-		case one.Type == wire.TypeText:
-			texts, body.Order = append(texts, one.Text), append(body.Order, strings.Count(one.Text, "\n")+1)
-		case one.Type != 0 && body.Type == wire.TypeText:
-			body.Type, body.File, body.Location = one.Type, one.File, one.Location
+		case encoded.Type == wire.TypeText:
+			texts, body.Order = append(texts, encoded.Text), append(body.Order, strings.Count(encoded.Text, "\n")+1)
+		case encoded.Type != 0 && body.Type == wire.TypeText:
+			body.Type, body.File, body.Location = encoded.Type, encoded.File, encoded.Location
 			body.Order = append(body.Order, orderFirst)
 		default:
-			body.More, body.Order = append(body.More, one), append(body.Order, orderMore)
+			body.More, body.Order = append(body.More, encoded), append(body.Order, orderMore)
 		}
 	}
 	if body.Text = strings.Join(texts, "\n"); len(texts) < 2 {

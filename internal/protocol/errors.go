@@ -50,7 +50,7 @@ func RefusedByInterceptor(op string, r *gate.Refusal) *wire.Error {
 	return &wire.Error{Code: code, Op: op, Text: r.Error()}
 }
 
-// NeedsUser is the error for an app that makes a request which only a user can make.
+// NeedsUser returns the error for a request that the app itself has sent, although only users are allowed to send it.
 func NeedsUser(op string) error {
 	return wire.Errorf(wire.CodeInvalid, op, "this is for a user: sign in as one, or name one in the header X-Quorate-User")
 }

@@ -22,8 +22,8 @@ type FileFacts struct {
 	Counts  map[string]uint32    // the number of messages in each merged file (a bundle of forwarded messages)
 }
 
-// Correct replaces the file metadata in a body with the stored values. Fields that the sender omitted stay omitted, and
-// fields that the cluster has not measured keep the sender's values.
+// Correct replaces the file metadata in a message's body with the stored values. Fields that the sender omitted stay
+// omitted. Fields for which no value is stored keep the sender's values.
 func (f FileFacts) Correct(body []byte) []byte {
 	return rewriteParts(body, func(t *typed) {
 		if t.File != nil && t.File.ID != "" {
@@ -36,7 +36,7 @@ func (f FileFacts) Correct(body []byte) []byte {
 }
 
 func (f *typedFile) correct(known *pb.Media) {
-	if known == nil { // an unknown upload: drop its metadata; the shard refuses the message unless the upload is finished by then
+	if known == nil { // an unknown upload: drop its metadata; the shard will refuse the message unless the upload finishes first
 		*f = typedFile{ID: f.ID, ObjectID: f.ID}
 		return
 	}
@@ -54,14 +54,15 @@ func (f *typedFile) correct(known *pb.Media) {
 	correct(&m.Duration, known.GetSeconds())
 }
 
-// correct replaces a value that the sender stated with the known one, unless either is zero.
+// correct replaces the value that the sender stated with the known value, unless either value is zero.
 func correct[T comparable](stated *T, known T) {
 	if *stated != *new(T) {
 		*stated = cmp.Or(known, *stated)
 	}
 }
 
-// mayRename reports whether a message may show a file under a name that differs from its download name.
+// mayRename reports whether a message is allowed to show a file under a name other than the stored name, under which
+// the file is downloaded.
 func mayRename(stored, shown string) bool {
 	return IsFileName(shown) && (path.Ext(stored) == "" || strings.EqualFold(path.Ext(stored), path.Ext(shown)))
 }
@@ -72,8 +73,8 @@ func IsFileName(name string) bool {
 	return strings.Trim(name, ". ") != "" && !strings.ContainsAny(name, "/\\\u202d\u202e") && !strings.ContainsFunc(name, unicode.IsControl)
 }
 
-// WithoutFiles removes the references to uploaded and merged files from a JSON body. The elements in the parameter keep
-// are left unchanged. An attachment that loses its reference still has its URL.
+// WithoutFiles removes the references to uploaded and merged files from a JSON body. Elements that are listed in the
+// keep parameter are left unchanged. An attachment that loses its reference still has its URL.
 func WithoutFiles(body []byte, keep []*pb.Element) []byte {
 	if len(FileIDs("", body)) == 0 {
 		return body
@@ -88,9 +89,9 @@ func WithoutFiles(body []byte, keep []*pb.Element) []byte {
 	})
 }
 
-// rewriteParts calls the function change for the top level of a JSON body, and for each of its further elements. If
-// nothing changes, it returns the original bytes. Otherwise it encodes the body again, and keeps the top-level keys
-// that the app has added.
+// rewriteParts calls the function change for the top level of a JSON body, and for each element in the body's field
+// More. If nothing changes, rewriteParts returns the original bytes. Otherwise it encodes the body again, and keeps the
+// top-level keys that the app has added.
 func rewriteParts(body []byte, change func(*typed)) []byte {
 	var t typed
 	_ = json.Unmarshal(body, &t)  // ignore errors: an app may store values of other types in these fields
@@ -104,7 +105,7 @@ func rewriteParts(body []byte, change func(*typed)) []byte {
 		return body
 	}
 	var own map[string]json.RawMessage
-	_ = json.Unmarshal(body, &own) // it has elements, so it is an object
+	_ = json.Unmarshal(body, &own) // the body has elements, so it is a JSON object
 	maps.DeleteFunc(own, func(key string, _ json.RawMessage) bool {
 		return slices.ContainsFunc([]string{"_lctype", "_lctext", "_lcfile", "_lcloc", "_custom", "_more", "_merged", "_order"}, func(known string) bool { return strings.EqualFold(key, known) })
 	})
@@ -115,8 +116,8 @@ func rewriteParts(body []byte, change func(*typed)) []byte {
 	return slices.Concat(after[:len(after)-1], []byte(","), rest[1:])
 }
 
-// elementsOf returns a message's elements. A message that is still streaming gets none if its text could name a file,
-// because the right to that file has not been checked.
+// elementsOf returns a message's elements. It returns nil for a message that is still streaming, if the message's text
+// might name a file. The sender's right to use that file has not been checked.
 func elementsOf(m *state.Message) []*pb.Element {
 	if m.Streaming() && state.MayNameFiles(m.Body) {
 		return nil

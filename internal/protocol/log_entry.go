@@ -7,8 +7,10 @@ import (
 )
 
 // Entry converts an entry of a conversation's or a user's log for a client. An entry whose message has expired has no
-// content. The kinds of entries are spread over several functions, each of which passes the kinds that it does not
-// handle to the next.
+// content.
+//
+// The conversion is spread over a chain of functions. Each function handles some kinds of entries, and passes all other
+// kinds to the next function.
 func Entry(e *state.Entry) *pb.LogEntry {
 	out := &pb.LogEntry{Offset: uint64(e.Offset), TimestampMillis: e.Stamp, Actor: string(e.Actor)}
 	switch e.Kind {
@@ -149,12 +151,12 @@ func personEntry(out *pb.LogEntry, e *state.Entry) {
 	case state.EntryInvitation:
 		out.What = &pb.LogEntry_InvitationChanged{InvitationChanged: &pb.InvitationChanged{Conversation: id, ExpiresMillis: e.Until}}
 	case state.EntryContact:
-		is := e.Relation()
-		c := &pb.Contact{User: user, Friend: is&state.RelationFriend != 0, Blocked: is&state.RelationBlocked != 0}
-		if is&state.RelationSent != 0 {
+		relation := e.Relation()
+		c := &pb.Contact{User: user, Friend: relation&state.RelationFriend != 0, Blocked: relation&state.RelationBlocked != 0}
+		if relation&state.RelationSent != 0 {
 			c.Sent = &pb.FriendRequest{}
 		}
-		if is&state.RelationReceived != 0 {
+		if relation&state.RelationReceived != 0 {
 			c.Received = &pb.FriendRequest{Text: e.Reason}
 		}
 		out.What = &pb.LogEntry_ContactChanged{ContactChanged: c}

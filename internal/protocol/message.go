@@ -27,8 +27,8 @@ func MessageInto(out *pb.Message, m *state.Message) *pb.Message {
 	return message(out, m)
 }
 
-// broadcast converts a message that an official account has sent to all users. The stored body of such a message wraps
-// the real body together with the account and the expiry.
+// broadcast converts a message that an official account has sent to all users. The stored body of such a message is a
+// wrapper that holds the real body, the account and the expiry time.
 func broadcast(m *state.Message) *pb.Message { return broadcastInto(new(pb.Message), m) }
 
 func broadcastInto(out *pb.Message, m *state.Message) *pb.Message {

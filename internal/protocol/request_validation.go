@@ -17,7 +17,8 @@ import (
 
 // Limits of one request. The state machine has limits of its own.
 const (
-	// MaxIDs is how many conversations, messages or users a request can name, unless it has another limit.
+	// MaxIDs is how many conversations, messages or users a request can name, unless that kind of request has its own
+	// limit.
 	MaxIDs = 100
 	// MaxNameBytes bounds the name of a conversation, and similar short texts.
 	MaxNameBytes = 1024
@@ -28,12 +29,12 @@ const (
 	maxContentTypeBytes = 128
 )
 
-// reservedTypes is the prefix of the content types that clients may not use. Hooks rely on such a type to distinguish a
-// call invitation from a message.
+// reservedTypes is the prefix of the content types that clients are not allowed to use. Hooks rely on a content type
+// with this prefix to distinguish a call invitation from a message.
 const reservedTypes = "application/vnd.quorate."
 
-// Checker validates the fields of a request while they are converted, and keeps
-// the first error. After an error, its results must not be used.
+// Checker validates the fields of a request while they are converted, and keeps the first error. Once Err is set, the
+// values that the methods return must not be used.
 type Checker struct {
 	Op  string // names the request in errors
 	Err error  // a *wire.Error, or nil
@@ -113,7 +114,7 @@ func CheckIDs[S ~string](label string, texts []string) ([]S, error) {
 	return all, k.Err
 }
 
-// Enum returns the number of an enum's value, and refuses one that this node does not know.
+// Enum returns the number of an enum's value. It records an error if this node's schema does not define the value.
 func (k *Checker) Enum(label string, e protoreflect.Enum) uint8 {
 	if e.Descriptor().Values().ByNumber(e.Number()) == nil {
 		k.Fail(wire.CodeInvalid, "no such %s: %d", label, e.Number())
@@ -143,8 +144,8 @@ func (k *Checker) Content(body []byte, contentType string) {
 	}
 }
 
-// Properties checks that all values are JSON. It sorts them by name, so that the
-// same request always becomes the same command.
+// Properties checks that all property values are JSON. It sorts the properties by name, so that the same request always
+// becomes the same command.
 func (k *Checker) Properties(set map[string][]byte) []state.Property {
 	if len(set) > maxProperties {
 		k.Fail(wire.CodeLimit, "%d properties, but the limit is %d", len(set), maxProperties)

@@ -46,7 +46,8 @@ func Bytes(b []byte) any {
 }
 
 // Encode returns the record with one field on each line, indented as an element of a list. Nested Records are indented
-// too, but other values stay compact. A user can store deeply nested JSON, whose indented size would be quadratic.
+// too. Other values stay compact, because a user can store deeply nested JSON. With indentation, the size of such JSON
+// would grow quadratically with its depth.
 func (r Record) Encode() ([]byte, error) {
 	var out bytes.Buffer
 	err := r.write(&out, "  ")

@@ -37,13 +37,13 @@ func Replace(fs vfs.FS, dir, name string, data []byte) error {
 	return raftlog.SyncDir(fs, dir)
 }
 
-// Write creates a file and syncs it, but not its directory.
+// Write creates a file and syncs it. It does not sync the file's directory.
 func Write(fs vfs.FS, path string, data []byte) error {
 	f, err := fs.Create(path, vfs.WriteCategoryUnspecified)
 	if err != nil {
 		return err
 	}
-	_, err = f.Write(bytes.Clone(data)) // with -race, Pebble's in-memory file system overwrites its argument
+	_, err = f.Write(bytes.Clone(data)) // clone the data, because with -race, Write in Pebble's in-memory file system overwrites its argument
 	if err == nil {
 		err = f.Sync()
 	}

@@ -1,17 +1,21 @@
-// Package tagged is the one way to add a field to a row or a command that a release has already stored.
+// Package tagged is the only way to add a field to a type of row or command that an earlier release has already stored.
 //
-// Those values are positional: a list of fields without names. A tagged field is inserted into that list as
+// Rows and commands are encoded positionally, as a list of fields without names. A tagged field is inserted into that
+// list as
 //
 //	| 0x80 0x00 | tag | length | value |
 //
-// and is left out while its value is zero. So a value that does not use the field keeps its old bytes, and
-// old bytes decode with the field at zero. The first two bytes are a padded varint, which no encoder writes.
-// [bin.Reader] refuses them wherever it expects a number, a length or a bool, so a tag that the decoder does
-// not know is an error and is never skipped: a replica that ignored a field would diverge.
+// and is left out while its value is zero. So a row or command that does not use the field keeps its old bytes, and old
+// bytes decode with the field at zero.
 //
-// The field needs no help from the value around it. It works in a struct that several rows and commands
-// embed, in the elements of a list, and with handwritten encoders. A version byte or a prefix on the whole
-// value would need a change in every container, and a suffix would collide with older optional tails.
+// The first two bytes are a marker. They form a padded varint, which no encoder writes for a number. [bin.Reader]
+// refuses the marker wherever it expects a number, a length or a bool. So an unknown tag is a decoding error, and is
+// never skipped. That is intended, because a replica that ignored a field would diverge from the other replicas.
+//
+// A tagged field needs no change in the enclosing row or command. It works in a struct that several rows and commands
+// embed, in the elements of a list, and with handwritten encoders. A version byte or another prefix on the whole row or
+// command would need a change in every type that contains the struct. A suffix would collide with the optional trailing
+// fields that older formats already have.
 //
 // To add a field:
 //
@@ -33,8 +37,8 @@ import (
 
 const marker = "\x80\x00"
 
-// Append appends a tagged field, unless v encodes as the zero value does. The encodings are compared, and
-// not the values, so that an empty slice and a nil one give the same bytes on every replica.
+// Append appends a tagged field, unless v has the same encoding as the zero value. Append compares the encodings
+// instead of the values, so that an empty slice and a nil slice give the same bytes on every replica.
 func Append[T any](b []byte, tag Tag, v T, encode func([]byte, T) []byte) []byte {
 	var zero T
 	at := len(b)
@@ -48,8 +52,8 @@ func Append[T any](b []byte, tag Tag, v T, encode func([]byte, T) []byte) []byte
 	return b[:at]
 }
 
-// Read reads the field if it comes next, and returns the zero value if it does not. An error is recorded in
-// the reader.
+// Read reads the field with the given tag if that field comes next in the input. Otherwise it returns the zero value.
+// An error is recorded in the reader.
 func Read[T any](in *bin.Reader, tag Tag, decode func(*bin.Reader) T) (v T) {
 	next := *in
 	if next.Len() < len(marker) || string(next.Take(len(marker))) != marker || Tag(next.Uvarint()) != tag {

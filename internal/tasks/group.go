@@ -8,7 +8,7 @@ import (
 )
 
 // Group is a set of goroutines that must end before the resources they use are closed. Unlike with a WaitGroup, it is
-// safe to call Go during Close: the work then does not run. The zero value is ready to use.
+// safe to call Go during Close. The work that is passed to such a call does not run. The zero value is ready to use.
 type Group struct {
 	mu      sync.Mutex
 	closed  bool
@@ -39,17 +39,17 @@ func (g *Group) Close() {
 }
 
 // All calls the function do for every item concurrently, and joins the errors.
-func All[T any](items []T, do func(i int, one T) error) error {
+func All[T any](items []T, do func(i int, item T) error) error {
 	errs := make([]error, len(items))
 	var all sync.WaitGroup
-	for i, one := range items {
-		all.Go(func() { errs[i] = do(i, one) })
+	for i, item := range items {
+		all.Go(func() { errs[i] = do(i, item) })
 	}
 	all.Wait()
 	return errors.Join(errs...)
 }
 
-// Signal wakes whoever waits on c, a channel of capacity 1, without blocking.
+// Signal wakes the goroutine that waits on c, which must be a channel of capacity 1. Signal never blocks.
 func Signal(c chan struct{}) {
 	select {
 	case c <- struct{}{}:

@@ -14,8 +14,9 @@ type Order[K comparable] struct {
 	last map[K]chan struct{} // for each key, a channel that is closed when its most recent task has left
 }
 
-// Enter queues a task. The returned channel is closed when the previous task with the same key has left, and is nil if
-// there is no such task. The task must wait for a non-nil channel, and then call the returned function leave.
+// Enter queues a task, and returns a channel and a function. The channel is closed when the previous task with the same
+// key has left. It is nil if there is no such task. The task must wait until the channel is closed, unless it is nil.
+// The task then leaves by calling the returned function.
 func (o *Order[K]) Enter(key K) (before <-chan struct{}, leave func()) {
 	o.mu.Lock()
 	defer o.mu.Unlock()

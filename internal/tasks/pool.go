@@ -5,12 +5,13 @@ import "time"
 const (
 	// maxIdle is the maximum number of idle goroutines in a group. Additional ones exit.
 	maxIdle = 64
-	// idleFor is the longest that a goroutine stays idle, so that a quiet node has none.
+	// idleFor is the longest time that a goroutine stays idle before it exits. So a node without work keeps no idle
+	// goroutines.
 	idleFor = time.Second
 )
 
 // GoPooled is like Go, for short and frequent work. It reuses an idle goroutine if there is one, because a new
-// goroutine has to grow its stack first. It never blocks. Call Close when the group is no longer needed.
+// goroutine has to grow its stack first. GoPooled never blocks. Call Close when the group is no longer needed.
 func (g *Group) GoPooled(work func()) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()

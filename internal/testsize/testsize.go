@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// SkipRace skips a test under the race detector, which makes it many times slower. Use it for tests that process many
-// inputs sequentially, when other tests cover the same code under the race detector.
+// SkipRace skips a test under the race detector, which makes tests many times slower. Use SkipRace for a test that
+// processes many inputs sequentially, provided that other tests cover the same code under the race detector.
 func SkipRace(tb testing.TB) {
 	tb.Helper()
 	if raceEnabled {
@@ -16,8 +16,8 @@ func SkipRace(tb testing.TB) {
 	}
 }
 
-// Slow skips a test with -short. It is for tests that take more than about two seconds of CPU time,
-// if a quicker one covers the same feature.
+// Slow skips a test with -short. Use Slow for a test that takes more than about two seconds of CPU time, provided that
+// a quicker test covers the same feature.
 func Slow(tb testing.TB) {
 	tb.Helper()
 	if testing.Short() {

@@ -1,8 +1,8 @@
-// Package throttle limits the bulk work of a node, such as snapshots, backups and retention, so that
-// requests keep their latency.
+// Package throttle limits the bulk work of a node, such as snapshots, backups and the deletion of expired messages, so
+// that this work does not slow down requests.
 //
-// Callers estimate the processor time of their work from the number of rows and bytes. Measuring the elapsed time
-// instead would include waits for a slow network.
+// Callers estimate the processor time of their work from the number of rows and bytes. They do not measure the elapsed
+// time, because it would include waits for a slow network.
 package throttle
 
 import (
@@ -14,9 +14,10 @@ import (
 const (
 	// processorShare limits bulk work to 1/processorShare of the node's processor time.
 	processorShare = 8
-	// burst is how much unused budget can accumulate, so that a small job never waits.
+	// burst is how much unused budget can accumulate. The saved budget lets a small job run without waiting.
 	burst = 20 * time.Millisecond
-	// minDelay is the shortest sleep. Shorter delays accumulate, because each sleep has a cost too.
+	// minDelay is the shortest sleep. Shorter delays are added up until they reach minDelay, because sleeping itself
+	// costs processor time.
 	minDelay = 3 * time.Millisecond
 
 	// A node is busy if it had at least busyRate foreground events (see [NewLimiter]) per second, measured over at
@@ -31,8 +32,9 @@ func Streaming(rows, bytes int) time.Duration {
 }
 
 // Replicated returns the work to charge for a Raft command, given the time that one replica takes to apply it. A node
-// can delay only the commands of the shards that it leads, but it applies those of about three times as many shards. So
-// each command that it can delay is charged three times.
+// can delay only the commands of the shards that it leads. But the node also applies commands as a follower, so it
+// applies the commands of about three times as many shards as it leads. To cover that work, each command that the node
+// can delay is charged three times.
 func Replicated(apply time.Duration) time.Duration { return 3 * apply }
 
 // Limiter is a token bucket that all bulk work of a node shares. It delays nothing while the node is idle.
@@ -41,12 +43,13 @@ func Replicated(apply time.Duration) time.Duration { return 3 * apply }
 //
 //   - A compaction of the state store is charged its measured time, in slices of 0.5 ms.
 //   - A snapshot is charged for every 64 KiB. That allows about 25 MB/s for each processor with large rows, and 5 MB/s
-//     with rows of 100 bytes. A backup gets half of that.
+//     with rows of 100 bytes. A backup gets half of those rates.
 //   - Retention is charged for each step that deletes a backlog of expired messages, and for the scan that applies an
-//     app's retention period to its conversations. It is not delayed on a full disk. The scan is also not delayed if it
-//     mostly lengthens retention periods, because a delay would then lose messages.
-//   - Search is charged for building its Bloom filters, and for loading those of recently searched conversations into
-//     memory. That loading is not delayed in the first 10 s after a replica opens.
+//     app's retention period to the app's conversations. Retention is not delayed on a full disk. The scan is also not
+//     delayed if it mostly lengthens retention periods, because messages would expire under their old period during the
+//     delay.
+//   - Search is charged for building its Bloom filters, and for loading the filters of recently searched conversations
+//     into memory. That loading is not delayed in the first 10 s after a replica opens.
 //   - A shard is charged for loading its timers and the filter of its keys in the background.
 type Limiter struct {
 	processors int

@@ -9,23 +9,25 @@ import (
 
 // Options tune a [Cache].
 type Options struct {
-	// MaxTokens bounds the cache. When it is full, it is cleared. Default 1.
+	// MaxTokens bounds the number of cached tokens. When the cache is full, it is cleared. Default 1.
 	MaxTokens int
 	// MinAge is how old a token must be before [Cache.Refused] drops it. If the service refuses a fresh token, fetching
 	// another would not help.
 	MinAge time.Duration
-	// SingleFlight allows one fetch at a time, so that concurrent callers share its token. It suits
-	// a cache with one key, because a slow fetch delays the other keys too.
+	// SingleFlight allows only one fetch at a time, so that concurrent callers share the fetched token. The limit
+	// applies across all keys, so a slow fetch for one key delays the other keys too. The option therefore suits a
+	// cache with a single key.
 	SingleFlight bool
 	// Now is the clock. Default [time.Now].
 	Now func() time.Time
 }
 
-// Fetch gets a new token, and returns how long to cache it. An error is cached for that long too.
+// Fetch gets a new token, and returns how long to cache it. If Fetch returns an error, the error is cached for the
+// returned duration instead.
 type Fetch[K comparable] func(ctx context.Context, key K) (token string, keep time.Duration, err error)
 
-// Cache holds one token for each key, which is a set of credentials. Its methods may be called from
-// any goroutine.
+// Cache holds one token for each key. A key is a set of credentials. The methods of Cache may be called from any
+// goroutine.
 type Cache[K comparable] struct {
 	Options
 
@@ -51,8 +53,8 @@ func New[K comparable](fetch Fetch[K], opts Options) *Cache[K] {
 	return &Cache[K]{Options: opts, fetch: fetch, fetching: make(chan struct{}, 1), entries: map[K]*entry{}}
 }
 
-// Get returns the cached token, or fetches one. The error is that of the fetch, or the cause of ctx
-// if it ends during another caller's fetch.
+// Get returns the cached token, or fetches one. If the fetch fails, Get returns its error. If ctx ends while Get waits
+// for another caller's fetch, Get returns the cause of ctx.
 func (c *Cache[K]) Get(ctx context.Context, key K) (string, error) {
 	e := c.lookup(key)
 	if e == nil && c.SingleFlight {
@@ -68,7 +70,7 @@ func (c *Cache[K]) Get(ctx context.Context, key K) (string, error) {
 		return e.token, e.err
 	}
 	token, keep, err := c.fetch(ctx, key)
-	if keep <= 0 || err != nil && ctx.Err() != nil { // one caller's timeout must not fail the others
+	if keep <= 0 || err != nil && ctx.Err() != nil { // do not cache one caller's timeout, which would make other callers fail too
 		return token, err
 	}
 	now := c.Now()
@@ -93,8 +95,8 @@ func (c *Cache[K]) lookup(key K) *entry {
 	return nil
 }
 
-// Refused drops a token that the service has refused, unless it is younger than MinAge. It reports
-// whether the token is gone, so that a retry would use another.
+// Refused drops a token that the service has refused, unless the token is younger than MinAge. It reports whether the
+// token is gone from the cache. If so, a retry would not use the cached copy of that token.
 func (c *Cache[K]) Refused(key K, token string) bool {
 	now := c.Now()
 	c.mu.Lock()

@@ -63,11 +63,11 @@ func New(ratio float64) *Tracer {
 // Spans returns the queue of finished spans.
 func (t *Tracer) Spans() <-chan Span { return t.spans }
 
-// TakeDropped returns how many spans were dropped since the last call, because the queue was full.
+// TakeDropped returns how many spans were dropped since the last call. A span is dropped when the queue is full.
 func (t *Tracer) TakeDropped() uint64 { return t.dropped.Swap(0) }
 
-// Sent records a Send span with the outcome of an encoded shard command. It ignores commands that do not send a
-// message.
+// Sent records a Send span with the outcome of a shard command, which is given in its encoded form. It ignores commands
+// that do not send a message.
 func (t *Tracer) Sent(command []byte, start time.Time, retries int, result *kernel.Result, failure *wire.Error) {
 	if t == nil {
 		return

@@ -78,7 +78,8 @@ func (a response) failure() error {
 	return e
 }
 
-// redact removes secrets from an error, since a proxy may repeat the URL, and bounds its length.
+// redact removes secrets from an error's text, and bounds the length of that text. The request's URL contains secrets,
+// and a proxy might repeat the URL in its response.
 func redact(err error, secrets ...string) error {
 	if err == nil {
 		return nil
@@ -90,7 +91,7 @@ func redact(err error, secrets ...string) error {
 		}
 	}
 	for _, secret := range secrets {
-		if len(secret) >= 8 { // WeChat's secrets are longer, and a short one would match ordinary words
+		if len(secret) >= 8 { // real secrets have more than 8 bytes, and a short string would match ordinary words
 			e.text = strings.NewReplacer(secret, "…", url.QueryEscape(secret), "…").Replace(e.text)
 		}
 	}

@@ -1,6 +1,6 @@
 // Package wechat verifies a user's identity with WeChat's login API.
 //
-// WeChat takes secrets and tokens in the URL. No error of this package contains one.
+// WeChat takes secrets and tokens in the URL. No error of this package contains a secret or a token.
 package wechat
 
 import (
@@ -66,7 +66,8 @@ func New(dialer *outbound.Dialer, millis func() int64) *Client {
 }
 
 // Identify verifies a proof, and returns the user's identity. Each error matches [ErrRejected], [ErrRateLimited],
-// [ErrMisconfigured] or [ErrUnavailable]. It never retries a code, which WeChat accepts only once.
+// [ErrMisconfigured] or [ErrUnavailable]. Identify never retries the exchange of a login code, because WeChat accepts
+// each code only once.
 func (c *Client) Identify(ctx context.Context, app App, proof Proof) (*Identity, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -83,7 +84,7 @@ func (c *Client) Identify(ctx context.Context, app App, proof Proof) (*Identity,
 		return c.checkSessionKey(ctx, app, proof)
 	case app.MiniProgram:
 		return nil, fmt.Errorf("%w: send the code of wx.login, or openid and session_key", ErrRejected)
-	case proof.OpenID != "" && proof.AccessToken != "": // if there is also a code, it was already exchanged for these
+	case proof.OpenID != "" && proof.AccessToken != "": // if there is also a code, it was already exchanged for this openid and token
 		return c.checkAccessToken(ctx, app, proof)
 	case proof.Code != "":
 		return c.exchange(ctx, app, "/sns/oauth2/access_token", url.Values{"code": {proof.Code}})
@@ -118,7 +119,7 @@ func (c *Client) exchange(ctx context.Context, app App, path string, query url.V
 
 // checkAccessToken verifies a user's access token. It requests the user's profile first, because only the profile has
 // the unionid. WeChat ignores the openid in that request, and returns the profile of the token's user. So the openid in
-// the response must be compared with the one that the client claims.
+// the response must be compared with the openid that the client claims.
 func (c *Client) checkAccessToken(ctx context.Context, app App, proof Proof) (*Identity, error) {
 	query := url.Values{"access_token": {proof.AccessToken}, "openid": {proof.OpenID}}
 	a, err := c.get(ctx, app, "/sns/userinfo", query)
@@ -163,7 +164,7 @@ type response map[string]json.RawMessage
 
 func (a response) text(name string) string {
 	var text string
-	_ = json.Unmarshal(a[name], &text) // anything else counts as missing
+	_ = json.Unmarshal(a[name], &text) // a value that is not a string counts as missing
 	return text
 }
 

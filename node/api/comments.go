@@ -50,8 +50,8 @@ func withoutSubject(name, comment string) string {
 	return comment
 }
 
-// sentence turns a schema comment into a sentence in Markdown. The map names has the operation name for each request
-// message, such as "send_message" for "SendMessage". Those message names are replaced by the operation names.
+// sentence turns a schema comment into a sentence in Markdown. It replaces the names of request messages with the names
+// of their operations, such as "SendMessage" with "send_message". The names parameter holds that mapping.
 func sentence(comment string, names map[string]string) string {
 	if comment == "" {
 		return ""

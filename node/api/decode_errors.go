@@ -13,8 +13,8 @@ import (
 )
 
 // explainInvalid returns an error text that names the invalid field of a JSON object, and the type that the field
-// should have. It returns "" if no single field is at fault. The parameter path is the prefix for field names in that
-// text, such as "poll.".
+// should have. It returns "" if no single field is at fault. The parameter path is the prefix for field names in the
+// error text, such as "poll.".
 //
 // The error from protojson would be misleading: [Operation.DecodeAs] rewrites the client's JSON before protojson
 // decodes it, so that error describes JSON that the client never sent.

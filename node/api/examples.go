@@ -35,8 +35,8 @@ func decodeExamples[T any](text []byte) (value T) {
 	return value
 }
 
-// illustrate makes value the example of the schema, and passes the members of value on to the nested schemas. A schema
-// that already has a nonempty example keeps it.
+// illustrate makes value the example of the schema. It also makes each member of value the example of the matching
+// nested schema. A schema that already has a nonempty example keeps that example.
 func (s *schema) illustrate(value json.RawMessage) {
 	if len(s.Example) <= len("{}") {
 		s.Example = value

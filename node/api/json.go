@@ -18,9 +18,11 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// The JSON of the server API is protobuf's JSON mapping, with two differences. First, the value of a property (a custom
-// key-value pair, stored in protobuf as bytes that hold JSON) is embedded as JSON instead of base64. Second, the server
-// API adds the fields "text" and "as_user".
+// The JSON of the server API is protobuf's JSON mapping, with two differences:
+//
+//   - The value of a property is embedded as JSON instead of base64. A property is a custom key-value pair, and
+//     protobuf stores its value as bytes that hold JSON.
+//   - The server API adds the fields "text" and "as_user".
 
 // MaxBodyBytes bounds a request's JSON.
 const MaxBodyBytes = 256 << 10
@@ -38,7 +40,7 @@ const EmptyListsParameter = "empty_lists"
 const userField = "as_user"
 
 // Decode decodes the operation's request. An empty body is an empty request. The error is a *wire.Error. Decode refuses
-// "as_user" instead of silently dropping it: see [Operation.DecodeAs].
+// the field "as_user" instead of silently dropping it. Use [Operation.DecodeAs] to accept that field.
 func (o Operation) Decode(body []byte) (*pb.Request, error) {
 	req, user, err := o.DecodeAs(body)
 	if user != "" {
@@ -82,8 +84,8 @@ func (o Operation) malformed(why string) error {
 	return wire.Errorf(wire.CodeInvalid, o.Name, "the body is no JSON object of this operation, see /v1/openapi.json: %s", why)
 }
 
-// takeUser removes "as_user" from a request and returns its value. It refuses null and an empty ID, so that a back end
-// that passes a missing user by mistake does not act with the app's rights.
+// takeUser removes the field "as_user" from a request, and returns the field's value. It refuses null and an empty ID.
+// Otherwise a back end that passes one of those by mistake would act with the app's rights.
 func takeUser(fields jsonObject) (wire.UserID, error) {
 	value, named := fields[userField]
 	if !named {
@@ -97,8 +99,8 @@ func takeUser(fields jsonObject) (wire.UserID, error) {
 	return wire.UserID(user), wire.ValidID(user)
 }
 
-// stringOf decodes a JSON string, or null as an empty one. Unlike encoding/json, protojson refuses
-// half a surrogate pair instead of replacing it.
+// stringOf decodes a JSON string. It decodes null as an empty string. It uses protojson, which refuses half a surrogate
+// pair, whereas encoding/json would silently replace it.
 func stringOf(value json.RawMessage) (text string, ok bool) {
 	var holder pb.Element
 	err := protojson.Unmarshal(fmt.Appendf(nil, `{"text":%s}`, value), &holder)

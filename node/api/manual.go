@@ -18,14 +18,14 @@ var introduction string
 
 const (
 	failureSchema = "Failure"
-	// scheduledSchema names the schema of a SendMessage inside a ScheduleMessage. It is a separate schema because the
-	// field conversation is not required there.
+	// scheduledSchema names the schema of a SendMessage inside a ScheduleMessage. This schema is separate from that of
+	// an ordinary SendMessage, because its field "conversation" is not required.
 	scheduledSchema = "MessageToSchedule"
 	announcedSchema = "MessageToAnnounce" // a SendMessage inside an Announce
 )
 
-// manual is the content of the OpenAPI document and of the reference page. Its texts are Markdown
-// with no markup but code spans.
+// manual is the content of the OpenAPI document and of the reference page. Its texts are Markdown, and code spans are
+// their only markup.
 type manual struct {
 	Introduction []string // paragraphs
 	Chapters     []chapter

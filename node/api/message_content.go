@@ -20,8 +20,8 @@ func takesText(m protoreflect.MessageDescriptor) bool {
 	return m.FullName() == "quorate.v1.SendMessage" || m.FullName() == "quorate.v1.EditMessage"
 }
 
-// readContent converts the field "text" of a request into the field "body" or "elements", which the protocol defines.
-// It refuses content that is certainly a mistake, such as a body that is not base64.
+// readContent converts the field "text" of a request into the field "body" or "elements", because the protobuf schema
+// has no field "text". It refuses content that is certainly a mistake, such as a body that is not base64.
 func readContent(m protoreflect.MessageDescriptor, message jsonObject) error {
 	if !takesText(m) {
 		return nil
@@ -69,8 +69,8 @@ func setText(message jsonObject, value json.RawMessage) (err error) {
 	return err
 }
 
-// isBase64 reports whether a value is canonical base64. A lenient decoder would also accept most plain words, such as
-// "Shipped", because it ignores the unused bits of the last character.
+// isBase64 reports whether a value is canonical base64. A lenient decoder ignores the unused bits of the last
+// character, so it would also accept most plain words, such as "Shipped".
 func isBase64(value json.RawMessage) bool {
 	text, ok := stringOf(value)
 	encoding := base64.RawStdEncoding
@@ -81,8 +81,8 @@ func isBase64(value json.RawMessage) bool {
 	return ok && err == nil
 }
 
-// isBlank reports whether a request has only a conversation and a message ID. If it has any other field, such as
-// custom, streaming or an empty body, the lack of text may be intentional.
+// isBlank reports whether a request has no fields other than a conversation and a message ID. If the request has any
+// other field, such as "custom", "streaming" or an empty "body", the lack of text might be intentional.
 func isBlank(m protoreflect.MessageDescriptor, message jsonObject) bool {
 	for name, value := range message {
 		isAddress := name == "conversation" || name == "id"

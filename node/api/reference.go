@@ -51,7 +51,7 @@ func (x example) Curl() (string, error) {
 	return strings.Join(append(lines, "-d '"+strings.ReplaceAll(body, "'", `'\''`)+"'"), " \\\n  "), err
 }
 
-// Type returns the field's JSON type. If the field has a schema, it returns only the text that precedes the schema's
+// Type returns the field's JSON type. If the field has a schema, Type returns only the text that precedes the schema's
 // name, such as "array of ".
 func (f field) Type() string {
 	switch d := f.descriptor; {

@@ -10,7 +10,7 @@ type section struct {
 type entry struct {
 	name, summary string
 	// required is a space-separated list of the fields that the server always requires. web/test/server-api.test.ts
-	// checks it against a server.
+	// checks the list against a running server.
 	required string
 }
 

@@ -12,10 +12,12 @@ import (
 // maxAppTime is the time limit for scanning an app's messages in one query.
 const maxAppTime = 2 * time.Second
 
-// AppMessages is a query for the messages of all conversations of the app. Only the app may send this query. Messages
-// are ordered by timestamp, then by ID. The query returns those between Start and End, beginning at Start. A message
-// that was sent to several conversations has a copy in each. All copies stay on the same page, even if that exceeds the
-// limit.
+// AppMessages is a query for the messages of all conversations of the app. Only the app is allowed to send this query.
+// Messages are ordered by timestamp, then by ID. The query returns the messages between Start and End, beginning at
+// Start.
+//
+// A message that was sent to several conversations has a copy in each. All copies stay on the same page, even if the
+// page then exceeds Limit.
 type AppMessages struct {
 	Start Place       `json:"start"`
 	End   Place       `json:"end"`
@@ -33,7 +35,7 @@ type AppMessagePage struct {
 	Next     state.AppMessagesPlace `json:"next,omitzero"`
 
 	// Final is the time before which this shard's messages are complete, in milliseconds since 1970. Messages with that
-	// timestamp or a later one may still arrive. Slot is one of the shard's slots, and identifies the shard. See
+	// timestamp or a later one might still arrive. Slot is one of the shard's slots, and identifies the shard. See
 	// [state.Pass].
 	Final int64     `json:"final,omitempty"`
 	Slot  wire.Slot `json:"slot,omitempty"`
@@ -120,7 +122,7 @@ func inside(m *state.Message, low, high Place) bool {
 	return after(low, 1) && after(high, -1)
 }
 
-// wants reports whether a message passes the query's filters. Recalled broadcasts never do, because they have no
+// wants reports whether a message passes the query's filters. A recalled broadcast never passes, because it has no
 // content.
 func (r *appReader) wants(m *state.AppMessage) bool {
 	if m.Preset == state.PresetBroadcast {

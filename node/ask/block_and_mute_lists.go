@@ -20,9 +20,9 @@ const (
 // MaxListed is the maximum number of users that one [Listed] query returns.
 const MaxListed = 1000
 
-// Listed is a query for a page of a conversation's blocked or muted users. If the field Of is set, the query instead
-// checks which of those users are on the list. If the conversation keeps a member list, a calling user must be a
-// member.
+// Listed is a query for a page of a conversation's blocked or muted users. If the field Of names users, the query
+// instead checks which of those users are on the list. If the conversation stores its members, a user who sends this
+// query must be a member.
 type Listed struct {
 	Conversation wire.ConversationID `json:"conversation"`
 	List         List                `json:"list"`
@@ -105,7 +105,8 @@ func (q *Listed) each(e executor, f func(wire.UserID) bool) error {
 	}
 }
 
-// page returns one page of the list. If more pages follow, last is the last user scanned.
+// page returns one page of the list. If more pages follow, the result named last is the user after whom the next page
+// begins. Otherwise that result is empty.
 func (q *Listed) page(e executor, after wire.UserID) (users []wire.UserID, last wire.UserID, err error) {
 	if q.List == ListBlocked {
 		page, err := e.st.Blocked(e.app, q.Conversation, after, MaxListed)
@@ -126,7 +127,8 @@ func (q *Listed) page(e executor, after wire.UserID) (users []wire.UserID, last 
 	return users, last, err
 }
 
-// Blocks is a query for the conversations that the caller has blocked. The caller cannot be added to those.
+// Blocks is a query for the conversations that the caller has blocked. The caller cannot be added to those
+// conversations.
 type Blocks struct{}
 
 // ConversationList is a list of conversation IDs.

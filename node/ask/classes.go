@@ -68,8 +68,8 @@ func (l ClassList) add(class string, d *document.Document) error {
 	return nil
 }
 
-// Add records a column's type. If a column has several types, the one whose name sorts first wins. LeanCloud's clients
-// never mix types in a column, but other clients can.
+// Add records a column's type. If a column has several types, Add keeps the type whose name sorts first. LeanCloud's
+// clients never mix types in a column, but other clients can.
 func (c Columns) Add(column string, t leandoc.ColumnType) {
 	old, exists := c[column]
 	if t.Type == "" || exists && (old.Type < t.Type || old.Type == t.Type && old.Class <= t.Class) {

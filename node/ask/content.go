@@ -15,10 +15,10 @@ const BinaryContent = "application/octet-stream"
 // Recalled is the LeanCloud message type of a recalled message.
 const Recalled = -127
 
-// Shown returns a message's body as LeanCloud clients receive it, and whether it is binary. Plain text sent through the
-// native protocol is wrapped as a LeanCloud text message. Bodies sent by LeanCloud clients are returned unchanged.
-// Invalid UTF-8 is treated as binary regardless of the content type, because one invalid string would break a whole
-// page.
+// Shown returns a message's body as LeanCloud clients receive it, and whether that body is binary. Plain text from the
+// native protocol is wrapped as a LeanCloud text message. Bodies from LeanCloud clients are returned unchanged. Invalid
+// UTF-8 is treated as binary regardless of the content type, because one invalid string would break a whole page of
+// messages.
 func Shown(m *state.Message) (body []byte, binary bool) {
 	switch {
 	case m.Recalled:
@@ -39,9 +39,10 @@ func isType(m *state.Message, want int64) bool {
 }
 
 // typeFilter returns bytes that appear in every stored message of the given type, so that a scan can skip other
-// messages without decoding them. The bytes are the type's number, which has only one spelling in JSON. It returns nil
-// for recalled messages, which have no body. It also returns nil for text messages, because text sent through the
-// native protocol has no type number.
+// messages without decoding them. The bytes are the type's number, which has only one spelling in JSON.
+//
+// typeFilter returns nil for two types. Recalled messages have no body, and text messages from the native protocol have
+// no type number.
 func typeFilter(want int64) []byte {
 	if want == Recalled || want == wire.TypeText {
 		return nil

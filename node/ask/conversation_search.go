@@ -34,7 +34,8 @@ const (
 
 // Find is a search for conversations that match a [where] condition. It searches either the conversations in the field
 // Of or the whole shard. Temporary conversations are found only if Temporary is set. A non-member sees only what the
-// conversation's [state.Exposure] allows. They never see its last message or who has muted it.
+// conversation's [state.Exposure] allows. A non-member never sees the conversation's last message, or which members
+// have muted the conversation.
 //
 // Conditions and results treat a conversation as a JSON object, whose fields are called columns.
 type Find struct {
@@ -97,7 +98,7 @@ type finder struct {
 	indexFull bool // there was not enough memory for an index
 	byID      bool // the condition restricts the search to specific IDs
 
-	scanned, matched int // numbers of conversations
+	scanned, matched int // how many conversations were examined, and how many of them matched
 }
 
 // candidate is a match and its position in the sort order.
@@ -143,8 +144,8 @@ func (f *finder) run() (*Matches, error) {
 		if f.q.Count {
 			m.Count = f.matched
 		}
-		// If a match was deleted during the search, search again so that the next match replaces it. Callers treat a
-		// short page as the last one.
+		// If a match was deleted during the search, search again so that the next match takes its place. Otherwise the
+		// page would be short, and callers treat a short page as the last one.
 		if len(m.Documents) == len(f.found) || f.matched == len(f.found) {
 			return m, nil
 		}
@@ -158,8 +159,9 @@ func findTime(app bool) time.Duration {
 	return maxFindTime
 }
 
-// timedOut reports whether a search has passed its time limit. A search with a work budget has no time limit. Its work
-// is counted instead, so that load on the node cannot turn a valid query into a client error.
+// timedOut reports whether a search has passed its time limit. A search with a work budget has no time limit, and is
+// limited by the amount of its work instead. That amount does not depend on the node's load, so a busy node cannot make
+// a valid query fail with a client error.
 func (e executor) timedOut(limit time.Time) bool { return e.meter == nil && time.Now().After(limit) }
 
 // scan examines the candidates and keeps those that match.
@@ -317,7 +319,7 @@ func (f *finder) document(id wire.ConversationID) (Document, error) {
 	if err != nil {
 		return Document{}, err
 	}
-	if visible, err := f.redact(&c); err != nil || !visible { // the caller may have left meanwhile
+	if visible, err := f.redact(&c); err != nil || !visible { // the caller might have left the conversation since the scan
 		return Document{}, cmp.Or(err, error(&kernel.RefusedError{Refusal: kernel.NotFound}))
 	}
 	d := Document{Conversation: id, Preset: c.Policy.Preset, Expires: c.Expires, MemberCount: c.MemberCount, Imported: c.Brought}
@@ -330,7 +332,8 @@ func (f *finder) document(id wire.ConversationID) (Document, error) {
 	return f.forCaller(d, c.Policy.Members)
 }
 
-// forCaller adds the caller's membership, if the conversation stores members, and the last message that they may read.
+// forCaller adds the caller-specific fields to d. These are the caller's membership (if the conversation stores
+// members), and the last message that the caller is allowed to read.
 func (f *finder) forCaller(d Document, hasMembers bool) (Document, error) {
 	id := d.Conversation
 	if f.user != "" && hasMembers {

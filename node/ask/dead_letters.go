@@ -11,9 +11,9 @@ import (
 const maxLetters = 1000
 
 // Outlets is a query for the delivery status of the app's event sinks ("outlets"), such as webhooks. It also returns a
-// page of each sink's dead letters, which are the events that could not be delivered.
+// page of each sink's dead letters, which are the events whose delivery has failed.
 type Outlets struct {
-	Letters      int                 `json:"letters"`                // maximum dead letters per sink; those being redelivered are omitted
+	Letters      int                 `json:"letters"`                // maximum dead letters per sink; dead letters that are being redelivered are omitted
 	Conversation wire.ConversationID `json:"conversation,omitempty"` // only this conversation's dead letters
 
 	// After holds the last dead letter of the previous page for each sink, keyed by [OutletList.Key].

@@ -1,13 +1,16 @@
-// Package ask defines the read queries that protocol frontends send to a shard, and
-// executes them on the replica. A query combines several reads of the state in one round trip.
+// Package ask defines the read queries that protocol frontends send to a shard, and executes them on one of the shard's
+// replicas. A query combines several reads of the state in one round trip.
 //
-// Nodes may run different releases. So both encodings of a query, JSON and binary, identify its fields by name. An
-// unknown field is ignored, and an unknown query is refused. A query concerns one shard. A caller that needs several
-// shards splits its query by the shard that owns each conversation, user or object.
+// A query has two encodings, JSON and binary. Both identify the query's fields by name, because the nodes of a cluster
+// might run different releases. A node ignores an unknown field, and refuses an unknown query.
+//
+// A query concerns one shard. A caller that needs data from several shards splits its query, and sends each part to the
+// shard that owns the conversations, users or objects in that part.
 //
 // Invariants:
 //
-//   - A user sees only the data that they may read. An empty user ID stands for the app, which sees all its data.
-//   - For each conversation, an answer is a consistent snapshot, and gives the offset of
-//     the conversation's log at that moment.
+//   - A user sees only the data that they are allowed to read. An empty user ID stands for the app, which sees all its
+//     data.
+//   - For each conversation, an answer is a consistent snapshot. The answer includes the offset that the conversation's
+//     log had in that snapshot.
 package ask

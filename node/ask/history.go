@@ -38,8 +38,9 @@ type HistoryPage struct {
 type Message struct {
 	*state.Message
 
-	// AckAt and ReadAt are the times at which the other member's delivery and read cursors passed the message, in
-	// milliseconds since 1970. They are 0 if that has not happened, or if there are more than two members.
+	// AckAt and ReadAt are the times at which the recipient's delivery cursor and read cursor passed the message, in
+	// milliseconds since 1970. Each is 0 if its cursor has not passed the message, or if the conversation has more than
+	// two members.
 	AckAt  int64 `json:",omitempty"`
 	ReadAt int64 `json:",omitempty"`
 }
@@ -162,8 +163,8 @@ func (e executor) eachMessage(query state.HistoryQuery, f func(*state.Message) b
 }
 
 // resolvePlace converts a position to a sequence number, or else to a time. A deleted message can still be resolved,
-// because a message ID encodes its sequence number. For an imported message, the encoded number may be its position in
-// the source system instead.
+// because a message ID encodes the message's sequence number. But the ID of an imported message might instead encode
+// the position that the message had in the source system.
 func (e executor) resolvePlace(id wire.ConversationID, p Place) (wire.Seq, int64, error) {
 	if p.Message != "" {
 		m, err := e.st.Message(e.app, id, p.Message, e.user)
@@ -180,8 +181,8 @@ func (e executor) resolvePlace(id wire.ConversationID, p Place) (wire.Seq, int64
 	return 0, min(max(p.Time, 0), maxTime), nil
 }
 
-// read reads the messages in the query's direction. Callers treat an empty page as the end, so read scans as many
-// batches as it needs to find matches.
+// read reads the messages in the query's direction. Callers treat an empty result as the end of the history, so this
+// method keeps scanning past batches that have no match.
 func (q *History) read(e executor, query *state.HistoryQuery) ([]*state.Message, error) {
 	var messages []*state.Message
 	size := 0

@@ -21,8 +21,9 @@ const (
 // maxLine is the longest line of an AUTH exchange that RFC 4954 asks servers to accept.
 const maxLine = 12288
 
-// StartTokenEndpoint serves the client credentials flow of Microsoft's identity platform until the test
-// ends, and returns its URL. The SMTP server accepts its tokens with XOAUTH2, as Exchange Online does.
+// StartTokenEndpoint starts an OAuth token endpoint, and returns its URL. The endpoint serves the client credentials
+// flow of Microsoft's identity platform until the test ends. The SMTP server accepts the endpoint's tokens with
+// XOAUTH2, as Exchange Online does.
 func (s *Server) StartTokenEndpoint(t testing.TB) string {
 	t.Helper()
 	const path = "/contoso.example/oauth2/v2.0/token"

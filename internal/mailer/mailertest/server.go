@@ -58,7 +58,7 @@ type Server struct {
 	logins int
 
 	tokens  []string // access tokens that were issued
-	revoked int      // number of tokens, from the start of tokens, that are refused
+	revoked int      // how many of the oldest access tokens are refused
 }
 
 // Start runs a server until the test ends.
@@ -89,7 +89,7 @@ func Start(t testing.TB, opts Options) *Server {
 	var serving sync.WaitGroup
 	serving.Go(func() { _ = server.Serve(listener) })
 	t.Cleanup(func() {
-		_, _ = server.Close(), listener.Close() // Serve may not have registered the listener yet
+		_, _ = server.Close(), listener.Close() // close the listener too, because Serve might not have registered it yet
 		serving.Wait()
 	})
 	return s

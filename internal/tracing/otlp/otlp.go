@@ -45,7 +45,7 @@ type exporter struct {
 	failures, drops rate.Sometimes // limit how often failed uploads and dropped spans are logged
 }
 
-// Export starts sending a tracer's spans to the collector. The returned function stop sends the remaining spans and
+// Export starts sending a tracer's spans to the collector. It returns a function that sends the remaining spans and
 // ends the export.
 func Export(ctx context.Context, tracer *tracing.Tracer, o Options) (stop func(), err error) {
 	endpoint, err := url.JoinPath(strings.TrimSuffix(o.Endpoint, "/v1/traces"), "v1/traces")

@@ -82,8 +82,8 @@ func (s *Server) newSession(g Grant) string {
 	return key
 }
 
-// RevokeAppTokens invalidates the apps' own access tokens, as WeChat does when an app's server requests one with
-// force_refresh.
+// RevokeAppTokens invalidates the apps' own access tokens, as WeChat does when an app's server requests a new token
+// with force_refresh.
 func (s *Server) RevokeAppTokens() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
