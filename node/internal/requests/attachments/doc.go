@@ -7,8 +7,8 @@
 // Invariants:
 //
 //   - A blob is stored before a row names it, and is never overwritten.
-//   - Every request reads the row from the shard, as the user for whom its link was made.
-//   - If the file store is an external bucket, a row is deleted only after its blobs are. If it is on the nodes' disks,
-//     garbage collection removes the blobs that no row names.
-//   - The memory of a transfer does not depend on the size of the file.
+//   - Every request reads the row from the shard, with the rights of the user for whom the request's link was made.
+//   - If the file store is an external bucket, a row is deleted only after its blobs are. If the file store is on the
+//     nodes' disks, garbage collection removes the blobs that no row names.
+//   - The memory that a transfer uses does not depend on the size of the file.
 package attachments

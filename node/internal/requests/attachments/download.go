@@ -26,10 +26,10 @@ func (s *Service) download(rw http.ResponseWriter, r *http.Request, file state.F
 	if t := thumbnailFor(file.File, p); t != nil {
 		blobs, name, kind = []state.Blob{t.Blob}, "", t.Type
 	}
-	from, etag := s.open(r.Context(), file, blobs), "empty"
-	defer func() { _ = from.Close() }()
+	content, etag := s.open(r.Context(), file, blobs), "empty"
+	defer func() { _ = content.Close() }()
 	if len(blobs) > 0 {
-		if err := from.position(); err != nil { // open it now, while an error can still set the HTTP status
+		if err := content.position(); err != nil { // open the first blob now, while an error can still set the HTTP status
 			return storeError(err)
 		}
 		etag = blobs[0].Name
@@ -38,17 +38,18 @@ func (s *Service) download(rw http.ResponseWriter, r *http.Request, file state.F
 	if !shown {
 		rw.Header().Set("Content-Security-Policy", mediatype.Sandbox)
 	}
-	// A browser may cache the file, but must revalidate it, because the message may have been recalled.
+	// A browser is allowed to cache the file, but must revalidate it, because the file's message might have been
+	// recalled.
 	mediatype.SetHeaders(rw.Header(), kind, mediatype.Disposition(shown, name), etag, "private, no-cache")
 	if isMultiRange(r) {
 		r.Header.Del("Range")
 	}
-	http.ServeContent(rw, r, "", time.Time{}, from)
+	http.ServeContent(rw, r, "", time.Time{}, content)
 	return nil
 }
 
-// isMultiRange reports whether a request has several ranges. Such a request gets the whole file. Otherwise
-// http.ServeContent could open a blob for each range, in a goroutine that outlives the handler.
+// isMultiRange reports whether a request has several ranges. Such a request gets the whole file. If the ranges were
+// honored, http.ServeContent might open a blob for each range, in a goroutine that outlives the handler.
 func isMultiRange(r *http.Request) bool { return strings.Contains(r.Header.Get("Range"), ",") }
 
 // blobReader reads a file's blobs (its parts in the file store) as one stream, and keeps one of them open at a time.
@@ -58,7 +59,7 @@ type blobReader struct {
 	blobs   []state.Blob
 	size    int64
 	offset  int64
-	failure error // the store's error, kept because decoders report it as an invalid file
+	failure error // the file store's error; kept because a media decoder would report a failed read as an invalid file
 
 	current io.ReadSeekCloser // nil: none is open
 	index   int64             // the index of the open blob

@@ -30,7 +30,8 @@ const (
 	// playtimeTimeout bounds the time spent finding the duration of an audio or video file. Reading each header in the
 	// file may cost a request to another node.
 	playtimeTimeout = 3 * time.Second
-	// imageTimeout bounds the work on an image. It leaves a part of the request's time for its other steps.
+	// imageTimeout bounds the work on an image. It is shorter than the request's timeout, to leave time for the
+	// request's other steps.
 	imageTimeout = 7 * time.Second
 	// thumbnailBackoff is the time between attempts at a thumbnail.
 	thumbnailBackoff = 250 * time.Millisecond
@@ -64,7 +65,7 @@ func (s *Service) Finish(ctx context.Context, r state.Reader, id string) (*pb.El
 		return nil, err
 	}
 	if !slices.EqualFunc(file.Thumbnails, blobs, func(t state.Thumbnail, b state.Blob) bool { return t.Name == b.Name }) {
-		s.discard(ctx, file, blobs...) // a concurrent request was first
+		s.discard(ctx, file, blobs...) // a concurrent request finished the upload first, with its own thumbnails
 	}
 	return s.element(file), nil
 }
@@ -92,30 +93,31 @@ func (s *Service) inspect(ctx context.Context, file state.FileRow) (state.FileMe
 	case "audio", "video":
 		ctx, cancel := context.WithTimeout(ctx, playtimeTimeout)
 		defer cancel()
-		from := s.open(ctx, file, file.Parts)
-		defer func() { _ = from.Close() }()
-		media := state.FileMedia{Millis: playtime.Of(from).Milliseconds()}
+		content := s.open(ctx, file, file.Parts)
+		defer func() { _ = content.Close() }()
+		media := state.FileMedia{Millis: playtime.Of(content).Milliseconds()}
 		if ctx.Err() != nil {
-			return state.FileMedia{}, nil // a retry would take as long, so the duration stays unknown
+			return state.FileMedia{}, nil // a retry would time out too, so the duration stays unknown
 		}
-		return media, from.failure
+		return media, content.failure
 	default:
 		return state.FileMedia{}, nil
 	}
 }
 
-// inspectImage returns the dimensions and thumbnails that are ready within imageTimeout. A timeout is not an error:
-// every retry would also time out, so the image could not be sent while the node is overloaded.
-func (s *Service) inspectImage(request context.Context, file state.FileRow) (state.FileMedia, error) {
-	ctx, cancel := context.WithTimeout(request, imageTimeout)
+// inspectImage returns the dimensions and thumbnails that are ready within imageTimeout. A timeout is not an error. If
+// it were, every retry would fail in the same way, and the client would be unable to send the image while the node is
+// overloaded.
+func (s *Service) inspectImage(requestCtx context.Context, file state.FileRow) (state.FileMedia, error) {
+	ctx, cancel := context.WithTimeout(requestCtx, imageTimeout)
 	defer cancel()
-	from := s.open(ctx, file, file.Parts)
-	picture, err := thumbnail.MeasureUpright(from)
-	if _ = from.Close(); ctx.Err() != nil {
-		return state.FileMedia{}, request.Err()
+	content := s.open(ctx, file, file.Parts)
+	picture, err := thumbnail.MeasureUpright(content)
+	if _ = content.Close(); ctx.Err() != nil {
+		return state.FileMedia{}, requestCtx.Err()
 	}
 	if err != nil {
-		return state.FileMedia{}, from.failure // nil for an unknown format, which has no thumbnails
+		return state.FileMedia{}, content.failure // nil for an unknown format, which has no thumbnails
 	}
 	media := state.FileMedia{Format: picture.Format, Width: uint32(picture.Width), Height: uint32(picture.Height)}
 	for _, side := range []int{smallSide, largeSide} {
@@ -129,7 +131,7 @@ func (s *Service) inspectImage(request context.Context, file state.FileRow) (sta
 		}
 		if err != nil {
 			s.Logger.Debug("an image lacks a thumbnail", "app", file.App, "side", side, "error", err)
-			return media, request.Err()
+			return media, requestCtx.Err()
 		}
 		if media.Thumbnails = append(media.Thumbnails, t); min(picture.Width, picture.Height) <= side {
 			break
@@ -138,9 +140,9 @@ func (s *Service) inspectImage(request context.Context, file state.FileRow) (sta
 	return media, nil
 }
 
-// awaitThumbnail renders and stores a thumbnail. It retries until ctx ends if the renderer is busy or the store fails.
-// A retry shares the rendering job if that is still running. A job that has timed out is not retried, because it would
-// time out again.
+// awaitThumbnail renders and stores a thumbnail. If the renderer is busy or the store fails, it retries until ctx ends.
+// If the rendering job of an earlier attempt is still running, a retry waits for that job. A job that has timed out is
+// not retried, because it would time out again.
 func (s *Service) awaitThumbnail(ctx context.Context, file state.FileRow, wanted thumbnail.Wanted) (state.Thumbnail, error) {
 	for {
 		t, err := s.storeThumbnail(ctx, file, wanted)

@@ -32,8 +32,9 @@ func (s *Service) Serve(rw http.ResponseWriter, r *http.Request) error {
 	}
 }
 
-// authorize checks a link's token, and returns the link's file. Until the signature is checked, all refusals are the
-// same. Otherwise a forged link would reveal who is a member of a conversation.
+// authorize checks a link's token, and returns the link's file. The signature can be checked only after the file is
+// read, because the file holds the secret. So every refusal of that read returns the same error as a bad signature.
+// Otherwise a forged link would reveal who is a member of a conversation.
 func (s *Service) authorize(ctx context.Context, token string) (l link, file state.FileRow, err error) {
 	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 	defer cancel()
@@ -44,7 +45,7 @@ func (s *Service) authorize(ctx context.Context, token string) (l link, file sta
 	if l.purpose != forAnyone && s.Shards.Millis() >= l.expires {
 		return l, file, wire.Errorf(wire.CodeUnauthenticated, "", "the link has expired: request a new one")
 	}
-	file, err = s.loadAs(ctx, l.Reader, l.id, l.purpose <= forOriginal) // only temporary download links reach files that are kept for moderation reports; a permanent link also runs as the app, but must not
+	file, err = s.loadAs(ctx, l.Reader, l.id, l.purpose <= forOriginal) // only temporary download links reach files that are kept for moderation reports; a permanent link also has the app's rights, but must not reach those files
 	switch {
 	case err != nil && !isDenial(err):
 		return l, file, err

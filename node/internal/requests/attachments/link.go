@@ -17,7 +17,8 @@ import (
 // Path is the path prefix of all upload and download links. The rest of the path is a signed token.
 const Path = "/v1/media/"
 
-// purpose says what a link is for. Its numbers are durable, since messages hold permanent links.
+// purpose says what a link is for. The numeric values must never change, because stored messages hold permanent links
+// that encode them.
 type purpose byte
 
 const (
@@ -61,9 +62,9 @@ func parseLink(token string) (l link, ok bool) {
 	return l, err == nil && version == linkVersion && l.purpose <= forAnyone && len(l.User) <= wire.MaxIDBytes
 }
 
-// operatorLinkTTL is the longest lifetime of a download link that was requested with an operator key. It is short
-// because the link stays valid after the key is revoked. A link cannot be tied to its key, because edge nodes serve
-// links and have no operator keys.
+// operatorLinkTTL is the longest lifetime of a download link that was requested with an operator key. The lifetime is
+// short because the link stays valid after the key is revoked. A link cannot be tied to its key, because edge nodes
+// serve links and have no operator keys.
 const operatorLinkTTL = 5 * time.Minute
 
 // Links returns download links for the files that a reader may see. Links for an operator key are short-lived.
@@ -84,7 +85,7 @@ func (s *Service) Links(ctx context.Context, r state.Reader, ids []string, opera
 			continue
 		}
 		url := func(p purpose) string { return Path + link{r, ids[i], p, expires}.token(file.Secret) }
-		small := func(p purpose) *pb.FileVariant {
+		variant := func(p purpose) *pb.FileVariant {
 			t := thumbnailFor(file, p)
 			if t == nil {
 				return nil
@@ -92,7 +93,7 @@ func (s *Service) Links(ctx context.Context, r state.Reader, ids []string, opera
 			return &pb.FileVariant{Url: url(p), ContentType: t.Type, Size: uint64(t.Size), Width: t.Width, Height: t.Height}
 		}
 		all.Links = append(all.Links, &pb.FileLink{
-			FileId: ids[i], Name: file.Name, ExpiresMillis: expires, Thumbnail: small(forThumbnail), Large: small(forLarge),
+			FileId: ids[i], Name: file.Name, ExpiresMillis: expires, Thumbnail: variant(forThumbnail), Large: variant(forLarge),
 			Original: &pb.FileVariant{Url: url(forOriginal), ContentType: file.Type, Size: uint64(file.Size), Width: file.Width, Height: file.Height},
 		})
 	}
@@ -100,8 +101,8 @@ func (s *Service) Links(ctx context.Context, r state.Reader, ids []string, opera
 }
 
 // thumbnailFor returns the thumbnail that a link is for, or nil if the original should be served. A small image has a
-// single thumbnail, which is used for both sizes. If a bigger image lacks its large thumbnail, the original is a better
-// substitute than the small one.
+// single thumbnail, which is used for both sizes. If any other image lacks its large thumbnail, the original is served,
+// because it is a better substitute than the small thumbnail.
 func thumbnailFor(file *state.File, p purpose) *state.Thumbnail {
 	switch {
 	case p > forLarge || len(file.Thumbnails) == 0:

@@ -51,11 +51,11 @@ type filesRequest struct {
 var FilesQuery = query.NewKind("files", query.FilesJSON, query.JSON[filesRequest](), query.JSON[[]*state.File]()).WithBinary(query.Files) //nolint:gochecknoglobals // a kind of query
 
 // Answer is the handler of [FilesQuery].
-func Answer(st *state.State, from query.Header, q filesRequest) (found []*state.File, err error) {
-	if q.Evidence && from.User == "" {
-		found, err = st.Files.Evidence(from.App, q.Conversation, q.IDs, q.Now)
+func Answer(st *state.State, header query.Header, q filesRequest) (found []*state.File, err error) {
+	if q.Evidence && header.User == "" {
+		found, err = st.Files.Evidence(header.App, q.Conversation, q.IDs, q.Now)
 	} else {
-		found, err = st.Files.Get(state.Reader{App: from.App, Conversation: q.Conversation, User: from.User}, q.IDs, q.Now)
+		found, err = st.Files.Get(state.Reader{App: header.App, Conversation: q.Conversation, User: header.User}, q.IDs, q.Now)
 	}
 	for _, file := range found {
 		if file != nil && !q.Parts {
@@ -101,8 +101,8 @@ func (s *Service) loadAs(ctx context.Context, r state.Reader, id string, evidenc
 }
 
 // record proposes a command that adds new blobs (content in the file store) to a file's row. It removes the blobs if
-// the command is refused. It continues even if the client disconnects, because an external bucket has no garbage
-// collection that would remove unused blobs later.
+// the command is refused. It continues even if the client disconnects, because stopping might leave blobs that no row
+// names. An external bucket has no garbage collection that would remove such blobs later.
 func (s *Service) record(ctx context.Context, file state.FileRow, c kernel.Command, blobs ...state.Blob) (kernel.Result, error) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shardclient.RequestTimeout)
 	defer cancel()
@@ -126,7 +126,8 @@ func (s *Service) discard(ctx context.Context, file state.FileRow, blobs ...stat
 	}
 }
 
-// storeError converts an error of the file store for a client. It replaces the error's text, which may name nodes.
+// storeError converts an error of the file store for a client. It replaces the error's text, which might reveal the
+// names of nodes.
 func storeError(err error) error {
 	code, cause := wire.CodeUnavailable, "is unavailable"
 	switch {

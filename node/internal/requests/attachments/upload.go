@@ -22,8 +22,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// A file is uploaded in parts. The transfer of a part may pause for up to stallTimeout, and must otherwise average at
-// least slowestRate bytes a second.
+// A file is uploaded in parts. The transfer of a part is allowed to pause for up to stallTimeout. Apart from that
+// allowance, it must average at least slowestRate bytes a second.
 const stallTimeout, slowestRate = 30 * time.Second, 4 << 10
 
 // Begin starts an upload, or finds the one that the user has started with the same key.
@@ -113,10 +113,10 @@ func checkRange(r *http.Request, file *state.File) (err error) {
 }
 
 // put stores a new blob, which is a part or a thumbnail of a file, in the file store.
-func (s *Service) put(ctx context.Context, file state.FileRow, from io.Reader, size int64) (state.Blob, error) {
+func (s *Service) put(ctx context.Context, file state.FileRow, body io.Reader, size int64) (state.Blob, error) {
 	blob := state.Blob{Name: rand.Text(), Size: size}
 	at, _ := files.Locate(file, blob)
-	content, err := s.Store.Put(ctx, at, from)
+	content, err := s.Store.Put(ctx, at, body)
 	if err != nil {
 		return blob, storeError(err)
 	}
@@ -133,8 +133,8 @@ type partBody struct {
 	from      io.Reader
 	left      int64
 	deadlines *http.ResponseController
-	due       time.Time // when the part counts as too slow; each byte that arrives extends it
-	broken    bool      // the request body failed; recorded here because the file store may not wrap its reader's errors
+	due       time.Time // the time at which the part counts as too slow; each byte that arrives moves this time later
+	broken    bool      // reading the request body failed; recorded here because the file store might not wrap the errors of Read
 }
 
 // Read implements io.Reader.
@@ -142,7 +142,7 @@ func (b *partBody) Read(p []byte) (int, error) {
 	if b.left == 0 {
 		return 0, io.EOF
 	}
-	_ = b.deadlines.SetReadDeadline(time.Now().Add(min(time.Until(b.due), stallTimeout))) // only a connection has deadlines
+	_ = b.deadlines.SetReadDeadline(time.Now().Add(min(time.Until(b.due), stallTimeout))) // fails if the response writer has no real connection, which is harmless
 	n, err := b.from.Read(p[:min(int64(len(p)), b.left)])
 	b.left, b.due = b.left-int64(n), b.due.Add(time.Duration(n)*time.Second/slowestRate)
 	if err != nil && b.left > 0 {

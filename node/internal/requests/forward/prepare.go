@@ -16,8 +16,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// copyTime is how long one request may start new steps of copying files. The rest of the request's timeout lets the
-// last step finish.
+// copyTime limits the copying of files in one request. Files are copied in steps, and no new step starts after this
+// time. The rest of the request's timeout lets the last step finish.
 const copyTime = 2 * time.Second
 
 // Shards reads and changes conversations.

@@ -131,6 +131,7 @@ func (r *reader) readMerged(ctx context.Context, in *original, id string, depth 
 	return nil
 }
 
-// isMissing reports whether an error means that a file is gone, for example because its author was erased. That is
-// tolerated for a file inside a merged file: the copy then lacks the file, as the original does.
+// isMissing reports whether an error means that a file is gone, for example because its author was erased. A missing
+// file is tolerated if it is inside a merged file. The copy of the merged file then lacks that file, as the original
+// does.
 func isMissing(err error) bool { return wire.CodeOf(err) == wire.CodeNotFound }

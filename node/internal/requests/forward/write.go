@@ -49,8 +49,9 @@ func (w *writer) begin(id string, origin state.FileCopy) *state.BeginCopy {
 	return &state.BeginCopy{BeginUpload: state.BeginUpload{FileRef: state.FileRef{Conversation: w.conversation, ID: id}}, Copy: origin}
 }
 
-// copyFiles copies the files that a message's body names, and rewrites the body to name the copies. Their ids are
-// derived from seed. The parameter outerID is the id of the outermost merged file that contains the message, or empty.
+// copyFiles copies the files that a message's body names, and rewrites the body to name the copies. The ids of the
+// copies are derived from seed. The parameter outerID is the id of the outermost merged file that contains the message,
+// or empty.
 func (w *writer) copyFiles(ctx context.Context, o *original, seed, outerID string) error {
 	from := state.Reader{App: w.caller.App, Conversation: o.conversation, User: w.caller.User}
 	for _, media := range o.files {

@@ -21,16 +21,16 @@ type Use struct {
 	Stores bool
 }
 
-// SignIn returns the cost of one sign-in by a user. A frontend first passes it to [AppLimits.Check]. It calls
-// [AppLimits.Take] only after it has verified that the credentials are not revoked. Otherwise a stolen device could use
-// up the limit, and so lock its user out.
+// SignIn returns the cost of one sign-in by a user. A frontend first passes the cost to [AppLimits.Check]. The frontend
+// calls [AppLimits.Take] only after it has verified that the credentials are not revoked. Otherwise a stolen device
+// with revoked credentials could use up the limit, and so lock the user out.
 func SignIn(user wire.UserID) Use { return Use{User: user, Class: ratelimit.SignIns, Amount: 1} }
 
 // AppLimits enforces one app's [appsettings.AbuseSettings]. Its errors are a [*wire.Error] with the code
 // "limit", and with RetryAfter if waiting helps.
 type AppLimits interface {
 	Settings() *appsettings.AbuseSettings
-	// Take counts a use, or refuses it. It may wait briefly to learn how much other nodes have counted.
+	// Take counts a use, or refuses it. Take might wait briefly to learn how much other nodes have counted.
 	Take(ctx context.Context, use Use) error
 	// Check returns the error that Take would return for the use's amount, and counts nothing.
 	Check(use Use) error
@@ -53,7 +53,7 @@ type LimitHost interface {
 	CountSlowMode(app wire.AppID)
 }
 
-// LimitsOf returns the limits of an app, or nil if it or the host has none.
+// LimitsOf returns the limits of an app. It returns nil if the app has no limits, or if the host is not a [LimitHost].
 func LimitsOf(host any, app wire.AppID) AppLimits {
 	if h, ok := host.(LimitHost); ok {
 		return h.Limits(app)

@@ -16,9 +16,9 @@ import (
 // misses none, for two reasons:
 //
 //   - A message that was sent to several conversations has all its copies on the same page.
-//   - In ascending order, a message is withheld while a shard may still commit an older one.
+//   - In ascending order, a message is withheld while any shard might still commit an older message.
 //
-// So a short or empty page means that there are no more messages for now.
+// A short or empty page means that there are no more messages for now.
 func AppMessages(ctx context.Context, log Log, app wire.AppID, q ask.AppMessages) ([]ask.AppMessage, error) {
 	e := appMessagesReader{log: log, app: app, q: q}
 	for perShard := max(q.Limit/pageDivisor, 1); ; perShard *= 2 {
@@ -31,8 +31,8 @@ func AppMessages(ctx context.Context, log Log, app wire.AppID, q ask.AppMessages
 	}
 }
 
-// pageDivisor sets the size of the first query to each shard, as a fraction of the page. One shard may hold the whole
-// page, but reading a full page from every shard would multiply the cost by the number of shards.
+// pageDivisor sets the size of the first query to each shard, which is the page size divided by pageDivisor. One shard
+// might hold the whole page, but reading a full page from every shard would multiply the cost by the number of shards.
 const pageDivisor = 8
 
 // appMessagesReader reads one page from all shards.
@@ -75,8 +75,8 @@ func (e *appMessagesReader) queryShards(ctx context.Context) (more bool, err err
 	return true, nil
 }
 
-// merged sorts the shards' responses into one list. If shards have truncated their responses, the result cut is the
-// first position at which one of them stopped. All messages beyond that position are left out.
+// merged sorts the shards' responses into one list. If shards have truncated their responses, the return value cut is
+// the first position at which one of those shards stopped. All messages beyond that position are left out.
 func (e *appMessagesReader) merged(answers []*ask.Answer) (all []ask.AppMessage, cut *state.AppMessagesPlace) {
 	order := state.AppMessagesPlace.Compare
 	if !e.q.Newer {

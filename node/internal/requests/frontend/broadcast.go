@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxMissedBroadcasts is the most missed broadcasts that a user gets at sign-in. They get the newest ones.
+// maxMissedBroadcasts is the maximum number of missed broadcasts that a user gets at sign-in. A user who has missed
+// more gets the newest ones.
 const maxMissedBroadcasts = 100
 
 // SendBroadcast sends a broadcast, which is a message from a service (an official account) to all users of the app. All
@@ -57,8 +58,8 @@ func wrapAsBroadcast(send *state.SendMessage, b state.Broadcast) {
 	send.Body, send.ContentType = state.WrapBroadcast(b, send.ContentType, send.Body), state.BroadcastContent
 }
 
-// createBroadcastLog creates the conversation that holds an app's broadcasts. If the conversation is new, it returns
-// the last offset of its log.
+// createBroadcastLog creates the conversation that holds an app's broadcasts. If the conversation is new, the function
+// returns the last offset of the conversation's log.
 func createBroadcastLog(ctx context.Context, log Log, app wire.AppID) (wire.Offset, error) {
 	create := &state.CreateConversation{ID: state.BroadcastLog, Preset: state.PresetBroadcast}
 	r, err := log.Change(ctx, kernel.Header{App: app}, create)
@@ -143,9 +144,10 @@ func MarkBroadcastsDelivered(ctx context.Context, log Log, app wire.AppID, user 
 	return moveBothCursors(ctx, log, app, state.BroadcastPlace{Name: state.PlaceHanded, Seq: upto}, state.CursorMove{User: user, Delivered: upto})
 }
 
-// moveBothCursors moves one of a user's named cursors. It also moves the ordinary cursor that the user has in the
-// broadcast log, as in any conversation. The chat lists and reader counts of the native protocol use that ordinary
-// cursor, which covers all services. It exists only from format level 22 on, so a refusal to move it is not an error.
+// moveBothCursors moves one of a user's named cursors (see broadcastCursors). It also moves the ordinary cursor that
+// the user has in the broadcast log, as in any conversation. The ordinary cursor covers all services, and the native
+// protocol uses it for chat lists and reader counts. The ordinary cursor exists only from format level 22 on, so a
+// refusal to move it is not an error.
 func moveBothCursors(ctx context.Context, log Log, app wire.AppID, p state.BroadcastPlace, move state.CursorMove) error {
 	if err := moveBroadcastCursor(ctx, log, app, move.User, p); err != nil {
 		return err

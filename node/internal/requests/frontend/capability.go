@@ -33,8 +33,8 @@ type SlotRouter interface {
 	AskSlot(ctx context.Context, q route.Query, r *ask.Request) (*ask.Answer, error)
 }
 
-// BackgroundSubmitter submits commands that are not urgent. Such a command may wait, so that it is replicated together
-// with another command.
+// BackgroundSubmitter submits commands that are not urgent. Such a command might be delayed, so that it is replicated
+// together with another command.
 type BackgroundSubmitter interface {
 	SubmitBackground(h kernel.Header, c kernel.Command, done func(kernel.Result, error))
 }

@@ -12,10 +12,12 @@ import (
 )
 
 const (
-	// maxFullDocuments is the threshold between small and large searches, measured as Limit plus Skip. A document is a
-	// conversation as a search returns it. A small search requests that many documents from each shard. A large one
-	// first requests fewer. If a large search skips results, it reads only sort keys, and then fetches the documents of
-	// its page.
+	// maxFullDocuments is the threshold between small and large searches. The size of a search is its Limit plus its
+	// Skip. A document is a conversation in the form in which a search returns it.
+	//
+	// A small search requests Limit plus Skip documents from each shard. A large search first requests only a fraction
+	// of that number. If a large search skips results, it reads only sort keys, and then fetches the documents of its
+	// page.
 	maxFullDocuments = 200
 )
 
@@ -31,7 +33,7 @@ type Search struct {
 
 	// Temporary, if not empty, restricts the search to these temporary conversations.
 	Temporary []wire.ConversationID
-	// Recent are conversations that the user has just joined, which their membership list may not include yet.
+	// Recent are conversations that the user has just joined. The user's membership list might not include them yet.
 	Recent []wire.ConversationID
 
 	Now     int64 // Unix milliseconds; conversations that have expired by then are left out; 0: rely on the shards to leave them out
@@ -79,13 +81,13 @@ func Find(ctx context.Context, log Log, s Search) ([]ask.Document, error) {
 	return s.page(found), nil
 }
 
-// firstMatches returns the first find.Limit matches, sorted. For a large limit, it first requests only a fraction from
-// each shard, and repeats the query in full if that was too little. One shard rarely has all the matches, and reading a
-// full page from every shard would multiply the cost by the number of shards.
+// firstMatches returns the first find.Limit matches, sorted. For a large limit, it first requests only a fraction of
+// the limit from each shard. If matches might then be missing, it repeats the query with the full limit. One shard
+// rarely has all the matches, and reading a full page from every shard would multiply the cost by the number of shards.
 func (s *Search) firstMatches(ctx context.Context, log Log, query *where.Query, order where.Order, find ask.Find) ([]match, error) {
-	most := find.Limit
-	if most > maxFullDocuments {
-		find.Limit = most / pageDivisor
+	fullLimit := find.Limit
+	if fullLimit > maxFullDocuments {
+		find.Limit = fullLimit / pageDivisor
 	}
 	for {
 		answers, err := s.queryShards(ctx, log, query, &find)
@@ -93,10 +95,10 @@ func (s *Search) firstMatches(ctx context.Context, log Log, query *where.Query, 
 			return nil, err
 		}
 		found, cut, err := s.merge(answers, order, find.Limit)
-		if err != nil || find.Limit == most || cut == nil || len(found) >= most && order.Compare(found[most-1].sortKey, *cut) <= 0 {
+		if err != nil || find.Limit == fullLimit || cut == nil || len(found) >= fullLimit && order.Compare(found[fullLimit-1].sortKey, *cut) <= 0 {
 			return found, err
 		}
-		find.Limit = most
+		find.Limit = fullLimit
 	}
 }
 
@@ -186,11 +188,11 @@ func (s *Search) queryShards(ctx context.Context, log Log, query *where.Query, f
 // queryEach queries the shards of the given conversations.
 func (s *Search) queryEach(ctx context.Context, log Log, ids []string, find *ask.Find) ([]*ask.Answer, error) {
 	return AskEach(ctx, log, Caller{s.App, s.User}, ids, func(roots []string) *ask.Request {
-		some := *find
+		shardFind := *find
 		for _, root := range roots {
-			some.Of = append(some.Of, wire.ConversationID(root))
+			shardFind.Of = append(shardFind.Of, wire.ConversationID(root))
 		}
-		return &ask.Request{Find: &some}
+		return &ask.Request{Find: &shardFind}
 	})
 }
 
@@ -219,8 +221,8 @@ type match struct {
 }
 
 // merge sorts the shards' results into one list, without expired conversations. A shard that returned as many results
-// as the limit may have more. So the list is complete only up to the smallest sort key at which such a shard stopped.
-// The result cut is that key, or nil if no shard reached the limit.
+// as the limit might have more results. So the list is complete only up to the smallest sort key at which such a shard
+// stopped. The return value cut is that key, or nil if no shard reached the limit.
 func (s *Search) merge(answers []*ask.Answer, order where.Order, limit int) (found []match, cut *where.Place, err error) {
 	for _, a := range answers {
 		if a.Find == nil {

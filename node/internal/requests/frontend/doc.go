@@ -3,5 +3,5 @@
 // across shards that several frontends share.
 //
 // A frontend translates its protocol into commands of [state], queries of [ask] and subscriptions of [tail].
-// It owns no data: what it keeps in memory may be lost with the node, and is then queried again.
+// A frontend owns no data. Anything that it keeps in memory can be lost with the node, and is then queried again.
 package frontend

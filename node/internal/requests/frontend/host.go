@@ -20,13 +20,13 @@ type Host interface {
 
 	// Self is the node's id, for the origin of commands.
 	Self() wire.NodeID
-	// Place returns an id for the current run of the node, which changes at each restart. When a session stores state
-	// in a shard, such as its presence in a chat room, this id is stored with it.
+	// Place returns an id for the current run of the node. The id changes at each restart. When a session stores state
+	// in a shard, such as its presence in a chat room, this id is stored with that state.
 	Place() string
 	// Millis is the node's wall time in milliseconds since 1970.
 	Millis() int64
-	// ClientURLs lists the base URLs (http or https) of the nodes that serve
-	// clients, this node's first, and last those that seem to be down.
+	// ClientURLs lists the base URLs (http or https) of the nodes that serve clients. This node's URL comes first. The
+	// URLs of nodes that seem to be down come last.
 	ClientURLs() []string
 	// Go runs a task in a goroutine that the node waits for when it stops. ctx
 	// ends with the node.
@@ -38,9 +38,9 @@ type Apps interface {
 	// App returns an app, or false if it does not exist. If the app is missing from the node's table, App queries the
 	// meta group first.
 	App(ctx context.Context, id wire.AppID) (cluster.App, bool, error)
-	// Newer checks whether an app's keys have changed since the caller read known. If so, it returns the current app
-	// and true. Call it when a client's credential, the parameter shown, matches none of the known keys. It queries the
-	// meta group once for each such credential. See [TryKeys].
+	// Newer checks whether an app's keys have changed. The parameter known is the app as the caller last read it. If
+	// the keys have changed, Newer returns the current app and true. Call it when a client's credential, the parameter
+	// shown, matches none of the keys in known. It queries the meta group once for each such credential. See [TryKeys].
 	Newer(ctx context.Context, known cluster.App, shown string) (cluster.App, bool, error)
 	// Gates returns the interceptors that an app's messages pass before they are stored, or nil if it has none.
 	Gates(id wire.AppID) *gate.Line
@@ -73,8 +73,8 @@ type Log interface {
 	// Follow subscribes to a log, and Unfollow ends the subscription; see [tail.Edge].
 	Follow(r tail.Request) (*tail.Subscription, error)
 	Unfollow(s *tail.Subscription)
-	// Signal sends a transient message to the conversation's subscribers, if the sender may send there. The callback
-	// done is called once and must not block.
+	// Signal sends a transient message to the conversation's subscribers, if the sender is allowed to send there. The
+	// callback done is called once and must not block.
 	Signal(s Signal, done func(error))
 }
 
@@ -90,8 +90,7 @@ type Signal struct {
 // Presence tracks which users are online.
 type Presence interface {
 	// Opened and Closed register and unregister a session by its unique name. A user is online while one of their
-	// sessions is open. A session that ends without a logout is reported to the user's shard, and so is the loss of the
-	// whole node.
+	// sessions is open. If a session ends without a logout, or its whole node is lost, the user's shard is notified.
 	Opened(s Session)
 	Closed(s Session, clean bool)
 	// Online returns the given users who have a session on any node.
@@ -124,12 +123,12 @@ type Session struct {
 	Resumed bool
 
 	// IsThere reports whether the session's client is still connected. It is called when a device reconnects and claims
-	// the session's tag; device is empty if that device has no name. If the client is gone, the session ends. A nil
-	// function counts as true.
+	// the session's tag. The parameter device is the name of that device, or empty if it has none. If the session's
+	// client is gone, the session ends. A nil function counts as true.
 	IsThere func(ctx context.Context, device string) bool
 
-	// Doubt is a callback for when the node has been disconnected from the user's shard for a long time. The shard may
-	// have declared the session lost, and released its tag. The frontend then checks whether the session still holds
-	// the tag, and retries until it gets a response. Doubt must not block, and may be nil.
+	// Doubt is called when the node has been disconnected from the user's shard for a long time. The shard might have
+	// declared the session lost, and released the session's tag. The frontend then checks whether the session still
+	// holds the tag, and retries until it gets a response. Doubt must not block, and may be nil.
 	Doubt func()
 }

@@ -22,11 +22,12 @@ const (
 )
 
 // ServiceHistory returns the history of a service (an official account) as one user sees it. The service is
-// q.Conversation. Even when the app is the caller, it names a user. The history is merged from three logs:
+// q.Conversation. The parameter user names that user, even when the request comes from the app. The history is merged
+// from three logs:
 //
 //   - The service's broadcasts to all users.
 //   - The user's thread, which is their private conversation with the service.
-//   - The service's own log of messages to subscribers, if the user is one.
+//   - The service's own log of messages to subscribers, if the user is a subscriber.
 //
 // Messages are sorted by time, and within one millisecond by log.
 func ServiceHistory(ctx context.Context, log Log, app wire.AppID, user wire.UserID, q ask.History) (*ask.HistoryPage, error) {
@@ -90,8 +91,8 @@ func (v *serviceView) ties() (n int) {
 	return n
 }
 
-// readConversation reads the service's own log, or the user's thread. It adds no messages if the user is not a member,
-// or has no thread.
+// readConversation reads the service's own log, or the user's thread. It adds no messages if the user is not a member
+// of that conversation, or if the thread does not exist.
 func (v *serviceView) readConversation(ctx context.Context, id wire.ConversationID) error {
 	q := v.History
 	q.Conversation, q.Limit = id, v.queryLimit()
@@ -176,8 +177,8 @@ func (v *serviceView) page() []ask.Message {
 }
 
 // beyond returns a function that reports whether a message is before a bound (side -1) or after it (side 1). If the
-// bound's message is deleted or filtered out by type, the bound includes its whole millisecond, because a duplicate is
-// better than a gap.
+// bound's message is deleted or filtered out by type, its exact position is unknown. The bound then includes its whole
+// millisecond, because returning a message twice is better than skipping one.
 func (v *serviceView) beyond(bound ask.Place, side int) func(logMessage) bool {
 	at := slices.IndexFunc(v.messages, func(m logMessage) bool { return m.ID == bound.Message && m.Timestamp == bound.Time })
 	included := bound.Included || at < 0 && bound.Message != ""
@@ -191,12 +192,12 @@ func (v *serviceView) beyond(bound ask.Place, side int) func(logMessage) bool {
 }
 
 // JoinServices takes the conversation states (unread count, newest message and so on) that a user gets at sign-in. For
-// each service, it merges the states of the service's own log, of the user's thread and of the unread broadcasts into
-// one. The states of other conversations are unchanged.
+// each service, it merges three states into one: the state of the service's own log, of the user's thread, and of the
+// unread broadcasts in news. The states of other conversations are unchanged.
 func JoinServices(states []ask.State, news []ask.Broadcast) []ask.State {
 	var joined []ask.State
 	at := map[wire.ConversationID]int{}
-	newest := map[wire.ConversationID]logMessage{} // by service, in the order of [ServiceHistory]
+	newest := map[wire.ConversationID]logMessage{} // the newest message of each service, by the ordering that [ServiceHistory] uses
 	add := func(service wire.ConversationID, s *ask.State) {
 		i, ok := at[service]
 		if !ok {

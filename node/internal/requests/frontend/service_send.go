@@ -41,8 +41,8 @@ type SentToUsers struct {
 }
 
 // SendToUsers sends a service's message to each user's thread with the service. The users need not be subscribers. The
-// header must be the app's own. A retry is safe only if the header has an idempotency key: it then sends only to the
-// users who have not got the message.
+// header must be the app's own. A retry is safe only if the header has an idempotency key. The retry then sends only to
+// the users who do not have the message yet.
 func SendToUsers(ctx context.Context, log Log, h kernel.Header, service wire.ConversationID, users []wire.UserID, send state.SendMessage) (SentToUsers, error) { //nolint:revive // what is sent, by whom, as what, to whom
 	if len(users) == 0 || len(users) > MaxToUsers {
 		return SentToUsers{}, wire.Errorf(wire.CodeLimit, "message.send", "%d users, expected 1 to %d", len(users), MaxToUsers)
@@ -55,9 +55,9 @@ func SendToUsers(ctx context.Context, log Log, h kernel.Header, service wire.Con
 	var sending sync.WaitGroup
 	for i, user := range users {
 		sending.Go(func() {
-			one := send
-			one.ID = id
-			results[i], errs[i] = sendInThread(ctx, log, h, thread{app: h.App, service: service, user: user}, &one)
+			userSend := send
+			userSend.ID = id
+			results[i], errs[i] = sendInThread(ctx, log, h, thread{app: h.App, service: service, user: user}, &userSend)
 		})
 	}
 	sending.Wait()
@@ -93,8 +93,8 @@ type thread struct {
 	user    wire.UserID
 }
 
-// sendInThread sends a message to a thread. If the thread does not exist or its user has left, it opens the thread and
-// sends again.
+// sendInThread sends a message to a thread. If the thread does not exist or its user has left, sendInThread opens the
+// thread and sends again.
 func sendInThread(ctx context.Context, log Log, h kernel.Header, t thread, send *state.SendMessage) (kernel.Result, error) {
 	id, ok := state.ThreadOf(t.service, t.user)
 	if !ok || t.user == "" {

@@ -10,13 +10,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// AfterHooks calls the hooks that run after a stored object is saved or deleted. They are served by each app's
-// LeanEngine, which is the app's own server in LeanCloud's terms.
+// AfterHooks calls the hooks that run after a stored object is saved or deleted. The hooks run on each app's
+// LeanEngine, which is LeanCloud's term for the app's own server.
 type AfterHooks struct {
 	Registry *Registry
 	// Prepare reads the accounts and files that the hook of an event is called with.
 	Prepare func(context.Context, wire.AppID, *document.Event) (*hooks.Call, error)
-	// Replacement, if not nil, is called for the events of all apps, and no LeanEngine is.
+	// Replacement, if not nil, is called for the events of all apps. No LeanEngine is called then.
 	Replacement func(context.Context, wire.AppID, *document.Event) error
 }
 

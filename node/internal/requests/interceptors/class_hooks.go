@@ -15,7 +15,7 @@ import (
 )
 
 // QueuesEvents reports whether all nodes are new enough to queue the events for after-hooks, which run after a stored
-// object has changed. The first time that they are not, it logs a warning that names the app and the hook.
+// object has changed. The first time that it returns false, it logs a warning that names the app and the hook.
 func (r *Registry) QueuesEvents(app wire.AppID, h hooks.Hook) bool {
 	if cluster.KnowsObjectEvents(r.opts.Meta.Table()) {
 		return true
@@ -26,8 +26,9 @@ func (r *Registry) QueuesEvents(app wire.AppID, h hooks.Hook) bool {
 	return false
 }
 
-// newClassHooks returns the caller of an app's class hooks, which run before and after changes to the objects of a
-// class (a table). It returns nil if the app has no LeanEngine, the server that implements those hooks.
+// newClassHooks returns the client that calls an app's class hooks. Those hooks run before and after changes to the
+// objects of a class (a table). newClassHooks returns nil if the app has no LeanEngine, the server that implements the
+// hooks.
 func (r *Registry) newClassHooks(app cluster.App, s *appsettings.Settings) *hooks.Classes {
 	lists := hookListStore{r.opts.Host.Objects, data.Place{App: app.ID, Class: hookListClass, ID: "engine"}, s.REST.Upstream}
 	return hooks.NewClasses(app, *s, hooks.ClassOptions{Host: r.opts.Host, Lists: lists, Dialer: r.opts.Dialer, Logger: r.opts.Logger})

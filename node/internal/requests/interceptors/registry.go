@@ -53,7 +53,8 @@ type Registry struct {
 	warnOldNodes sync.Once
 }
 
-// snapshot holds the interceptors for one version of the cluster table, which has the apps' settings. It is immutable.
+// snapshot holds the interceptors for one version of the cluster table, which has the apps' settings. A snapshot is
+// immutable.
 type snapshot struct {
 	table *cluster.Table
 	apps  map[wire.AppID]App
@@ -63,7 +64,7 @@ type snapshot struct {
 type App struct {
 	Chain      *gate.Line         // nil if the app has no interceptors
 	Engine     *hooks.Engine      // nil if the app has no LeanEngine (its own server) with messaging hooks
-	Filter     *moderation.Filter // nil if it has no words to replace or refuse
+	Filter     *moderation.Filter // nil if the app has no words to replace or refuse
 	ClassHooks *hooks.Classes     // the hooks for stored objects; nil if the app has no LeanEngine
 
 	source cluster.App // the settings and keys from which these interceptors were built
@@ -95,7 +96,7 @@ func (r *Registry) rebuild(table *cluster.Table) *snapshot {
 	if old == nil {
 		old = &snapshot{}
 	}
-	if old.table != nil && old.table.Index() >= table.Index() { // another goroutine was faster
+	if old.table != nil && old.table.Index() >= table.Index() { // another goroutine has already built a snapshot for this table or a newer one
 		return old
 	}
 	next := &snapshot{table, map[wire.AppID]App{}}

@@ -28,8 +28,8 @@ const (
 	// announceConcurrency is how many batches of recipients are processed at once.
 	announceConcurrency = 5
 
-	// An announcement is a message from an official account to all users, or to chosen ones. One to all users expires
-	// after announcementLife, unless the request says otherwise.
+	// An announcement is a message from an official account to all users, or to chosen users. An announcement to all
+	// users expires after announcementLife, unless the request says otherwise.
 	announcementLife    = 31 * 24 * time.Hour
 	maxAnnouncementLife = 366 * 24 * time.Hour
 )
@@ -66,7 +66,8 @@ func prepareAnnounce(c *call) {
 	}
 }
 
-// describeAnnounce presents an announcement to the app's interceptors as a send. Kind 0 makes the request skip them.
+// describeAnnounce presents an announcement to the app's interceptors as a send. A request without a message gets Kind
+// 0, and so skips the interceptors.
 func describeAnnounce(act *gate.Act, req *pb.Request) {
 	if req.GetAnnounce().GetMessage() == nil {
 		act.Kind = 0
@@ -179,8 +180,8 @@ func announceToUsers(ctx context.Context, c *call, h kernel.Header, send *state.
 	return out, nil
 }
 
-// withoutErased separates erased users from the others. They must get no message, because a new user who is given the
-// same id could read it.
+// withoutErased separates erased users from the others. An erased user must get no message, because a new user who is
+// given the same id would be able to read it.
 func withoutErased(ctx context.Context, c *call, users []wire.UserID) (left []wire.UserID, erased []*pb.Skipped, _ error) {
 	var mu sync.Mutex
 	isErased := map[wire.UserID]bool{}
@@ -248,12 +249,12 @@ func reachAmong(ctx context.Context, c *call, account wire.ConversationID, id wi
 		return nil, err
 	}
 	out := &pb.Reach{}
-	for i, one := range perUser {
+	for i, reach := range perUser {
 		if errs[i] != nil {
 			out.Skipped = append(out.Skipped, &pb.Skipped{Subject: string(users[i]), Error: refusalError(c.Op, kernel.NotFound, "the user does not have this message")})
 		}
-		out.Received, out.Read = out.GetReceived()+one.GetReceived(), out.GetRead()+one.GetRead()
-		if one.GetRead() > 0 {
+		out.Received, out.Read = out.GetReceived()+reach.GetReceived(), out.GetRead()+reach.GetRead()
+		if reach.GetRead() > 0 {
 			out.Readers = append(out.Readers, string(users[i]))
 		}
 	}

@@ -41,10 +41,10 @@ func Describe(actor audit.Actor, caller *protocol.Caller, req *pb.Request) audit
 	op := Of(req)
 	q := audit.Request{Actor: actor, App: caller.App, Effect: op.Effect, Action: op.Name, Repeated: op.Rate == Sends || op.Rate == Housekeeping}
 	if q.Effect == audit.Reads || actor.Kind != audit.Operator && (req.GetSendMessage() != nil || req.GetAppendMessage() != nil) {
-		return q // without a target, a back end's sends share one audit entry, and need not each wait for a write
+		return q // omit the target, so that a back end's sends share one audit entry and need not each wait for a write
 	}
 	if actor.Kind != audit.Operator && req.GetVote() != nil {
-		return q // omit the target: with the poll's counts, the voter and the time would reveal an anonymous vote
+		return q // omit the target: the voter and the time, combined with the poll's counts, would reveal an anonymous vote
 	}
 	m := req.ProtoReflect()
 	q.Target = withFields(q.Target.With("as", string(caller.User)), m.Get(m.Descriptor().Fields().ByName(protoreflect.Name(op.Name))).Message())

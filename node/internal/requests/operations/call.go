@@ -19,8 +19,8 @@ import (
 
 // call is one request on its way through a handler. Handlers validate fields with the embedded Checker.
 //
-// The functions [Operation.Command] and [Operation.Query] must not use the embedded Dispatcher. It is nil when they run
-// on the shard's node, or are called from package native.
+// The functions [Operation.Command] and [Operation.Query] must not use the embedded Dispatcher. The Dispatcher is nil
+// when those functions run on the shard's node, or are called from package native.
 type call struct {
 	protocol.Checker
 	*Dispatcher
@@ -73,7 +73,7 @@ func (c *call) fail(err error) {
 }
 
 // failFast makes a server API call fail at once if this node is isolated from the shard. A session's request waits
-// instead, because its client would only retry at the same node.
+// instead. Failing it would not help, because the session's client would retry at the same node.
 func (c *call) failFast(ctx context.Context) context.Context {
 	if c.caller.Key == "" {
 		return ctx

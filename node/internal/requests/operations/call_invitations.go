@@ -18,8 +18,8 @@ import (
 )
 
 const (
-	// defaultCallSeconds is how long an audio or video call rings by default. Note that the type call, which the
-	// handlers here take, is a request in progress and not such a call.
+	// defaultCallSeconds is how long an audio or video call rings by default. The Go type named call, which the
+	// handlers here take, is unrelated: it represents a request in progress.
 	defaultCallSeconds = 60
 	// callContentType marks a call invitation for the app's hooks, which see the invitation as a message. So an app's
 	// rules about who may write to whom also hold for calls.

@@ -51,7 +51,8 @@ func changeLabel(c *call) kernel.Command {
 }
 
 // markAllReadLevel returns the format level that a mark_all_read request needs. The request dates from level 8, and
-// level 18 added threads and topics. An older node would ignore those fields, and mark the chats instead.
+// level 18 added the fields for threads and topics. A node below level 18 would ignore those fields, and mark the chats
+// as read instead.
 func markAllReadLevel(req *pb.Request) uint32 {
 	if r := req.GetMarkAllRead(); r.GetThreads() || r.GetTopics() {
 		return 18

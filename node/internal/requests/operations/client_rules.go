@@ -5,14 +5,14 @@ package operations
 // counter for the conversation or for the user.
 //
 // Any value other than the constants below is the name of a queue in the client. A client sends the requests of one
-// queue one at a time. They have no idempotency key, and the last one wins.
+// queue one at a time. Such requests have no idempotency key, and the last request overrides the earlier ones.
 type Order string
 
 // The orders that are not queues.
 const (
 	ByConversation Order = "conversation" // a command, numbered in its conversation's counter
 	ByUser         Order = "user"         // a command, numbered in the user's counter
-	Unordered      Order = "free"         // it is safe to repeat, and has no number
+	Unordered      Order = "free"         // a request that is safe to repeat, and has no number
 )
 
 // ClientOrder returns op.Order, or the default if that is empty.

@@ -25,7 +25,8 @@ func (c *call) applySettings(command kernel.Command) {
 	shardclient.ApplySettings(c.Table(), c.caller.App, command)
 }
 
-// encodeCommand converts the request to a command, passes it to the function adjust to be completed, and encodes it.
+// encodeCommand converts the request to a command, calls the function adjust to complete the command, and encodes the
+// result.
 func (c *call) encodeCommand(adjust func(kernel.Command)) (protocol.Change, error) {
 	return c.encode(c.op.Command(c), adjust)
 }
@@ -88,7 +89,7 @@ func (op *Operation) ResponseTo(label string, req *pb.Request, r kernel.Result) 
 	return resp
 }
 
-// skipped lists the users for whom a command was refused, although it succeeded for others.
+// skipped lists the users for whom a command was refused, although the command succeeded for other users.
 func skipped(label string, users []kernel.UserResult) (all []*pb.Skipped) {
 	for _, u := range users {
 		all = append(all, &pb.Skipped{Subject: string(u.User), Error: refusalError(label, u.Refusal, "")})

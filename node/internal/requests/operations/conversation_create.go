@@ -31,8 +31,8 @@ func handleCreateConversation(c *call) {
 	runScreened(c)
 }
 
-// createWithDefaults creates a group from a preset (a predefined policy) that the app has customized. Format level 22
-// added such defaults to the command.
+// createWithDefaults creates a group from a preset (a predefined policy) that the app has customized with its own
+// defaults. The command can carry those defaults only from format level 22 on.
 func createWithDefaults(c *call, defaults *state.PolicyChange, settings map[string]string) {
 	if !cluster.Knows(c.Table(), 22) { // without the defaults, the group could be more open than the app wants
 		c.fail(wire.Errorf(wire.CodeUnavailable, c.Op, "the app has defaults for this preset: %v", cluster.ErrOldNodes))
@@ -46,8 +46,8 @@ func createWithDefaults(c *call, defaults *state.PolicyChange, settings map[stri
 	c.submitScreened(command)
 }
 
-// applyDefaults fills in the app's join policy, and its time limit for recalling messages, if the client gave none.
-// These values must be part of the command, because the state machine cannot read settings.
+// applyDefaults fills in the app's default join policy and the app's time limit for recalling messages, each only if
+// the client gave no value. These values must be part of the command, because the state machine cannot read settings.
 func applyDefaults(r *pb.CreateConversation, settings map[string]string) {
 	if r.GetPreset() != 0 && (r.Policy == nil || r.Policy.RecallSeconds == nil) {
 		if window := appsettings.ParseChatSettings(settings).RecallMillis; window != nil {

@@ -33,9 +33,9 @@ func createUnique(ctx context.Context, c *call) (*pb.Response, error) {
 		func(id wire.ConversationID) (kernel.Result, error) {
 			create := proto.CloneOf(requested)
 			create.Id = string(id)
-			// Omit the request number, which serves as the idempotency key. The client took it from the counter for its
-			// user, so it is not valid in this conversation. A retry is harmless anyway, because it finds the same
-			// conversation.
+			// Omit the request number, which serves as the idempotency key. The client took the number from the user's
+			// counter, so the number is not valid in this conversation. A retry is harmless even without a key, because
+			// it finds the same conversation.
 			attempt := c.op.newCall(c.caller, &pb.Request{Op: &pb.Request_CreateConversation{CreateConversation: create}})
 			change, err := attempt.encodeCommand(c.applySettings)
 			if err != nil {
@@ -50,7 +50,7 @@ func createUnique(ctx context.Context, c *call) (*pb.Response, error) {
 }
 
 // ResolveUnique returns the command that looks up the unique conversation of a set of members. If the creator is a user
-// and not the app, they are added to the set.
+// and not the app, the creator is added to the set.
 func ResolveUnique(k *protocol.Checker, creator wire.UserID, r *pb.CreateConversation) *state.ResolveUnique {
 	if r.GetId() != "" {
 		k.Fail(wire.CodeInvalid, "a unique conversation is found by its members: give it no id")

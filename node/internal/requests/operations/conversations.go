@@ -43,7 +43,7 @@ func attributes(name string, set map[string][]byte, unset []string) []byte {
 		all["name"], _ = json.Marshal(name) // a string always encodes
 	}
 	text, err := json.Marshal(all)
-	if err != nil { // the handler refuses such a request
+	if err != nil { // a property is not valid JSON; the handler refuses such a request
 		return nil
 	}
 	return text
@@ -67,7 +67,8 @@ func getConversation(c *call) query {
 }
 
 // readConversation returns a conversation with the first memberLimit of its members. A non-member sees a conversation
-// only if its policy makes it findable or lists it in the directory, and then without its members or activity.
+// only if the conversation's policy makes it findable or lists it in the directory. Even then, the members and the
+// activity are left out.
 func readConversation(from *call, st *state.State, r state.Reader, memberLimit int) (*pb.Conversation, error) {
 	_, denied := st.CanRead(r.App, r.Conversation, r.User)
 	if refused, ok := errors.AsType[*kernel.RefusedError](denied); denied != nil && (!ok || refused.Refusal != kernel.NotMember) {
@@ -97,7 +98,7 @@ func readConversation(from *call, st *state.State, r state.Reader, memberLimit i
 }
 
 // withJoinSetting adjusts the join policy that is shown for an imported conversation. The app setting conversation.join
-// can close such a conversation without changing its stored policy.
+// can stop users from joining such a conversation, without changing the conversation's stored policy.
 func (c *call) withJoinSetting(conv *state.Conversation) *state.Conversation {
 	if c.shardTable != nil && importedchats.FollowsSetting(&conv.Info) && importedchats.ClosedIn(c.shardTable, c.caller.App) {
 		conv.Policy.Join = state.WhoApp

@@ -35,7 +35,7 @@ type Responder interface {
 // Sessions is what handlers need from the owner of this node's sessions.
 type Sessions interface {
 	// Incarnation returns an id for this run of the node. When a session stores state in a shard, such as its presence
-	// in a chat room, this id is stored with it.
+	// in a chat room, this id is stored with that state.
 	Incarnation() string
 	// Watches returns the sessions' live chat lists and presence subscriptions.
 	Watches() *chat.Watches
@@ -66,8 +66,8 @@ type Dispatcher struct {
 	Export func(ctx context.Context, app wire.AppID, user wire.UserID, after string) (*pb.UserExport, error)
 	// Admission delays and refuses requests while the node is overloaded.
 	Admission *admission.Controller
-	// MaySpeakLocally checks in this node's replica whether a user may send to a conversation. It is called only by a
-	// bug that tests plant on purpose (see package mutant). Normally the state machine decides.
+	// MaySpeakLocally checks in this node's replica whether a user is allowed to send to a conversation. It is called
+	// only when a test enables a deliberate bug (see package mutant). Normally the state machine makes this check.
 	MaySpeakLocally func(wire.AppID, wire.ConversationID, wire.UserID) bool
 
 	readingFiles tasks.Order[lane] // keeps requests in order while one of them waits for the metadata of its files
@@ -96,8 +96,10 @@ func (d *Dispatcher) Do(s *session.Session, req *pb.Request) {
 // Dispatch checks a request against the rules of its [Operation], passes it through the app's interceptors, and starts
 // its handler. The response goes to the responder.
 //
-// Dispatch blocks in only two cases. It may slow down a user because of a rate limit or an overload. And for a request
-// that adds users to a conversation, it looks up whether they have blocked the caller.
+// Dispatch blocks in only two cases:
+//
+//   - It delays a user's request because of a rate limit or an overload.
+//   - For a request that adds users to a conversation, it looks up whether those users have blocked the caller.
 func (d *Dispatcher) Dispatch(to Responder, caller protocol.Caller, req *pb.Request) {
 	op := Of(req)
 	if op == nil {

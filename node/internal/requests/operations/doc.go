@@ -7,10 +7,10 @@
 //
 // What always holds:
 //
-//   - The actor of a command and the reader of a query are the caller.
+//   - Every command and every query runs with the caller's identity.
 //   - Sizes and ids are checked before anything is sent to a shard.
 //   - Membership, roles, bans, mutes and blocks are checked by the shard, when it applies the command or answers the
-//     query. Only there is the check atomic with the request.
+//     query. Only in the shard is the check atomic with the request.
 //   - No command is proposed before every node can decode it.
 //   - Each request gets exactly one response.
 package operations

@@ -11,8 +11,9 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// A message's body states the metadata of its attached files, such as their sizes, and recipients trust it. So the node
-// reads the stored metadata of those files, and corrects the body before the app's interceptors see the message.
+// A message's body states the metadata of its attached files, such as their sizes, and recipients trust that metadata.
+// So the node reads the stored metadata of those files, and corrects the body before the app's interceptors see the
+// message.
 
 // lane identifies the requests of one user in one conversation, which must stay in order.
 type lane struct {
@@ -73,11 +74,11 @@ func (c *call) awaitFiles() bool {
 }
 
 // correctFiles corrects the file metadata in a body. It reads the files with the app's rights. The state machine later
-// checks that they belong to the sender.
+// checks that the files belong to the sender.
 func (c *call) correctFiles(ctx context.Context, conversation string, body []byte, ids []string) (_ []byte, err error) {
 	invalid := func(id string) bool { return wire.ValidID(id) != nil }
 	if len(ids) > state.MaxFilesPerMessage || invalid(conversation) || slices.ContainsFunc(ids, invalid) {
-		return body, nil // the handler refuses it
+		return body, nil // the handler refuses such a request
 	}
 	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 	defer cancel()
@@ -100,8 +101,8 @@ func (c *call) correctFiles(ctx context.Context, conversation string, body []byt
 }
 
 // countMerged returns the number of messages in a merged file, which is a bundle of forwarded messages. That number is
-// the position of the last message, or 0 if there is no such file. If the count that the sender stated is right,
-// countMerged reads only that one message.
+// the position of the last message, or 0 if there is no such file. The read starts at the count that the sender stated.
+// If that count is right, countMerged reads only the last message.
 func (c *call) countMerged(ctx context.Context, conversation string, stated *pb.Merged) (last uint32, _ error) {
 	get := &pb.GetMerged{Conversation: conversation, FileId: stated.GetFileId(), FromSeq: uint64(stated.GetCount()), Limit: state.MaxMerged}
 	for get.GetFromSeq() != 0 {

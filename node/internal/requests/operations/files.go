@@ -73,7 +73,7 @@ func filesIn(c *call, contentType string, body []byte) []string {
 		c.Fail(wire.CodeLimit, "the message has %d files, expected at most %d", len(ids), state.MaxFilesPerMessage)
 	}
 	for _, id := range ids {
-		// The id must appear literally, without JSON escapes. The state machine searches the body for it to check
+		// The id must appear literally, without JSON escapes. The state machine searches the body for the id to check
 		// whether the message still has the file.
 		if c.ID("file id", id); !bytes.Contains(body, []byte(id)) {
 			c.Fail(wire.CodeInvalid, "a file id must be as finish_upload has returned it")

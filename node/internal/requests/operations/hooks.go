@@ -45,8 +45,9 @@ func (c *call) intercept(chain *gate.Line) {
 	})
 }
 
-// isBehindRefusal reports whether a session's command would overtake an earlier one that an interceptor has refused
-// temporarily, and that the client is going to retry. It also records this command's own refusal.
+// isBehindRefusal reports whether a session's command would overtake the retry of an earlier command. The client
+// retries a command that an interceptor has refused temporarily. isBehindRefusal also records whether the current
+// command was refused in that way.
 func (c *call) isBehindRefusal(act *gate.Act, refusal *gate.Refusal) bool {
 	s, ok := c.to.(*session.Session)
 	if !ok || c.req.GetN() == 0 {
@@ -59,8 +60,8 @@ func (c *call) isBehindRefusal(act *gate.Act, refusal *gate.Refusal) bool {
 	return s.Hooks.Passed(lane, c.req.GetN(), refusal != nil && refusal.Later)
 }
 
-// Act describes a request for interceptors. It returns nil if they do not see the operation,
-// or if the request is invalid and its handler will refuse it anyway.
+// Act describes a request for interceptors. It returns nil if interceptors do not apply to the operation, or if the
+// request is invalid and its handler will refuse it anyway.
 func (op *Operation) Act(caller protocol.Caller, req *pb.Request) *gate.Act {
 	if op.Hook == nil && op.Names == nil || op.checkCaller(&caller) != nil {
 		return nil

@@ -54,8 +54,8 @@ func answerInvitation(c *call) kernel.Command {
 	return &state.AnswerInvitation{Conversation: c.Conversation(r.GetConversation()), Accept: r.GetAccept()}
 }
 
-// describeAnswerInvitation presents an accepted invitation to the app's interceptors as a join. A declined one gets
-// Kind 0, and so skips them.
+// describeAnswerInvitation presents an accepted invitation to the app's interceptors as a join. A declined invitation
+// gets Kind 0, and so skips the interceptors.
 func describeAnswerInvitation(act *gate.Act, req *pb.Request) {
 	r := req.GetAnswerInvitation()
 	if act.Conversation, act.Users = wire.ConversationID(r.GetConversation()), []wire.UserID{act.By}; !r.GetAccept() {
@@ -79,8 +79,8 @@ func handleListInvitations(c *call) {
 	}
 }
 
-// listInvitations lists the invitations of a conversation. If the request names none, it lists the caller's invitations
-// from their own shard, which has only the conversation ids.
+// listInvitations lists the invitations of a conversation. If the request names no conversation, listInvitations lists
+// the caller's invitations from the caller's own shard, which has only the conversation ids.
 func listInvitations(c *call) query {
 	q := c.req.GetListInvitations()
 	p := state.Paging{After: wire.UserID(q.GetAfter()), Limit: min(pageSize(q.GetLimit(), defaultInvitationPage), protocol.MaxIDs)}
@@ -112,8 +112,8 @@ func (c *call) ownInvitation(st *state.State, r state.Reader) (*pb.Response, err
 	return invitationPage([]*pb.Invitation{out}, ""), nil
 }
 
-// listOwnInvitations reads each invitation from its conversation. It leaves out invitations that have ended, which the
-// user's shard may still list.
+// listOwnInvitations lists the caller's invitations, and reads each one from its conversation. The caller's shard might
+// still list invitations that have ended. Those invitations are left out.
 func listOwnInvitations(ctx context.Context, c *call) (*pb.Response, error) {
 	resp, err := c.Shards.Query(ctx, c.caller, string(c.caller.User), c.req)
 	if err != nil {
@@ -126,9 +126,9 @@ func listOwnInvitations(ctx context.Context, c *call) (*pb.Response, error) {
 	}
 	slices.SortFunc(found, func(a, b *pb.Invitation) int { return cmp.Compare(a.GetConversation(), b.GetConversation()) })
 	size := 0
-	for i, one := range found {
-		if size += proto.Size(one); size > wire.MaxPageBytes/2 {
-			return invitationPage(found[:i+1], one.GetConversation()), nil
+	for i, invite := range found {
+		if size += proto.Size(invite); size > wire.MaxPageBytes/2 {
+			return invitationPage(found[:i+1], invite.GetConversation()), nil
 		}
 	}
 	return invitationPage(found, known.GetNext()), nil
@@ -147,8 +147,8 @@ func (c *call) readInvitation(ctx context.Context, id []string) ([]*pb.Invitatio
 	if err != nil && slices.Contains([]wire.Code{wire.CodeNotFound, wire.CodeGone, wire.CodeNotMember, wire.CodeForbidden}, wire.CodeOf(err)) {
 		return nil, nil
 	}
-	// If the caller has become a member, the query returns other users' invitations. Drop those: only the caller's own
-	// has a preview of the group.
+	// If the caller has become a member, the query returns other users' invitations, which must be dropped. They can be
+	// recognized because only the caller's own invitation has a preview of the group.
 	return slices.DeleteFunc(resp.GetInvitations().GetInvitations(), func(i *pb.Invitation) bool { return i.GetGroup() == nil }), err
 }
 

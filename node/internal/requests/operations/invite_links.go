@@ -120,12 +120,12 @@ func (c *call) checkLinkCreator(ctx context.Context, link *pb.InviteLink) error 
 
 func joinByLink(ctx context.Context, c *call) (*pb.Response, error) {
 	code := c.req.GetJoinByLink().GetInviteCode()
-	resp, unusable := c.readLink(ctx, code)
-	if refusal := wire.CodeOf(unusable); unusable != nil && refusal != wire.CodeNotFound && refusal != wire.CodeForbidden {
-		return nil, unusable
+	resp, previewErr := c.readLink(ctx, code)
+	if refusal := wire.CodeOf(previewErr); previewErr != nil && refusal != wire.CodeNotFound && refusal != wire.CodeForbidden {
+		return nil, previewErr
 	}
-	// Continue even if the preview was refused. This may be the retry of a successful join that has used up the link.
-	// In any other case, the state machine refuses the join too.
+	// Continue even if the preview was refused. This request might be the retry of a successful join that has used up
+	// the link. If the request is not such a retry, the state machine refuses the join too.
 	if err := c.checkLinkCreator(ctx, resp.GetInviteLink()); err != nil {
 		return nil, err
 	}
@@ -136,7 +136,8 @@ func joinByLink(ctx context.Context, c *call) (*pb.Response, error) {
 	return &pb.Response{Result: &pb.Response_JoinedByLink{JoinedByLink: &pb.JoinedByLink{Conversation: string(result.Conversation), Existed: result.Existed}}}, err
 }
 
-// describeJoinByLink describes the join for the app's interceptors. An invalid code gets Kind 0, and so skips them.
+// describeJoinByLink describes the join for the app's interceptors. A request with an invalid code gets Kind 0, and so
+// skips the interceptors.
 func describeJoinByLink(act *gate.Act, req *pb.Request) {
 	var k protocol.Checker
 	if act.Conversation, act.Users = parseLinkCode(&k, req.GetJoinByLink().GetInviteCode()).Conversation, []wire.UserID{act.By}; k.Err != nil {

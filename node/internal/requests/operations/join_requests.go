@@ -31,7 +31,7 @@ func decideJoin(c *call) kernel.Command {
 }
 
 // describeDecideJoin presents an approval to the app's interceptors as the addition of a member. A rejection gets Kind
-// 0, which means that hooks do not see it.
+// 0, and so skips the interceptors.
 func describeDecideJoin(act *gate.Act, req *pb.Request) {
 	r := req.GetDecideJoin()
 	act.Conversation, act.Users = wire.ConversationID(r.GetConversation()), []wire.UserID{wire.UserID(r.GetUser())}
@@ -45,8 +45,8 @@ func markRequestsRead(c *call) kernel.Command {
 	return &state.ReadRequests{User: c.caller.User, Join: r.GetJoin(), Friend: r.GetFriend()}
 }
 
-// handleListJoinRequests lists the requests of one conversation. If none is named, it lists those of all conversations
-// in which the caller may approve requests.
+// handleListJoinRequests lists the join requests of one conversation. If no conversation is named, it lists the join
+// requests of all conversations in which the caller is allowed to approve them.
 func handleListJoinRequests(c *call) {
 	switch {
 	case c.req.GetListJoinRequests().GetConversation() != "":

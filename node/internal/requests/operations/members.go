@@ -17,8 +17,8 @@ func addMembers(c *call) kernel.Command {
 }
 
 // runScreened is like runCommand, but first passes the command to [shardclient.Client.Screen]. Screen enforces the app
-// settings that need a query, such as that a user cannot add somebody who has blocked them. runScreened waits for those
-// queries, so that the session's later commands cannot overtake this one.
+// settings that need a query. One example is the rule that the caller cannot add a user who has blocked the caller.
+// runScreened waits for those queries, so that the session's later commands cannot overtake this one.
 func runScreened(c *call) { c.submitScreened(c.op.Command(c)) }
 
 func (c *call) submitScreened(command kernel.Command) {

@@ -24,8 +24,8 @@ func clearHistory(c *call) kernel.Command {
 // then resets the chat's settings, such as its draft, which are stored with the user. The response is sent only after
 // both commands, and a retry completes both.
 //
-// The first command cannot trigger the reset asynchronously through the shard's outbox. The reset could then arrive
-// after the user's next draft, and remove it.
+// The first command must not trigger the reset asynchronously through the shard's outbox. If it did, the reset might
+// arrive after the user's next draft, and remove that draft.
 func handleClearHistory(c *call) {
 	r := c.req.GetClearHistory()
 	reset := &state.ResetChat{User: c.caller.User, Conversation: wire.ConversationID(r.GetConversation())}
@@ -49,9 +49,9 @@ func handleClearHistory(c *call) {
 			return
 		}
 		c.spawn(func(context.Context) {
-			c.submitThen(second, func(again kernel.Result, err error) {
-				if again.Refusal != kernel.None {
-					result = again
+			c.submitThen(second, func(resetResult kernel.Result, err error) {
+				if resetResult.Refusal != kernel.None {
+					result = resetResult
 				}
 				c.finish(result, err)
 			})

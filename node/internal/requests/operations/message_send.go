@@ -49,7 +49,7 @@ func sendMessage(c *call) kernel.Command {
 }
 
 // optionalFields converts the fields that only some messages have, and adds the sender's name and avatar. It returns
-// nil if there are none.
+// nil if the message has no such fields and the sender has no profile.
 func optionalFields(c *call, r *pb.SendMessage) *state.SendMore {
 	if !r.Carries() && c.caller.Face == nil {
 		return nil

@@ -32,8 +32,8 @@ func openAccountChat(ctx context.Context, c *call) (*pb.Response, error) {
 	return &pb.Response{Result: &pb.Response_Conversation{Conversation: chat}}, err
 }
 
-// createAccountChat creates the caller's private chat with an account. The caller must be a subscriber, unless anyone
-// may subscribe.
+// createAccountChat creates the caller's private chat with an account. The caller must be a subscriber, unless the
+// account allows anyone to subscribe.
 func createAccountChat(ctx context.Context, c *call, account, id wire.ConversationID) (*pb.Conversation, error) {
 	info, err := officialAccount(ctx, c, account)
 	if err != nil {
@@ -63,7 +63,7 @@ func accountChat(account wire.ConversationID, user wire.UserID) (wire.Conversati
 }
 
 // officialAccount reads an official account with the app's rights. If the id belongs to another kind of conversation,
-// the error is the same as for a missing one, so that users cannot find out which ids exist.
+// the error is the same as for an unknown id, so that users cannot find out which ids exist.
 func officialAccount(ctx context.Context, c *call, id wire.ConversationID) (*pb.Conversation, error) {
 	info, err := queryConversation(ctx, c, "", id)
 	if err == nil && info.GetKind() != pb.Kind_KIND_SYSTEM || wire.CodeOf(err) == wire.CodeNotFound {
@@ -79,7 +79,7 @@ const maxSenderAvatar = 512
 // and drops an avatar URL that is too long.
 func senderProfileOf(account *pb.Conversation) state.Face {
 	face := state.Face{Name: truncate.UTF8(account.GetName(), state.MaxPersonName)}
-	_ = json.Unmarshal(account.GetProperties()["avatar"], &face.Avatar) // an app may store any type of value in this property
+	_ = json.Unmarshal(account.GetProperties()["avatar"], &face.Avatar) // ignore the error: an app can store a value that is not a string in this property
 	if len(face.Avatar) > maxSenderAvatar {
 		face.Avatar = ""
 	}

@@ -33,10 +33,11 @@ type Operation struct {
 	// SessionOnly marks a request that concerns a connection. The server API does not offer it.
 	SessionOnly bool
 	// StoppedBy lists the restrictions under which the request is refused and has no effect. The field enforces
-	// nothing. It declares what users would expect, and TestRules in package node checks that in every protocol.
+	// nothing. It declares the behavior that users would expect, and TestRules in package node checks that every
+	// protocol behaves that way.
 	StoppedBy Restriction
 	// AllowsBanned lets the server API run the request on behalf of a user who is banned from the app or erased. It is
-	// set for the few requests with which a back end inspects a user or signs them out.
+	// set for the few requests with which a back end inspects a user or signs the user out.
 	AllowsBanned bool
 	// Hook describes the request for the app's hooks and word filters, before it runs. It may be nil.
 	Hook *Hook
@@ -44,8 +45,8 @@ type Operation struct {
 	Names []protoreflect.Name
 	// Rate is the class of rate limit that the request belongs to.
 	Rate RateClass
-	// Effect says whether read-only operator keys may make the request, and whether the audit log
-	// records it. The default is a change.
+	// Effect says whether read-only operator keys are allowed to make the request, and whether the audit log records
+	// it. By default, a request counts as one that changes data.
 	Effect audit.Effect
 	// Order says how clients order and number the request. A Command defaults to ByConversation if it
 	// has the field "conversation", and else to ByUser. A read defaults to Unordered.
@@ -61,7 +62,8 @@ type Operation struct {
 	Result  func(*pb.Request, kernel.Result) *pb.Response
 	// Query is set for a request that one shard answers, and converts the request to a query.
 	Query func(*call) query
-	// Handle runs any other request. If Command or Query is also set, Handle runs instead, and may call them.
+	// Handle runs a request that is neither one command nor one query. If Command or Query is also set, Handle takes
+	// precedence, and can call them itself.
 	Handle func(*call)
 }
 
@@ -71,11 +73,11 @@ type Callers uint8
 // The values of Callers.
 const (
 	Anyone    Callers = iota + 1 // users, and the app with its master key
-	UsersOnly                    // the request is about the caller, and the app is not a user
+	UsersOnly                    // not the app: the request is about the calling user, and the app is not a user
 	AppOnly
 )
 
-// Restriction is a set of states in which a user may not do something.
+// Restriction is a set of states in which a user is not allowed to do something.
 type Restriction uint8
 
 // The restrictions.

@@ -13,18 +13,19 @@ import (
 )
 
 const (
-	// heldRetry is the retry delay for a command that is refused only because an earlier command was. Jitter shortens
-	// it by up to half.
+	// heldRetry is the retry delay for a command that is refused only because an earlier command was refused. Jitter
+	// shortens the delay by up to half.
 	heldRetry = 200 * time.Millisecond
-	// After a command is refused, the later commands of its client are refused too, until the client retries.
-	// overloadHold is how long that lasts beyond the retry delay. It must exceed the time that those later commands can
+	// After a command is refused, the later commands of its client are refused too, until the client retries. That hold
+	// expires after the retry delay plus overloadHold. overloadHold must exceed the time that those later commands can
 	// wait in the socket of a busy node.
 	overloadHold = 10 * time.Second
 	// backEndTimeout is how long a call of the server API waits for admission before it gets HTTP status 429.
 	backEndTimeout = 5 * time.Second
 )
 
-// checkOverload takes the request's permit from the node's admission controller, before any work is spent on it.
+// checkOverload takes the request's permit from the node's admission controller, before any work is spent on the
+// request.
 func (c *call) checkOverload() (err error) {
 	if c.caller.Operator {
 		return nil
@@ -56,8 +57,9 @@ func (c *call) checkOverload() (err error) {
 	return c.admitInOrder(s, r)
 }
 
-// admitInOrder admits a session's request. If it refuses a command, it also refuses the commands that the client has
-// numbered after it, until the client retries. The session tracks those refusals in s.Shed, for each conversation.
+// admitInOrder admits a session's request. If it refuses a command, it also refuses the client's commands with higher
+// numbers, until the client retries the refused command. The session tracks those refusals in s.Shed, for each
+// conversation.
 func (c *call) admitInOrder(s *session.Session, r admission.Request) (err error) {
 	n := c.req.GetN()
 	if n > 0 && !s.Shed.Empty() && s.Shed.Behind(laneOf(c.req), n) > 0 {
@@ -75,8 +77,8 @@ func (c *call) admitInOrder(s *session.Session, r admission.Request) (err error)
 	return protocol.WithOp(c.Op, err)
 }
 
-// mayBeRefused reports whether the request may be refused during an overload. Released clients do not retry all kinds
-// of requests, so the other kinds are only delayed.
+// mayBeRefused reports whether the node is allowed to refuse the request during an overload. Released clients do not
+// retry some kinds of requests. Requests of those kinds are delayed, and never refused.
 func (c *call) mayBeRefused() bool {
 	return c.op.Rate != Housekeeping && !c.op.SessionOnly && !c.req.GetSendMessage().GetTransient()
 }

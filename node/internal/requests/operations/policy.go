@@ -16,8 +16,8 @@ func setPolicy(c *call) kernel.Command {
 	if command.Change.RetentionMillis == nil {
 		return command
 	}
-	// A shorter retention can be delayed by a grace period, in which it can be undone. Released clients expect the
-	// change at once, so the delay applies only if the app has set it explicitly.
+	// A change that shortens the retention can be delayed by a grace period, in which the change can be undone.
+	// Released clients expect the change at once, so the grace period applies only if the app has set one explicitly.
 	if app, ok := c.Table().App(c.caller.App); ok && app.Settings[appsettings.SettingRetentionGrace] != "" {
 		command.GraceMillis = shardclient.RetentionGrace(c.Table(), c.caller.App)
 	}

@@ -46,8 +46,8 @@ func setProfile(c *call) kernel.Command {
 // lastingStatusLevel is the format level that added lasting statuses, which are not tied to a session.
 const lastingStatusLevel = 22
 
-// setsLastingStatus reports whether the request sets a lasting status. That is so if it comes from the app itself, or
-// through the server API.
+// setsLastingStatus reports whether the request sets a lasting status. A status is lasting if the request comes from
+// the app itself, or through the server API.
 func (c *call) setsLastingStatus() bool { return c.caller.User == "" || c.caller.Key != "" }
 
 func handleSetStatus(c *call) {

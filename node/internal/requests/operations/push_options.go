@@ -19,8 +19,8 @@ const (
 // sendLevel returns the format level that every node must have reached for a send_message request.
 func sendLevel(req *pb.Request) uint32 { return max(soundLevel(req), contentLevel(req)) }
 
-// soundLevel returns the format level that a request's notification sound needs. Level 22 added custom sounds, and an
-// older node would play another sound.
+// soundLevel returns the format level that a request's notification sound needs. Level 22 added custom sounds. A node
+// below that level would ignore the requested sound.
 func soundLevel(req *pb.Request) uint32 {
 	o := cmp.Or(req.GetSendMessage().GetPushOptions(), req.GetScheduleMessage().GetMessage().GetPushOptions(), req.GetStartCall().GetPushOptions())
 	if o.GetSound() != "" {

@@ -82,8 +82,8 @@ func (c *call) endPage() {
 	c.Shards.ReleasePage()
 }
 
-// Execute answers an encoded request from a shard's state, and returns the response as an encoded frame. The result
-// caughtUp is false if the state has not reached the log offset atLeast.
+// Execute answers an encoded request from a shard's state, and returns the response as an encoded frame. The return
+// value caughtUp is false if the state has not reached the log offset atLeast.
 func Execute(st *state.State, app wire.AppID, user wire.UserID, request []byte, atLeast wire.Offset) (frame []byte, caughtUp bool, err error) {
 	req := &pb.Request{}
 	if err := proto.Unmarshal(request, req); err != nil {
@@ -99,8 +99,8 @@ func Execute(st *state.State, app wire.AppID, user wire.UserID, request []byte, 
 	return frame, true, err
 }
 
-// Answer is the handler of [shardclient.NativeQuery]. The cluster table t may be nil. Conversation policies are then
-// returned as stored, without the effect of the app's settings.
+// Answer is the handler of [shardclient.NativeQuery]. If the cluster table t is nil, conversation policies are returned
+// as stored, without the effect of the app's settings.
 func Answer(st *state.State, t *cluster.Table, h shardquery.Header, req *pb.Request) (none shardclient.NativeResponse, _ error) {
 	op := Of(req)
 	if op == nil || op.Query == nil {
@@ -126,7 +126,8 @@ func Answer(st *state.State, t *cluster.Table, h shardquery.Header, req *pb.Requ
 	return shardclient.NativeResponse{Response: resp}, nil
 }
 
-// logOf returns the log of the reader's conversation, or without one the reader's own.
+// logOf returns the log of the reader's conversation. If the reader names no conversation, logOf returns the user's own
+// log.
 func logOf(r state.Reader) state.LogKey {
 	if r.Conversation == "" {
 		return state.LogKey{App: r.App, User: r.User}

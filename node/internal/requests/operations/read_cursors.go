@@ -27,7 +27,7 @@ func moveCursor(c *call) {
 		return
 	}
 	if r.GetLazy() {
-		move.ReadAt = c.Shards.Millis() // record the time now, because a streaming message may end before the batch is stored
+		move.ReadAt = c.Shards.Millis() // record the time of the read now, because a streaming message might end before the batch is stored
 		if err := c.Cursors.Add(c.caller.App, move); err != nil {
 			c.fail(&wire.Error{Code: wire.CodeLimit, Op: c.Op, Text: "too many cursors wait: send it again later", Err: err})
 			return
@@ -83,9 +83,9 @@ func getCursors(c *call) query {
 			App: r.App, Conversation: r.Conversation, Reader: r.User, After: wire.UserID(q.GetAfter()), Limit: maxCursors,
 		})
 		out := &pb.Cursors{Next: string(next)}
-		for _, one := range all {
+		for _, cursor := range all {
 			out.Cursors = append(out.Cursors, &pb.Cursor{
-				User: string(one.User), ReadSeq: uint64(one.Read), DeliveredSeq: uint64(one.Delivered), ReadMillis: one.ReadStamp,
+				User: string(cursor.User), ReadSeq: uint64(cursor.Read), DeliveredSeq: uint64(cursor.Delivered), ReadMillis: cursor.ReadStamp,
 			})
 		}
 		return &pb.Response{Result: &pb.Response_Cursors{Cursors: out}}, err

@@ -16,14 +16,14 @@ import (
 
 const (
 	defaultViewerPage = 30
-	// minMark is the lowest mark, which is a number that tags some of a chat room's viewers so that they can be listed
-	// separately. Lower numbers stay free, because Tencent's SDKs use them for built-in filters.
+	// minMark is the lowest valid mark. A mark is a number that tags some of a chat room's viewers, so that they can be
+	// listed separately. Numbers below minMark are reserved, because Tencent's SDKs use them for built-in filters.
 	minMark = 1000
 )
 
 // listViewers lists the users who are currently subscribed to a chat room. It queries the leader of the room's shard,
-// and adds names and avatars from the viewers' own shards. A user does not see viewers who hide their presence from
-// that user.
+// and adds names and avatars from the viewers' own shards. Viewers who hide their presence from the caller are left
+// out.
 func listViewers(ctx context.Context, c *call) (*pb.Response, error) {
 	resp, err := queryViewers(ctx, c, c.req.GetListViewers().GetConversation())
 	page := resp.GetViewers()

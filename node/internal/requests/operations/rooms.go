@@ -10,14 +10,14 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// enterRoom records on the user's shard that the session is in a chat room. So the user is removed from the room even
-// if this node dies.
+// enterRoom records on the user's shard that the session is in a chat room. With that record, the shard can remove the
+// user from the room even if this node dies.
 func enterRoom(ctx context.Context, c *call) (*pb.Response, error) {
 	id := c.Conversation(c.req.GetEnterRoom().GetConversation())
 	if c.Err != nil {
 		return nil, c.Err
 	}
-	// The user's shard has no data about the room, so first check at the room's shard that the user can see it.
+	// The user's shard has no data about the room, so first check at the room's shard that the user can see the room.
 	lookup := &pb.Request{Op: &pb.Request_GetConversation{GetConversation: &pb.GetConversation{Conversation: string(id)}}}
 	room, err := c.Shards.Query(ctx, c.caller, string(id), lookup)
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 // The functions in this file each run one stage of handling a request, without a [Dispatcher]. Package native exports
 // them.
 
-// Normalize runs [Operation.Prepare] on a request, if it is set.
+// Normalize runs [Operation.Prepare] on a request, if the operation has that function.
 func (op *Operation) Normalize(req *pb.Request) error {
 	if op.Prepare == nil {
 		return nil
@@ -22,8 +22,8 @@ func (op *Operation) Normalize(req *pb.Request) error {
 	return c.Err
 }
 
-// Translate converts a request into a command, passes it to the function adjust to be completed, and encodes it. It
-// returns false for a request that is not one command.
+// Translate converts a request into a command, calls the function adjust to complete the command, and encodes the
+// result. It returns false for a request that is not a single command.
 func Translate(caller protocol.Caller, req *pb.Request, adjust func(kernel.Command)) (change protocol.Change, ok bool, err error) {
 	op := Of(req)
 	if op == nil || op.Command == nil || req.GetSendMessage().GetTransient() {

@@ -16,8 +16,8 @@ import (
 )
 
 // describeAppend makes an append to a streaming message skip the usual pass through the app's interceptors. Instead,
-// handleAppendMessage reads the message's text so far, and shows them the whole. If interceptors saw only the appended
-// piece, any word could pass them one letter at a time.
+// handleAppendMessage reads the message's text so far, and shows the interceptors the whole text. If they saw only the
+// appended piece, a forbidden word could be sent one letter at a time.
 func describeAppend(act *gate.Act, _ *pb.Request) { act.Kind = 0 }
 
 func handleAppendMessage(c *call) {
@@ -50,7 +50,7 @@ func interceptAppend(ctx context.Context, c *call, chain *gate.Line, command *st
 		return err
 	}
 	written, m := resp.GetStream().GetLength(), resp.GetStream().GetMessage()
-	command.At = cmp.Or(command.At, &written) // pin the append to the current length, because the interceptors' result is valid only there
+	command.At = cmp.Or(command.At, &written) // pin the append to the current length, because the interceptors' result is valid only for that length
 	switch at := *command.At; {
 	case at < written || !m.GetStreaming(): // the shard will treat this as a retry or refuse it, so no text is added
 		return nil

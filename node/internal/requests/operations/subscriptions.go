@@ -19,8 +19,8 @@ import (
 const (
 	// maxPositions is how many logs one request can subscribe to.
 	maxPositions = 100
-	// subscriptionBlock is how many subscriptions share one allocation, which is freed when all
-	// of them have ended.
+	// subscriptionBlock is how many subscriptions share one allocation. The allocation is freed when all of its
+	// subscriptions have ended.
 	subscriptionBlock = 8
 )
 

@@ -125,8 +125,8 @@ var table = []*Operation{
 	{Name: "hide_messages", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: hideMessages},
 	{Name: "clear_history", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Rate: Writes, Command: clearHistory, Handle: handleClearHistory},
 
-	// Streaming messages. The initial send has already counted against the rate limit. So appends are in the class
-	// Housekeeping, whose limit delays requests instead of refusing them.
+	// Streaming messages. The initial send has already counted against the rate limit for sends, so its appends should
+	// not be refused. They are in the class Housekeeping, whose limit delays requests instead of refusing them.
 	{
 		Name: "append_message", Response: "appended", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Hook: hook(gate.Edit, describeAppend), Rate: Housekeeping,
 		Command: appendMessage, Result: appendedMessage, Handle: handleAppendMessage,

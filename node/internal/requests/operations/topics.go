@@ -21,8 +21,8 @@ func createTopic(c *call) kernel.Command {
 	create := &state.CreateTopic{
 		Community: c.Conversation(r.GetConversation()), Name: c.Text("name", r.GetName(), protocol.MaxNameBytes), Properties: c.Properties(r.GetProperties()),
 	}
-	// A retry generates a different random key here. That is harmless: the shard recognizes the retry by its
-	// idempotency key, and returns the first result.
+	// If the request names no topic key, a retry generates a different random one here. That is harmless: the shard
+	// recognizes the retry by the request's idempotency key, and returns the first result.
 	key := cmp.Or(c.OptionalID("key", r.GetKey()), strconv.FormatUint(rand.Uint64(), 36))
 	if create.ID = wire.TopicID(c.caller.App, create.Community, key); create.ID == "" {
 		c.Fail(wire.CodeInvalid, "only a group whose id has at most %d bytes can have topics", wire.MaxCommunityIDBytes)
@@ -83,8 +83,8 @@ func listedTopic(t *state.Topic) (_ *pb.Topic, cursor string) {
 }
 
 // replicaOffset returns the log offset that a replica must have reached to answer a read, or 0 if the read must be
-// linearizable. A topic's reads always must be. Its members are those of its community, so the topic's own offsets do
-// not show whether a replica has applied a join or a removal.
+// linearizable. Reads of a topic must always be linearizable. A topic's members are the members of its community, so
+// the topic's own offsets do not show whether a replica has applied a join or a removal.
 func replicaOffset(id wire.ConversationID, requested uint64) wire.Offset {
 	if id.Community() != "" {
 		return 0

@@ -13,7 +13,7 @@ func names(fields ...protoreflect.Name) []protoreflect.Name { return fields }
 
 // namesIn returns a request's values for the fields in op.Names, or nil if all are empty.
 func (op *Operation) namesIn(req *pb.Request) []string {
-	if op.Names == nil || req.GetReact().GetRemove() { // users must be able to remove a reaction whose word was put on a list later
+	if op.Names == nil || req.GetReact().GetRemove() { // users must be able to remove a reaction even if its word has since been put on a word list
 		return nil
 	}
 	m, values := op.message(req), make([]string, len(op.Names))

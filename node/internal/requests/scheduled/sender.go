@@ -97,7 +97,7 @@ func (s *Sender) work(ctx context.Context) {
 }
 
 // send proposes the command that sends an author's due messages. The command includes the author's ban status, name and
-// avatar, because the conversation's shard does not store them.
+// avatar, because the conversation's shard does not store that data.
 func (s *Sender) send(ctx context.Context, from state.Reader) error {
 	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()

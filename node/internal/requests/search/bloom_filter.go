@@ -7,17 +7,22 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// token is the hash of one feature of a message: an n-gram of its text, its sender, its type, or a user who may read it
-// if it is a targeted message.
+// token is the hash of one feature of a message. A feature is an n-gram of the text, the sender, or the type. For a
+// targeted message, each user who is allowed to read the message is a feature.
 type token uint64
 
 // firstWide is the first code point of the "wide" characters: the Chinese, Japanese and Korean scripts, and most emoji.
 // In those scripts, one or two characters form a word.
 const firstWide = 0x2e80
 
-// appendGrams appends the n-gram tokens of a text that [appendFolded] has normalized. The n-grams are each wide
-// character, each pair that includes a wide character, and each run of three other characters within a word. A token
-// depends only on its own characters, so a text has all the tokens of each of its substrings.
+// appendGrams appends the n-gram tokens of a text that [appendFolded] has normalized. There are three kinds of n-grams:
+//
+//   - Each wide character.
+//   - Each pair of characters that includes a wide character.
+//   - Each run of three non-wide characters within a word.
+//
+// A token depends only on its own characters. So the tokens of a text include all the tokens of every substring of that
+// text.
 func appendGrams(tokens []token, folded []byte) []token {
 	const runeBits = 21
 	var a, b uint64 // the two previous characters; 0: none
@@ -72,8 +77,8 @@ type filter []uint64
 const bitsPerToken, wordsPerToken = 14, 3
 
 func newFilter(tokens []token) filter {
-	// Estimate the number of distinct tokens from 16 bits of each. The estimate cannot exceed 65,536, which limits a
-	// filter to 112 KiB.
+	// Estimate the number of distinct tokens from 16 bits of each token. The estimate cannot exceed 65,536, which
+	// limits a filter to 112 KiB.
 	var seen [1 << 10]uint64
 	distinct := 0
 	for _, t := range tokens {

@@ -19,7 +19,8 @@ const (
 	// Once maxTime has passed, a request finishes its current round of queries and returns its results so far.
 	maxTime = time.Second
 
-	// maxConversations is the most conversations that a user can search at once. A user with more must name one.
+	// maxConversations is the most conversations that a user can search at once. A user who has more conversations must
+	// name the one to search.
 	maxConversations = 20_000
 
 	conversationsPerQuery = 500
@@ -40,7 +41,7 @@ func pageLimit(requested uint32) int {
 // budget bounds the work of one request.
 type budget struct {
 	steps    int       // remaining rounds of queries
-	deadline time.Time // the first step sets it, so that a request always makes progress
+	deadline time.Time // set by the first step, so that a request always gets at least one round
 }
 
 // step reports whether the request may do another round of queries.

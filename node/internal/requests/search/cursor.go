@@ -28,7 +28,8 @@ func (p position) newerThan(q position) bool {
 }
 
 // cursor is the position at which a search continues. It names no shard, so it stays valid across splits and failovers.
-// The zero cursor is encoded as the empty string, which means the beginning in a request and the end in a response.
+// The zero cursor is encoded as the empty string. In a request, the empty string starts a new search. In a response, it
+// means that the search is complete.
 type cursor struct {
 	position
 	user wire.UserID // the last user examined, in a search for friends or members

@@ -50,8 +50,8 @@ func (c Client) Directory(ctx context.Context, req *pb.Request) (*pb.Response, e
 }
 
 // AnswerDirectory handles a [DirectoryQuery]. The function preview converts a conversation to the form that a
-// non-member may see. Only the deadline bounds the scan. If the number of rows were limited, users could break the
-// search for everybody by adding many groups to the directory.
+// non-member is allowed to see. Only the deadline bounds the scan. A limit on the number of rows would let users break
+// the search for everybody, by adding so many groups that the scan never reaches the other groups.
 func AnswerDirectory(ctx context.Context, st *state.State, h query.Header, r *pb.SearchDirectory, preview func(*state.Conversation) *pb.Conversation) (*pb.FoundGroups, error) {
 	s, err := newDirectorySearch(r)
 	if err != nil {
@@ -147,8 +147,9 @@ func (s *directorySearch) offer(key string, group func() *pb.Conversation) {
 	}
 }
 
-// page returns the matches that fit into a response. The shards and the merging node both use this size limit. So the
-// merged page never continues past a match that a shard had to leave out.
+// page returns the matches that fit into a response of about pageBytes. The shards and the merging node both use this
+// size limit. If a shard had to leave out a match, that shard's earlier matches are enough to fill the merged page too.
+// So the merged page never continues past the omitted match.
 func (s *directorySearch) page() *pb.FoundGroups {
 	out, size := &pb.FoundGroups{}, 0
 	for _, g := range s.found {

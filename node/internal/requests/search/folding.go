@@ -10,9 +10,9 @@ import (
 	"golang.org/x/text/unicode/rangetable"
 )
 
-// variants maps a folded (normalized) text to the characters that fold to it, in cases where Unicode has no such
-// decomposition. For example, people type "ss" to find "ß". web/react/src/search-folding.ts has the same table and
-// rules, and both are tested with testdata/spellings.json.
+// variants maps a folded (normalized) text to the characters that fold to that text. It covers the characters that
+// Unicode does not decompose in this way. For example, people type "ss" to find "ß". web/react/src/search-folding.ts
+// has the same table and rules, and both implementations are tested with testdata/spellings.json.
 //
 //nolint:gochecknoglobals // a lookup table
 var variants = map[string]string{
@@ -39,7 +39,7 @@ var variants = map[string]string{
 // appendFolded appends a text in the folded form that searches compare. Folding drops case, width, accents, optional
 // vowel points and invisible characters, and turns each run of white space into one space. That is looser than the
 // normalization for moderation word lists. The result is composed (NFC), so that a letter does not match a part of
-// another.
+// another letter.
 func appendFolded(folded []byte, text string) []byte {
 	start, table := len(folded), foldings()
 	for _, r := range text {
@@ -108,7 +108,7 @@ var foldings = sync.OnceValue(func() map[rune]string {
 
 // foldCharacter returns the folded form of one character. The map listed is the inverse of variants.
 func foldCharacter(r rune, listed map[rune]string) string {
-	if folded, ok := listed[r]; ok { // check first: ´ would decompose to a space and an accent
+	if folded, ok := listed[r]; ok { // check the map before decomposing: ´ would decompose to a space and an accent
 		return folded
 	}
 	var folded []byte
@@ -128,21 +128,21 @@ func foldPart(r rune, listed map[rune]string) string {
 	case unicode.IsSpace(r):
 		return " "
 	case unicode.IsDigit(r):
-		zero := r // each script's digits are consecutive, and some such sets are adjacent
+		zero := r // find the zero: each script's ten digits are consecutive; some scripts' digits are adjacent, hence the %10 below
 		for unicode.IsDigit(zero - 1) {
 			zero--
 		}
 		return string('0' + (r-zero)%10)
 	}
-	r = unicode.ToLower(unicode.ToUpper(r)) // upper case joins ı with i, and ς with σ
+	r = unicode.ToLower(unicode.ToUpper(r)) // converting to upper case first makes ı equal to i, and ς equal to σ
 	if folded, ok := listed[r]; ok {
 		return folded
 	}
 	return string(r)
 }
 
-// isAccent reports whether a character is a combining mark that belongs to no one script. Indic vowel signs,
-// Thai tone marks and Japanese dakuten are not among them: they distinguish words, and everybody types them.
+// isAccent reports whether a character is a combining mark that is not specific to one script. Indic vowel signs, Thai
+// tone marks and Japanese dakuten do not count as accents: they distinguish words, and everybody types them.
 func isAccent(r rune) bool {
 	return 0x300 <= r && r <= 0x36f || 0x1ab0 <= r && r <= 0x1aff || 0x1dc0 <= r && r <= 0x1dff || 0xfe20 <= r && r <= 0xfe2f
 }

@@ -41,8 +41,8 @@ type block struct {
 
 func (b *block) bytes() int64 { return int64(blockOverhead + 8*len(b.filter)) }
 
-// Standby blocks are preloaded blocks that no search has used yet. In a full cache, they may take up to 1/standbyShare
-// of the memory from blocks that searches have used.
+// Standby blocks are preloaded blocks that no search has used yet. In a full cache, standby blocks can displace blocks
+// that searches have used, but only until they fill 1/standbyShare of the cache.
 const standbyShare = 4
 
 // Cache bounds the memory of all indexes of a node. It evicts the least recently used blocks.
@@ -118,9 +118,11 @@ type Index struct {
 	cache  *Cache
 	blocks map[conversationKey]map[wire.Seq]*list.Element
 
-	// A search may read a block, and try to add it after an edit has invalidated it. To detect that, these fields hold
-	// Raft indexes. The array blockChanged has the last invalidation of single blocks, indexed by a hash of the block.
-	// The field allChanged has the last invalidation of all blocks.
+	// An edit can invalidate a block after a search has read the block's messages, but before the search adds the block
+	// to this index. The next two fields let put reject such a stale block. Both hold Raft indexes:
+	//
+	//   - blockChanged records when single blocks were last invalidated. It is indexed by a hash of the block.
+	//   - allChanged records when all blocks were last invalidated.
 	blockChanged [256]uint64
 	allChanged   uint64
 
@@ -138,20 +140,20 @@ func (x *Index) lastChange(id wire.ConversationID, start wire.Seq) *uint64 {
 }
 
 // Invalidate drops the blocks of messages that change. See [state.Options].
-func (x *Index) Invalidate(what state.Invalidation) {
+func (x *Index) Invalidate(change state.Invalidation) {
 	x.cache.mu.Lock()
 	defer x.cache.mu.Unlock()
-	key := conversationKey{what.App, what.Conversation}
+	key := conversationKey{change.App, change.Conversation}
 	switch {
-	case what.Seq != 0:
-		*x.lastChange(key.id, blockStart(what.Seq)) = what.Index
-		x.cache.remove(x.blocks[key][blockStart(what.Seq)])
-		x.backlog.addBlock(key, what.Seq)
-	case what.Conversation != "":
+	case change.Seq != 0:
+		*x.lastChange(key.id, blockStart(change.Seq)) = change.Index
+		x.cache.remove(x.blocks[key][blockStart(change.Seq)])
+		x.backlog.addBlock(key, change.Seq)
+	case change.Conversation != "":
 		x.drop(key) // the conversation is destroyed, so a block that is added later is never used
 		x.WorkingSet.forget(key.app, key.id)
 	default:
-		x.dropAll(what.Index)
+		x.dropAll(change.Index)
 		x.WorkingSet.forget(key.app, "")
 	}
 }
@@ -208,8 +210,8 @@ func (x *Index) find(key conversationKey, seq wire.Seq, reloads uint64) *list.El
 	return nil
 }
 
-// put adds a block that was read at the Raft index applied. It does nothing if the block's messages may have changed
-// since.
+// put adds a block to the index. The parameter applied is the Raft index at which the block was read. put does nothing
+// if the block's messages might have changed since then.
 func (x *Index) put(key conversationKey, b *block, applied uint64) {
 	c := x.cache
 	c.mu.Lock()

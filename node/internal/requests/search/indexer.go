@@ -10,12 +10,13 @@ import (
 )
 
 const (
-	// maxBacklog bounds the conversations that wait for the Bloom filters of their message blocks to be built. A
-	// conversation that does not fit is queued again when it next fills a block or is searched.
+	// maxBacklog bounds the number of conversations in the backlog, where they wait for the Bloom filters of their
+	// message blocks to be built. A conversation that does not fit is queued again when it next fills a block or is
+	// searched.
 	maxBacklog = 100_000
 
-	// batchWork bounds the estimated processor time of one call of [Index.NextFilters]. So it also bounds the time that
-	// the state machine takes to check the resulting commands.
+	// batchWork bounds the estimated processor time of one call of [Index.NextFilters]. That limits how many filters
+	// the call builds, and so also the time that the state machine takes to check the resulting commands.
 	batchWork = 3 * time.Millisecond
 	// blocksPerTurn is how many blocks of a conversation are examined before the next conversation gets its turn.
 	blocksPerTurn = 64
@@ -130,7 +131,7 @@ func (x *Index) NextFilters(st *state.State, wanted func(wire.AppID) bool) (all 
 // buildFilters builds the missing filters for one turn of a conversation, and returns the range that is left for the
 // next turn.
 func (s *scan) buildFilters(c *state.Searchable, u unindexed) (filters []state.SearchFilter, rest state.SeqRange) {
-	if !u.resumed { // catches up after an upgrade, or after a leader has lost its backlog
+	if !u.resumed { // also examine older blocks, to catch up after an upgrade or after a leader has lost its backlog
 		u.From = min(u.From, c.Filtered()+1)
 	}
 	kept := c.Between(0, maxMillis)

@@ -16,8 +16,8 @@ type hit struct {
 	Message []byte // an encoded pb.Message
 }
 
-// page keeps the newest hits from several sources. A shard uses it to merge conversations, and the caller's node to
-// merge shards.
+// page keeps the newest hits from several sources. A shard uses a page to merge the hits of its conversations. The
+// caller's node uses a page to merge the hits of the shards.
 type page struct {
 	Hits []hit    // newest first, and all newer than Next
 	Next position // the first position of the next page; zero: there is none

@@ -16,7 +16,7 @@ import (
 )
 
 // The estimated processor time of each step of a search. A search adds up these estimates instead of reading a clock,
-// so that it makes the same progress on a busy node.
+// so that it makes the same progress on a busy node as on an idle one.
 const (
 	filterWork  = 500 * time.Nanosecond // for testing the Bloom filter of one block of messages
 	seekWork    = 10 * time.Microsecond
@@ -25,13 +25,14 @@ const (
 	opaqueWork  = time.Nanosecond // for a byte of a stored filter, or of a body that is not text
 
 	// conversationWork is extra budget for each conversation. The search cursor is a time, which falls inside one block
-	// of every conversation. It hardly advances until all those blocks are read.
+	// of every conversation. The cursor hardly advances until all those blocks are read, so the budget must cover one
+	// block for each conversation.
 	conversationWork = 200 * time.Microsecond
 )
 
 // messageQuery is the part of a message search that is sent to a shard.
 type messageQuery struct {
-	Query        string // not yet folded (normalized), because it must be folded by the same node as the filters
+	Query        string // not yet folded (normalized), because the query must be folded by the same rules as the shard's filters
 	MatchAny     bool
 	Senders      []wire.UserID
 	Types        []pb.MessageType
@@ -70,10 +71,11 @@ func (q *messageQuery) remainderOf(c *state.Searchable) *remainder {
 func (r *remainder) empty() bool { return r.newest.Seq < r.first }
 
 // mustRead reports whether a block must be read regardless of the query. That is so if the block begins before the
-// searched range, or has a targeted message that the reader may see.
+// searched range, or has a targeted message that the reader is allowed to see.
 //
-// The decision to read a block must not depend on the words of messages that the reader may not see. Reading uses up
-// the work budget, so the returned cursor would reveal those words.
+// The decision to read a block must not depend on the words of messages that are hidden from the reader. Reading a
+// block uses up work budget, which affects where the search stops. The returned cursor would then reveal whether the
+// hidden messages contain the query's words.
 func (r *remainder) mustRead(b *block) bool {
 	return b.From < r.first || b.targeted && (r.Reader() == "" || b.filter.mayHave(readerToken(r.Reader())))
 }
@@ -111,15 +113,15 @@ type scan struct {
 	tokens  []token // a buffer
 }
 
-// scanMessages searches the blocks of all conversations in a single order, newest first. So wherever it stops, one
-// position describes all the remaining work.
+// scanMessages searches the blocks of all conversations in a single order, newest first. So wherever the scan stops,
+// one position describes all the remaining work.
 func scanMessages(from source, q *messageQuery, conversations []*state.Searchable) (page, error) {
 	var k protocol.Checker
 	if k.Text("query", q.Query, maxQueryBytes); k.Err != nil {
 		return page{}, k.Err
 	}
-	// The caller's node has checked the number of terms. It is not checked again, because a node of another release may
-	// count terms differently.
+	// The caller's node has checked the number of terms. That number is not checked again, because a node of another
+	// release might count terms differently.
 	t := splitTerms(q.Query, q.MatchAny)
 	if len(t.folded)+len(q.Senders)+len(q.Types) == 0 {
 		return page{}, nil
@@ -169,7 +171,7 @@ func (s *scan) scannedRanges(all remainders) (parts []searched) {
 	return parts
 }
 
-// searchBlock searches the newest block of a remainder, and removes it from the remainder.
+// searchBlock searches the newest block of a remainder, and removes that block from the remainder.
 func (s *scan) searchBlock(r *remainder) {
 	s.work -= filterWork
 	key := conversationKey{s.app, r.ID()}
@@ -244,7 +246,7 @@ func (s *scan) read(r *remainder, seqs state.SeqRange, tokenize bool) (oldest in
 }
 
 // addTokens adds the filter tokens of a message, which must have been read into s.content. For a targeted message, it
-// adds only the tokens of the users who may read it.
+// adds only the tokens of the users who are allowed to read the message.
 func (s *scan) addTokens(m *state.Message, folded []byte) {
 	if len(m.Targets) > 0 {
 		s.tokens = append(s.tokens, readerToken(m.From))

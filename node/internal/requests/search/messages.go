@@ -119,8 +119,8 @@ type part struct {
 	next position // where the search of their messages continues
 }
 
-// round searches each part once, and adds the hits to the page found. It returns the parts with their next positions.
-// After a shard split it returns more parts than it was given.
+// round searches each part once, and adds the hits to the page in the parameter found. It returns the parts with their
+// next positions. After a shard split it returns more parts than it was given.
 func (c Client) round(ctx context.Context, open []part, q messageQuery, strict bool, found *page) (rest []part, err error) {
 	groups := make([][]wire.ConversationID, len(open))
 	for i, p := range open {
@@ -128,9 +128,9 @@ func (c Client) round(ctx context.Context, open []part, q messageQuery, strict b
 	}
 	var mu sync.Mutex
 	err = query.EachGroup(ctx, c.grouping(), groups, func(ctx context.Context, i int, ids []wire.ConversationID) error {
-		own := q
-		own.Start, own.Work = open[i].next, q.Work/time.Duration(len(open))
-		result, err := c.query(ctx, shardQuery{Conversations: ids, Strict: strict, Messages: &own})
+		partQuery := q
+		partQuery.Start, partQuery.Work = open[i].next, q.Work/time.Duration(len(open))
+		result, err := c.query(ctx, shardQuery{Conversations: ids, Strict: strict, Messages: &partQuery})
 		if err != nil {
 			return err
 		}

@@ -22,8 +22,8 @@ type nameRequest interface {
 	GetLimit() uint32
 }
 
-// nameSearch is a search for friends, groups or members by name. It only filters a list that the caller could also read
-// page by page, so it needs no access rules of its own.
+// nameSearch is a search for friends, groups or members by name. It only filters a list that the caller is allowed to
+// read page by page anyway, so the search needs no access rules of its own.
 type nameSearch struct {
 	budget
 	terms  *terms

@@ -12,9 +12,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Loading a Bloom filter or a conversation that is not in memory may cost several disk reads, which a search would wait
-// for one by one. So once a search is known to need much of that data, the data is prefetched concurrently. No result
-// depends on this.
+// Loading a Bloom filter or a conversation that is not in memory can cost several disk reads. A search would wait for
+// those reads one by one. So once a search is known to need much of that data, the data is prefetched concurrently. No
+// result depends on prefetching.
 const (
 	prefetchers = 8
 	// Prefetching starts after coldConversations conversations were slow to open, or had no filters in memory.
@@ -33,7 +33,7 @@ func (s source) concurrently(n int, read func(view *kernel.View, i int)) {
 	tasks.ForEach(min(prefetchers, n), prefetchers, func(worker int) {
 		view, err := s.state.View()
 		if err != nil {
-			return // the search gets the error itself, if it needs those rows
+			return // if the search needs these rows, its own read will report the error
 		}
 		defer func() { _ = view.Close() }()
 		for i := worker; i < n; i += prefetchers {
@@ -69,8 +69,8 @@ func (s *scan) prefetchDeep(r *remainder) {
 	s.work -= opaqueWork * time.Duration(s.prefetch(positions))
 }
 
-// Warm loads some of the filters that the [WorkingSet] lists. It returns their size and the estimated processor time.
-// That time is 0 if nothing was left to load.
+// Warm loads some of the filters that the [WorkingSet] lists. It returns the size of the loaded filters, and the
+// estimated processor time of loading them. That time is 0 if nothing was left to load.
 func (x *Index) Warm(st *state.State) (bytes int64, work time.Duration) {
 	app, positions := x.WorkingSet.nextPending(prefetchers)
 	s := &scan{source: source{state: st, index: x, reloads: st.Reloads(), app: app}, standby: true}

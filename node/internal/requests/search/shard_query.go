@@ -16,11 +16,12 @@ import (
 // shardQuery is a search in some conversations of one shard.
 type shardQuery struct {
 	Conversations []wire.ConversationID
-	// Strict fails the query if the user may not read one of the conversations. Without Strict, that conversation is
-	// left out. This suits ids from the user's list of memberships, which may still name a conversation that they have
-	// left.
+	// Strict fails the query if the user is not allowed to read one of the conversations. Without Strict, that
+	// conversation is left out. Leave Strict unset for ids from the user's list of memberships, because that list might
+	// still name a conversation that the user has left.
 	Strict bool
-	// Messages searches the conversations' messages. If it is nil, the query returns their names.
+	// Messages is the search to run on the conversations' messages. If it is nil, the query returns the conversations'
+	// names instead.
 	Messages *messageQuery
 }
 

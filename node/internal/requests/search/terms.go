@@ -20,8 +20,8 @@ const (
 )
 
 var (
-	// queryPart matches a phrase or a word. A closing double quote may be missing, as it is while a user types.
-	// Single quotes are also apostrophes, so they count only as a pair around whole words.
+	// queryPart matches a phrase or a word. The closing double quote is optional, because it is missing while a user is
+	// still typing. Single quotes also serve as apostrophes, so they mark a phrase only as a pair around whole words.
 	queryPart = regexp.MustCompile(`"([^"]*)"?|['‘’‚]([^"]+?)['‘’](?: |$)|([^ "]+)`)
 
 	// hebrewAcronym matches a quote before the last letter of a Hebrew word. Such a quote marks an acronym (a
@@ -30,7 +30,7 @@ var (
 )
 
 // term holds the spellings of a word or a phrase, each folded (normalized) by [appendFolded]. A text matches if it
-// contains any of them.
+// contains any of the spellings.
 type term [][]byte
 
 // terms is a parsed query. It is not safe for concurrent use.
@@ -76,8 +76,9 @@ func plainSeparator(r rune) rune {
 	return r
 }
 
-// newTerm folds a word or a phrase. In place of the zero-width non-joiner of Persian, people also type nothing or a
-// space. So a text with that character gets both spellings.
+// newTerm folds a word or a phrase. Persian uses the zero-width non-joiner, but people often omit it or type a space
+// instead. So a text with that character gets two spellings: one without the character, and one with a space in its
+// place.
 func newTerm(text string) term {
 	spellings := term{bytes.TrimSpace(appendFolded(nil, text))}
 	if spaced := strings.ReplaceAll(text, "\u200c", " "); spaced != text {
@@ -117,7 +118,8 @@ func (t *terms) grams() []termGrams {
 // termGrams holds the tokens of each spelling of a term.
 type termGrams [][]token
 
-// mayBeIn reports whether the texts that a filter covers may contain the term. False is certain.
+// mayBeIn reports whether the texts that a filter covers might contain the term. If it returns false, they certainly do
+// not.
 func (g termGrams) mayBeIn(f filter) bool {
 	return slices.ContainsFunc(g, func(grams []token) bool { return satisfied(grams, false, f.mayHave) })
 }

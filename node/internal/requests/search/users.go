@@ -38,7 +38,7 @@ func (f UserFilter) matcher() (func(string) bool, error) {
 		k.Fail(wire.CodeInvalid, "the limit must be at least 1")
 	}
 	words := parseTerms(&k, f.Text, false)
-	if len(words.folded) == 0 { // normalization has dropped all characters, but an id may consist of those, so compare literally
+	if len(words.folded) == 0 { // normalization has dropped every character of the text, but an id can consist of such characters, so compare literally
 		return func(text string) bool { return strings.Contains(text, f.Text) }, k.Err
 	}
 	return func(text string) bool { return words.match(words.fold(text)) }, k.Err

@@ -35,14 +35,15 @@ type searched struct {
 // WorkingSet lists the message ranges whose filters a shard's slow searches have read from the disk. A leader sends the
 // set to its followers, and each replica saves it, so that the filter cache is warm after a failover or a restart.
 //
-// The set is only a hint. No result depends on it, and it is in neither the Raft log nor a backup. The erasure of a
-// user clears it. Filters that are loaded for it displace at most a quarter of the cache until a search uses them.
+// The set is only a hint. No result depends on it, and it is in neither the Raft log nor a backup. Erasing a user
+// clears the set. Filters that are preloaded for the set displace at most a quarter of the cache. A filter stops
+// counting towards that quarter once a search uses it.
 type WorkingSet struct {
 	changed chan struct{}
 
 	mu      sync.Mutex
 	entries map[conversationKey]searched
-	clock   uint64 // a logical clock that is never behind the Raft index of a recorded search, so that a new leader can continue it
+	clock   uint64 // a logical clock; it is never behind the Raft index of a recorded search, so a new leader can continue the clock from its own Raft index
 	cleared uint64 // the clock at the last Clear
 	unsaved bool
 	pending []searched // ranges whose filters are not loaded yet, the most recent last
@@ -69,13 +70,14 @@ func (w *WorkingSet) Clock() uint64 {
 	return w.clock
 }
 
-// record adds the ranges that a search on this replica has loaded at a Raft index.
+// record adds the ranges that a search on this replica has loaded. The parameter index is the Raft index at which the
+// search ran.
 func (w *WorkingSet) record(all []searched, index uint64) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.clock = max(w.clock+1, index)
 	for _, s := range all {
-		if old, ok := w.entries[s.conversationKey]; ok { // a search takes several rounds
+		if old, ok := w.entries[s.conversationKey]; ok { // a search takes several rounds, so merge with the range of its earlier rounds
 			s.From, s.Upto = min(s.From, old.From), max(s.Upto, old.Upto)
 		}
 		s.order = w.clock
@@ -175,7 +177,7 @@ func (w *WorkingSet) Merge(encoded []byte, slots wire.SlotRange) error {
 	for _, s := range all {
 		if s.order > max(w.entries[s.conversationKey].order, w.cleared) && slots.Contains(wire.SlotOf(s.app, string(s.id))) {
 			w.entries[s.conversationKey], w.pending = s, append(w.pending, s)
-			w.clock = max(w.clock, s.order) // another shard's Raft index may be far ahead
+			w.clock = max(w.clock, s.order) // the entry might come from another shard, whose Raft index can be far ahead of this shard's
 		}
 	}
 	if len(w.pending) > before {
@@ -184,7 +186,8 @@ func (w *WorkingSet) Merge(encoded []byte, slots wire.SlotRange) error {
 	return nil
 }
 
-// nextPending takes up to n positions of one app that are still to be loaded, each for one [scan.prefetchFrom].
+// nextPending takes up to n positions that are still to be loaded, all from the same app. Each position is the argument
+// for one call of [scan.prefetchFrom].
 func (w *WorkingSet) nextPending(n int) (app wire.AppID, positions []position) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

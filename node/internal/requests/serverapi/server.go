@@ -111,7 +111,7 @@ func (s *Server) call(op api.Operation, rw http.ResponseWriter, r *http.Request)
 }
 
 // encoderOf returns the response encoder that a request's URL selects. By default, empty lists are omitted from the
-// JSON, because existing programs may test whether a list such as "skipped" is present.
+// JSON. Existing programs might rely on that, by testing whether a list such as "skipped" is present.
 func encoderOf(op api.Operation, query url.Values) (func(*pb.Response) ([]byte, error), error) {
 	value := cmp.Or(query.Get(api.EmptyListsParameter), "false")
 	switch include, err := strconv.ParseBool(value); {
@@ -166,8 +166,9 @@ func (s *Server) dispatch(ctx context.Context, op string, caller protocol.Caller
 // an idempotency key, and the id of a new conversation.
 func (s *Server) caller(ctx context.Context, r *http.Request, user wire.UserID, req *pb.Request) (_ protocol.Caller, err error) {
 	key := rand.Text() // the fallback without an Idempotency-Key header; a key is needed because the node may propose a command twice
-	// The same key with a different body counts as a new request. Otherwise it would be acknowledged but not run.
-	encoded, _ := proto.MarshalOptions{Deterministic: true}.Marshal(req) // it was decoded, so it encodes
+	// The same key with a different body counts as a new request. Otherwise the second request would be acknowledged
+	// but not run.
+	encoded, _ := proto.MarshalOptions{Deterministic: true}.Marshal(req) // the request was just decoded, so encoding it cannot fail
 	caller := protocol.Caller{
 		App: wire.AppID(r.Header.Get("X-Quorate-App")), User: user, // authenticated by the caller of Handler
 		Origin: kernel.Origin{Node: string(s.Dispatcher.Self)}, Key: fmt.Sprintf("%x %s", sha256.Sum256(encoded), cmp.Or(r.Header.Get("Idempotency-Key"), key)),
@@ -186,7 +187,7 @@ func (s *Server) caller(ctx context.Context, r *http.Request, user wire.UserID, 
 	return caller, err
 }
 
-// checkUser refuses to act as a user who could not sign in.
+// checkUser refuses to act as a user who is banned or erased, and so would be unable to sign in.
 func (s *Server) checkUser(ctx context.Context, caller *protocol.Caller, op *operations.Operation) error {
 	if caller.User == "" || op == nil || op.AllowsBanned {
 		return nil
@@ -204,7 +205,8 @@ func (s *Server) checkUser(ctx context.Context, caller *protocol.Caller, op *ope
 }
 
 // userOf returns the user on whose behalf the app acts. Only a request that names no user runs as the app itself. An
-// empty header is an error. So a back end that forwards an empty user id does not grant the app's rights by accident.
+// X-Quorate-User header that is present but empty is an error. Otherwise a back end that forwards an empty user id
+// would grant the app's rights by accident.
 func userOf(op api.Operation, h http.Header, inBody wire.UserID) (wire.UserID, error) {
 	named := h.Values("X-Quorate-User")
 	if len(named) == 0 {

@@ -1,6 +1,6 @@
 // Package cursors batches cursor updates, so that many readers cost only one command per shard per second. A cursor
-// records how far a member has read a conversation, or how far its messages have been delivered. An update of a cursor
-// is called a move.
+// records how far a member has read a conversation, or how far the conversation's messages have been delivered to the
+// member. An update of a cursor is called a move.
 package cursors
 
 import (
@@ -19,8 +19,8 @@ import (
 
 const (
 	flushInterval = time.Second
-	// maxPending is how many cursors can wait. Beyond it Add fails, and the client
-	// sends the move again later.
+	// maxPending is how many cursors can have a pending move. Beyond that limit Add fails, and the client sends the
+	// move again later.
 	maxPending = 100_000
 	// movesPerCommand is the maximum number of moves in one MoveCursors command.
 	movesPerCommand = 500
@@ -108,8 +108,8 @@ func (c *Batcher) Add(app wire.AppID, m state.CursorMove) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	k := memberKey{app, m.Conversation, m.User}
-	p, there := c.members[k]
-	if !there && c.lenLocked() >= maxPending {
+	p, exists := c.members[k]
+	if !exists && c.lenLocked() >= maxPending {
 		return errFull
 	}
 	if m.Read >= p.read {
@@ -126,8 +126,8 @@ func (c *Batcher) AddDevice(app wire.AppID, m state.MoveDeviceCursor) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	k := deviceKey{memberKey{app, m.Conversation, m.User}, m.Device}
-	old, there := c.devices[k]
-	if !there && c.lenLocked() >= maxPending {
+	old, exists := c.devices[k]
+	if !exists && c.lenLocked() >= maxPending {
 		return errFull
 	}
 	c.devices[k] = max(old, m.Delivered)
@@ -183,7 +183,7 @@ func (c *Batcher) run(ctx context.Context) {
 }
 
 // flush proposes the pending moves, and reports whether there were any. It does not wait for the results, so a shard
-// without a leader does not delay the others.
+// without a leader does not delay the other shards.
 func (c *Batcher) flush(ctx context.Context, proposing *sync.WaitGroup) bool {
 	c.mu.Lock()
 	if c.lenLocked() == 0 {

@@ -30,21 +30,21 @@ type confirmedMove struct {
 }
 
 // AddAndConfirm is like [Batcher.Add], for a client that waits for the outcome. It calls done once, from any goroutine.
-// If done gets false, the move may not have been stored. The caller can then propose the move on its own to get the
-// exact error.
+// If done gets false, it is unknown whether the move was stored. The caller can then propose that move as a separate
+// command to get the exact error.
 func (c *Batcher) AddAndConfirm(app wire.AppID, m state.CursorMove, done func(stored bool)) {
 	c.mu.Lock()
-	all := &c.confirmed
-	if all.count >= maxPending {
+	pending := &c.confirmed
+	if pending.count >= maxPending {
 		c.mu.Unlock()
 		done(false)
 		return
 	}
-	if all.count++; all.count == 1 {
-		all.byApp = map[wire.AppID][]*confirmedMove{}
-		all.due.Reset(confirmInterval)
+	if pending.count++; pending.count == 1 {
+		pending.byApp = map[wire.AppID][]*confirmedMove{}
+		pending.due.Reset(confirmInterval)
 	}
-	all.byApp[app] = append(all.byApp[app], &confirmedMove{m, done})
+	pending.byApp[app] = append(pending.byApp[app], &confirmedMove{m, done})
 	c.mu.Unlock()
 }
 

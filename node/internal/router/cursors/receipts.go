@@ -12,16 +12,17 @@ import (
 
 const (
 	// receiptTicks is the number of cursor flushes for each flush of delivery receipts. Nearly every message causes a
-	// receipt, so receipts are batched for longer.
+	// receipt, so receipts are batched for longer than cursor moves.
 	receiptTicks = 2
-	// disabledTTL is how long the batcher remembers that a conversation stores no receipts. Large groups store none.
-	// The entry must expire, because such a group may shrink and start storing receipts again.
+	// disabledTTL is how long the batcher remembers that a conversation stores no receipts. Large groups store no
+	// receipts. The cached entry must expire, because such a group might shrink and start storing receipts again.
 	disabledTTL = time.Minute
 )
 
 // receipts holds the pending delivery receipts. Only a conversation's shard can determine whether the conversation
-// stores receipts. So the result of each batch lists the conversations that do not, and the batcher caches that list. A
-// large group then costs one batch a minute, and its clients stop sending receipts.
+// stores receipts. So the result of each batch lists the conversations that store no receipts, and the batcher caches
+// that list for disabledTTL. A large group, which stores no receipts, then appears in only one batch a minute. Its
+// clients are informed, and stop sending receipts.
 type receipts struct {
 	mu       sync.Mutex
 	pending  map[memberKey]wire.Seq
@@ -38,8 +39,8 @@ func (c *Batcher) AddReceipt(app wire.AppID, id wire.ConversationID, user wire.U
 	if r.disabled[memberKey{app: app, conversation: id}] || id.Community() != "" {
 		return false, nil
 	}
-	old, there := r.pending[k]
-	if !there && len(r.pending) >= maxPending {
+	old, exists := r.pending[k]
+	if !exists && len(r.pending) >= maxPending {
 		return true, errFull
 	}
 	if r.pending == nil {
@@ -61,7 +62,7 @@ func (c *Batcher) flushReceipts(ctx context.Context, proposing *sync.WaitGroup) 
 	}
 }
 
-// take removes and returns the pending receipts. It also clears the disabled cache once that has expired.
+// take removes and returns the pending receipts. It also clears the cache r.disabled once that cache has expired.
 func (r *receipts) take() map[wire.AppID][]state.CursorMove {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -81,12 +82,12 @@ func (r *receipts) take() map[wire.AppID][]state.CursorMove {
 func (r *receipts) markDisabled(app wire.AppID, conversations []kernel.UserResult) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	for _, one := range conversations {
+	for _, result := range conversations {
 		if r.disabled == nil {
 			r.disabled, r.since = map[memberKey]bool{}, time.Now()
 		}
 		if len(r.disabled) < maxPending {
-			r.disabled[memberKey{app: app, conversation: wire.ConversationID(one.User)}] = true
+			r.disabled[memberKey{app: app, conversation: wire.ConversationID(result.User)}] = true
 		}
 	}
 }

@@ -25,8 +25,8 @@ type Caller interface {
 	CallAsync(to wire.NodeID, method uint8, body []byte, done func(response []byte, err error))
 }
 
-// Transport sends one request and returns its response. It is usually [mux.Mux.Call]. Use [mux.Mux.Visit] if either
-// node may not be a member of the cluster yet.
+// Transport sends one request and returns its response. It is usually [mux.Mux.Call]. Use [mux.Mux.Visit] if one of the
+// two nodes might not be a member of the cluster yet.
 type Transport func(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error)
 
 // Call sends a request to a node and decodes its response. A nil request is
@@ -53,7 +53,7 @@ func Members(table *cluster.Table) []cluster.Node {
 }
 
 // SessionHosts returns the nodes that run sessions. That excludes keyless edges, which are untrusted edge nodes that
-// only tunnel their clients to storage nodes. Only the returned nodes may receive data about apps and users.
+// only tunnel their clients to storage nodes. Data about apps and users must be sent only to the returned nodes.
 func SessionHosts(table *cluster.Table) []cluster.Node {
 	return slices.DeleteFunc(MembersAndEdges(table), func(n cluster.Node) bool { return table.Keyless(n.ID) })
 }

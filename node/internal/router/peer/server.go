@@ -12,7 +12,7 @@ import (
 // Handler answers one RPC. It may block until ctx is done.
 type Handler func(ctx context.Context, from wire.NodeID, body []byte) ([]byte, error)
 
-// StreamHandler serves one stream, which is closed when it returns.
+// StreamHandler serves one stream. The stream is closed when the handler returns.
 type StreamHandler func(ctx context.Context, from wire.NodeID, body []byte, stream *mux.Stream)
 
 // Server answers the RPCs of other nodes. It implements [mux.Handler].
@@ -21,7 +21,7 @@ type Server struct {
 	Methods Table
 	// Refuse checks whether the caller was removed from the cluster. If so, it replies to the request and returns true.
 	Refuse func(from wire.NodeID, method uint8, reply func([]byte, error)) bool
-	// Authorize returns an error if the caller may not make the request. It must not block.
+	// Authorize returns an error if the caller is not allowed to make the request. It must not block.
 	Authorize func(from wire.NodeID, method uint8, body []byte) error
 	// NotServing returns an error while the node is starting or stopping, and nil while it is serving.
 	NotServing func() error

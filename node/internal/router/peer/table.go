@@ -17,8 +17,8 @@ const (
 // Method declares one RPC. Exactly one of Handle, Inline and Stream is set.
 type Method struct {
 	Callers Callers
-	// OnEdges makes edge nodes serve the RPC too. Its handler must then work without any Raft group, because edges have
-	// none.
+	// OnEdges makes edge nodes serve the RPC too. The RPC's handler must then work without any Raft group, because
+	// edges have none.
 	OnEdges bool
 	// WhileStarting allows Handle or Inline to be called before the node is ready.
 	WhileStarting bool

@@ -37,8 +37,8 @@ func As(ctx context.Context, router *route.Router, h kernel.Header, job string, 
 }
 
 // Background is like Internal, for a command that no user waits for. The command is added to the shard's next Raft
-// entry. It triggers a new entry only after 100 ms, or when the entry is full. A job that proposes such commands one
-// after another may therefore get only ten a second.
+// entry. If no other command causes an entry, one is proposed only after 100 ms, or when enough commands are waiting to
+// fill it. A job that proposes such commands one after another might therefore complete only ten commands a second.
 func Background(ctx context.Context, router *route.Router, job string, c kernel.Command) (kernel.Result, error) {
 	return BackgroundAs(ctx, router, kernel.Header{}, job, c)
 }

@@ -20,7 +20,8 @@ const (
 	maxDepth      = 200 // of nested structs
 	// maxPrealloc is how many elements of a list are allocated before they have been read.
 	maxPrealloc = 128
-	// maxGuessBytes caps the buffer space that is reserved for a list's elements, based on the size of the first one.
+	// maxGuessBytes caps the buffer space that is reserved for a list's elements. That space is estimated from the size
+	// of the first element.
 	maxGuessBytes = 8 << 10
 )
 

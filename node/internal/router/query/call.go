@@ -18,7 +18,7 @@ type Router interface {
 type Client struct {
 	Router Router
 	Table  func() *cluster.Table
-	// Timeout bounds each query. If it is 0, only the query's context does.
+	// Timeout bounds each query. If it is 0, only the query's context bounds the query.
 	Timeout time.Duration
 }
 

@@ -80,9 +80,9 @@ func Collect[S ~string, T any](ctx context.Context, g Grouping, ids []S, work fu
 	groups := Groups(g, ids)
 	results := make([][]T, len(groups))
 	err := EachGroup(ctx, g, groups, func(ctx context.Context, i int, group []S) error {
-		some, err := work(ctx, group)
+		groupResults, err := work(ctx, group)
 		if err == nil {
-			results[i] = append(results[i], some...)
+			results[i] = append(results[i], groupResults...)
 		}
 		return err
 	})
@@ -200,8 +200,8 @@ func (s scatter[T]) run(ctx context.Context, i int, group []T, regroups int) err
 // gain a parameter.
 type spanKey struct{}
 
-// spanOf returns the slot range of the group in ctx. A shard may answer the query only if it owns that whole range.
-// spanOf returns the zero value if there is no group, or if the range does not contain slot.
+// spanOf returns the slot range of the group in ctx. A shard is allowed to answer the query only if it owns that whole
+// range. spanOf returns the zero value if there is no group, or if the range does not contain slot.
 func spanOf(ctx context.Context, slot wire.Slot) wire.SlotRange {
 	if span, ok := ctx.Value(spanKey{}).(wire.SlotRange); ok && span.Contains(slot) {
 		return span
@@ -210,8 +210,8 @@ func spanOf(ctx context.Context, slot wire.Slot) wire.SlotRange {
 }
 
 // All calls the function work concurrently, once for each shard, with the shard's first slot. It starts over if shards
-// were split or merged in the meantime, because slots would be missed or counted twice. If some calls fail, it returns
-// the error along with every call's result.
+// were split or merged in the meantime, because otherwise some slots might be missed or counted twice. If some calls
+// fail, All returns the error along with every call's result.
 func All[T any](ctx context.Context, c Client, work func(context.Context, wire.Slot) (T, error)) ([]T, error) {
 	for {
 		table := c.Table()

@@ -56,7 +56,8 @@ func (k *Kind[Request, Response]) FormatAt(level uint32) *Format[Request, Respon
 	return &k.Formats[i]
 }
 
-// Codec encodes and decodes a request or a response. What it decodes may share memory with its input.
+// Codec encodes and decodes a request or a response. A decoded value might share memory with the bytes that it was
+// decoded from.
 type Codec[T any] struct {
 	Append func([]byte, T) ([]byte, error)
 	Decode func([]byte) (T, error)

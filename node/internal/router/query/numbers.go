@@ -1,7 +1,7 @@
 package query
 
 // The numbers of the query formats. A query's first byte is its format's number. Nodes of other releases rely on these
-// numbers, so never reuse one. "From format level N" means that nodes send the format only once all of them support
+// numbers, so never reuse one. "From format level N" means that nodes send the format only once all nodes support
 // version N of the cluster's formats.
 const (
 	Native            byte = 1  // a request of the native protocol

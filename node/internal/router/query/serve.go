@@ -26,8 +26,8 @@ type Replica interface {
 type Rules struct {
 	// Edges allows edge nodes to send the query.
 	Edges bool
-	// Running limits how many queries run at once, and may be shared by several kinds. Excess queries wait here instead
-	// of in Go's scheduler, where hundreds of them would delay Raft's heartbeats. Nil means no limit.
+	// Running limits how many queries run at once, and can be shared by several kinds. Excess queries wait on this
+	// semaphore instead of in Go's scheduler, where hundreds of them would delay Raft's heartbeats. Nil means no limit.
 	Running *semaphore.Weighted
 }
 
@@ -99,9 +99,9 @@ func (t *Table[R]) Names() (names []string) {
 	return names
 }
 
-// ForbidsEdges reports whether only storage nodes may send the query format with the given number. It returns false for
-// an unknown number, so that [Table.Serve] rejects the query as invalid. Newer callers rely on that error code to fall
-// back to an older format.
+// ForbidsEdges reports whether only storage nodes are allowed to send the query format with the given number. It
+// returns false for an unknown number, so that [Table.Serve] rejects the query as invalid. A caller of a newer release
+// relies on that error code to fall back to an older format.
 func (t *Table[R]) ForbidsEdges(number byte) bool {
 	return t.byNumber[number] != nil && !t.byNumber[number].rules.Edges
 }

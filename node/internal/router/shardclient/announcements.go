@@ -14,7 +14,8 @@ import (
 )
 
 // AnnouncedQuery asks a storage node to record in the cluster's metadata that the app has sent a broadcast, which is a
-// message to all its users. It is a query because edge nodes cannot change that metadata themselves.
+// message to all of the app's users. The change is requested through a query because edge nodes cannot change that
+// metadata themselves.
 var AnnouncedQuery = query.NewKind("announced", query.Announced, query.Binary[struct{}](), query.Binary[struct{}]()) //nolint:gochecknoglobals // a kind of query
 
 const (
@@ -25,9 +26,9 @@ const (
 	tablePollInterval, maxTablePolls = 10 * time.Millisecond, 100
 )
 
-// noteAnnouncement runs after each successful command. If the command is an app's first broadcast, it sets the app's
-// Announced flag, which makes users' chat lists include broadcasts. If that fails, the client's retry or the next
-// broadcast sets the flag.
+// noteAnnouncement runs after each successful command. If the command is an app's first broadcast, noteAnnouncement
+// sets the app's Announced flag, which makes users' chat lists include broadcasts. If setting the flag fails, the
+// client's retry or the next broadcast sets it.
 func (c *Client) noteAnnouncement(ctx context.Context, app wire.AppID, command kernel.Command) error {
 	noted := func() bool { return apps.ChatSettings(c.opts.Table(), app).Announced }
 	send, ok := command.(*state.SendMessage)

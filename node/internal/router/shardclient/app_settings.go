@@ -12,8 +12,8 @@ import (
 )
 
 // ApplySettings copies the app's settings into a command, because shards do not read settings when they apply a
-// command. It also removes the fields that an older node could not decode. Each such field was added by a format level,
-// a format version that the cluster uses only once all its nodes support it.
+// command. It also removes the fields that some node of the cluster would fail to decode. Each such field was added by
+// a format level. A format level is a format version that the cluster uses only once all its nodes support it.
 //
 //nolint:gocyclo // a flat table
 func ApplySettings(t *cluster.Table, app wire.AppID, command kernel.Command) {
@@ -56,9 +56,9 @@ func ApplySettings(t *cluster.Table, app wire.AppID, command kernel.Command) {
 	}
 }
 
-// dropUnknownPriority removes a message's priority if the cluster is below format level 13, which added priorities. It
-// can clear all of c.More: below that level only LeanCloud's clients can send a priority, and their messages have
-// nothing else in that field.
+// dropUnknownPriority removes a message's priority if the cluster is below format level 13, which added priorities.
+// Clearing all of c.More is safe. Below that level only LeanCloud's clients can send a priority, and their messages
+// have nothing else in c.More.
 func dropUnknownPriority(t *cluster.Table, c *state.SendMessage) {
 	if c.Priority() != state.PriorityNormal && !cluster.Knows(t, 13) {
 		c.More = nil

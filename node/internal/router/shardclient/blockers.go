@@ -42,13 +42,18 @@ func (s *Screened) Result(r kernel.Result) kernel.Result {
 	return r
 }
 
-// SkipBlockers applies the setting conversation.adders, which can forbid adding a user who has blocked the actor (the
-// user who sends the command). It returns a command without such users, and does not modify the original. The skipped
-// users are reported like users who have blocked the conversation. The whole command is refused if its only user is
-// skipped. It is also refused if it creates a unique conversation, which is identified by its exact set of members.
+// SkipBlockers applies the setting conversation.adders, which can forbid adding a user who has blocked the actor. The
+// actor is the user who sends the command. SkipBlockers returns a command without such users, and does not modify the
+// original. The skipped users are reported like users who have blocked the conversation.
 //
-// The conversation's shard cannot check this when it applies the command, because blocks are stored with the users,
-// possibly on other shards. Any block that was acknowledged before the call takes effect.
+// The whole command is refused in two cases:
+//
+//   - Its only user is skipped.
+//   - A user is skipped, and the command creates a unique conversation, which is identified by its exact set of
+//     members.
+//
+// The conversation's shard cannot check for blocks when it applies the command, because blocks are stored with the
+// users, possibly on other shards. SkipBlockers honors every block that was acknowledged before the call.
 func (c *Client) SkipBlockers(ctx context.Context, app wire.AppID, actor wire.UserID, command kernel.Command) (Screened, error) {
 	s, added := Screened{Command: command}, addedBy(command)
 	if len(added) == 0 || actor == "" || !apps.ChatSettings(c.opts.Table(), app).BlocksStopAdds || !cluster.KnowsChats(c.opts.Table()) {
@@ -133,11 +138,11 @@ func (c *Client) BlockersOf(ctx context.Context, app wire.AppID, actor wire.User
 		return nil, err
 	}
 	return query.Collect(ctx, query.Grouping{Shards: c, App: app, Size: 1, Parallel: parallelContactQueries}, hidden,
-		func(ctx context.Context, one []wire.UserID) ([]wire.UserID, error) {
-			contacts, err := query.One(ctx, c.Queries(), chat.ContactsQuery, query.To(app, one[0], one[0]), state.ContactQuery{Named: []wire.UserID{actor}})
+		func(ctx context.Context, candidate []wire.UserID) ([]wire.UserID, error) {
+			contacts, err := query.One(ctx, c.Queries(), chat.ContactsQuery, query.To(app, candidate[0], candidate[0]), state.ContactQuery{Named: []wire.UserID{actor}})
 			if err != nil || len(contacts.Named) == 0 || !contacts.Named[0].Blocks {
 				return nil, err
 			}
-			return one, nil
+			return candidate, nil
 		})
 }

@@ -20,8 +20,8 @@ func (c *Client) Chat(caller protocol.Caller) chat.Client {
 }
 
 // chatHost implements [chat.Host]. It limits each command and query to [RequestTimeout]. Package chat also runs queries
-// in the background, to keep subscribed chat lists current. No client retries those, so without a timeout a lost query
-// would block the list forever.
+// in the background, to keep subscribed chat lists current. No client retries those queries, so without a timeout a
+// lost query would block the updates of a chat list forever.
 type chatHost struct{ *Client }
 
 var (

@@ -27,22 +27,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// RequestTimeout bounds one request of a client. After it the response is "unavailable", and the
-// client retries.
+// RequestTimeout bounds one request of a client. After that time the response is "unavailable", and the client retries.
 const RequestTimeout = 10 * time.Second
 
 const (
 	// maxPages is how many pages of results a node builds or buffers at once, for all its clients. A page is up to half
-	// a MiB, so this bounds the memory that slow readers can make the node hold.
+	// a MiB, so this limit bounds the memory that slow readers can make the node hold.
 	maxPages = 512
 
 	// A scan is a query that goes to every shard, and can take a second. maxScans limits the concurrent scans, and
 	// maxScansWaiting limits how many scans of one app can wait for their turn.
 	maxScans, maxScansWaiting = 2, 64
-	// The same limits for object searches. They are higher because nearly all such searches use an index, and apps
-	// depend on them.
+	// The corresponding limits for object searches. They are higher than those for scans, because nearly all object
+	// searches use an index, and apps depend on such searches.
 	maxSearches, maxSearchesWaiting = 16, 1000
-	// The same for searches of messages and names.
+	// The corresponding limits for searches of messages and names.
 	maxTextSearches, maxTextSearchesWaiting = 16, 256
 )
 

@@ -14,8 +14,8 @@ import (
 )
 
 // maxUniqueAttempts limits the lookups of a unique conversation, which is the one conversation for an exact set of
-// members. A lookup returns candidate IDs. It is repeated if all the candidates were deleted or now have different
-// members.
+// members. A lookup returns candidate IDs. The lookup is repeated if all the candidates were deleted or now have
+// different members.
 const maxUniqueAttempts = 8
 
 // SubmitChange proposes an encoded command without waiting. It calls done with the result within [RequestTimeout].
@@ -108,9 +108,9 @@ func (c *Client) Unique(ctx context.Context, h kernel.Header, create *state.Crea
 	return FindUnique(resolve,
 		func() (kernel.Result, error) { return c.Change(ctx, h, resolve) },
 		func(id wire.ConversationID) (kernel.Result, error) {
-			try := *create
-			try.ID, try.Unique = id, true
-			result, err := c.Change(ctx, h, &try)
+			attempt := *create
+			attempt.ID, attempt.Unique = id, true
+			result, err := c.Change(ctx, h, &attempt)
 			if len(result.Conversations) == 0 {
 				result.Conversations = []wire.ConversationID{id}
 			}
@@ -119,8 +119,8 @@ func (c *Client) Unique(ctx context.Context, h kernel.Header, create *state.Crea
 }
 
 // FindUnique looks up the candidate conversation IDs for a set of members, and tries to create each conversation. It
-// skips a candidate that was deleted or has other members, and returns the first other result, even if that is a
-// refusal.
+// skips a candidate that was deleted or has different members. It returns the result for the first candidate that it
+// does not skip, even if that result is a refusal.
 func FindUnique(resolve *state.ResolveUnique, lookUp func() (kernel.Result, error), create func(wire.ConversationID) (kernel.Result, error)) (kernel.Result, error) {
 	for range maxUniqueAttempts {
 		entry, err := lookUp()

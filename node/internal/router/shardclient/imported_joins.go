@@ -45,9 +45,9 @@ func usesStoredJoinRule(actor wire.UserID, command kernel.Command) bool {
 // keepImportedClosed enforces invitation-only joins for imported conversations that have no explicit join rule, and
 // therefore use the app's setting.
 //
-// A join is proposed only if the conversation exists and has an explicit join rule, because that cannot change before
-// the command is applied. Other joins could race with a change: an import could create or restore a missing
-// conversation, or a member of an imported conversation could be removed. So the result of those joins is decided here,
+// A join is proposed only if the conversation exists and has an explicit join rule, because that state cannot change
+// before the command is applied. Any other join might race with a change: an import might create or restore a missing
+// conversation, or a member of an imported conversation might be removed. So the result of those joins is decided here,
 // without a proposal.
 func (c *Client) keepImportedClosed(ctx context.Context, h kernel.Header, command kernel.Command) (Screened, error) {
 	ctx, cancel := context.WithTimeout(ctx, screenTimeout)
@@ -75,7 +75,7 @@ func (c *Client) keepImportedClosed(ctx context.Context, h kernel.Header, comman
 }
 
 // readInfo reads a conversation's info. On a refusal or an error, the info is empty but not nil. Nodes below format
-// level 15 may not support this query.
+// level 15 might not support this query.
 func (c *Client) readInfo(ctx context.Context, app wire.AppID, id wire.ConversationID) (*state.Info, kernel.Refusal, error) {
 	noMembers := &ask.ImportCursor{Conversation: id, After: wire.UserID(utf8.MaxRune)}
 	a, err := c.Ask(ctx, app, "", string(id), &ask.Request{AppRequest: ask.AppRequest{Imports: &ask.Imports{State: noMembers}}})
@@ -85,7 +85,7 @@ func (c *Client) readInfo(ctx context.Context, app wire.AppID, id wire.Conversat
 	case ok:
 		return &state.Info{}, refused.Refusal, nil
 	case wire.CodeOf(err) == wire.CodeInvalid && !cluster.Knows(c.opts.Table(), 15):
-		return &state.Info{}, kernel.None, nil // the leader is too old for the query, and admits these joins itself
+		return &state.Info{}, kernel.None, nil // the leader is too old for the query; let the join through, so that the leader decides it
 	default:
 		return &state.Info{}, kernel.None, err
 	}

@@ -60,8 +60,8 @@ func (c *Client) Queries() query.Client {
 var AskQuery = query.NewKind("ask", query.AskJSON, query.JSON[ask.Request](), //nolint:gochecknoglobals // a kind of query
 	query.Codec[AskResponse]{Append: appendJSONResponse, Decode: decodeJSONResponse}).WithBinary(query.Ask)
 
-// AskResponse is the response to an [AskQuery]. Exactly one of its fields is set. A refusal is sent as a response,
-// because an error would lose everything but its code on the way between nodes.
+// AskResponse is the response to an [AskQuery]. Exactly one of its fields is set. A refusal is sent as a response and
+// not as an error, because an error loses everything but its code on the way between nodes.
 type AskResponse struct {
 	Answer  *ask.Answer
 	Refused *kernel.RefusedError

@@ -13,7 +13,7 @@ import (
 )
 
 // Each client request has a budget of work; see package budget. These constants are the estimated CPU costs that are
-// charged to it, in nanoseconds, summed over all nodes.
+// charged to that budget, in nanoseconds, summed over all nodes.
 const (
 	queryWork   = int64(700 * time.Microsecond)
 	commandWork = int64(500 * time.Microsecond)
@@ -31,8 +31,8 @@ const (
 // RequestMemory returns the pool that [budget.PoolOf] looks for.
 func (c *Client) RequestMemory() *budget.Pool { return c.memory }
 
-// withAllowance returns a copy of a search request, with Allowance set to the most work that the shard may do for it.
-// It returns an error if the budget is spent. Other requests are returned unchanged.
+// withAllowance returns a copy of a search request, with Allowance set to the most work that the shard is allowed to do
+// for the search. It returns an error if the budget is spent. Other requests are returned unchanged.
 func withAllowance(ctx context.Context, r *ask.Request) (*ask.Request, error) {
 	if !r.Searches() {
 		return r, nil
@@ -136,8 +136,8 @@ func membersOf(c kernel.Command) int {
 }
 
 // awaitBudget waits until the request's budget allows the request to continue, and then returns the given answer. The
-// wait may last until another request finishes. So call it only after the query has released its semaphore permit,
-// which that other request may need.
+// wait might last until another request finishes, and that request might need a semaphore permit. To avoid a deadlock,
+// call awaitBudget only after the query has released its own permit.
 func awaitBudget[T any](ctx context.Context, answer T, err error) (T, error) {
 	if err != nil {
 		return answer, err

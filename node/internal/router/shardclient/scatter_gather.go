@@ -19,17 +19,17 @@ func (c *Client) AskAll(ctx context.Context, app wire.AppID, user wire.UserID, r
 
 // queryAll sends a query to all shards. It first takes a permit from a semaphore, because the query puts load on every
 // shard and the responses can be large.
-func (c *Client) queryAll(ctx context.Context, by admission.Caller, r *ask.Request) ([]*ask.Answer, error) {
+func (c *Client) queryAll(ctx context.Context, caller admission.Caller, r *ask.Request) ([]*ask.Answer, error) {
 	permits := c.scans
 	if r.Objects != nil {
 		permits = c.searches
 	}
-	if err := permits.Acquire(ctx, by); err != nil {
+	if err := permits.Acquire(ctx, caller); err != nil {
 		return nil, err
 	}
-	defer permits.Release(by)
+	defer permits.Release(caller)
 	answers, err := query.All(ctx, c.Queries(), func(ctx context.Context, slot wire.Slot) (*ask.Answer, error) {
-		return c.AskSlot(ctx, route.Query{Slot: slot, App: by.App, User: by.User}, r)
+		return c.AskSlot(ctx, route.Query{Slot: slot, App: caller.App, User: caller.User}, r)
 	})
 	return slices.DeleteFunc(answers, func(a *ask.Answer) bool { return a == nil }), err
 }

@@ -58,9 +58,10 @@ func (d *TailDialer) Open(ctx context.Context, s wire.ShardID, try int) (tail.St
 	return d.mux.Open(ctx, dialTarget(leader, sh.Placement.Voters, try), route.MethodTail, tail.EncodeOpen(s, d.incarnation))
 }
 
-// dialTarget returns the node to dial on a given attempt. Even attempts go to the known leader, and odd attempts go to
-// each voter in turn, because the known leader may be stale. An edge node, or a node that missed the new leader's
-// announcement, learns of a new leader only when it proposes a command. That may not happen for a long time.
+// dialTarget returns the node to dial on a given attempt. Even-numbered attempts go to the known leader. Odd-numbered
+// attempts go to each voter in turn, because the known leader might be stale. An edge node, or a node that missed the
+// new leader's announcement, learns of a new leader only when it proposes a command. It might not propose one for a
+// long time.
 func dialTarget(knownLeader wire.NodeID, voters []wire.NodeID, attempt int) wire.NodeID {
 	switch {
 	case knownLeader == "":

@@ -12,20 +12,20 @@ type Request struct {
 	User  wire.UserID // empty for the app's back end, and for a sign-in whose user is not known yet
 	Class Class
 	// Patience is a timeout: the total time to wait for a permit. It is for protocols whose clients do not retry by
-	// themselves. If it is 0, the default of the request's [Class] applies, and a request that does not fit in the
-	// queue is refused immediately.
+	// themselves. If Patience is 0, the default timeout of the request's [Class] applies, and a request that does not
+	// fit in the queue is refused immediately.
 	Patience time.Duration
 	// Conversation is the conversation that a message is sent to. It is empty for other requests.
 	Conversation string
 
-	// bestRank is the best (lowest) rank in the queue that the request has had so far. A request with Patience is
-	// queued again after it is rejected, and keeps its position that way.
+	// bestRank is the best (lowest) rank in the queue that the request has had so far. If the queue rejects a request
+	// with Patience, the request is queued again. bestRank then lets it keep its earlier position.
 	bestRank float32
 }
 
-// A lane is a separate line of waiting requests. Each class has two lanes: one for an app's users, and one for its back
-// end. The queue serves the lightest users first. The back end acts for all users, so in a shared lane it would always
-// be served last.
+// A lane is a separate line of waiting requests. Each class has two lanes: one for an app's users, and one for the
+// app's back end. The queue first serves the users with the lowest recent usage. The back end acts for all users, so
+// its usage is the highest, and in a shared lane it would always be served last.
 const (
 	lanes = 2 * int(classes)
 	// backEndWeight is the weight of the back end's lane, relative to the weight of the users' lane.
@@ -63,8 +63,9 @@ const (
 
 // classRule declares how the requests of a class wait.
 type classRule struct {
-	// weight is the class's share of an app's permits while other classes are waiting too. With strict priorities, a
-	// flood of messages would keep all users of the app from signing in.
+	// weight is the class's share of an app's permits while other classes are waiting too. Classes have weights instead
+	// of strict priorities, because with strict priorities a flood of messages would keep all users of the app from
+	// signing in.
 	weight     float64
 	maxWait    time.Duration
 	maxWaiting int // in one lane of one app
@@ -72,8 +73,8 @@ type classRule struct {
 	minSpread, maxSpread time.Duration
 }
 
-// MaxWait is how long a request waits for a permit. A session reads nothing meanwhile, not even a ping, so MaxWait is
-// well below the 2 s after which the Go client abandons a silent node.
+// MaxWait is how long a request waits for a permit. The request's session reads nothing meanwhile, so it does not
+// answer pings. MaxWait is therefore well below the 2 s after which the Go client abandons a silent node.
 const MaxWait = 500 * time.Millisecond
 
 //nolint:gochecknoglobals // a lookup table

@@ -16,20 +16,21 @@ import (
 const (
 	// targetDelay is how long runnable work may wait for the CPU, averaged over one measurement window.
 	targetDelay = 5 * time.Millisecond
-	// permitsPerProcessor is the lowest value to which the permit limit can shrink. It is also the fixed limit for
-	// sign-ins. With fewer concurrent requests, batches would be smaller and throughput would drop.
+	// permitsPerProcessor, times the number of processors, is the lowest value to which the permit limit normally
+	// shrinks. That value is also the fixed limit for sign-ins. With fewer concurrent requests, batches would be
+	// smaller and throughput would drop.
 	permitsPerProcessor = 16
-	// The node is flooded if messages have been queued for floodWindows windows, and requests of lighter apps or users
-	// have had to overtake them. To protect the latency of those lighter users, the node then uses the stricter values
-	// below. That costs up to a quarter of its throughput.
+	// The node is flooded if two conditions hold. Messages have been queued for floodWindows windows. And requests of
+	// apps or users with lower usage have had to overtake those messages. To protect the latency of such low-usage
+	// users, a flooded node uses the stricter values below. That costs up to a quarter of the node's throughput.
 	floodWindows             = 15
 	floodTargetDelay         = 2500 * time.Microsecond
 	floodPermitsPerProcessor = 6
 
 	// window is the length of a measurement window. The permit limit is adjusted once in each window.
 	window = 100 * time.Millisecond
-	// limitLinger is how long the permit limit stays in force after it was last needed. It is not lifted at once,
-	// because the limit itself hides the overload.
+	// limitLinger is how long the permit limit stays in force after it was last needed. The limit is not lifted at
+	// once, because it keeps the measured delay low even while the overload continues.
 	limitLinger = 3 * time.Second
 	// requeueDelay is how soon a request with its own timeout ([Request.Patience]) tries again after a full queue has
 	// rejected it.
@@ -38,22 +39,23 @@ const (
 	maxWaitingPerClass = 16384
 )
 
-// Controller is a node's admission policy. Each request of each protocol takes a permit before any work
-// is queued for it, and holds it until its response is ready. A nil Controller admits everything.
+// Controller is a node's admission policy. Each request of each protocol takes a permit before any work is queued for
+// the request, and holds the permit until the response is ready. A nil Controller admits everything.
 //
 // Go's scheduler has no priorities: admitted work delays Raft, health checks and every other user alike. So excess work
-// must wait outside the scheduler, where it can be ordered:
+// must wait outside Go's scheduler, in a queue that can order it:
 //
-//   - The [Scheduler] measures how long runnable work waits for the CPU. Unlike request latency, that delay does not
-//     depend on disks, the network or hooks, and it includes work that other nodes cause.
-//   - There is no limit until the delay exceeds targetDelay in two consecutive windows. The permit limit then shrinks
-//     by a fifth in each slow window, and grows by a tenth in each fast window in which it is reached. A concurrency
-//     limit adapts to the node's speed by itself, whereas a rate limit would lag.
-//   - Requests wait for a permit in a fair [queue]. A session reads nothing meanwhile, so it has one decoded request
-//     waiting, and the rest stay in its socket.
+//   - This package's [Scheduler] measures how long runnable work waits for the CPU. Unlike request latency, that delay
+//     does not depend on disks, the network or hooks. The delay also reflects work that other nodes cause.
+//   - The number of permits is unlimited until the delay exceeds targetDelay in two consecutive windows. The permit
+//     limit then shrinks by a fifth in each window in which the delay exceeds the target. In any other window, the
+//     limit grows by a tenth if all permits were in use. A concurrency limit adapts to the node's speed by itself,
+//     whereas a rate limit would lag behind changes of that speed.
+//   - Requests wait for a permit in a fair [queue]. A session reads nothing meanwhile, so it has only one decoded
+//     request waiting. Its other requests stay in its socket.
 //   - A request that gets no permit is refused, with a time at which to retry. That time is later than the times given
-//     to the app's earlier refused requests. With a short fixed time, the node would spend its CPU on refusing the same
-//     requests again.
+//     to the app's earlier refused requests. If every client retried after the same short delay, the node would spend
+//     its CPU on refusing the same requests again.
 type Controller struct {
 	// ShardFull reports whether the shard that owns a slot (a hash bucket of conversations) is backlogged, so that a
 	// message would only wait in the shard's queue. A shard can be slow even when this node has CPU to spare. ShardFull
@@ -138,8 +140,9 @@ func (c *Controller) Admit(ctx context.Context, r Request) (*Permit, error) {
 	return nil, c.refuse(r, c.serviceTime(r.Class))
 }
 
-// checkShard refuses a message to a backlogged shard, unless its app or user has low usage. A request with Patience is
-// only delayed, because its caller would not retry, and the shard bounds its own queue.
+// checkShard refuses a message to a backlogged shard, unless the sending app or user has low usage. A request with
+// Patience is only delayed, because its caller would not retry. Letting such a request through is safe, because the
+// shard bounds its own queue.
 func (c *Controller) checkShard(ctx context.Context, r Request) error {
 	if r.Conversation == "" || c.ShardFull == nil || !c.ShardFull(wire.SlotOf(r.App, r.Conversation)) {
 		return nil
@@ -178,7 +181,7 @@ func (c *Controller) serviceTime(class Class) time.Duration {
 	return q.held.meanHold[class] / time.Duration(min(q.limit, q.classLimit[class])) * time.Duration(max(1, len(q.byKey)))
 }
 
-// adjust sets the limit once in each window. Requests drive it, so an idle node has no timer.
+// adjust sets the permit limit once in each window. Incoming requests call it, so an idle node needs no timer.
 func (c *Controller) adjust(now time.Time) {
 	elapsed, end := int64(now.Sub(c.epoch)), c.windowEnd.Load()
 	if elapsed < end || !c.windowEnd.CompareAndSwap(end, elapsed+int64(window)) {

@@ -19,8 +19,8 @@ var ErrSemaphoreFull = &wire.Error{Code: wire.CodeUnavailable, Text: "too many q
 
 // Semaphore hands out a fixed number of permits.
 //
-// It is fair between apps, and between the users of an app. While nobody waits, any caller gets a permit.
-// Otherwise the next permit goes to the app that holds the fewest, and in a tie to the one that was served
+// It is fair between apps, and between the users of an app. While a permit is free, any caller gets it. Otherwise the
+// next released permit goes to the waiting app that holds the fewest permits, and in a tie to the app that was served
 // longest ago. Within the app, the same rule chooses a user. So if one app or user floods the semaphore, the others
 // wait only until one permit is released.
 type Semaphore struct {
@@ -57,8 +57,8 @@ func NewSemaphore(permits, maxAppWaiting int) *Semaphore {
 }
 
 // Acquire waits for a permit, which must be released.
-func (q *Semaphore) Acquire(ctx context.Context, by Caller) error {
-	w, err := q.enqueue(by)
+func (q *Semaphore) Acquire(ctx context.Context, caller Caller) error {
+	w, err := q.enqueue(caller)
 	if err != nil {
 		return err
 	}
@@ -73,18 +73,18 @@ func (q *Semaphore) Acquire(ctx context.Context, by Caller) error {
 	return nil // it was granted meanwhile
 }
 
-func (q *Semaphore) enqueue(by Caller) (*semaphoreWaiter, error) {
+func (q *Semaphore) enqueue(caller Caller) (*semaphoreWaiter, error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	w := &semaphoreWaiter{by: by, granted: make(chan struct{})}
+	w := &semaphoreWaiter{by: caller, granted: make(chan struct{})}
 	if q.free > 0 { // a free permit implies that nobody is waiting
 		q.free--
 		q.grant(w)
 		return w, nil
 	}
-	shares := q.sharesOf(by)
-	if shares[0].waiting >= q.maxAppWaiting || by.User != "" && shares[1].waiting >= maxUserWaiting {
-		q.forget(by)
+	shares := q.sharesOf(caller)
+	if shares[0].waiting >= q.maxAppWaiting || caller.User != "" && shares[1].waiting >= maxUserWaiting {
+		q.forget(caller)
 		return nil, ErrSemaphoreFull
 	}
 	for _, s := range shares {
@@ -107,10 +107,10 @@ func (q *Semaphore) cancel(w *semaphoreWaiter) bool {
 }
 
 // Release returns a permit.
-func (q *Semaphore) Release(by Caller) {
+func (q *Semaphore) Release(caller Caller) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	for _, s := range q.sharesOf(by) {
+	for _, s := range q.sharesOf(caller) {
 		s.held--
 	}
 	if len(q.waiting) == 0 {
@@ -118,7 +118,7 @@ func (q *Semaphore) Release(by Caller) {
 	} else {
 		q.grant(q.dequeue(q.next()))
 	}
-	q.forget(by)
+	q.forget(caller)
 }
 
 // grant gives a waiter its permit.
@@ -162,25 +162,25 @@ func (q *Semaphore) before(a, b Caller) bool {
 }
 
 // sharesOf returns the shares of the caller's app and of the caller.
-func (q *Semaphore) sharesOf(by Caller) [2]*share {
-	app, own := q.apps[by.App], q.callers[by]
+func (q *Semaphore) sharesOf(caller Caller) [2]*share {
+	app, own := q.apps[caller.App], q.callers[caller]
 	if app == nil {
 		app = &share{last: q.now - 1}
-		q.apps[by.App] = app
+		q.apps[caller.App] = app
 	}
 	if own == nil {
 		own = &share{last: q.now - 1}
-		q.callers[by] = own
+		q.callers[caller] = own
 	}
 	return [2]*share{app, own}
 }
 
 // forget drops shares that are empty.
-func (q *Semaphore) forget(by Caller) {
-	if s := q.apps[by.App]; s != nil && s.held == 0 && s.waiting == 0 {
-		delete(q.apps, by.App)
+func (q *Semaphore) forget(caller Caller) {
+	if s := q.apps[caller.App]; s != nil && s.held == 0 && s.waiting == 0 {
+		delete(q.apps, caller.App)
 	}
-	if s := q.callers[by]; s != nil && s.held == 0 && s.waiting == 0 {
-		delete(q.callers, by)
+	if s := q.callers[caller]; s != nil && s.held == 0 && s.waiting == 0 {
+		delete(q.callers, caller)
 	}
 }
