@@ -8,8 +8,8 @@ import (
 )
 
 // maxPendingSessionEvents bounds an app's undelivered online and offline events on this node. Further events are
-// dropped. The limit is reached only if the app's server (its engine) has been down for so long that it has already
-// missed other events.
+// dropped. The events go to the app's own server, called the engine. The limit is reached only after a long outage of
+// the engine, during which the engine has already missed other events.
 const maxPendingSessionEvents = 10_000
 
 // Why a session has ended.

@@ -73,7 +73,7 @@ func (e *Engine) call(ctx context.Context, hook string, params, result any) erro
 // does not delay the others.
 type poolKey struct {
 	hook   string
-	nested bool // a request from the engine itself caused the call; it needs a separate pool, because an outer call may be waiting for it
+	nested bool // a request from the engine caused this call; such calls have their own pool, because a call that holds a permit might be waiting for them
 }
 
 // withPermit runs a function while holding a permit from the pool.

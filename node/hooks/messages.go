@@ -15,8 +15,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// defaultChangeCode is the code that tells a sender why a hook has changed their message, if the hook supplies no code.
-// Changes by hooks always have a positive code.
+// defaultChangeCode is the default for the code that tells a sender why a hook has changed their message. It is used if
+// the hook supplies no code. A change by a hook always has a positive code.
 const defaultChangeCode = 1
 
 // message is the payload of the message hooks.
@@ -61,7 +61,7 @@ type verdict struct {
 func (e *Engine) checkMessage(ctx context.Context, hook string, a *gate.Act) (*gate.Refusal, error) {
 	payload, err := e.messagePayload(ctx, a)
 	if errors.As(err, new(*kernel.RefusedError)) {
-		return nil, nil // the conversation rejects the query, so the action itself will be refused later, with the proper reason
+		return nil, nil // the query for the members was refused, so the action itself will be refused later, with the proper reason
 	}
 	var reply verdict
 	if err == nil {
@@ -96,8 +96,9 @@ func (e *Engine) messagePayload(ctx context.Context, a *gate.Act) (*message, err
 	return m, nil
 }
 
-// receivers returns up to 1,000 members of a conversation, excluding the sender. It also reports whether this is a
-// system conversation, in which the app writes to its subscribers. For those it returns no members.
+// receivers returns up to 1,000 members of a conversation, excluding the sender. It also reports whether the
+// conversation is a system conversation, in which the app writes to its subscribers. For a system conversation,
+// receivers returns no members.
 func (e *Engine) receivers(ctx context.Context, id wire.ConversationID, from wire.UserID) (to []wire.UserID, system bool, err error) {
 	answer, err := e.host.Ask(ctx, e.app.ID, from, string(id), &ask.Request{Members: &ask.Members{Conversation: id, Limit: wire.MaxPageEntries}})
 	if err != nil {

@@ -14,8 +14,9 @@ import (
 const (
 	hookOffline = "_receiversOffline"
 
-	// After maxTimeouts consecutive timeouts, push notifications skip the hook for cooldownMillis. Otherwise each
-	// message in a conversation would wait for the timeouts of all earlier ones.
+	// After maxTimeouts consecutive timeouts, push notifications skip the hook for cooldownMillis. Otherwise the
+	// notifications for each message would wait until the hook had timed out for all earlier messages of the
+	// conversation.
 	maxTimeouts, cooldownMillis = 3, 30_000
 )
 
@@ -30,7 +31,7 @@ type circuitBreaker struct {
 type Waking struct {
 	Skip    bool            `json:"skip"`         // send no notifications
 	Only    *[]wire.UserID  `json:"offlinePeers"` // the users to notify; nil: all offline recipients
-	Content json.RawMessage `json:"pushMessage"`  // push payload that replaces any other
+	Content json.RawMessage `json:"pushMessage"`  // replaces the push payload that would otherwise be sent
 	Force   bool            `json:"force"`        // also notify users who have muted the conversation
 }
 

@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Services posts the messages that users send to service conversations to the app's server, in the format of
-// LeanMessage (LeanCloud's chat protocol). It is an event sink ([eventsink.Sink]).
+// Services is an event sink ([eventsink.Sink]) for the messages that users send to service conversations. It posts
+// these messages to the app's server, in the format of LeanMessage (LeanCloud's chat protocol).
 //
 // A service conversation connects the app with its subscribers. Each subscriber's exchange with the app is stored as a
 // separate conversation, which is called a thread here.
@@ -33,7 +33,8 @@ func (Services) Sift(_ context.Context, ids []wire.ConversationID, _ int64) map[
 	return threads
 }
 
-// Tell implements [eventsink.Sink]. Each request carries one message, so that a retry has the same ID.
+// Tell implements [eventsink.Sink]. Each webhook request carries only one message. A request's ID is derived from that
+// message's offset, so a retry has the same ID as the first attempt.
 func (s Services) Tell(ctx context.Context, app wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	service, _ := state.ServiceOf(id)
 	for i, e := range entries {
@@ -41,7 +42,7 @@ func (s Services) Tell(ctx context.Context, app wire.AppID, id wire.Conversation
 		if !e.CompletesMessage() || m.Recalled || m.Deleted {
 			continue
 		}
-		if own, _ := state.ThreadOf(service, m.From); own != id { // the thread's user did not send it; it is a reply from the app, for example
+		if own, _ := state.ThreadOf(service, m.From); own != id { // the sender is not the thread's user; the message is a reply from the app, for example
 			continue
 		}
 		var shown message

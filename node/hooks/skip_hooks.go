@@ -18,12 +18,12 @@ const markMillis = 60 * 60 * 1000
 // Marks are the fields that LeanCloud's server SDKs add to a write request to skip hooks.
 type Marks struct {
 	Ignore []string `json:"__ignore_hooks"` // hooks to skip; requires the hook key or the master key
-	Before string   `json:"__before"`       // older SDKs: skips the before-hooks; a timestamp and a signature made with the master key
+	Before string   `json:"__before"`       // from older SDKs: skips the before-hooks; holds a timestamp and a signature, which is made with the master key
 	After  string   `json:"__after"`        // the same for the after-hooks
 }
 
-// HasKey reports whether the app has a hook key, the secret that the cluster shares with the app's server. Without it,
-// no class or account hook is called.
+// HasKey reports whether the app has a hook key, the secret that the cluster shares with the app's server. Without a
+// hook key, the hooks of stored objects and accounts are never called.
 func (c *Classes) HasKey() bool { return c.settings.Hooks.Key != "" }
 
 // IsKey reports whether the key in a request is the app's hook key.

@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// View is the information from which a starting node decides whether it may run with its data directory.
+// View is the information from which a starting node decides whether it is allowed to run with its data directory.
 //
 // In this file, a store is one data directory, identified by a random ID. A node's first store has generation 1, and
 // each replacement after a lost disk gets the next generation. The founders are the nodes that bootstrapped the
@@ -24,7 +24,7 @@ type View struct {
 	First     []wire.NodeID // the cluster's initial nodes, including this one
 	Directory Directory
 	Answers   map[wire.NodeID]Answer // the peers' responses to one round of queries; a node that did not respond has no entry
-	Told      map[wire.NodeID]uint64 // for each peer, the highest counter that this disk records as sent, read after the responses arrived; see [Marks]
+	Told      map[wire.NodeID]uint64 // for each peer, the highest mark (see [Marks]) that this disk records as sent to that peer; read after the responses have arrived
 
 	DiskLost bool // the operator has declared this node's data lost (--disk-lost)
 	Found    bool // the operator allows a majority to bootstrap the cluster (--found)
@@ -96,8 +96,9 @@ func (v *View) duplicateAddress() string {
 	return ""
 }
 
-// refuseDuplicate refuses to start while another process runs as this node. The configuration was copied, perhaps with
-// the data. --disk-lost does not override this, because the other process's disk is not lost.
+// refuseDuplicate refuses to start while another process runs as this node. That happens when the node's configuration
+// was copied, perhaps together with its data. --disk-lost does not override the refusal, because the other process's
+// disk is not lost.
 func (v *View) refuseDuplicate() Verdict {
 	return v.refuse("another process is node %s of cluster %s already, at %s: %s", v.Self, v.Cluster, v.duplicateAddress(), startup.CopyAdvice(v.Dir, false))
 }
@@ -119,9 +120,11 @@ func (v *View) isIncomplete() bool {
 	return own.InUse || own.Store == "" && len(v.Directory.Data) > 0
 }
 
-// decideWithData decides for a node whose directory is complete. The node runs, with two main exceptions. One is that
-// the cluster has recorded a different store for this node, of the same or a later generation. The other is that the
-// cluster was bootstrapped again without this store.
+// decideWithData decides for a node whose directory is complete. The node runs, with two main exceptions:
+//
+//   - The cluster has recorded a different store for this node, and that store's generation is at least as high as the
+//     local store's.
+//   - The cluster was bootstrapped again without the local store.
 func (v *View) decideWithData() Verdict {
 	own := v.Directory.Identity
 	best := v.bestAnswer()
@@ -183,9 +186,9 @@ func (v *View) decideOldCopy(best *Answer) Verdict {
 // wasRebootstrapped reports whether the responders belong to a different cluster, which was bootstrapped without this
 // node's store.
 //
-// Each founder records the founders' stores, and later nodes copy that list. Within one cluster, the lists overlap and
-// never disagree about a node. They need not be equal: with --found, a majority is enough to bootstrap, so one founder
-// may start before another has responded to it.
+// Each founder records a list of the founders' stores, and nodes that join later copy such a list. Within one cluster,
+// the lists overlap and never disagree about a node. But the lists need not be equal. With --found, a majority is
+// enough to bootstrap, so a founder might record its list before another founder has responded.
 func (v *View) wasRebootstrapped(best *Answer) bool {
 	own := v.Directory.Identity
 	same := own.Generation > 1 // a replacement store is assumed to be of this cluster, unless the lists of founders conflict
@@ -198,8 +201,8 @@ func (v *View) wasRebootstrapped(best *Answer) bool {
 				return true
 			}
 		}
-		// A peer reports its founders even before it has the meta group's data. The local store has no ID, so it cannot
-		// be one of those founders.
+		// A peer reports its list of founders even before it has the meta group's data. Every founder in such a list
+		// has a store ID. The local store has no ID, so it cannot be one of those founders.
 		if own.Store == "" && !a.Record && len(a.First) > 0 {
 			return true
 		}
@@ -296,8 +299,8 @@ func (v *View) claim(best *Answer) Verdict {
 	if known.ID == "" && known.Generation > 1 {
 		return Verdict{Do: Claim, Generation: known.Generation}
 	}
-	// Generation 1 is reserved for founders. Even if the cluster has no record of this node as a founder, its old store
-	// may have voted.
+	// The new store never gets generation 1, which is reserved for founders. This holds even if the cluster has not
+	// recorded this node as a founder, because the node's old store might have voted.
 	return Verdict{Do: Claim, Generation: known.Generation + 1, Lost: known.Generation}
 }
 
@@ -314,7 +317,7 @@ func (v *View) bestAnswer() *Answer {
 	for _, id := range slices.Sorted(maps.Keys(v.Answers)) {
 		a := v.Answers[id]
 		if a.NoNode && v.Directory.Identity.Generation > 1 {
-			continue // this peer has not yet learned that the node has joined
+			continue // this peer has not yet learned that the local node has joined
 		}
 		if a.Record && (best == nil || a.moreReliable(best)) {
 			best = &a

@@ -14,9 +14,11 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// sumsName is the name of a checksum file that a graceful shutdown writes into each data subdirectory. Each line is
-// "hash name". It lists two kinds of files: those without a checksum of their own, and those in which corruption could
-// be mistaken for a write that a crash interrupted.
+// sumsName is the name of a checksum file that a graceful shutdown writes into each data subdirectory. Each line has
+// the form "hash name". The checksum file lists two kinds of data files:
+//
+//   - files that have no checksum of their own;
+//   - files in which corruption could be mistaken for an interrupted write, as a crash leaves behind.
 const sumsName = "stopped.sums"
 
 // WriteSums writes the checksum files for the given paths. It skips paths that do not exist.
@@ -73,8 +75,8 @@ func Changed(fs vfs.FS, dir string) (path string, why error) {
 }
 
 // compareIdentityFiles detects corruption by comparing the two copies of store.json, the file that identifies a data
-// directory. A difference of exactly one byte is treated as corruption, because the files of two different directories
-// differ in many bytes.
+// directory. A difference of exactly one byte is treated as corruption. It cannot mean that the copies come from two
+// different directories, because such copies would differ in many bytes.
 //
 // Neither copy has a checksum. If exactly one copy fails to decode, the returned path names that copy. Otherwise it
 // names both.

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// DamageName is the name of a marker file. A node writes it when it finds that its data is corrupt, and reads it at its
-// next start.
+// DamageName is the name of a marker file. A node writes the file when the node finds corruption in its data. The node
+// reads the file at its next start.
 const DamageName = "damaged.txt"
 
 // NoteDamage writes the marker file, with a description of the corruption.

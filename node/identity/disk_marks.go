@@ -22,15 +22,16 @@ const (
 )
 
 // Marks are counters that detect an old copy of a node's data directory (its store), such as a restored machine
-// snapshot. Such a copy has the right store ID, but has forgotten Raft votes and acknowledgements. So it must be
+// snapshot. Such a copy has the right store ID, but has forgotten Raft votes and acknowledgements. So the copy must be
 // treated as a lost disk.
 //
-// At each start and once a minute, a node sends each peer an increasing counter, its mark. A disk whose
-// mark is below one that a peer has received is an old copy. The node syncs a mark before it sends it,
-// so no crash can make a healthy disk look old.
+// At each start and once a minute, a node sends each peer an increasing counter, called a mark. A disk is an old copy
+// if a peer has received a higher mark than the disk records as sent. The node syncs each mark to disk before sending
+// the mark, so no crash can make a healthy disk look old.
 //
-// There is a separate counter for each peer. With a single counter, an old copy that ran for a while without reaching
-// some peer would count past the mark that this peer has received, and so escape detection.
+// There is a separate counter for each peer. Suppose that there were only one counter, and that an old copy ran for a
+// while without reaching the peer that has the later mark. The counter would then grow past that mark, and the copy
+// would escape detection.
 //
 // Two kinds of copy are not detected:
 //
@@ -40,7 +41,7 @@ const (
 type Marks struct {
 	Version int `json:"v"`
 
-	// Told has, for each peer, the highest mark that this store may have sent to it.
+	// Told has, for each peer, the highest mark that this store has sent, or was about to send, to that peer.
 	Told map[wire.NodeID]uint64 `json:"told,omitempty"`
 	// Heard has the highest mark that this node has received from each peer.
 	Heard map[wire.NodeID]Mark `json:"heard,omitempty"`
@@ -53,7 +54,8 @@ type Mark struct {
 	Number     uint64 `json:"mark"`
 }
 
-// Hear records a mark from a peer, and reports whether it replaced an older one.
+// Hear records a mark from a peer, unless the mark is outdated or its number is 0. It reports whether it recorded the
+// mark.
 func (m *Marks) Hear(from wire.NodeID, mark Mark) bool {
 	known := m.Heard[from]
 	if mark.Number == 0 || mark.Generation < known.Generation || mark.Store == known.Store && mark.Number <= known.Number {

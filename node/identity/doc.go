@@ -10,8 +10,8 @@
 // What always holds:
 //
 //   - If the cluster has recorded a store for a node, and the node starts with another store or none, the node does not
-//     run until its operator declares the disk lost. It then gets a store with the next generation number. The
-//     declaration applies only to that one start, but becomes permanent once the cluster has recorded it.
+//     run until its operator declares the disk lost. The node then gets a store with the next generation number. The
+//     declaration applies only to that one start. But once the cluster has recorded the loss, the old store stays lost.
 //   - A node with an old copy of its disk does not run either, if a peer has evidence that the disk was used after the
 //     copy was taken; see [Marks].
 //   - A cluster is bootstrapped by all its initial nodes, once each has reported in the same round of queries that it
@@ -27,9 +27,9 @@
 // # Replacing a lost disk
 //
 // Each Raft server is a store, not a node. A replacement store has its generation in its server name, and a replica
-// drops requests for another generation. So to Raft, the lost server has crashed and never returns, which Raft
-// tolerates. Each group's leader removes that server, adds the new one without a vote, and promotes it when it has
-// caught up. No acknowledged write is lost:
+// drops requests that are addressed to another generation. So to Raft, the lost server has crashed and never returns.
+// Raft tolerates such a crash. Each group's leader removes the lost server, and adds the new server without a vote. The
+// leader makes the new server a voter once that server has caught up. No acknowledged write is lost:
 //
 //  1. The write is on a majority of the old members, counting the lost one.
 //  2. While the lost server is a member, every leader needs a majority without its vote. That majority

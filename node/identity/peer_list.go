@@ -18,8 +18,8 @@ const (
 )
 
 // Company is a node's cached list of the cluster's nodes. At startup, a node must query its peers before it can read
-// the cluster's replicated metadata. It uses this list, because all the nodes in its configuration file may have been
-// replaced.
+// the cluster's replicated metadata. The node finds its peers in this list. The configuration file is not enough,
+// because all the nodes that the file names might have been replaced.
 type Company struct {
 	Version int            `json:"v"`
 	Index   uint64         `json:"index"` // the Raft index of the cluster metadata that the list was taken from

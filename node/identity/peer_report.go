@@ -9,33 +9,34 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Answer is a node's response to the query of a starting node, the caller. The caller uses it to check that its store
-// (its data directory) is the one that the cluster has on record. A node also builds an Answer for itself, from its own
-// copy of the cluster's metadata.
+// Answer is a node's response to the query of a starting node, the caller. The caller uses the response to check that
+// its own store (its data directory) is the one that the cluster has on record. A node also builds an Answer for
+// itself, from its own copy of the cluster's metadata.
 //
-// An Answer is never stored, and decoding ignores unknown fields, so new fields may be added.
+// An Answer is never stored, and decoding ignores unknown fields, so it is safe to add fields.
 type Answer struct {
 	Store  string `json:"store"`            // the responder's store ID; empty while it has none
 	Member bool   `json:"member,omitempty"` // the responder is part of a cluster, or has begun to bootstrap one
 	Data   bool   `json:"data,omitempty"`   // the responder has data, and will run with it
 
 	Generation uint32 `json:"generation,omitempty"` // of the responder's store; it increases with each lost disk
-	Life       string `json:"life,omitempty"`       // identifies the process, because a copied disk has the same store ID
+	Life       string `json:"life,omitempty"`       // identifies the responder's process; Store cannot do that, because a copied disk has the same store ID
 
 	// First has the store IDs of the nodes that bootstrapped the cluster (the founders), as far as the responder has
 	// recorded them.
 	First map[wire.NodeID]string `json:"first,omitempty"`
 
-	// Mark is the highest mark (see [Marks]) that the responder has received from the caller's store. The query is also
-	// encoded as an Answer. There, Mark is the new mark that the caller sends, and Keep makes the responder save that
-	// mark before it responds.
+	// Mark is the highest mark (see [Marks]) that the responder has received from the caller's store.
+	//
+	// The caller's query is also encoded as an Answer. In a query, Mark is the new mark that the caller sends, and Keep
+	// makes the responder save that mark before responding.
 	Mark *Mark `json:"mark,omitempty"`
 	Keep bool  `json:"keep,omitempty"`
 
 	// Other is the address of another process that runs as the calling node, if the responder has found one.
 	Other string `json:"other,omitempty"`
 
-	// Removed means that the caller was removed from the cluster. It gets no other information.
+	// Removed means that the caller was removed from the cluster. Such a caller gets no other information.
 	Removed bool `json:"removed,omitempty"`
 
 	// Record is true if the responder has a copy of the cluster's metadata. The remaining fields come from that copy.

@@ -36,14 +36,14 @@ type Identity struct {
 	Generation uint32      `json:"generation"` // 1 for the node's first store; incremented for each lost disk
 
 	// First has the store IDs of the cluster's initial nodes. It is set once the cluster's bootstrap has begun. A store
-	// that is created later copies the map from the node that admitted it.
+	// that is created after the bootstrap gets a copy of this map from the node that admitted the store.
 	First map[wire.NodeID]string `json:"first,omitempty"`
 
 	// InUse is set before raft runs for the first time. From then on, missing data counts as lost.
 	InUse bool `json:"in_use,omitempty"`
 
-	// GaveUp lists the nodes that the operator declared permanently lost at the last start. The same declaration is
-	// applied only once, because those nodes may have rejoined since.
+	// GaveUp lists the nodes that the operator declared permanently lost at the last start. If the next start repeats
+	// that declaration, the declaration is not applied again, because those nodes might have rejoined in the meantime.
 	GaveUp []wire.NodeID `json:"gave_up,omitempty"`
 }
 
@@ -57,7 +57,7 @@ func New(cluster string, node wire.NodeID, generation uint32) Identity {
 // Directory describes the contents of a node's data directory.
 type Directory struct {
 	Identity Identity // its Store is empty if the directory has no identity
-	Second   Identity // the copy of store.json in meta; set only if it names a different store, so that the directory mixes two stores' data
+	Second   Identity // the copy of store.json in meta; set only if it names another store than Identity does, which means that the directory mixes two stores' data
 	Data     []string // the data subdirectories that hold files
 	Missing  []string // the data subdirectories that are missing or empty
 }

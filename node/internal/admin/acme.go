@@ -24,9 +24,9 @@ func NewACME(meta *cluster.Meta) *ACME { return &ACME{meta: meta} }
 func (h *ACME) get(rw http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), 2*time.Second)
 	defer cancel()
-	// If this node's copy of the cluster's metadata is stale, it may show no ACME account although one exists. The
-	// caller might then choose another CA. So "no account" is reported only after a successful refresh. Any other
-	// status is useful even if the refresh fails.
+	// If this node's copy of the cluster's metadata is stale, the copy might show no ACME account although one exists.
+	// The caller might then choose a CA and so replace the existing one. Therefore "no account" is reported only after
+	// a successful refresh. Any other status is useful even if the refresh fails.
 	if err := h.meta.Refresh(ctx); err != nil && h.meta.Table().ACMEAccount().Directory == "" {
 		unavailable(rw, err)
 		return
@@ -49,7 +49,7 @@ func (h *ACME) update(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// describeACME adds the domain names and the CA's host from a request's body to its audit log entry.
+// describeACME adds details from a request's body to the request's audit log entry: the domain names and the CA's host.
 func describeACME(body []byte, q *audit.Request) {
 	fields("add", "remove", "renew", "agree_tos")(body, q)
 	var account adminapi.ACMEAccount

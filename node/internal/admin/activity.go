@@ -37,7 +37,7 @@ type Activity struct {
 	wall    clock.Wall
 }
 
-// NewActivity returns the handler. send must also reach this node.
+// NewActivity returns the handler. The transport send must be able to reach this node itself, as well as its peers.
 func NewActivity(table func() *cluster.Table, send peer.Transport, storage func(wire.AppID) (int64, bool), wall clock.Wall) *Activity {
 	return &Activity{table: table, send: send, storage: storage, wall: wall}
 }
@@ -58,7 +58,8 @@ func (h *Activity) history(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// appUsage responds with the number of sessions of the caller's app and, if it was measured, the size of its data.
+// appUsage responds with the number of sessions of the caller's app. It adds the size of the app's data, if that size
+// has been measured.
 func (h *Activity) appUsage(rw http.ResponseWriter, r *http.Request) {
 	if !needLevel(rw, h.table(), consoleLevel) {
 		return

@@ -46,7 +46,8 @@ func (h *AppSettings) update(rw http.ResponseWriter, r *http.Request) {
 }
 
 // preview reports which data an update would delete by shortening a retention limit. It changes nothing. It has a route
-// of its own, because an older node would ignore a dry-run flag and make the change.
+// of its own, because a node of an older release would ignore a dry-run flag on the update route, and would make the
+// change.
 func (h *AppSettings) preview(rw http.ResponseWriter, r *http.Request) {
 	if _, shortened, ok := h.plan(rw, r); ok {
 		h.respond(rw, r, shortened)
@@ -76,7 +77,7 @@ func (h *AppSettings) plan(rw http.ResponseWriter, r *http.Request) (_ map[strin
 	ctx, cancel := context.WithTimeout(r.Context(), countTimeout)
 	defer cancel()
 	if change.Settings[appsettings.SettingRetention]+change.Settings[appsettings.SettingIdle] != "" {
-		if err := h.meta.Refresh(ctx); err != nil { // with stale settings, a shorter limit could look like a longer one
+		if err := h.meta.Refresh(ctx); err != nil { // compared with a stale current limit, a new limit that is really shorter might look longer
 			httpjson.Error(rw, http.StatusServiceUnavailable, err)
 			return nil, nil, false
 		}
@@ -98,7 +99,8 @@ func (h *AppSettings) plan(rw http.ResponseWriter, r *http.Request) (_ map[strin
 }
 
 // needEventTypes reports whether all nodes understand the value of the setting events.types. If not, it responds with
-// 409. An older node would ignore a list that has an unknown event type, and deliver all events.
+// 409. That value is a list of event types. If the list had a type that is unknown to a node of an older release, the
+// node would ignore the whole list and deliver all events.
 func needEventTypes(rw http.ResponseWriter, table *cluster.Table, settings map[string]string) bool {
 	list := settings["events.types"]
 	isNew := peopleevent.Select(list) != 0 || list != "all" && slices.Contains(strings.Fields(list), "all")

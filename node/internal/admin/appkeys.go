@@ -30,8 +30,8 @@ func NewAppKeys(meta *cluster.Meta, wall clock.Wall) *AppKeys {
 	return &AppKeys{meta: meta, wall: wall}
 }
 
-// describe lists the keys of the caller's app, without their secrets. A read-only caller does not get their first
-// characters either.
+// describe lists the keys of the caller's app, without their secrets. A read-only caller does not even get the first
+// characters of the keys.
 func (h *AppKeys) describe(r *http.Request) []adminapi.AppKey {
 	app := callerApp(h.meta.Table(), r)
 	keys := []adminapi.AppKey{}

@@ -37,8 +37,8 @@ type AppStats struct {
 	support func(context.Context) importedchats.Support
 }
 
-// NewAppStats returns the handler. The function support reports how many nodes are unreachable, or too old to restrict
-// who joins an imported conversation.
+// NewAppStats returns the handler. The function support reports how many nodes are unreachable, and how many are too
+// old to restrict who joins an imported conversation.
 func NewAppStats(queries query.Client, shards Querier, wall clock.Wall, support func(context.Context) importedchats.Support) *AppStats {
 	return &AppStats{queries: queries, shards: shards, wall: wall, support: support}
 }

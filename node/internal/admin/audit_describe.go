@@ -78,8 +78,8 @@ func fields(names ...string) Describer {
 	}
 }
 
-// describeAppSettings records the name of each changed setting. It records the value only if that is valid, and is
-// neither a secret nor a URL.
+// describeAppSettings records the name of each changed setting. It records a setting's value only if the value is
+// valid, and is neither a secret nor a URL.
 func describeAppSettings(body []byte, q *audit.Request) {
 	var change adminapi.AppChange
 	_ = json.Unmarshal(body, &change) // the handler reports a malformed body

@@ -122,8 +122,9 @@ func (a *Auth) authenticate(r *http.Request, route Route) (audit.Actor, error) {
 	return audit.MasterActor(cluster.Secret(key).ID()), err
 }
 
-// authenticateOperator checks an operator key. If the request names no app, it sets the header X-Quorate-App. For a
-// moderator's key, the header gets the app that the key moderates. For any other key, it gets the operator's app.
+// authenticateOperator checks an operator key. If the request names no app, authenticateOperator sets the header
+// X-Quorate-App. For a moderator's key, the header is set to the app that the key moderates. For any other key, the
+// header is set to the operator's app.
 func (a *Auth) authenticateOperator(r *http.Request, route Route, secret string) (audit.Actor, error) {
 	key, err := a.Operators(r.Context(), secret)
 	if err != nil {
@@ -176,8 +177,8 @@ func callerApp(table *cluster.Table, r *http.Request) cluster.App {
 	return app
 }
 
-// mayCreate reports whether the caller may create apps. The operator always may. Until an operator app has been chosen,
-// any master key may too, and gets a warning.
+// mayCreate reports whether the caller is allowed to create apps. The operator is always allowed. Until an operator app
+// has been chosen, a caller with any app's master key is allowed too, but gets a warning.
 func (h *Apps) mayCreate(r *http.Request) (warning string, ok bool) {
 	if isOperator(r, h.operator()) {
 		return "", true

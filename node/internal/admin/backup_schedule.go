@@ -22,7 +22,8 @@ type BackupSchedule struct {
 	send peer.Transport
 }
 
-// NewBackupSchedule returns the handler. send must also reach this node.
+// NewBackupSchedule returns the handler. The transport send must be able to reach this node itself, as well as its
+// peers.
 func NewBackupSchedule(meta *cluster.Meta, send peer.Transport) *BackupSchedule {
 	return &BackupSchedule{meta: meta, send: send}
 }
@@ -75,8 +76,9 @@ func (h *BackupSchedule) set(rw http.ResponseWriter, r *http.Request) {
 		httpjson.Error(rw, http.StatusBadRequest, err)
 		return
 	}
-	// Each node that will write backups first tests the location. The nodes do so one at a time, so that only one of
-	// them creates the key of a shared location.
+	// Each node that will write backups first tests the backup location. The first test of a new location creates the
+	// location's key. So the nodes run their tests one at a time: if they share the location, only one of them creates
+	// the key.
 	for _, id := range backups.Writers(h.meta.Table(), &schedule) {
 		switch response, err := h.call(r.Context(), id, backups.Request{Check: &schedule}); {
 		case err != nil:

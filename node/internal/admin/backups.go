@@ -86,8 +86,8 @@ func (h *Backups) copyFile(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// stream copies a reader to the response, however long that takes, and closes it.
-// It reports no error, because the client can detect a truncated stream.
+// stream copies a reader to the response, however long that takes, and then closes the reader. It reports no error,
+// because the client can detect a truncated stream.
 func stream(rw http.ResponseWriter, from io.ReadCloser) {
 	defer func() { _ = from.Close() }()
 	for err := error(nil); err == nil; {

@@ -46,7 +46,7 @@ func (h *ClusterSettings) update(rw http.ResponseWriter, r *http.Request) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(settings)) { // sorted, so that edge nodes get the certificates of edges.domains before edges.keys changes
 		value := settings[name]
-		if name == cluster.SettingReplicas && value == "" { // store the default: replicas are removed only if the number is set explicitly
+		if name == cluster.SettingReplicas && value == "" { // store the default as an explicit value, because surplus replicas are removed only if their number is set explicitly
 			value = strconv.Itoa(cluster.DefaultReplicas)
 		}
 		if !proposeMeta(rw, r, h.meta, cluster.PutSetting{Key: name, Value: value}) {

@@ -28,8 +28,8 @@ type Querier interface {
 }
 
 // DeadLetters lists, retries and drops an app's dead letters. A dead letter is an event that could not be delivered,
-// and is kept for an operator. Its destination is a sink (an app's receiver of conversation events) or an after-hook (a
-// hook that runs after an object has changed).
+// and is kept for an operator. The event's destination is either a sink or an after-hook. A sink is an app's receiver
+// of conversation events. An after-hook is a hook that runs after an object has changed.
 type DeadLetters struct {
 	table  func() *cluster.Table
 	shards Querier
@@ -122,7 +122,7 @@ func (h *DeadLetters) decide(rw http.ResponseWriter, r *http.Request) {
 }
 
 // decidePage applies the decision d to the next page of dead letters of each shard and sink. It advances the cursors,
-// and adds its counts to decided.
+// and adds the page's counts to the parameter decided.
 func (h *DeadLetters) decidePage(ctx context.Context, app wire.AppID, d *adminapi.DeadLetterDecision, cursors map[string]outlet.LetterID, decided *adminapi.DeadLettersDecided) (more bool, err error) {
 	lists, err := h.querySinks(ctx, app, ask.Outlets{Conversation: d.Conversation, After: cursors})
 	if err != nil {

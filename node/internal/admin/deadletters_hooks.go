@@ -34,7 +34,7 @@ func (h *DeadLetters) queryHookEvents(ctx context.Context, app wire.AppID, q *as
 	return lists, err
 }
 
-// addHookEvents adds the app's undelivered hook events, if there are any, to the response all.
+// addHookEvents adds the app's undelivered hook events, if there are any, to the response in the parameter all.
 func (h *DeadLetters) addHookEvents(ctx context.Context, app wire.AppID, all *adminapi.DeadLetters) error {
 	lists, err := h.queryHookEvents(ctx, app, &ask.HookEvents{})
 	info := adminapi.SinkInfo{Name: classHooksSink}
@@ -56,8 +56,8 @@ func (h *DeadLetters) addHookEvents(ctx context.Context, app wire.AppID, all *ad
 	return err
 }
 
-// decideHookEvents requeues or drops the dead letters of after-hooks, which are the hook events whose delivery was
-// given up. It handles each of them once.
+// decideHookEvents requeues or drops the dead letters of after-hooks. Such a dead letter is a hook event whose delivery
+// was given up. Each dead letter is handled only once, even if it fails again during the call.
 func (h *DeadLetters) decideHookEvents(ctx context.Context, app wire.AppID, d *adminapi.DeadLetterDecision, decided *adminapi.DeadLettersDecided) error {
 	if d.Conversation != "" || d.Outlet != "" && d.Outlet != classHooksSink {
 		return nil
@@ -91,8 +91,9 @@ func (h *DeadLetters) decideHookEvents(ctx context.Context, app wire.AppID, d *a
 	return nil
 }
 
-// settleCommands returns one command for each object that has dead letters. If the outcome is to requeue them, it adds
-// a command that makes the shard retry its other waiting events at once.
+// settleCommands returns one command for each object that has dead letters. If the outcome is to requeue the dead
+// letters, settleCommands adds one more command. That command makes the shard immediately retry the hook events that
+// are still waiting for a retry.
 func settleCommands(list *ask.HookEventList, outcome document.Outcome) (all []*document.Settle) {
 	for _, l := range list.Letters {
 		if n := len(all); n == 0 || all[n-1].Class != l.Class || all[n-1].ID != l.ID {

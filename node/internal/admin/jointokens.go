@@ -22,7 +22,8 @@ import (
 const maxJoinTokenTTL = 7 * 24 * time.Hour
 
 // maxScopeNames limits the number of apps, and the number of domains, in a scope. A scope lists the apps and domains
-// that an edge node may serve. Every node stores it in its copy of the cluster's metadata.
+// that an edge node is allowed to serve. Scopes must be small, because every node stores them in its copy of the
+// cluster's metadata.
 const maxScopeNames = 32
 
 // JoinTokens creates the tokens with which new nodes join.

@@ -15,8 +15,9 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Limits on the evidence for one moderation report. Anything beyond them is omitted. The files and merged messages of
-// the reported message are collected first. A merged message is a bundle that holds copies of other messages.
+// Limits on the evidence for one moderation report. A merged message is a bundle that holds copies of other messages.
+// Anything beyond the limits is omitted. The reported message's own files and merged messages are collected first, so
+// they are the last to be omitted.
 const (
 	neighbours = 5   // messages on each side of the reported one
 	maxCopies  = 600 // total of the copies inside all merged messages
@@ -33,8 +34,9 @@ type EvidenceReader interface {
 
 // collectEvidence returns the content that a moderator needs to decide a report, without the parts that were deleted.
 //
-// It reads with the app's full rights, but only the data that the report refers to. The alternative, to let moderators
-// call the server API's history and get_file_links, would open every conversation to them.
+// It reads with the app's full rights, but reads only the data that the report refers to. The alternative is to let
+// moderators call the server API's operations history and get_file_links. But that would let moderators read every
+// conversation.
 func collectEvidence(ctx context.Context, reader EvidenceReader, app wire.AppID, report *moderation.Report, withContext bool) (*adminapi.Evidence, error) {
 	out := &adminapi.Evidence{Report: report}
 	if report.User != nil {
@@ -88,7 +90,7 @@ func (c *collector) encode(operation string, resp *pb.Response) json.RawMessage 
 	return encoded
 }
 
-// name returns the conversation's name. If the conversation has at most two members, the result also lists them,
+// name returns the conversation's name. If the conversation has at most two members, the result also lists the members,
 // because a direct chat is displayed with the names of its members.
 func (c *collector) name(ctx context.Context) json.RawMessage {
 	get := &pb.GetConversation{Conversation: c.conversation, Members: 2}
@@ -103,8 +105,9 @@ func (c *collector) name(ctx context.Context) json.RawMessage {
 	return c.encode("get_conversation", &pb.Response{Result: &pb.Response_Conversation{Conversation: shown}})
 }
 
-// around returns the reported message and the messages before and after it. For a reply, those come from its thread. A
-// neighbouring message that is addressed to only some members is omitted, unless the reporter sent or received it.
+// around returns the reported message and the messages before and after it. If the reported message is a reply, the
+// neighbouring messages come from its thread. A neighbouring message that is addressed to only some members is omitted,
+// unless the reporter sent or received it.
 func (c *collector) around(ctx context.Context, report *moderation.Report) (all []*pb.Message) {
 	id, reporter := string(report.Message.ID), string(report.By)
 	get := &pb.GetMessages{Conversation: c.conversation, Ids: []string{id}}
@@ -148,7 +151,7 @@ func (c *collector) expand(ctx context.Context, id string) {
 	get := &pb.GetMerged{Conversation: c.conversation, FileId: id, Limit: uint32(maxCopies - c.copies)}
 	copies := c.read(ctx, &pb.Request{Op: &pb.Request_GetMerged{GetMerged: get}}).GetMessages().GetMessages()
 	c.copies += len(copies)
-	c.merged[id] = nil // add the key first, so that nested merged messages find it and count it
+	c.merged[id] = nil // add the key before reading nested merged messages, so that this message is not read twice and counts toward maxMerged
 	c.merged[id] = c.page(ctx, copies)
 }
 

@@ -97,9 +97,13 @@ func (h *Reports) decide(rw http.ResponseWriter, r *http.Request) {
 	respondReport(rw, report, err)
 }
 
-// apply records a verdict. If the verdict is to remove the message, it then recalls (retracts) the message. If d.All is
-// set, it also decides the other reports of the same message or user. These follow-up steps can fail. So the same
-// verdict may be submitted again, provided that it has a follow-up step.
+// apply records a verdict, and then takes up to two follow-up steps:
+//
+//   - If the verdict is to remove the message, apply recalls (retracts) the message.
+//   - If d.All is set, apply decides the other reports of the same message or user.
+//
+// A follow-up step can fail after the verdict is recorded. To allow a retry, apply accepts the same verdict again for a
+// report that is already decided, provided that the verdict is Remove or d.All is set.
 func (h *Reports) apply(ctx context.Context, app wire.AppID, id string, d adminapi.ReportDecision) (*moderation.Report, error) {
 	report, err := h.reports.Get(ctx, app, id)
 	switch {

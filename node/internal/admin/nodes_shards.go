@@ -30,9 +30,9 @@ type Operations struct {
 	remainingClients func(context.Context, wire.NodeID) int
 }
 
-// NewOperations returns the handler. For an edge node that is being drained, remainingClients returns the number of
-// clients that are still connected to it. For a storage node, it returns the number of clients that edge nodes still
-// tunnel to it.
+// NewOperations returns the handler. The function remainingClients counts the clients of a node that is being drained.
+// For an edge node, it counts the clients that are still connected to that edge. For a storage node, it counts the
+// clients that edge nodes still tunnel to that storage node.
 func NewOperations(meta *cluster.Meta, planner Planner, remainingClients func(context.Context, wire.NodeID) int) *Operations {
 	return &Operations{meta: meta, planner: planner, remainingClients: remainingClients}
 }
@@ -57,7 +57,7 @@ func (h *Operations) step(rw http.ResponseWriter, r *http.Request) {
 	}
 	err = h.planner.Propose(ctx, progress.Commands)
 	switch refused, _ := errors.AsType[*cluster.RefusedError](err); {
-	case err == nil, refused != nil && refused.Refusal == cluster.RefusedConflict: // after a conflict, the background planner has already made the change
+	case err == nil, refused != nil && refused.Refusal == cluster.RefusedConflict: // a conflict means that the background planner has already made the change
 		httpjson.Write(rw, http.StatusOK, progress)
 	case refused != nil:
 		httpjson.Error(rw, http.StatusConflict, errors.New(refused.Text))

@@ -53,7 +53,8 @@ func (h *OperatorKeys) whoami(rw http.ResponseWriter, r *http.Request) {
 	})
 }
 
-// list responds with the keys that have not expired. It omits keys with a parent, which belong to sign-in links.
+// list responds with the keys that have not expired. It omits the keys that have a parent. Those are the temporary keys
+// of sign-in links.
 func (h *OperatorKeys) list(rw http.ResponseWriter, _ *http.Request) {
 	keys := []adminapi.OperatorKey{}
 	for _, k := range h.meta.Table().OperatorKeys() {
@@ -105,9 +106,9 @@ func (h *OperatorKeys) needApp(rw http.ResponseWriter, r *http.Request, app wire
 	return exists
 }
 
-// readStrict decodes a JSON body and rejects unknown fields. Otherwise a misspelled "read_only" would create an
-// unrestricted key, and a misspelled "seconds" would create a permanent ban. On failure, it writes an error response,
-// in which the text expected describes a valid body.
+// readStrict decodes a JSON body and rejects unknown fields. If unknown fields were ignored, a misspelled "read_only"
+// would create an unrestricted key, and a misspelled "seconds" would create a permanent ban. On failure, readStrict
+// writes an error response. The parameter expected describes a valid body for that response.
 func readStrict(rw http.ResponseWriter, r *http.Request, into any, expected string) bool {
 	var body json.RawMessage
 	if !httpjson.Read(rw, r, &body) {

@@ -22,7 +22,8 @@ type Proposer interface {
 }
 
 // proposeMeta proposes a command to the meta group, which is the Raft group that holds the cluster's metadata. It waits
-// until this node has applied the command. If that fails, it responds with the error and returns false.
+// until this node has applied the command. If the command fails or times out, proposeMeta responds with the error and
+// returns false.
 func proposeMeta(rw http.ResponseWriter, r *http.Request, meta *cluster.Meta, c cluster.Command) bool {
 	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
 	defer cancel()

@@ -35,15 +35,15 @@ type Route struct {
 	// restores and erasures; see cluster.KnowsLife.
 	AfterUpgrade bool
 
-	// Effect determines whether read-only keys may call the route, and whether the audit log records it. The default is
-	// [audit.Changes].
+	// Effect determines whether read-only keys are allowed to call the route, and whether the audit log records calls
+	// of the route. The default is [audit.Changes].
 	Effect audit.Effect
 	// Describe, if set, adds fields of the body to the audit entry. Path values are always recorded.
 	Describe Describer
 	// Repeated marks a request that one CLI command sends many times. Identical requests share an audit entry.
 	Repeated bool
-	// RecordsItself means that the handler writes its own audit entries. [Auth] still records the requests that it
-	// refuses.
+	// RecordsItself means that the handler writes its own audit entries. If [Auth] refuses a request before the handler
+	// runs, Auth still records that request.
 	RecordsItself bool
 }
 

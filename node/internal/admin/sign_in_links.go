@@ -18,7 +18,8 @@ import (
 const linkTTL = 24 * time.Hour
 
 // createLink creates a temporary operator key for a link that signs in to the admin console. The link stays in the
-// browser's history. So it must not contain the operator's own key, which stays valid after they sign out.
+// browser's history. So the link must not contain the operator's own key, because that key stays valid after the
+// operator signs out.
 func (h *OperatorKeys) createLink(rw http.ResponseWriter, r *http.Request) {
 	var request adminapi.NewLink
 	if !readStrict(rw, r, &request, `that may have "read_only"`) {

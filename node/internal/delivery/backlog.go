@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxEvents is the most events that one backlog holds. If a sink's cursor is older than all of them, its [dispatcher]
-// scans all conversations instead.
+// maxEvents is the most events that one backlog holds. If the backlog no longer reaches back to a sink's cursor, the
+// sink's [dispatcher] scans all conversations instead of reading the backlog.
 const maxEvents = 50_000
 
 // event records that an entry was appended to a conversation's log.
@@ -26,14 +26,14 @@ type event struct {
 // new entries. It is safe for concurrent use.
 type backlog struct {
 	mu         sync.Mutex
-	from       uint64 // the backlog has every event after this Raft index
+	from       uint64 // the backlog has every event whose Raft index is greater than this one
 	startIndex uint64 // with startStamp, the shard's position when tracking began
 	startStamp int64
 	reloads    uint64 // state.Reloads() when tracking began; the count changes when a snapshot replaces the state
 	events     []event
 }
 
-// add records a log entry that a Raft entry has appended.
+// add records the conversation log entry e, which was appended when the Raft entry a was applied.
 func (b *backlog) add(a *state.Applied, e *state.Appended, reloads uint64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -48,8 +48,9 @@ func (b *backlog) add(a *state.Applied, e *state.Appended, reloads uint64) {
 	}
 }
 
-// startTracking starts tracking at a Raft index. If tracking has started already, it restarts only if the state was
-// reloaded since, because the backlog lacks the events of the reloaded state.
+// startTracking starts tracking at a Raft index. If tracking has started already, startTracking restarts it only if a
+// snapshot has since replaced the shard's state. The restart is needed because the backlog lacks the events that the
+// snapshot covers.
 func (b *backlog) startTracking(reloads, applied uint64, stamp int64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -79,7 +80,7 @@ func (b *backlog) dropUpto(upto uint64) {
 	b.from = max(b.from, upto)
 }
 
-// release drops the events up to a Raft index, once every sink's cursor has reached it.
+// release drops the events up to a Raft index. It is called once every sink's cursor has reached that index.
 func (b *backlog) release(upto uint64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -88,8 +89,9 @@ func (b *backlog) release(upto uint64) {
 	}
 }
 
-// after returns up to limit events after a Raft index. It exceeds limit where necessary to keep the events of one Raft
-// entry together. It returns false if the backlog does not reach back that far.
+// after returns up to limit events that come after a Raft index. It returns more than limit events where that is
+// necessary to keep the events of one Raft entry together. It returns false if the backlog does not reach back to the
+// index.
 func (b *backlog) after(index uint64, limit int, reloads uint64) ([]event, bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -8,7 +8,7 @@ import (
 )
 
 // filterBatch is the approximate number of events that one call of an [eventsink.Filter] covers. A Filter is a sink
-// that selects the conversations whose events it wants.
+// that selects conversations, and receives only the events of the selected conversations.
 const filterBatch = 10_000
 
 // filterResult holds the conversations that a filter selected from the events up to a Raft index.

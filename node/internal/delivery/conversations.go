@@ -29,24 +29,27 @@ type ConversationOptions struct {
 	// Sure returns the apps' up-to-date sinks, including changes that have not been passed to [Conversations.Want] yet.
 	// A nil map means that the sinks are unknown.
 	Sure func(context.Context) (map[wire.AppID][]eventsink.Sink, error)
-	// Background proposes a command that is not urgent, and may delay it until the shard's next Raft entry. It is used
-	// to save a sink's cursor that has caught up with the newest event. If it is nil, such a cursor is saved like any
-	// other.
+	// Background proposes a command that is not urgent. It is allowed to delay the command until the shard's next Raft
+	// entry. Background is used to save a sink's cursor once the cursor has caught up with the newest event. If
+	// Background is nil, such a cursor is saved without delay, like any other.
 	Background Propose
 }
 
 // Propose submits a command to the shard on behalf of an app. It returns a refusal as an error.
 type Propose func(ctx context.Context, app wire.AppID, c kernel.Command) error
 
-// Conversations delivers the entries of one shard's logs to the sinks of all apps, while its replica leads.
-// Its methods may be called from any goroutine.
+// Conversations delivers the entries of one shard's conversation logs to the sinks of all apps, while the local replica
+// leads the shard. A sink is a destination for an app's events, such as a webhook. Each new log entry is one event. The
+// methods of Conversations can be called from any goroutine.
 //
-//   - A slow conversation delays the others by about a second, unless the sink is slow for very many.
-//   - Undelivered entries stay in their logs; only their offsets are stored. After a day of retries they
-//     become a dead letter.
-//   - When a conversation is destroyed, its undelivered entries are dropped and only the destruction is
-//     delivered. Imported entries are not delivered.
-//   - One special sink gets the logs of events about people (see package peopleevent) instead of conversations.
+//   - If a sink is slow for one conversation, the other conversations are delayed by about a second. The delay is
+//     longer only if the sink is slow for very many conversations at once.
+//   - Undelivered entries stay in their logs, and delivery stores only the offsets of these entries. If a day of
+//     retries fails, the entries become a dead letter, which is kept for an operator.
+//   - When a conversation is destroyed, its undelivered entries are dropped and only the destruction is delivered.
+//   - Imported entries are not delivered.
+//   - One special sink does not read conversation logs. It reads the logs of events about people; see package
+//     peopleevent.
 //
 // Every replica tracks the recently active conversations in a [backlog]. The leader runs a [dispatcher] for
 // each sink.
@@ -133,8 +136,8 @@ func (r *Conversations) Want(sinks map[wire.AppID][]eventsink.Sink) {
 	r.reconcile()
 }
 
-// startTracking starts the new backlogs, and restarts all of them if a snapshot has replaced the state. It returns the
-// shard's current position.
+// startTracking starts the backlogs that are new. If a snapshot has replaced the shard's state, it restarts the
+// existing backlogs too. It returns the shard's current position.
 func (r *Conversations) startTracking() kernel.Record {
 	reloads, record := r.state.Reloads(), r.state.Record()
 	for _, b := range *r.backlogs.Load() {
@@ -154,8 +157,8 @@ func (r *Conversations) Applied(a state.Applied) {
 	}
 }
 
-// addToBacklogs records the log entries that a Raft entry has appended, and wakes their dispatchers. The parameter
-// people is as in [source].
+// addToBacklogs records the log entries that a Raft entry has appended, and wakes the dispatchers that read those logs.
+// The parameter people is true for the logs of events about people, and false for conversation logs.
 func (r *Conversations) addToBacklogs(a *state.Applied, appended []state.Appended, people bool) {
 	var last source
 	for i := range appended {
@@ -177,8 +180,9 @@ func (r *Conversations) addToBacklogs(a *state.Applied, appended []state.Appende
 // and the internal conversation that holds an app's broadcasts.
 func isDeliverable(id wire.ConversationID) bool { return id != "" && id != state.BroadcastLog }
 
-// cursorMoved handles an applied change of a sink's delivery state. It wakes the dispatcher after an operator's
-// request, and releases the events that all sinks of the source have passed.
+// cursorMoved handles an applied change of a sink's delivery state. If the change is an operator's request, cursorMoved
+// wakes the sink's dispatcher. If the cursor has advanced, cursorMoved drops from the backlog the events that the
+// cursors of all the source's sinks have passed.
 func (r *Conversations) cursorMoved(m state.OutletMoved) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -301,13 +305,14 @@ func (r *Conversations) deleteStaleCursors(ctx context.Context, wanted map[wire.
 	if names = staleNames(names, wanted); len(names) == 0 {
 		return nil
 	}
-	// The previous leader may have used a sink whose settings have not reached this node yet.
+	// The previous leader might have used a new sink whose settings have not reached this node yet. That sink's cursor
+	// only looks stale, so check against the up-to-date sinks before deleting anything.
 	latest, err := r.opts.Sure(ctx)
 	if err != nil || latest == nil {
 		return err
 	}
-	for app, of := range staleNames(names, latest) {
-		for _, name := range of {
+	for app, appNames := range staleNames(names, latest) {
+		for _, name := range appNames {
 			for {
 				cursor, err := r.state.Outlets.Place(app, name)
 				if err != nil || cursor.Moves == 0 {
@@ -325,8 +330,8 @@ func (r *Conversations) deleteStaleCursors(ctx context.Context, wanted map[wire.
 // staleNames returns the names that belong to none of the given sinks.
 func staleNames(names map[wire.AppID][]string, sinks map[wire.AppID][]eventsink.Sink) map[wire.AppID][]string {
 	all := map[wire.AppID][]string{}
-	for app, of := range names {
-		for _, name := range of {
+	for app, appNames := range names {
+		for _, name := range appNames {
 			if !slices.ContainsFunc(sinks[app], func(o eventsink.Sink) bool { return o.Name() == name }) {
 				all[app] = append(all[app], name)
 			}
@@ -339,13 +344,13 @@ func staleNames(names map[wire.AppID][]string, sinks map[wire.AppID][]eventsink.
 func (r *Conversations) start(k sinkKey, o eventsink.Sink) {
 	ctx, stop := context.WithCancel(context.Background())
 	t := &runningDispatcher{newDispatcher(r, k, o, r.propose), o, stop, make(chan struct{})}
-	before := r.ending[k]
+	previousEnded := r.ending[k]
 	delete(r.ending, k)
 	r.dispatchers[k] = t
 	r.all.Go(func() {
 		defer close(t.ended)
-		if before != nil {
-			<-before
+		if previousEnded != nil {
+			<-previousEnded
 		}
 		t.run(ctx)
 	})

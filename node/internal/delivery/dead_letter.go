@@ -9,12 +9,13 @@ import (
 )
 
 // A dead letter is a range of a conversation's log entries whose delivery has been given up: see [dispatcher.postpone].
-// It stays until an operator redelivers or drops it.
+// A dead letter is kept until an operator redelivers or drops it.
 
 const (
 	// maxRetryAge is how long a conversation is retried before all its undelivered entries become a dead letter.
 	maxRetryAge = 24 * time.Hour
-	// maxEntryRefusals is the number of refusals after which a single entry becomes a dead letter.
+	// maxEntryRefusals is how many times the sink's receiver must refuse an entry before that entry alone becomes a
+	// dead letter.
 	maxEntryRefusals = 5
 )
 
@@ -59,12 +60,12 @@ func (t *dispatcher) recordRedelivery(k *task, m *outlet.Move) {
 	}
 	before := outlet.LetterID{Conversation: l.Conversation, Upto: l.Upto - 1}
 	if stored, err := t.owner.state.Outlets.Letters(t.key.app, t.key.name, before, 1); err == nil && len(stored) == 1 && stored[0].LetterID == l.LetterID {
-		m.Letters = append(m.Letters, l) // store it again only if it still exists, because an operator may have dropped it meanwhile
+		m.Letters = append(m.Letters, l) // store the updated letter only if the letter still exists, because an operator might have dropped it meanwhile
 	}
 }
 
 // backOff counts a failed attempt and starts the next backoff. An attempt does not count if it began during the
-// backoff, or if the sink is still waiting for the receiver's response.
+// previous backoff, or if the sink is still waiting for the receiver's response.
 func (l *retryState) backOff(k *task) {
 	if k.began.Before(l.backoffEnd) || errors.Is(k.err, eventsink.ErrPending) {
 		return
@@ -72,9 +73,9 @@ func (l *retryState) backOff(k *task) {
 	l.Tries++
 	wait := backoffAfter(l.Tries)
 	if errors.Is(k.err, eventsink.ErrRefused) {
-		// A refusal shows that the receiver is reachable, so base the delay on the refusals alone, and not on an
-		// earlier outage. Short delays also let a new leader, which counts refusals from zero, reach maxEntryRefusals
-		// soon.
+		// A refusal shows that the receiver is reachable. So the delay is based on the number of refusals alone, and
+		// not on the failures of an earlier outage. The resulting short delays also help after a failover: a new leader
+		// counts refusals from zero, and still reaches maxEntryRefusals soon.
 		l.refused++
 		wait = backoffAfter(uint32(l.refused))
 	}

@@ -21,27 +21,32 @@ import (
 )
 
 const (
-	// roundSize is how many events one round of delivery handles before it saves its progress. In a search, it counts
-	// conversations instead. A round may exceed it, so that the events of one Raft entry stay together.
+	// roundSize is how many events one round of delivery handles before the round saves its progress. In a search (see
+	// [dispatcher.search]), roundSize is a number of conversations instead of events. A round is allowed to exceed
+	// roundSize, so that the events of one Raft entry stay together.
 	roundSize = 250
 	// maxRedeliveries is the most dead letters that are redelivered concurrently.
 	maxRedeliveries = 64
 )
 
-// dispatcher delivers a shard's events to one sink of one app. Sending a message stores nothing extra for the sinks,
-// because the conversation's log already has the event. Delivery works like this:
+// dispatcher delivers a shard's events to one sink of one app. An event is a new entry in a conversation's log. Sending
+// a message stores nothing extra for the sinks, because delivery reads the entry from that log. Delivery works like
+// this:
 //
 //  1. Every replica remembers in memory which conversations have had entries recently (the [backlog]).
 //
-//  2. In each round, the leader reads their logs and delivers the entries.
+//  2. In each round, the leader reads the logs of those conversations, and delivers the new entries.
 //
-//  3. It then advances the sink's cursor with a "move" ([outlet.Move]), one command for hundreds of conversations.
+//  3. The leader then advances the sink's cursor with a command called a move ([outlet.Move]). One move covers hundreds
+//     of conversations.
 //
-// A new leader continues from the cursor. If its backlog does not reach back that far, it searches for conversations
-// that have grown since. So a crash repeats a few events and loses none.
+// A new leader continues from the stored cursor. If the new leader's backlog does not reach back to the cursor, the
+// leader searches for the conversations that have grown since the cursor's time. The cursor advances only after
+// delivery, so a crash causes a few events to be delivered twice, but loses none.
 //
-// A conversation whose delivery fails, or takes longer than slowAfter, goes into the retry queue, and the cursor moves
-// on without it. Retries run in the background, so they delay no other conversation.
+// If a conversation's delivery fails, or takes longer than slowAfter, the conversation goes into the retry queue. The
+// cursor then advances without waiting for that conversation. Retries run in the background, so they delay no other
+// conversation.
 //
 // The goroutine that calls run owns all mutable fields, except the atomics and channels.
 type dispatcher struct {
@@ -74,10 +79,11 @@ type logs interface {
 	Grown(app wire.AppID, after wire.ConversationID, since int64, f func(wire.ConversationID, wire.Offset) bool) error
 }
 
-// deliveredOffset is a conversation's delivery progress, kept while it may be ahead of the cursor.
+// deliveredOffset is a conversation's delivery progress. It is kept for as long as that progress might be ahead of the
+// sink's cursor.
 type deliveredOffset struct {
 	offset wire.Offset
-	index  uint64 // a Raft index; once the cursor reaches it, the cursor covers offset and this record can go
+	index  uint64 // a Raft index; once the cursor reaches this index, the cursor covers offset, and this record is deleted
 }
 
 // newDispatcher must be called with r.mu held.
@@ -126,7 +132,7 @@ func (t *dispatcher) lead(ctx context.Context) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer t.running.Wait()
 	defer stop()
-	if b := t.owner.backlog(t.key.source()); b != nil && t.cursor.Moves == 0 { // a new sink starts where this node learned of it
+	if b := t.owner.backlog(t.key.source()); b != nil && t.cursor.Moves == 0 { // a new sink starts at the position that the shard had when this node learned of the sink
 		upto, stamp := b.startPosition()
 		if err := t.move(ctx, &outlet.Move{Upto: max(upto, t.since.Applied), Time: max(stamp, t.since.Stamp)}); err != nil {
 			return err
@@ -147,9 +153,12 @@ func (t *dispatcher) lead(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// storeTypes stores the event types that a [peopleevent.Sink] has selected, so that the shard records those events. The
-// types are stored with the sink's cursor. storeTypes compares with the stored cursor, not the cached one. If the
-// stored cursor had been deleted, the shard would record no events, and no delivery would ever notice the loss.
+// storeTypes stores the event types that a [peopleevent.Sink] has selected, so that the shard records events of those
+// types. The types are stored with the sink's cursor.
+//
+// storeTypes compares the selected types with those in the stored cursor, and not with those in the cached t.cursor.
+// The stored cursor might have been deleted, which the cached one would not show. The shard would then record no
+// events. Without events there would be no delivery, so nothing else would detect the deletion.
 func (t *dispatcher) storeTypes(ctx context.Context) error {
 	sink, ok := t.sink.(peopleevent.Sink)
 	if !ok {
@@ -207,26 +216,27 @@ func (t *dispatcher) runRound(ctx context.Context) (more bool, err error) {
 }
 
 // boundaryOffsets returns the last offset of each conversation that had an event in the round's last millisecond. That
-// millisecond may have begun in the previous round. A new leader that searches by time uses these offsets to avoid
-// duplicates.
-func boundaryOffsets(events []event, before *outlet.Place) []outlet.Reached {
-	of := map[wire.ConversationID]wire.Offset{}
-	if before.Time == events[len(events)-1].stamp {
-		for _, r := range before.Edge {
-			of[r.Conversation] = r.Offset
+// millisecond might have begun in the previous round. A new leader might have to search by time, and the time alone
+// does not show which entries of that millisecond were delivered. The new leader uses these offsets to avoid delivering
+// them again.
+func boundaryOffsets(events []event, previous *outlet.Place) []outlet.Reached {
+	offsets := map[wire.ConversationID]wire.Offset{}
+	if previous.Time == events[len(events)-1].stamp {
+		for _, r := range previous.Edge {
+			offsets[r.Conversation] = r.Offset
 		}
 	}
 	for last := len(events) - 1; last >= 0 && events[last].stamp == events[len(events)-1].stamp; last-- {
-		if e := &events[last]; e.offset > of[e.id] {
-			of[e.id] = e.offset
+		if e := &events[last]; e.offset > offsets[e.id] {
+			offsets[e.id] = e.offset
 		}
 	}
-	if len(of) > outlet.MaxEdge {
+	if len(offsets) > outlet.MaxEdge {
 		return nil
 	}
-	all := make([]outlet.Reached, 0, len(of))
-	for _, id := range slices.Sorted(maps.Keys(of)) {
-		all = append(all, outlet.Reached{Conversation: id, Offset: of[id]})
+	all := make([]outlet.Reached, 0, len(offsets))
+	for _, id := range slices.Sorted(maps.Keys(offsets)) {
+		all = append(all, outlet.Reached{Conversation: id, Offset: offsets[id]})
 	}
 	return all
 }
@@ -255,7 +265,7 @@ func (t *dispatcher) runAndSave(ctx context.Context, tasks []*task, m *outlet.Mo
 // tasks merges the events of each conversation into one task.
 func (t *dispatcher) tasks(events []event) []*task {
 	var all []*task
-	of := map[wire.ConversationID]*task{}
+	byConversation := map[wire.ConversationID]*task{}
 	for i := range events {
 		e := &events[i]
 		if l := t.retries[e.id]; l != nil {
@@ -265,10 +275,10 @@ func (t *dispatcher) tasks(events []event) []*task {
 		if e.offset <= t.delivered[e.id].offset {
 			continue
 		}
-		k := of[e.id]
+		k := byConversation[e.id]
 		if k == nil {
 			k = &task{id: e.id, after: max(e.before, t.delivered[e.id].offset), pages: 1}
-			of[e.id] = k
+			byConversation[e.id] = k
 			all = append(all, k)
 		}
 		k.upto, k.gone = e.offset, e.gone
@@ -276,7 +286,7 @@ func (t *dispatcher) tasks(events []event) []*task {
 	return all
 }
 
-// recordDelivered remembers a conversation's progress until the cursor passes it.
+// recordDelivered remembers a conversation's delivery progress, until the sink's cursor covers that progress.
 func (t *dispatcher) recordDelivered(k *task) {
 	t.delivered[k.id] = deliveredOffset{k.delivered, t.owner.state.Record().Applied}
 }
@@ -286,8 +296,9 @@ func (t *dispatcher) recordDelivered(k *task) {
 func (t *dispatcher) search(ctx context.Context) error {
 	now, upto := t.owner.startTracking(), t.cursor.Upto
 	for _, part := range t.cursor.Told(t.owner.state.Slots()) {
-		// If the shard's clock was set back, newer entries have earlier times than the cursor. So search from the time
-		// to which the clock was set.
+		// If the shard's clock was set back, entries that were written after the cursor was saved can have earlier
+		// times than the cursor. A search from the cursor's time would miss them. So search from the time to which the
+		// clock was set.
 		rewound := now.Jumps.To != 0 && (part.Time > now.Stamp || upto <= now.Jumps.Index)
 		if rewound && !mutant.On(mutant.CursorStaysAhead) { // a planted bug, see package mutant
 			part.Time = min(part.Time, now.Jumps.To)
@@ -334,8 +345,8 @@ func (t *dispatcher) searchIn(ctx context.Context, part outlet.Part) error {
 	}
 }
 
-// caughtUp reports whether a move only advances the cursor to the newest event. Such a move can wait, and share the
-// Raft entry of the next event.
+// caughtUp reports whether a move does nothing but advance the cursor to the newest event. Such a move is not urgent.
+// It can be delayed until the next event, and then share that event's Raft entry.
 func (t *dispatcher) caughtUp(m *outlet.Move) bool {
 	b := t.owner.backlog(t.key.source())
 	if b == nil || m.Upto == 0 || m.After == 0 || len(t.retries)+len(m.Late)+len(m.Told)+len(m.Letters)+len(m.Arrived) > 0 {
@@ -345,14 +356,14 @@ func (t *dispatcher) caughtUp(m *outlet.Move) bool {
 	return known && len(events) == 0
 }
 
-// move proposes a change of the sink's cursor, retry queue and dead letters. It retries until the outcome is known,
-// because giving up would deliver the same events again.
+// move proposes a change of the sink's cursor, retry queue and dead letters. It retries until the outcome is known. If
+// it gave up, the dispatcher would restart from the stored cursor, and deliver the same events again.
 func (t *dispatcher) move(ctx context.Context, m *outlet.Move) error {
 	m.Shard, m.Name, m.After = t.owner.state.Slots().First, t.key.name, t.cursor.Moves
 	propose := t.propose
 	// After a crash, the events beyond the stored cursor are delivered again. Users would notice duplicate push
-	// notifications. So a sink that filters, as push sinks do, saves its cursor at once. Such a sink saves its cursor
-	// rarely anyway.
+	// notifications. Push sinks are filters ([eventsink.Filter]), so the cursor of a filter is saved at once, and never
+	// in the background. That costs little, because a filter's cursor is rarely saved.
 	if _, filters := t.sink.(eventsink.Filter); !filters && t.owner.opts.Background != nil && t.caughtUp(m) {
 		propose = t.owner.opts.Background
 	}

@@ -23,8 +23,8 @@ type AppInfo struct {
 	State string `json:"state,omitempty"`
 	// Warning is set if the request succeeded, but relies on a permission that is only temporary.
 	Warning string `json:"warning,omitempty"`
-	// Shortened lists the retention limits that the request shortens. A shorter limit takes effect after a grace
-	// period. In the response to a GET, Shortened lists the limits that are still in that period.
+	// Shortened lists the retention limits that the request shortens. A shortened limit takes effect only after a grace
+	// period. In the response to a GET, Shortened lists the limits whose grace period has not ended yet.
 	Shortened []Shortening `json:"shortened,omitempty"`
 }
 
@@ -33,7 +33,8 @@ type NewApp struct {
 	Name     string            `json:"name"`
 	Settings map[string]string `json:"settings,omitempty"`
 
-	// An app that is migrated from elsewhere sets all three. Otherwise they are generated.
+	// For an app that is migrated from another service, set all three of the following fields. Otherwise their values
+	// are generated.
 	ID        wire.AppID `json:"id,omitempty"`
 	Key       string     `json:"key,omitempty"`
 	MasterKey string     `json:"master_key,omitempty"`

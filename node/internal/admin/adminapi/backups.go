@@ -25,7 +25,7 @@ type Backups struct {
 // BackupJob is the state of one backup schedule on one node.
 type BackupJob struct {
 	Node wire.NodeID `json:"node"`
-	// FromConfig is true if the schedule is in the node's configuration, and not the cluster's.
+	// FromConfig is true if the schedule comes from the node's configuration. It is false for the cluster's schedule.
 	FromConfig   bool   `json:"from_config,omitempty"`
 	To           string `json:"to"`
 	EverySeconds int64  `json:"every_seconds"`

@@ -21,8 +21,8 @@ type DeadLetter struct {
 	Tries        uint32              `json:"tries"`
 	Reason       string              `json:"reason"`
 
-	// The event of an after-hook, which runs after an object has changed, has Object and Hook instead of a conversation
-	// and offsets.
+	// An after-hook is a hook that runs after an object has changed. The dead letter of an after-hook has Object and
+	// Hook instead of a conversation and offsets.
 	Object string `json:"object,omitempty"` // as CLASS/ID
 	Hook   string `json:"hook,omitempty"`
 }

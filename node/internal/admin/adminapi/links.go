@@ -37,7 +37,8 @@ func CutLinks(nodes []ProcessStatus) []string { return describe(nodeCuts(nodes))
 // such a fault, because storage nodes do not monitor these links.
 func (s *Status) CutEdgeLinks() []string { return describe(edgeCuts(s)) }
 
-// nodeCuts returns the faults that both ends of a link report. That excludes a node that has just started.
+// nodeCuts returns the faults that both ends of a link report. A node that has just started reports no faults yet, so
+// its links are not included.
 func nodeCuts(nodes []ProcessStatus) (cuts []Cut) {
 	faults := map[wire.NodeID][]LinkFault{}
 	for i := range nodes {

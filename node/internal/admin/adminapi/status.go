@@ -17,7 +17,7 @@ import (
 type Status struct {
 	Cluster string `json:"cluster"`
 	Healthy bool   `json:"healthy"`
-	// Warnings describe what makes the cluster unhealthy, or soon will.
+	// Warnings describe the problems that make the cluster unhealthy, or that will soon make it unhealthy.
 	Warnings []string `json:"warnings,omitempty"`
 	// Summary is a human-readable list of the warnings and the unhealthy nodes and shards, grouped by cause and zone.
 	Summary []string `json:"summary,omitempty"`
@@ -54,14 +54,14 @@ type ProcessStatus struct {
 	URL         string      `json:"url,omitempty"` // the field HTTP with its URL scheme
 	QUIC        string      `json:"quic,omitempty"`
 	Sessions    int         `json:"sessions"`
-	TunnelsLeft int         `json:"tunnels_left,omitempty"` // clients that edges still pass to this node, which keep its drain from finishing
+	TunnelsLeft int         `json:"tunnels_left,omitempty"` // clients that edge nodes still forward to this node; a drain of this node cannot finish while there are any
 	Leads       int         `json:"leads"`                  // number of shards that it leads
 	StorageFull bool        `json:"storage_full"`
 	DiskFree    uint64      `json:"disk_free_bytes"`
 	DiskSize    uint64      `json:"disk_size_bytes"`
 	DiskReserve uint64      `json:"disk_reserve_bytes,omitempty"`
 	UptimeMS    int64       `json:"uptime_ms"`
-	// LacksFiles is true while uploaded files still have to be copied to its disk.
+	// LacksFiles is true while uploaded files still have to be copied to the node's disk.
 	LacksFiles bool         `json:"lacks_files,omitempty"`
 	Files      files.Health `json:"files"`
 
@@ -70,8 +70,8 @@ type ProcessStatus struct {
 	DiskReclaimable uint64 `json:"disk_reclaimable_bytes,omitempty"`
 	DiskHeld        uint64 `json:"disk_held_for_backup_bytes,omitempty"`
 
-	// Certificates are the node's own. For a node that does not respond, they are
-	// the last ones that it presented.
+	// Certificates are the node's own certificates. If the node does not respond, they are the last certificates that
+	// it presented.
 	Certificates []certs.Certificate `json:"certificates,omitempty"`
 
 	// SyncLatency is the recent median duration of a log sync. It is 0 on an idle node.
@@ -121,14 +121,15 @@ type ReplicaStatus struct {
 	Lag         uint64             `json:"lag"`   // entries behind the most advanced replica
 	Checkpoints []shard.Checkpoint `json:"checkpoints,omitempty"`
 
-	// Differs is set if the replica's data has diverged from that of other replicas, unless a majority agrees with this
-	// replica. It names the replicas that disagree, and the entry at which they diverge.
+	// Differs is set if this replica's data has diverged from the data of other replicas. It is not set if a majority
+	// agrees with this replica. Differs names the replicas that disagree, and the Raft log entry at which the data
+	// diverges.
 	Differs *shard.Difference `json:"differs,omitempty"`
 	// OutOfService means that the replica is quarantined because it diverged. It does not vote, lead or serve queries.
 	OutOfService bool `json:"out_of_service,omitempty"`
 	// NoVote means that the replica does not vote. It is new and still catching up, or about to be removed.
 	NoVote bool `json:"no_vote,omitempty"`
-	// Trusted means that an operator declared it correct after it was quarantined.
+	// Trusted means that the replica was quarantined, and that an operator then declared its data correct.
 	Trusted bool `json:"trusted,omitempty"`
 
 	Since      uint64 `json:"since,omitempty"`      // distinguishes shards that have had the same id; see cluster.Life

@@ -21,9 +21,11 @@ import (
 )
 
 const (
-	// drainDelay exceeds the time that a request takes to reach its shard. The same holds for an outbox row, which one
-	// shard sends to another. drainDelay also exceeds the time between an upload storing its content and saving its
-	// object.
+	// drainDelay is how long a deletion waits for writes in flight. It exceeds each of these durations:
+	//
+	//   - the time that a request takes to reach its shard;
+	//   - the time that an outbox row (a row that one shard sends to another) takes to arrive;
+	//   - the time from when an upload stores a file's content until the upload saves the file's object.
 	drainDelay = 15 * time.Second
 	// maxCacheTTL is the longest time for which a node caches data from an app's rows. The cache of roles has this TTL.
 	maxCacheTTL = time.Minute
@@ -45,12 +47,14 @@ type Poller interface {
 // the cluster's metadata. A deletion begins when the meta group closes the app: nodes treat the app as unknown, and its
 // id stays reserved. The Deleter then takes these steps, which a new leader repeats from the start:
 //
-//  1. It waits until all nodes have closed the app, and drainDelay more for requests in flight.
-//  2. It removes the files, while their objects still reference them.
-//  3. Each shard deletes the rows, whole slots at a time, so that a timer never finds half a
-//     conversation. Each command empties the shard's caches of decoded rows.
-//  4. It repeats step 3 until no rows are found, because an outbox row may have been in transit.
-//  5. It releases the id, once maxCacheTTL has passed.
+//  1. It waits until all nodes have closed the app. It then waits for drainDelay, so that requests in flight can
+//     finish.
+//  2. It removes the app's files. This comes before the rows, because the files are found through the rows of their
+//     objects.
+//  3. It makes each shard delete the app's rows. Each command deletes whole slots (hash buckets of rows), so that a
+//     timer never finds half a conversation. Each command also empties the shard's caches of decoded rows.
+//  4. It repeats step 3 until no rows are found, because an outbox row might have been in transit.
+//  5. It releases the id, once maxCacheTTL has passed since all nodes closed the app.
 type Deleter struct {
 	meta   *cluster.Meta
 	nodes  Poller
@@ -92,7 +96,7 @@ func (d *Deleter) delete(ctx context.Context, app cluster.ClosedApp) error {
 	if err := d.drain(ctx, app.Index); err != nil {
 		return err
 	}
-	uncached := time.Now().Add(maxCacheTTL - drainDelay)
+	cachesExpire := time.Now().Add(maxCacheTTL - drainDelay)
 	if err := d.deleteFiles(ctx, app); err != nil {
 		return fmt.Errorf("delete its files: %w", err)
 	}
@@ -108,7 +112,7 @@ func (d *Deleter) delete(ctx context.Context, app cluster.ClosedApp) error {
 			return err
 		}
 	}
-	if err := clock.Sleep(ctx, max(0, time.Until(uncached))); err != nil {
+	if err := clock.Sleep(ctx, max(0, time.Until(cachesExpire))); err != nil {
 		return err
 	}
 	if err := propose.Meta(ctx, d.meta, cluster.ReleaseApp{App: app.App.ID, Index: app.Index}); err != nil {
@@ -151,8 +155,9 @@ func (d *Deleter) HasData(ctx context.Context, id wire.AppID) (bool, error) {
 	return found.Data, err
 }
 
-// Clear closes an app for a restore, and deletes the rows that sign-ins created. If the app has data by
-// then, Clear reopens it and returns false. After an error the app may stay closed until the next call.
+// Clear closes an app for a restore, and deletes the rows that sign-ins created. If the app turns out to have other
+// data once it is closed, Clear reopens the app and returns false. After an error, the app might stay closed until the
+// next call of Clear.
 func (d *Deleter) Clear(ctx context.Context, id wire.AppID) (bool, error) {
 	if err := d.awaitNodes(ctx, 0); err != nil {
 		return false, err
@@ -212,9 +217,9 @@ func (d *Deleter) callLeaders(ctx context.Context, q Request) (all Response, _ e
 	world := d.nodes.World(ctx)
 	var mu sync.Mutex
 	err := tasks.All(world.Table.Shards(), func(_ int, sh cluster.Shard) error {
-		one := q
-		one.Shard = sh.Life()
-		found, err := peer.CallStream[Response](ctx, d.mux, world.Shards[sh.ID].Leader, route.MethodDeleteApp, one)
+		shardRequest := q
+		shardRequest.Shard = sh.Life()
+		found, err := peer.CallStream[Response](ctx, d.mux, world.Shards[sh.ID].Leader, route.MethodDeleteApp, shardRequest)
 		if err != nil {
 			return fmt.Errorf("shard %d: %w", sh.ID, err)
 		}

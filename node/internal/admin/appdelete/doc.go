@@ -5,8 +5,9 @@
 // Invariants:
 //
 //   - Rows are deleted only while the cluster's metadata lists their app as a [cluster.ClosedApp].
-//   - That entry is the only state of a deletion, so any node can repeat it from the start.
+//   - That ClosedApp entry is the only stored state of a deletion, so any node can repeat the deletion from the start.
 //   - A file's content is removed before the row that references it.
-//   - The app's id is released for reuse only when no row is left, and nothing that is still in transit can add one.
-//   - Raft logs are not truncated, so the next backup still allows a restore to before the deletion.
+//   - The app's id is released for reuse only when no row is left, and no write that is still in transit can add a row.
+//   - A deletion does not truncate the Raft logs. The next backup includes their entries, so it can still restore the
+//     app to a time before the deletion.
 package appdelete

@@ -110,8 +110,9 @@ func findData(ctx context.Context, r *replicas.Replica, q Request) (found Respon
 // deleteRows deletes the rows of a closed app.
 //
 // A stalled call must not delete the rows of a later app with the same id. The id can be reused only after a second
-// call has succeeded on this shard. The second call cannot run on this node, which allows one call at a time. If it ran
-// on another node, the Raft term has changed. The stalled call then stops, because it proposes only in the term in
+// call of deleteRows has succeeded on this shard. That second call cannot run on this node, because a node allows only
+// one call at a time for each shard and app. If the second call ran on another node, then the shard's leader has
+// changed, and so has the Raft term. The stalled call then stops, because it proposes commands only in the term in
 // which it started.
 func (s *Server) deleteRows(ctx context.Context, r *replicas.Replica, q Request) (found Response, _ error) {
 	key := [2]any{q.Shard, q.App}
@@ -128,11 +129,11 @@ func (s *Server) deleteRows(ctx context.Context, r *replicas.Replica, q Request)
 	if err != nil {
 		return found, err
 	}
-	for some := range slices.Chunk(slots, slotsPerCommand) {
+	for batch := range slices.Chunk(slots, slotsPerCommand) {
 		if _, now := r.Leader(); now != term {
 			return found, replicas.NotLeader(r)
 		}
-		command := kernel.EncodeCommand(nil, kernel.Header{App: q.App}, &state.DeleteApp{Slots: some, UnlessData: !closed.Deleting})
+		command := kernel.EncodeCommand(nil, kernel.Header{App: q.App}, &state.DeleteApp{Slots: batch, UnlessData: !closed.Deleting})
 		switch result, err := r.Raft.Propose(ctx, shard.KeyOf("", "delete app"), command); {
 		case err != nil:
 			return found, err
@@ -177,8 +178,9 @@ func slotsOf(ctx context.Context, r *replicas.Replica, app wire.AppID) (slots []
 	return slots, cmp.Or(view.Close(), ctx.Err())
 }
 
-// listFiles returns the next page of content hashes of the app's files on the nodes' disks. The call for the first page
-// also removes the app's files in an S3 bucket, because no two files share content there.
+// listFiles returns the next page of content hashes for those files of the app that are stored on the nodes' disks. The
+// call for the first page also removes the app's files from an S3 bucket. They can be removed at once, because files in
+// a bucket never share their content with another app's files.
 func (s *Server) listFiles(ctx context.Context, r *replicas.Replica, q Request) (Response, error) {
 	var sums []string
 	err := eachFile(ctx, r, q.App, func(id string, content files.Content) error {
@@ -205,8 +207,9 @@ func firstPage(sums []string) []string {
 	return sums[:min(len(sums), filesPerCall)]
 }
 
-// sharedFiles returns the hashes in q.Files that another app references. During a restore it returns all of them,
-// because a restore stores a file's content long before the object that references it.
+// sharedFiles returns the hashes in q.Files that another app references. While any app is being restored, it returns
+// all of q.Files. A restore stores a file's content long before it stores the file's object, so a reference might still
+// be missing.
 func (s *Server) sharedFiles(ctx context.Context, r *replicas.Replica, q Request) (Response, error) {
 	if _, err := s.stillClosed(ctx, q); err != nil {
 		return Response{}, err

@@ -30,7 +30,8 @@ func OperatorActor(k cluster.OperatorKey) Actor {
 	return Actor{Kind: Operator, Name: k.Name, KeyID: k.ID(), ReadOnly: k.ReadOnly, Moderates: k.Moderates}
 }
 
-// MasterActor returns the actor for a master key. Its name, "master key", is not a valid name for an operator key.
+// MasterActor returns the actor for a master key. The actor's name is "master key". No operator key can have that name,
+// so the two kinds cannot be confused.
 func MasterActor(id cluster.KeyID) Actor {
 	return Actor{Kind: Master, Name: "master key", KeyID: id.String()}
 }
@@ -56,7 +57,7 @@ const (
 	ReadsMessages               // recorded
 	Reads                       // recorded only if the key is refused
 	ChangesOwnKey               // allowed to read-only keys, because it grants no new rights; recorded
-	Exports                     // like ReadsSecrets, but always recorded in at least as much detail as the admin API, so that entries name each exported user
+	Exports                     // like ReadsSecrets, but always recorded in at least as much detail as requests to the admin API, so that entries name each exported user
 )
 
 // ErrReadOnly is the response to a request that [Actor.May] refuses.

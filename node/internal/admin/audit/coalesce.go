@@ -7,18 +7,19 @@ import (
 )
 
 const (
-	// maxBacklog limits the backlog, which holds the audit entries that await replication. Its second half is reserved
-	// for requests with operator keys, and for the admin API.
+	// maxBacklog limits the backlog, which holds the audit entries that await replication. Once the backlog is half
+	// full, it takes new entries only for requests with operator keys and for requests to the admin API.
 	maxBacklog = 10_000
-	// maxOpen limits the entries in one [window]. Beyond it, all requests with the same credential and action share one
-	// entry.
+	// maxOpen limits the entries in one [window]. Beyond this limit, all further requests with the same credential and
+	// action share one entry.
 	maxOpen = 10_000
 	// overflowAction is the action of the entry that counts the requests that arrived while the backlog was full.
 	overflowAction = "audit.overflow"
 )
 
-// window is a period in which requests are coalesced. Until it ends, a request that is identical to an earlier one
-// increments the count of that request's entry. There is one window for each category of entries ([state.AuditClass]).
+// window is a period in which requests are coalesced. If a request is identical to an earlier request in the same
+// window, it only increments the count in the earlier request's entry. There is one window for each category of entries
+// ([state.AuditClass]).
 type window struct {
 	ends    time.Time
 	entries map[state.AuditRequest]*Entry

@@ -23,8 +23,8 @@ type Log struct {
 	Propose func(context.Context, wire.AppID, kernel.Command) error
 }
 
-// Read returns a page of entries. It first sends the entries that this node has buffered (its backlog) to the shard. So
-// the page includes this node's entries, unless the shard accepts no writes.
+// Read returns a page of entries. It first sends this node's buffered entries (the backlog) to the audit log's shard.
+// So the page includes this node's entries, unless the shard accepts no writes.
 func (l *Log) Read(ctx context.Context, q *Query) (page state.AuditPage, _ error) {
 	if !l.Recorder.opts.Enabled() {
 		return page, cluster.ErrOldNodes

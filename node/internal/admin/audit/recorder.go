@@ -17,9 +17,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// replicationWait is how long a request waits until the audit log's shard has stored its entry. After that, the entry
-// is saved to a local file, the [Spool]. After one timeout, later requests skip the wait until the shard accepts a
-// write again.
+// replicationWait is the longest time that a request waits for the audit log's shard to store the request's entry. If
+// the wait times out, the entry is saved to a local file, the [Spool]. After one timeout, later requests skip the wait
+// until the shard accepts a write again.
 const replicationWait = time.Second
 
 // Options configures a [Recorder].
@@ -52,7 +52,7 @@ type Recorder struct {
 	mu       sync.Mutex
 	enabled  bool // the last result of Options.Enabled
 	serial   uint64
-	windows  [state.AuditTokens + 1]window // for each category of entries, those that identical requests can still share
+	windows  [state.AuditTokens + 1]window // one window for each category of entries; it holds the entries that identical requests can still share
 	backlog  []*Entry                      // entries that are missing from the shard, or have outdated counts there
 	overflow *Entry                        // the entry that counts the requests that did not fit in the backlog
 }
@@ -121,12 +121,12 @@ func (r *Recorder) Refuse(q *Request, status string) {
 // already stored, so that the request need not wait.
 func (r *Recorder) count(q *Request) (_ *Entry, stored bool) {
 	request, p, now := q.toEntry(r.opts.Self), q.policy(), r.opts.Wall.Millis()
-	if r.opts.Edge { // the shard rejects the more privileged categories from an edge node, which would block all later entries
+	if r.opts.Edge { // from an edge node, the shard rejects entries of the more privileged categories, and a rejected entry would block all later ones
 		p.class = max(p.class, state.AuditCommandLine)
 	}
 	enabled := r.opts.Enabled()
 	r.mu.Lock()
-	if enabled != r.enabled { // start new windows: entries from before the upgrade never reached the shard
+	if enabled != r.enabled { // start new windows, so that no request shares an entry from before the upgrade: those entries never reached the shard
 		r.enabled = enabled
 		clear(r.windows[:])
 	}

@@ -19,8 +19,9 @@ const (
 	stopTimeout   = 300 * time.Millisecond
 )
 
-// Run replicates the backlog until ctx is done. The backlog holds the entries that the audit log's shard lacks, or has
-// with outdated counts. At the end, Run saves any unreplicated entries to a local file, the [Spool].
+// Run replicates the backlog until ctx is done. The backlog holds the entries that are missing from the audit log's
+// shard, and the entries whose counts in that shard are outdated. At the end, Run saves any unreplicated entries to a
+// local file, the [Spool].
 func (r *Recorder) Run(ctx context.Context) error {
 	defer close(r.stopped)
 	var replicating sync.WaitGroup
@@ -88,8 +89,8 @@ func (r *Recorder) flush(ctx context.Context) error {
 	return nil
 }
 
-// snapshot copies the backlog. For an entry that is already replicated, it omits the request's details, so that an
-// erased user's id is not written to disk again.
+// snapshot copies the backlog. For an entry that is already replicated, the copy omits the request's details. Those
+// details might include the id of a user who has since been erased, and that id must not be written to disk again.
 func (r *Recorder) snapshot() ([]*Entry, []state.AuditEntry) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

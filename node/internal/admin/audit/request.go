@@ -9,14 +9,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Source is the API through which a request arrived. For a request without an operator key, it selects the [policy] by
-// which the request is recorded.
+// Source is the API through which a request arrived. If the request has no operator key, its Source selects the
+// [policy] by which the request is recorded.
 type Source uint8
 
 // The sources.
 const (
 	BackEnd      Source = iota // an API that apps use in normal operation
-	Interactive                // the same APIs, but probably called by a person
+	Interactive                // the same APIs as BackEnd, but probably called by a person
 	AppAdmin                   // the admin API
 	ClusterAdmin               // the admin API, as the operator app
 )

@@ -25,9 +25,10 @@ import (
 // shard's outbox holds the rows that wait for delivery to other shards.
 const snapshotTimeout = 5 * time.Second
 
-// An outbox row is first written at its target shard, and then deleted at its source shard. If the views of the two
-// shards were opened at different moments, both could lack the row. A snapshot therefore takes three rounds. All shard
-// leaders finish one round before any of them begins the next.
+// An outbox row is first written at its target shard, and then deleted at its source shard. If a row were delivered
+// after the target's view was opened and before the source's view was opened, both views would lack the row. A snapshot
+// therefore pauses delivery, and takes three rounds. All shard leaders finish one round before any of them begins the
+// next.
 const (
 	roundPause   = iota // the leaders have stopped delivering their outboxes
 	roundView           // the leaders open their views
@@ -50,10 +51,13 @@ type LogKeeper interface {
 
 // Source implements [backup.Source] for the running cluster.
 //
-// It streams rows, and not the files of the storage engine, so a backup can be restored into any number of shards.
-// Package backup cuts the rows into chunks at boundaries that depend on their keys, so backups share unchanged chunks.
-// A restore is a series of commands. It skips 2³² offsets in the log of each conversation and user, so that clients do
-// not mistake new entries for ones that they have already seen.
+// Source streams rows, and not the files of the storage engine, so a backup can be restored into any number of shards.
+// Package backup cuts the rows into chunks. The chunk boundaries depend on the rows' keys, so unchanged rows yield the
+// same chunks again, and successive backups share those chunks.
+//
+// A restore is a series of commands. It skips 2³² offsets in the log of each conversation and user. A client might have
+// seen entries that were written after the backup. Without the skip, new entries would reuse the offsets of those
+// entries, and the client would ignore the new ones.
 type Source struct {
 	Meta  *cluster.Meta
 	Nodes Poller
@@ -124,8 +128,8 @@ func (s *Source) open(ctx context.Context, snap *snapshot, previous []backup.Sha
 	return errors.Join(err, backup.WriteFrame(&snap.unread, append([]byte{backup.FrameCatalog}, text...)))
 }
 
-// addChanges adds to the catalog the changes of apps and settings since the previous backup. It adds them only if the
-// Raft log of the cluster's metadata still has them all, and they fit into the catalog's frame.
+// addChanges adds to the catalog the changes of apps and settings since the previous backup. It adds the changes only
+// if all of them are still in the Raft log of the cluster's metadata, and all of them fit into the catalog's frame.
 func (s *Source) addChanges(catalog *backup.Catalog, previous []backup.Shard) error {
 	i := slices.IndexFunc(previous, func(a backup.Shard) bool { return a.Shard == wire.MetaShard })
 	if i < 0 {
@@ -161,7 +165,7 @@ type snapshot struct {
 }
 
 // round makes all leaders run their next round. Each leader responds with the Raft log index of its view, or with 0
-// before it has a view. The indexes are stored in shards.
+// before it has a view. round stores each index in the matching element of the parameter shards.
 func (s *snapshot) round(shards []backup.Shard) error {
 	for _, stream := range s.streams {
 		_ = stream.Send([]byte{1}) // the Receive below reports any failure

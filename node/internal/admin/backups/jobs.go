@@ -15,11 +15,11 @@ import (
 )
 
 // checkTimeout bounds the test of a backup location. It is shorter than the RPC timeout, so that the caller receives
-// the real error.
+// the test's own error instead of an RPC timeout.
 const checkTimeout = 6 * time.Second
 
-// Request is the request of the RPC that lists a node's backup jobs. It can also make the node test a location or start
-// a backup first.
+// Request is the request of the RPC that lists a node's backup jobs. The request can also make the node test a backup
+// location, or start a backup, before the node lists the jobs.
 type Request struct {
 	Check *adminapi.BackupSchedule `json:"check,omitempty"` // test this schedule's location
 	Start bool                     `json:"start,omitempty"` // begin a backup

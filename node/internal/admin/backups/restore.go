@@ -42,8 +42,8 @@ type Restorer struct {
 	// AdaptSettings converts an app's backed-up settings for this release. The parameter saved is the time of the
 	// backup, or zero if that is unknown.
 	AdaptSettings func(settings map[string]string, saved time.Time) map[string]string
-	// MarkCopy records that an app is a copy of an app in another cluster. That cluster still owns the app's files in
-	// an S3 bucket. MarkCopy is idempotent.
+	// MarkCopy records that an app is a copy of an app in another cluster. The other cluster still owns those files of
+	// the app that are in an S3 bucket. MarkCopy is idempotent.
 	MarkCopy func(ctx context.Context, app wire.AppID, original string) error
 
 	meta    *cluster.Meta
@@ -72,8 +72,8 @@ func (r *Restorer) Step(ctx context.Context, s *backup.Step) error {
 	case s.Do == backup.StepOperatorKeys || s.Do == backup.StepAudit:
 		return r.restoreAdmin(ctx, table, s)
 	default:
-		// An empty app is not marked as a copy. The mark is stored as data of the app, so it would block a later
-		// restore from another backup.
+		// An empty app is not marked as a copy. The mark is stored as data of the app, and a restore never overwrites
+		// an app that has data. So the mark would block a later restore from another backup.
 		if err := r.appStep(ctx, table, s); err != nil || s.Do != backup.StepBegin || s.Empty || isOwnBackup(table, s) {
 			return err
 		}
@@ -130,8 +130,8 @@ func (r *Restorer) begin(ctx context.Context, table *cluster.Table, s *backup.St
 // takeEmptyApp returns an error if the existing app has data. For [backup.StepBegin], it also closes and clears the
 // app.
 //
-// An interrupted restore may have left the app closed. Such an app is not checked with HasData. Clear checks it
-// instead, and reopens it if it has data.
+// An interrupted restore might have left the app closed. A closed app is not checked with HasData. Instead, Clear
+// checks for data, and reopens the app if there is any.
 func (r *Restorer) takeEmptyApp(ctx context.Context, s *backup.Step, open bool) error {
 	if !cluster.KnowsOperations(r.meta.Table()) {
 		return adminapi.Conflict("the cluster has app %s already: %w", s.App.ID, cluster.ErrOldNodes)

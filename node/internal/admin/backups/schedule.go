@@ -33,8 +33,9 @@ type Cluster interface {
 	Catalog() backup.Catalog
 }
 
-// Scheduler makes backups at intervals. The cluster's newest backup in the archive determines when the next
-// is due, so several nodes may share an archive.
+// Scheduler makes backups at intervals. The time of the next backup is computed from the cluster's newest backup in the
+// archive, whichever node made that backup. So several nodes can share an archive without duplicating each other's
+// backups.
 type Scheduler struct {
 	schedule Schedule
 	source   Cluster
@@ -56,8 +57,8 @@ func NewScheduler(schedule Schedule, source Cluster, trusted clock.Trusted, logg
 	return &Scheduler{schedule: schedule, source: source, clock: trusted, logger: logger, started: time.Now(), requested: make(chan struct{}, 1)}
 }
 
-// wall returns the cluster's time, even if that is in doubt, as it is after a jump of the clocks. Backups must not wait
-// until the time is confirmed.
+// wall returns the cluster's time, even while that time is in doubt, for example after the clocks have jumped. Backups
+// must not be delayed until the time is confirmed.
 func (s *Scheduler) wall() time.Time {
 	now, _ := s.clock()
 	return now
@@ -66,8 +67,8 @@ func (s *Scheduler) wall() time.Time {
 // Status returns the outcome of the last attempt, or nil before the first.
 func (s *Scheduler) Status() *adminapi.BackupStatus { return s.status.Load() }
 
-// Run makes backups until ctx is done. It retries a failed one after about a minute, or after the
-// interval if that is shorter.
+// Run makes backups until ctx is done. It retries a failed backup after about a minute, or after the schedule's
+// interval if the interval is shorter than a minute.
 func (s *Scheduler) Run(ctx context.Context) error {
 	interval := s.schedule.Interval
 	retry := min(interval, time.Minute)

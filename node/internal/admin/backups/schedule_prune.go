@@ -12,17 +12,20 @@ import (
 
 // Both delays are measured on the monotonic clock, and restart when the scheduler restarts.
 const (
-	// shortenDelay is a grace period after a scheduler starts. During it, the scheduler does not prune backups that
-	// were made under a schedule that kept them longer. Nor does it prune manual backups, or backups by releases that
-	// did not record their schedule. This leaves time to correct a mistyped interval or count.
+	// shortenDelay is a grace period after a scheduler starts. It leaves time to correct a mistyped interval or count
+	// in the schedule. During the grace period, the scheduler does not prune:
+	//
+	//   - backups whose original schedule would have kept them longer than the current schedule does;
+	//   - manual backups;
+	//   - backups from releases that did not record the schedule.
 	shortenDelay = 24 * time.Hour
 	// orphanDelay is how long an orphan is kept. An orphan is a chunk of data that no backup's manifest lists. It may
 	// belong to a backup that is still being copied.
 	orphanDelay = 12 * time.Hour
 )
 
-// minProtectedAge is the minimum age of a backup that [shortenDelay] protects. A younger backup is nearly the same as
-// its successor.
+// minProtectedAge is the minimum age of a backup that [shortenDelay] protects. A backup that is younger than this needs
+// no protection, because it is nearly the same as the next backup.
 const minProtectedAge = time.Hour
 
 // span returns how long the schedule keeps a backup.
@@ -58,8 +61,8 @@ func (s *Scheduler) isProtected(m *backup.Manifest) bool {
 	return shortened && s.wall().Sub(backup.TimeOf(m.ID)) >= minProtectedAge && !mutant.On(mutant.ShortScheduleAtOnce)
 }
 
-// oldOrphans takes the names of the current orphans. It returns those that every prune has found to be orphans for at
-// least [orphanDelay].
+// oldOrphans takes the names of the current orphans. It returns the names of the chunks that have been orphans for at
+// least [orphanDelay]. If a prune finds that a chunk is no longer an orphan, the time for that chunk starts over.
 func (s *Scheduler) oldOrphans(names []string) (old []string) {
 	before := s.orphans
 	s.orphans = make(map[string]time.Time, len(names))

@@ -45,8 +45,8 @@ func ServeShard(ctx context.Context, set *replicas.Set, body []byte, stream *mux
 }
 
 // openView opens a view (a consistent read) of the shard's rows. It runs the leader's side of the three rounds, from
-// roundPause to roundConfirm, that keep the views of all shards consistent with each other. It may return a view
-// together with an error.
+// roundPause to roundConfirm. These rounds keep the views of all shards consistent with each other. openView might
+// return a view together with an error, and the caller must close that view too.
 func openView(ctx context.Context, r *replicas.Replica, stream *mux.Stream) (view *kernel.View, err error) {
 	ctx, cancel := context.WithTimeout(ctx, snapshotTimeout)
 	defer cancel()
@@ -80,8 +80,8 @@ func openView(ctx context.Context, r *replicas.Replica, stream *mux.Stream) (vie
 	return view, err
 }
 
-// sendShard sends the Raft log entries that come after the index in the parameter after, as far as the log still has
-// them. It then sends the rows of the view. The last frame says whether the entries are complete.
+// sendShard first sends the Raft log entries whose index is greater than the parameter after, as far as the log still
+// has them. It then sends the rows of the view. The last frame says whether the entries are complete.
 func sendShard(r *replicas.Replica, view *kernel.View, after uint64, out *frameWriter) (err error) {
 	complete := false
 	if after > 0 {

@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Address is an address that a node advertises. It may not actually reach the node's listener.
+// Address is an address that a node advertises. The address might not actually lead to the node's listener.
 type Address struct {
 	Setting    string `json:"setting"`    // its key in bootstrap.nodes
 	Advertised string `json:"advertised"` // host:port

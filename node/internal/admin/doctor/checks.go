@@ -37,7 +37,7 @@ func (e *examination) nodes() []adminapi.ProcessStatus {
 	return slices.Concat(e.status.Nodes, e.status.Edges)
 }
 
-// report returns the findings, and for a large cluster their summary.
+// report returns the findings. For a large cluster, it also returns a summary of the findings.
 func (e *examination) report() adminapi.Examination {
 	brief := *e
 	brief.found, brief.brief = slices.Clone(e.found), true

@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxSkew is how far clocks may differ before users notice it in the timestamps of messages.
+// maxSkew is the largest difference between the nodes' clocks that users do not notice in the timestamps of messages.
 const maxSkew = 500 * time.Millisecond
 
 // checkClock reports a node whose clock is wrong.
@@ -27,8 +27,8 @@ func (e *examination) checkClock(node wire.NodeID, v *Vitals) {
 	}
 }
 
-// checkTimeConfirmed adds one warning if the cluster's time is in doubt, because it has jumped or the nodes' clocks
-// disagree. Old messages and backups are not deleted until the time is confirmed.
+// checkTimeConfirmed adds one warning if the cluster's time is in doubt. The time is in doubt after it has jumped, or
+// while the nodes' clocks disagree. Old messages and backups are not deleted until the time is confirmed.
 func (e *examination) checkTimeConfirmed() {
 	for _, v := range e.vitals[:len(e.status.Nodes)] {
 		if v == nil || !v.Clock.Known || v.Clock.Confirmed() {

@@ -58,7 +58,8 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) adminapi.Examination {
 	ctx, cancel = context.WithTimeout(ctx, peer.StatusTimeout)
 	defer cancel()
 	e.vitals = make([]*Vitals, len(e.nodes()))
-	// A node that does not respond is down or runs an older version. The checks report both.
+	// A node that does not respond is down or runs an older version. The checks report both cases, so the errors are
+	// ignored here.
 	_ = tasks.All(e.nodes(), func(i int, node adminapi.ProcessStatus) error {
 		if !node.Up {
 			return nil // calling it would only cause another timeout

@@ -39,8 +39,8 @@ func (e *examination) checkDownEdge(edge *adminapi.ProcessStatus) {
 	e.warn("nodes", edge.ID, "this edge is not serving: "+edge.Error, advice)
 }
 
-// checkEdgeExpiry checks the certificate that an offline edge presented when it last connected. The result may be
-// stale, because the edge may have renewed the certificate during that connection.
+// checkEdgeExpiry checks the certificate that an offline edge presented when it last connected. The result might be
+// stale, because the edge might have renewed the certificate during that connection.
 func (e *examination) checkEdgeExpiry(edge *adminapi.ProcessStatus) (expired bool) {
 	for _, c := range edge.Certificates {
 		switch text := c.Warning(edge.ID, e.now); {
@@ -56,8 +56,8 @@ func (e *examination) checkEdgeExpiry(edge *adminapi.ProcessStatus) (expired boo
 	return expired
 }
 
-// checkEdgeKeys warns if edges hold the apps' keys in memory. A keyless edge holds none: it passes its clients on to
-// storage nodes.
+// checkEdgeKeys warns if edges hold the apps' keys in memory. A keyless edge holds no keys, and forwards its clients to
+// storage nodes instead.
 func (e *examination) checkEdgeKeys(table *cluster.Table) {
 	if !slices.ContainsFunc(table.Edges(), func(edge cluster.Edge) bool { return !table.Keyless(edge.ID) }) {
 		return
@@ -79,8 +79,8 @@ func (e *examination) checkEdgeKeys(table *cluster.Table) {
 	}
 }
 
-// checkEdgeDomains warns about each domain whose certificate no keyless edge gets. The domain's DNS records may still
-// point to such an edge.
+// checkEdgeDomains warns about each domain whose certificate is not given to any keyless edge. The domain's DNS records
+// might nevertheless point to a keyless edge, which could not serve the domain.
 func (e *examination) checkEdgeDomains(table *cluster.Table) {
 	if table.Setting(cluster.SettingEdgesKeys) != "off" {
 		return
@@ -91,8 +91,8 @@ func (e *examination) checkEdgeDomains(table *cluster.Table) {
 	}
 }
 
-// unassignedDomains returns the domains with an ACME certificate that no node would serve. Such a domain is not the
-// address of a storage node, and no keyless edge would get its certificate.
+// unassignedDomains returns the domains that have an ACME certificate, but that no node would serve. Such a domain is
+// not the address of a storage node, and no keyless edge would get the domain's certificate.
 func unassignedDomains(table *cluster.Table) (names []string) {
 	for _, d := range table.Domains() {
 		ofStorage := slices.ContainsFunc(table.Nodes(), func(n cluster.Node) bool {

@@ -15,8 +15,9 @@ import (
 	"github.com/quorate/quorate/transport/mux"
 )
 
-// importFindings reports, for each app, how many imported conversations strangers can join. It may time out before it
-// finds one. In that case [openFindings] still warns about the setting conversation.join.
+// importFindings reports, for each app, how many imported conversations are open for strangers to join. The search
+// might time out before it finds any such conversation. In that case [openFindings] still warns about the setting
+// conversation.join.
 func (d *Doctor) importFindings(ctx context.Context, apps []cluster.App) (found []adminapi.Finding) {
 	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout/2)
 	defer cancel()
@@ -45,7 +46,8 @@ func (d *Doctor) importFindings(ctx context.Context, apps []cluster.App) (found 
 }
 
 // checkImportedJoins warns about each node or edge that ignores conversation.join=invited for imported conversations.
-// It is separate from [Doctor.importFindings], because such a node is also too old to count those conversations.
+// This check cannot be part of [Doctor.importFindings], which relies on the nodes to count those conversations. A node
+// that ignores the setting is also too old to count them.
 func (e *examination) checkImportedJoins(apps []cluster.App) {
 	if !slices.ContainsFunc(apps, func(app cluster.App) bool { return appsettings.ByInvitation(app.Settings) }) {
 		return
@@ -58,7 +60,7 @@ func (e *examination) checkImportedJoins(apps []cluster.App) {
 }
 
 // ImportedJoinSupport checks whether all nodes and edges apply the setting conversation.join to imported conversations.
-// It has to query each of them, because the cluster's format level does not show whether they do.
+// It has to query each node and edge, because the cluster's format level does not show whether they apply the setting.
 func ImportedJoinSupport(ctx context.Context, peers *mux.Mux, table *cluster.Table) importedchats.Support {
 	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 	defer cancel()

@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// checkReplicaCount warns of shards that have fewer replicas than the cluster's setting.
+// checkReplicaCount warns of shards that have fewer replicas than the cluster's setting requires.
 func (e *examination) checkReplicaCount() {
 	short, fewest := 0, e.replicas
 	for i := range e.status.Shards {
@@ -35,7 +35,7 @@ func (e *examination) checkReplicaCount() {
 }
 
 // checkZones warns of each zone whose failure would leave a Raft group without a quorum. All nodes without a zone are
-// treated as one zone, as they are when replicas are placed.
+// treated as one zone. The placement of replicas treats those nodes in the same way.
 func (e *examination) checkZones() {
 	zones := map[string][]wire.NodeID{}
 	for i := range e.status.Nodes {

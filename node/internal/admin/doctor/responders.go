@@ -13,11 +13,12 @@ import (
 
 // addressCheck evaluates the results of a [Survey], which finds out which process responds at each advertised address.
 //
-// A node's peer address, which other nodes dial, must reach that node. An address for clients may belong to a load
-// balancer. So any node of the cluster may respond there, and UDP may be unavailable.
+// A node's peer address, which other nodes dial, must reach that node. An address for clients is allowed to belong to a
+// load balancer. So it is not a fault if another node of the cluster responds at a client address, or if UDP is
+// unavailable there.
 //
-// A TCP address that does not respond is not reported here, because firewalls may keep storage nodes from reaching
-// client ports and edge nodes. [examination.checkLinks] and [Vitals.Unreachable] cover that case.
+// A TCP address that does not respond is not reported here, because firewalls might keep storage nodes from reaching
+// client ports and edge nodes. [examination.checkLinks] and [Vitals.Unreachable] cover addresses that do not respond.
 type addressCheck struct {
 	cluster  string
 	nodes    []cluster.Node
@@ -65,8 +66,9 @@ func (e *examination) wrongAddress(level string, node wire.NodeID, setting, addr
 	}
 }
 
-// wrongResponder describes the process r if it should not respond at an address of the node owner. Otherwise it returns
-// "". If exclusive is true, the address must reach owner itself. If not, only a node of another cluster is wrong.
+// wrongResponder checks the process r, which has responded at an address of the node named by owner. It returns a
+// description of r if r is the wrong process for that address, and "" otherwise. If exclusive is true, every process
+// other than that node is wrong. If exclusive is false, only a node of another cluster is wrong.
 func (c *addressCheck) wrongResponder(owner wire.NodeID, r *Responder, exclusive bool) string {
 	switch {
 	case r.Cluster != "" && r.Cluster != c.cluster:
@@ -127,7 +129,7 @@ func (c *addressCheck) wrongQUICResponder(n *cluster.Node) string {
 			if own.For != certs.ForClients || own.Issuer != r.Certificate.Issuer {
 				continue
 			}
-			r.Cluster = c.cluster // the issuer is one that this cluster uses; the setting tls.client may name any CA, even another cluster's
+			r.Cluster = c.cluster // this cluster uses the same issuer, so the responder counts as part of this cluster; the issuer's name is no proof, because the setting tls.client can name any CA, even another cluster's
 			if own.Subject == r.Certificate.Subject && own.Ends.Equal(r.Certificate.Ends) {
 				holders = append(holders, c.statuses[i].ID)
 			}
@@ -139,7 +141,7 @@ func (c *addressCheck) wrongQUICResponder(n *cluster.Node) string {
 	return c.wrongResponder(n.ID, &r, c.direct(n, n.Addresses.QUIC))
 }
 
-// udpBlocked reports whether TCP reaches the node at a host, and UDP does not.
+// udpBlocked reports whether the node is reachable over TCP, but not over UDP at the same host.
 func (c *addressCheck) udpBlocked(n *cluster.Node) bool {
 	r := c.found[n.ID]
 	return r.QUIC.Silent && r.HTTP.Node == n.ID && r.HTTP.Cluster == c.cluster && !c.proxied(n) && hostOf(n.Addresses.QUIC) == hostOf(n.Addresses.HTTP)

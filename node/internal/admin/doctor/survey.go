@@ -25,8 +25,8 @@ import (
 )
 
 const (
-	// surveyTimeout bounds a survey. It is short enough that another node can run one and still respond before the
-	// doctor's request times out.
+	// surveyTimeout bounds a survey. The doctor also makes other nodes run surveys. The timeout is short enough that
+	// such a node can finish its survey and respond before the doctor's request times out.
 	surveyTimeout = peer.StatusTimeout * 2 / 3
 	// httpSamples is how many consecutive responses must come from the same wrong node to rule out a load balancer.
 	httpSamples = 6
@@ -62,16 +62,17 @@ type Responders struct {
 // Survey probes (connects to) the addresses that nodes advertise, to find out which process responds there. It needs no
 // cooperation from the nodes that own the addresses, which may be partitioned or run an earlier version.
 //
-// It verifies no certificate, because it must also identify unknown servers. For that reason it sends no credentials
-// and follows no redirect, and its results are only shown to the operator.
+// A Survey verifies no certificate, because it must also identify unknown servers. Since the servers are unverified, a
+// Survey sends no credentials and follows no redirect, and its results are used only for display to the operator.
 type Survey struct {
 	// BaseURL adds the scheme to an HTTP address.
 	BaseURL func(address string) string
 }
 
-// Witnessed returns the nodes whose addresses the node self must probe. The node examiner runs the doctor, and cannot
-// test its own addresses, because its packets to itself bypass the firewall. So the first few other nodes test them.
-// Witnessed returns the examiner if self is one of those nodes, and otherwise nil.
+// Witnessed returns the nodes whose addresses must be probed by the node self. The parameter examiner names the node
+// that runs the doctor. The examiner cannot test its own addresses, because packets that a node sends to itself bypass
+// the firewall. So the first few other nodes test the examiner's addresses. Witnessed returns the examiner if self is
+// one of those nodes, and otherwise nil.
 func Witnessed(table *cluster.Table, self, examiner wire.NodeID) []cluster.Node {
 	others := slices.DeleteFunc(peer.Members(table), func(n cluster.Node) bool { return n.ID == examiner })
 	i := slices.IndexFunc(others, func(n cluster.Node) bool { return n.ID == self })
@@ -118,8 +119,8 @@ func (s *Survey) start(ctx context.Context, nodes []cluster.Node) (wait func() m
 	}
 }
 
-// testable reports whether other nodes can reach a client address in the same way as clients. That is not true of a
-// container's port that is published on its host's loopback interface.
+// testable reports whether other nodes can reach a client address in the same way as clients do. They cannot if, for
+// example, the address is a container's port that is published on the host's loopback interface.
 func testable(client, peerAddress string) bool {
 	loopback := func(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
 	return client != "" && (!loopback(hostOf(client)) || loopback(hostOf(peerAddress)))
@@ -130,8 +131,8 @@ func hostOf(address string) string {
 	return (&url.URL{Host: address[strings.LastIndex(address, "/")+1:]}).Hostname()
 }
 
-// readCertificate returns a TLS configuration for one handshake. It sends the server's certificate to the channel, and
-// then aborts the handshake.
+// readCertificate returns a TLS configuration for one handshake, and a channel. The configuration's callback sends the
+// server's certificate to the channel, and then aborts the handshake.
 func readCertificate() (*tls.Config, <-chan *x509.Certificate) {
 	shown := make(chan *x509.Certificate, 1)
 	return &tls.Config{
@@ -176,8 +177,8 @@ func probeQUIC(ctx context.Context, address string) Responder {
 	return r
 }
 
-// sampleHTTP probes an address. If a node other than the owner responds, it repeats the probe on new connections to
-// detect a load balancer.
+// sampleHTTP probes an address. If the responder is a node other than the address's owner, sampleHTTP repeats the probe
+// on new connections to detect a load balancer.
 func sampleHTTP(ctx context.Context, base string, owner wire.NodeID) Responder {
 	r := probeHTTP(ctx, base)
 	for i := 1; i < httpSamples && r.Node != "" && r.Node != owner && !r.Balanced; i++ {
@@ -211,7 +212,8 @@ func probeHTTP(ctx context.Context, base string) Responder {
 	defer func() { _ = resp.Body.Close() }()
 	var identity struct{ Service, Cluster, Node string }
 	if json.NewDecoder(resp.Body).Decode(&identity) != nil || identity.Service != "quorate" {
-		// Other statuses prove nothing: a node also returns them while it starts, is overloaded, or expects TLS.
+		// Only 404 and the statuses below 400 show that the responder is not a node. A node itself returns the other
+		// statuses while it starts, is overloaded, or expects TLS.
 		return Responder{Other: ctx.Err() == nil && (resp.StatusCode < http.StatusBadRequest || resp.StatusCode == http.StatusNotFound)}
 	}
 	return Responder{Cluster: identity.Cluster, Node: wire.NodeID(identity.Node), Remote: raw.RemoteAddr().String()}

@@ -31,7 +31,7 @@ type Vitals struct {
 	SyncP99   time.Duration          `json:"sync_p99"`   // since it started; 0 if there were too few syncs
 	UDPBuffer int                    `json:"udp_buffer"` // 0 if it has no sockets
 	OpenFiles uint64                 `json:"open_files"`
-	Exposed   string                 `json:"exposed,omitempty"` // its directory, if other users can access it
+	Exposed   string                 `json:"exposed,omitempty"` // its data directory, if other users of the machine can access that directory
 	Aside     []string               `json:"aside,omitempty"`   // directories of old data that it has set aside, each with the reason
 	Alone     bool                   `json:"alone,omitempty"`   // its configuration names no other node, so without its disk it would create a new cluster
 	Backup    *adminapi.BackupStatus `json:"backup,omitempty"`
@@ -74,8 +74,8 @@ type Probe struct {
 	Alone bool
 	// Addresses are dialed for [Vitals.Unreachable].
 	Addresses []Address
-	// Survey checks which processes respond at the addresses of the nodes in the field Witnessed, for
-	// [Vitals.Witnessed].
+	// Survey produces [Vitals.Witnessed]. It checks which processes respond at the addresses of the nodes in
+	// Probe.Witnessed.
 	Survey    *Survey
 	Witnessed []cluster.Node
 	// Apps are searched with HasLegacyFiles, for [Vitals.IDURLs]. The list is empty on an edge node.

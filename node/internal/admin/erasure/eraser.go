@@ -28,13 +28,14 @@ const (
 	jobQueue = "erase"
 )
 
-// Eraser coordinates erasures. An erasure first sweeps: each shard scans its rows, and erases those that match. It then
-// purges: each node rewrites its files without the deleted data.
+// Eraser coordinates erasures. An erasure has two phases. In a sweep, each shard scans its rows, and erases the rows
+// that match. In the purge that follows the sweeps, each node rewrites its files without the deleted data.
 //
-// The Eraser ends a user's sessions before the sweeps, and fails if new rows still appear after 30 sweeps.
-// shard/state/row_table.go defines what a sweep does to each kind of row. Some rows hold a copy of other data, such as
-// a quote of a message. That file also defines which copies are scrubbed (removed from their row) once the original is
-// gone.
+// The Eraser ends a user's sessions before the sweeps. It fails if new rows still appear after 30 sweeps.
+//
+// The file shard/state/row_table.go defines what a sweep does to each kind of row. Some rows hold a copy of other data,
+// such as a quote of a message. row_table.go also defines which of these copies are scrubbed once the original is gone.
+// To scrub a copy is to remove it from its row.
 //
 // TestErasureLeavesNoMarker is the end-to-end check: it writes a marker into every text field of every operation,
 // erases the user, and searches all rows, files and responses.
@@ -79,11 +80,14 @@ func (e *Eraser) Erase(ctx context.Context, target state.Erasure) (adminapi.Eras
 	return proof, nil
 }
 
-// sweepUntilClean repeats the sweep until it finds no matching rows, and returns the last sweep's results.
+// sweepUntilClean repeats the sweep until a sweep finds no matching rows, and returns the last sweep's results.
 //
-// It does not wait for a sweep that scrubs nothing, because other users can delete the original of a copy at any time.
-// The first sweep without matches scrubs all copies whose originals this erasure deleted. If that sweep scrubbed any,
-// one more sweep runs. The Raft log index that is passed to the purge then covers those writes too.
+// A sweep also scrubs the copies, such as quotes, whose originals are gone. sweepUntilClean does not wait for a sweep
+// that scrubs nothing. Such a sweep might never come, because other users can delete originals at any time. Waiting is
+// also unnecessary: the first sweep without matches scrubs all copies whose originals this erasure deleted.
+//
+// If that sweep scrubbed any copies, one more sweep runs. The purge truncates each Raft log up to the index at which
+// the last sweep began. The extra sweep puts that index after the scrubbing writes, so that the purge covers them too.
 func (e *Eraser) sweepUntilClean(ctx context.Context, request Sweep, proof *adminapi.Erased) ([]Sweep, error) {
 	wasClean := false
 	for range maxSweeps {
@@ -108,11 +112,11 @@ func (e *Eraser) sweepUntilClean(ctx context.Context, request Sweep, proof *admi
 }
 
 // purge removes the deleted data from the disks of all nodes, after a sweep that found no matches. It reports whether
-// more uploaded files may await a purge.
+// further uploaded files might still need a purge.
 func (e *Eraser) purge(ctx context.Context, request Sweep, sweeps []Sweep, proof *adminapi.Erased) (more bool, err error) {
 	swept := time.Now()
 	if request.Files, more = tombstonesIn(sweeps); len(request.Files) > 0 {
-		if err := clock.Sleep(ctx, uploadGracePeriod); err != nil { // wait until every upload that stored its content before the time swept has also saved its object
+		if err := clock.Sleep(ctx, uploadGracePeriod); err != nil { // wait for uploads that stored their content before the time in swept, so that the next sweep finds their objects
 			return false, err
 		}
 		if sweeps, err = e.sweepUntilClean(ctx, request, proof); err != nil {
@@ -131,9 +135,9 @@ func (e *Eraser) sweepAll(ctx context.Context, request Sweep) ([]Sweep, error) {
 	world := e.world(ctx)
 	sweeps := make([]Sweep, len(world.Table.Shards()))
 	return sweeps, tasks.All(world.Table.Shards(), func(i int, sh cluster.Shard) (err error) {
-		one := request
-		one.Life = sh.Life()
-		if sweeps[i], err = peer.CallStream[Sweep](ctx, e.mux, world.Shards[sh.ID].Leader, route.MethodErase, one); err != nil {
+		shardRequest := request
+		shardRequest.Life = sh.Life()
+		if sweeps[i], err = peer.CallStream[Sweep](ctx, e.mux, world.Shards[sh.ID].Leader, route.MethodErase, shardRequest); err != nil {
 			return fmt.Errorf("shard %d: %w", sh.ID, err)
 		}
 		return nil
@@ -141,7 +145,7 @@ func (e *Eraser) sweepAll(ctx context.Context, request Sweep) ([]Sweep, error) {
 }
 
 // purgeAll purges the nodes one at a time, because a purge uses much of a disk's bandwidth. It returns the nodes that
-// succeeded. Uploaded files that were stored after the time swept are kept.
+// succeeded. The parameter swept is the time of the sweep. Uploaded files that were stored after that time are kept.
 func (e *Eraser) purgeAll(ctx context.Context, sweeps []Sweep, swept time.Time) (purged []wire.NodeID, _ error) {
 	for i := range sweeps {
 		sweeps[i].Shared, sweeps[i].Tombstones = nil, nil

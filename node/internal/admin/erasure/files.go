@@ -13,15 +13,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// An uploaded file consists of an object, which describes it, and its content. On the nodes' disks, content is
-// addressed by its hash, and objects of any user or app may share it. So an erasure removes a file in these steps:
+// An uploaded file consists of its content and an object that describes the file. On the nodes' disks, content is
+// addressed by its hash, so the objects of different users or apps can share the same content. An erasure therefore
+// removes a file in these steps:
 //
 //   - A sweep (a scan of a shard's rows) saves a tombstone with the hash, and then deletes the file's object.
 //   - A later sweep looks for other objects that reference the content.
-//   - If there are none, the purge (the cleanup of each node's disk) removes the content.
+//   - If there are no such objects, the purge (the cleanup of each node's disk) removes the content.
 //   - The tombstone is deleted.
 //
-// If an erasure fails, the next one finds its tombstones.
+// If an erasure fails, its tombstones remain, and the next erasure in the app finishes these steps.
 
 const (
 	// tombstoneClass is the object class (the collection) of tombstones. A tombstone is an empty object whose id is the
@@ -29,7 +30,8 @@ const (
 	tombstoneClass = "_ErasedFile"
 	// filesPerPurge limits the hashes in one peer RPC. An erasure with more files runs several purges.
 	filesPerPurge = 10_000
-	// uploadGracePeriod exceeds the time between an upload storing its content and saving its object.
+	// uploadGracePeriod exceeds the time from when an upload stores a file's content until the upload saves the file's
+	// object.
 	uploadGracePeriod = 15 * time.Second
 )
 
@@ -57,8 +59,8 @@ func saveTombstone(ctx context.Context, objects data.Store, app wire.AppID, sum 
 	return err
 }
 
-// eraseBlob erases a blob, which is one part or the thumbnail of a file in a message. It removes a blob in an S3 bucket
-// at once, and saves a tombstone for any other.
+// eraseBlob erases a blob. A blob is one part of a file in a message, or that file's thumbnail. A blob in an S3 bucket
+// is removed at once. For a blob on the nodes' disks, eraseBlob saves a tombstone.
 func (w *Sweeper) eraseBlob(ctx context.Context, at files.Place, content files.Content) error {
 	if content.Bucket != "" {
 		return w.files.Remove(ctx, at, content)
@@ -66,9 +68,9 @@ func (w *Sweeper) eraseBlob(ctx context.Context, at files.Place, content files.C
 	return saveTombstone(ctx, w.objects, at.App, content.Sum)
 }
 
-// noteFile examines one row during a sweep. If the row is one of the app's tombstones, noteFile adds its hash to
-// s.Tombstones. If the row references content that s.Files lists, noteFile adds that hash to s.Shared, whichever app
-// the row belongs to.
+// noteFile examines one row during a sweep. If the row is one of the app's tombstones, noteFile adds the tombstone's
+// hash to s.Tombstones. If the row references content whose hash is in s.Files, noteFile adds that hash to s.Shared,
+// whichever app the row belongs to.
 func (s *Sweep) noteFile(key, value []byte) {
 	at, ok := document.KeyOfRow(key)
 	switch {
@@ -83,7 +85,8 @@ func (s *Sweep) noteFile(key, value []byte) {
 	}
 }
 
-// tombstonesIn returns up to filesPerPurge of the hashes that the sweeps found, sorted, and whether there may be more.
+// tombstonesIn returns up to filesPerPurge of the hashes that the sweeps found, sorted. It also reports whether there
+// might be further hashes.
 func tombstonesIn(sweeps []Sweep) (sums []string, more bool) {
 	for _, s := range sweeps {
 		sums = append(sums, s.Tombstones...)

@@ -13,11 +13,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// matchUndoRecord returns the undo record in a row, if the erasure applies to it. An undo record holds the state of an
-// object before an import, so that the import can be undone.
+// matchUndoRecord returns the undo record in a row, if the erasure applies to that record. An undo record holds the
+// state that an object had before an import, so that the import can be undone.
 //
-// The undo record of an app-defined object matches if the object points to the user. The app erases such objects
-// itself, but it cannot access their undo records.
+// The undo record of an app-defined object matches if the object points to the user. The app is responsible for erasing
+// app-defined objects. But the app cannot access their undo records, so the erasure has to remove those records.
 func matchUndoRecord(e *state.Erasure, key, value []byte) *undo.Record {
 	r, d := undo.InRow(e.App, key, value)
 	if r == nil || !matchDocument(e, r.Class, d) && (r.Class == people.Class || !r.PointsTo(e.User)) {
@@ -26,15 +26,17 @@ func matchUndoRecord(e *state.Erasure, key, value []byte) *undo.Record {
 	return r
 }
 
-// eraseUndoRecord erases an undo record and its file content. It drops the record last, so that a retry after a failure
-// finds it again.
+// eraseUndoRecord erases an undo record, and any file content that the record retains. It drops the record last, so
+// that a retry after a failure finds the record again.
 func (w *Sweeper) eraseUndoRecord(ctx context.Context, app wire.AppID, r *undo.Record) error {
 	journal := undo.Journal{Store: w.objects, App: app}
 	if tombstones, ok := w.objects.(data.Tombstones); ok && r.Kind == undo.Object {
-		// The tombstone marks a missing object as deleted in this cluster. A concurrent undo may already have read this
-		// record, and the tombstone stops it from restoring the object. The tombstone also disables the object's other
-		// undo records. Those may not name the user, because the service that the data was imported from may have
-		// anonymized the object.
+		// The tombstone marks a missing object as deleted in this cluster. It has two purposes:
+		//
+		//   - A concurrent undo might already have read this record. The tombstone stops that undo from restoring the
+		//     object.
+		//   - The tombstone disables the object's other undo records. The erasure might not match those records: they
+		//     do not name the user if the service that the data was imported from has anonymized the object.
 		err := tombstones.SetTombstone(ctx, data.Place{App: app, Class: r.Class, ID: r.ID}, 0, &document.Tombstone{})
 		if content, retained := r.Content(); retained && err == nil {
 			err = w.eraseBlob(ctx, files.Place{App: app, ID: r.ID}, content)

@@ -93,7 +93,7 @@ func eraseAccount(ctx context.Context, objects data.Store, at data.Place) error 
 }
 
 // eraseDevice deletes a device that subscribes to the user's push channel. If the device subscribes to other channels
-// too, eraseDevice only removes the user's channel from it.
+// too, eraseDevice keeps the device, and removes only its subscription to the user's channel.
 func eraseDevice(ctx context.Context, objects data.Store, at data.Place, user wire.UserID) error {
 	by := data.Asker{Node: true}
 	device, err := objects.Get(ctx, at, by)
@@ -109,11 +109,11 @@ func eraseDevice(ctx context.Context, objects data.Store, at data.Place, user wi
 	return err
 }
 
-// matchHookEvent returns the command that erases a user from a hook event, which is a queued call of a hook that runs
-// after an object has changed. It returns nil if the row is not an event that involves the user.
+// matchHookEvent returns the command that erases a user from a hook event. A hook event is a queued call of a hook that
+// runs after an object has changed. matchHookEvent returns nil if the row is not a hook event that involves the user.
 //
-// The command drops an event about the user's account, or about a file that they changed or own. From any other event
-// that they caused, it removes their id and IP address.
+// The command drops an event about the user's account, or about a file that the user changed or owns. From any other
+// event that the user caused, the command removes the user's id and IP address.
 func matchHookEvent(e *state.Erasure, key, value []byte) *document.Settle {
 	at, event := document.EventInRow(key, value)
 	if event == nil || at.App != e.App || e.User == "" {

@@ -14,13 +14,13 @@ import (
 	"github.com/quorate/quorate/node/internal/shards/replicas"
 )
 
-// catchUpPolls is how many times a purge checks whether a replica has caught up. It waits [propose.RetryDelay] before
-// each check.
+// catchUpPolls is how many times a purge checks whether a replica has caught up. The purge waits [propose.RetryDelay]
+// before each check.
 const catchUpPolls = 10
 
 // Stores are the node's Raft log store and state store.
 type Stores interface {
-	// Purge rewrites their files without the deleted data.
+	// Purge rewrites the stores' files without the deleted data.
 	Purge(ctx context.Context) error
 }
 
@@ -33,14 +33,14 @@ type Purger struct {
 }
 
 // NewPurger returns a purger. The function quarantined lists the directories of old data that the node has set aside. A
-// purge cannot clean those.
+// purge cannot clean those directories, so it fails while any of them exists.
 func NewPurger(set *replicas.Set, stores Stores, steward *files.Steward, quarantined func() []string) *Purger {
 	return &Purger{replicas: set, stores: stores, files: steward, quarantined: quarantined}
 }
 
 // Purge runs after the sweeps, in which the shards deleted the rows of an erasure. It removes the erased uploads,
-// truncates each Raft log up to the index of its shard's sweep, and rewrites the stores. After it has succeeded, no
-// file of the node holds anything that was deleted before those sweeps.
+// truncates each shard's Raft log up to the [Sweep.Index] of that shard, and rewrites the stores. After Purge has
+// succeeded, no file of the node holds anything that was deleted before the given sweeps began.
 func (p *Purger) Purge(ctx context.Context, sweeps []Sweep) (bool, error) {
 	if err := purgeFiles(p.files, sweeps); err != nil {
 		return false, err

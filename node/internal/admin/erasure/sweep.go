@@ -28,16 +28,16 @@ type Sweep struct {
 	cluster.Life
 	Read  int    `json:"read"`  // number of the app's rows that were scanned
 	Found int    `json:"found"` // number of rows that matched
-	Index uint64 `json:"index"` // a Raft log index that comes after all entries that changed rows before the pass
+	Index uint64 `json:"index"` // a Raft log index; every entry that changed rows before this sweep is at or below it
 
 	// Thorough is true if all nodes can also erase uploaded files and copies of data, such as quotes. Format level 11
-	// added that. The fields below are used only if Thorough is true.
+	// added that ability. The fields below are used only if Thorough is true.
 	Thorough bool `json:"thorough,omitempty"`
 	Scrubbed int  `json:"scrubbed,omitempty"` // number of rows from which a copy was removed; see [state.Erasure.Scrubs]
 
-	// Files are the sorted hashes of the contents of erased uploads. A sweep returns in Shared those hashes that an
-	// object still references. A purge, which cleans a node's disk after the sweeps, removes the contents in Files. It
-	// keeps any content that is younger than FilesMinAge.
+	// Files are the sorted hashes of the contents of erased uploads. A sweep returns in Shared those hashes from Files
+	// that an object still references. A purge cleans a node's disk after the sweeps. The purge removes the contents
+	// that Files names, except for any content that is younger than FilesMinAge.
 	Files       []string      `json:"files,omitempty"`
 	FilesMinAge time.Duration `json:"files_min_age,omitempty"`
 	Shared      []string      `json:"shared,omitempty"`
@@ -73,7 +73,7 @@ func (w *Sweeper) Sweep(ctx context.Context, s Sweep) (_ Sweep, err error) {
 	if err != nil {
 		return s, err
 	}
-	related, err := r.State.View() // a second view, because a read from the first would move its iterator
+	related, err := r.State.View() // a second view, because reading related rows from the first view would move the scan's iterator
 	if err != nil {
 		return s, errors.Join(err, view.Close())
 	}
@@ -104,9 +104,9 @@ func (w *Sweeper) Sweep(ctx context.Context, s Sweep) (_ Sweep, err error) {
 	return s, cmp.Or(view.Close(), related.Close(), ctx.Err())
 }
 
-// sweepRow examines one row, and adds to the counts in s if the row matches. It erases the row directly if it holds an
-// object, the undo record of an import, a file or a queued hook event. For any other row, it reports whether the row
-// needs a [state.Erase] command.
+// sweepRow examines one row, and adds to the counts in s if the row matches. sweepRow itself erases a matching row that
+// holds an object, the undo record of an import, a file or a queued hook event. For any other row, sweepRow reports
+// whether the row needs a [state.Erase] command.
 func (w *Sweeper) sweepRow(ctx context.Context, s *Sweep, related kernel.Reader, key, value []byte) (needsCommand bool, _ error) {
 	if s.Thorough {
 		s.noteFile(key, value)

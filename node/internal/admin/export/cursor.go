@@ -8,13 +8,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// cursor is the whole state of an export between two pages. It holds only a read position, so a forged cursor gives no
-// extra access.
+// cursor is the whole state of an export between two pages. It holds only a read position, so forging a cursor gives a
+// caller no access to data outside the export.
 type cursor struct {
 	User    wire.UserID `json:"u"`
 	Section int         `json:"s"`           // an index into [state.ExportSections]
 	From    []byte      `json:"k"`           // the key of the next row
-	Count   int         `json:"n,omitempty"` // number of the section's records that were started
+	Count   int         `json:"n,omitempty"` // number of records in this section that the export has begun to write
 
 	// These fields are set if a page ended in the middle of the row at From.
 	Offset    int64  `json:"o,omitempty"` // byte offset in the row's record or, with InContent, in its file content

@@ -17,16 +17,16 @@ import (
 )
 
 const (
-	// A page ends once it reaches pageBytes, and grows by at most pieceBytes at a time. So it always fits in one frame
-	// of the client protocol.
+	// A page ends once it reaches pageBytes, and grows by at most pieceBytes at a time. So a page stays at about the
+	// sum of the two or below, and always fits in one frame of the client protocol.
 	pageBytes  = 256 << 10
 	pieceBytes = 512 << 10
 	// pageTime limits the time spent on one page, so that a scan that finds few rows returns well before the request's
 	// timeout.
 	pageTime = 2 * time.Second
 
-	// A query returns about as many items as fit in a page. Any surplus is wasted, because the next page reads it
-	// again.
+	// A query returns about as many items as fit in a page. Items that do not fit are wasted work, because the query
+	// for the next page reads them again.
 	recordsPerQuery = 1000
 	filesPerQuery   = 8
 
@@ -41,9 +41,10 @@ var readme []byte
 // An export is a set of files. It is sent as a sequence of pieces, and the caller appends each piece to the file at the
 // piece's path.
 //
-// The data is divided into the sections of [state.ExportSections]. Each section is one scan of its rows across all
-// shards, in key order, and becomes one JSON list. The pieces of a path are therefore adjacent, and a caller can stream
-// them into an archive. A single scan for all sections would have to buffer the pieces.
+// The data is divided into the sections of [state.ExportSections]. Each section is read by a separate scan across all
+// shards, in key order, and becomes one JSON list. The pieces of one path are therefore adjacent, and a caller can
+// stream them into an archive. A single scan for all sections would find the rows of different paths interleaved, and
+// would have to buffer the pieces.
 //
 // An export is not a snapshot: each row is read once, at some time during the export.
 type Exporter struct {

@@ -34,9 +34,14 @@ var classRecords = map[string]func(d *document.Document, user wire.UserID) recor
 	announcement.Class:        pushRecord,
 }
 
-// describeObject returns the export record of a row that concerns the user, or nil. It handles three kinds of rows: an
-// object, the state of an object before an import, and a queued hook event about an object. If wantFiles is true, it
-// skips the objects that are not files. Otherwise it skips the files.
+// describeObject returns the export record of a row that concerns the user, or nil. It handles rows that hold one of
+// these:
+//
+//   - an object;
+//   - the state that an object had before an import;
+//   - a queued hook event about an object.
+//
+// If wantFiles is true, describeObject skips the objects that are not files. Otherwise it skips the files.
 func describeObject(user *state.Erasure, wantFiles bool, row state.Row) (item Item, r record.Record, _ error) {
 	at, isObject := document.KeyOfRow(row.Key)
 	if about, event := document.EventInRow(row.Key, row.Value); event != nil && erasure.Concerns(user, row.Key, row.Value) {
@@ -68,8 +73,8 @@ func describeObject(user *state.Erasure, wantFiles bool, row state.Row) (item It
 	return item, r.With("created", record.Time(d.Created), "updated", record.Time(d.Updated), "before_an_import", former != nil), nil
 }
 
-// fileItem returns the name and the content's location of the file object d. The parameter former is set if d is the
-// file's state before an import.
+// fileItem returns an item with the name of the file object d, and with the location of the file's content. The
+// parameter former is set if d is the state that the file had before an import.
 func fileItem(app wire.AppID, d *document.Document, former *undo.Record) (item Item) {
 	content, ok := files.ContentOf(d.Column(files.ColumnContent))
 	if former != nil {
@@ -110,7 +115,7 @@ func accountRecord(d *document.Document, _ wire.UserID) record.Record {
 	return record.Of("account", "id", d.ID, "columns", columnsExcept(d, hidden), "other_logins", logins)
 }
 
-// deviceRecord omits the push credentials of the device, and its channels, which may name other users.
+// deviceRecord omits the device's push credentials. It also omits the device's channels, which might name other users.
 func deviceRecord(d *document.Document, _ wire.UserID) record.Record {
 	return record.Of("push_device", "columns", columnsExcept(d, func(name string) bool {
 		return strings.Contains(strings.ToLower(name), "token") ||
@@ -126,19 +131,20 @@ func fileRecord(d *document.Document, _ wire.UserID) record.Record {
 	}))
 }
 
-// reportRecord describes a moderation report. If the user made the report, the record has their reason, but not the
-// reported content. If the user was reported, the record has only content of their own.
+// reportRecord describes a moderation report. If the user made the report, the record has the user's reason, but not
+// the reported content. If the report is about the user, the record has the reported content only if that content is
+// the user's own.
 func reportRecord(d *document.Document, user wire.UserID) record.Record {
 	var report moderation.Report
 	_ = json.Unmarshal(d.Column(moderation.ColumnReport), &report) // cannot fail: erasure.Concerns has already matched the report by this column
 	m := &report.Message
-	which := record.Record{"time", record.Time(report.At), "conversation", report.Conversation, "message", m.ID}
+	messageFields := record.Record{"time", record.Time(report.At), "conversation", report.Conversation, "message", m.ID}
 	if report.By == user {
-		return record.Of("report_by_you", which...).With("user", m.From, "reason", report.Reason)
+		return record.Of("report_by_you", messageFields...).With("user", m.From, "reason", report.Reason)
 	}
 	r := record.Of("report_about_you")
 	if report.By == "" || !state.IsPair(report.Conversation) { // in a direct chat, the message would identify the reporter
-		if r = r.With(which...); m.From == user {
+		if r = r.With(messageFields...); m.From == user {
 			r = r.With("text", m.Text, "body", record.Bytes(m.Bytes), "profile", report.User)
 		}
 	}

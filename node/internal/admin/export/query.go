@@ -24,7 +24,7 @@ type Request struct {
 	Limit   int // maximum number of items
 }
 
-// Response is the response to [Query]. It may have no items although more follow.
+// Response is the response to [Query]. It might have no items even though the section is not complete.
 type Response struct {
 	Items []Item
 	Next  []byte // the key to continue from; nil if the section is complete
@@ -52,7 +52,7 @@ func Answer(st *state.State, h query.Header, q Request) (out Response, _ error) 
 	if err != nil {
 		return out, err
 	}
-	related, err := st.View() // a second view, because a read from the first would move its iterator
+	related, err := st.View() // a second view, because reading related rows from the first view would move the scan's iterator
 	if err != nil {
 		return out, cmp.Or(err, scanned.Close())
 	}

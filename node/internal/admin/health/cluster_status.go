@@ -37,7 +37,8 @@ func (c *Collector) Node(ctx context.Context, id wire.NodeID) adminapi.ProcessSt
 	return c.node(ctx, id, nil)
 }
 
-// briefStatus is the request for a status without certificates. Earlier versions ignore it.
+// briefStatus is the request for a status without certificates. Earlier versions ignore this value, and send the full
+// status.
 const briefStatus = "brief"
 
 // node returns the status of one node. request is nil or briefStatus.
@@ -71,14 +72,15 @@ func (c *Collector) Nodes(ctx context.Context) []adminapi.ProcessStatus {
 	return c.queryAll(ctx, peer.Members(c.local.Table()), nil)
 }
 
-// Neighbours queries this node and the nodes that share a Raft group with it. Periodic jobs that run on every node use
-// it instead of Nodes, because their traffic must not grow with the cluster.
+// Neighbours queries this node and the nodes that share a Raft group with it. Periodic jobs that run on every node call
+// Neighbours instead of Nodes, because a node's traffic for these jobs must not grow with the cluster.
 func (c *Collector) Neighbours(ctx context.Context) []adminapi.ProcessStatus {
 	return c.queryBrief(ctx, neighbours(c.local.Table(), c.local.ID))
 }
 
-// neighbours returns the node self, and the nodes that share a shard with it or are about to. If self is a voter of the
-// meta group, which holds the cluster's metadata, the result includes the other voters. The relation is symmetric.
+// neighbours returns the node self, and the nodes that share a shard with self or are about to share one. If self is a
+// voter of the meta group, which holds the cluster's metadata, the result includes the other voters. The relation is
+// symmetric: if A is a neighbour of B, then B is a neighbour of A.
 func neighbours(table *cluster.Table, self wire.NodeID) []cluster.Node {
 	near := map[wire.NodeID]bool{self: true}
 	add := func(group []wire.NodeID) {
@@ -95,7 +97,7 @@ func neighbours(table *cluster.Table, self wire.NodeID) []cluster.Node {
 	return slices.DeleteFunc(peer.Members(table), func(n cluster.Node) bool { return !near[n.ID] })
 }
 
-// queryBrief returns the statuses of some nodes for a periodic job. They may lack the certificates.
+// queryBrief returns the statuses of some nodes for a periodic job. The statuses might lack the certificates.
 func (c *Collector) queryBrief(ctx context.Context, members []cluster.Node) []adminapi.ProcessStatus {
 	return c.queryAll(ctx, members, briefStatus)
 }
@@ -135,8 +137,8 @@ func mayBeTransferring(table *cluster.Table, nodes []adminapi.ProcessStatus) boo
 // Cluster queries all nodes, and combines their responses.
 func (c *Collector) Cluster(ctx context.Context) adminapi.Status { return c.ClusterFor(ctx, "") }
 
-// ClusterFor is like Cluster, but hides other apps and their users from the given tenant. An empty tenant means the
-// operator, who sees everything.
+// ClusterFor is like Cluster, but is meant for one app, the tenant. It hides other apps and their users. An empty
+// tenant means the operator, who sees everything.
 func (c *Collector) ClusterFor(ctx context.Context, tenant wire.AppID) adminapi.Status {
 	edges := make(chan []adminapi.ProcessStatus, 1)
 	go func() { edges <- c.edges(ctx) }()

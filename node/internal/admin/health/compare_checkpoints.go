@@ -5,14 +5,17 @@ import (
 	"github.com/quorate/quorate/shard"
 )
 
-// Divergence compares the replica own with the other replicas of its shard. It compares their checkpoints, which are
-// recent values of a running hash (the chain) of everything that a replica has written.
+// Divergence compares one replica, given as the parameter own, with the other replicas of its shard. It compares their
+// checkpoints. Checkpoints are recent values of the chain, which is a running hash of everything that a replica has
+// written.
 //
-// It returns a difference if the replicas that disagree with own are at least as many as those that agree, including
-// own itself. Otherwise it returns nil. In a tie the correct side is unknown, so both sides are treated as diverged.
+// Divergence counts the replicas that disagree with the given replica, and the replicas that agree with it. The given
+// replica counts as agreeing with itself. If the disagreeing side is at least as large as the agreeing side, Divergence
+// returns the difference. Otherwise it returns nil. In a tie the correct side is unknown, so both sides are treated as
+// diverged.
 //
-// A replica that was quarantined (taken out of service) is ignored, unless it was quarantined in a tie. It is always
-// ignored if an operator has declared own correct.
+// Another replica that is quarantined (taken out of service) is not counted, unless it was quarantined in a tie. If an
+// operator has declared the given replica correct, no quarantined replica is counted at all.
 func Divergence(own *adminapi.ReplicaStatus, nodes []adminapi.ProcessStatus) *shard.Difference {
 	agreeing := 1
 	var d shard.Difference

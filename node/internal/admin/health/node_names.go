@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxNamed is how many items of a long list a summary names. It gives only the number of the other items.
+// maxNamed is how many items of a long list are named in a summary. For the remaining items, the summary gives only
+// their count.
 const maxNamed = 3
 
 // abbreviate returns "a, b and c", or "a, b, c and 7 more".

@@ -44,7 +44,7 @@ type Local struct {
 	Links     *connectivity.Monitor
 	Admission *admission.Controller
 	Sessions  func() int
-	Tunnels   func() int // number of clients that edge nodes still pass to this node, which block its drain; may be nil
+	Tunnels   func() int // number of clients that edge nodes still forward to this node; these clients block a drain of this node; may be nil
 
 	// These are nil on an edge node, which stores no data.
 	Meta    Meta
@@ -107,11 +107,11 @@ func replicaStatus(r *replicas.Replica) adminapi.ReplicaStatus {
 }
 
 // Leaderships are the Raft groups that a node leads. A leader that has lost its quorum steps down within half a second.
-// So each of these groups can be assumed to have a quorum.
+// So a group that the node still leads can be assumed to have a quorum.
 type Leaderships struct {
 	Shards []wire.ShardID `json:"shards,omitempty"`
 	Meta   bool           `json:"meta,omitempty"` // it leads the meta group
-	Full   bool           `json:"full,omitempty"` // it refuses commands, because its own disk or those of a quorum are full
+	Full   bool           `json:"full,omitempty"` // the node refuses commands, because its own disk is full or the disks of a quorum are
 }
 
 // Leaderships returns the Raft groups that this node leads. It omits shards that are sealed for a split or merge,

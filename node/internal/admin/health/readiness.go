@@ -13,16 +13,17 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// firstReadyTimeout is how long a newly started node waits to reach the leaders of all Raft groups. After that it
-// reports ready anyway. Without a bound, restarts during a partial outage would take one node after another out of
-// service.
+// firstReadyTimeout is how long a newly started node waits to reach the leaders of all Raft groups. After that time,
+// the node reports ready anyway. Without a bound, a node that restarts during a partial outage would stay unready, so
+// restarts would take one node after another out of service.
 const firstReadyTimeout = 30 * time.Second
 
 // Readiness answers /readyz: whether a load balancer should send clients to this node.
 //
-// A node first becomes ready when it can reach the leaders of all Raft groups, so that a rolling restart waits for it.
-// After that, the check fails only when another node would serve clients better. It does not fail for a shard without a
-// quorum or for a full disk, because those affect the clients of all nodes alike.
+// A node first becomes ready when it can reach the leaders of all Raft groups. A rolling restart therefore waits for
+// that moment before it stops the next node. Once the node has been ready, the check fails only when another node would
+// serve clients better. The check does not fail for a shard without a quorum or for a full disk, because those problems
+// affect the clients of all nodes alike.
 type Readiness struct {
 	local    *Local
 	writes   *WriteCheck

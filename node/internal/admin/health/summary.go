@@ -126,8 +126,9 @@ func (g *shardGroup) describe(r *roster, singular, plural string) string {
 	return text
 }
 
-// SummarizeLinks describes the cuts, which are the pairs of running nodes that cannot connect. It groups them by the
-// zones of the two nodes. If that takes too many sentences, it ignores the zones.
+// SummarizeLinks describes the cuts, which are the pairs of running nodes that cannot connect. It groups the cuts by
+// the zones of their two nodes. If that grouping yields too many sentences, SummarizeLinks groups the cuts without
+// regard to zones.
 func SummarizeLinks(s *adminapi.Status) []string {
 	r, cuts := newRoster(s), adminapi.Cuts(s)
 	texts := describeCuts(r, cuts, func(id wire.NodeID) location { return r.location[id] })
@@ -185,7 +186,7 @@ var (
 )
 
 // Group merges findings that differ only in node names and numbers. It keeps the first finding of each group, and adds
-// the affected nodes to its text. It also shortens long lists.
+// the affected nodes to that finding's text. It also shortens long lists in the texts.
 func Group(s *adminapi.Status, findings []adminapi.Finding) (merged []adminapi.Finding) {
 	r := newRoster(s)
 	for _, group := range groupBy(findings, func(f adminapi.Finding) [4]string {
@@ -224,7 +225,8 @@ func (r *roster) mask(text string) string {
 	})
 }
 
-// firstNamed returns the first node that a text calls "node NAME" or "edge NAME", or "".
+// firstNamed returns the first node that is mentioned in text as "node NAME" or "edge NAME". It returns "" if there is
+// none.
 func (r *roster) firstNamed(text string) wire.NodeID {
 	words := word.FindAllString(text, -1)
 	for i := 1; i < len(words); i++ {

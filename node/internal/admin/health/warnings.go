@@ -89,7 +89,7 @@ func warnOfNoVote(s *adminapi.Status, node *adminapi.ProcessStatus, table *clust
 }
 
 // warnOfCutLinks names the running nodes that cannot connect to each other. The cluster is unhealthy even if a third
-// node relays their traffic, because it may not survive the loss of that node.
+// node relays their traffic, because the cluster might not survive the loss of that third node.
 func warnOfCutLinks(s *adminapi.Status) {
 	cut := adminapi.CutLinks(s.Nodes)
 	s.Warnings = append(s.Warnings, cut...)
@@ -111,8 +111,8 @@ func warnOfDivergence(s *adminapi.Status) {
 	}
 }
 
-// warnOfCertificates warns of certificates that expire soon. An expired one makes
-// the cluster unhealthy: open connections stay, but no new one can be made.
+// warnOfCertificates warns of certificates that expire soon. An expired certificate makes the cluster unhealthy:
+// existing connections stay open, but no new connection can be made.
 func warnOfCertificates(s *adminapi.Status, now time.Time) {
 	for i := range s.Nodes {
 		for _, c := range s.Nodes[i].Certificates {

@@ -9,13 +9,13 @@ import (
 	"github.com/quorate/quorate/node/internal/router/peer"
 )
 
-// minWitnesses is the minimum number of other nodes with which a node compares its copy of the cluster's metadata. It
-// also applies to a node that has no replicas of shards.
+// minWitnesses is the minimum number of other nodes with which a node compares its copy of the cluster's metadata. The
+// minimum applies even to a node that has no replicas of shards.
 const minWitnesses = 4
 
-// Witnesses returns the statuses of this node and of the nodes with which it compares its data. Those are the nodes
-// that share a Raft group with it. If there are fewer than minWitnesses, Witnesses adds the nodes that come after this
-// one in the cluster's list of nodes.
+// Witnesses returns the statuses of this node and of its witnesses. The witnesses are the nodes with which this node
+// compares its data. They are the nodes that share a Raft group with this node. If there are fewer than minWitnesses
+// such nodes, Witnesses adds the nodes that follow this one in the cluster's list of nodes.
 func (c *Collector) Witnesses(ctx context.Context) []adminapi.ProcessStatus {
 	table := c.local.Table()
 	all, chosen := peer.Members(table), neighbours(table, c.local.ID)

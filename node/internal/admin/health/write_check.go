@@ -23,15 +23,15 @@ const (
 	// checkTTL is how long the result of a check is cached. The peers are queried only once in that time, regardless of
 	// how many load balancers request the check.
 	checkTTL = time.Second
-	// checkTimeout bounds the queries to peers. A leader that takes longer is of
-	// no use to clients either.
+	// checkTimeout bounds the queries to peers. A leader that takes longer than this to respond is too slow for clients
+	// too.
 	checkTimeout = time.Second
 
 	notServing = "the node is starting or stopping"
 )
 
-// obstacles holds the reasons why a command could not be committed now: a Raft group has no reachable leader, or a disk
-// is full. Both fields are empty if a command could be committed.
+// obstacles holds the reasons why a command would fail to commit now: a Raft group has no reachable leader, or a disk
+// is full. Both fields are empty if a command would be committed.
 type obstacles struct{ leaderless, full string }
 
 // WriteCheck answers /healthz: whether a command could be committed through this
@@ -131,21 +131,21 @@ func (r *WriteCheck) check() obstacles {
 		}
 		silent[string(id)] = true
 		r.peers.CallAsync(id, route.MethodReady, nil, func(body []byte, err error) {
-			one := response{node: id, err: err}
+			reply := response{node: id, err: err}
 			if err == nil {
-				one.err = json.Unmarshal(body, &one.led)
+				reply.err = json.Unmarshal(body, &reply.led)
 			}
-			responses <- one
+			responses <- reply
 		})
 	}
 	timeout := time.NewTimer(checkTimeout)
 	defer timeout.Stop()
 	for pending := len(silent); pending > 0 && !search.done(); pending-- {
 		select {
-		case one := <-responses:
-			if one.err == nil {
-				delete(silent, string(one.node))
-				search.record(one.node, one.led)
+		case reply := <-responses:
+			if reply.err == nil {
+				delete(silent, string(reply.node))
+				search.record(reply.node, reply.led)
 			}
 		case <-timeout.C:
 			pending = 0

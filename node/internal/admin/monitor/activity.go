@@ -36,8 +36,9 @@ type ActivityReading struct {
 
 // Activity holds the samples of one node. The zero value is empty.
 //
-// It keeps one day in memory, for the console's plots. It reads existing counters, so it adds no cost to requests.
-// Steps end at multiples of their length in wall time, so the samples of different nodes line up.
+// Activity keeps one day of samples in memory, for the console's plots. It reads existing counters, so it adds no cost
+// to requests. Each step ends at a wall-clock time that is a multiple of the step's length, so the samples of different
+// nodes line up.
 type Activity struct {
 	mu      sync.Mutex
 	windows map[string]*window
@@ -104,8 +105,8 @@ func (h *Activity) Samples(name string) []adminapi.Sample {
 	return nil
 }
 
-// MergeActivity combines the samples of several nodes. It leaves out a step that ended less than a second
-// before now, because some nodes may not have recorded it yet.
+// MergeActivity combines the samples of several nodes. It leaves out a step that ended less than a second before the
+// time in the parameter now, because some nodes might not have recorded that step yet.
 func MergeActivity(nodes [][]adminapi.Sample, now time.Time) []adminapi.Sample {
 	add := func(a, b adminapi.Timing) adminapi.Timing {
 		return adminapi.Timing{PerSecond: a.PerSecond + b.PerSecond, P50: max(a.P50, b.P50), P99: max(a.P99, b.P99)}

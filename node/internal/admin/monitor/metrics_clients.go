@@ -34,16 +34,16 @@ func CollectShedding(v *metrics.Values, c *admission.Controller, apps []cluster.
 	}
 }
 
-// CollectSessions writes the number of sessions. It also writes how many pages of results wait to be sent to them, and
-// how many of their read positions (cursors) wait to be stored.
+// CollectSessions writes the number of sessions. It also writes how many pages of results wait to be sent to the
+// sessions, and how many of the sessions' read positions (cursors) wait to be stored.
 func CollectSessions(v *metrics.Values, sessions, pages, cursors int) {
 	v.Gauge("sessions", "Signed-in sessions of native clients.", float64(sessions))
 	v.Gauge("pages_pending", "Pages that are being read, or are waiting to be written to a client.", float64(pages))
 	v.Gauge("cursors_pending", "Read cursors that are waiting to be proposed in a batch.", float64(cursors))
 }
 
-// CollectTails writes how many logs of conversations and users this node's sessions subscribe to for live delivery, and
-// the number of those subscriptions.
+// CollectTails writes the metrics of live delivery, for which this node's sessions subscribe to the logs of
+// conversations and users. It writes the number of such logs, and the number of subscriptions.
 func CollectTails(v *metrics.Values, edge *tail.Edge) {
 	logs, subscriptions := edge.Follows()
 	v.Gauge("tail_logs", "Logs that this node's sessions follow.", float64(logs))
