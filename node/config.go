@@ -13,12 +13,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Config is the configuration file of one node. This package uses the paths in it unchanged. The quorate command makes
-// them absolute beforehand.
+// Config is the configuration file of one node. This package uses the file paths in a Config unchanged. The quorate
+// command makes those paths absolute beforehand.
 //
-// The tags "help" and "default" document each key, here and in the types of the
-// sections. docs/reference/configuration.md is generated from them. They have no
-// effect when the file is read.
+// The struct tags "help" and "default" document each key, both here and in the types of the sections.
+// docs/reference/configuration.md is generated from these tags. The tags have no effect when the configuration file is
+// read.
 type Config struct {
 	Cluster       string            `toml:"cluster" default:"required" help:"The cluster's id, as in its certificates (O). It is checked on every connection between nodes, so nodes of different clusters never mix."`
 	Node          wire.NodeID       `toml:"node" default:"required" help:"This node's id, as in its certificate (CN). It never changes, even if the node's address does."`
@@ -57,13 +57,13 @@ type Start struct {
 	// last replica, that replica continues alone.
 	AcceptLoss []wire.NodeID
 	// UpgradeHold turns on the cluster setting upgrade.hold, which keeps the cluster from raising its format level (the
-	// version of its durable formats). It has no effect if the cluster has already reached this build's level. It is
-	// not a key of the configuration file, because earlier releases refuse unknown keys.
+	// version of its durable formats). UpgradeHold has no effect if the cluster has already reached this build's level.
+	// The option is not a key of the configuration file, because earlier releases refuse a file with unknown keys.
 	UpgradeHold bool
 }
 
-// Listen holds the addresses that a node listens on, as host:port. Other nodes and clients connect to the addresses in
-// Bootstrap.Nodes instead.
+// Listen holds the addresses that a node listens on, as host:port. Other nodes and clients do not use these addresses.
+// They connect to the advertised addresses in Bootstrap.Nodes.
 type Listen struct {
 	Client     string `toml:"client" default:"required" help:"The host:port to listen on for clients: TCP for HTTP and WebSocket, UDP for QUIC."`
 	Peer       string `toml:"peer" default:"required" help:"The host:port to listen on for other nodes (TCP)."`
@@ -130,7 +130,7 @@ type BootstrapApp struct {
 
 // Limits on configuration values.
 const (
-	minAppIDChars = 9 // official LeanMessage SDKs refuse ids of 8 or fewer
+	minAppIDChars = 9 // official LeanMessage SDKs refuse ids of 8 or fewer characters
 	maxShards     = 1024
 	minSecret     = 16 // characters of an app key or a master key
 )

@@ -8,8 +8,9 @@ import (
 	"strings"
 )
 
-// BaseURL returns the URL at which a node serves HTTP. If address is host:port, it prefixes the given scheme ("http" or
-// "https"). If address is already a URL, such as that of a proxy that terminates TLS, it is returned unchanged.
+// BaseURL returns the URL at which a node serves HTTP. If address is host:port, BaseURL prepends the given scheme
+// ("http" or "https"). If address is already a URL, such as that of a proxy that terminates TLS, BaseURL returns it
+// unchanged.
 func BaseURL(scheme, address string) string {
 	if trimScheme(address) != address {
 		return address

@@ -32,8 +32,8 @@ func (c Config) warnAddressMismatch(logger *slog.Logger) {
 }
 
 // suspectAddresses returns the advertised addresses that differ from the listen addresses, so that "quorate doctor" can
-// test them. The HTTP address is included even if only its host name differs. Nodes never connect to that address, so
-// nothing else would reveal a wrong host name.
+// test the advertised ones. The HTTP address is included even if only its host name differs. Nodes never connect to
+// that address, so nothing else would reveal a wrong host name.
 func (c Config) suspectAddresses() []doctor.Address {
 	own := c.Bootstrap.Nodes[slices.IndexFunc(c.Bootstrap.Nodes, func(b BootstrapNode) bool { return b.ID == c.Node })]
 	suspect := slices.DeleteFunc([]doctor.Address{
@@ -49,8 +49,8 @@ func (c Config) suspectAddresses() []doctor.Address {
 }
 
 // foreignAddresses returns the advertised peer and gossip IP addresses that belong to none of the machine's interfaces.
-// Either the machine is behind NAT, or its address has changed. Without this check, a changed address would go
-// unnoticed as long as this node can dial all other nodes.
+// Such an address means that the machine is behind NAT, or that the machine's address has changed. Without this check,
+// a changed address would go unnoticed as long as this node can dial all other nodes.
 func (c Config) foreignAddresses(interfaces []net.Addr) []doctor.Address {
 	own := c.Bootstrap.Nodes[slices.IndexFunc(c.Bootstrap.Nodes, func(b BootstrapNode) bool { return b.ID == c.Node })]
 	return slices.DeleteFunc([]doctor.Address{
@@ -81,8 +81,9 @@ func (c Config) warnInvalidPorts(logger *slog.Logger) {
 	}
 }
 
-// addressMismatch reports whether a connection to the advertised address is certain not to reach the listen address,
-// unless it is forwarded. A host name may resolve to any address, so only ports and IP addresses are compared.
+// addressMismatch reports whether a connection to the advertised address would need forwarding to reach the listen
+// address. It returns true only if that is certain. A host name might resolve to any address, so only ports and IP
+// addresses are compared.
 func addressMismatch(listens, advertised string) bool {
 	host, port, err := net.SplitHostPort(listens)
 	otherHost, otherPort, otherErr := net.SplitHostPort(advertised)

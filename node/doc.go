@@ -7,8 +7,8 @@
 //	transport.Edge → session → operations → route ─┬─ shard.Replica on this node
 //	                                               └─ mux → the leader's node
 //
-// A request can append entries, such as messages, to the log of a conversation or a user. They reach the subscribed
-// clients by this path:
+// A request can append entries, such as messages, to the log of a conversation or a user. Those entries reach the
+// subscribed clients by this path:
 //
 //	state.Apply → tail.Hub → stream → tail.Edge → session, on every node
 //

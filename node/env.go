@@ -35,11 +35,11 @@ type Env struct {
 	Disk func(dir string) (free, total uint64, err error)
 	// Nodes is the network between nodes.
 	Nodes PeerNetwork
-	// Certificates are the node's own certificates and the CAs that it trusts. It is nil if the networks use no
-	// certificates, as in a simulator.
+	// Certificates holds the node's own certificates and the CAs that the node trusts. The field is nil if the networks
+	// use no certificates, as in a simulator.
 	Certificates *Certificates
-	// Ports binds the client ports before the node joins its cluster. Its parameter "starting" handles all HTTP
-	// requests until the node calls Clients. Ports is nil if there are no ports to bind.
+	// Ports binds the client ports before the node joins its cluster. The handler in the parameter "starting" serves
+	// all HTTP requests until the node calls Clients. Ports is nil if there are no ports to bind.
 	Ports func(ctx context.Context, starting http.Handler) (io.Closer, error)
 	// Clients starts serving clients. It passes each connection of the native protocol to serve, and all other traffic
 	// to the handlers in web.
@@ -87,16 +87,17 @@ type Listeners struct {
 	// LeaderChanged is called when a replica on this node sees a leadership change, as [shard.Options] describes. It
 	// may be nil.
 	LeaderChanged func(cluster.Life, shard.Leadership)
-	// Outlets returns event sinks (receivers of events, such as webhooks) for an app, in addition to those in the app's
-	// settings. It must return the same sinks on every call. It may be nil.
+	// Outlets returns event sinks (receivers of events, such as webhooks) for an app, in addition to the sinks in the
+	// app's settings. Outlets must return the same sinks on every call. It may be nil.
 	Outlets func(wire.AppID) []eventsink.Sink
-	// ObjectEvents receives the events that follow changes to LeanCloud objects, for all apps. If it returns an error,
-	// the event is delivered again. If it is nil, each event goes to the after-hook on the app's own server instead.
+	// ObjectEvents receives the events that follow changes to LeanCloud objects, for all apps. If ObjectEvents returns
+	// an error, the event is delivered again. If ObjectEvents is nil, each event goes to the after-hook on the app's
+	// own server instead.
 	ObjectEvents func(context.Context, wire.AppID, *document.Event) error
-	// Gates returns interceptors that inspect an app's messages before they are stored, in addition to those in the
-	// app's settings. It may be nil.
+	// Gates returns interceptors that inspect an app's messages before the messages are stored. These interceptors run
+	// in addition to the ones in the app's settings. Gates may be nil.
 	Gates func(wire.AppID) []gate.Gate
-	// Push overrides the endpoints of the push services. If it is nil, they come from the configuration.
+	// Push overrides the endpoints of the push services. If Push is nil, the endpoints come from the configuration.
 	Push *push.Options
 }
 
@@ -120,8 +121,8 @@ type Machine struct {
 	// Processors is the number of processors that the node may use. It can differ from the number of Go threads.
 	// Default: GOMAXPROCS.
 	Processors int
-	// Memory is the number of bytes that the node may use. The in-memory indexes and the cache of stored rows each get
-	// a share of it. If it is zero, they get their minimum sizes.
+	// Memory is the number of bytes that the node is allowed to use. The in-memory indexes and the cache of stored rows
+	// each get a share of this memory. If Memory is zero, the indexes and the cache get their minimum sizes.
 	Memory uint64
 	// DecodedRows is how many decoded rows (key-value pairs of its state) a shard caches, for each kind of row. The
 	// default is several thousand.

@@ -65,13 +65,13 @@ func (h restHost) Admission() *admission.Controller { return h.admission }
 // Audit returns the recorder of the audit log, and the authenticator of operator keys.
 func (h restHost) Audit() (*audit.Recorder, audit.Authenticator) { return h.recorder, h.operators }
 
-// ClientURLs implements [frontend.Host]. The REST API uses the URLs only to build file URLs, so it needs no ordering by
-// load.
+// ClientURLs implements [frontend.Host]. The REST API uses the nodes' URLs only to build file URLs, so the list does
+// not have to be sorted by the nodes' load.
 func (h restHost) ClientURLs() []string { return h.OwnURLs() }
 
 // The frontends find these interfaces by type assertion, except for leanmessage.Host and leanrest.Host. If two embedded
-// parts have a method of the same name, Go promotes neither. So the checks below use the combined host, not the part
-// that implements the interface.
+// parts have a method of the same name, Go promotes neither method. The combined host can therefore lack an interface
+// that one of its parts implements. So the checks below use the combined host, not the part.
 var (
 	_ leanmessage.Host                    = frontendHost{}
 	_ frontend.LimitHost                  = frontendHost{}
@@ -135,8 +135,9 @@ func (h frontendHost) Link(ctx context.Context, l leanmessage.Link) error {
 	return classes.NewDevices(h.Objects()).Link(ctx, data.Place{App: l.App, ID: string(l.User)}, l.Device, !l.Out)
 }
 
-// OnlineFor implements [leanmessage.Host]. It returns those of the users who are online and allow reader to see that.
-// Users can hide their presence only once all nodes support it, which [cluster.KnowsChats] checks.
+// OnlineFor implements [leanmessage.Host]. It returns each of the given users who is online and allows reader to see
+// their presence. Users can hide their presence only after all nodes support that feature. [cluster.KnowsChats] checks
+// for that support.
 func (h frontendHost) OnlineFor(ctx context.Context, app wire.AppID, reader wire.UserID, users []wire.UserID) ([]wire.UserID, error) {
 	online, err := h.Online(ctx, app, users)
 	if err != nil || len(online) == 0 || !cluster.KnowsChats(h.table()) {

@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// A class is a named collection of objects, and their fields are called columns. System classes have names that begin
-// with an underscore. This file defines how they differ from the classes that an app creates.
+// A class is a named collection of objects. The fields of an object are called columns. System classes have names that
+// begin with an underscore. This file defines how system classes differ from the classes that an app creates.
 
 const (
 	// UserClass holds user accounts.
@@ -46,8 +46,8 @@ func closedByDefault(v *Visit, class, op string) bool {
 	}
 }
 
-// BuiltinColumns returns the columns that SDKs send for a system class. They always exist, so writing them does not
-// need the permission [OpAddFields].
+// BuiltinColumns returns the columns that SDKs send for a system class. These columns always exist, so a client can
+// write them without the permission [OpAddFields].
 func BuiltinColumns(class string) []string {
 	switch class {
 	case UserClass:
@@ -98,7 +98,7 @@ func managedColumns(class, rule string) []string {
 		return []string{roleName, roleUsers, roleRoles}
 	case [2]string{InstallationClass, RuleDefaults}:
 		return []string{columnInstallation, columnDeviceToken, columnValid}
-	case [2]string{InstallationClass, RuleReadOnly}: // a device sends them with every save
+	case [2]string{InstallationClass, RuleReadOnly}: // a device sends these columns with every save
 		return []string{columnInstallation, columnDeviceToken}
 	default:
 		return nil

@@ -35,7 +35,7 @@ const (
 const maxOperations = 2000
 
 // changesOf parses a request's columns (the fields of an object) into changes. It skips the columns that only the
-// server sets, which SDKs also send.
+// server is allowed to set, because SDKs send those columns too.
 func changesOf(columns map[string]json.RawMessage) ([]data.Change, error) {
 	var changes []data.Change
 	for _, path := range slices.Sorted(maps.Keys(columns)) {
@@ -55,8 +55,8 @@ func changeOf(path string, value json.RawMessage) ([]data.Change, error) {
 	return appendChanges(nil, path, value, 0)
 }
 
-// appendChanges parses one value or operation. It scans the JSON instead of decoding it, because each level of a nested
-// Batch processes everything below it.
+// appendChanges parses one value or operation. It scans the JSON instead of decoding it, because scanning is cheaper
+// and the work is repeated: each level of a nested Batch processes all the JSON inside that level.
 func appendChanges(changes []data.Change, path string, value json.RawMessage, depth int) ([]data.Change, error) {
 	const maxScanned = 50 << 20 // bytes; limits the repeated scanning of nested Batch operations
 	if len(changes) > maxOperations {
@@ -85,7 +85,7 @@ func appendChanges(changes []data.Change, path string, value json.RawMessage, de
 	return append(changes, data.Change{Path: one.Path, Op: one.Op, Value: one.Value}), nil
 }
 
-// operationOf returns a value's "__op", "ops" and "objects" fields. The first is empty for a plain value.
+// operationOf returns a value's "__op", "ops" and "objects" fields. The result op is empty for a plain value.
 func operationOf(value json.RawMessage) (op string, ops, objects json.RawMessage) {
 	for name, member := range jsontext.Members(value) {
 		switch string(name) {

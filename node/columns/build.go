@@ -12,13 +12,14 @@ import (
 	"github.com/quorate/quorate/shard/document"
 )
 
-// A class is a LeanCloud collection of objects, and its table ([objectTable]) is an in-memory copy of the object fields
-// (columns) that searches use. A build adds to it in the background. It either loads the table or more columns from the
-// store, or sorts an index from columns that are already loaded.
+// A class is a LeanCloud collection of objects. A class's table ([objectTable]) is an in-memory copy of the object
+// fields (columns) that searches use. A build creates or extends the table in the background. Each step of a build does
+// one of three things: it loads the table from the store, loads more columns, or sorts an index from columns that are
+// already loaded.
 
 const (
-	// maxClassColumns and maxClassIndexes bound a table's columns and indexes, including those that every table has. At
-	// the limit, a new one can replace one that no search has used for replaceAfter.
+	// maxClassColumns and maxClassIndexes limit the number of a table's columns and indexes, including those that every
+	// table has. At the limit, a new column or index can replace one that no search has used for replaceAfter.
 	maxClassColumns = 32
 	maxClassIndexes = 32
 	replaceAfter    = time.Minute
@@ -105,10 +106,11 @@ func (c *class) buildAll() {
 	}
 }
 
-// evictAfter returns how long an index must have been unused before a step may evict it. A step that loads columns may
-// evict any index. That is because a search without its index is only slow, whereas a search without its columns may be
-// refused. The exception is a class whose last load already ran out of memory. Otherwise it would evict all indexes on
-// every attempt.
+// evictAfter returns how long an index must have been unused before a step is allowed to evict it.
+//
+// A step that loads columns is allowed to evict any index. The reason is that a search without its index is only slow,
+// whereas a search without its columns might be refused. This privilege is withheld if the class's last load ran out of
+// memory. Otherwise a class that never fits would evict all indexes on every attempt.
 func (c *class) evictAfter(step needs) time.Duration {
 	c.set.mu.Lock()
 	defer c.set.mu.Unlock()
@@ -249,8 +251,8 @@ func (c *class) scanRows(ids *columnData, f func(row uint32, d *document.Documen
 	return cmp.Or(failed, err)
 }
 
-// newColumns creates empty columns for the names that the table lacks. If the table is at maxClassColumns, it evicts
-// unused columns. If there are none to evict, it stops with errNoSlot.
+// newColumns creates an empty column for each name that the table lacks. If the table already has maxClassColumns
+// columns, newColumns evicts unused ones. If no column can be evicted, newColumns stops and returns errNoSlot.
 func (t *objectTable) newColumns(names []string) (added []*columnData, err error) {
 	for _, name := range names {
 		if t.columns[name] != nil {
@@ -268,7 +270,7 @@ func (t *objectTable) newColumns(names []string) (added []*columnData, err error
 	return added, nil
 }
 
-// readRows calls f with the object of each row, or with nil if it was deleted. It stops at the first error.
+// readRows calls f with the object of each row, or with nil if that object was deleted. It stops at the first error.
 func (c *class) readRows(ids *columnData, all iter.Seq[uint32], f func(row uint32, d *document.Document) error) (failed error) {
 	var rows []uint32
 	var names []string
@@ -364,9 +366,9 @@ func (t *objectTable) makeIndexSlot() error {
 	return nil
 }
 
-// addIndex adds the index s to the table. It was sorted from snapshots of its columns. The parameter live is an empty
-// index with the same spec, which refers to the table's real columns. addIndex switches s to those columns, and
-// reindexes the rows that changed since the snapshots.
+// addIndex adds the index s to the table. The index s was sorted from snapshots of its columns. The parameter live is
+// an empty index that has the same spec but refers to the table's real columns. addIndex switches s to the real
+// columns, and reindexes the rows that have changed since the snapshots were taken.
 func (t *objectTable) addIndex(s, live *sortedIndex) {
 	if now := newSorted(s.indexSpec, t.columns); now == nil || now.zone != live.zone || !slices.Equal(now.columns, live.columns) {
 		return // a column was evicted meanwhile
@@ -386,7 +388,7 @@ func (t *objectTable) addIndex(s, live *sortedIndex) {
 	t.indexes = append(t.indexes, s)
 }
 
-// change runs f while holding both c.writer and c.mu. It then reads the objects that have changed into the table.
+// change runs f while holding both c.writer and c.mu. It then updates the table with the objects that have changed.
 func (c *class) change(f func()) error {
 	return c.write(c.ctx, func() error {
 		c.mu.Lock()
@@ -458,7 +460,7 @@ func (b *build) reserve(bytes int64) error {
 	return nil
 }
 
-// setRow sets the records of an object in columns that are being built.
+// setRow stores an object's values in the given columns, which are still being built.
 func (b *build) setRow(row uint32, d *document.Document, columns []*columnData) error {
 	b.encoder.reset(d)
 	more, work := int64(0), int64(readWork)

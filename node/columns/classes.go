@@ -19,16 +19,16 @@ import (
 // first reads those objects into the table.
 
 const (
-	// drainAt is the number of changed objects at which they are read in the background, instead of waiting for the
-	// next search.
+	// drainAt is the number of changed objects that triggers a background update of the table. With fewer changed
+	// objects, the update waits for the next search.
 	drainAt = 256
-	// maxPending is the maximum number of changed objects that may wait, for example during the first load of the
-	// class. Above it, the table is dropped, and the next search starts a new one.
+	// maxPending is the maximum number of changed objects that can wait to be read into a table, for example during the
+	// first load of the class. Above this limit, the table is dropped, and the next search starts to build a new table.
 	maxPending = 250_000
-	// maxClassBytes bounds one table, whose offsets have 32 bits.
+	// maxClassBytes limits the size of one table, because the offsets in a table have only 32 bits.
 	maxClassBytes = 3 << 30
-	// scanThreshold chooses how a column is loaded. If a class has at least this many objects, it is scanned. Otherwise
-	// its objects are read by ID, because a scan has a fixed cost for each hash slot of the shard.
+	// scanThreshold determines how a column is loaded. A class with at least this many objects is scanned. The objects
+	// of a smaller class are read by ID, because a scan has a fixed cost for each hash slot of the shard.
 	scanThreshold = 200_000
 	// readBatch is how many objects are read through one view of the store.
 	readBatch = 256
@@ -58,14 +58,14 @@ type class struct {
 	className
 
 	set        *classSet
-	generation uint64          // the generation of the state that it indexes: see [state.State.Reloads]
+	generation uint64          // the generation of the state that the table reflects: see [state.State.Reloads]
 	ctx        context.Context //nolint:containedctx // ends when the class is dropped
 	cancel     context.CancelFunc
 	used       lastUse
 	queue      classQueue
 
-	// writer is a lock, held while changing the table or reading objects in order to change it. Its holder may read the
-	// table without mu.
+	// writer is a lock. A goroutine holds it while changing the table, and while reading the objects for such a change.
+	// That goroutine is allowed to read the table without holding mu.
 	writer chan struct{}
 	mu     sync.RWMutex // never held over a read of the store
 	table  *objectTable // nil until the class has been read
@@ -92,7 +92,8 @@ type failedSort struct {
 	after time.Time // when it may be tried again
 }
 
-// postpone delays the next attempt to build an index. Other indexes are still built, since a smaller one may fit.
+// postpone delays the next attempt to build an index. Other indexes are still built, since a smaller index might fit
+// into memory.
 func (q *classQueue) postpone(spec indexSpec, after time.Time) {
 	q.failed = append(q.failed, failedSort{spec, after})
 	q.wanted.indexes = slices.DeleteFunc(q.wanted.indexes, q.postponed)
@@ -319,9 +320,9 @@ func (s *classSet) oldest() (oldest *class, used time.Time) {
 	return oldest, used
 }
 
-// removeOldest removes the least recently used column or index, if it was last used before the given time. If only
-// those are left that every table must have, it drops the whole table instead. It returns true if it removed something
-// and the class still exists.
+// removeOldest removes the least recently used column or index, if its last use was before the given time. If the table
+// has only its permanent columns and indexes left, removeOldest drops the whole table instead. The result is true if
+// something was removed and the class still exists.
 func (c *class) removeOldest(before time.Time) (removed bool) {
 	_ = c.write(c.ctx, func() error { // fails only if the class was dropped
 		c.mu.Lock()
@@ -341,7 +342,7 @@ func (c *class) removeOldest(before time.Time) (removed bool) {
 	return removed && c.ctx.Err() == nil
 }
 
-// evict removes the class's least recently used part, however recently it was used.
+// evict removes the class's least recently used column, index or table, no matter how recent that use was.
 func (c *class) evict() { c.removeOldest(time.Now().Add(time.Hour)) }
 
 // oldestIndex returns when the class's least recently used index was last used.

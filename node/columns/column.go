@@ -11,8 +11,9 @@ import (
 	"github.com/quorate/quorate/node/lean/where"
 )
 
-// column is the B-tree index of one column, which is a field of a conversation. It orders conversations by the keys
-// ([where.Key]) of their values in that column. If the column holds times, it orders them by time instead.
+// column is the B-tree index of one column, which is a field of a conversation. The index orders conversations by the
+// keys ([where.Key]) of their values in that column. If the column holds times, the index orders conversations by time
+// instead.
 type column struct {
 	name     string
 	isTime   bool               // this is a time column

@@ -16,10 +16,11 @@ const (
 	// that no search has used for idleTimeout.
 	maxColumns  = 16
 	idleTimeout = 10 * time.Minute
-	// maxGroups is how many groups can have an index, including indexes not yet built. A [Group] is the scope of a
-	// search, usually the conversations of one app.
+	// maxGroups is how many groups can have an index, counting the groups whose index is not built yet. A [Group] is
+	// the scope of a search, usually the conversations of one app.
 	maxGroups = 4096
-	// maxChanged is how many changed conversations may wait for the next search. Above it, the app's index is dropped.
+	// maxChanged is how many changed conversations can wait to be reindexed by the next search. Above this limit, the
+	// app's index is dropped.
 	maxChanged = 20_000
 	// rebuildBackoff is how long to wait before rebuilding an index that failed or was dropped.
 	rebuildBackoff = 10 * time.Second
@@ -29,11 +30,11 @@ const (
 
 // Index is the index of one replica. Its methods may be called from any goroutine.
 //
-// It is in memory because apps do not declare which columns they will query. An index on disk would have to be declared
-// in advance. It would also fit badly with how data is spread over the cluster's 65,536 hash slots. If an index entry
-// were stored in the slot of its value, each write would need a second command, in another slot. If it were stored in
-// the slot of its conversation, a search would have to read all slots. The price of keeping the index in memory is one
-// scan of the data after a restart.
+// The index is in memory because apps do not declare which columns they will query. An index on disk would have to be
+// declared in advance. An index on disk would also fit badly with how data is spread over the cluster's 65,536 hash
+// slots. If an index entry were stored in the slot of the indexed value, each write would need a second command, in
+// another slot. If the entry were stored in the slot of its conversation, a search would have to read all slots. The
+// price of keeping the index in memory is one scan of the data after a restart.
 type Index struct {
 	rows   rowSource
 	room   *Room           // the node's memory budget for indexes
@@ -74,18 +75,18 @@ type groupIndex struct {
 }
 
 // New returns an empty index of a state's conversations.
-func New(st *state.State, in *Room) *Index { return newIndex(st, conversations{st}, in) }
+func New(st *state.State, room *Room) *Index { return newIndex(st, conversations{st}, room) }
 
 // NewObjects returns an empty index of the objects that apps store in LeanCloud classes (collections). Search it with
 // [Index.Open].
-func NewObjects(st *state.State, in *Room) *Index { return newIndex(st, objects{st}, in) }
+func NewObjects(st *state.State, room *Room) *Index { return newIndex(st, objects{st}, room) }
 
-func newIndex(st *state.State, of rowSource, in *Room) *Index {
-	x := &Index{rows: of, room: in, groups: map[Group]*groupIndex{}}
-	x.classes = classSet{st: st, room: in, builds: &x.builds, scanFrom: scanThreshold, of: map[className]*class{}}
+func newIndex(st *state.State, source rowSource, room *Room) *Index {
+	x := &Index{rows: source, room: room, groups: map[Group]*groupIndex{}}
+	x.classes = classSet{st: st, room: room, builds: &x.builds, scanFrom: scanThreshold, of: map[className]*class{}}
 	x.ctx, x.stop = context.WithCancel(context.Background())
 	x.changes.of = map[Group]*changes{}
-	in.register(x)
+	room.register(x)
 	return x
 }
 
@@ -122,8 +123,8 @@ func (x *Index) Close() {
 // Await waits until all builds have finished. No search may run concurrently.
 func (x *Index) Await() { x.builds.Wait() }
 
-// Applied records the changes of a Raft log entry. It must be called for every entry, after its changes can be read and
-// before it is reported as applied.
+// Applied records the changes of a Raft log entry. It must be called for every entry, after the entry's changes become
+// readable and before the entry is reported as applied.
 func (x *Index) Applied(a state.Applied) {
 	x.classes.applied(a.Documents)
 	if !x.recording.Load() {
@@ -131,7 +132,7 @@ func (x *Index) Applied(a state.Applied) {
 	}
 	x.changes.Lock()
 	defer x.changes.Unlock()
-	x.rows.changed(new(a), x.note) // &a would move it to the heap in every call
+	x.rows.changed(new(a), x.note) // passing &a would move the parameter to the heap in every call, even one that returns early
 }
 
 // note records a change. The caller holds the lock of x.changes.
@@ -177,12 +178,12 @@ func (x *Index) takeChanges(app Group) (map[string]struct{}, bool) {
 	return ids, true
 }
 
-// Visit calls f for each conversation of an app that may match a query, until f returns false. The order is unspecified
-// unless Candidate.Ordered is set. If no index helps, Visit returns false without calling f. A later search may find
-// that an index has been built.
+// Visit calls f for each conversation of an app that might match a query, until f returns false. The order is
+// unspecified unless Candidate.Ordered is set. If no index helps, Visit returns false without calling f. It might have
+// started to build an index for later searches.
 //
-// The limit is the number of matches wanted from the start of the order. If it is small compared with the number of
-// candidates, Visit iterates over the index of the sort column.
+// The limit is the number of matches that the caller wants, counted from the start of the sort order. If the limit is
+// small compared with the number of candidates, Visit iterates over the index of the sort column.
 //
 // An index lookup must not reveal a column that the caller may not see. The only such column is the list of members who
 // muted notifications, so that column is never indexed.
@@ -193,15 +194,15 @@ func (x *Index) Visit(app Group, q *where.Query, o where.Order, limit int, f fun
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	if x.room.over() && x.searchable() {
-		// Eviction needs the write lock, so it waits for running searches. It is started while this search holds the
-		// read lock, so that it cannot evict the columns that this search is about to use.
+		// Eviction needs the write lock, so it waits for running searches. Starting the eviction while this search
+		// holds the read lock therefore protects the columns that this search is about to use.
 		x.builds.Go(x.room.shrink)
 	}
 	t := x.groups[app]
-	return indexed && t != nil && a.visit(t, f) // t is nil if it was evicted for another group
+	return indexed && t != nil && a.visit(t, f) // t is nil if the group was evicted to make space for another group
 }
 
-// Built waits for a group's running build, if any, and reports whether the group may now have an index.
+// Built waits for a group's running build, if any, and reports whether the group might now have an index.
 func (x *Index) Built(ctx context.Context, g Group) bool {
 	x.mu.RLock()
 	var built chan struct{}
@@ -209,10 +210,10 @@ func (x *Index) Built(ctx context.Context, g Group) bool {
 	if t != nil && t.building {
 		built = t.built
 	}
-	there := t != nil && len(t.columns) > 0
+	hasColumns := t != nil && len(t.columns) > 0
 	x.mu.RUnlock()
 	if built == nil {
-		return there
+		return hasColumns
 	}
 	select {
 	case <-built:
@@ -230,8 +231,8 @@ func (x *Index) Full(g Group) bool {
 	return t != nil && t.full
 }
 
-// account adds to the memory use recorded in both the index and the node's budget. The number is in units of
-// entryBytes, and may be negative.
+// account adds the amount more to the recorded memory use of both the index and the node's budget. The amount is in
+// units of entryBytes, and can be negative.
 func (x *Index) account(more int) {
 	x.held += more
 	x.room.add(more)
@@ -261,7 +262,7 @@ func (x *Index) refresh(app Group, a *visitPlan) bool {
 	return len(t.columns) > 0
 }
 
-// evictGroups drops all groups without a running build, once there are maxGroups of them.
+// evictGroups does nothing until the index has maxGroups groups. It then drops every group that has no running build.
 func (x *Index) evictGroups() {
 	if len(x.groups) < maxGroups {
 		return
@@ -329,15 +330,15 @@ func (x *Index) dropAll() {
 }
 
 // oldest returns the least recently used column, or nil if there is none.
-func (x *Index) oldest() (of Group, oldest *column) {
+func (x *Index) oldest() (group Group, oldest *column) {
 	for g, t := range x.groups {
 		for _, c := range t.columns {
 			if oldest == nil || c.lastUsed.Before(oldest.lastUsed) {
-				of, oldest = g, c
+				group, oldest = g, c
 			}
 		}
 	}
-	return of, oldest
+	return group, oldest
 }
 
 // evictOldest drops the least recently used column to free memory.
@@ -389,7 +390,8 @@ func (x *Index) startBuild(app Group, t *groupIndex, wants []string) {
 // searchable reports whether the index is open and its replica is the leader.
 func (x *Index) searchable() bool { return x.ctx.Err() == nil && !x.follower.Load() }
 
-// freeColumnSlots drops idle columns until the new ones fit within maxColumns, and reports whether they do.
+// freeColumnSlots drops idle columns until the given number of new columns fits within maxColumns. It reports whether
+// the new columns fit.
 func (x *Index) freeColumnSlots(t *groupIndex, more int) bool {
 	for name, c := range t.columns {
 		if len(t.columns)+more > maxColumns && time.Since(c.lastUsed) > idleTimeout {

@@ -17,7 +17,7 @@ import (
 //
 //   - A row takes 62 bytes, including its ID, createdAt and the index by ID.
 //   - A number adds 9 to 15 bytes, and a date adds 15.
-//   - A string adds 7 plus its length, and 137 at most.
+//   - A string adds 7 bytes plus its length, but no more than 137 bytes in total.
 //   - A LeanCloud Pointer adds 9 plus the lengths of its ID and class.
 //   - A list adds 7. Each element adds 5 bytes fewer than the same value would outside a list.
 //   - An ACL that is not public adds the readers' names, plus 2 or 3 bytes for each.
@@ -25,7 +25,8 @@ import (
 //   - Spare capacity adds up to an eighth, or half in a column that changes often.
 //
 // Only a new column requires reading the whole class from the store. A new index on existing columns is sorted in
-// memory. A search waits half a second for that, and then filters the rows without the index.
+// memory. A search waits up to half a second for that sort. If the sort takes longer, the search filters the rows
+// without the index.
 type objectTable struct {
 	ids      *columnData // the column of object IDs; it has no value for a free row
 	columns  map[string]*columnData
@@ -123,8 +124,8 @@ func (t *objectTable) put(id string, d *document.Document) {
 }
 
 // write sets a row's value in each column, and returns the indexes that use a changed column. If the row is already
-// indexed, it is removed from those indexes first, and the caller must insert it again. Every index uses the ID column,
-// so all are returned when an object is created or deleted.
+// indexed, write first removes the row from those indexes, and the caller must insert it again. Every index uses the ID
+// column, which changes when an object is created or deleted. In those cases write returns all indexes.
 func (t *objectTable) write(row uint32, d *document.Document, indexed bool) (moved []*sortedIndex) {
 	t.encoder.reset(d)
 	defer t.encoder.reset(nil)
@@ -163,8 +164,8 @@ func (t *objectTable) oldestIndex() *sortedIndex {
 	return slices.MinFunc(t.indexes[1:], func(a, b *sortedIndex) int { return a.used.time().Compare(b.used.time()) })
 }
 
-// oldest returns when the least recently used column or index was last used, and a function that removes it. The
-// function is nil if only permanent parts are left.
+// oldest finds the least recently used column or index. It returns the time of the last use, and a function that
+// removes that column or index. The function is nil if only the permanent columns and the index by ID are left.
 func (t *objectTable) oldest() (used time.Time, remove func()) {
 	v, s := t.oldestColumn(), t.oldestIndex()
 	switch {

@@ -14,7 +14,8 @@ const (
 	// smallTableRows is the size up to which a table is filtered without an index. A table ([objectTable]) has a row
 	// for each object of a collection, and a column for each searched field.
 	smallTableRows = 256
-	// The limits of one search. Conditions beyond these limits are not looked up in an index, but filter the results.
+	// The limits of one search. Conditions beyond these limits are not looked up in an index. They are used to filter
+	// the results instead.
 	maxSearchColumns = 12   // columns that the search uses
 	maxEqualities    = 6    // equality conditions that are looked up in an index
 	maxRanges        = 2    // range conditions that are looked up in an index
@@ -32,7 +33,8 @@ const (
 	candidateWork = 200  // to return one candidate
 )
 
-// verdict is the result of evaluating a condition on a row's keys alone. With maybe, the object must be read to decide.
+// verdict is the result of evaluating a condition on a row's keys alone. The verdict maybe means that the object must
+// be read to decide the condition.
 type verdict uint8
 
 const (
@@ -48,7 +50,8 @@ func verdictOf(s *where.Span) verdict {
 	return maybe
 }
 
-// filter is a [where.Filter] bound to the columns of a table. Its spans are the ranges of keys that satisfy it.
+// filter is a [where.Filter] that is bound to the columns of a table. The field spans holds the ranges of keys that
+// satisfy the filter.
 type filter struct {
 	op     where.FilterOp
 	of     []*filter
@@ -58,8 +61,8 @@ type filter struct {
 
 // plan describes how one search uses a table. It is valid only while the table is locked.
 //
-// An index for a search sorts first by the columns with equality conditions. After those, it sorts by the search's
-// order or by a column with a range condition.
+// An index for a search sorts first by the columns that have equality conditions. After those columns, the index sorts
+// by the search's order or by a column that has a range condition.
 type plan struct {
 	t     *objectTable
 	meter *budget.Meter
@@ -70,7 +73,7 @@ type plan struct {
 	filters []*filter // the search's conditions; all must hold
 	none    bool      // some filter can never hold, so nothing matches
 
-	order      []indexKey    // the leading sort columns that the table can sort by; all of them if the last is the ID
+	order      []indexKey    // the leading sort columns that the table can sort by; the search's whole order if the last column is the ID
 	orderBy    []*columnData // the data of each of those columns
 	cursor     [][]byte      // the pagination cursor's key in each of those columns; nil for the first page
 	equalities []*filter     // the equality filters to look up in an index
@@ -107,8 +110,8 @@ func (t *filter) name() string {
 	return t.values.name
 }
 
-// summary returns a column's summary, or nil if the search cannot use the column. It records columns that the table
-// lacks in p.missing.
+// summary returns a column's summary, or nil if the search cannot use the column. If the table lacks the column,
+// summary adds the name to p.missing.
 func (p *plan) summary(column string) *where.Summary {
 	if !isPermanent(column) && !slices.Contains(p.columns, column) {
 		if len(p.columns) == maxSearchColumns {
@@ -159,7 +162,7 @@ func (p *plan) planOrder(columns []where.SortColumn, edge *where.Place) {
 	}
 }
 
-// key returns how an index must sort the filter's column, so that the filter's spans can be looked up in it.
+// key returns how an index must sort the filter's column, so that the filter's spans can be looked up in that index.
 func (t *filter) key() indexKey {
 	switch {
 	case !t.values.summary.Single():
@@ -247,9 +250,9 @@ func (p *plan) spend() bool {
 }
 
 // all evaluates a conjunction of filters on a row's keys.
-func (p *plan) all(tests []*filter, row uint32) verdict {
+func (p *plan) all(filters []*filter, row uint32) verdict {
 	v := yes
-	for _, t := range tests {
+	for _, t := range filters {
 		if v = min(v, p.evaluate(t, row)); v == no {
 			break
 		}

@@ -17,17 +17,19 @@ const entryBytes = 250
 func entriesFor(bytes int64) int { return int((bytes + entryBytes - 1) / entryBytes) }
 
 // maxBuilds is how many classes (collections of objects) can have a background build at a time on one node. A build
-// loads the columns (object fields) that searches need, or sorts an index of them. Other classes are searched with the
-// columns and indexes that they already have.
+// loads the columns (object fields) that searches need, or sorts an index of those columns. While the limit is reached,
+// the other classes are searched with the columns and indexes that they already have.
 const maxBuilds = 64
 
 // Room is the memory budget that the indexes of all of a node's replicas share.
 //
-// Builds are not charged to any request, and anyone with an app's key can start one. So they share half of the node's
-// cores, and may fill only seven eighths of the budget. When memory is short, data that no search has used for ten
-// minutes is evicted first. Then sorted indexes are evicted to make space for columns. A search without its index still
-// runs in memory, whereas a search without its column reads the whole class from the store. A build that does not fit
-// is retried after a minute.
+// Anyone with an app's key can start an index build, and builds are not charged to any request. To limit the load, all
+// builds together use at most half of the node's cores, and are allowed to fill only seven eighths of the budget.
+//
+// When memory is short, data that no search has used for ten minutes is evicted first. Then sorted indexes are evicted
+// to make space for columns (object fields). Columns take priority because a search without its index still runs in
+// memory, whereas a search without its column reads the whole class from the store. A build that does not fit is
+// retried after a minute.
 type Room struct {
 	capacity int64        // in entries
 	held     atomic.Int64 // the entries that finished columns and indexes use
@@ -35,7 +37,7 @@ type Room struct {
 	mu      sync.Mutex
 	indexes map[*Index]struct{} // the open indexes
 
-	building  atomic.Int64 // entries reserved by builds; not part of the field held, so that a build that may not fit does not trigger shrink
+	building  atomic.Int64 // entries reserved by builds; kept apart from the field held, so that an oversized build does not trigger shrink
 	shrinking atomic.Bool  // a call of shrink is running
 
 	builds atomic.Int32  // number of classes with an active build
@@ -50,7 +52,8 @@ func NewRoom(bytes uint64) *Room {
 // Bytes returns how much memory the indexes take.
 func (r *Room) Bytes() int64 { return r.held.Load() * entryBytes }
 
-// admitBuild reports whether the build of another class may start. If so, the caller must call endBuild when it ends.
+// admitBuild reports whether the build of another class is allowed to start. If so, the caller must call endBuild when
+// that build ends.
 func (r *Room) admitBuild() bool {
 	if r.builds.Add(1) > maxBuilds {
 		r.endBuild()
@@ -85,23 +88,23 @@ func (r *Room) evictIdle() bool {
 	return r.reserve(0)
 }
 
-// evictSorted evicts sorted indexes of classes until builds have enough memory, and reports whether they do. It evicts
-// the least recently used first, and only those that have been unused for the given time.
+// evictSorted evicts sorted indexes of classes until builds have enough memory, and reports whether it freed enough. It
+// evicts the least recently used index first, and only evicts indexes that have been unused for the given time.
 func (r *Room) evictSorted(unused time.Duration) bool {
 	for !r.reserve(0) {
-		var in *class
+		var victim *class
 		var oldest time.Time
 		for _, x := range r.open() {
 			for _, c := range x.classes.all() {
-				if used, ok := c.oldestIndex(); ok && (in == nil || used.Before(oldest)) {
-					in, oldest = c, used
+				if used, ok := c.oldestIndex(); ok && (victim == nil || used.Before(oldest)) {
+					victim, oldest = c, used
 				}
 			}
 		}
-		if in == nil || time.Since(oldest) < unused {
+		if victim == nil || time.Since(oldest) < unused {
 			return false
 		}
-		in.removeOldestIndex()
+		victim.removeOldestIndex()
 	}
 	return true
 }
@@ -146,8 +149,8 @@ func (r *Room) add(more int) { r.held.Add(int64(more)) }
 
 func (r *Room) over() bool { return r.held.Load() > r.capacity }
 
-// reserve adjusts the number of entries reserved for builds, and reports whether they fit. It leaves an eighth of the
-// budget free, because existing indexes grow with their data.
+// reserve adjusts the number of entries that are reserved for builds, and reports whether all reservations fit into the
+// budget. It leaves an eighth of the budget free, because existing indexes grow with their data.
 func (r *Room) reserve(more int) bool {
 	return r.building.Add(int64(more))+r.held.Load() <= r.capacity-r.capacity/8
 }

@@ -16,12 +16,13 @@ type route struct {
 	size      int       // total number of entries in the stretches, or of rows in the table
 	residual  []*filter // the filters that the index lookup has not decided
 
-	// A row has several keys in a column if its value is a list, for example. A filter on that column accepts some
-	// spans (ranges of keys), and can find the same row in more than one stretch. multiKey is that filter, or nil if
-	// there is none.
+	// A row can have several keys in one column, for example if its value is a list. A filter on that column accepts
+	// some spans (ranges of keys), and can therefore find the same row in more than one stretch. multiKey is that
+	// filter, or nil if there is none.
 	//
-	// To be visited only once, such a row is assigned to one of its index entries. That is its entry in the preferred
-	// span, if it has one there. Otherwise it is the entry for its first key that is in any span.
+	// Such a row must be visited only once, so it is assigned to one of its index entries. If the row has an entry in
+	// the preferred span, the row is assigned to that entry. Otherwise it is assigned to the entry for the first of its
+	// keys that is in any span.
 	multiKey      *filter
 	preferredSpan int // index into the spans of multiKey, or -1
 }
@@ -40,7 +41,8 @@ func (p *plan) wholeTable() *route { return &route{size: p.t.live, residual: p.f
 func (p *plan) scanIsFaster(r *route) bool { return r.size*(jumpWork+stepWork) > p.t.live*stepWork }
 
 // route returns the access path through an index. The index's first columns are those of the plan's equality filters.
-// Its next column is that of rangeFilter, unless that is nil. The result is nil if the table has no such index.
+// If rangeFilter is not nil, the index's next column is the column of rangeFilter. The result is nil if the table has
+// no such index.
 func (p *plan) route(spec indexSpec, rangeFilter *filter, ordered bool) *route {
 	index := p.t.index(spec)
 	if index == nil {
@@ -71,8 +73,8 @@ func (p *plan) route(spec indexSpec, rangeFilter *filter, ordered bool) *route {
 }
 
 // addStretches looks up each combination of the filters' spans in the index, and adds the resulting stretches to r.
-func (p *plan) addStretches(r *route, tests []*filter, spans []*where.Span, s stretch) {
-	if len(tests) == 0 {
+func (p *plan) addStretches(r *route, filters []*filter, spans []*where.Span, s stretch) {
+	if len(filters) == 0 {
 		s.from, s.to = r.index.within(spans, func(row uint32) bool { return r.ordered && p.atOrBeforeCursor(row) })
 		p.work += lookupWork + runWork*int64(s.to.run-s.from.run)
 		if s.size = r.index.distance(s.from, s.to); s.size > 0 {
@@ -80,18 +82,18 @@ func (p *plan) addStretches(r *route, tests []*filter, spans []*where.Span, s st
 		}
 		return
 	}
-	t := tests[0]
+	t := filters[0]
 	for i := range t.spans {
 		next := s
 		if next.verdict = min(s.verdict, verdictOf(&t.spans[i])); t == r.multiKey {
 			next.span = i
 		}
-		p.addStretches(r, tests[1:], append(spans, &t.spans[i]), next)
+		p.addStretches(r, filters[1:], append(spans, &t.spans[i]), next)
 	}
 }
 
-// isPublic reports whether a stretch holds the objects that everybody may read. These have only one key in the column
-// of readers, so they are in no other stretch.
+// isPublic reports whether a stretch holds the objects that everybody is allowed to read. Such an object has only one
+// key in the column of readers, so it is in no other stretch.
 func (r *route) isPublic(s *stretch) bool { return r.multiKey.name() == columnReaders && s.span == 0 }
 
 // owns reports whether every row in a stretch is assigned to that stretch and appears in it only once.
@@ -185,8 +187,8 @@ func (p *plan) walkTable(visit func(row uint32) bool) {
 	}
 }
 
-// count returns the number of rows that certainly match, and a list of the other rows that may match. It stops early
-// once that list has more than maxRows.
+// count returns the number of rows that certainly match, and a list of the other rows that might match. It stops early
+// once that list has more than maxRows rows.
 func (p *plan) count(maxRows int) (sure int, unsure []uint32) {
 	if p.none {
 		return 0, nil
@@ -220,11 +222,12 @@ func (p *plan) count(maxRows int) (sure int, unsure []uint32) {
 	return sure, unsure
 }
 
-// firstRows collects the first n rows in the search's order that may match, plus the rows that tie with the last one.
+// firstRows collects the first n rows that might match, in the search's order. It also keeps the rows that tie with the
+// last of those n.
 type firstRows struct {
 	n       int
 	rows    []uint32
-	pruneAt int    // the number of collected rows at which they are next sorted and cut back to n
+	pruneAt int    // when the field rows reaches this length, it is sorted and cut back to n
 	full    bool   // n rows have been found
 	last    uint32 // if full is set, rows that sort after this one are not needed
 	more    bool   // there may be other matches
@@ -278,9 +281,9 @@ func (p *plan) collect(r *route, n, maxRows, maxVisits int) *firstRows {
 
 // first returns the first n rows that may match. It stops early if ties bring the result above maxRows.
 //
-// If there is a range on a column other than the first sort column, two plans are possible. Suppose that the range has
-// m rows, and the index in the search's order has t. One plan sorts the m rows. The other reads the ordered index until
-// it has n matches, which takes about n·t/m rows.
+// If the search has a range condition on a column other than the first sort column, two plans are possible. Suppose
+// that m rows are in the range, and that the index in the search's order has t rows. One plan sorts the m rows. The
+// other plan reads the ordered index until it has found n matches, which takes about n·t/m rows.
 func (p *plan) first(n, maxRows int) *firstRows {
 	if p.none {
 		return &firstRows{}

@@ -45,11 +45,11 @@ type Match struct {
 	version uint32
 }
 
-// Current reports whether the match was sorted using the given version of its object.
+// Current reports whether the given version of the object is the version that was used to sort the match.
 func (m *Match) Current(version uint64) bool { return m.version == uint32(version) }
 
 // Open returns a view for a search of objects. It starts to build the columns and indexes that the search needs. It
-// waits until they are built, or until it can receive from the channel timeout.
+// waits until they are built, or until the timeout channel delivers a value or is closed.
 //
 // If indexes are still missing after the timeout, the view scans the table in memory. If columns are missing, Open
 // returns [ErrBuilding], unless the available columns already narrow the search to a few objects.
@@ -146,8 +146,9 @@ func (v *View) Count() (sure int, unsure []Match, ok bool) {
 	return sure, unsure, ok
 }
 
-// First returns the first n objects in the search's order that may match, plus any that tie with the last one. It also
-// reports whether more may follow. If the result would exceed Search.Most, ok is false.
+// First returns the first n objects that might match, in the search's order, plus any objects that tie with the last
+// one. It also reports whether more matches might follow. If the result would have more than Search.Most objects, ok is
+// false.
 func (v *View) First(n int) (first []Match, more, ok bool) {
 	v.plan(func(p *plan) {
 		f := p.first(n, v.search.Most)

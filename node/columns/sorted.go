@@ -41,12 +41,12 @@ func (s indexSpec) serves(want indexSpec) bool {
 		!slices.ContainsFunc(s.keys[n:], func(k indexKey) bool { return k.mode == eachKey })
 }
 
-// maxRun is the maximum number of entries in a [run]. A write shifts half of them on average.
+// maxRun is the maximum number of entries in a [run]. On average, a write shifts half of the entries of one run.
 const maxRun = 512
 
 // sortedIndex is an index: the rows of an [objectTable], ordered by some columns and then by ID. An entry holds only
-// the location of its key, so an index takes 8 bytes per entry whatever it sorts by. A row must be removed before its
-// records change, and inserted again afterwards.
+// the location of its key, so an index takes 8 bytes per entry whatever it sorts by. A row must be removed from the
+// index before the row's records change, and inserted again afterwards.
 type sortedIndex struct {
 	indexSpec
 
@@ -59,7 +59,7 @@ type sortedIndex struct {
 
 type entry struct {
 	row uint32
-	at  uint32 // the offset of its key in the record of the eachKey column
+	at  uint32 // the offset of the entry's key in the record of the eachKey column
 }
 
 // run is a block of consecutive entries.
@@ -111,7 +111,7 @@ func (k indexKey) directed(order int) int {
 	return order
 }
 
-// compare orders two entries by their keys, starting at the key with index first.
+// compare orders two entries by their keys. It skips the keys before s.keys[first].
 func (s *sortedIndex) compare(a, b entry, first int) int {
 	for i := first; i < len(s.keys); i++ {
 		if order := bytes.Compare(s.key(i, a), s.key(i, b)); order != 0 {

@@ -16,8 +16,9 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// columnReaders is an internal column that lists who may read an object. It has no value if everybody may. No query can
-// name it, because query keys that begin with $ are operators, and a search ignores it as a sort key.
+// columnReaders is an internal column that lists who is allowed to read an object. The column has no value if everybody
+// is allowed. No query can name the column, because query keys that begin with $ are operators. A search also ignores
+// the column as a sort key.
 const columnReaders = "$readers"
 
 // columnData is one column (object field) of an [objectTable]. For each row it has a [where.Record], which lists the
@@ -112,7 +113,8 @@ func (v *columnData) snapshot() *columnData {
 	return &columnData{starts: slices.Clone(v.starts), data: v.data}
 }
 
-// grown returns a slice with capacity for n more elements. It wastes an eighth at most, whereas append may waste half.
+// grown returns a slice with capacity for n more elements. It adds at most an eighth as spare capacity, whereas append
+// can leave half of the capacity unused.
 func grown[T any](s []T, n int) []T {
 	if len(s)+n <= cap(s) {
 		return s
@@ -132,7 +134,7 @@ func (e *encoder) reset(d *document.Document) {
 	clear(e.decoded)
 }
 
-// record returns the document's record for a column. It is valid until the next call.
+// record returns the document's record for a column. The record is valid until the next call.
 func (e *encoder) record(v *columnData) where.Record {
 	e.buffer = e.append(e.buffer[:0], v)
 	return e.buffer
@@ -215,7 +217,7 @@ func appendReaders(r where.Record, acl []byte) where.Record {
 			return r[:start]
 		}
 		at := len(r)
-		if r = r.AppendText(string(who)); bytes.Equal(r[last:at], r[at:]) { // skip a duplicate key: the names are sorted, and long ones are cut to the same key
+		if r = r.AppendText(string(who)); bytes.Equal(r[last:at], r[at:]) { // skip a duplicate key: long names can be cut to the same key, and such names are adjacent because they are sorted
 			r = r[:at]
 		} else {
 			last = at

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/node/lean/where"
 )
 
-// manyCandidates is the threshold between two ways to search. With fewer candidates, a search checks all of them. With
-// at least this many, it iterates over the index of its sort column (the field that it sorts by), until it has enough
+// manyCandidates is the threshold between two ways to search. A search with fewer candidates than this checks all of
+// them. Any other search iterates over the index of its sort column (the field that it sorts by), until it has enough
 // matches.
 const manyCandidates = 2000
 
@@ -95,9 +95,10 @@ func (a *visitPlan) bestBound(t *groupIndex) (best *where.Bound, count int) {
 	return best, count
 }
 
-// preferOrder reports whether iterating over the sort column's index is better than checking the candidates of a bound,
-// whose number is count. That is the case if there are at least manyCandidates. It is also the case if they are a large
-// share of all rows and only a few of them are wanted.
+// preferOrder reports whether iterating over the sort column's index is better than checking the candidates of the
+// bound best. The parameter count is the number of those candidates. Iterating is better if count is at least
+// manyCandidates. It is also better if the candidates are a large share of all rows and the caller wants only a few
+// matches.
 func (a *visitPlan) preferOrder(t *groupIndex, best *where.Bound, count int) bool {
 	const much, few = 4, 8 // the candidates are at least 1/4 of all rows, and fewer than 1/8 of the candidates are wanted
 	return count >= manyCandidates || a.limit*few < count && count*much >= len(t.columns[best.Column].listings)

@@ -18,7 +18,7 @@ func (o *Object) allows(by *Asker, write bool) bool {
 	return d.Allows(&caller, write)
 }
 
-// redactFor strips the columns from a saved object if the caller may not read it.
+// redactFor removes all columns from a saved object if the caller is not allowed to read the object.
 func (o *Object) redactFor(by *Asker) *Object {
 	if !o.allows(by, false) {
 		o.Columns = nil
@@ -26,13 +26,13 @@ func (o *Object) redactFor(by *Asker) *Object {
 	return o
 }
 
-// maxCommandRoles is the maximum number of the caller's roles that a write command may carry. If the caller has more,
-// the node first reads the object, and sends only the role that grants access. The command then applies only if the
-// object still has the version that was read.
+// maxCommandRoles is the maximum number of the caller's roles that a write command can carry. If the caller has more
+// roles, the node first reads the object, and sends only the role that grants access. The command then applies only if
+// the object still has the version that was read.
 const maxCommandRoles = 100
 
-// writerRole returns a list with the first of the given roles that has write access to the object. It returns nil if
-// none has.
+// writerRole finds the first of the given roles that has write access to the object, and returns it as a one-element
+// list. It returns nil if no role has write access.
 func (o *Object) writerRole(roles []string) []string {
 	var acl map[string]map[string]any
 	_ = json.Unmarshal(o.Columns[document.ColumnACL], &acl) // a malformed entry grants nothing

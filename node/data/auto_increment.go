@@ -62,13 +62,13 @@ func (w *indexWriter) create(ctx context.Context, save *Save) (*Object, error) {
 		if taken, ok := errors.AsType[*DuplicateError](err); !ok || len(taken.Columns) > 1 || w.Counters[taken.Columns[0]] == 0 {
 			return o, err
 		}
-		trustCounter = false // an import took the number, or a restored counter is behind the objects
+		trustCounter = false // an import took the number, or a restored counter is lower than the numbers in use
 	}
 	return nil, errContended
 }
 
-// nextNumber allocates the next number of a column. If trustCounter is false, the counter may be behind, so it is first
-// raised above all values that are stored in the column.
+// nextNumber allocates the next number of a column. If trustCounter is false, the counter might be lower than the
+// numbers that objects already have. The counter is then raised, so that the result exceeds all values in the column.
 func (w *indexWriter) nextNumber(ctx context.Context, column string, trustCounter bool) (int64, error) {
 	lowest := w.Counters[column]
 	if !trustCounter {
@@ -93,7 +93,7 @@ func (w *indexWriter) nextNumber(ctx context.Context, column string, trustCounte
 			if err := w.shards.raiseCounter(ctx, w.counter(column), lowest-1); err != nil {
 				return 0, err
 			}
-		case bytes.Equal(counter.Columns[columnIncrementID], incrementID.Value): // the increment is ours; after a retried command, the number could be another writer's
+		case bytes.Equal(counter.Columns[columnIncrementID], incrementID.Value): // this call made the latest increment; without the check, a retried command might return another writer's number
 			return n, nil
 		}
 	}
@@ -101,7 +101,7 @@ func (w *indexWriter) nextNumber(ctx context.Context, column string, trustCounte
 }
 
 func lastNumber(counter *Object) (n int64) {
-	_ = json.Unmarshal(counter.Columns[columnLast], &n) // a new counter has none
+	_ = json.Unmarshal(counter.Columns[columnLast], &n) // a new counter has no number yet
 	return n
 }
 
@@ -116,7 +116,8 @@ func (w *indexWriter) highestNumber(ctx context.Context, column string) (int64, 
 	return constraint.Number(found.Objects[0].Columns[column]), nil
 }
 
-// raiseCounter raises a counter to at least the given number, so that it assigns only higher ones.
+// raiseCounter raises a counter to at least the given number, so that the counter assigns only higher numbers from then
+// on.
 func (s *Shards) raiseCounter(ctx context.Context, at Place, number int64) error {
 	const exactTries = 10
 	for try := range maxSaveAttempts {
@@ -125,7 +126,7 @@ func (s *Shards) raiseCounter(ctx context.Context, at Place, number int64) error
 			return err
 		}
 		save := replacing(at, counter, changeTo(columnLast, jsonop.Increment, number-lastNumber(counter)), changeTo(columnIncrementID, jsonop.Set, ""))
-		if try >= exactTries { // a busy counter keeps changing, so skip the version check; a gap is harmless
+		if try >= exactTries { // a busy counter keeps changing, so skip the version check; raising it too far only leaves a harmless gap
 			save.If = 0
 		}
 		if _, err = s.save(ctx, save); !lostRace(err) {
@@ -135,8 +136,8 @@ func (s *Shards) raiseCounter(ctx context.Context, at Place, number int64) error
 	return errContended
 }
 
-// replacing returns a save that succeeds only if the object still has the version of old. If old has version 0, as
-// [Shards.getOrEmpty] returns for a missing object, the save creates the object.
+// replacing returns a save that succeeds only if the object still has the version old.Version. If old.Version is 0, the
+// save creates the object. [Shards.getOrEmpty] returns version 0 for a missing object.
 func replacing(at Place, old *Object, changes ...Change) *Save {
 	s := &Save{Place: at, By: Asker{Node: true}, If: old.Version, Changes: changes}
 	if old.Version == 0 {

@@ -17,9 +17,9 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// WithLargeObjects returns a store with a higher size limit for objects, [document.MaxObjectBytes]. That limit applies
-// only if the function supported returns true, which means that all nodes accept such objects. Otherwise the limit is
-// [document.MaxBytes].
+// WithLargeObjects returns a store that raises the size limit for objects from [document.MaxBytes] to
+// [document.MaxObjectBytes]. The higher limit applies only while supported() returns true, which means that all nodes
+// accept such objects.
 func (s *Shards) WithLargeObjects(supported func() bool) *Shards {
 	large := *s
 	large.supportsLarge = supported
@@ -27,8 +27,8 @@ func (s *Shards) WithLargeObjects(supported func() bool) *Shards {
 }
 
 // ErrTypesTooEarly refuses a declaration of column types (the rule "types" of a class of objects) until all nodes are
-// upgraded. An older node would not recognize the rule, and would then deny clients all access to the class. It is an
-// [ErrInvalid].
+// upgraded. A node with an older release would not recognize the rule, and would then deny clients all access to the
+// class. ErrTypesTooEarly wraps [ErrInvalid].
 var ErrTypesTooEarly = fmt.Errorf("%w: column types need a newer version on some nodes: upgrade all, then try again", ErrInvalid)
 
 func (s *Save) declaresTypes() bool {
@@ -38,7 +38,7 @@ func (s *Save) declaresTypes() bool {
 	})
 }
 
-// saveCommand returns the command of a save, or ErrTooLarge if it does not fit into one.
+// saveCommand returns the command for a save, or ErrTooLarge if the save does not fit into one command.
 func (s *Shards) saveCommand(ctx context.Context, save *Save) (*document.Save, error) {
 	upgraded := s.supportsLarge != nil && s.supportsLarge()
 	if !upgraded && save.declaresTypes() {

@@ -21,9 +21,9 @@ const (
 	// rulesClass holds one object for each class (collection of objects), with that class's rules. The rules include
 	// its constraints: unique indexes and auto-increment columns.
 	rulesClass = "_Permission"
-	// secretEpoch names a secret (a field that clients never see) of a rules object. Its value is random, and changes
-	// whenever the constraints do. So if an index is dropped and declared again, the existing objects are indexed
-	// again.
+	// secretEpoch names a secret (a field that clients never see) of a rules object. The secret holds the epoch, a
+	// random value that changes whenever the constraints change. The progress of indexing a class's existing objects is
+	// valid for only one epoch. So if an index is dropped and declared again, the existing objects are indexed again.
 	secretEpoch = "constraints"
 
 	// constraintTTL is how long a node may use cached constraints.
@@ -66,7 +66,7 @@ type constraints struct {
 }
 
 // WithConstraints returns a store that enforces the class rules "unique" and "autoIncrement". Those rules can be saved
-// only if the function supported returns true, which means that all nodes enforce them.
+// only while supported() returns true, which means that all nodes enforce the rules.
 func (s *Shards) WithConstraints(cache *ConstraintCache, supported func() bool) *Shards {
 	enforcing := *s
 	enforcing.cache, enforcing.supportsConstraints = cache, supported
@@ -82,7 +82,8 @@ func (s *Shards) enforces(class string) bool {
 // rules returns the location of the rules object for p's class.
 func (p Place) rules() Place { return Place{App: p.App, Class: rulesClass, ID: p.Class} }
 
-// constraintsOf returns the constraints of an object's class, at most constraintTTL old.
+// constraintsOf returns the constraints of an object's class. They might come from the cache, and be up to
+// constraintTTL old.
 func (s *Shards) constraintsOf(ctx context.Context, at Place) (*constraints, error) {
 	if c := s.cache.get(at.rules()); c != nil && time.Now().Before(c.expires) {
 		return c, nil
@@ -106,7 +107,7 @@ func (s *Shards) readConstraints(ctx context.Context, at Place) (*constraints, e
 }
 
 // constraintsIn returns the constraints in the rules of a class. Rules without an epoch yield no constraints, because
-// an earlier release stored them without validation.
+// such rules were stored by an earlier release, which did not validate them.
 func constraintsIn(rules *Object) (set constraint.Set) {
 	if rules.Secrets[secretEpoch] != nil {
 		set, _ = constraint.Parse(rules.Columns) // saveConstraints has checked them
@@ -157,7 +158,7 @@ func (s *Shards) saveConstraints(ctx context.Context, save *Save) (*Object, erro
 	return s.save(ctx, save)
 }
 
-// forgetConstraints invalidates a class's cached constraints, if the given location is that of its rules object.
+// forgetConstraints invalidates a class's cached constraints if the given location is the class's rules object.
 func (s *Shards) forgetConstraints(at Place) {
 	if s.cache != nil && at.Class == rulesClass {
 		s.cache.put(at, nil)

@@ -32,9 +32,9 @@ type Shards struct {
 
 var _ Store = (*Shards)(nil)
 
-// New returns a Store that sends its commands and queries through log. The function millis returns the Unix time in
-// milliseconds. The function supported reports whether all nodes support object commands. No command is sent until it
-// returns true.
+// New returns a Store that sends its commands and queries through log. The callback millis returns the Unix time in
+// milliseconds. The callback named supported reports whether all nodes support object commands. The Store sends no
+// command until that callback returns true.
 func New(log frontend.Log, millis func() int64, supported func() bool) *Shards {
 	return &Shards{log: log, millis: millis, supportsObjects: supported}
 }
@@ -196,8 +196,8 @@ type change struct {
 	claimValues func(ctx context.Context, values []document.Claimed) error // claims the unique values that the shard reports as unclaimed; nil: there are none
 }
 
-// noVersion is a version that no object has. A command that requires it can succeed in only one way: the shard
-// recognizes it as a retry of an earlier command.
+// noVersion is a version that no object has. A command that requires this version succeeds only if the shard recognizes
+// the command as a retry of an earlier one.
 const noVersion = 1
 
 // change runs a command, and retries it after conflicts with concurrent writes.
@@ -217,7 +217,7 @@ func (s *Shards) change(ctx context.Context, c *change) (kernel.Result, error) {
 		by := c.by
 		version, err := s.checkPreconditions(ctx, c, &by)
 		if retried && (errors.Is(err, ErrCondition) || errors.Is(err, ErrForbidden) || errors.Is(err, ErrNotFound)) {
-			version, err = noVersion, nil // an earlier attempt may have succeeded, so check for a duplicate
+			version, err = noVersion, nil // an earlier attempt might have succeeded, so let the shard check whether this command is a retry
 		}
 		if err != nil {
 			return kernel.Result{}, err

@@ -29,10 +29,10 @@ type pendingNotice struct {
 	notice document.Notice
 }
 
-// WithNotice returns a context in which one kind of write to an object also queues an event for the app's after-write
-// hook. The write and the event are one command. If the object's location has no id, it matches a new object of the
-// class. Other writes that the request causes, such as to the members of a role, queue no event. All nodes must support
-// format level 10, which added these events.
+// WithNotice returns a context in which one kind of write to one object also queues an event for the app's after-write
+// hook. The write and the event are one command. If at.ID is empty, the event is for the creation of a new object in
+// the class. Other writes that the request causes, such as writes to the members of a role, queue no event. All nodes
+// must support format level 10, which added these events.
 func WithNotice(ctx context.Context, at Place, write Write, notice document.Notice) context.Context {
 	return context.WithValue(ctx, noticeKey{}, &pendingNotice{at, write, notice})
 }

@@ -23,8 +23,9 @@ import (
 )
 
 const (
-	// maxFullObjects is the largest limit for which shards return full objects. Above it they return "brief" objects,
-	// which have only the columns needed for sorting. The objects that end up on the merged page are then read in full.
+	// maxFullObjects is the largest search limit for which shards return full objects. With a higher limit, shards
+	// return "brief" objects, which have only the columns needed for sorting. The objects that end up on the merged
+	// page are then read in full.
 	maxFullObjects = 200
 	// maxPageBytes limits the total size of a page's columns. With [Search.Partial], a page ends early after
 	// partialBytes.
@@ -193,8 +194,8 @@ func (s *Shards) page(ctx context.Context, f *Search, p pageSearch) (*Found, err
 // truncated a response.
 const minFetchBatch = 16
 
-// fetchInFull reads again those objects of a page for which the shards returned only the sort columns. It reports
-// whether they all still exist and match.
+// fetchInFull rereads the objects of a page for which the shards returned only the sort columns. It reports whether all
+// of those objects still exist and still match the query.
 func (s *Shards) fetchInFull(ctx context.Context, f *Search, q ask.Objects, page []ask.Object) (bool, error) {
 	missing, size := map[string]*ask.Object{}, 0
 	for i := range page {
@@ -291,8 +292,9 @@ func (s *Shards) firstMatches(ctx context.Context, app wire.AppID, plan where.Pl
 }
 
 // shareOfPage returns how many of a page's objects to request from a shard that owns the given fraction of all objects.
-// The shard's true share has a binomial distribution, and reaches the result for about one page in 1,000. Requesting
-// less than a whole page matters when the objects outgrow the store's cache, because each one then costs a disk read.
+// A shard's actual share of a page has a binomial distribution, and reaches the returned number for about one page in
+// 1,000. Requesting less than a whole page matters when the objects outgrow the store's cache, because each object then
+// costs a disk read.
 func shareOfPage(objects int, fraction float64) int {
 	mean := float64(objects) * fraction
 	return min(objects, int(mean+3*math.Sqrt(mean*(1-fraction)))+3)
@@ -333,29 +335,29 @@ func mayWait(ctx context.Context) bool {
 
 // queryByIDs queries the shards that own the given objects.
 func (s *Shards) queryByIDs(ctx context.Context, app wire.AppID, ids []string, q ask.Objects) ([]*ask.Answer, error) {
-	of := map[string]string{}
+	idByRoot := map[string]string{}
 	var roots []string
 	for _, id := range ids {
 		root := document.Key{Class: q.Class, ID: id}.Root()
-		of[root], roots = id, append(roots, root)
+		idByRoot[root], roots = id, append(roots, root)
 	}
 	return frontend.AskEach(ctx, s.log, frontend.Caller{App: app}, roots, func(roots []string) *ask.Request {
 		some := q
 		for _, root := range roots {
-			some.Of = append(some.Of, of[root])
+			some.Of = append(some.Of, idByRoot[root])
 		}
 		return &ask.Request{AppRequest: ask.AppRequest{Objects: &some}}
 	})
 }
 
-// merge merges the shards' responses, each limited to perShard objects, into a page of up to limit objects. It also
-// returns the total count of matches. The third result is the number of positions at the end of the page that may be
-// wrong, because they may belong to objects that a shard did not return.
+// merge merges the shards' responses into a page of up to limit objects. Each response holds at most perShard objects.
+// merge also returns the total count of matches. The result uncertain is the number of positions at the end of the page
+// that might be wrong, because the right objects for those positions might be ones that a shard did not return.
 func merge(answers []*ask.Answer, order where.Order, perShard, limit int) (page []ask.Object, count, uncertain int) {
 	type match struct {
 		object *ask.Object
 		place  where.Place
-		last   bool // its shard may have more matches
+		last   bool // this is the last match of a full response, so its shard might have more
 	}
 	var all []match
 	for _, a := range answers {

@@ -9,8 +9,9 @@ import (
 )
 
 // withoutIDs removes the conditions of the form {"objectId": {"$in": [...]}} from a large, valid query. It removes only
-// those that every match must satisfy, which are at the top level or under $and. Use it when each shard is already
-// queried only for its own share of those ids. Otherwise every shard would parse the whole list again.
+// the conditions that every match must satisfy, which are those at the top level or under $and. Use withoutIDs when
+// each shard is already queried only for its own share of the listed ids. If the list stayed in the query, every shard
+// would parse the whole list again.
 func withoutIDs(query json.RawMessage) json.RawMessage {
 	const short = 4 << 10
 	if len(query) < short || query[0] != '{' {
@@ -35,9 +36,9 @@ func withoutIDs(query json.RawMessage) json.RawMessage {
 }
 
 // isIDList reports whether a condition is $in with strings, and nothing else.
-func isIDList(condition json.RawMessage) (is bool) {
+func isIDList(condition json.RawMessage) (found bool) {
 	for op, list := range jsontext.Members(condition) {
-		if is = string(op) == "$in"; !is {
+		if found = string(op) == "$in"; !found {
 			return false
 		}
 		for id := range jsontext.Elements(list) {
@@ -46,5 +47,5 @@ func isIDList(condition json.RawMessage) (is bool) {
 			}
 		}
 	}
-	return is
+	return found
 }

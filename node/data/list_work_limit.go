@@ -26,7 +26,7 @@ const (
 // returns an error if the cost exceeds the budget. If the save needs no such check, listGuard returns nil.
 func listGuard(ctx context.Context, changes []Change) func(*Object) error {
 	seen, repeats, added := map[string]bool{}, map[string]int64{}, map[string]int64{}
-	all := 0
+	totalRepeats := 0
 	for _, c := range changes {
 		column, _, _ := strings.Cut(c.Path, ".")
 		added[column] += leandoc.DecodeWork(c.Value)
@@ -35,11 +35,11 @@ func listGuard(ctx context.Context, changes []Change) func(*Object) error {
 		}
 		if seen[c.Path] {
 			repeats[column]++
-			all++
+			totalRepeats++
 		}
 		seen[c.Path] = true
 	}
-	if all <= freeRepeats {
+	if totalRepeats <= freeRepeats {
 		return nil
 	}
 	return func(o *Object) error {
@@ -48,7 +48,7 @@ func listGuard(ctx context.Context, changes []Change) func(*Object) error {
 			work += replicas * n * (added[column] + leandoc.DecodeWork(o.Columns[column]))
 		}
 		if meter := budget.NewMeter(budget.Allowance(ctx)); !meter.Spend(work) {
-			return fmt.Errorf("%w: %d operations on the same lists exceed the work limit (leanmessage.limit.work): merge them into one", ErrInvalid, all)
+			return fmt.Errorf("%w: %d operations on the same lists exceed the work limit (leanmessage.limit.work): merge them into one", ErrInvalid, totalRepeats)
 		}
 		budget.Of(ctx).Charge(work)
 		return nil

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Errors for refused operations. They may be wrapped with more detail. Any other error is a *wire.Error, and means that
-// the outcome is unknown unless its code says otherwise.
+// Errors for refused operations. They might be wrapped with more detail. Any other error is a *wire.Error, and means
+// that the operation's outcome is unknown, unless the error's code indicates otherwise.
 var (
 	ErrNotFound  = errors.New("there is no such object")
 	ErrForbidden = errors.New("this is not allowed")
@@ -87,13 +87,13 @@ type Save struct {
 	Created, Updated int64
 }
 
-// Fields that record role membership in the object of a member. A member is an account or another role. Only package
-// classes interprets these fields, and clients never see them.
+// These fields record role membership. They are stored in the object of the member, which is an account or another
+// role. Only the package named classes interprets these fields, and clients never see them.
 const (
 	// ColumnRoles holds the ids of the roles that a member is in.
 	ColumnRoles = "__roles"
-	// SecretRoles is a secret that marks ColumnRoles as complete. An object without it was stored by an older release,
-	// which listed the members in the role's object instead.
+	// SecretRoles is a secret that marks ColumnRoles as complete. An object without this secret was stored by an older
+	// release, which listed the members in the role's object instead.
 	SecretRoles = "roles"
 )
 
@@ -108,7 +108,7 @@ type Search struct {
 	Skip, Limit int
 	After       string   // cursor: only ids after this one; overrides Order and Skip, so sort the first page by objectId
 	Count       bool     // also return the total number of matches
-	Only        []string // the columns needed, others may be omitted; empty: all
+	Only        []string // the columns that the caller needs; the result might omit the others; empty: all
 	Partial     bool     // let a page of large objects end before Limit instead of failing; do not combine with Skip
 
 	// Edge is a cursor: the search continues after that position in Order. See [Object.Edge]. It cannot be combined

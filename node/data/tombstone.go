@@ -9,8 +9,9 @@ import (
 )
 
 // Tombstones is implemented by a [Store] that keeps a record (a tombstone) of each imported object that was deleted. A
-// later import cannot recreate such an object: a save that creates it with [document.SecretProvenance] fails with
-// ErrExists. All nodes must support format level 15, which added tombstones.
+// later import cannot recreate such an object. An import's save carries [document.SecretProvenance], and such a save
+// fails with ErrExists if it would create an object that has a tombstone. All nodes must support format level 15, which
+// added tombstones.
 type Tombstones interface {
 	// Tombstone returns an object's tombstone, or nil if it has none.
 	Tombstone(ctx context.Context, at Place) (*document.Tombstone, error)

@@ -16,8 +16,8 @@ import (
 )
 
 // claimer claims an object's unique values, such as a username, for the duration of one save. A claim reserves a value
-// for one object before that object is written, and is identified by a random number. Package document explains why the
-// protocol is safe if it is interrupted at any step.
+// for one object before that object is written. Each claim is identified by a random number. The package named document
+// explains why this protocol stays safe even if it is interrupted at any step.
 type claimer struct {
 	shards *Shards
 
@@ -29,8 +29,8 @@ type claimer struct {
 const (
 	// maxClaimAttempts limits the attempts to claim one contended value.
 	maxClaimAttempts = 200
-	// claimGraceMillis is how long a claim is protected while its object is not saved yet. It affects only how soon
-	// another object can take the value, not correctness.
+	// claimGraceMillis is how long a claim is protected from takeover while the claiming object is not saved yet. The
+	// duration affects only how soon another object can take the value, not correctness.
 	claimGraceMillis = 3000
 )
 
@@ -119,8 +119,8 @@ func runParallel(n int, do func(i int)) {
 	others.Wait()
 }
 
-// tryClaim claims a value if it is unclaimed. It also takes over a current claim whose number equals the parameter
-// replaces.
+// tryClaim claims a value if the value is unclaimed. It also takes over an existing claim if the parameter replaces
+// holds that claim's number.
 func (u *claimer) tryClaim(ctx context.Context, v *document.Claimed, replaces uint64) (kernel.Result, error) {
 	return u.command(ctx, &document.Claim{Value: u.root(v), ID: u.at.ID, Number: random() | 1, Instead: replaces})
 }
@@ -166,8 +166,9 @@ func (u *claimer) await(ctx context.Context, v *document.Claimed) error {
 		if taken.ClaimNumber() != holder {
 			holder, since = taken.ClaimNumber(), time.Now()
 		}
-		// After a clock has run ahead, a shard's time stops until real time catches up. So also measure the claim's age
-		// locally. The field Count holds that age in milliseconds.
+		// The shard reports the claim's age in milliseconds, in the field Count. But a shard's time never goes
+		// backward: if a clock has run ahead, the shard's time stops until real time catches up. The reported age would
+		// not grow meanwhile, so also measure the age locally.
 		taken.Count = max(taken.Count, uint64(time.Since(since).Milliseconds()))
 		free, err := u.isFree(ctx, v, &taken)
 		if err != nil {
@@ -183,9 +184,9 @@ func (u *claimer) await(ctx context.Context, v *document.Claimed) error {
 	return &wire.Error{Code: wire.CodeUnavailable, Text: "many want the same " + v.Path + ", ask again"}
 }
 
-// isFree reports whether a competing claim can be taken over. That is so if its object does not have the value, and can
-// no longer get it with that claim. A claim younger than claimGraceMillis is never free. The error is a [TakenError] if
-// the object has the value.
+// isFree reports whether a competing claim can be taken over. A takeover is possible if the competing object does not
+// have the value, and can no longer get the value with that claim. A claim younger than claimGraceMillis is never free.
+// The error is a [TakenError] if the competing object has the value.
 func (u *claimer) isFree(ctx context.Context, v *document.Claimed, taken *kernel.Result) (bool, error) {
 	if taken.Refusal != kernel.Exists {
 		return false, refusalError(taken)
@@ -217,8 +218,9 @@ func (u *claimer) isFree(ctx context.Context, v *document.Claimed, taken *kernel
 	}
 }
 
-// renounce releases the claims that this save created for paths that sort after the given path. An empty path releases
-// all of them. Errors are ignored, because another object can take over an unused claim anyway.
+// renounce releases the claims that this save created, but only for paths that sort after the given path. An empty path
+// releases all claims that this save created. Errors are ignored, because another object can take over an unused claim
+// anyway.
 func (u *claimer) renounce(ctx context.Context, after string) {
 	var released []document.Claimed
 	u.claims = slices.DeleteFunc(u.claims, func(c document.Claimed) bool {

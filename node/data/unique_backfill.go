@@ -22,15 +22,18 @@ import (
 type Indexer interface {
 	// ConstrainedClasses returns the classes that have constraints, in order.
 	ConstrainedClasses(ctx context.Context, app wire.AppID) ([]string, error)
-	// StartBackfill starts the backfill of some classes. It first waits until all nodes enforce their current
-	// constraints. If rescan is set, a backfill that has already begun starts over.
+	// StartBackfill starts the backfill of some classes. It first waits until all nodes enforce the current constraints
+	// of those classes. If rescan is set, a backfill that has already begun starts over.
 	StartBackfill(ctx context.Context, app wire.AppID, classes []string, rescan bool) error
 	// Backfill indexes the next page of a class, and reports whether all objects are now indexed. If readOnly is set,
 	// it indexes nothing and only reports.
 	Backfill(ctx context.Context, app wire.AppID, class string, readOnly bool) (done bool, err error)
 	// Duplicates returns a page of the values that several objects share. It also returns the cursor of the next page,
-	// or "" after the last. Unless readOnly is set, it also reserves each value that has lost its owner for one of the
-	// remaining objects, and may restart the backfill.
+	// or "" after the last page.
+	//
+	// One of the objects normally owns the shared value, which means that it has reserved the value. If a value has
+	// lost its owner, Duplicates reserves the value for one of the remaining objects. Duplicates might also restart the
+	// backfill. It does neither if readOnly is set.
 	Duplicates(ctx context.Context, app wire.AppID, class, after string, readOnly bool) (page []Duplicate, next string, err error)
 	// ReserveNumbers raises the auto-increment counters of a class above the numbers in the given rows, which are about
 	// to be imported.
@@ -196,8 +199,9 @@ func (s *Shards) reindexSome(ctx context.Context, c *constraints, page []Object)
 	return indexed, nil
 }
 
-// reindex makes an object claim (reserve) exactly the index keys that its columns produce. If another object has one of
-// them, it is recorded as a duplicate. Its columns and updatedAt stay as they are.
+// reindex makes an object claim (reserve) exactly the index keys that the object's columns produce. If another object
+// already has one of those keys, the object o is recorded as a duplicate. The columns and the updatedAt of o do not
+// change.
 func (s *Shards) reindex(ctx context.Context, c *constraints, o *Object) error {
 	for try := range maxSaveAttempts {
 		if o.Version == 0 {

@@ -13,18 +13,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// In a unique index, each key is claimed (reserved) by one object, its claimant. Other objects can still have the same
-// key, if they predate the index or were imported. Keys are identified by their digests.
+// In a unique index, each key is claimed (reserved) by one object, which is called the key's claimant. Other objects
+// can still have the same key, if they predate the index or were imported. Keys are identified by their digests.
 //
-// duplicateClass is the internal collection that holds one record for each such key. The record lists the objects that
-// have the key without claiming it. It keeps new objects from taking the key after the claimant is gone. It may also
-// list objects that no longer have the key.
+// duplicateClass is the internal collection that holds one record for each key that is shared in this way. The record
+// lists the objects that have the key without claiming it. The record keeps new objects from taking the key after the
+// claimant is gone. A record can be out of date, and list objects that no longer have the key.
 const (
 	duplicateClass = "_IndexDuplicate"
 	columnIDs      = "ids"
 
 	// maxRecorded is the maximum number of ids in a record. When a full record shrinks, all objects are scanned again
-	// to find those that did not fit.
+	// to find the duplicates that did not fit into the record.
 	maxRecorded = 1000
 	// duplicatePage is the maximum number of records in a page.
 	duplicatePage = 100
@@ -90,7 +90,7 @@ func without(ids []string, id string) []string {
 	return slices.DeleteFunc(slices.Clone(ids), func(other string) bool { return other == id })
 }
 
-// sharing returns a [Duplicate] for a key. Its IDs are those of the given objects that still have the key.
+// sharing returns a [Duplicate] for a key. The result lists each of the given objects that still has the key.
 func (s *Shards) sharing(ctx context.Context, c *constraints, digest string, ids []string) (Duplicate, error) {
 	perObject := make([]Duplicate, len(ids))
 	err := forEach(ids, func(i int, id string) error {
@@ -112,7 +112,7 @@ func (s *Shards) sharing(ctx context.Context, c *constraints, digest string, ids
 	return all, err
 }
 
-// describe describes one key of an object. The result is empty if the object does not have it.
+// describe describes one key of an object. The result is empty if the object does not have that key.
 func (c *constraints) describe(o *Object, digest string) Duplicate {
 	key, has := c.keysOf(o)[digest]
 	if !has {
@@ -160,8 +160,8 @@ func (s *Shards) Duplicates(ctx context.Context, app wire.AppID, class, after st
 	return slices.DeleteFunc(page, func(d Duplicate) bool { return len(d.IDs) < 2 && !d.Oversize }), next, err
 }
 
-// review returns the objects that have a recorded key now. Unless readOnly is set, it also makes one of them claim the
-// key if none does, and prunes the record.
+// review returns the objects that currently have the key of a record. Unless readOnly is set, review also prunes the
+// record, and makes one of the objects claim the key if the key is unclaimed.
 func (s *Shards) review(ctx context.Context, c *constraints, digest string, record *Object, readOnly bool) (Duplicate, error) {
 	claimant, err := s.claimant(ctx, c.class, keyPath(digest), keyText)
 	if err != nil {
@@ -188,7 +188,7 @@ func (s *Shards) review(ctx context.Context, c *constraints, digest string, reco
 	return d, s.prune(ctx, c, record, unclaimed)
 }
 
-// ensureClaim tries to make an object claim a key, and reports whether it then does.
+// ensureClaim tries to make an object claim a key, and reports whether the object has the claim afterwards.
 func (s *Shards) ensureClaim(ctx context.Context, c *constraints, digest, id string) (bool, error) {
 	o, err := s.getOrEmpty(ctx, c.object(id))
 	if err == nil && !o.claims(digest) {

@@ -17,7 +17,7 @@ import (
 )
 
 // keyText is the constant value of the secrets that store index keys. A secret is a field that clients never see. An
-// object has one for each of its keys in a unique index, and the secret's name contains the key's digest.
+// object has one secret for each of its keys in a unique index, and the secret's name contains the key's digest.
 const keyText = "1"
 
 // keyPath returns the name of the secret for an index key.
@@ -35,8 +35,8 @@ func (e *DuplicateError) Unwrap() error { return ErrTaken }
 
 type importKey struct{}
 
-// Importing returns a context for saving imported objects. Such saves assign no auto-increment numbers. If one violates
-// a unique index, it still succeeds, and the object is recorded as a duplicate.
+// Importing returns a context for saving imported objects. Such saves assign no auto-increment numbers. If such a save
+// violates a unique index, the save still succeeds, and the object is recorded as a duplicate.
 func Importing(ctx context.Context) context.Context { return context.WithValue(ctx, importKey{}, true) }
 
 // saveConstrained saves an object, and enforces the unique indexes and auto-increment columns of its class (its
@@ -61,8 +61,9 @@ func (s *Shards) saveConstrained(ctx context.Context, save *Save) (o *Object, er
 }
 
 // checkUniquePaths returns a [TakenError] if the save sets a value at one of the paths in [Save.Unique], and another
-// object has that value. This error takes precedence over a [DuplicateError], because callers recover from it. For
-// example, they merge two objects for the same device, or sign in to the account that a concurrent request has created.
+// object has that value. A TakenError takes precedence over a [DuplicateError], because callers can recover from a
+// TakenError. For example, they merge two objects for the same device, or sign in to the account that a concurrent
+// request has created.
 func (s *Shards) checkUniquePaths(ctx context.Context, save *Save) error {
 	for _, path := range slices.Sorted(slices.Values(save.Unique)) {
 		text := save.textAt(path)
@@ -80,8 +81,9 @@ func (s *Shards) checkUniquePaths(ctx context.Context, save *Save) error {
 	return nil
 }
 
-// indexLateSave reindexes an object if the constraints changed during a slow save. The scan that indexes existing
-// objects may have missed it. The save has already succeeded, so errors are ignored and left to a later scan.
+// indexLateSave reindexes an object if the constraints changed during a slow save. New constraints start a scan that
+// indexes the existing objects, but that scan might have missed this object. The save has already succeeded, so errors
+// are ignored, and a later scan indexes the object instead.
 func (s *Shards) indexLateSave(ctx context.Context, used *constraints, id string) {
 	ctx, cancel := context.WithTimeout(context.WithValue(ctx, noticeKey{}, nil), constraintTTL)
 	defer cancel()
@@ -98,8 +100,9 @@ func (c *constraints) object(id string) Place {
 	return Place{App: c.class.App, Class: c.class.Class, ID: id}
 }
 
-// indexWriter writes one object together with its index keys. The object claims (reserves) each key's secret like any
-// unique value. So the shards free the key when the object drops it or is deleted.
+// indexWriter writes one object together with its index keys. Each key is stored as a secret, which the object claims
+// (reserves) like any other unique value. The shards release a unique value when its object drops the value or is
+// deleted, so index keys need no separate cleanup.
 type indexWriter struct {
 	*constraints
 
@@ -146,8 +149,8 @@ func (s *Save) check(ctx context.Context, old *Object) error {
 	return err
 }
 
-// replace applies a save only if the object still has the version of old. The caller has checked the save's condition
-// against that version.
+// replace applies a save only if the object still has the version old.Version. The caller has checked the save's
+// condition against that version.
 func (w *indexWriter) replace(ctx context.Context, save *Save, old *Object) (*Object, error) {
 	pinned := *save
 	if pinned.If, pinned.Where = old.Version, nil; old.Version == 0 {
@@ -157,8 +160,8 @@ func (w *indexWriter) replace(ctx context.Context, save *Save, old *Object) (*Ob
 	return w.write(ctx, &pinned, old)
 }
 
-// refuse returns the given refusal. But if the save is a retry of one that succeeded, it returns the saved object
-// instead.
+// refuse returns the given refusal, unless the save is a retry of an earlier save that succeeded. In that case refuse
+// returns the saved object.
 func (w *indexWriter) refuse(ctx context.Context, save *Save, refusal error) (*Object, error) {
 	if save.Token == (kernel.Token{}) || save.ID == "" || isOutcomeUnknown(refusal) {
 		return nil, refusal
@@ -205,9 +208,11 @@ func (w *indexWriter) preview(ctx context.Context, save *Save, old *Object) (*Ob
 	return indexed.Preview(changes)
 }
 
-// admit checks the keys that an object would have after a save. It refuses a new key that a recorded duplicate has. If
-// the object is itself a duplicate, it already has some keys without a claim. Those are deleted from the map keys, so
-// that the object can still be updated.
+// admit checks the keys that an object would have after a save. It refuses a new key if a recorded duplicate already
+// has that key.
+//
+// If the object is itself a duplicate, it already has some keys that it has not claimed. A save that tried to claim
+// them would fail. So admit deletes those keys from the given map, which lets the object still be updated.
 func (w *indexWriter) admit(ctx context.Context, old *Object, keys map[string]constraint.Key) error {
 	before := w.keysOf(old)
 	var added []string
@@ -226,7 +231,7 @@ func (w *indexWriter) admit(ctx context.Context, old *Object, keys map[string]co
 }
 
 // writeLeniently saves an object even if some of its keys are taken. It claims the free keys, and records the object as
-// a duplicate for each other key.
+// a duplicate for each of the remaining keys.
 func (w *indexWriter) writeLeniently(ctx context.Context, save *Save, old *Object, keys map[string]constraint.Key) (*Object, error) {
 	var unclaimed []string
 	for _, digest := range slices.Sorted(maps.Keys(keys)) {

@@ -31,8 +31,9 @@ type Content struct {
 	Size int64
 
 	// Bucket is the S3 bucket that holds the file, if any. The key in the bucket is derived from the file's [Place].
-	// For a file in a bucket, Sum is zero and Size has another meaning: it is the size limit that the upload must still
-	// be checked against, or 0 if no such check is pending.
+	//
+	// For a file in a bucket, Sum is zero, and Size is not the file's size. Size is instead a size limit: the uploaded
+	// file has yet to be checked against that limit. Size is 0 if no such check is pending.
 	Bucket string
 	// Until is the deadline for the client to start the upload, in Unix milliseconds. It is 0 once the upload is known
 	// to be complete.
@@ -47,9 +48,9 @@ const ColumnContent = "content"
 // APP/ID.TOKEN/name.png.
 const Path = "/files/"
 
-// ColumnKey is the column that holds the file's key, which is the last part of its URL. A key is unique if it was
-// imported, or chosen by a caller with the app's master key. Such a key identifies the file in URLs under the app's own
-// domains.
+// ColumnKey is the column that holds the file's key, which is the last part of the file's URL. A key is unique if it
+// was imported, or if a caller with the app's master key chose it. A unique key identifies the file in URLs under the
+// app's own domains.
 const ColumnKey = "key"
 
 type contentColumn struct {

@@ -1,14 +1,18 @@
 // Package files stores the contents of files, such as images and voice messages. A file's metadata (name, type and
 // owner) is an object in package data.
 //
-// Contents never go through Raft. A [Cluster] stores them on the nodes' own disks, named by their hash, so a copy is
-// either complete or absent, and identical contents are stored once. The node that receives an upload streams it to the
-// nodes for its [Place], and each of them writes it to its [Shelf]. The file is stored once a majority of them have
-// synced it. A read uses any copy, and fails over to another one at the same offset.
+// Contents never go through Raft. A [Cluster] stores them on the nodes' own disks. A copy is named by the hash of its
+// content, and gets that name only once it is fully written. So a copy is either complete or absent, and identical
+// contents are stored once.
 //
-// Each node runs a [Steward], which reconciles its disk with the objects that refer to files. It fetches missing files,
-// scrubs all content slowly to detect corruption, and deletes unreferenced files. It also retries the copies that a
-// node failed to store during an upload.
+// A file's [Place] determines which nodes store the file. The node that receives an upload streams it to those nodes,
+// and each of them writes a copy to its own [Shelf]. The file counts as stored once a majority of those nodes have
+// synced their copies. A read uses any copy. If that copy fails, the read continues with another copy at the same
+// offset.
+//
+// Each node runs a [Steward], which reconciles the node's disk with the objects that refer to files. The Steward
+// fetches missing files, scrubs all content slowly to detect corruption, and deletes unreferenced files. It also
+// retries the copies that a node failed to store during an upload.
 //
 // [Uploads] cleans up uploads that clients started and did not finish.
 //

@@ -9,8 +9,8 @@ import (
 
 // Health reports problems with a node's files.
 type Health struct {
-	// Missing is the number of files that are known to be missing from the node's disk. The node fetches them from its
-	// peers. Lost is how many of those no other node has either.
+	// Missing is the number of files that are known to be missing from the node's disk. The node fetches these files
+	// from its peers. Lost is how many of the missing files are also absent from all other nodes.
 	Missing int64 `json:"missing"`
 	Lost    int64 `json:"lost"`
 	// Damaged is the number of corrupt copies found since the node started.
@@ -29,8 +29,8 @@ func (s *Steward) Health() Health {
 	return Health{Missing: s.missing.Load(), Lost: s.lost.Load(), Damaged: s.c.damagedCopies.Load(), Store: trouble, Ownership: ownership}
 }
 
-// tally counts the database objects that refer to a file that is missing from this disk. The field lost counts those
-// whose file no other node has either.
+// tally counts the database objects whose file is missing from this disk. The field lost counts only the objects whose
+// file is also absent from all other nodes.
 type tally struct{ missing, lost int64 }
 
 // missingFile is a file that should be on this disk but is not.
@@ -49,8 +49,9 @@ type rangeScan struct {
 }
 
 // findMissing marks the referenced files in l.local, and returns up to maxMissingBatch files to fetch. If stopWhenFull
-// is true, it stops as soon as it has that many. Otherwise it visits all objects, so that the tally is complete.
-func (l *rangeScan) findMissing(ctx context.Context, objects Objects, stopWhenFull bool) (missing []missingFile, all tally, err error) {
+// is true, findMissing stops as soon as it has found that many files. Otherwise it visits all objects, so that the
+// tally is complete.
+func (l *rangeScan) findMissing(ctx context.Context, objects Objects, stopWhenFull bool) (missing []missingFile, counts tally, err error) {
 	err = objects.Each(func(at Place, c Content) bool {
 		if c.Bucket != "" || c.Sum[0] < l.first || c.Sum[0] > l.last {
 			return true
@@ -59,15 +60,15 @@ func (l *rangeScan) findMissing(ctx context.Context, objects Objects, stopWhenFu
 			l.local[c.Sum] = true
 			return true
 		}
-		all.missing++
+		counts.missing++
 		if gone, tried := l.failed[c.Sum]; gone {
-			all.lost++
+			counts.lost++
 		} else if !tried && len(missing) < maxMissingBatch {
 			missing = append(missing, missingFile{at, c})
 		}
 		return ctx.Err() == nil && (!stopWhenFull || len(missing) < maxMissingBatch)
 	})
-	return missing, all, err
+	return missing, counts, err
 }
 
 // awaitNextWalk sleeps until the next walk is due. A walk is one comparison of the whole disk with the objects; see

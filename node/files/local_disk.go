@@ -24,8 +24,8 @@ const (
 	bytesPerSync = 1 << 20
 )
 
-// Shelf is the file store on one node's disk. Each file is named by the hash of its content, in a directory named by
-// the first two hex digits. It is safe for concurrent use.
+// Shelf is the file store on one node's disk. Each file is named by the hash of its content. A file's directory is
+// named by the first two hex digits of that hash. A Shelf is safe for concurrent use.
 type Shelf struct {
 	fs   vfs.FS
 	dir  string
@@ -38,8 +38,8 @@ type Shelf struct {
 	synced [256]atomic.Bool
 }
 
-// OpenShelf opens the file store in dir, and creates the directory if needed. It deletes incomplete files. The function
-// full reports whether the disk is too full for more writes.
+// OpenShelf opens the file store in dir, and creates the directory if needed. It deletes incomplete files. The callback
+// named full reports whether the disk is too full for more writes.
 func OpenShelf(disk vfs.FS, dir string, full func() bool) (*Shelf, error) {
 	s := &Shelf{fs: disk, dir: dir, full: full}
 	if err := disk.RemoveAll(disk.PathJoin(dir, tempDir)); err != nil && !errors.Is(err, errNotExist) {
@@ -113,8 +113,8 @@ func (a *fileWriter) Write(p []byte) (int, error) {
 	return a.out.Write(p)
 }
 
-// commit checks that the written bytes match want, and stores the file durably. It replaces any existing copy, which
-// resets the age that garbage collection checks.
+// commit checks that the written bytes match want, and stores the file durably. It replaces any existing copy. The
+// replacement resets the file's age, which protects the file from garbage collection for a while.
 func (a *fileWriter) commit(want Content) error {
 	defer a.abort()
 	if [sha256.Size]byte(a.hash.Sum(nil)) != want.Sum || a.size != want.Size {
@@ -152,7 +152,7 @@ func (a *fileWriter) abort() {
 	_ = a.file.Close() // the file is either synced or about to be deleted
 	a.file = nil
 	if a.path != "" {
-		_ = a.shelf.fs.Remove(a.path) // if this fails, the next OpenShelf deletes it
+		_ = a.shelf.fs.Remove(a.path) // if this fails, the next OpenShelf deletes the file
 	}
 }
 
@@ -196,8 +196,9 @@ func (s *Shelf) remove(sum Sum) error {
 	return nil
 }
 
-// removeOlder deletes a copy if it was last stored before cutoff. It renames the copy before checking its age, so that
-// it cannot delete one that is stored concurrently.
+// removeOlder deletes a copy if the copy was last stored before cutoff. An upload might store the same file again
+// between the age check and the deletion. So removeOlder first moves the copy to a temporary name, and checks and
+// deletes it there. A copy that is too recent is moved back.
 func (s *Shelf) removeOlder(sum Sum, cutoff time.Time) (removed bool, err error) {
 	_, path := s.path(sum)
 	aside := s.fs.PathJoin(s.dir, tempDir, fmt.Sprint(s.next.Add(1)))

@@ -11,8 +11,9 @@ import (
 )
 
 const (
-	// retryInterval is how often a node retries its pending copies. It gives up after maxRetries. By then the target
-	// node has found the missing file itself, in its hourly check of its disk ([Steward.Walk]).
+	// retryInterval is how often a node retries its pending copies. The node gives up on a copy after maxRetries
+	// attempts. By then the target node has noticed the missing file on its own, in the hourly check of its disk
+	// ([Steward.Walk]).
 	retryInterval, maxRetries = time.Minute, int(walkInterval / time.Minute)
 	// maxPendingCopies bounds the retry queue. Further copies are not retried; the target node fetches them in its
 	// hourly check.
@@ -64,25 +65,25 @@ func (s *Steward) Pay(ctx context.Context) error {
 	return nil
 }
 
-// retryCopy sends a pending copy to its node, unless the node has it by now. An error means that the copy failed and
-// should be retried.
+// retryCopy sends a pending copy to the target node, unless that node has the file by now. An error means that the copy
+// failed and should be retried.
 func (c *Cluster) retryCopy(ctx context.Context, o pendingCopy) error {
 	if err := c.has(ctx, o.node, o.content); !errors.Is(err, ErrAbsent) {
 		return err
 	}
-	one := replicator{quorum: 1, retryLater: func(wire.NodeID, Content) {}}
-	defer one.abort()
-	one.add(ctx, c, o.node)
+	singleCopy := replicator{quorum: 1, retryLater: func(wire.NodeID, Content) {}}
+	defer singleCopy.abort()
+	singleCopy.add(ctx, c, o.node)
 	from, err := c.Open(ctx, o.at, o.content)
 	if err != nil {
 		return nil // no copy is readable now, so leave the file to the target node's hourly check
 	}
 	defer func() { _ = from.Close() }()
-	content, err := one.copyFrom(from)
+	content, err := singleCopy.copyFrom(from)
 	if err != nil {
 		return err
 	}
-	return one.commit(content, c.nodes.Go)
+	return singleCopy.commit(content, c.nodes.Go)
 }
 
 // has returns nil if a node has a copy, and ErrAbsent if it does not.

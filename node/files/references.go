@@ -15,13 +15,13 @@ import (
 // [RetainedClass], and the row for a file that is attached to a message. A class is a named collection of objects, like
 // a table. The content of an attached file is stored as several blobs: its parts and its thumbnails.
 
-// RetainedClass is the class of the objects that keep a file's content alive after an import has deleted the file. They
-// exist for as long as the import can be undone. Each has the file's id and its [ColumnContent]. Clients cannot access
-// them.
+// RetainedClass is the class of the objects that keep a file's content alive after an import has deleted the file.
+// These objects exist for as long as the import can be undone. Each object has the file's id and the file's
+// [ColumnContent]. Clients cannot access these objects.
 const RetainedClass = "_RetainedFile"
 
-// EachContent calls visit for each file content that one app's objects in the shard st refer to. It stops when visit
-// returns false.
+// EachContent goes through one app's objects in the shard st, and calls visit for each file content that an object
+// refers to. It stops when visit returns false.
 func EachContent(st *state.State, app wire.AppID, visit func(Place, Content) bool) error {
 	more := true
 	for _, class := range []string{Class, RetainedClass} {

@@ -45,10 +45,10 @@ var errFetchFailing = errors.New("files: other nodes do not give the files that 
 // Steward reconciles one node's disk with the objects that refer to files. It does repair, scrubbing and garbage
 // collection.
 //
-// Content is named by its hash, so copies never conflict, and a node that missed a file copies it from any other node.
-// Content has no reference count. Instead, the steward scans all objects once an hour, which costs little and cannot be
-// wrong after a crash. If a crash happens after content is stored but before its object is saved, the content is
-// unreferenced, and is deleted after a day.
+// Content is named by its hash, so copies never conflict, and a node that missed a file can copy it from any other
+// node. Content has no reference count. Instead, the Steward scans all objects once an hour. The scan costs little, and
+// unlike a reference count it cannot be left wrong by a crash. If a crash happens after content is stored but before
+// its object is saved, the content is unreferenced, and is deleted after a day.
 type Steward struct {
 	c            *Cluster
 	objects      Objects
@@ -60,7 +60,8 @@ type Steward struct {
 	walkLock   chan struct{} // a mutex that allows a cancelable wait; held during a walk
 	generation uint32        // see [NewSteward]
 	incomplete atomic.Bool   // files that belong on this disk may still have to be fetched
-	// moves counts the calls of Moved. movesHandled is the value that moves had when the last finished walk started.
+	// The field moves counts the calls of Moved. The field movesHandled is the value of that counter at the start of
+	// the last finished walk.
 	moves, movesHandled atomic.Uint64
 	moved               chan struct{} // wakes Run; capacity 1
 
@@ -144,11 +145,11 @@ func (s *Steward) walk(ctx context.Context) error {
 		if len(local) < maxFilesPerScan && i < 255 {
 			continue
 		}
-		all, err := s.reconcile(ctx, &rangeScan{files: s.c.shelf, local: local, failed: map[Sum]bool{}, first: byte(from), last: byte(i)}, &found)
+		rangeComplete, err := s.reconcile(ctx, &rangeScan{files: s.c.shelf, local: local, failed: map[Sum]bool{}, first: byte(from), last: byte(i)}, &found)
 		if err != nil {
 			return err
 		}
-		complete = complete && all
+		complete = complete && rangeComplete
 		if clockTrusted || mutant.On(mutant.CollectInDoubt) {
 			s.sweep(local, unreferenced, began)
 		}
@@ -167,8 +168,9 @@ func (s *Steward) walk(ctx context.Context) error {
 	return err
 }
 
-// reconcile marks the referenced files in one range, and fetches the missing ones. It adds those that it could not
-// fetch to found. The result complete is true if every file that is still missing is also absent from all other nodes.
+// reconcile marks the referenced files in one range, and fetches the missing ones. It counts the files that it failed
+// to fetch in the parameter found. The result complete is true if every file that is still missing is also absent from
+// all other nodes.
 func (s *Steward) reconcile(ctx context.Context, l *rangeScan, found *tally) (complete bool, err error) {
 	complete = true
 	for counted := false; ctx.Err() == nil; counted = true {
@@ -185,11 +187,11 @@ func (s *Steward) reconcile(ctx context.Context, l *rangeScan, found *tally) (co
 			s.missing.Store(max(s.missing.Load(), found.missing+counts.missing))
 		}
 		s.incomplete.Store(true)
-		all, err := s.fetchMissing(ctx, missing, l) // fetch only after the scan of the objects has ended
+		batchComplete, err := s.fetchMissing(ctx, missing, l) // fetch only after the scan of the objects has ended
 		if err != nil {
 			return false, err
 		}
-		complete = complete && all
+		complete = complete && batchComplete
 	}
 	return complete, context.Cause(ctx)
 }

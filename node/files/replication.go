@@ -17,8 +17,8 @@ import (
 const (
 	// readBytes is how much of a file is read at a time.
 	readBytes = 32 << 10
-	// stallTimeout is how long a peer may make no progress on a transfer. An upload then continues without that peer,
-	// and a read fails over to another copy.
+	// stallTimeout is how long a transfer waits for a peer that makes no progress. After the timeout, an upload
+	// continues without that peer, and a read fails over to another copy.
 	stallTimeout = 10 * time.Second
 )
 
@@ -34,8 +34,8 @@ type Nodes interface {
 	Self() wire.NodeID
 	// Of returns the nodes that should store a file.
 	Of(at Place) []wire.NodeID
-	// Others returns the nodes that Of does not return. After a shard has moved, one of them may still hold the file
-	// for a while.
+	// Others returns the remaining nodes, which are not supposed to store the file. After a shard has moved, one of
+	// these nodes might still hold the file for a while.
 	Others(at Place) []wire.NodeID
 	// Go runs a task in a goroutine that the node waits for at shutdown. It returns false, without running the task, if
 	// the node is already stopping.
@@ -97,21 +97,21 @@ func (c *Cluster) Put(ctx context.Context, at Place, r io.Reader) (Content, erro
 	}
 	defer c.puts.release(at.App)
 	nodes := c.nodes.Of(at)
-	copies := replicator{quorum: len(nodes)/2 + 1, retryLater: func(node wire.NodeID, content Content) {
+	fanOut := replicator{quorum: len(nodes)/2 + 1, retryLater: func(node wire.NodeID, content Content) {
 		c.pending.add(pendingCopy{node: node, at: at, content: content})
 	}}
 	if mutant.On(mutant.LonelyFile) { // a planted bug, see package mutant
-		copies.quorum = 1
+		fanOut.quorum = 1
 	}
-	defer copies.abort()
+	defer fanOut.abort()
 	for _, node := range nodes {
-		copies.add(ctx, c, node)
+		fanOut.add(ctx, c, node)
 	}
-	content, err := copies.copyFrom(r)
+	content, err := fanOut.copyFrom(r)
 	if err != nil {
 		return Content{}, err
 	}
-	return content, copies.commit(content, c.nodes.Go)
+	return content, fanOut.commit(content, c.nodes.Go)
 }
 
 // Begin implements Store. It returns no URL, because clients upload to a node.
@@ -150,8 +150,8 @@ func (r remoteWriter) write(piece []byte) error {
 	defer timer.Stop()
 	err := r.s.Send(piece)
 	if errors.Is(err, io.EOF) { // the peer closed the stream, and may have sent the reason
-		if _, why := r.readResponse(); why != nil {
-			return why
+		if _, reason := r.readResponse(); reason != nil {
+			return reason
 		}
 	}
 	return err
@@ -201,8 +201,8 @@ type nodeCopy struct {
 	node wire.NodeID
 }
 
-func (c *replicator) add(ctx context.Context, from *Cluster, node wire.NodeID) {
-	t, err := from.newCopyWriter(ctx, node)
+func (c *replicator) add(ctx context.Context, store *Cluster, node wire.NodeID) {
+	t, err := store.newCopyWriter(ctx, node)
 	if err != nil {
 		c.err, c.failed = err, append(c.failed, node)
 		return
@@ -210,8 +210,8 @@ func (c *replicator) add(ctx context.Context, from *Cluster, node wire.NodeID) {
 	c.copies = append(c.copies, nodeCopy{t, node})
 }
 
-// copyFrom streams r to all copies, and returns its hash and size. It drops copies that fail, and continues as long as
-// a quorum remains.
+// copyFrom streams r to all copies, and returns the hash and size of the content. It drops copies that fail, and
+// continues as long as a quorum remains.
 func (c *replicator) copyFrom(r io.Reader) (Content, error) {
 	hash := sha256.New()
 	content := Content{}
@@ -248,7 +248,8 @@ func fill(r io.Reader, p []byte) (n int, err error) {
 	return n, err
 }
 
-// dropIfFailed aborts a copy and records its node as failed if err is not nil. It reports whether it did.
+// dropIfFailed does nothing if err is nil. Otherwise it aborts the copy, records the copy's node as failed, and returns
+// true.
 func (c *replicator) dropIfFailed(t nodeCopy, err error) bool {
 	if err != nil {
 		c.err, c.failed = err, append(c.failed, t.node)

@@ -90,12 +90,12 @@ func (s *S3) Begin(ctx context.Context, at Place, life time.Duration) (string, C
 // Link implements Store.
 //
 // Some object stores cannot override the content type of a download. They serve the type that the uploader chose, which
-// may be text/html. Checking the type first does not help, because the uploader can replace the object afterwards. So
-// every link to such a store has the disposition "attachment". Browsers show an attachment in img, audio and video
-// elements, but never open it as a page.
+// might be text/html. Checking the type before signing a link does not help, because the uploader can replace the
+// object afterwards. So every link to such a store has the disposition "attachment". Browsers show an attachment in
+// img, audio and video elements, but never open an attachment as a page.
 //
-// If the right type is essential, Link returns no URL, and the node serves the file itself. That applies to HEAD
-// requests, and to SVG, which browsers do not recognise by its content.
+// Sometimes the right type is essential: for HEAD requests, and for SVG, which browsers do not recognise by its
+// content. In those cases Link returns no URL for such a store, and the node serves the file itself.
 func (s *S3) Link(ctx context.Context, at Place, c Content, how Served) (string, error) {
 	if c.Bucket == "" {
 		return "", nil
@@ -141,8 +141,8 @@ func (s *S3) Put(ctx context.Context, at Place, r io.Reader) (Content, error) {
 	return Content{Bucket: s.name}, nil
 }
 
-// bodyReader wraps the errors of a reader. The S3 client treats a bare io.ErrUnexpectedEOF as the end of the data, and
-// would store a truncated upload.
+// bodyReader wraps the errors of a reader. Without the wrapping, the S3 client would treat io.ErrUnexpectedEOF as the
+// end of the data, and would store a truncated upload.
 type bodyReader struct {
 	r   io.Reader
 	err error
@@ -228,8 +228,8 @@ func (s *S3) Watch(ctx context.Context) error {
 }
 
 // checkBucket returns the reason why the bucket is unusable, or "" if it is usable. The access key needs permission to
-// list the bucket. Without that permission, S3 returns 403 instead of 404 for a missing object, so an abandoned upload
-// could not be detected.
+// list the bucket. Without that permission, S3 returns 403 instead of 404 for a missing object. A node would then be
+// unable to detect that an upload was abandoned.
 func (s *S3) checkBucket(ctx context.Context) string {
 	limited, cancel := context.WithTimeout(ctx, bucketCheckInterval/2)
 	defer cancel()

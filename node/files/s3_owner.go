@@ -15,12 +15,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A backup refers to the files in a bucket without copying them, so a restored copy of a cluster shares them with the
-// original. A marker object records which cluster may delete an app's files.
+// A backup refers to the files in a bucket without copying them, so a cluster that is restored from the backup shares
+// those files with the original cluster. A marker object in the bucket records which cluster is allowed to delete an
+// app's files.
 //
-// A missing marker does not prove that no other cluster uses the files: release 0.3.0 wrote no markers, and a bucket
-// from an earlier configuration gets none. So only the cluster in which an app was created treats unmarked files as its
-// own. A restored cluster needs [S3.TakeOver] first.
+// A missing marker does not prove that no other cluster uses the files. Release 0.3.0 wrote no markers, and no marker
+// is written automatically to a bucket that is no longer the configured one. So only the cluster in which an app was
+// created treats unmarked files as its own. A restored cluster must call [S3.TakeOver] before it can delete the files.
 const (
 	ownerPrefix   = ".quorate/owner/" // key prefix of a marker, followed by the app's id; see ownName for the content
 	maxOwnerBytes = 256
@@ -28,7 +29,7 @@ const (
 	reclaimEvery = time.Hour
 )
 
-// ErrNotOwner is returned instead of deleting a file that another cluster may use. Such an error also matches
+// ErrNotOwner is returned instead of deleting a file that another cluster might still use. Such an error also matches
 // [ErrBucket].
 var ErrNotOwner = errors.New("files: this cluster does not own the files in the bucket")
 
@@ -49,8 +50,8 @@ func (e *notOwnerError) Error() string {
 // Is implements the interface of [errors.Is].
 func (*notOwnerError) Is(target error) bool { return target == ErrNotOwner || target == ErrBucket }
 
-// SetCluster names the cluster that uses the bucket. From then on, [S3.Remove] refuses the files
-// that another cluster has claimed. Call it before any other method.
+// SetCluster names the cluster that uses the bucket. From then on, [S3.Remove] refuses to delete the files that another
+// cluster has claimed. Call SetCluster before any other method.
 func (s *S3) SetCluster(name string) { s.cluster = name }
 
 // Copies distinguishes apps that were restored from a backup from apps that were created in this cluster.
@@ -64,8 +65,8 @@ type Copies interface {
 // restored.
 func (s *S3) SetCopies(copies Copies) { s.copies = copies }
 
-// ownName returns the marker content that names this cluster as the owner of an app's files. That is NAME, the
-// cluster's name, or NAME@COPY for a restored app, where COPY is the result of [Copies.ID].
+// ownName returns the marker content that names this cluster as the owner of an app's files. The content is normally
+// NAME, which is the cluster's name. For a restored app it is NAME@COPY, where COPY is the result of [Copies.ID].
 func (s *S3) ownName(ctx context.Context, app wire.AppID) (string, error) {
 	if s.copies == nil {
 		return s.cluster, nil
@@ -104,8 +105,9 @@ func (s *S3) checkOwner(ctx context.Context, content Content, app wire.AppID) (c
 		return false, err
 	}
 	owner, err := s.readMarker(ctx, content, app)
-	// If self is a plain NAME, also accept a marker NAME@COPY. The deletion of an app may have been interrupted and
-	// resumed, and may already have removed the copy's id.
+	// If self is a plain NAME, also accept a marker NAME@COPY. This case arises when the deletion of a restored app is
+	// interrupted and resumed. The first attempt might already have removed the copy's id, so that ownName now returns
+	// a plain NAME.
 	if err != nil || cmp.Or(owner, s.cluster) == self || strings.HasPrefix(owner, self+"@") || mutant.On(mutant.ForeignFileRemoved) {
 		return owner != "", err
 	}
@@ -141,8 +143,9 @@ func writeMarker(ctx context.Context, bucket *objectstore.Bucket, app wire.AppID
 }
 
 // Disclaim is called when an app is restored from a backup. The parameter original names the backup's cluster, and is
-// empty if that is unknown. Before the restore, this cluster may have written its own marker for the app, which was
-// still empty. Disclaim deletes that marker, because it would stop the original cluster from deleting its files.
+// empty if that cluster is unknown. The app existed here, without data, before the restore. During that time this
+// cluster might have written a marker that names itself as the owner. Disclaim deletes that marker, because the marker
+// would stop the original cluster from deleting the app's files.
 func (s *S3) Disclaim(ctx context.Context, app wire.AppID, original string) error {
 	defer s.recheck.Store(true)
 	if original == "" || original == s.cluster { // the marker may belong to the original cluster
@@ -166,8 +169,8 @@ func (s *S3) Claim(ctx context.Context, apps func() []wire.AppID) error {
 	return nil
 }
 
-// claimAll runs one round of Claim. The map before holds the time at which each app was last confirmed as this
-// cluster's. The result is the updated map.
+// claimAll runs one round of Claim. The parameter before maps each app to the time at which this cluster was last
+// confirmed as the app's owner. The result is the updated map.
 func (s *S3) claimAll(ctx context.Context, apps []wire.AppID, before map[wire.AppID]time.Time) map[wire.AppID]time.Time {
 	ctx, cancel := context.WithTimeout(ctx, bucketCheckInterval)
 	defer cancel()

@@ -9,15 +9,15 @@ import (
 )
 
 // The names of the secrets of a file's database object, in addition to [SecretUploader]. A secret is a field that only
-// nodes can read, never clients. Each of these holds a JSON string.
+// nodes can read, never clients. Each of these secrets holds a JSON string.
 const (
-	// SecretURLToken is the unguessable part of the file's URL. A file without it is a legacy file from release 0.3.0
-	// or earlier, and may be downloadable by its id alone.
+	// SecretURLToken is the unguessable part of the file's URL. A file without this secret is a legacy file from
+	// release 0.3.0 or earlier, and might be downloadable by its id alone.
 	SecretURLToken = "urlToken"
 	// SecretBucketSum is the SHA-256 of content that a node has written to a bucket.
 	SecretBucketSum = "bucketSum"
 	// SecretApprovedSum is the SHA-256 of the content that a data import expects for the file. An upload with that hash
-	// may replace the file's current content, and need not match the file's metaData column.
+	// is allowed to replace the file's current content, and need not match the file's metaData column.
 	SecretApprovedSum = "approvedSum"
 )
 

@@ -7,9 +7,9 @@ import (
 )
 
 const (
-	// maxPuts limits a node's concurrent uploads from clients. A node accepts twice as many copies from its peers, so
-	// that in a cluster of three it never refuses a copy of an upload that another node has accepted. Each upload uses
-	// up to half a megabyte of memory.
+	// maxPuts limits a node's concurrent uploads from clients. A node accepts twice as many concurrent copies from its
+	// peers. In a cluster of three nodes, that covers all uploads that the two other nodes can accept, so no copy is
+	// refused. Each upload uses up to half a megabyte of memory.
 	maxPuts = 32
 	// maxGets limits a node's concurrent reads for clients. Reads for peers have a separate limit of the same size.
 	maxGets = 128
@@ -17,8 +17,9 @@ const (
 
 // transferLimiter is a semaphore that limits concurrent client transfers, and shares its permits fairly among apps.
 //
-// The last quarter of the permits is reserved for apps that have no active transfer. The rest is shared equally among
-// the apps with active transfers. An app may exceed its share only if enough permits remain free for others.
+// The last quarter of the permits is reserved for apps that have no active transfer. The other permits are shared
+// equally among the apps with active transfers. An app is allowed to exceed its share only if enough permits remain
+// free for other apps.
 type transferLimiter struct {
 	limit int
 

@@ -43,9 +43,9 @@ type Uploads struct {
 	Objects data.Store
 }
 
-// Forget deletes a file's object if it matches condition. Content in a bucket is deleted first, regardless of the
-// condition, so that a failed call can be retried. Content on the nodes' disks is garbage collected once it has been
-// unreferenced for a day.
+// Forget deletes a file's object if the object matches condition. Content in a bucket is deleted first, regardless of
+// the condition. With this order, a failed call leaves the object in place, so the call can be retried. Content on the
+// nodes' disks is garbage collected once it has been unreferenced for a day.
 func (u Uploads) Forget(ctx context.Context, at Place, condition json.RawMessage) error {
 	o, err := u.Objects.Get(ctx, at.object(), data.Asker{Node: true})
 	if err != nil {
@@ -60,8 +60,8 @@ func (u Uploads) Forget(ctx context.Context, at Place, condition json.RawMessage
 }
 
 // Measure checks the size of a file that was uploaded directly to a bucket. If the file exceeds the limit that applied
-// to its upload, Measure deletes it and returns a TooLargeError. Once the upload URL has expired the content can no
-// longer change, so Measure then records that no further check is needed.
+// to its upload, Measure deletes the file and returns a TooLargeError. The content can no longer change once the upload
+// URL has expired. So if the check passes after that time, Measure records that no further check is needed.
 func (u Uploads) Measure(ctx context.Context, at Place, o *data.Object, now time.Time) error {
 	content, _ := ContentOf(o.Columns[ColumnContent])
 	if content.Bucket == "" || content.Size == 0 {
@@ -139,8 +139,8 @@ func (u Uploads) Run(ctx context.Context, begun Begun, wall clock.Wall, logger *
 // endAll finalizes all expired uploads, in batches. It returns the numbers of deleted files and of failures, and the
 // first error.
 //
-// A bucket error does not stop the other uploads. Too many other errors in a row indicate a problem with the cluster,
-// and postpone the rest until the next run.
+// A bucket error for one upload does not keep the other uploads from being finalized. But too many consecutive errors
+// of any other kind indicate a problem with the cluster. The remaining uploads are then postponed until the next run.
 func (u Uploads) endAll(ctx context.Context, begun Begun, now time.Time) (ended, failed int, err error) {
 	failures := 0
 	u.Store = &failFastStore{Store: u.Store}
@@ -170,8 +170,8 @@ func (u Uploads) endAll(ctx context.Context, begun Begun, now time.Time) (ended,
 	return ended, failed, err
 }
 
-// failFastStore stops calling the bucket after it has once failed to respond, because each further call would wait for
-// the same timeout.
+// failFastStore stops calling the bucket once the bucket has failed to respond, because each further call would wait
+// for the same timeout.
 type failFastStore struct {
 	Store
 	unreachable error

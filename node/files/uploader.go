@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// SecretUploader names a secret of a file's database object, that is, a field that clients cannot read. It holds the id
-// of the user who uploaded the file, if that user was signed in.
+// SecretUploader names a secret of a file's database object. A secret is a field that clients cannot read. This secret
+// holds the id of the user who uploaded the file, if that user was signed in.
 const SecretUploader = "uploader"
 
 // BelongsTo reports whether the user uploaded the file. If no uploader was recorded, as for older and imported files,

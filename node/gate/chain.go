@@ -10,14 +10,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Line is an app's chain of interceptors ([Gate]), which may refuse or change a user's action before it takes effect.
-// It is safe for concurrent use.
+// Line is an app's chain of interceptors ([Gate]), which can refuse or change a user's action before the action takes
+// effect. A Line is safe for concurrent use.
 type Line struct {
 	gates    []Gate
-	mayBlock bool // at least one interceptor may block
+	mayBlock bool // at least one interceptor can block (wait)
 	run      func(task func(context.Context))
 
-	order  *tasks.Order[orderKey] // orders the actions when an interceptor may block
+	order  *tasks.Order[orderKey] // orders the actions when an interceptor can block
 	logger *slog.Logger
 }
 
@@ -27,7 +27,7 @@ type orderKey struct {
 	conversation wire.ConversationID
 }
 
-// New returns a chain of interceptors, or nil if there are none. The function run must start a task in a goroutine,
+// New returns a chain of interceptors, or nil if there are none. The callback run must start a task in a goroutine,
 // with a context that is canceled when the node stops.
 func New(run func(task func(context.Context)), gates ...Gate) *Line {
 	if len(gates) == 0 {
@@ -43,8 +43,8 @@ func (l *Line) LogTo(logger *slog.Logger) {
 	}
 }
 
-// Follow makes this chain share the ordering of the chain that it replaces, so that new actions wait for those still in
-// the old chain. Either chain may be nil.
+// Follow makes this chain share its ordering state with old, the chain that it replaces. New actions then wait for the
+// earlier actions that are still in the old chain. Either chain may be nil.
 func (l *Line) Follow(old *Line) {
 	if l != nil && old != nil {
 		l.order = old.order
@@ -52,8 +52,9 @@ func (l *Line) Follow(old *Line) {
 }
 
 // Pass runs an action through the interceptors, and then calls onResult once, with the refusal or nil. If no
-// interceptor can block, onResult is called before Pass returns. Otherwise it is called in a goroutine. For one user
-// and conversation, the results are delivered in the order in which Pass was called.
+// interceptor can block its goroutine ([Gate.Waits]), onResult is called before Pass returns. Otherwise onResult is
+// called in another goroutine. For one user and conversation, the results are delivered in the order in which Pass was
+// called.
 func (l *Line) Pass(a *Act, onResult func(*Refusal)) {
 	if !l.mayBlock {
 		onResult(l.intercept(context.Background(), a))

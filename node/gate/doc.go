@@ -1,6 +1,6 @@
-// Package gate runs interceptors, such as word filters and an app's before-hooks, that may
-// refuse or change a user's action before it takes effect. A [Gate] is an interceptor, and a
-// [Line] is an app's chain of them.
+// Package gate runs interceptors, which can refuse or change a user's action before the action takes effect. Examples
+// are word filters and an app's before-hooks. A [Gate] is an interceptor, and a [Line] is an app's chain of
+// interceptors.
 //
 // Invariants:
 //

@@ -9,11 +9,11 @@ import (
 
 // Gate is an interceptor, which may refuse or modify an action. It must be safe for concurrent use.
 type Gate interface {
-	// Pass returns nil to allow an action, or a refusal. It may modify only the fields of [Act] that are documented as
-	// replaceable.
+	// Pass returns nil to allow an action, or a refusal. It is allowed to modify only the fields of [Act] that are
+	// documented as replaceable.
 	Pass(ctx context.Context, a *Act) *Refusal
-	// Waits reports whether Pass may block. A non-blocking Pass may run on the goroutine that reads requests, and must
-	// be fast.
+	// Waits reports whether Pass might block its goroutine. A Pass that never blocks might run on the goroutine that
+	// reads requests, and must therefore be fast.
 	Waits() bool
 }
 
@@ -55,8 +55,8 @@ type Act struct {
 	Attributes   []byte        // for Start, Update and SignIn: a JSON object; an interceptor may replace it in an Update
 	Quiet        *bool         // for Update, instead of Attributes: whether notifications are muted
 
-	// Names holds the short texts other than a message's body that other users will see, such as a name, a nickname, a
-	// status or a quote. An interceptor may replace them.
+	// Names holds short texts that other users will see, such as a name, a nickname, a status or a quote. A message's
+	// body is not among them. An interceptor is allowed to replace these texts.
 	Names []string
 
 	// Change is the reason why an interceptor changed the message; nil: it is unchanged. See [Act.Replace].

@@ -12,8 +12,8 @@ type Stream struct {
 	Shown   int  // bytes of the body that readers already have, and that must not change
 	Written int  // bytes that the writer has sent, including this request
 
-	// Withheld is the text that an interceptor cut from the end of an open stream's body. The interceptors get it again
-	// together with the next piece.
+	// Withheld is the text that an interceptor cut from the end of an open stream's body. The interceptors receive that
+	// text again together with the next piece.
 	Withheld []byte
 }
 

@@ -17,7 +17,8 @@ import (
 // replicas in l.Ended, and initializes the replicas in l.Heirs, which are the child shards of a split or merge. It
 // returns the ledger without those pending changes.
 //
-// The caller must have closed the replicas in l.Ended, and flushed those that are parents of child shards.
+// The caller must have closed the replicas in l.Ended. If such a replica is the parent of a child shard, the caller
+// must also have flushed it.
 func Commit(stores *raftlog.Stores, l *Ledger) (*Ledger, error) {
 	if err := write(stores, l); err != nil {
 		return nil, err
@@ -47,8 +48,8 @@ func write(stores *raftlog.Stores, l *Ledger) error {
 	return stores.SetLedger(text, ended...)
 }
 
-// finish applies the ledger's pending changes to the state store, and then saves the ledger without them. It can be
-// repeated after a crash.
+// finish applies the ledger's pending changes to the state store, and then saves the ledger without those changes. It
+// is safe to run finish again after a crash.
 func finish(stores *raftlog.Stores, l *Ledger) (*Ledger, error) {
 	if len(l.Ended) == 0 {
 		return l, nil
@@ -73,8 +74,9 @@ func finish(stores *raftlog.Stores, l *Ledger) (*Ledger, error) {
 	return done, write(stores, done)
 }
 
-// errInherited means that changeRows already ran before a crash. The evidence is that a parent shard's record (the row
-// with its Raft progress) is gone or is no longer marked as sealed for the split or merge.
+// errInherited means that changeRows already ran before a crash. The evidence is in a parent shard's record, which is
+// the row with the shard's Raft progress. Either that record is gone, or it is no longer marked as sealed for the split
+// or merge.
 var errInherited = errors.New("holding: the heirs have their rows")
 
 // changeRows updates the state store in one batch. It deletes the rows of the removed replicas, except those that a
@@ -116,8 +118,8 @@ func unclaimed(slots wire.SlotRange, heirs []Heir) (rest []wire.SlotRange) {
 	return append(rest, slots)
 }
 
-// inherit adds the rows that a child shard needs to start to the batch b: its record, and its progress in event
-// delivery. Both are derived from its parents' rows.
+// inherit adds the initial rows of a child shard to the batch b. These rows hold the child's record and its progress in
+// event delivery. Both are derived from the rows of the child's parents.
 func inherit(db *pebble.DB, b *pebble.Batch, h Heir) (err error) {
 	var views []*kernel.View
 	defer func() {

@@ -43,9 +43,9 @@ type Heir struct {
 	Configuration []byte    `json:"configuration"` // the encoded initial raft configuration
 }
 
-// Next returns the ledger that a node should have according to a cluster table, and whether it differs from l. The
-// parameter store identifies the node and the generation of its disk. The function sealed reports whether a local
-// replica has stopped accepting writes because its shard is being split or merged.
+// Next returns the ledger that a node should have according to a cluster table, and reports whether that ledger differs
+// from l. The parameter store identifies the node and the generation of its disk. The callback named sealed reports
+// whether a local replica has stopped accepting writes because its shard is being split or merged.
 func (l *Ledger) Next(table *cluster.Table, store raftnet.Server, sealed func(Replica) bool) (*Ledger, bool) {
 	if table.Index() <= l.Index {
 		return l, false
@@ -82,8 +82,8 @@ func initialConfiguration(o *cluster.Origin) []byte {
 }
 
 // Read returns the ledger of the stores. It returns an empty ledger for stores that were written by a release without
-// ledgers. Such stores hold only the cluster's initial shards, and every version of their cluster table lists those
-// shards.
+// ledgers. An empty ledger is safe for such stores, because they hold only the cluster's initial shards, and every
+// version of their cluster table lists those shards.
 func Read(stores *raftlog.Stores) (*Ledger, error) {
 	l := &Ledger{Version: ledgerVersion}
 	text, err := stores.Ledger()

@@ -11,11 +11,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// asyncTimeout is the timeout of a hook that runs after an action, so that no client is waiting for its response.
+// asyncTimeout is the timeout of a hook that runs after an action. No client waits for the response of such a hook.
 const asyncTimeout = 15 * time.Second
 
-// After delivers conversation events to an app's LeanEngine, the app's own server that implements its hooks. It is an
-// event sink ([eventsink.Sink]), so events are retried while that server is down.
+// After delivers conversation events to an app's LeanEngine (the engine), which is the app's own server that implements
+// the app's hooks. After is an event sink ([eventsink.Sink]), so events are retried while the engine is down.
 type After struct{ *Engine }
 
 // After returns the engine's event sink, or false if the engine has no hook for these events.
@@ -68,7 +68,7 @@ type sent struct {
 // hookFor returns the hook and the payload for a log entry. The hook is empty if the entry has none.
 func (a After) hookFor(ctx context.Context, id wire.ConversationID, e *state.Entry) (hook string, payload any, err error) {
 	if _, thread := state.ServiceOf(id); thread && !e.CompletesMessage() {
-		return "", nil, nil // a service conversation has a hidden conversation for each user, and apps see only its messages
+		return "", nil, nil // a service conversation has a hidden conversation for each user; apps see the messages of a hidden conversation, but no other events
 	}
 	switch e.Kind {
 	case state.EntryMessage, state.EntryEdited:

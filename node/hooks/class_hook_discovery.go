@@ -22,8 +22,8 @@ const (
 	// listMillis is how long a list of hooks is cached. retryMillis is how long a failure is cached if there is no list
 	// to fall back on.
 	listMillis, retryMillis = 5000, 500
-	// keylessMillis replaces listMillis for an app without a hook key, the secret that authenticates calls of hooks. No
-	// hooks are called for such an app, so its list is used only to log a warning.
+	// keylessMillis replaces listMillis for an app that has no hook key. The hook key is the secret that authenticates
+	// calls of hooks. No hooks are called for such an app, so the app's list of hooks is used only to log a warning.
 	keylessMillis = 10 * 60 * 1000
 )
 
@@ -43,16 +43,16 @@ type hookList struct {
 	saved bool     // the [ListStore] has this list
 }
 
-// discovery caches the list of an engine's class hooks, which run when stored objects change, and its account hooks,
-// which run when users sign in or are verified.
+// discovery caches the list of an engine's class hooks and account hooks. Class hooks run when stored objects change.
+// Account hooks run when users sign in or are verified.
 type discovery struct {
 	store      ListStore
 	list       atomic.Pointer[hookList]
 	refreshing chan struct{} // a lock, held while the list is being fetched
 }
 
-// hooks returns the list of hooks. The first caller that finds it expired refreshes it. Other callers use the old list
-// meanwhile, and wait only if there is none.
+// hooks returns the list of hooks. When the cached list has expired, the first caller refreshes it. Other callers use
+// the old list meanwhile, and wait for the refresh only if there is no old list.
 func (c *Classes) hooks(ctx context.Context) ([]string, error) {
 	list := c.discovery.list.Load()
 	if list != nil && c.host.Millis() < list.until {
@@ -113,20 +113,20 @@ func (c *Classes) accept(ctx context.Context, old *hookList, names []string) *ho
 	same := old != nil && old.err == nil && slices.Equal(old.names, names)
 	if !same {
 		c.logger.Info("an app's LeanEngine has listed its class hooks", "hooks", names)
-		if never := slices.DeleteFunc(slices.Clone(names), isCallable); len(never) > 0 {
-			c.logger.Warn("an app's LeanEngine has hooks that are never called", "hooks", never)
+		if uncallable := slices.DeleteFunc(slices.Clone(names), isCallable); len(uncallable) > 0 {
+			c.logger.Warn("an app's LeanEngine has hooks that are never called", "hooks", uncallable)
 		}
 	}
 	return &hookList{names: names, saved: same && old.saved || c.discovery.store.Save(ctx, names) == nil, until: c.host.Millis() + listMillis}
 }
 
-// errNoList means that the app's server does not implement the request for its list of hooks. An example is a
-// hand-written server that has only messaging hooks. A proxy may respond the same way while the engine is being
-// deployed, so this error never replaces an existing list.
+// errNoList means that the engine does not implement the request for its list of hooks. An example is a hand-written
+// engine that has only messaging hooks. A proxy might respond the same way while the engine is being deployed. So after
+// this error, an existing list is always kept.
 var errNoList = errors.New("it has no list of functions")
 
-// discover fetches the engine's list of hooks. The request needs a master key. It tries each of the app's keys, because
-// the engine may still have an older one.
+// discover fetches the engine's list of hooks. The request needs a master key. discover tries each of the app's master
+// keys, because the engine might still have a key that has since been replaced.
 func (c *Classes) discover(ctx context.Context) (names []string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, discoveryTimeout)
 	defer cancel()

@@ -5,9 +5,11 @@ import (
 	"strings"
 )
 
-// The names of the class hooks, which run when a stored object changes, and of the account hooks, which run when a user
-// signs in or is verified. A class is a collection of objects, like a table. The names of hooks that run after an
-// action are stored in the events that trigger them, so they must not change.
+// The names of the class hooks and the account hooks. A class is a collection of objects, like a table, and a class
+// hook runs when a stored object changes. An account hook runs when a user signs in or is verified.
+//
+// A hook that runs after an action is triggered by a stored event, which contains the hook's name. So the names of
+// those hooks must not change.
 const (
 	BeforeSave    = "beforeSave"
 	AfterSave     = "afterSave"

@@ -34,8 +34,8 @@ const (
 )
 
 // Classes calls the class hooks and account hooks of an app's LeanEngine ("the engine"), which is the app's own server.
-// Class hooks run when a stored object changes, and account hooks run when a user signs in or is verified. Its methods
-// may be called from any goroutine.
+// Class hooks run when a stored object changes, and account hooks run when a user signs in or is verified. The methods
+// of Classes are safe for concurrent use.
 type Classes struct {
 	*Engine
 
@@ -90,7 +90,7 @@ func (e *RefusedError) Error() string { return fmt.Sprintf("%s has refused: %s",
 // UnavailableError reports that a hook did not respond, or that the list of hooks could not be fetched.
 type UnavailableError struct {
 	Hook Hook
-	Err  error // may name the engine's address, so it is not for clients
+	Err  error // might name the engine's address, so it must not be shown to clients
 }
 
 func (e *UnavailableError) Error() string { return fmt.Sprintf("call %s: %v", e.Hook, e.Err) }
@@ -149,7 +149,8 @@ func (c *Classes) After(ctx context.Context, call *Call) error {
 		_, err := c.run(ctx, nil, call)
 		return err
 	})
-	// If the hook may not have run, return an error so that it is retried. Calling it twice is better than never.
+	// If the hook might not have run, return an error so that the call is retried. Calling a hook twice is better than
+	// never calling it.
 	switch refused, ok := errors.AsType[*RefusedError](err); {
 	case ok && refused.isMissingHook():
 		return fmt.Errorf("%w: %.200s", eventsink.ErrRefused, refused.Detail)
@@ -167,8 +168,9 @@ func (c *Classes) isResponding(ctx context.Context) bool {
 	return err == nil
 }
 
-// run calls a hook. If pool is not nil, the call counts against that pool's concurrency limit. If the engine rejects
-// one form of authentication, run tries the other. It logs when the engine goes down or recovers.
+// run calls a hook. If pool is not nil, the call counts against that pool's concurrency limit. There are two forms of
+// authentication, the hook key and a signature. If the engine rejects one form, run tries the other. run also logs when
+// the engine goes down or recovers.
 func (c *Classes) run(ctx context.Context, pool *poolKey, call *Call) (answer map[string]json.RawMessage, err error) {
 	exchange := func() error {
 		signed := c.signed.Load()
@@ -238,8 +240,8 @@ func (c *Classes) isUndefined(ctx context.Context, h Hook) bool {
 	return err == nil && !slices.Contains(names, h.listedName())
 }
 
-// failureOf converts a failed response to an error. It distinguishes an error thrown by the hook, which can have any
-// status, from the errors of the SDK and of proxies.
+// failureOf converts a failed response to an error. It distinguishes the errors that the hook has thrown from the
+// errors of the SDK and of proxies. A thrown error can have any HTTP status.
 func failureOf(h Hook, status int, answer map[string]json.RawMessage) error {
 	var code int
 	_ = json.Unmarshal(answer["code"], &code) // a hook may throw anything

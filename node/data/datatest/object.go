@@ -123,8 +123,8 @@ func decode(text json.RawMessage) (any, error) {
 	return value, nil
 }
 
-// claim records the object's unique values and releases those that it no longer has. It fails if another object already
-// has one of the values.
+// claim records the object's unique values, and releases the values that the object no longer has. It fails if another
+// object already has one of this object's unique values.
 func (s *Store) claim(o *object, c *data.Save) error {
 	for _, column := range c.Unique {
 		o.unique[column] = ""

@@ -3,7 +3,8 @@ package playtime
 import "io"
 
 const (
-	// maxRead limits the bytes that are read from a file. A duration that needs more stays unknown.
+	// maxRead limits the bytes that are read from a file. If finding the duration would require reading more bytes, the
+	// duration stays unknown.
 	maxRead = 64 << 20
 	// windowSize is how many bytes are read at a time. Each seek may cost a request to another node.
 	windowSize = 32 << 10

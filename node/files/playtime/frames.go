@@ -7,8 +7,8 @@ import (
 )
 
 const (
-	// maxCounted limits the bytes that countFrames reads if all frames so far have the same size. The rest of such a
-	// file is assumed to have the same bit rate.
+	// maxCounted limits the bytes that countFrames reads from a file whose frames have all had the same size so far.
+	// The rest of such a file is assumed to have the same bit rate.
 	maxCounted = 8 << 20
 	// frameHeader is enough bytes to hold a frame header in any of the formats.
 	frameHeader = 7
@@ -26,7 +26,7 @@ type frame struct {
 type frameParser func(head []byte) frame
 
 func (f *file) frameAt(offset int64, parse frameParser) frame {
-	var head [frameHeader]byte // the last frames of AMR may be shorter
+	var head [frameHeader]byte // the last frames of an AMR file might be shorter than this
 	if offset >= f.size || copy(head[:], f.at(offset, int(min(frameHeader, f.size-offset)))) == 0 {
 		return frame{}
 	}
@@ -121,8 +121,8 @@ func ofMPEG(f *file) time.Duration {
 //
 //	| "Xing" or "Info" | flags (4 bytes) | frames (4 bytes) | bytes (4 bytes) |
 //
-// It returns 0 if there is no such header. It also returns 0 if the header's byte count does not match size, which
-// means that the stream was cut or joined with another.
+// xingFrames returns 0 if there is no such header. It also returns 0 if the header's byte count does not match size. A
+// mismatch means that the stream was cut, or was joined with another stream.
 func xingFrames(first []byte, size int64) uint32 {
 	const hasFrames, hasBytes, lastTag = 1, 2, 128
 	i := max(bytes.Index(first, []byte("Xing")), bytes.Index(first, []byte("Info")))

@@ -99,9 +99,10 @@ func (m *movie) readBox(kind string, data, end int64) {
 // timeSize returns the size of a time field in bytes, which depends on the box's version.
 func (m *movie) timeSize(data int64) int { return 4 + 4*int(m.number(data, 1)&1) }
 
-// readHeader reads a movie header (mvhd), a track header (tkhd) or a media header (mdhd). All begin with | creation
-// time | modification time |. A track header continues with the track's id. The others continue with | units per second
-// (4 bytes) | duration |.
+// readHeader reads a movie header (mvhd), a track header (tkhd) or a media header (mdhd). All three begin with a
+// creation time and a modification time. A track header continues with the track's id. The other two continue with:
+//
+//	| units per second (4 bytes) | duration |
 func (m *movie) readHeader(kind string, data int64) {
 	size := m.timeSize(data)
 	at := data + 4 + 2*int64(size)

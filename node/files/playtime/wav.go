@@ -6,8 +6,10 @@ import (
 	"time"
 )
 
-// ofWAV returns the duration of a WAV file, or 0 if it is unknown. After its header, the file is a list of chunks: |
-// type (4 bytes) | length (4 bytes) | data, padded to an even length |.
+// ofWAV returns the duration of a WAV file, or 0 if the duration is unknown. After its header, the file is a list of
+// chunks:
+//
+//	| type (4 bytes) | length (4 bytes) | data, padded to an even length |
 func ofWAV(f *file) time.Duration {
 	le := binary.LittleEndian
 	complete := int64(le.Uint32(f.at(0, 12)[4:]))+8 == f.size

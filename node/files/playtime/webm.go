@@ -31,12 +31,13 @@ type webm struct {
 	tracks    map[uint64]webmTrack
 }
 
-// webmTrack holds the timestamps of a track's blocks. The last block is assumed to last for step, the shortest interval
-// between two blocks.
+// webmTrack holds the timestamps of a track's blocks. The field step is the shortest interval between two blocks, and
+// serves as the duration of the final block.
 type webmTrack struct{ first, last, previous, step int64 }
 
-// ofWebM returns the duration of a WebM file. It uses the duration in the header if the file is complete. Otherwise, or
-// if the header has none, as in a browser's recording, it reads the timestamps of all blocks.
+// ofWebM returns the duration of a WebM file. It uses the duration in the header if the file is complete. If the file
+// is incomplete, or if the header has no duration, ofWebM reads the timestamps of all blocks. A browser's recording has
+// no duration in its header.
 func ofWebM(f *file) time.Duration {
 	w := webm{file: f, tick: 1e6, tracks: map[uint64]webmTrack{}}
 	for at := int64(0); at < f.size; {

@@ -19,9 +19,9 @@ const (
 	domains = ossHost + "," + cosHost + "," + awsHost + ",example.org"
 )
 
-// Vendor is an http.RoundTripper that simulates a vendor's S3 service. It refuses the requests that the vendor's
-// documentation says are refused. It forwards the rest to minio, which checks the signature. It never resolves a host
-// name.
+// Vendor is an http.RoundTripper that simulates a vendor's S3 service. It refuses a request if the vendor's
+// documentation says that the real service would. It forwards all other requests to minio, which checks the signature.
+// A Vendor never resolves a host name.
 type Vendor struct {
 	Name            string
 	URL, Addressing string // as an operator configures them

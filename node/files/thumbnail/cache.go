@@ -2,8 +2,8 @@ package thumbnail
 
 import "container/list"
 
-// key identifies a thumbnail by its source image and its parameters. A key whose field wanted is zero stands for all
-// thumbnails of the source. It is used to cache that the source is not a usable image.
+// key identifies a thumbnail by its source image and its parameters. A key with zero parameters (the field wanted)
+// stands for all thumbnails of the source. Such a key caches the fact that the source is not a usable image.
 type key struct {
 	source string
 	wanted Wanted
@@ -21,8 +21,9 @@ const entryOverhead = 384
 
 func (e *entry) size() int { return cap(e.data) + len(e.key.source) + entryOverhead }
 
-// cache is an LRU cache of thumbnails. It never evicts an entry that is being sent, so its capacity also bounds the
-// memory that slow clients hold. Service.mu guards it.
+// cache is an LRU cache of thumbnails. It never evicts an entry that is being sent to a client. The memory that slow
+// clients hold therefore stays in the cache's accounting, and is bounded by the cache's capacity. Service.mu guards the
+// cache.
 type cache struct {
 	free    int       // unused capacity, in bytes
 	recency list.List // of *entry, the most recent first
@@ -41,8 +42,8 @@ func (c *cache) get(k key) *entry {
 	return element.Value.(*entry)
 }
 
-// add inserts an entry, and evicts others to make space. Entries that are being sent cannot be evicted. If they leave
-// too little space, the new entry is not inserted.
+// add inserts an entry, and evicts others to make space. Entries that are being sent cannot be evicted. If those
+// entries leave too little space, the new entry is not inserted.
 func (c *cache) add(e *entry) {
 	if c.entries[e.key] != nil {
 		return

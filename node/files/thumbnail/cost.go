@@ -40,8 +40,8 @@ func decodeCost(file []byte, p Picture) (cost, bool) {
 	}
 }
 
-// renderCost returns c plus the cost of everything after decoding: scaling the area part of the image to size, holding
-// the thumbnail's pixels, and encoding them.
+// renderCost returns c plus the cost of everything after decoding: scaling the given part of the image to the given
+// size, holding the thumbnail's pixels, and encoding those pixels.
 func (c cost) renderCost(part image.Rectangle, size image.Point, w Wanted) cost {
 	const fixed = 3 << 20 // tables and buffers of the decoder, and of the compressors for the pixels and the ICC profile
 	perPixel := int64(130)
@@ -124,8 +124,8 @@ func webpCost(frame webpFrame) (cost, bool) {
 }
 
 // losslessCost adds the cost of a VP8L stream. The number of Huffman tree groups is unknown before decoding, so the
-// estimate assumes the most that the stream's length and tile count allow. Each tree also produces about half its size
-// in short-lived garbage, which is not counted.
+// estimate assumes the largest number that the stream's length and tile count allow. Building a tree also produces
+// short-lived garbage of about half the tree's size. That garbage is not counted.
 func (c cost) losslessCost(width, height, length int64) cost {
 	const maxGroups, groupMemory, minLargeGroup = 2600, 56 << 10, 4
 	tiles := ceilDiv(width, 4) * ceilDiv(height, 4)

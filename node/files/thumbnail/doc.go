@@ -5,8 +5,8 @@
 //	…/cat.jpg?imageView/2/w/200/h/100/q/80/format/png
 //	…/cat.jpg?imageMogr2/thumbnail/200.0x100.0!
 //
-// A thumbnail never has more pixels than its image. It is rotated as the EXIF orientation says. It keeps the color
-// profile, but no other metadata. For an animation, it shows the first frame.
+// A thumbnail never has more pixels than the original image. The thumbnail is rotated according to the EXIF
+// orientation. It keeps the color profile, but no other metadata. For an animation, it shows the first frame.
 //
 // The memory and CPU time for a thumbnail are estimated from the file's structure. A thumbnail that would cost too much
 // is refused before anything is decoded. A [Service] shares a fixed memory budget among all requests of a node, and

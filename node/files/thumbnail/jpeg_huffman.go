@@ -32,8 +32,8 @@ func (t *huffmanTable) read(counts, data []byte) (rest []byte, ok bool) {
 	return data[index:], true
 }
 
-// bitReader reads the entropy-coded data of a scan. After a marker or an invalid code it returns zeros, so the caller
-// needs to check for failure only occasionally.
+// bitReader reads the entropy-coded data of a scan. After a marker or an invalid code, it returns zeros and remembers
+// the failure. So the caller does not have to check every read, and calls [bitReader.failed] only occasionally.
 type bitReader struct {
 	data    []byte
 	buffer  uint64 // the next bit is the highest

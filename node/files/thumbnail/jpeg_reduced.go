@@ -12,7 +12,7 @@ import (
 	"slices"
 )
 
-// maxHuffmanTables bounds the work of reading a JPEG's segments. A photo has about ten.
+// maxHuffmanTables bounds the work of reading a JPEG's segments. A photo has about ten Huffman tables.
 const maxHuffmanTables = 1024
 
 var errJPEG = errors.New("malformed or unsupported JPEG")
@@ -37,7 +37,7 @@ type reducedJPEG struct {
 
 	quantization    [4][64]uint16 // in zigzag order
 	huffman         [2][4]huffmanTable
-	huffmanTables   int // how many the file has defined
+	huffmanTables   int // how many Huffman tables the file has defined
 	restartInterval int // in MCUs; 0: none
 }
 
@@ -60,12 +60,13 @@ type component struct {
 
 func area(p image.Point) int { return p.X * p.Y }
 
-// jpegDecoders reports which decoders may be used for a file: standard is true for image/jpeg, and reduced is true for
-// reducedJPEG. The choice is made before decoding, because trying a second decoder after a failure would exceed the
-// estimated memory and time.
+// jpegDecoders reports which decoders can be used for a file. The result standard is true if image/jpeg can be used,
+// and the result reduced is true if reducedJPEG can be used. The choice is made before decoding, because trying a
+// second decoder after a failure would exceed the estimated memory and time.
 //
-// image/jpeg supports only the common sampling factors, and miscounts the blocks of some scans. It also requires an end
-// marker, and Adobe's segment for CMYK. RGB and CMYK files always use image/jpeg if it can read them.
+// image/jpeg supports only the common sampling factors, and miscounts the blocks of some scans. It also requires every
+// file to have an end marker, and a CMYK file to have Adobe's segment. RGB and CMYK files always use image/jpeg if it
+// can read them.
 func jpegDecoders(file []byte) (standard, reduced bool) {
 	d := &reducedJPEG{eighths: 1}
 	if _, err := d.walk(file, func(*scan) error { return nil }); err != nil {
@@ -100,8 +101,8 @@ func reducedJPEGCost(file []byte, eighths int) (cost, bool) {
 	return c.plus(int64(read), 0, 20), err == nil
 }
 
-// decodeReducedJPEG decodes a file at eighths/8 of its size. The caller must have checked that its reducedJPEGCost is
-// within the limits.
+// decodeReducedJPEG decodes a file at eighths/8 of its size. The caller must have checked that the file's
+// reducedJPEGCost is within the limits.
 func decodeReducedJPEG(ctx context.Context, file []byte, eighths int) (image.Image, error) {
 	d := &reducedJPEG{eighths: eighths}
 	if _, err := d.walk(file, func(s *scan) error { return s.decode(ctx) }); err != nil {
@@ -125,7 +126,8 @@ func reduce(r image.Rectangle, eighths int) image.Rectangle {
 // walk parses the file's segments, and calls visit for each scan, except those that carry only discarded coefficients.
 // It returns how many bytes of the file belong to the image.
 //
-// It stops when the image is complete. Samsung's panoramas have no end marker, and their trailer may look like segments.
+// walk stops as soon as the image is complete, without waiting for the end marker. The reason is that Samsung's
+// panoramas have no end marker, and the data after their image might look like segments.
 func (d *reducedJPEG) walk(file []byte, visit func(*scan) error) (int, error) {
 	var s scan
 	for rest, complete := file[2:], false; ; {
@@ -150,8 +152,9 @@ func (d *reducedJPEG) walk(file []byte, visit func(*scan) error) (int, error) {
 
 // addScan records which coefficients a scan covers, and reports whether the image is now complete.
 func (d *reducedJPEG) addScan(s *scan) bool {
-	// In a scan with one component, each block is an MCU. image/jpeg wrongly counts restart intervals in the frame's
-	// MCUs, and expects the padding blocks of a subsampled component.
+	// In a scan with one component, each block is an MCU. image/jpeg gets two things wrong in such a scan: it counts
+	// restart intervals in the frame's larger MCUs, and it expects the scan to include the padding blocks of a
+	// subsampled component.
 	if c := s.parts[0]; len(s.parts) == 1 && area(c.sampling) > 1 {
 		subsampled := c.output != image.Pt(d.eighths, d.eighths)
 		d.unusual = d.unusual || d.restartInterval > 0 || subsampled
@@ -201,20 +204,20 @@ func (d *reducedJPEG) readFrame(data []byte) bool {
 	if len(d.components) == 1 { // grayscale: the sampling factors are ignored
 		d.components[0].sampling = image.Pt(1, 1)
 	}
-	var most image.Point
+	var maxSampling image.Point
 	for _, c := range d.components {
 		if !c.sampling.In(image.Rect(1, 1, 5, 5)) {
 			return false
 		}
-		most = image.Pt(max(most.X, c.sampling.X), max(most.Y, c.sampling.Y))
+		maxSampling = image.Pt(max(maxSampling.X, c.sampling.X), max(maxSampling.Y, c.sampling.Y))
 	}
-	d.mcus = cover(d.size, most.Mul(8))
+	d.mcus = cover(d.size, maxSampling.Mul(8))
 	for i := range d.components {
 		c := &d.components[i]
-		if most.X%c.sampling.X != 0 || most.Y%c.sampling.Y != 0 { // libjpeg also refuses fractional ratios
+		if maxSampling.X%c.sampling.X != 0 || maxSampling.Y%c.sampling.Y != 0 { // libjpeg also refuses fractional ratios
 			return false
 		}
-		c.layOut(d, image.Pt(most.X/c.sampling.X, most.Y/c.sampling.Y))
+		c.layOut(d, image.Pt(maxSampling.X/c.sampling.X, maxSampling.Y/c.sampling.Y))
 	}
 	return true
 }

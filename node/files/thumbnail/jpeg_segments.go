@@ -62,9 +62,9 @@ func nextSegment(b []byte) (marker byte, data, rest []byte) {
 	}
 }
 
-// headerSegments yields the marker and data of each segment before a JPEG's first scan. Data is truncated to the size
-// of the reader's buffer. It must find the same segments as nextSegment, because cost estimates use the image size from
-// these segments.
+// headerSegments yields the marker and data of each segment before a JPEG's first scan. The data is truncated to the
+// size of the reader's buffer. headerSegments must find the same segments as nextSegment, because cost estimates use
+// the image size from these segments.
 func headerSegments(r *bufio.Reader) iter.Seq2[byte, []byte] {
 	return func(yield func(byte, []byte) bool) {
 		for length := int64(len(jpegStart)); skip(r, length); {

@@ -11,7 +11,7 @@ import (
 // The limits of one thumbnail.
 const (
 	maxFile      = 32 << 20  // bytes; LeanCloud allows 20 MB
-	maxImageSide = 1<<16 - 1 // pixels, as in JPEG and GIF; with more, the 32-bit sums in scale.go could overflow
+	maxImageSide = 1<<16 - 1 // pixels, as in JPEG and GIF; a longer side might overflow the 32-bit sums in scale.go
 	maxMemory    = 192 << 20 // enough for a progressive JPEG of 12 megapixels without subsampling
 	maxTime      = 1250 * time.Millisecond
 	maxThumbnail = 16 << 20 // bytes, encoded
@@ -40,7 +40,7 @@ func sizeOf(from io.Seeker) (int64, error) {
 }
 
 // newPlan chooses how to decode and scale an image. It returns ErrPicture if no decoder can read the file within the
-// limits, or errCost if the wanted thumbnail exceeds them.
+// limits, or errCost if the wanted thumbnail exceeds the limits.
 func newPlan(file []byte, w Wanted) (*plan, error) {
 	picture, err := Measure(bytes.NewReader(file))
 	if err != nil || min(picture.Width, picture.Height) <= 0 || max(picture.Width, picture.Height) > maxImageSide {
@@ -80,7 +80,7 @@ func fullSizePlan(file []byte, picture Picture, w Wanted, decoding cost) *plan {
 }
 
 // reduceJPEG changes the plan to decode a JPEG at the smallest scale, in eighths, that still has enough pixels for the
-// thumbnail. It returns false, and changes nothing, if even that exceeds the limits.
+// thumbnail. It returns false, and changes nothing, if even that scale exceeds the limits.
 func (p *plan) reduceJPEG() bool {
 	needed := cover(p.size.Mul(8), p.part.Size())
 	eighths := max(needed.X, needed.Y)

@@ -78,7 +78,7 @@ func MeasureUpright(from io.Reader) (Picture, error) {
 		m := readMetadata(r)
 		return p.rotated(m.sideways()), nil
 	}
-	m := readMetadata(bytes.NewReader(head)) // the buffered bytes do not reach the image's size, so look for the orientation in them first
+	m := readMetadata(bytes.NewReader(head)) // the size comes after the buffered bytes, and Measure will consume them, so read the orientation from them first
 	p, err := Measure(r)
 	return p.rotated(m.sideways()), err
 }

@@ -9,10 +9,10 @@ import (
 )
 
 const (
-	// maxHead is the size of the read buffer, and so the most that is read of one PNG or WebP chunk. Any segment of a
-	// JPEG fits.
+	// maxHead is the size of the read buffer. At most that many bytes of one PNG or WebP chunk are read. Every JPEG
+	// segment fits into the buffer.
 	maxHead = 128 << 10
-	// maxProfile is the size of the largest ICC profile that is kept. It fills one JPEG segment.
+	// maxProfile is the size of the largest ICC profile that is kept. A profile of that size fills one JPEG segment.
 	maxProfile = 1<<16 - 1 - 2 - len(profileSegment) - 2
 	// profileSegment is the prefix of a JPEG segment that holds part of an ICC profile. The part's number and the count
 	// of parts follow it.
@@ -37,8 +37,9 @@ func (m *metadata) profileIs(space string) bool {
 		int64(binary.BigEndian.Uint32(m.profile)) <= int64(len(m.profile))
 }
 
-// readMetadata reads a JPEG up to its pixels. It reads all of a PNG or a WebP, whose EXIF data may
-// come last. Damaged metadata is ignored, as viewers ignore it.
+// readMetadata returns an image's metadata. It reads a JPEG only up to the pixel data. It reads a PNG or a WebP to the
+// end, because in those formats the EXIF data can come last. Damaged metadata is ignored, just as image viewers ignore
+// it.
 func readMetadata(from io.Reader) metadata {
 	m, r := metadata{orientation: 1}, bufio.NewReaderSize(from, maxHead)
 	switch head := peek(r, 12); {
@@ -67,8 +68,8 @@ func skip(r *bufio.Reader, n int64) bool {
 	return err == nil
 }
 
-// readJPEG reads a JPEG's metadata. It also returns the image's size, because a stream can be read only once. The
-// result's Format is empty if no size was found.
+// readJPEG reads a JPEG's metadata. It also returns the image's size, because the caller cannot read the stream a
+// second time to find the size. The result's Format is empty if no size was found.
 func (m *metadata) readJPEG(r *bufio.Reader) (p Picture) {
 	for marker, data := range headerSegments(r) {
 		switch {

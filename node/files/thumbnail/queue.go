@@ -42,7 +42,8 @@ type Service struct {
 	loading *semaphore.Weighted // number of files being read
 	loaded  *semaphore.Weighted // bytes of source files in memory
 	memory  *semaphore.Weighted // bytes for rendering
-	// minShare is the minimum memory that a job reserves. It limits concurrent jobs to half of the cores.
+	// minShare is the minimum memory that a job reserves. This minimum limits the number of concurrent jobs to half the
+	// number of cores.
 	minShare int64
 	render   func(*plan, context.Context) ([]byte, error)
 
@@ -60,8 +61,8 @@ type job struct {
 	err     error
 }
 
-// NewService returns a Service with an empty cache. The function start must run a task in a goroutine that the caller
-// waits for at shutdown. The task's context must be canceled then.
+// NewService returns a Service with an empty cache. The callback start must run a task in a goroutine. At shutdown, the
+// caller must cancel the task's context and wait for that goroutine.
 func NewService(start func(task func(ctx context.Context))) *Service {
 	return &Service{
 		start: start, loading: semaphore.NewWeighted(maxLoading), loaded: semaphore.NewWeighted(maxFile), memory: semaphore.NewWeighted(maxMemory),
@@ -69,8 +70,8 @@ func NewService(start func(task func(ctx context.Context))) *Service {
 	}
 }
 
-// Get returns a thumbnail. The caller must not modify it, and must call release exactly once after sending it.
-// ErrPicture is the only permanent error. Get does not check that the source still exists.
+// Get returns a thumbnail. The caller must not modify the data, and must call release exactly once after sending the
+// data. ErrPicture is the only permanent error. Get does not check that the source still exists.
 func (s *Service) Get(ctx context.Context, source Source, w Wanted) (data []byte, release func(), err error) {
 	k := key{source.Key, w.normalized()}
 	s.mu.Lock()
@@ -105,7 +106,7 @@ func (s *Service) Get(ctx context.Context, source Source, w Wanted) (data []byte
 	}, nil
 }
 
-// use returns the cached result, or nil. If the result has data, it increments the entry's reader count, which prevents
+// use returns the cached entry, or nil. If the entry has data, use increments the entry's reader count, which prevents
 // eviction. The caller holds mu.
 func (s *Service) use(k key) *entry {
 	e := s.cache.get(k)
@@ -216,8 +217,9 @@ func heapMetric(name string) int64 {
 }
 
 // collectGarbage runs the garbage collector after a large job, before the job's memory budget goes to the next job.
-// Otherwise the peak memory use could double. It does nothing if the live heap is much larger than the job's garbage,
-// because a collection then costs more than it saves.
+// Without a collection, the garbage would still occupy memory during the next job, and the peak memory use might
+// double. collectGarbage does nothing if the live heap is much larger than the job's garbage, because a collection then
+// costs more than it saves.
 func collectGarbage(garbage int64) {
 	if garbage >= maxMemory/4 && heapMetric(metricLive) < 4*garbage {
 		runtime.GC()

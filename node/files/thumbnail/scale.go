@@ -15,7 +15,7 @@ func scale(large image.Image, part image.Rectangle, size image.Point, orientatio
 	out := newCanvas(size, orientation)
 	source := image.NewRGBA(image.Rect(0, 0, part.Dx(), 1))
 	reduced := make([]uint32, 4*(size.X+2))
-	this, next := make([]float32, 4*size.X), make([]float32, 4*size.X)
+	current, next := make([]float32, 4*size.X), make([]float32, 4*size.X)
 	y := 0
 	for toY, end := range rows.ends {
 		for ; y < end; y++ {
@@ -23,16 +23,16 @@ func scale(large image.Image, part image.Rectangle, size image.Point, orientatio
 			draw.Draw(source, source.Rect, large, image.Pt(part.Min.X, part.Min.Y+y), draw.Src)
 			columns.reduce(reduced, source.Pix)
 			share := float32(rows.shares[y])
-			for i := range this {
+			for i := range current {
 				sum := float32(reduced[4+i])
-				this[i] += sum * (wholeShare - share)
+				current[i] += sum * (wholeShare - share)
 				next[i] += sum * share
 			}
 		}
 		if toY > 0 {
-			out.setRow(toY-1, this, columns.norms[1:], rows.norms[toY])
+			out.setRow(toY-1, current, columns.norms[1:], rows.norms[toY])
 		}
-		this, next = next, this
+		current, next = next, current
 		clear(next)
 	}
 	return out.RGBA

@@ -26,9 +26,9 @@ type Wanted struct {
 	Stretch       bool    // use both Width and Height, ignoring the image's aspect ratio
 	Quality       int     // JPEG quality, 1 to 100
 	JPEG          bool    // encode as JPEG instead of PNG
-	// Compact limits the thumbnail's file size to that of the original image. The encoder then chooses the format
-	// itself, ignoring the field JPEG, and may lower the quality. If the thumbnail is still too large, the result is
-	// [ErrPicture].
+	// Compact keeps the thumbnail's file from being larger than the original image's file. With Compact, the encoder
+	// chooses the format itself, ignoring the field JPEG, and lowers the quality if necessary. If the thumbnail is
+	// still too large, the result is [ErrPicture].
 	Compact bool
 }
 
@@ -96,8 +96,8 @@ func (w Wanted) normalized() Wanted {
 }
 
 // fit returns the part of the image that the thumbnail shows, and the thumbnail's size.
-func (w Wanted) fit(all image.Rectangle) (part image.Rectangle, width, height int) {
-	x, y := float64(all.Dx()), float64(all.Dy())
+func (w Wanted) fit(bounds image.Rectangle) (part image.Rectangle, width, height int) {
+	x, y := float64(bounds.Dx()), float64(bounds.Dy())
 	byWidth, byHeight := float64(w.Width)/x, float64(w.Height)/y
 	scale := min(byWidth, byHeight)
 	switch {
@@ -105,7 +105,7 @@ func (w Wanted) fit(all image.Rectangle) (part image.Rectangle, width, height in
 		scale = w.Percent / 100
 	case w.Stretch: // but never enlarge the image
 		factor := min(1/byWidth, 1/byHeight, 1)
-		return all, max(int(float64(w.Width)*factor), 1), max(int(float64(w.Height)*factor), 1)
+		return bounds, max(int(float64(w.Width)*factor), 1), max(int(float64(w.Height)*factor), 1)
 	case w.Width == 0 || w.Height == 0:
 		scale = max(byWidth, byHeight)
 	case w.Fill:
@@ -116,6 +116,6 @@ func (w Wanted) fit(all image.Rectangle) (part image.Rectangle, width, height in
 	round := func(side float64) int { return max(int(math.Round(side*scale)), 1) }
 	width, height = round(x), round(y)
 	dx, dy := max(int(x), width), max(int(y), height)
-	left, top := all.Min.X+(all.Dx()-dx)/2, all.Min.Y+(all.Dy()-dy)/2
+	left, top := bounds.Min.X+(bounds.Dx()-dx)/2, bounds.Min.Y+(bounds.Dy()-dy)/2
 	return image.Rect(left, top, left+dx, top+dy), width, height
 }

@@ -11,11 +11,15 @@ import (
 type webpFrame struct {
 	area   image.Rectangle // the frame's position in the full picture, which is transparent elsewhere
 	chunks []byte          // nil: the file is malformed
-	header []byte          // a file header that makes the field chunks a valid still WebP
+	header []byte          // a file header; followed by f.chunks, it forms a valid still WebP
 }
 
-// nextChunk reads | type (4 bytes) | length (4 bytes) | data, padded to an even length |. It returns an empty type at the end of the
-// data. It does the same for a truncated chunk, because the decoder would allocate the chunk's declared length.
+// nextChunk reads one chunk:
+//
+//	| type (4 bytes) | length (4 bytes) | data, padded to an even length |
+//
+// It returns an empty type at the end of the data. It also returns an empty type for a truncated chunk. Such a chunk
+// must not be accepted, because the decoder would allocate memory for the chunk's full declared length.
 func nextChunk(b []byte) (kind string, data, rest []byte) {
 	if len(b) <= 8 {
 		return "", nil, nil
@@ -70,8 +74,9 @@ func (f webpFrame) reader() io.Reader {
 	return io.MultiReader(bytes.NewReader(f.header), bytes.NewReader(f.chunks))
 }
 
-// expandRange corrects a decoded lossy WebP. Its luma runs from 16 to 235 and its chroma from 16 to
-// 240, but package image reads both as 0 to 255, which turns black and white into grays.
+// expandRange corrects the colors of a decoded lossy WebP. In such an image, luma runs from 16 to 235 and chroma from
+// 16 to 240. But the standard image package assumes that both run from 0 to 255, so black and white would appear as
+// grays.
 func expandRange(decoded image.Image) {
 	planes, _ := decoded.(*image.YCbCr)
 	if withAlpha, ok := decoded.(*image.NYCbCrA); ok {
