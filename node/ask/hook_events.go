@@ -5,16 +5,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxCounted is the number at which a shard stops counting. It applies to both HookEventList.Waiting and
-// HookEventList.Dead.
+// maxCounted is the maximum value of HookEventList.Waiting and of HookEventList.Dead. A shard stops counting there.
 const maxCounted = 100_000
 
 // HookEvents is a query for an app's undelivered after-hook events. Such an event notifies the app's server that a
-// stored object has changed. It is either pending, or a dead letter whose delivery was given up. The query needs format
-// level 10, which added these events.
+// stored object has changed. An undelivered event is either pending or a dead letter. A dead letter is an event that
+// the shard has stopped retrying. The query needs format level 10, the version of the durable formats that added these
+// events.
 type HookEvents struct {
 	// After holds the cursors for the next page. It maps [HookEventList.Shard] to the [HookEventList.Cursor] of an
-	// earlier answer. If it is set, the totals are not computed.
+	// earlier answer. If After is set, the answer does not include the total numbers of pending objects and dead
+	// letters.
 	After map[wire.Slot][]byte `json:"after,omitempty"`
 }
 

@@ -5,9 +5,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Log is a query for the entries of a conversation's or a user's log, in order. The shard may have lost entries that
-// the caller has already read, for example after a restore. The page then continues after the lost range, because the
-// caller cannot restart from the beginning.
+// Log is a query for the entries of a conversation's or a user's log, in order. The shard might have lost entries that
+// the caller has already read, for example after a restore. The query does not fail in that case, because the caller
+// cannot read the log again from the beginning. Instead, the page continues after the lost entries.
 type Log struct {
 	Conversation wire.ConversationID `json:"conversation,omitempty"` // empty: the caller's own log
 	After        wire.Offset         `json:"after"`

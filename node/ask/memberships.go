@@ -16,8 +16,8 @@ type Memberships struct {
 	Limit  int         `json:"limit"`
 }
 
-// MembershipPage is a page of a user's memberships. It is read from a copy on the user's shard, which may lag behind
-// the conversations.
+// MembershipPage is a page of a user's memberships. The page is read from the user's shard, which keeps a copy of each
+// membership. These copies can lag behind the conversations' own member lists.
 type MembershipPage struct {
 	Memberships []state.Membership `json:"memberships,omitempty"`
 	More        bool               `json:"more,omitempty"`
@@ -38,8 +38,8 @@ type Members struct {
 	After        wire.UserID         `json:"after,omitempty"`
 	Limit        int                 `json:"limit"`
 
-	// If the field All is set, the query lists the members of all conversations in the shard, starting after that
-	// membership. The field Conversation is then ignored. Only the app may set All.
+	// If the field All is set, the query lists the members of all conversations in the shard. The list starts after the
+	// membership that All names. The field Conversation is then ignored. Only the app is allowed to set All.
 	All *state.Joined `json:"all,omitempty"`
 }
 
@@ -50,7 +50,7 @@ type MemberPage struct {
 	Count    uint32         `json:"count"` // total number of members
 	Exposure state.Exposure `json:"exposure,omitempty"`
 
-	All []state.Joined `json:"all,omitempty"` // result of Members.All; a short page is the last
+	All []state.Joined `json:"all,omitempty"` // result of Members.All; a page with fewer items than the limit is the last
 }
 
 func (q *Members) answer(e executor, a *Answer) error {

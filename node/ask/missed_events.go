@@ -152,9 +152,11 @@ func (q *Since) addEvents(e executor, in SinceIn, list *EventList) error {
 	return q.receipts(e, &c, list)
 }
 
-// earlierBlock handles a user who was removed by being blocked. It adds the "blocked" event even though that event is
-// older than q.Since. The removal reaches the user's log later than the conversation's log, so q.Since can fall between
-// the two entries. The parameter left is the offset of the removal.
+// earlierBlock handles a user who was removed from a conversation by being blocked. It adds the "blocked" event to list
+// if that event is older than q.Since. The parameter left is the offset of the removal in the conversation's log.
+//
+// A removal is written to the conversation's log first, and to the user's log later. q.Since can fall between those two
+// writes. Without earlierBlock, the user would then receive the removal but not the "blocked" event.
 func (q *Since) earlierBlock(e executor, c *state.Conversation, left wire.Offset, list *EventList) error {
 	if left < 2 {
 		return nil
@@ -173,8 +175,8 @@ func (q *Since) earlierBlock(e executor, c *state.Conversation, left wire.Offset
 	return nil
 }
 
-// receipts adds the other member's delivery and read receipts after q.Since. It does nothing if there are more than two
-// members.
+// receipts adds to list the other member's delivery and read receipts that are newer than q.Since. It does nothing if
+// the conversation has more than two members.
 func (q *Since) receipts(e executor, c *state.Conversation, list *EventList) error {
 	if c.Policy.Receipts == 0 || c.MemberCount > maxReceiptMembers {
 		return nil

@@ -16,8 +16,9 @@ const (
 	IndexWait = 500 * time.Millisecond
 	// objectBatch is the number of objects read at once.
 	objectBatch = 256
-	// smallClass is the number of objects up to which a class is always read by ID and never scanned. A scan of a small
-	// class is not cheaper, because it also spends time on the rows of other classes.
+	// smallClass is the largest number of objects for which a class counts as small. A search reads the candidates of a
+	// small class by ID, however many they are. A full scan would not be cheaper, because a scan also spends time on
+	// the rows of other classes.
 	smallClass = 10_000
 )
 
@@ -36,8 +37,8 @@ type readObject struct {
 	matched bool
 }
 
-// scanIndex executes the search with the index of its class. It returns [columns.ErrNoIndex] if the search needs a full
-// scan, and [columns.ErrBuilding] if it must be retried.
+// scanIndex executes the search with the index of the searched class. It returns [columns.ErrNoIndex] if the search
+// needs a full scan. It returns [columns.ErrBuilding] if the index is not ready, and the search must then be retried.
 func (s *objectSearch) scanIndex() error {
 	if s.objects == nil {
 		return columns.ErrNoIndex
@@ -74,7 +75,7 @@ func (s *objectSearch) scanIndex() error {
 	return s.checkLimits()
 }
 
-// count counts the matches. It reads only the objects that the index alone cannot decide.
+// count counts the matches. It reads an object only if the index alone cannot show whether that object matches.
 func (x *indexedSearch) count() (int, error) {
 	sure, unsure, ok := x.view.Count()
 	if !ok || x.scanIsCheaper(len(unsure)) {
@@ -84,8 +85,9 @@ func (x *indexedSearch) count() (int, error) {
 	return sure + x.matched, err
 }
 
-// page reads candidates in sort order until no later one can be on the page. Each round requests a longer prefix of the
-// candidates from the index. It starts from the first candidate again, because the index can change between rounds.
+// page reads candidates in sort order until no later candidate can be on the page. Each round requests more candidates
+// from the index than the previous round did. Every round starts from the first candidate again, because the index can
+// change between rounds.
 func (x *indexedSearch) page() error {
 	for n := min(x.q.Limit, x.maxReads); n > 0; n = min(4*n+objectBatch, x.maxReads) {
 		first, more, ok := x.view.First(n)
@@ -103,7 +105,8 @@ func (x *indexedSearch) page() error {
 }
 
 // fill reads candidates until it has a full page of matches, and reports whether the page is full. An object that
-// changed after it was indexed is not counted toward the page, because it may now sort later.
+// changed after it was indexed is not counted toward the page, because its true position in the sort order might now be
+// later than its position in the index.
 func (x *indexedSearch) fill(first []columns.Match) (full bool, err error) {
 	const atLeast = 16
 	matched := 0

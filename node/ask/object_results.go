@@ -10,7 +10,8 @@ import (
 )
 
 // maxWholeBytes is the size limit of an answer if the search allows truncated objects. A truncated object has only the
-// columns (fields) that it is sorted by. The limit is small because several shards are queried at once.
+// columns (fields) that the search sorts by. The limit is small because a node queries several shards at once, and
+// holds all their answers in memory.
 const maxWholeBytes = 1 << 20
 
 // foundObjects collects the first matches of a search in sort order.
@@ -31,8 +32,8 @@ type foundObject struct {
 }
 
 func (f *foundObjects) add(o Object, at where.Place) {
-	one := foundObject{o, at, o.Size()}
-	f.all, f.size = append(f.all, one), f.size+one.size
+	match := foundObject{o, at, o.Size()}
+	f.all, f.size = append(f.all, match), f.size+match.size
 	maxBytes := maxFindBytes
 	if f.mayTruncate {
 		maxBytes = maxWholeBytes
@@ -42,21 +43,21 @@ func (f *foundObjects) add(o Object, at where.Place) {
 	}
 }
 
-// prune sorts the matches and drops those beyond the limit. If f.mayTruncate is set, matches that exceed the size
-// budget keep only their sort columns.
+// prune sorts the matches and keeps only the first f.limit of them. If f.mayTruncate is set, the matches that do not
+// fit in half of maxWholeBytes keep only their sort columns.
 func (f *foundObjects) prune() {
 	slices.SortFunc(f.all, func(a, b foundObject) int { return f.order.Compare(a.place, b.place) })
 	clear(f.all[min(len(f.all), f.limit):])
 	f.all = f.all[:min(len(f.all), f.limit)]
 	f.size = 0
 	for i := range f.all {
-		one := &f.all[i]
-		// Reserve half of the budget for matches that are found later.
-		if f.mayTruncate && !one.object.Cut && f.size+one.size > maxWholeBytes/2 && i > 0 {
-			one.object.truncate(f.order)
-			one.size = one.object.Size()
+		match := &f.all[i]
+		// Reserve half of maxWholeBytes for matches that are found later.
+		if f.mayTruncate && !match.object.Cut && f.size+match.size > maxWholeBytes/2 && i > 0 {
+			match.object.truncate(f.order)
+			match.size = match.object.Size()
 		}
-		f.size += one.size
+		f.size += match.size
 	}
 	f.prunedSize, f.full = f.size, f.size > maxFindBytes
 }

@@ -15,9 +15,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Objects is a search in one of the app's classes. A class is a named collection of stored objects, and their fields
-// are called columns. The search covers either the IDs in the field Of or the whole shard. It returns the objects that
-// match a [where] condition and that the caller (the field By) may read.
+// Objects is a search in one of the app's classes. A class is a named collection of stored objects. The fields of an
+// object are called columns. The search covers either the IDs in the field Of or the whole shard. It returns the
+// objects that match a [where] condition and that the caller (the field By) is allowed to read.
 type Objects struct {
 	Class string          `json:"class"`
 	By    document.Asker  `json:"by"`
@@ -32,8 +32,8 @@ type Objects struct {
 	Only  []string        `json:"only,omitempty"`  // return these columns and the sort columns; empty: all
 	Cut   bool            `json:"cut,omitempty"`   // allow truncating objects that do not fit in the answer: see [Object]
 
-	// Edge is a cursor: objects up to this position in the sort order are omitted. See [where.Order.Edge]. It cannot be
-	// combined with Count. A node of an earlier release ignores it.
+	// Edge is a cursor: objects up to this position in the sort order are omitted. See [where.Order.Edge]. Edge cannot
+	// be combined with Count. A node that runs an earlier release ignores Edge.
 	Edge json.RawMessage `json:"edge,omitempty"`
 
 	// If Prepare is set, the query only checks whether the class is still being indexed for this search. A node of an
@@ -88,7 +88,8 @@ func (o *Object) Decoded(wanted func(column string) bool) map[string]any {
 	return doc
 }
 
-// Taken is a query for the object that has reserved a value which must be unique in its class, such as a username.
+// Taken is a query for the object that has reserved a unique value. A unique value, such as a username, can belong to
+// only one object of a class.
 type Taken struct {
 	Value []byte `json:"value"` // the value's [document.Value.Root]
 }
@@ -136,7 +137,7 @@ func (q *Objects) answer(e executor, a *Answer) error {
 			return errWork()
 		}
 		if len(o.Columns) == 0 {
-			o.Columns = nil // as in JSON, so that all formats give the same answer
+			o.Columns = nil // decoding JSON also yields nil here, and the answer must be the same in every encoding
 		}
 		a.Objects.Objects = append(a.Objects.Objects, *o)
 	}
@@ -268,8 +269,8 @@ func (s *objectSearch) builtIn(d *document.Document) map[string]any {
 	return doc
 }
 
-// uses reports whether the condition or the sort order refers to a column. The result is cached, because a query may
-// have many conditions and an object many columns.
+// uses reports whether the condition or the sort order refers to a column. The result is cached, because a query can
+// have many conditions, and an object can have many columns.
 func (s *objectSearch) uses(column string) bool {
 	used, known := s.used[column]
 	if !known {

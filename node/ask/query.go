@@ -104,7 +104,7 @@ type AppAnswer struct {
 	ActiveUsers *ActiveUserCounts `json:"active_users,omitempty"`
 	Imports     *ImportsAnswer    `json:"imports,omitempty"`
 
-	// Work is how much of its allowance a search has used.
+	// Work is the amount of work that a search has done, in the units of [AppRequest.Allowance].
 	Work int64 `json:"work,omitempty"`
 }
 
@@ -168,8 +168,8 @@ type Source struct {
 	Hooks HookQueue // may be nil
 }
 
-// HookQueue is a shard's queue of after-hook events, which notify an app's server of changed objects. It is an
-// interface and not a func, so that [Source] stays comparable.
+// HookQueue is a shard's queue of after-hook events, which notify an app's server of changed objects. HookQueue is an
+// interface, because a func field would make it impossible to compare two [Source] values with ==.
 type HookQueue interface {
 	// Reason returns why an app's pending events are not delivered yet.
 	Reason(app wire.AppID) string

@@ -11,9 +11,9 @@ const maxReceiptMembers = 2
 // maxCursors is the maximum number of member cursors in one answer.
 const maxCursors = 1000
 
-// withReceipts adds to each message the times at which the other member received and read it. The times come from that
-// member's delivery and read cursors. A cursor stores only the time of its last move. That time is exact for the newest
-// message that the cursor passed, and an upper bound for older ones.
+// withReceipts adds to each message the times at which the recipient received and read it. The times come from the
+// recipient's delivery and read cursors. A cursor stores only the time of its last move. That time is exact for the
+// newest message that the cursor passed, and is an upper bound for older messages.
 func (e executor) withReceipts(c *state.Conversation, messages []*state.Message) ([]Message, error) {
 	out := make([]Message, len(messages))
 	for i, m := range messages {
@@ -49,13 +49,13 @@ type Cursors struct {
 }
 
 // CursorList holds the cursors of all members if the conversation is small enough for receipts. Otherwise it holds only
-// the caller's.
+// the caller's cursor.
 type CursorList struct {
 	Cursors []Cursor `json:"cursors,omitempty"`
 }
 
 // Cursor holds a member's delivery and read positions. Every message sent up to AckAt was delivered, and every message
-// sent up to ReadAt was read. A time of 0 means that no message was delivered, or read.
+// sent up to ReadAt was read. AckAt is 0 if no message was delivered, and ReadAt is 0 if no message was read.
 type Cursor struct {
 	User      wire.UserID `json:"user"`
 	Read      wire.Seq    `json:"read,omitempty"`
@@ -71,22 +71,23 @@ func (q *Cursors) answer(e executor, a *Answer) error {
 	}
 	list := &CursorList{}
 	for _, c := range cursors {
-		one := Cursor{User: c.User, Read: c.Read, Delivered: c.Delivered}
-		if one.ReadAt, err = e.capBeforeNext(q.Conversation, c.Read, c.ReadStamp); err != nil {
+		cursor := Cursor{User: c.User, Read: c.Read, Delivered: c.Delivered}
+		if cursor.ReadAt, err = e.capBeforeNext(q.Conversation, c.Read, c.ReadStamp); err != nil {
 			return err
 		}
-		if one.AckAt, err = e.capBeforeNext(q.Conversation, c.Delivered, c.DeliveredStamp); err != nil {
+		if cursor.AckAt, err = e.capBeforeNext(q.Conversation, c.Delivered, c.DeliveredStamp); err != nil {
 			return err
 		}
-		list.Cursors = append(list.Cursors, one)
+		list.Cursors = append(list.Cursors, cursor)
 	}
 	a.Cursors = list
 	return nil
 }
 
-// capBeforeNext returns the time to report for a cursor that moved to message seq at the time stamp. Clients assume
-// that a cursor has passed every message up to its reported time. But the next message may have been sent before the
-// move. So the result is capped to just before that message's timestamp.
+// capBeforeNext returns the time to report for a cursor. The cursor moved to the message seq, and stamp is the time of
+// that move. Clients assume that a cursor has passed every message that was sent up to the reported time. But the
+// message after seq might have been sent before the move, and clients would then wrongly treat it as passed. So the
+// result is capped to just before the timestamp of that next message.
 func (e executor) capBeforeNext(id wire.ConversationID, seq wire.Seq, stamp int64) (int64, error) {
 	if seq == 0 || stamp == 0 {
 		return 0, nil
@@ -99,7 +100,7 @@ func (e executor) capBeforeNext(id wire.ConversationID, seq wire.Seq, stamp int6
 		if m.Seq > seq {
 			return min(stamp, m.Timestamp-1), nil
 		}
-		if m.Arrived() < m.Timestamp { // its timestamp was still in the future when the cursor passed it
+		if m.Arrived() < m.Timestamp { // the message's timestamp was still in the future when the cursor passed the message
 			stamp = max(stamp, m.Timestamp)
 		}
 	}

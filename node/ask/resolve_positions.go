@@ -9,8 +9,8 @@ import (
 // MaxPlaces is the maximum number of positions in one [Places] query.
 const MaxPlaces = 1000
 
-// Places is a query that converts positions in conversations to sequence numbers. It is needed because clients report
-// what they have received or read as a message ID and a time.
+// Places is a query that converts positions in conversations to sequence numbers. It is needed because a client reports
+// its delivery or read position as a message ID and a time, not as a sequence number.
 type Places struct {
 	Of []PlaceIn `json:"of"`
 }
@@ -23,8 +23,8 @@ type PlaceIn struct {
 	Time         int64               `json:"time,omitempty"` // milliseconds since 1970
 }
 
-// Found holds the last sequence number that each position covers, in the order of the query. It is 0 if the position
-// precedes all messages, or if the caller may not read the conversation.
+// Found holds the last sequence number that each position covers, in the order of the query. A sequence number is 0 if
+// the position precedes all messages, or if the caller is not allowed to read the conversation.
 type Found struct {
 	Seqs []wire.Seq `json:"seqs"`
 }
@@ -57,7 +57,7 @@ func (e executor) lastOf(p PlaceIn) (wire.Seq, error) {
 	}
 	until := min(p.Time, maxTime)
 	if named > 0 {
-		until-- // within one millisecond, the message ID decides
+		until-- // among the messages sent exactly at p.Time, only those up to p.Message are covered
 	}
 	var timed wire.Seq
 	if until > 0 {

@@ -60,8 +60,8 @@ func (q *Broadcasts) answer(e executor, a *Answer) error {
 	return err
 }
 
-// read reads the matching broadcasts in the query's direction. It scans until it has enough, because callers treat an
-// empty page as the end.
+// read reads the matching broadcasts in the query's direction. It scans until it has q.Limit matches or no broadcasts
+// are left. It must not stop earlier, because callers treat an empty page as the end of the list.
 func (q *Broadcasts) read(e executor, query *state.HistoryQuery) ([]Broadcast, error) {
 	var found []Broadcast
 	query.Limit, query.Holds = wire.MaxPageEntries, []byte(q.Service)
@@ -106,8 +106,8 @@ func (q *Broadcasts) match(m *state.Message) (Broadcast, bool) {
 	}
 }
 
-// BroadcastPlaces is a query for the caller's broadcast cursors, which record how far they have received the
-// broadcasts. It goes to the caller's own shard.
+// BroadcastPlaces is a query for the caller's broadcast cursors. The cursors record which broadcasts the caller has
+// already received. The query goes to the caller's own shard.
 type BroadcastPlaces struct{}
 
 // BroadcastPlaceList holds a user's broadcast cursors, ordered by name.

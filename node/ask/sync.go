@@ -11,7 +11,7 @@ import (
 // MaxSynced is the maximum number of conversations in one [Sync] query.
 const MaxSynced = 2000
 
-// Sync is a query for the changes in the calling user's conversations while they were offline.
+// Sync is a query for the changes that happened in the calling user's conversations while the user was offline.
 type Sync struct {
 	Conversations []wire.ConversationID `json:"conversations"`
 	Unread        *SyncUnread           `json:"unread,omitempty"`
@@ -62,8 +62,9 @@ type State struct {
 	Missed      []*state.Message `json:"missed,omitempty"` // with SyncMissed: in the order of the log
 }
 
-// syncTries is the maximum number of attempts to read a conversation that keeps changing. The last attempt is used
-// anyway, so a concurrent change may be delivered twice but is never lost.
+// syncTries is the maximum number of attempts to read a conversation that keeps changing. The result of the last
+// attempt is used even if the conversation changed during that attempt. Such a change might be delivered twice, but is
+// never lost.
 const syncTries = 5
 
 func (q *Sync) answer(e executor, a *Answer) error {
@@ -123,7 +124,7 @@ func (q *Sync) read(e executor, id wire.ConversationID, a *state.Access, s *Stat
 	return nil
 }
 
-// read sets the caller's unread state, and whether they must be notified of it.
+// read sets the caller's unread state in s, and decides whether the caller must be notified of that state.
 func (q *SyncUnread) read(e executor, id wire.ConversationID, s *State) error {
 	unread, err := e.st.Unread(e.app, id, e.user)
 	if err != nil {
@@ -141,7 +142,7 @@ func (q *SyncUnread) read(e executor, id wire.ConversationID, s *State) error {
 }
 
 // shouldNotify reports whether the unread state has changed after q.Since, through a new message, a move of the read
-// cursor, or a recall. If q.Since is 0 or q.All is set, any nonzero unread count also returns true.
+// cursor, or a recall. If q.Since is 0 or q.All is set, shouldNotify also returns true for any nonzero unread count.
 func (q *SyncUnread) shouldNotify(e executor, id wire.ConversationID, s *State) (bool, error) {
 	if q.Since == 0 || q.All && s.Unread > 0 {
 		return s.Unread > 0, nil
@@ -172,9 +173,9 @@ func (q *SyncChanged) read(e executor, id wire.ConversationID, s *State) error {
 	return err
 }
 
-// read finds the newest messages from other users that were not delivered to the device. Imported messages appear only
-// in the history and do not count as unread. The scan stops once it has found as many messages as are unread, so it
-// does not read through an imported history.
+// read finds the newest messages from other users that were not delivered to the device. The scan stops once it has
+// found as many messages as are unread. Imported messages do not count as unread, because they appear only in the
+// history. The scan therefore does not read through a long imported history.
 func (q *SyncMissed) read(e executor, id wire.ConversationID, a *state.Access, s *State) error {
 	delivered, err := e.st.DeviceCursor(e.app, id, e.user, q.Device)
 	if err != nil {

@@ -15,17 +15,18 @@ import (
 const (
 	lookupWork = 30_000 // to read a row by its id
 	rowWork    = 13_000 // to read the next row, and decode it
-	slotWork   = 6000   // to find the next object of a class (a collection), whose objects are spread over all slots
+	slotWork   = 6000   // to find the next object of a class (a collection); a class is spread over all slots
 	columnWork = 40     // for each column of a row
 	memberWork = 600    // to read a member of a conversation
 	matchWork  = 1500   // to insert a match into the sorted results
 
-	// AnswerWork is the work of one byte of a shard's answer: it is encoded, sent and decoded.
+	// AnswerWork is the work of encoding, sending and decoding one byte of a shard's answer.
 	AnswerWork = 15
 )
 
-// Searches reports whether the request is a search, whose cost depends on its condition. Only searches are refused for
-// lack of budget, because a write may need the other queries to finish.
+// Searches reports whether the request is a search, whose cost depends on its condition. Only searches are refused when
+// the work budget is used up. Other queries always run, because a write that has begun might be unable to finish
+// without them.
 func (r *Request) Searches() bool {
 	return r.Find != nil || r.Holds != nil || r.Objects != nil && (r.Objects.All || r.Objects.Cut)
 }
@@ -59,8 +60,8 @@ func conversationWork(c *state.ConversationDetail, wanted func(column string) bo
 	return work
 }
 
-// conversationResultWork is the cost of one conversation in an answer. The shard reads it again, and the calling node
-// decodes it twice and encodes it.
+// conversationResultWork is the cost of one conversation in an answer. The shard reads the conversation a second time
+// to build the answer. The calling node then decodes the conversation twice and encodes it once.
 func conversationResultWork(d *Document) int64 {
 	work := 2*lookupWork + memberWork*int64(d.MemberCount) + 3*leandoc.DecodeWork(d.Columns)
 	if d.Last != nil {
@@ -69,8 +70,8 @@ func conversationResultWork(d *Document) int64 {
 	return work
 }
 
-// objectWork is the cost of one object in an answer, excluding the cost per byte. The calling node decodes the sort
-// columns.
+// objectWork is the cost of one object in an answer, excluding the cost per byte ([AnswerWork]). The cost includes the
+// work of the calling node, which decodes the sort columns.
 func objectWork(o *Object, order *where.Order) int64 {
 	const entryWork = 3000
 	work := int64(rowWork + entryWork*len(o.Columns))

@@ -39,19 +39,20 @@ type Identity struct {
 	Issued time.Time     // the token is revoked if all of the user's sessions were ended after this time
 	Signer cluster.KeyID // the key that signed the original access token
 
-	// Through lists the master keys that signed this session token and the earlier ones that it was renewed from.
+	// Through lists the master keys that signed this session token and the earlier tokens that it was renewed from.
 	Through []cluster.KeyID
 
 	Platform    string    // the device's platform; empty: the client states it
-	Expires     time.Time // expiry of the access token; a session token stays valid after it
+	Expires     time.Time // expiry of the access token; a session token stays valid after this time
 	Login       int64     // session tokens only: the number of the device's sign-in that the token belongs to; 0 in older tokens
 	Fingerprint uint64    // identifies an access token; 0 for a session token
 	LoggedIn    int64     // access tokens only: when the user logged in to the back end, in Unix milliseconds; 0: unknown
 }
 
 // Credential returns the fields that decide whether the token is revoked. A token's issue time has a resolution of one
-// second, and is rounded up here. A token from the same second as a sign-out therefore stays valid, unless the sign-out
-// has revoked it by its Login or its Fingerprint.
+// second, and Credential rounds it up to the end of that second. A token from the same second as a sign-out therefore
+// counts as issued after the sign-out. Such a token stays valid, unless the sign-out has revoked the token's Login or
+// Fingerprint.
 func (id *Identity) Credential() state.Credential {
 	return state.Credential{Device: id.Device, Login: id.Login, IssuedAt: id.Issued.Unix()*1000 + 999, Token: id.Fingerprint, LoggedIn: id.LoggedIn}
 }
@@ -108,9 +109,9 @@ func Verify(app wire.AppID, keys Keys, token string, now time.Time) (Identity, e
 // fingerprintOf returns a hash that identifies a verified access token. The hash leaves out the signature, which has
 // several valid encodings.
 //
-// If the token has the claim login_ms, the hash covers only that time and the device. All tokens of one login at the
-// back end then share a fingerprint. So a sign-out also revokes the tokens that are signed later for that login, even
-// if the back end's clock is ahead.
+// If the token has the claim login_ms, the hash covers only that login time and the device. All tokens of one login at
+// the back end then share a fingerprint. A sign-out revokes the fingerprint, so it also revokes the tokens that are
+// signed later for the same login. This works even if the back end's clock is ahead of the cluster's clock.
 func (c *claims) fingerprintOf(token string) uint64 {
 	text := token[:strings.LastIndexByte(token, '.')]
 	if c.LoggedIn != nil {
@@ -162,8 +163,8 @@ func parseInto(c jwt.Claims, app wire.AppID, secret, token string, now time.Time
 	return nil
 }
 
-// identity validates the claims and converts them to an Identity. The subject may be empty only if isMaster reports
-// that a master key signed the token.
+// identity validates the claims and converts them to an Identity. The parameter isMaster is true if a master key signed
+// the token. Only then is the subject allowed to be empty.
 func (c *claims) identity(app wire.AppID, isMaster bool) (Identity, error) {
 	if err := wire.ValidID(c.Subject); err != nil && (!isMaster || c.Subject != "") {
 		return Identity{}, fmt.Errorf("%w: subject %w", ErrRefused, err)
@@ -187,8 +188,8 @@ func (c *claims) identity(app wire.AppID, isMaster bool) (Identity, error) {
 	}, nil
 }
 
-// Issue creates a session token, with which the identity can sign in again on any node. It expires [MaxLife] after the
-// original access token was issued. Renewing it does not extend that time.
+// Issue creates a session token, with which the identity can sign in again on any node. The session token expires
+// [MaxLife] after the original access token was issued. Renewing the session token does not move its expiry.
 func Issue(id Identity, keys Keys) (string, error) {
 	c := claims{
 		RegisteredClaims: jwt.RegisteredClaims{

@@ -24,12 +24,12 @@ var claimTypes = []struct { //nolint:gochecknoglobals // a constant table
 	{[]string{"use", "key", "via", "lgn", "aex"}, "is reserved: rename it"},
 }
 
-// maxSeconds is a Unix time in the year 5138. A larger value must be in milliseconds.
+// maxSeconds is a Unix time in the year 5138. A larger value is assumed to be in milliseconds.
 const maxSeconds = 1e11
 
 // Explain returns a message for the client about why [Verify] refused a token. It inspects only the token and has no
-// access to keys or apps, so the message reveals nothing about the node except its time. If the token has no visible
-// flaw, the message says that the key is wrong or the app is unknown.
+// access to keys or apps, so the message reveals nothing about the node except the node's current time. If the token
+// has no visible flaw, the message says that the key is wrong or the app is unknown.
 func Explain(app wire.AppID, token string, now time.Time) string {
 	c, flaw := readUnverified(token)
 	if flaw != "" {
@@ -110,8 +110,8 @@ func (c *claims) timeFlaw(now time.Time) string {
 }
 
 // loginFlaw checks the claim login_ms, the time at which the user logged in to the app's back end. It returns a message
-// if that time is in the wrong unit or in the future. A token with a future login time would survive every forced
-// sign-out.
+// if that time is in the wrong unit or in the future. A forced sign-out revokes only the logins that precede it, so a
+// token with a future login time would survive the sign-out.
 func (c *claims) loginFlaw() string {
 	switch {
 	case c.LoggedIn == nil || c.IssuedAt == nil:

@@ -29,7 +29,7 @@ type LeanSession struct {
 	Issued time.Time     // millisecond resolution; the token is revoked if all of the user's sessions were ended after this time
 	Signer cluster.KeyID // the master key that signed the login; 0: no signature was required
 
-	// Through lists the master keys that signed this session token and the earlier ones that it was renewed from.
+	// Through lists the master keys that signed this session token and the earlier tokens that it was renewed from.
 	Through []cluster.KeyID
 }
 

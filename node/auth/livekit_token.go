@@ -11,7 +11,7 @@ import (
 const (
 	// liveKitTokenTTL can be short, because LiveKit checks the expiry only at the first connection.
 	liveKitTokenTTL = 10 * time.Minute
-	// liveKitClockSkew is how far the clock of the LiveKit server may be behind.
+	// liveKitClockSkew is how far the LiveKit server's clock is allowed to lag behind this node's clock.
 	liveKitClockSkew = time.Minute
 )
 

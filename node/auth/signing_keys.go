@@ -12,10 +12,10 @@ import (
 type Keys struct {
 	Key, MasterKey string // the current keys
 
-	// Older keys stay valid until they are revoked.
+	// OlderKeys and OlderMasterKeys are no longer current, but stay valid until they are revoked.
 	OlderKeys, OlderMasterKeys []string
 	// FirstGone and FirstMasterGone report that the app's original app key or original master key is revoked. Session
-	// tokens from older releases do not list their keys, and are assumed to depend on these two.
+	// tokens from older releases do not list their keys, and are assumed to depend on those two original keys.
 	FirstGone, FirstMasterGone bool
 
 	// SigningKeys sign users' tokens and do nothing else.
@@ -86,8 +86,10 @@ func (k Keys) tokenKeys() []tokenKey {
 }
 
 // Has reports whether all keys that a session depends on are still valid. The parameter signer is the key that signed
-// the session's access token. The parameter through lists the master keys that signed its session tokens. Older tokens
-// do not list their keys, so the id 0 stands for the app's original app key or master key.
+// the session's access token. The parameter through lists the master keys that signed the session's session tokens.
+//
+// Tokens from older releases do not list their keys, and use the id 0 instead. As signer, 0 stands for the app's
+// original app key. In through, 0 stands for the original master key.
 func (k Keys) Has(signer cluster.KeyID, through ...cluster.KeyID) bool {
 	if signer == 0 {
 		return !k.FirstGone && !k.Public && k.hasMasters(through)
@@ -128,8 +130,8 @@ func (k Keys) MasterOf(id Identity) (secret string, ok bool) {
 	return "", false
 }
 
-// sessionKey derives the key of session tokens from a master key, so that a client
-// that holds the app's key cannot make one.
+// sessionKey derives the key that signs session tokens. It derives that key from a master key, so that a client that
+// holds only the app key cannot forge a session token.
 func sessionKey(masterKey string) string {
 	if masterKey == "" {
 		return ""

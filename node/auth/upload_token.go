@@ -46,8 +46,8 @@ func ReadUpload(app wire.AppID, text string, keys Keys, now time.Time) (Upload, 
 	return u, nil
 }
 
-// sign returns the permission's signature. It signs with a dedicated key that is derived from a master key, so that a
-// signature that the master key made for another purpose cannot pass as an upload token.
+// sign returns the permission's signature. It signs with a dedicated key that is derived from a master key. A signature
+// that the master key made for another purpose therefore cannot pass as an upload token.
 func (u Upload) sign(master string) string {
 	derived := hmac.New(sha256.New, []byte(master))
 	derived.Write([]byte("quorate upload 1"))

@@ -25,13 +25,13 @@ var errNewer = errors.New("it was written by a later version: upgrade this progr
 var ErrNone = errors.New("there is no backup")
 
 // Archive is the set of backups in one location, which is a directory or an S3 bucket. The data of a backup is split
-// into chunks. Each chunk is a file that is named by its hash, and may be shared by several backups.
+// into chunks. Each chunk is a file that is named by its hash. Several backups can share a chunk.
 type Archive struct {
 	location Place
 	opts     Options
 	cipher   cipher.AEAD // nil if the archive is not encrypted
 	nameKey  []byte      // the HMAC key for chunk names
-	warned   sync.Map    // names of the damaged files that were already reported, because a restore reads a file several times
+	warned   sync.Map    // names of the damaged files that were already reported; avoids repeated warnings when a restore reads a file again
 }
 
 // Options configure an Archive.
@@ -43,9 +43,10 @@ type Options struct {
 	Make bool
 	// AllowMissingShards permits creating and restoring a backup that lacks shards.
 	AllowMissingShards bool
-	// KeepFor is how long new backups are meant to be kept. It is only recorded, in [Manifest.KeepFor].
+	// KeepFor is how long new backups are meant to be kept. The archive records this value in [Manifest.KeepFor], but
+	// does not enforce it.
 	KeepFor time.Duration
-	// Cache may be shared with an earlier Archive of the same location.
+	// Cache holds summaries of the backups' manifests. It can be shared with an earlier Archive of the same location.
 	Cache *Cache
 	// Say receives progress messages and warnings, such as about damage that a read has corrected.
 	Say func(format string, args ...any)

@@ -11,7 +11,7 @@ import (
 // SettingSchedule is the cluster setting that holds the backup schedule as JSON.
 const SettingSchedule = "backup.schedule"
 
-// Admin holds the operators' keys and the backup schedule. An ordinary restore ignores them. They are restored only
+// Admin holds the operators' keys and the backup schedule. An ordinary restore ignores both. They are restored only
 // when a whole cluster is rebuilt with [Archive.Recover].
 type Admin struct {
 	OperatorKeys []cluster.OperatorKey `json:"operator_keys,omitempty"`

@@ -35,9 +35,9 @@ func (v *Inventory) Named(name string) (*Series, error) {
 	}
 }
 
-// Choose reads the manifest of the backup with the given id. If id is empty, it reads the newest backup of the named
-// cluster. It fails instead of guessing if the cluster is ambiguous (see [Inventory.Named]), or if it is unclear which
-// backup is the newest (see [ChoiceError]).
+// Choose reads the manifest of the backup with the given id. If id is empty, Choose reads the manifest of the named
+// cluster's newest backup. It fails instead of guessing if the cluster is ambiguous (see [Inventory.Named]), or if it
+// is unclear which backup is the newest (see [ChoiceError]).
 func (a *Archive) Choose(ctx context.Context, clusterName, id string) (*Manifest, error) {
 	if id != "" && clusterName == "" {
 		return a.Manifest(ctx, id)
@@ -104,7 +104,7 @@ func aheadOfLast(backups []*Manifest) *Manifest {
 
 // isAhead reports whether m has later writes than other, by comparing their Raft indexes. It returns false if either
 // backup was made from stopped nodes, because such a backup has no indexes to compare. It also returns false if the two
-// backups ran at the same time, because they may have taken their snapshots in either order.
+// backups ran at the same time, because either of them might have taken its snapshots first.
 func (m *Manifest) isAhead(other *Manifest) bool {
 	concurrent := TimeOf(m.ID).Before(other.Time) && TimeOf(other.ID).Before(m.Time)
 	return !m.Offline && !other.Offline && !concurrent && other.isBehind(&m.Catalog)

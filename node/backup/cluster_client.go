@@ -14,9 +14,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Remote is a [Source] and a [Target] that reaches a cluster over HTTP. The function sends a request to any node with
-// the operator's key, and returns the body of a successful response. It may retry, so body may be called more than
-// once.
+// Remote is a [Source] and a [Target] that reaches a cluster over HTTP. A Remote is a function that sends one request
+// to any node, authenticated with the operator's key. It returns the body of a successful response. The function is
+// allowed to retry, so it might call its parameter body more than once.
 type Remote func(ctx context.Context, path string, body func(io.Writer) error) (io.ReadCloser, error)
 
 // The URL paths of the cluster's backup and restore endpoints. All take POST requests.
@@ -61,8 +61,8 @@ func (r Remote) File(ctx context.Context, f File) (io.ReadCloser, error) {
 
 var _ Finisher = Remote(nil)
 
-// Finish implements Finisher. It ignores errors, such as from an older node that lacks the endpoint. The only effect of
-// a failure is that the cluster keeps its Raft logs longer.
+// Finish implements Finisher. It ignores errors, such as the error from an older node that lacks the endpoint. The only
+// effect of a failure is that the cluster keeps its Raft log entries longer than necessary.
 func (r Remote) Finish(ctx context.Context, at, previous time.Time) {
 	_ = discardResponse(r(ctx, PathDone, asJSON(map[string]time.Time{"time": at, "previous": previous})))
 }

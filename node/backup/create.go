@@ -36,8 +36,8 @@ type Finisher interface {
 }
 
 const (
-	// A backup is stored as chunks, which are files named by their hash. chunkBytes is the average size of a chunk of
-	// database rows. partBytes is the size of a chunk of an uploaded file.
+	// A backup is stored as chunks, which are files named by their hash. chunkBytes is the average size of a chunk that
+	// holds database rows. partBytes is the size of a chunk that holds a part of an uploaded file.
 	chunkBytes, partBytes = 256 << 10, 2 << 20
 	// progressInterval is the time between progress messages.
 	progressInterval = 5 * time.Second
@@ -54,7 +54,8 @@ type creation struct {
 	hasData bool // some row holds real data of an app; see [Catalog.isData]
 }
 
-// Create makes a backup. It reads everything, and stores what the archive does not have yet.
+// Create makes a backup. It reads all of the cluster's data, but writes only the chunks that the archive does not have
+// yet.
 func (a *Archive) Create(ctx context.Context, from Source) (*Manifest, error) {
 	c := &creation{Archive: a, m: Manifest{ID: a.opts.Wall().UTC().Format(idLayout), KeepFor: a.opts.KeepFor}, lastProgress: time.Now()}
 	lease, err := a.acquire(ctx, createLeaseDir, pruneLeaseDir)
@@ -94,9 +95,10 @@ func (a *Archive) Create(ctx context.Context, from Source) (*Manifest, error) {
 	return &c.m, err
 }
 
-// commit writes the manifest, which completes the backup. It then checks that this process still holds its lease, which
-// keeps prunes from deleting the new chunks. If the lease was lost, commit deletes the manifest again. Checking after
-// the write is enough, because any prune that starts later sees the manifest.
+// commit writes the manifest, which completes the backup. It then checks that this process still holds its lease. The
+// lease prevents a prune (the deletion of old backups and unused chunks) from deleting the new chunks. If the lease was
+// lost, commit deletes the manifest again. One check after the write is enough, because any prune that starts later
+// sees the manifest and keeps the chunks that the manifest lists.
 func (c *creation) commit(ctx context.Context, lease *lease) error {
 	if err := c.chunks.finish(); err != nil {
 		return fmt.Errorf("sync the chunks: %w", err)
@@ -115,8 +117,8 @@ func (c *creation) commit(ctx context.Context, lease *lease) error {
 	return err
 }
 
-// lastOf reads the last backup of a series. It returns an empty manifest if there is none or it is unreadable, because
-// a damaged backup must not prevent a new one.
+// lastOf reads the manifest of the last backup in a series. It returns an empty manifest if the series is empty. It
+// does the same if the manifest is unreadable, because a damaged backup must not prevent a new backup.
 func (c *creation) lastOf(ctx context.Context, s *Series) *Manifest {
 	if len(s.Backups) > 0 {
 		if m, err := c.readManifest(ctx, s.last().ID); err == nil {
@@ -208,8 +210,8 @@ func (c *creation) copyShard(ctx context.Context, r io.Reader, s *Shard) error {
 			err = EachRow(content, func(key, value []byte) (err error) {
 				c.noteFile(key, value)
 				c.hasData = c.hasData || c.m.isData(key, value)
-				// Chunk boundaries depend only on the row at the boundary, so a change to one row leaves the other
-				// chunks unchanged.
+				// Whether a chunk ends here depends only on this row, unless the chunk has grown too large. So a change
+				// to one row usually leaves the other chunks unchanged.
 				if rows = AppendRow(rows, key, value); xxhash.Sum64(key)%chunkBytes < uint64(len(key)+len(value)) || len(rows) > partBytes {
 					rows, err = rows[:0], c.store(ctx, rows, &s.Rows)
 				}
@@ -244,7 +246,7 @@ func (c *creation) store(ctx context.Context, data []byte, list *[]Chunk) error 
 }
 
 // noteFile adds to the manifest the uploaded files that a row refers to. It skips files in an S3 bucket, because a
-// backup copies only those on the nodes' disks.
+// backup copies only the files on the nodes' disks.
 func (c *creation) noteFile(key, value []byte) {
 	for at, content := range files.InRow(key, value) {
 		if content.Bucket == "" {

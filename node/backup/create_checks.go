@@ -11,7 +11,8 @@ import (
 )
 
 // checkMissing refuses a backup that lacks shards, unless [Options.AllowMissingShards] is set. Even then, the new
-// backup must not lack a shard that the previous backup has, because a restore uses the newest backup by default.
+// backup must not lack a shard that the previous backup has. A restore uses the newest backup by default, so it would
+// miss that shard's data.
 func (c *creation) checkMissing(previous *Manifest) error {
 	for _, missing := range c.m.Missing {
 		if slices.ContainsFunc(previous.Shards, func(s Shard) bool { return s.First <= missing.Last && missing.First <= s.Last }) {
@@ -24,9 +25,10 @@ func (c *creation) checkMissing(previous *Manifest) error {
 	return nil
 }
 
-// checkRebuilt refuses to back up an empty cluster that was set up to replace a lost one, and has not been restored
-// yet. The replacement may reuse the old configuration, with the same cluster name and a backup schedule. Its empty
-// backups would then hide the backups that have the data.
+// checkRebuilt refuses to back up an empty cluster that was set up to replace a lost cluster, and has not been restored
+// yet. The replacement might reuse the old configuration, with the same cluster name and a backup schedule. The
+// replacement's empty backups would then be the newest, and a restore would choose them over the backups that have the
+// data.
 func (c *creation) checkRebuilt(ctx context.Context, v *Inventory) error {
 	if c.hasData {
 		return nil
@@ -53,7 +55,8 @@ func (c *creation) checkRebuilt(ctx context.Context, v *Inventory) error {
 	return err
 }
 
-// isData reports whether a row has data of an app that a restore would bring back.
+// isData reports whether a row holds app data, and the row's app is listed in the catalog. A restore brings back only
+// the listed apps.
 func (c *Catalog) isData(key, value []byte) bool {
 	o, ok := state.OwnerOf(key)
 	_, listed := findApp(c.Apps, o.App)

@@ -26,7 +26,7 @@ type Place interface {
 	Delete(ctx context.Context, name string) error
 }
 
-// maxObjectBytes bounds the size of an object that is read into memory. Manifests are the largest.
+// maxObjectBytes bounds the size of an object that is read into memory. The largest objects are the backups' manifests.
 const maxObjectBytes = 1 << 30
 
 // At returns the location for a directory path or an s3://bucket/prefix URL. S3 is configured by the AWS environment
@@ -66,8 +66,8 @@ func (d Directory) makeDir(dir string) error {
 	return cmp.Or(d.makeDir(d.FS.PathDir(dir)), d.FS.MkdirAll(dir, 0o700), d.inherit(dir), raftlog.SyncDir(d.FS, d.FS.PathDir(dir)))
 }
 
-// inherit gives a new file or directory the owner of its parent directory. That keeps a location usable by its owner
-// after root has written to it.
+// inherit sets the owner of a new file or directory to the owner of its parent directory. The user who owns a location
+// can then still use the location after root has written to it.
 func (d Directory) inherit(path string) error {
 	if d.FS != vfs.Default {
 		return nil

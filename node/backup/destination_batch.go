@@ -16,8 +16,9 @@ import (
 // file system's journal hundreds of times a second. That would delay the Raft log of a node that uses the same disk.
 const batchFiles = 32
 
-// batch writes several objects to a backup location. They are durable only when finish returns. In a directory, each
-// object is written to a temporary file, which is renamed to its final name only after it is synced.
+// batch writes several objects to a backup location. The objects are durable only after [batch.finish] has returned. If
+// the location is a directory, each object is written to a temporary file, which is renamed to its final name only
+// after it is synced.
 type batch struct {
 	location Place
 	dir      *Directory // nil if the location is not a directory; each put is then durable by itself
@@ -39,8 +40,8 @@ func batchFor(place Place) *batch {
 	return b
 }
 
-// markDirForSync makes finish sync the directory that contains an object. It is also needed for an object that exists
-// already, because an interrupted batch may have renamed the file without syncing the directory.
+// markDirForSync makes [batch.finish] sync the directory that contains an object. Call it even for an object that
+// exists already, because an interrupted batch might have renamed the file without syncing the directory.
 func (b *batch) markDirForSync(name string) {
 	if d := b.dir; d != nil {
 		b.parents[d.FS.PathDir(d.FS.PathJoin(d.Path, name))] = true

@@ -16,6 +16,6 @@
 //   - Each shard is saved as of one Raft log entry, at a moment when no row is in transit between two shards.
 //   - Everything that is read is checked against its hash. Each file is stored as 17 stripes, one of which is parity,
 //     so damage that is confined to one stripe can be corrected.
-//   - A restore writes through the Raft logs of the target cluster, so the target may have other nodes and shards than
-//     the original. An app becomes visible only when it is completely restored.
+//   - A restore writes through the Raft logs of the target cluster, so the target's nodes and shards can differ from
+//     those of the original cluster. An app becomes visible only when it is completely restored.
 package backup

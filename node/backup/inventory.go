@@ -17,8 +17,8 @@ import (
 // clockTolerance is how far a backup's date may be ahead of the current time before [InFuture] returns true.
 const clockTolerance = 5 * time.Minute
 
-// InFuture reports whether the date in a backup's ID is later than now. If so, either this machine's clock is wrong, or
-// the clock that dated the backup was.
+// InFuture reports whether the date in a backup's ID is later than now, by more than clockTolerance. If so, either this
+// machine's clock is wrong, or the clock that dated the backup was wrong.
 func InFuture(id string, now time.Time) bool {
 	return TimeOf(id).Sub(now) > clockTolerance && !mutant.On(mutant.FutureBackupCounts)
 }
@@ -42,8 +42,8 @@ func (s *Series) index(id string) int {
 }
 
 // includes reports whether a catalog is from the cluster of this series. A cluster that is set up again can have the
-// old name, but none of the old disks. So the names must match, and the two must share a disk. If either has no record
-// of its disks, only the names are compared.
+// old name, but has none of the old disks. So the catalog and the series must have the same cluster name, and must also
+// share a disk. If the catalog or the series has no record of its disks, only the names are compared.
 func (s *Series) includes(c *Catalog) bool {
 	if mutant.On(mutant.ClustersShareBackups) {
 		return true
@@ -76,7 +76,8 @@ func (s *Series) sort() {
 // Inventory is what a location holds.
 type Inventory struct {
 	Clusters []*Series
-	// Unreadable has the error of each backup whose manifest cannot be read. Its cluster is unknown.
+	// Unreadable maps the ID of each backup whose manifest cannot be read to the error. The cluster of such a backup is
+	// unknown.
 	Unreadable map[string]error
 
 	ids []string // of all backups, sorted by date

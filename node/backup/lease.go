@@ -15,8 +15,9 @@ import (
 )
 
 // A backup in progress relies on chunks that no manifest lists yet. A prune (the deletion of old backups and unused
-// chunks) would delete those chunks, so the two must not run at the same time. Each first writes a lease file into its
-// own directory, and then checks the other directory for leases. If both begin at once, both stop.
+// chunks) would delete those chunks, so a backup and a prune must not run at the same time. Each operation first writes
+// a lease file into its own directory, and then checks the other operation's directory for leases. If both operations
+// begin at once, both stop.
 const (
 	createLeaseDir = "running/create"
 	pruneLeaseDir  = "running/prune"
@@ -31,9 +32,9 @@ var ErrBusy = errors.New("another process is writing or deleting backups there, 
 
 var errLeaseLost = errors.New("another process took this one for dead, and may have changed the backups meanwhile: check the clocks of the machines that use this location, and try again")
 
-// lease is a file that marks this process as active in the backup location. Another process, whose clock differs, may
-// wrongly consider the lease expired. That process deletes the file before it changes anything else, so [lease.check]
-// can detect the conflict.
+// lease is a file that marks this process as active in the backup location. Another process, whose clock differs, might
+// wrongly consider the lease expired. That process deletes the lease file before it changes anything else. So
+// [lease.check] can detect the conflict by finding the file missing.
 type lease struct {
 	location Place
 	name     string
@@ -52,8 +53,8 @@ func (l *lease) check(ctx context.Context) error {
 	return err
 }
 
-// acquire writes a lease into ownDir, and renews it until it is released. It fails with [ErrBusy] if otherDir has a
-// valid lease. It deletes the expired leases in otherDir.
+// acquire writes a lease into ownDir, and renews the lease until it is released. acquire fails with [ErrBusy] if
+// otherDir has a valid lease. It deletes the expired leases in otherDir.
 func (a *Archive) acquire(ctx context.Context, ownDir, otherDir string) (*lease, error) {
 	l := &lease{location: a.location, name: ownDir + "/" + rand.Text()}
 	write := func() error { return a.location.Put(ctx, l.name, []byte(a.opts.Wall().UTC().Format(idLayout))) }

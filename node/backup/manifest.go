@@ -32,7 +32,8 @@ type Manifest struct {
 	// After lists the cluster's backups that already existed when this one was made, but have later dates. It records
 	// the true order when a clock was wrong.
 	After []string `json:"after,omitempty"`
-	// KeepFor is how long the schedule that made the backup meant to keep it, or 0.
+	// KeepFor is how long the backup is meant to be kept, according to the schedule that made it. It is 0 if no
+	// duration was given.
 	KeepFor time.Duration `json:"keep_for,omitempty"`
 }
 
@@ -58,7 +59,7 @@ type Catalog struct {
 
 	// Offline marks a backup from the directories of stopped nodes. Its shards may be from different moments.
 	Offline bool `json:"offline,omitempty"`
-	// Missing are the shards that none of those directories had.
+	// Missing lists the shards that were in none of the stopped nodes' directories.
 	Missing []Shard `json:"missing,omitempty"`
 }
 
@@ -118,8 +119,8 @@ func (m *Manifest) chunks(yield func(Chunk, string) bool) {
 	}
 }
 
-// checkChunks fails if the backup needs a chunk that is not in stored, a set of chunk names. It ignores chunks of Raft
-// log entries.
+// checkChunks fails if the backup needs a chunk that is missing. The parameter stored is the set of the names of the
+// existing chunks. checkChunks ignores the chunks that hold Raft log entries.
 func (m *Manifest) checkChunks(stored map[string]bool) error {
 	logs := map[Chunk]bool{} // only a point-in-time restore needs these
 	for _, s := range m.Shards {
@@ -127,9 +128,9 @@ func (m *Manifest) checkChunks(stored map[string]bool) error {
 			logs[c] = true
 		}
 	}
-	for c, of := range m.chunks {
+	for c, owner := range m.chunks {
 		if !stored[c.name()] && !logs[c] {
-			return fmt.Errorf("backup %s lacks %s, a part of %s: copy the whole location, or choose another backup", m.ID, c.name(), of)
+			return fmt.Errorf("backup %s lacks %s, a part of %s: copy the whole location, or choose another backup", m.ID, c.name(), owner)
 		}
 	}
 	return nil

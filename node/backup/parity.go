@@ -8,11 +8,12 @@ import (
 	"slices"
 )
 
-// Each file of a backup consists of 17 stripes of equal size, each followed by its CRC-32. The first 16 together hold
+// Each file of a backup consists of 17 stripes of equal size. Each stripe is followed by its CRC-32. The first 16
+// stripes together hold
 //
 //	| version (1 byte) | length (4 bytes) | content | zeros |
 //
-// The last stripe is their XOR, so any one stripe can be rebuilt from the others.
+// The last stripe is the XOR of the first 16, so any one stripe can be rebuilt from the others.
 const (
 	stripes     = 16 // data stripes, without the parity stripe
 	fileVersion = 1
@@ -35,8 +36,8 @@ func encodeParity(content []byte) []byte {
 	return file
 }
 
-// rebuild overwrites the stripe with the given index with the XOR of all other stripes. The slice plain holds the
-// stripes without their checksums, and each has size bytes.
+// rebuild sets the stripe at index to the XOR of all other stripes. The slice plain holds the stripes without their
+// checksums. The parameter size is the length of one stripe in bytes.
 func rebuild(plain []byte, size, index int) {
 	made := plain[index*size:][:size]
 	clear(made)

@@ -17,14 +17,14 @@ type Retention struct {
 	// cluster.
 	Cluster string
 	// Keep is the number of good backups to keep. A backup is good if it has all its shards and chunks, and is not
-	// dated after Now. If Keep is 0, all backups of the cluster are deleted. That is allowed only if a good backup of
-	// another cluster remains in the location.
+	// dated after Now. If Keep is 0, all backups of the cluster are deleted. Deleting all of them is allowed only if a
+	// good backup of another cluster remains in the location.
 	Keep int
 	Now  time.Time
 	// Spare, if not nil, returns true for additional backups to keep.
 	Spare func(*Manifest) bool
-	// Orphans, if not nil, is called with the chunks that no manifest lists, and returns those to delete. If it is nil,
-	// all of them are deleted.
+	// Orphans, if not nil, is called with the chunks that no manifest lists, and returns the chunks to delete. If
+	// Orphans is nil, all unlisted chunks are deleted.
 	Orphans func(names []string) []string
 }
 
@@ -64,7 +64,7 @@ type pruning struct {
 	*Archive
 	Retention
 	stored map[string]bool // the chunks in the location
-	needed map[string]bool // true for chunks that a kept backup needs; false for chunks that only backups in old need
+	needed map[string]bool // true for chunks that a kept backup needs; false for chunks that only the backups to delete need
 	old    []string        // the backups to delete, oldest first
 	good   int             // how many of the kept backups are good, in all clusters
 }
@@ -138,7 +138,8 @@ func (p *pruning) keeps(m *Manifest, later []*Manifest) bool {
 	return false
 }
 
-// garbage returns the files to delete. The manifests come first, so that an interruption leaves no backup without its chunks.
+// garbage returns the files to delete. The manifests come before the chunks, so that an interrupted prune never leaves
+// a manifest whose chunks are gone.
 func (p *pruning) garbage() (names []string) {
 	for _, id := range p.old {
 		names = append(names, manifestsDir+"/"+id)

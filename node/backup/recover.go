@@ -16,7 +16,7 @@ const (
 )
 
 // OperatorApp returns the app whose master key administers the backup's cluster. If the backup's settings name no such
-// app, and the backup has exactly one app, it returns that app.
+// app, and the backup has exactly one app, OperatorApp returns that single app.
 func (c *Catalog) OperatorApp() (cluster.App, bool) {
 	if c.Meta != nil && c.Meta.Settings[cluster.SettingOperator] != "" {
 		if i, ok := findApp(c.Apps, wire.AppID(c.Meta.Settings[cluster.SettingOperator])); ok {

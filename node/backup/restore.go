@@ -33,7 +33,7 @@ type Step struct {
 	Conversation wire.ConversationID `json:"conversation,omitempty"`
 	Settings     map[string]string   `json:"settings,omitempty"` // of the cluster, for StepSettings
 
-	// Cluster and Disks are as in the backup's [Catalog]. Release 0.4.0 and earlier ones send neither.
+	// Cluster and Disks are as in the backup's [Catalog]. Releases up to 0.4.0 send neither field.
 	Cluster string   `json:"cluster,omitempty"`
 	Disks   []string `json:"disks,omitempty"`
 	// Empty is true if the backup has no data of the app, and therefore refers to none of the app's files.
@@ -65,7 +65,8 @@ type Wanted struct {
 	Conversation wire.ConversationID
 
 	// Caller is the app whose master key authorises the restore. That app is restored last, because restoring it
-	// replaces its keys with those from the backup.
+	// replaces its keys with the keys from the backup. Further requests with the caller's master key might then be
+	// refused.
 	Caller wire.AppID
 }
 
@@ -139,8 +140,8 @@ func (a *Archive) refuseMissingShards(m *Manifest) error {
 	return nil
 }
 
-// chooseApps selects the apps to restore. It reads all rows first, so that an unreadable backup fails before it changes
-// anything.
+// chooseApps selects the apps to restore. It reads all rows first, so that the restore of an unreadable backup fails
+// before anything in the target cluster has changed.
 func (r *restoration) chooseApps(context.Context) error {
 	if community := r.Conversation.Community(); community != "" {
 		return fmt.Errorf("a topic is restored with its community: name %s instead", community)
@@ -243,7 +244,8 @@ func (r *restoration) restoreFiles(ctx context.Context) error {
 	return nil
 }
 
-// needs reports whether the restored rows may refer to a file. The nodes garbage-collect unreferenced files later.
+// needs reports whether the restored rows might refer to a file. Restoring an unneeded file is harmless, because the
+// nodes garbage-collect unreferenced files later.
 func (r *restoration) needs(f File) bool {
 	return r.Conversation == "" || files.Place{App: f.App, ID: f.ID}.Slot() == wire.SlotOf(f.App, string(r.Conversation))
 }
@@ -271,7 +273,7 @@ func (r *restoration) restoreRows(ctx context.Context) error {
 }
 
 // sendPass sends the rows that belong to one pass, in key order for each app. The rows are restored in several passes,
-// so that rows that make a conversation visible or trigger work arrive after all others.
+// because some rows make a conversation visible or trigger work. Those rows must arrive after all other rows.
 func (r *restoration) sendPass(ctx context.Context, pass int) error {
 	waiting, size, lastProgress := map[wire.AppID][]byte{}, 0, time.Now()
 	send := func() error {

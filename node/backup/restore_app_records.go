@@ -13,7 +13,7 @@ import (
 
 // appsAndSettings returns the apps and the cluster's settings as they were at the target time of a point-in-time
 // restore. The parameters base and next are the backups directly before and after that time. Keys that were revoked
-// later stay revoked, because a leaked key is a common reason for a restore.
+// after the target time stay revoked, because a leaked key is a common reason for a restore.
 func (m *pointInTime) appsAndSettings(ctx context.Context, base, next *Manifest) ([]cluster.App, *cluster.AppState, error) {
 	apps, meta := base.Apps, base.Meta
 	var tracker *appTracker
@@ -53,9 +53,10 @@ func (m *Manifest) hasChangesSince(base *Manifest) bool {
 	return base.Meta != nil && m.ChangesAfter != 0 && m.ChangesAfter == base.Meta.Index
 }
 
-// guessApps is the fallback for backups that do not record when apps changed. For an app that is in both backups, it
-// uses the record from base, because that one cannot contain the mistake that the restore should undo. It warns about
-// every difference between the two backups.
+// guessApps is the fallback for backups that do not record when apps changed. For an app that is in both base and next,
+// guessApps uses the record from base. That record predates the target time, so it cannot contain the mistake that the
+// restore should undo. guessApps warns about each app that is new in next, and about each app setting that differs
+// between the two backups.
 func (m *pointInTime) guessApps(base, next *Manifest) []cluster.App {
 	m.opts.Say("warning: backup %s does not record when apps and settings changed, so they are restored as in backup %s", next.ID, base.ID)
 	apps := slices.Clone(base.Apps)
@@ -79,9 +80,9 @@ func findApp(apps []cluster.App, id wire.AppID) (int, bool) {
 	return slices.BinarySearchFunc(apps, id, func(a cluster.App, id wire.AppID) int { return strings.Compare(string(a.ID), string(id)) })
 }
 
-// appTracker tracks the newest known record of each of a fixed list of apps, as later states of the cluster are read.
-// If an app was deleted and its ID appears again, the two are the same app only if they share a key. That is the case
-// for an app that was restored from a backup.
+// appTracker follows a fixed list of apps through successive states of the cluster, and keeps the newest known record
+// of each app. An app can be deleted, and its ID can appear again later. The old and the new record then count as the
+// same app only if they share a key. They do share a key if the app was restored from a backup.
 type appTracker struct {
 	apps    []cluster.App
 	deleted []bool // by index in apps: the app is absent from the newest state
@@ -101,9 +102,9 @@ func (l *appTracker) observe(now []cluster.App) {
 	}
 }
 
-// continuesAs reports whether app is a later record of the tracked app at index i. It returns false if app was created
-// with a key that the tracked app does not have. Such an app was created again, perhaps from a configuration file whose
-// keys were revoked long ago.
+// continuesAs reports whether the parameter app is a later record of the tracked app at index i. It returns false if
+// app was created with a key that the tracked app does not have. Such a key shows that the app was deleted and created
+// again, perhaps from a configuration file whose keys were revoked long ago.
 func (l *appTracker) continuesAs(i int, app *cluster.App) bool {
 	known, shares := l.apps[i].Keys(), false
 	for _, key := range app.Keys() {
@@ -116,8 +117,8 @@ func (l *appTracker) continuesAs(i int, app *cluster.App) bool {
 	return shares || !l.deleted[i]
 }
 
-// trackApps passes to tracker the apps of the given backup, and then every later state of the apps that newer backups
-// record.
+// trackApps calls [appTracker.observe] with the apps of the backup previous. It then does the same for every later
+// state of the apps that is recorded in a newer backup.
 func (a *Archive) trackApps(ctx context.Context, previous *Manifest, tracker *appTracker) error {
 	tracker.observe(previous.Apps)
 	return a.eachLater(ctx, previous.ID, func(next *Manifest) error {
@@ -132,8 +133,8 @@ func (a *Archive) trackApps(ctx context.Context, previous *Manifest, tracker *ap
 	})
 }
 
-// eachLater calls search for each backup that was made after the given one, to find revoked keys. If a backup cannot be
-// read or searched, it only warns.
+// eachLater calls search for each backup that was made after the backup id. Its callers use it to find revoked keys. If
+// a backup cannot be read or searched, eachLater prints a warning and continues.
 func (a *Archive) eachLater(ctx context.Context, id string, search func(*Manifest) error) error {
 	const warning = "warning: backup %s was not searched for revoked keys: %v"
 	v, err := a.Inventory(ctx)

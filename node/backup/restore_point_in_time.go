@@ -116,9 +116,9 @@ func (m *pointInTime) replay(ctx context.Context, s *Shard) error {
 		index := bin.NewReader(key).Uint64()
 		written := rewind.writtenAt(index, stamp)
 		// Shards deliver updates to each other, and the sender records an acknowledgement for each delivery. The replay
-		// cuts off each shard by that shard's own clock, so it could include an acknowledgement at the sender but not
-		// the update at the receiver. Drop the acknowledgements of the last minute, so that those deliveries are
-		// repeated.
+		// stops each shard at the target time according to that shard's own clock, and the clocks can differ. So the
+		// replay might include an acknowledgement at the sender, but not the update at the receiver. Drop the
+		// acknowledgements from the last minute before the target time, so that the senders repeat those deliveries.
 		if written > m.until.Add(-time.Minute).UnixMilli() {
 			commands = slices.DeleteFunc(commands, endsDelivery)
 			entry = kernel.AppendEntryAt(nil, kernel.EntryLevel(entry), stamp, commands)

@@ -11,8 +11,8 @@ import (
 )
 
 // rewindMark is the position of a [kernel.Rewind] in a shard's Raft log. That command sets the shard's time back after
-// a wrong clock has moved it into the future. The entries up to index were written no later than millis, even if their
-// timestamps are later.
+// a wrong clock has moved the time into the future. The field index is the command's Raft index, and millis is the
+// corrected time. The entries up to index were written no later than millis, even if their timestamps are later.
 type rewindMark struct {
 	index  uint64
 	millis int64
@@ -48,8 +48,8 @@ func (r rewindMark) writtenAt(index uint64, stamp int64) int64 {
 }
 
 // redatedChanges returns the backup's changes to apps, with wrong dates corrected. A change that is dated after the
-// backup itself gets the time of the next change. Otherwise a restore, which stops at the first change after its target
-// time, would stop too early.
+// backup itself gets the time of the next change. Without this correction, a point-in-time restore would stop too
+// early, because it stops at the first change that is dated after its target time.
 func (m *Manifest) redatedChanges() []cluster.AppChange {
 	changes := slices.Clone(m.Changes)
 	for i := len(changes) - 2; i >= 0; i-- {

@@ -42,8 +42,8 @@ type verification struct {
 }
 
 // Verify reads every file that the backups need, and reports the damaged ones. If repair is true, it rewrites the files
-// whose damage can be corrected from their parity data. It then also deletes the chunks that are beyond repair, so that
-// the next backup writes them again instead of reusing them.
+// whose damage can be corrected from their parity data. With repair, it also deletes the chunks that cannot be
+// corrected, so that the next backup writes those chunks again instead of reusing them.
 func (a *Archive) Verify(ctx context.Context, repair bool) (Verified, error) {
 	ids, err := a.IDs(ctx)
 	if len(ids) == 0 {
@@ -75,22 +75,22 @@ func (v *verification) backup(ctx context.Context, id string) error {
 		v.warnIfIncomplete(m)
 		v.Incomplete = append(v.Incomplete, id)
 	}
-	for c, of := range m.chunks {
-		if _, err := v.checkOnce(ctx, c.name(), of, id); err != nil {
+	for c, owner := range m.chunks {
+		if _, err := v.checkOnce(ctx, c.name(), owner, id); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// checkOnce checks a file the first time that a backup needs it, and returns its content if it is readable. Later calls
-// only add the backup to the file's damage report.
-func (v *verification) checkOnce(ctx context.Context, name, of, id string) (data []byte, err error) {
+// checkOnce checks a file the first time that a backup needs it, and returns the file's content if the file is
+// readable. Later calls for the same file only add the backup id to the file's damage report, if there is one.
+func (v *verification) checkOnce(ctx context.Context, name, owner, id string) (data []byte, err error) {
 	d, seen := v.seen[name]
 	if !seen {
 		var state string
 		if data, state, err = v.check(ctx, name); state != "" {
-			d = &Damage{File: name, Of: of, State: state}
+			d = &Damage{File: name, Of: owner, State: state}
 			v.Damaged = append(v.Damaged, d)
 		}
 		v.seen[name] = d

@@ -8,8 +8,8 @@ import (
 )
 
 const (
-	// MaxWork is the work limit of a request, unless its app has set another. One unit of work is about a nanosecond of
-	// processor time.
+	// MaxWork is the work limit of a request, unless the request's app has set a different limit. One unit of work is
+	// about a nanosecond of processor time.
 	MaxWork = int64(time.Second)
 	// MaxAnswer limits the total size, in bytes, of the objects in one response.
 	MaxAnswer = 25 << 20
@@ -31,7 +31,8 @@ type Budget struct {
 	memory reservation
 }
 
-// totals holds the work limit, the work done and the size of the response. The requests of a batch share one totals.
+// totals holds the work limit, the work done and the size of the response. All requests of a batch share the same
+// totals.
 type totals struct{ limit, work, answer atomic.Int64 }
 
 type (
@@ -62,8 +63,9 @@ func begin(ctx context.Context, all *totals, pool *Pool) (context.Context, *Budg
 	return context.WithValue(ctx, budgetKey{}, b), b
 }
 
-// Grant adds credit. Later work is paid from the credit first, and counts against the limit only once the credit is
-// used up. In a batch, unspent credit expires with its request, so cheap requests cannot save up for an expensive one.
+// Grant adds credit, which is work that is allowed in addition to the limit. Later work is paid from the credit first,
+// and counts against the limit only once the credit is used up. In a batch, each request's unspent credit expires when
+// that request ends. An expensive request therefore cannot use credit that cheap requests have left over.
 func (b *Budget) Grant(work int64) {
 	if b != nil {
 		b.credit.Add(work)
@@ -124,8 +126,9 @@ func (b *Budget) Answer(bytes int64) error {
 }
 
 // Share returns a context for one of n queries that run at the same time on different shards. It divides the remaining
-// work among them. Each query gets 25% more than an equal share, since data is never spread evenly over the shards. The
-// share is computed now, so that it does not depend on how many of the other queries have finished when one starts.
+// work among the queries. Each query gets 25% more than an equal share, since data is never spread evenly over the
+// shards. The share is computed when Share is called, not when a query starts. It therefore does not depend on how many
+// of the other queries have already finished.
 func Share(ctx context.Context, n int) context.Context {
 	if n <= 1 || Of(ctx) == nil {
 		return ctx

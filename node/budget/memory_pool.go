@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// smallRequest is how many bytes a request may hold and still never wait in [Budget.Admit].
+	// smallRequest is the size limit of a small request, in bytes held. A small request never waits in [Budget.Admit].
 	smallRequest = 256 << 10
 	// minMemory is the least memory that NewPool assumes a node to have.
 	minMemory = 1 << 30
@@ -20,8 +20,8 @@ const (
 // bytes of process memory for decoding, encoding and garbage collection.
 //
 // As long as the total is within the soft limit, all requests run. Above the soft limit, large requests run one at a
-// time. They cannot simply wait for free memory: each already holds some, so that could deadlock. Above the hard limit,
-// large requests are refused.
+// time. They cannot all wait for memory to become free: each of them already holds some memory, so they might wait for
+// each other forever. Above the hard limit, large requests are refused.
 type Pool struct {
 	soft, hard int64
 	held       atomic.Int64
@@ -88,7 +88,7 @@ func (b *Budget) Admit(ctx context.Context) error {
 	case <-ctx.Done():
 		return fmt.Errorf("%w: %w", ErrBusy, ctx.Err())
 	}
-	if b.Crowded() { // check again: other requests have built their responses meanwhile, which can be very large
+	if b.Crowded() { // check again: during the wait, other requests might have built very large responses
 		<-r.pool.permit
 		return ErrBusy
 	}
@@ -100,8 +100,9 @@ func (b *Budget) Admit(ctx context.Context) error {
 	return nil
 }
 
-// Crowded reports whether the pool is above its hard limit. Use it instead of Admit if a request runs for a long time
-// or waits for its client. With Admit, such a request would block all other large requests.
+// Crowded reports whether the pool is above its hard limit. Use it instead of [Budget.Admit] if a request runs for a
+// long time or waits for its client. Above the soft limit, Admit lets only one large request run at a time, so such a
+// slow request would block all other large requests.
 func (b *Budget) Crowded() bool {
 	return b != nil && b.memory.pool != nil && b.memory.pool.held.Load() > b.memory.pool.hard
 }
@@ -113,8 +114,9 @@ func (r *reservation) admitted() bool {
 	return r.hasPermit || r.held <= smallRequest || r.pool.held.Load() <= r.pool.soft
 }
 
-// Keep releases all of the request's memory except the given number of bytes, which is the size of its finished
-// responses. It also lets the next large request run. A client that reads slowly therefore blocks nobody.
+// Keep releases the request's memory, except for the given number of bytes. Pass the size of the request's finished
+// responses. Keep also lets the next large request run. A client that reads its responses slowly therefore blocks no
+// other request.
 func (b *Budget) Keep(bytes int64) { b.release(bytes, false) }
 
 // End releases all of the request's memory.

@@ -1,7 +1,7 @@
 package budget
 
-// Meter counts the work of one query against a limit, its allowance. One unit of work is about a nanosecond of
-// processor time. A Meter is not safe for concurrent use.
+// Meter counts the work of one query against a limit, which is called the allowance. One unit of work is about a
+// nanosecond of processor time. A Meter is not safe for concurrent use.
 type Meter struct{ allowance, used int64 }
 
 // NewMeter returns a meter for the result of [Allowance]. For an allowance of 0 it returns nil, and a nil meter has no
@@ -13,7 +13,7 @@ func NewMeter(allowance int64) *Meter {
 	return &Meter{allowance: allowance}
 }
 
-// Spend counts work that is about to be done. It returns false if that exceeds the allowance.
+// Spend counts work that is about to be done. It returns false if the total work then exceeds the allowance.
 func (m *Meter) Spend(work int64) bool {
 	if m == nil {
 		return true

@@ -11,13 +11,14 @@ import (
 // announcementsTitle is the default title of the chat that holds the app's announcements.
 const announcementsTitle = "Announcements"
 
-// hasAnnouncements reports whether the app has ever sent an announcement to all users. If not, chat lists skip the
-// announcements chat at no cost.
+// hasAnnouncements reports whether the app has ever sent an announcement to all users. If the app has not, a chat list
+// needs no query for the announcements chat.
 func (c Client) hasAnnouncements() bool { return c.Host.Settings(c.App).Announced }
 
 // readRows is like [readStoredRows], but also returns the chat that holds the app's announcements. That chat is always
-// listed as warm, which means that its stored row is not kept current and the conversation must be read. The user's
-// slot stores a row for it only if the user has pinned it, marked it or put it in a folder.
+// listed as warm. The stored row of a warm chat is not kept current, so the caller must read the conversation itself.
+// The user's slot stores a row for the announcements chat only if the user has pinned the chat, marked it or put it in
+// a folder.
 func readRows(ctx context.Context, c Client, q *state.ChatListQuery) (state.ChatRows, error) {
 	if !c.hasAnnouncements() {
 		return readStoredRows(ctx, c, q)
@@ -62,8 +63,8 @@ func (c *chat) account() wire.ConversationID {
 // isWithAccount reports whether the chat is the user's private chat with an official account.
 func (c *chat) isWithAccount() bool { return c.preview.Preset == state.PresetThread }
 
-// addAccounts sets the name and avatar of each private chat with an official account to those of the account. It reads
-// the accounts with the app's permissions, because the user may not be a subscriber.
+// addAccounts copies the name and avatar of an official account to the user's private chat with that account, for each
+// such chat in chats. It reads the accounts with the app's permissions, because the user might not be a subscriber.
 func addAccounts(ctx context.Context, c Client, chats []*chat) error {
 	var private, accounts []*chat
 	for _, one := range chats {
@@ -77,8 +78,8 @@ func addAccounts(ctx context.Context, c Client, chats []*chat) error {
 	c.User = ""
 	err := readPreviews(ctx, c, accounts, true)
 	for i, one := range private {
-		if of := &accounts[i].preview; one.preview.Name == "" {
-			one.preview.Name, one.preview.Avatar = of.Name, of.Avatar
+		if account := &accounts[i].preview; one.preview.Name == "" {
+			one.preview.Name, one.preview.Avatar = account.Name, account.Avatar
 		}
 	}
 	return err

@@ -57,14 +57,15 @@ func (c Client) MayJoinCall(ctx context.Context, call state.CallRef) (speaks boo
 	return speaks, err
 }
 
-// blockersTimeout is how long [Client.CallBlockers] waits for the shards of a new call's invitees. Timing out is safe.
-// An unresponsive shard cannot ring its users either. When it does receive the call, it checks for itself whether they
-// have blocked the caller.
+// blockersTimeout is how long [Client.CallBlockers] waits for the shards of a new call's invitees. A timeout cannot
+// make the call ring for an invitee who has blocked the caller. While an invitee's shard is unresponsive, the call does
+// not ring for that invitee. When the shard receives the call later, the shard checks whether the invitee has blocked
+// the caller.
 const blockersTimeout = 2 * time.Second
 
-// CallBlockers returns the invitees of a new call who have blocked the user. If invitees is empty, it checks all
-// members of the conversation. It returns nil for a direct chat, because that conversation records who has blocked whom
-// and checks it itself.
+// CallBlockers returns those invitees of a new call who have blocked the user. If invitees is empty, it checks all
+// members of the conversation. It returns nil for a direct chat. A direct chat stores its members' blocks, so the
+// chat's own shard does the check.
 func (c Client) CallBlockers(ctx context.Context, id wire.ConversationID, invitees []wire.UserID) ([]wire.UserID, error) {
 	if state.IsPair(id) {
 		return nil, nil
@@ -72,7 +73,7 @@ func (c Client) CallBlockers(ctx context.Context, id wire.ConversationID, invite
 	if len(invitees) == 0 {
 		list := &pb.ListMembers{Conversation: string(id), Limit: state.MaxInvitees + 1}
 		resp, err := c.Host.Query(ctx, c.Asker, string(id), &pb.Request{Op: &pb.Request_ListMembers{ListMembers: list}})
-		if err != nil && !isRefusal(err) { // the command that starts the call reports a refusal later
+		if err != nil && !isRefusal(err) { // ignore a refusal here: the command that starts the call will be refused too
 			return nil, err
 		}
 		for _, m := range resp.GetMembers().GetMembers() {

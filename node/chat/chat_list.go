@@ -20,9 +20,9 @@ const (
 )
 
 // enlistUnsettled calls [enlist] for the chats whose stored rows are out of date and have no update on the way. A row
-// is the copy of a chat's state that is stored with the user. It stays out of date if its conversation has never
-// appeared in a chat list, or if an update was lost. Until the row is current, every listing must read the conversation
-// itself.
+// is the copy of a chat's state that is stored with the user. A row stays out of date if its conversation has never
+// appeared in a chat list, or if an update was lost. Until the row is current, every listing must read the chat's state
+// from the conversation.
 func enlistUnsettled(c Client, chats []*chat) {
 	var ids []wire.ConversationID
 	for _, one := range chats {
@@ -57,8 +57,11 @@ type listing struct {
 	next string // the cursor of the next page; empty: this is the last page
 }
 
-// choose selects the chats of a page. It considers the first chats in list order whose rows are current, and every chat
-// whose row is out of date. For the latter, it reads a preview (the chat's current state) from the conversation.
+// choose selects the chats of a page from two groups of candidates:
+//
+//   - Among the chats whose stored rows are current, the first ones in list order.
+//   - Every chat whose stored row is out of date. For each of these chats, choose reads a preview (the chat's current
+//     state) from the conversation.
 func choose(ctx context.Context, c Client, q *state.ChatListQuery) (*listing, error) {
 	limit := q.Limit
 	if len(q.Named) == 0 {

@@ -15,8 +15,8 @@ import (
 )
 
 // chat is one item of a user's chat list. It combines two sources. The row is a copy of the chat's state that is stored
-// with the user, and may be out of date. The preview is read from the conversation itself, and is newer if the two
-// differ.
+// with the user. The row can be out of date. The preview is read from the conversation itself. If the two differ, the
+// preview is the newer one.
 type chat struct {
 	row     state.ChatRow
 	preview state.ChatPreview
@@ -95,7 +95,8 @@ func (c *chat) covers(stored *state.ListChange) bool {
 	return c.preview.Pushed && stored.Cold == c.row.Joined && stored.Revision <= c.preview.Revision()
 }
 
-// erasedPeerTitle is the title for clients that do not support the PeerErased flag.
+// erasedPeerTitle is the title of a direct chat whose other user was erased. It is meant for clients that do not
+// support the PeerErased flag.
 const erasedPeerTitle = "Deleted user"
 
 // toProto converts a chat with a full preview to its protocol form.
@@ -154,8 +155,8 @@ func chatsToProto(chats []*chat, labels *state.Labels) (shown []*pb.Chat, cut bo
 	return shown, false
 }
 
-// totals returns the user's unread totals. It starts from the stored totals, and replaces the stored counts of each
-// given chat with the counts in its preview.
+// totals returns the user's unread totals. It starts from the stored totals. For each given chat, it replaces the
+// counts from the chat's stored row with the counts from the chat's preview.
 func totals(stored state.Totals, chats iter.Seq[*chat]) *pb.Totals {
 	var replaced state.Totals
 	for one := range chats {

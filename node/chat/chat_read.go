@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// readStoredRows reads the chat list from the user's slot. On the first read, it proposes a command that builds the
-// list.
+// readStoredRows reads the chat list from the user's slot. If the list has never been read before, readStoredRows first
+// proposes a Raft command that builds the list.
 func readStoredRows(ctx context.Context, c Client, q *state.ChatListQuery) (state.ChatRows, error) {
 	for {
 		rows, err := queryShard(ctx, c, ListQuery, c.User, *q)

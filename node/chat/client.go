@@ -17,8 +17,8 @@ import (
 
 // Host is the interface that this package needs from its node.
 type Host interface {
-	// Change proposes a command and waits until it is applied. If the shard refuses the command, the result reports
-	// that and the error is nil.
+	// Change proposes a command and waits until it is applied. If the shard refuses the command, the result holds the
+	// refusal and the error is nil.
 	Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error)
 	// Question runs [Execute] on the leader of the shard that owns root. A root is the ID of a conversation or a user.
 	Question(ctx context.Context, app wire.AppID, user wire.UserID, root string, question []byte) ([]byte, error)
@@ -28,12 +28,12 @@ type Host interface {
 	Divide(app wire.AppID, roots []string) [][]string
 	// Follow subscribes to a log.
 	Follow(r tail.Request) (*tail.Subscription, error)
-	// Go runs a task in a goroutine. Its context is canceled when the node stops.
+	// Go runs a task in a goroutine. The task's context is canceled when the node stops.
 	Go(task func(ctx context.Context))
 	Settings(app wire.AppID) appsettings.ChatSettings
 }
 
-// Client is a caller together with the node that serves it.
+// Client is a caller together with the node that serves the caller.
 type Client struct {
 	Host Host
 	protocol.Asker
@@ -43,7 +43,7 @@ type Client struct {
 // may call each handler.
 type Handler func(Client, context.Context, *pb.Request) (*pb.Response, error)
 
-// Run runs a handler, and names the request in its error.
+// Run runs a handler. If the handler fails, Run adds the request's name to the error.
 func (c Client) Run(ctx context.Context, handler Handler, req *pb.Request) (*pb.Response, error) {
 	resp, err := handler(c, ctx, req)
 	if err != nil {
@@ -130,7 +130,7 @@ func done(skipped []*pb.Skipped, err error) (*pb.Response, error) {
 	return &pb.Response{Result: &pb.Response_Done{Done: &pb.Done{Skipped: skipped}}}, err
 }
 
-// limitOf caps a client's requested page size, or returns the default if it is 0.
+// limitOf returns a client's requested page size, capped at [protocol.MaxIDs]. It returns fallback if requested is 0.
 func limitOf(requested uint32, fallback int) int {
 	if requested == 0 {
 		return fallback

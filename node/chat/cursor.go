@@ -11,14 +11,17 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// cursor is the point from which a client resumes a chat list or a message stream. Its position refers to data stored
-// with the user: the change feed of their chat list, or the inbox that lists their chats' new messages. A client can
-// have received more of a chat than that data records, so the cursor also lists each such chat. Apps store cursors, so
-// the format must stay readable:
+// cursor is the point from which a client resumes a chat list or a message stream.
+//
+// The field position refers to data that is stored with the user. For a chat list, that data is the list's change feed.
+// For a message stream, it is the user's inbox, which lists the new messages of the user's chats. This stored data can
+// lag behind what the client has already received of a chat. The field ahead lists each such chat.
+//
+// Apps store cursors, so later releases must be able to read this format:
 //
 //	| kind (1 byte) | epoch | position | (chat (8 bytes) | number) ... | checksum (4 bytes) |   in base64url
 //
-// The checksum covers the app and the user. It detects mistakes, and is not an access check.
+// The checksum also covers the IDs of the app and the user. It detects mistakes, and is not an access check.
 type cursor struct {
 	epoch, position uint64 // positions of different epochs are unrelated
 	ahead           []chatPosition
@@ -54,7 +57,8 @@ func (c Client) encodeCursor(kind byte, at cursor) string {
 	return base64.RawURLEncoding.EncodeToString(binary.BigEndian.AppendUint32(b, c.checksum(b)))
 }
 
-// decodeCursor returns the zero cursor and false unless the text is a cursor of this kind and user.
+// decodeCursor decodes a cursor. It returns the zero cursor and false unless text is a valid cursor that has the given
+// kind and was made for the calling user.
 func (c Client) decodeCursor(kind byte, text string) (cursor, bool) {
 	b, err := base64.RawURLEncoding.DecodeString(text)
 	end := len(b) - 4

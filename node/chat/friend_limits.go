@@ -8,15 +8,16 @@ import (
 )
 
 // Limits on a user's contacts. A limit is checked on the user's shard. The change is applied afterwards, on the shard
-// of the two users' direct chat. So concurrent requests can exceed a limit slightly.
+// of the two users' direct chat. Concurrent requests can all pass the check before any of them is applied, so together
+// they can exceed a limit slightly.
 const (
 	maxFriends  = 3000 // including outgoing requests
 	maxRequests = 1000 // incoming requests that await the user's decision
 	maxBlocked  = 3000
 )
 
-// checkContactLimit returns an error if user already has the maximum number of contacts with the given relation, and
-// the second user is not one of them.
+// checkContactLimit returns an error if user already has the maximum number of contacts with the given relation. It
+// returns no error if other is already one of those contacts.
 func checkContactLimit(ctx context.Context, c Client, user, other wire.UserID, relation state.Relation) error {
 	limit, what := maxFriends, "friends"
 	switch relation {

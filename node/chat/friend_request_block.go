@@ -36,7 +36,8 @@ func relate(ctx context.Context, c Client, req *pb.Request, r *state.Relate) (ke
 	return result, err
 }
 
-// AddFriend sends a friend request, or adds the friend if they need no approval.
+// AddFriend sends a friend request to another user. If that user does not require approval, AddFriend adds the friend
+// immediately.
 func (c Client) AddFriend(ctx context.Context, req *pb.Request) (*pb.Response, error) {
 	r := req.GetAddFriend()
 	named, err := protocol.CheckIDs[wire.UserID]("user", []string{r.GetUser()})
@@ -67,8 +68,8 @@ func (c Client) AddFriend(ctx context.Context, req *pb.Request) (*pb.Response, e
 	return &pb.Response{Result: &pb.Response_Asked{Asked: &pb.Asked{Pending: result.More, Existed: result.Existed}}}, nil
 }
 
-// checkFriendRequest validates a friend request before anything is changed. It returns the other user's setting for
-// whether new friends need their approval.
+// checkFriendRequest validates a friend request before anything is changed. It returns the other user's setting that
+// says whether friend requests to that user need approval.
 func checkFriendRequest(ctx context.Context, c Client, other wire.UserID, r *pb.AddFriend) (state.Befriend, error) {
 	if len(r.GetSource()) > wire.MaxIDBytes || len(r.GetRemark()) > state.MaxPersonName {
 		return 0, wire.Errorf(wire.CodeLimit, "", "want a source of at most 64 bytes, and a remark of 256")

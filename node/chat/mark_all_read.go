@@ -16,9 +16,10 @@ import (
 
 // MarkAllRead moves the user's read cursors to the end of their unread chats, threads or topics.
 //
-// It first finds the last message of each conversation, and only then records the request on the user's shard. So it
-// never marks a message that was sent after the client got the response. The record lets it recognize a retry of the
-// same request. A retry skips the conversations that have received a message since the first attempt.
+// MarkAllRead first finds the last message of each conversation, and only then records the request on the user's shard.
+// It moves each cursor only up to the message that it found. So it never marks a message that was sent after the client
+// got the response. The record lets MarkAllRead recognize a retry of the same request. A retry skips the conversations
+// that have received a message since the first attempt.
 func (c Client) MarkAllRead(ctx context.Context, req *pb.Request) (*pb.Response, error) {
 	ends, err := unreadEnds(ctx, c, req.GetMarkAllRead())
 	if err != nil {
@@ -54,8 +55,8 @@ func unreadEnds(ctx context.Context, c Client, r *pb.MarkAllRead) (ends []state.
 }
 
 // nestedEnds is like [unreadEnds], for threads and topics. It queries every chat that has threads or topics, instead of
-// relying on the stored unread counts. Those counts may lag, and they omit messages that only cause a push
-// notification.
+// relying on the stored unread counts. Those counts can be out of date. They also omit messages that cause a push
+// notification without counting as unread.
 func nestedEnds(ctx context.Context, c Client, r *pb.MarkAllRead) ([]state.UnreadEnd, error) {
 	scope := filterOf(r.GetScope())
 	scope.Absent = true
@@ -121,8 +122,8 @@ func markThreadsRead(ctx context.Context, c Client, ends []state.UnreadEnd) erro
 // notification.
 const newestChats = 100
 
-// unreadChats returns the chats that may have unread messages or notifications. It reads the current state of each into
-// the chat's preview field.
+// unreadChats returns the chats that might have unread messages or notifications. It reads the current state of each
+// chat into the chat's preview field.
 func unreadChats(ctx context.Context, c Client, scope state.ChatFilter) ([]*chat, error) {
 	scope.Absent = true
 	q := &state.ChatListQuery{Filter: scope, Limit: math.MaxInt, Recent: true}

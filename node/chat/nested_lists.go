@@ -13,9 +13,9 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// In this file, "nested" refers to the threads, topics and mentions inside a chat. They are listed by walking the
-// user's chat list and querying one chat at a time. A page considers up to nestedCandidates chats, and queries at most
-// nestedQueries of them.
+// In this file, "nested" refers to the threads, topics and mentions inside a chat. To list them, the node walks the
+// user's chat list and queries one chat at a time. For one page, the node considers up to nestedCandidates chats, and
+// queries at most nestedQueries of those chats.
 const (
 	nestedCandidates = 500
 	nestedQueries    = 25
@@ -25,7 +25,7 @@ const (
 //
 //   - Among: which of these chats have threads or topics
 //   - Conversation and Page: a page of one chat's threads or mentions
-//   - Conversation alone: the end positions of its unread threads and topics
+//   - Conversation alone: the end positions of that chat's unread threads and topics
 type nestedQuery struct {
 	Among        []wire.ConversationID `json:",omitempty"`
 	Conversation wire.ConversationID   `json:",omitempty"`
@@ -92,7 +92,7 @@ func (c Client) ListMentions(ctx context.Context, req *pb.Request) (*pb.Response
 	return &pb.Response{Result: &pb.Response_Mentions{Mentions: out}}, err
 }
 
-// readNested reads a page across chats, and returns the cursor of the next one.
+// readNested reads one page of threads or mentions from the user's chats. It also returns the cursor of the next page.
 func readNested(ctx context.Context, c Client, q state.NestedQuery, after string) (page state.NestedPage, next string, _ error) {
 	from, err := decodeNestedPosition(after)
 	if err != nil {

@@ -10,16 +10,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// manyWatchers is the threshold for notifying a profile's watchers in a separate goroutine. Fewer watchers are notified
-// directly from the subscription's callback, which holds a lock of the node's subscription layer (the edge).
+// manyWatchers is the number of watchers from which a profile's watchers are notified in a separate goroutine. Below
+// that number, they are notified directly from the subscription's callback. The callback runs under a lock of the
+// node's subscription layer (the edge), so it must be quick.
 const manyWatchers = 64
 
 // profileCache keeps users' names and avatars current for all sessions of a node. A name and an avatar together are
 // called a face. The cache holds one subscription to each cached user's profile feed, which is the log of changes to
-// their profile and presence. A subscription starts asynchronously, and the confirmation of its start is called the
-// grant.
+// that user's profile and presence. A subscription starts asynchronously, and the confirmation of its start is called
+// the grant.
 //
-// An entry exists as long as it has a [profileWatcher]. The zero value is an empty cache.
+// A user stays in the cache as long as the user has a [profileWatcher]. The zero value is an empty cache.
 type profileCache struct {
 	recent recentPersons
 
@@ -85,8 +86,8 @@ func (c *profileCache) isAt(key profileKey, next wire.Offset) bool {
 	return current && face.next == next
 }
 
-// change applies a function to a user's entry, if there is one. It passes the event that the function returns to the
-// entry's watchers.
+// change calls the function how on a user's cache entry, if the entry exists. That function returns an event, which
+// change passes to the entry's watchers.
 func (c *profileCache) change(key profileKey, how func(*profile) profileEvent) {
 	var watchers []profileWatcher
 	var e profileEvent
@@ -122,8 +123,8 @@ func (c *profileCache) put(key profileKey, face versionedFace) {
 	})
 }
 
-// watch adds a watcher for a user. The parameter face is the user's name and avatar if the watcher has already read
-// them, and zero otherwise. The result reports whether the subscription is already granted.
+// watch adds a watcher for a user. If the watcher has already read the user's name and avatar, it passes them in the
+// parameter face. Otherwise face is zero. The result reports whether the subscription is already granted.
 func (c *profileCache) watch(host Host, key profileKey, w profileWatcher, face versionedFace) (granted bool, _ error) {
 	c.mu.Lock()
 	p := c.byUser[key]
@@ -160,8 +161,9 @@ func (c *profileCache) watch(host Host, key profileKey, w profileWatcher, face v
 	return false, err
 }
 
-// compareAtGrant defers comparing a watcher's version until the subscription is granted, because the grant carries the
-// name and avatar. It returns false if the grant has already arrived.
+// compareAtGrant schedules a comparison between the version in held and the user's current name and avatar. The
+// comparison runs when the subscription is granted, because the grant carries the name and avatar. If the grant has
+// already arrived, compareAtGrant schedules nothing and returns false.
 func (c *profileCache) compareAtGrant(key profileKey, held heldVersion) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -203,7 +205,8 @@ func (c *profileCache) setFeedEnd(key profileKey, last wire.Offset) {
 	})
 }
 
-// handleBatch handles a batch from a user's feed. Most entries change only presence, and do not wake any chat list.
+// handleBatch handles a batch of changes from a user's feed. Most changes affect only presence. Such changes do not
+// trigger work in the watches of chat lists.
 func (c *profileCache) handleBatch(key profileKey, b *tail.Batch) {
 	c.change(key, func(p *profile) profileEvent {
 		was := p.face

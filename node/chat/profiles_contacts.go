@@ -33,8 +33,8 @@ func persons(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserI
 	return found, readPersons(ctx, c, users, func(p *state.Person) { found[p.User] = personToProto(p, c.User) })
 }
 
-// reachable is like [persons], for the addressee of a request and any other users. It fails if the addressee has been
-// erased, because the next owner of that ID would otherwise receive the request.
+// reachable is like [persons], for the addressee of a friend request and any other users. It fails if the addressee has
+// been erased. Otherwise a new user who later gets the same ID would receive the friend request.
 func reachable(ctx context.Context, c Client, addressee wire.UserID, others ...wire.UserID) (map[wire.UserID]*pb.Person, error) {
 	found, erased := map[wire.UserID]*pb.Person{}, false
 	err := readPersons(ctx, c, append(others, addressee), func(p *state.Person) {

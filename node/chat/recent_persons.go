@@ -10,14 +10,16 @@ import (
 
 const (
 	personsTTL = 3 * time.Second
-	// maxPersonBytes bounds a node's cache. When it is full, a [peopleWatch] queries the shards instead.
+	// maxPersonBytes bounds the size of a node's [recentPersons] cache. When the cache is full, a [peopleWatch] queries
+	// the shards instead.
 	maxPersonBytes = 8 << 20
 	personOverhead = 256 // bytes per person, excluding strings
 )
 
-// recentPersons briefly caches the profiles that were read for the first page of a chat list. They belong to the other
-// users of the direct chats, and an app usually subscribes to those users next. An entry is valid only for the user who
-// read it, and only until the profile or presence changes. The zero value is an empty cache.
+// recentPersons briefly caches the profiles that were read for the first page of a chat list. These are the profiles of
+// the other users in the page's direct chats. An app usually subscribes to those users next, and the cache then saves a
+// second read. A cached profile is valid only for the user who read it, and only until the profile or its presence
+// changes. The zero value is an empty cache.
 type recentPersons struct {
 	mu       sync.Mutex
 	byReader map[profileKey]*personsRead
@@ -40,7 +42,7 @@ func (p *personsRead) size() (bytes int) {
 	return bytes
 }
 
-// keep caches the profiles that a user has read, for personsTTL. It does nothing if the cache is full.
+// keep caches the profiles that a user has read. They expire after personsTTL. If the cache is full, keep does nothing.
 func (r *recentPersons) keep(reader profileKey, read *personsRead) {
 	size := read.size()
 	r.mu.Lock()
@@ -62,7 +64,8 @@ func (r *recentPersons) keep(reader profileKey, read *personsRead) {
 	})
 }
 
-// lastReadBy returns the profiles that a user last read, or nil if the app's presence setting has changed since.
+// lastReadBy returns the profiles that a user last read. It returns nil if the app's presence setting has changed since
+// that read. The parameter widest is the current value of the setting.
 func (r *recentPersons) lastReadBy(reader profileKey, widest state.Audience) map[wire.UserID]*state.Person {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -19,7 +19,8 @@ type generalRequest struct {
 	Calls     *callQuery   `json:",omitempty"`
 	Nested    *nestedQuery `json:",omitempty"` // from format level 18, which added unread threads and topics
 
-	// From format level 17, which added binary queries, each of the following is sent as its own [query.Kind] instead.
+	// From format level 17, which added binary queries, each of the following queries is sent as its own [query.Kind],
+	// and not in a generalRequest.
 	List     *state.ChatListQuery `json:"Desk,omitempty"`
 	Contacts *state.ContactQuery  `json:",omitempty"`
 	Messages []state.LogRange     `json:",omitempty"`
@@ -35,7 +36,7 @@ type PreviewRequest struct {
 	Full     bool                  `json:",omitempty"`
 }
 
-// PersonRequest is a query for the profiles of some users, as the caller may see them.
+// PersonRequest is a query for the profiles of some users, limited to what the caller is allowed to see.
 type PersonRequest struct {
 	Persons []wire.UserID  `json:",omitempty"`
 	Widest  state.Audience `json:",omitempty"`
@@ -53,8 +54,9 @@ var (
 	CompleteQuery = newKind[[]state.MessagePage]("complete_messages", query.CompleteMessages, func(r []state.LogRange) generalRequest { return generalRequest{Complete: r} })
 )
 
-// newKind returns a query kind with two formats. Below format level 17, it is sent in JSON as a [GeneralQuery], and the
-// parameter general builds that request. From that level on, it is sent in binary.
+// newKind returns a query kind with two formats. Below format level 17, a query of this kind is sent in JSON as a
+// [GeneralQuery]. The parameter general converts the request for that format. From level 17 on, the query is sent in
+// binary.
 func newKind[Response, Request any](name string, number byte, general func(Request) generalRequest) *query.Kind[Request, Response] {
 	asGeneral := query.Codec[Request]{Append: func(b []byte, r Request) ([]byte, error) { return query.JSON[generalRequest]().Append(b, general(r)) }}
 	return &query.Kind[Request, Response]{Name: name, Formats: []query.Format[Request, Response]{
@@ -89,8 +91,8 @@ func (c Client) atLevel(level uint32) bool {
 	return !ok || host.Queries().Table().Level() >= level
 }
 
-// resumeLevel is the format level from which clients get cursors to resume their chat lists. Below it, restoring a
-// backup would not invalidate such cursors.
+// resumeLevel is the format level from which clients get cursors to resume their chat lists. Below that level, cursors
+// would be unsafe, because restoring a backup would not invalidate them.
 const resumeLevel = 17
 
 // queryShard sends a query to the shard that owns root, which is the ID of a conversation or user. If the host does not

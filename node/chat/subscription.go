@@ -12,8 +12,8 @@ import (
 // subscription delivers the new entries of one log to a session's watch (see [Watches]). Its callbacks run under a lock
 // of the node's subscription layer, so they must not block.
 type subscription struct {
-	// onBatch receives new entries. It receives nil if entries may have been missed, and an empty batch if the user may
-	// not see the entries.
+	// onBatch receives new entries. It receives nil if entries might have been missed. It receives an empty batch if
+	// the user is not allowed to see the new entries.
 	onBatch  func(*tail.Batch)
 	onBehind func(upto wire.Offset) // optional: called before onBatch(nil) if the subscription skips ahead to upto
 	onRead   func(wire.Seq)         // optional: called when the user's read cursor in the conversation moves
@@ -29,9 +29,9 @@ var (
 	_ tail.MembershipSink = (*subscription)(nil)
 )
 
-// subscribe starts a subscription asynchronously. Once the start is confirmed, it calls the function missed, which
-// reports whether a change may have happened before the start. If so, or if the subscription fails, onBatch receives
-// nil.
+// subscribe starts a subscription asynchronously. Once the start is confirmed, the function missed is called. That
+// function reports whether a change might have happened before the start. If missed returns true, or if the
+// subscription fails, s.onBatch receives nil.
 func (c Client) subscribe(r tail.Request, s *subscription, missed func(tail.Started) bool) (*subscription, error) {
 	s.host = c.Host
 	r.User, r.Sink, r.Set = c.User, s, &s.set
@@ -46,14 +46,15 @@ func (c Client) subscribe(r tail.Request, s *subscription, missed func(tail.Star
 	return s, nil
 }
 
-// feed returns the subscription request for one of a user's change feeds, which are logs of changes to their chat list
-// or profile.
+// feed returns the subscription request for one of a user's change feeds. A change feed is a log of changes to the
+// user's chat list or to the user's profile.
 func (c Client) feed(user wire.UserID, which state.ChangeFeed) tail.Request {
 	return tail.Request{Log: state.LogKey{App: c.App, User: user, Pulse: which}, FromEnd: true}
 }
 
-// isOpen reports whether s exists and has not ended. A subscription to a conversation ends with the membership. A
-// subscription to a change feed never ends, because it cannot be refused and starts at the end of the feed.
+// isOpen reports whether s exists and has not ended. A subscription to a conversation ends when the user's membership
+// ends. A subscription to a change feed never ends, because it cannot be refused and it starts at the feed's newest
+// offset.
 func (s *subscription) isOpen() bool { return s != nil && !s.ended.Load() }
 
 func (s *subscription) close() {

@@ -14,8 +14,9 @@ type Pusher interface {
 	Push(frame []byte, always bool) bool
 }
 
-// Watches holds the watches of a node's sessions. A watch pushes changes to one session. Each session can have three:
-// one for its chat list, one for new messages, and one for users' profiles and presence. The zero value is empty.
+// Watches holds the watches of a node's sessions. A watch pushes changes to one session. Each session can have three
+// watches: one for its chat list, one for new messages, and one for users' profiles and presence. The zero value is
+// empty.
 type Watches struct {
 	profiles profileCache
 
@@ -75,7 +76,8 @@ func (w *Watches) replaceStreamLocked(c Client, session uint64, to Pusher, r *pb
 	return nil
 }
 
-// Listed informs a session's chat watch, if it has one, of chats that the session has fetched with a list request.
+// Listed passes the chats that a session has fetched with a list request to the session's chat watch. It does nothing
+// if the session has no chat watch.
 func (w *Watches) Listed(session uint64, chats []*pb.Chat) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

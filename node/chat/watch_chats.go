@@ -19,17 +19,25 @@ import (
 const (
 	// listBurst is how many events a chatWatch can send in a row before its rate limit applies.
 	listBurst = 5
-	// maxListPositions bounds the number of chats in a list's cursor. After a resume, the chats that did not fit are
-	// sent again.
+	// maxListPositions bounds the number of chats in a list's cursor. When a client resumes from the cursor, the chats
+	// that did not fit in the cursor are sent again.
 	maxListPositions = 100
 )
 
 // chatWatch keeps a session's chat list current. Its work runs in steps, one at a time: see [worker].
 //
-// The user's shard stores the list, with one row for each chat. A row can lag behind the chat's preview, which is its
-// current state in the conversation. The watch subscribes to the stored list's change feed. Small conversations also
-// push their updates through that feed before the updates are stored. Warm conversations (active or very large groups)
-// push none, so the watch subscribes to their logs. It queries a chat only if a change arrives without its data.
+// The user's shard stores the list, with one row for each chat. A chat's preview is the chat's current state, as read
+// from the conversation. A row can lag behind the preview.
+//
+// The watch receives changes in three ways:
+//
+//   - It subscribes to the change feed of the stored list, which reports each change of a row.
+//   - A small conversation pushes its new preview through the same feed, before the row is stored. Such a push is
+//     called an update.
+//   - A warm conversation (an active or very large group) pushes no updates, so the watch subscribes to the
+//     conversation's log.
+//
+// The watch queries a chat only if it receives a change without the data that the client needs.
 type chatWatch struct {
 	worker
 	peers peerWatch
@@ -151,8 +159,8 @@ func (w *chatWatch) update(ctx context.Context, events []event) error {
 	return w.send(ctx, chats)
 }
 
-// cursorKind returns the kind byte of this watch's cursors. It encodes the archive filter, because a cursor is not
-// valid for a list with a different filter.
+// cursorKind returns the kind byte of this watch's cursors. The byte encodes the archive filter, because a cursor is
+// not valid for a list with a different filter.
 func (w *chatWatch) cursorKind() byte { return listCursor | byte(w.filter.Archived)<<4 }
 
 // addTitles adds the names and avatars that the chats' updates lack.
@@ -166,7 +174,7 @@ func (w *chatWatch) addTitles(ctx context.Context, chats []*chat) error {
 // needsReset reports whether the client's whole list must be replaced, instead of sending single chats.
 func (w *chatWatch) needsReset() bool { return w.stale[""] || len(w.stale) > protocol.MaxIDs }
 
-// findRenamed marks the direct chats whose title or avatar has changed as stale.
+// findRenamed finds the direct chats whose title or avatar has changed, and marks them as stale.
 func (w *chatWatch) findRenamed(ctx context.Context) error {
 	renamed, err := w.peers.renamed(ctx)
 	for _, id := range renamed {
@@ -190,7 +198,8 @@ func (w *chatWatch) handleUpdate(u *tail.ChatUpdate) *chat {
 	return nil
 }
 
-// handleStored applies a change of the stored list. Usually the client has already received it as a pushed update.
+// handleStored applies a change of the stored list. Usually the client already has the chat's new state, from a pushed
+// update.
 func (w *chatWatch) handleStored(e *state.Entry) {
 	if e.Offset <= w.seen {
 		return
@@ -215,8 +224,9 @@ func (w *chatWatch) handleStored(e *state.Entry) {
 	}
 }
 
-// setRow replaces a chat's row. A chat's activity time never decreases, so even an older row can move the chat up the
-// list.
+// setRow replaces a chat's row, and marks the chat as stale if the new row changes the chat's activity time or unread
+// counts. That can happen even if the row is older than the chat's preview. The displayed activity time is the later of
+// the row's time and the preview's time, so such a row can still move the chat up the list.
 func (w *chatWatch) setRow(one *chat, row *state.ChatRow) {
 	before := one.standing()
 	if one.row = *row; one.standing() != before {
@@ -227,7 +237,8 @@ func (w *chatWatch) setRow(one *chat, row *state.ChatRow) {
 //nolint:gochecknoglobals // a pool
 var chatBuffers = sync.Pool{New: func() any { return new(chatBuffer) }}
 
-// send sends chats that have full previews, or a reset if they do not fit into a frame.
+// send sends the given chats, which must have full previews. If they do not fit into one frame, it sends a reset
+// instead.
 func (w *chatWatch) send(ctx context.Context, chats []*chat) error {
 	out := &pb.ChatsChanged{}
 	chats = slices.DeleteFunc(chats, func(one *chat) bool {
@@ -273,7 +284,7 @@ func (w *chatWatch) sendEvent(out *pb.ChatsChanged, chats []*chat) error {
 			return err
 		}
 		if one.preview.Pushed {
-			one.preview.Last, one.full = nil, false // the next update replaces it
+			one.preview.Last, one.full = nil, false // free the last message, because the next update brings a whole new preview
 		}
 	}
 	w.sent = at

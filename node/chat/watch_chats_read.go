@@ -24,8 +24,8 @@ func (w *chatWatch) reset(ctx context.Context) error {
 	return w.sendEvent(&pb.ChatsChanged{Reset_: true, Chats: page.GetChats(), Next: page.GetNext()}, l.page[:len(page.GetChats())])
 }
 
-// startFrom replaces the state of the [chatWatch] with the user's stored list, and with the chats that were then read
-// from their conversations.
+// startFrom replaces the state of the [chatWatch]. The parameter rows is the user's stored list. The parameter read
+// holds the chats that were read from their conversations after rows was read.
 func (w *chatWatch) startFrom(rows *state.ChatRows, read []*chat) {
 	w.version, w.seen, w.totals, w.labels = rows.Version, rows.Version.Offset, rows.Totals, rows.Labels
 	w.ahead = map[wire.ConversationID]*chat{}
@@ -33,7 +33,7 @@ func (w *chatWatch) startFrom(rows *state.ChatRows, read []*chat) {
 }
 
 // keep records chats that were just read from their conversations. If a chat's state is newer than its row in the
-// stored list, the chat is kept in w.ahead. Otherwise it is removed from there.
+// stored list, the chat is kept in w.ahead. Otherwise the chat is removed from w.ahead.
 func (w *chatWatch) keep(read []*chat) {
 	for _, one := range read {
 		if w.warm.cancel(one.row.Conversation); one.isAhead() {
@@ -44,8 +44,8 @@ func (w *chatWatch) keep(read []*chat) {
 	}
 }
 
-// resume sends the changes since the last event that the client received, possibly from another node. See changedRows
-// for encodedList.
+// resume sends the changes since the last event that the client received. The client might have received that event
+// from another node. See [chatWatch.changedRows] for the parameter encodedList.
 func (w *chatWatch) resume(ctx context.Context, encodedList string) error {
 	if w.sent.position != 0 {
 		if err := w.findRenamed(ctx); err != nil {
@@ -75,9 +75,9 @@ func (w *chatWatch) resume(ctx context.Context, encodedList string) error {
 	return w.send(ctx, changed)
 }
 
-// changedRows returns the stored list's changes since the client's last event. The parameter encodedList is the list
-// that arrived when the subscription to the list's change feed started, or empty. If it shows that nothing has changed,
-// no query is needed.
+// changedRows returns the stored list's changes since the client's last event. The parameter encodedList is the copy of
+// the list that arrived when the subscription to the list's change feed started. It is empty if there is no such copy.
+// If the copy shows that nothing has changed, changedRows needs no query.
 func (w *chatWatch) changedRows(ctx context.Context, encodedList string) (state.ChatRows, error) {
 	since := state.ListVersion{Epoch: w.sent.epoch, Offset: wire.Offset(w.sent.position)}
 	if encodedList != "" && len(w.stale) == 0 && !w.announced.Load() {
@@ -109,11 +109,12 @@ func (at *cursor) missing(rows *state.ChatRows, unstored []*chat) []*chat {
 	return slices.Collect(maps.Values(byID))
 }
 
-// readStale reads the chats in w.stale. It sends them in one event with otherChats, which need no read.
+// readStale reads the chats in w.stale, and sends them in one event. The event also contains otherChats, which are
+// already up to date.
 func (w *chatWatch) readStale(ctx context.Context, otherChats []*chat) error {
 	named := slices.Collect(maps.Keys(w.stale))
 	for id := range w.ahead {
-		if !w.stale[id] { // the stored row of this chat must be of the same version as the unread totals
+		if !w.stale[id] { // read this chat's stored row too, so that the row and the unread totals come from the same list version
 			named = append(named, id)
 		}
 	}
@@ -148,8 +149,8 @@ func (w *chatWatch) applyRows(rows *state.ChatRows) (read []*chat) {
 		}
 	}
 	for i := range rows.Warm {
-		// This chat has become warm, so its row is no longer kept current. The change feed will report that later, but
-		// the unread totals need the chat's state now.
+		// This chat has become warm (an active or very large group), so its row is no longer kept current. The change
+		// feed will report the transition later, but the unread totals need the chat's state now.
 		if row := &rows.Warm[i]; w.ahead[row.Conversation] == nil && !w.stale[row.Conversation] {
 			read, w.stale[row.Conversation] = append(read, &chat{row: *row}), true
 		}

@@ -17,20 +17,21 @@ import (
 // pollPeersEvery is how often a peerWatch checks the peers that it does not subscribe to.
 const pollPeersEvery = 10 * time.Minute
 
-// peerWatch detects when one of the client's direct chats gets a new title or avatar. Both come from the profile of the
-// peer (the chat's other user), so the chat's log does not report the change. A peer's name and avatar are called their
-// face. A peerWatch tracks up to [wire.MaxWatched] peers, and runs within the steps of a [chatWatch].
+// peerWatch detects when one of the client's direct chats gets a new title or avatar. The title and the avatar come
+// from the profile of the peer (the chat's other user), so the chat's log does not report the change. A peer's name and
+// avatar together are called the peer's face. A peerWatch tracks up to [wire.MaxWatched] peers, and runs within the
+// steps of a [chatWatch].
 //
-// It follows (subscribes to) the profiles of the peers on the list's first page and on pages that the client has
-// fetched. It polls the others. Following every peer would add one subscription per new chat, for the rest of the
-// session.
+// A peerWatch follows (subscribes to) the profiles of the peers on the list's first page and on pages that the client
+// has fetched. It polls the profiles of all other peers. Following every peer would add one subscription per new chat,
+// and each subscription would last for the rest of the session.
 type peerWatch struct {
 	worker *worker
 	cache  *profileCache
 
 	// Guarded by the worker's lock.
 	held     map[wire.UserID]uint32 // peer versions that the client got from a list request or an earlier session
-	suspects map[wire.UserID]bool   // the peers whose face may have changed
+	suspects map[wire.UserID]bool   // the peers whose face might have changed
 	pollDue  bool
 
 	// Accessed only by steps.
@@ -45,7 +46,8 @@ type shownPeer struct {
 	rank    peerRank
 }
 
-// peerRank decides which peers are followed. It is the chat's last activity time, in seconds since 1970.
+// peerRank decides which peers are followed: a higher rank is preferred. A peer's rank is the last activity time of the
+// direct chat with that peer, in seconds since 1970.
 type peerRank uint32
 
 const (
@@ -65,7 +67,7 @@ func peerTitle(user wire.UserID, face state.Face, remark string) string {
 	return cmp.Or(remark, face.Name, string(user))
 }
 
-// peerVersion returns a hash of a direct chat's title and avatar. It is never 0.
+// peerVersion returns a hash of a direct chat's title and avatar. The hash is never 0.
 func peerVersion(user wire.UserID, face state.Face, remark string) uint32 {
 	text := append(make([]byte, 0, 256), peerTitle(user, face, remark)...)
 	return max(1, uint32(xxhash.Sum64(append(append(text, 0), face.Avatar...))))
@@ -157,8 +159,9 @@ func (p *peerWatch) sent(one *chat) error {
 	return nil
 }
 
-// record stores the version of a peer that the client displays, and follows or polls the peer according to its rank.
-// The argument face is the profile that the version was compared with. A rank never decreases.
+// record stores the version of a peer that the client displays. It then follows or polls the peer, according to the
+// peer's rank. The parameter face is the name and avatar that the version was computed from or compared with. The rank
+// of a followed peer is never lowered here.
 func (p *peerWatch) record(user wire.UserID, now shownPeer, face versionedFace) error {
 	was, had := p.shown[user]
 	switch {
@@ -182,8 +185,9 @@ func (p *peerWatch) record(user wire.UserID, now shownPeer, face versionedFace) 
 	return nil
 }
 
-// admit reports whether a peer of the given rank should be followed. If the window is full and the rank is high enough,
-// it demotes the lowest-ranked peer to polling.
+// admit reports whether a peer of the given rank should be followed. At most p.window peers are followed. If that many
+// are followed already, and the given rank is at least the lowest rank among them, admit makes room by switching the
+// lowest-ranked peer to polling.
 func (p *peerWatch) admit(rank peerRank) bool {
 	if rank == rankPolled || rank == rankAlways || len(p.shown) < p.window {
 		return rank != rankPolled
@@ -252,9 +256,10 @@ func (p *peerWatch) putBack(held map[wire.UserID]uint32, suspects map[wire.UserI
 	p.pollDue = p.pollDue || pollDue
 }
 
-// followHeld subscribes to the peers in the map held, and returns the versions that must be compared now. The other
-// versions are compared when their subscriptions start. That needs no query, because the confirmation of the start
-// carries the profile.
+// followHeld subscribes to the peers in the map held. Each peer's version must be compared with the peer's current
+// profile. For a new subscription, the comparison waits until the subscription starts. It then needs no query, because
+// the confirmation of the start carries the profile. followHeld returns the remaining versions, which the caller must
+// compare now.
 func (p *peerWatch) followHeld(held map[wire.UserID]uint32) (map[wire.UserID]uint32, error) {
 	compareNow := map[wire.UserID]uint32{}
 	for _, user := range slices.Sorted(maps.Keys(held)) {
@@ -276,7 +281,7 @@ func (p *peerWatch) followHeld(held map[wire.UserID]uint32) (map[wire.UserID]uin
 	return compareNow, nil
 }
 
-// compare returns the direct chats whose current peer version differs from the given one.
+// compare returns the direct chats with those peers whose current version differs from their entry in the map versions.
 func (p *peerWatch) compare(ctx context.Context, versions map[wire.UserID]uint32) (chats []wire.ConversationID, _ error) {
 	users := slices.Sorted(maps.Keys(versions))
 	faces, err := p.faces(ctx, users)

@@ -9,18 +9,19 @@ import (
 
 const (
 	stepsPerProcessor = 8
-	// maxHold is how long a step can hold a permit. After that, the permit is released, because the step must be
-	// waiting for a shard and is not using the processor.
+	// maxHold is how long a step can hold a permit of the [stepLimit]. After that time, the permit is released. A step
+	// that takes so long is assumed to be waiting for a shard, and not using the processor.
 	maxHold = time.Second
 )
 
 // stepLimit bounds how many of a node's watches run a step at once. A watch pushes changes to one session, and a step
-// is one round of its work: see [worker]. Without the limit, overload makes the watches' queries time out, and each
-// watch then reads its whole chat list again. With the limit, updates are only delayed, and the changes that accumulate
-// are read once.
+// is one round of the watch's work: see [worker]. Without the limit, overload would make the watches' queries time out,
+// and each watch would then read its whole chat list again. With the limit, overload only delays the steps, and one
+// step reads all the changes that have accumulated.
 type stepLimit struct {
-	// Each channel is a pool of permits. Retries have their own pool, so that a shard without a leader does not block
-	// other watches. New watches also have their own, because thousands start at once when a node fails.
+	// Each channel is a pool of permits. Retries have their own pool, so that the watches that keep failing on a
+	// leaderless shard do not block other watches. New watches also have their own pool, because thousands of them
+	// start at once when the clients of a failed node reconnect.
 	normal, retry, start chan struct{}
 }
 

@@ -19,26 +19,31 @@ const (
 	// A stream sends up to streamBurst events at once, and then one per streamInterval.
 	streamBurst    = 10
 	streamInterval = 20 * time.Millisecond
-	// maxStreamPositions is the number of per-chat offsets that a cursor should hold. Above it, the stream records
-	// those offsets in the user's inbox (see [messageStream]) and drops them from the cursor. Until that is done, the
-	// cursor can grow to about three times as many, which still fits in a client's frame.
+	// maxStreamPositions is the number of per-chat offsets that a cursor should hold. If the cursor has more, the
+	// stream records the offsets in the user's inbox (see [messageStream]) and drops them from the cursor. Until they
+	// are recorded, the cursor can grow to about three times maxStreamPositions. A cursor of that size still fits in a
+	// client's frame.
 	maxStreamPositions = 128
-	// maxConsumed is the number of consumed inbox entries that a stream keeps. It needs them to interpret updates that
-	// are older than its position.
+	// maxConsumed is the number of consumed inbox entries that a stream keeps. A pushed update can refer to an inbox
+	// index that the stream has already passed. To apply such an update, the stream needs the entries that it has
+	// consumed since that index.
 	maxConsumed = 4 * maxStreamPositions
-	// cursorRefresh is how many inbox entries a stream consumes before it sends a new cursor even without a message.
+	// cursorRefresh is how many inbox entries a stream consumes before it sends a new cursor even if it has no message
+	// to send.
 	cursorRefresh = 1000
 )
 
-// messageStream sends a session the new messages of all its user's chats. Its work runs in steps: see [worker].
+// messageStream sends a session the new messages from all chats of the session's user. The stream's work runs in steps:
+// see [worker].
 //
 // Each user has a stored inbox. An inbox entry records that one chat's log has grown up to some offset. The stream's
 // position consists of an index in the inbox, plus an offset for each chat in which the stream is ahead of the inbox.
 // The position "covers" the messages that have been sent or queued. The client gets the position as a cursor.
 //
-// Small conversations push updates that contain their messages. Warm ones (active or very large groups) do not, so the
-// stream subscribes to their logs. If an event is not contiguous with the position, the stream reads the inbox and the
-// logs. A "complete" stream also delivers the messages of topics, and more: see watch_messages_complete.go.
+// A small conversation pushes updates that contain its messages. A warm conversation (an active or very large group)
+// pushes no updates, so the stream subscribes to the conversation's log. If there is a gap between the stream's
+// position and an incoming event, the stream fills the gap by reading the inbox and the chats' logs. A "complete"
+// stream has additional features, such as delivering the messages of topics: see watch_messages_complete.go.
 type messageStream struct {
 	worker
 	number uint32     // the stream number that the client chose
@@ -50,10 +55,10 @@ type messageStream struct {
 	feed     *subscription
 	epoch    uint64
 	next     uint64 // index of the first inbox entry not covered yet; 0: the stream has not started
-	sentNext uint64 // next as of the last event sent; 0: the client awaits its first event
+	sentNext uint64 // the value of the field next when the last event was sent; 0: the client awaits its first event
 	ahead    map[chatHash]state.LogRange
 	consumed []state.LogRange // the most recent inbox entries before next
-	missed   bool             // an event was missed, so chats may have messages beyond the inbox
+	missed   bool             // an event was missed, so chats might have messages that the inbox does not list yet
 	followed map[wire.ConversationID]*followedLog
 	out      []*pb.Message // covered by the position, and not sent yet
 	gap      bool          // the stream had to restart, so the next event reports that messages may be missing
@@ -102,7 +107,7 @@ func (s *messageStream) runStep(ctx context.Context) (err error) {
 	open := s.queue.open
 	events, missed := s.queue.take()
 	s.mu.Unlock()
-	if !open { // the subscription's grant triggers the next step
+	if !open { // another step runs once the subscription has started
 		return nil
 	}
 	if s.wantsComplete && !s.complete && s.atLevel(completeLevel) {
@@ -175,8 +180,9 @@ func (s *messageStream) handleUpdate(u *tail.ChatUpdate) bool {
 	return s.extend(r, covered, u.Messages, reader{&member, p.Read})
 }
 
-// coveredByInbox returns the offset up to which the consumed inbox entries cover a chat. It starts from the stored row,
-// which must not be newer than the stream's position, and adds the entries consumed since.
+// coveredByInbox returns the offset up to which the consumed inbox entries cover a chat. It starts from the offset in
+// the chat's stored row, and then applies the inbox entries that came after that row was read. The result known is
+// false if the offset cannot be determined, for example because the row is newer than the stream's position.
 func (s *messageStream) coveredByInbox(id wire.ConversationID, stored *state.StoredChat) (upto wire.Offset, known bool) {
 	if stored.Version.Epoch != s.epoch || stored.Inbox > s.next || s.next-stored.Inbox > uint64(len(s.consumed)) {
 		return 0, false
@@ -186,7 +192,7 @@ func (s *messageStream) coveredByInbox(id wire.ConversationID, stored *state.Sto
 		if entry.Conversation != id {
 			continue
 		}
-		if entry.Upto == 0 { // the membership has ended since
+		if entry.Upto == 0 { // the membership ended after the row was read
 			return 0, false
 		}
 		upto = max(upto, entry.Upto)
@@ -239,7 +245,7 @@ func (s *messageStream) handleBatch(b *tail.Batch) bool {
 }
 
 // extend queues the messages of range r, and advances the chat's position to the end of r. The parameter covered is the
-// chat's current position. It returns false if there is a gap before r, or if the cursor is full.
+// chat's current position. extend returns false if there is a gap between covered and r, or if the cursor is full.
 func (s *messageStream) extend(r state.LogRange, covered wire.Offset, messages []*state.Message, to reader) bool {
 	if covered >= r.Upto {
 		return true
@@ -260,7 +266,7 @@ func (s *messageStream) isCursorFull() bool {
 	return len(s.ahead)+len(s.deferred) > 2*maxStreamPositions
 }
 
-// add queues a message. The position must cover it before the next flush.
+// add queues a message. The caller must advance the position past the message before the next flush.
 func (s *messageStream) add(id wire.ConversationID, m *state.Message, notify bool) {
 	shown := protocol.Message(m)
 	shown.Conversation, shown.Notify = string(id), notify
@@ -275,7 +281,7 @@ func (s *messageStream) cover(id wire.ConversationID, upto wire.Offset) {
 	}
 }
 
-// consume advances the position past the next inbox entry. The entry's messages must already be added.
+// consume advances the position past the next inbox entry. The caller must already have queued the entry's messages.
 func (s *messageStream) consume(entry state.LogRange) {
 	if chat := hashChat(entry.Conversation); entry.Upto == 0 || s.ahead[chat].Upto <= entry.Upto {
 		delete(s.ahead, chat)

@@ -17,16 +17,18 @@ import (
 //   - It delivers a streamed message (one whose body is written in parts) when the last part is written.
 //   - It flags the messages that should notify the user.
 //
-// It uses the same cursor as an ordinary stream, because each addition comes from an entry in the chat's own log.
+// A complete stream uses the same cursor as an ordinary stream. The cursor needs no extra state, because each addition
+// is triggered by an entry in the chat's own log, and the cursor already tracks that log.
 //
-// An ordinary message still arrives with its event and needs no query. Any other entry needs a read of the chat's log.
-// The stream defers these reads until it has handled the current batch of events (a step), and then does them together.
+// As in an ordinary stream, an ordinary message arrives inside an event and needs no query. For any other log entry,
+// the stream must read the chat's log. The stream defers these reads until it has handled the current batch of events
+// (a step), and then does all the reads together.
 
 // completeLevel is the format level from which communities log the messages of their topics.
 const completeLevel = 22
 
-// deferredRead is a range of a chat's log to read at the end of the step. It starts at the stream's position in that
-// chat.
+// deferredRead is a range of a chat's log to read at the end of the step. The range starts at the stream's position in
+// that chat.
 type deferredRead struct {
 	state.LogRange
 	joined wire.Offset // the offset at which the membership began
@@ -38,8 +40,8 @@ type reader struct {
 	read   wire.Seq
 }
 
-// isNotified reports whether a message should notify the user. It must not be called for a reply or a streamed message,
-// which depend on more state.
+// isNotified reports whether a message should notify the user. It must not be called for a thread reply or a streamed
+// message. For those two kinds, the decision needs state that a reader does not have.
 func (r reader) isNotified(m *state.Message) bool {
 	may, quiet := m.MayPushTo(r.member)
 	return may && !quiet && m.Seq > r.read
@@ -47,14 +49,17 @@ func (r reader) isNotified(m *state.Message) bool {
 
 func isReply(m *state.Message) bool { return m.Is(state.TraitThreadReply) }
 
-// isPlain reports whether an update has all entries of its range, and none is a reply.
+// isPlain reports whether every log entry in an update's range is a message that the update contains, and none of those
+// messages is a thread reply.
 func isPlain(u *tail.ChatUpdate) bool {
 	return u.Preview.Offset-u.After == wire.Offset(len(u.Messages)) && !slices.ContainsFunc(u.Messages, isReply)
 }
 
-// needsRead reports whether the log must be read, because a batch may imply more than the ordinary messages in it.
+// needsRead reports whether the stream must read the log to handle a batch. A read is needed if the batch might stand
+// for anything other than ordinary messages, such as a topic's message, a thread reply or the end of a streamed
+// message.
 func (f *followedLog) needsRead(b *tail.Batch) bool {
-	if f.behind || b.Upto == 0 && f.hasTopics { // the user may not see the entries that point to topics, so such a batch looks empty
+	if f.behind || b.Upto == 0 && f.hasTopics { // entries that point to topics are hidden from the user, so a batch of them looks empty
 		return true
 	}
 	return slices.ContainsFunc(b.Entries, func(e *state.Entry) bool {
@@ -108,8 +113,9 @@ func (s *messageStream) readDeferred(ctx context.Context) error {
 	return nil
 }
 
-// silenceBanned clears Notify on streamed messages whose senders the app has banned, because those cause no push
-// notification either. The ban is stored in the sender's slot, so the conversation's shard cannot check it.
+// silenceBanned clears Notify on streamed messages whose senders the app has banned, because such messages cause no
+// push notification either. The stream checks the ban because the conversation's shard cannot: the ban is stored in the
+// sender's slot.
 func (s *messageStream) silenceBanned(ctx context.Context, ranges []state.LogRange, pages map[wire.ConversationID]*state.MessagePage) error {
 	bans, ok := s.Host.(frontend.BanChecker)
 	if !ok {

@@ -14,13 +14,14 @@ const (
 	logEnd wire.Offset = math.MaxUint64
 	// logsAtOnce is how many logs a stream reads before it sends their messages.
 	logsAtOnce = 64
-	// eventBytes is the size at which a stream sends an event while it is catching up.
+	// eventBytes is how many bytes of messages a stream collects, while it is catching up, before it sends them in one
+	// event.
 	eventBytes = 64 << 10
 )
 
 // catchUp shortens the cursor and reads the user's inbox to its end. The inbox is a stored list of the log ranges that
-// hold the user's new messages: see [messageStream]. After a missed event, catchUp also reads the chats that have
-// messages which the inbox does not list yet.
+// hold the user's new messages: see [messageStream]. After a missed event, catchUp also reads the messages that the
+// inbox does not list yet, directly from the chats' logs.
 func (s *messageStream) catchUp(ctx context.Context) error {
 	for {
 		if err := s.shortenCursor(ctx); err != nil {
@@ -72,7 +73,7 @@ func (s *messageStream) movable() (chats []state.LogRange) {
 	return chats
 }
 
-// shortenCursor records the cursor's per-chat offsets in the inbox, if the cursor has too many.
+// shortenCursor records the cursor's per-chat offsets in the inbox, if the cursor holds too many offsets.
 func (s *messageStream) shortenCursor(ctx context.Context) error {
 	for part := range slices.Chunk(s.movable(), batchSize) {
 		if _, err := s.change(ctx, s.header(), &state.AdvanceInbox{User: s.User, Chats: part}); err != nil {
@@ -82,8 +83,8 @@ func (s *messageStream) shortenCursor(ctx context.Context) error {
 	return nil
 }
 
-// begin sets the position to the present. If the cursor would be too long, the stream stays unstarted and begin must be
-// called again.
+// begin sets the stream's position to the present, so that only later messages are sent. If the cursor for that
+// position would be too long, the stream stays unstarted and begin must be called again.
 func (s *messageStream) begin(ctx context.Context, rows *state.ChatRows) error {
 	s.gap, s.next, s.sentNext, s.consumed = s.gap || s.next != 0, 0, 0, nil
 	s.followOnly(nil)
@@ -108,7 +109,8 @@ func (s *messageStream) begin(ctx context.Context, rows *state.ChatRows) error {
 	return nil
 }
 
-// readInbox queues and sends the messages that the given inbox entries refer to. They must be the next entries.
+// readInbox queues and sends the messages that the given inbox entries refer to. The entries must start at the stream's
+// position in the inbox.
 func (s *messageStream) readInbox(ctx context.Context, entries []state.LogRange) error {
 	if err := s.flush(ctx); err != nil {
 		return err
@@ -136,8 +138,8 @@ func (s *messageStream) readInbox(ctx context.Context, entries []state.LogRange)
 }
 
 // readUnstored sends the messages that the inbox does not list. It also subscribes to the warm chats, which are the
-// active or very large groups that do not update the inbox. The rows must have been read at the stream's position in
-// the inbox. It stops early if the cursor must be shortened.
+// active or very large groups that do not update the inbox. The caller must have read rows when the inbox ended exactly
+// at the stream's position. If the cursor must be shortened, readUnstored stops early and returns false.
 func (s *messageStream) readUnstored(ctx context.Context, rows *state.ChatRows) (done bool, _ error) {
 	s.followOnly(rows.Warm)
 	var ranges []state.LogRange
@@ -168,7 +170,8 @@ func (s *messageStream) readUnstored(ctx context.Context, rows *state.ChatRows) 
 	return true, nil
 }
 
-// followWarm subscribes to each warm chat among the given pages, starting at the end of its page.
+// followWarm subscribes to each warm chat that has a page in ends. Each subscription starts at the end of the chat's
+// page.
 func (s *messageStream) followWarm(ends []*state.MessagePage, rows map[wire.ConversationID]*state.ChatRow) error {
 	var unlisted []wire.ConversationID
 	for _, p := range ends {
@@ -187,7 +190,7 @@ func (s *messageStream) followWarm(ends []*state.MessagePage, rows map[wire.Conv
 }
 
 // readLogs queues the messages of some ranges, and returns the last page of each range. It skips chats that the user
-// has left. It also skips a chat if the user has left and rejoined it since its entry in rows was read.
+// has left. It also skips a chat if the user left and rejoined after the chat's row in the map rows was read.
 func (s *messageStream) readLogs(ctx context.Context, ranges []state.LogRange, rows map[wire.ConversationID]*state.ChatRow) (ends []*state.MessagePage, _ error) {
 	for size := 0; len(ranges) > 0; {
 		pages, err := readMessages(ctx, s.Client, ranges, s.complete)
@@ -221,9 +224,10 @@ func (s *messageStream) readLogs(ctx context.Context, ranges []state.LogRange, r
 	return ends, nil
 }
 
-// addPage queues the messages of a page that starts after the given offset. In a small chat, the position stops at the
-// last message and not at the end of the page. The inbox may never list the later log entries, such as another member's
-// private entry. A position beyond the inbox would then keep the chat in the cursor forever.
+// addPage queues the messages of a page that starts after the given offset. In a small chat, the stream's position
+// advances only to the page's last message, and not to the end of the page. The log entries after that message might
+// never be listed in the inbox. An example is another member's private entry. A chat stays in the cursor until the
+// inbox reaches the chat's position, so a position after such entries would keep the chat in the cursor forever.
 func (s *messageStream) addPage(after wire.Offset, p *state.MessagePage) {
 	var upto wire.Offset
 	for _, m := range p.Messages {

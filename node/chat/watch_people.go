@@ -17,11 +17,12 @@ import (
 
 // peopleWatch pushes changes of users' profiles and presence to one session. It subscribes to each watched user's
 // profile feed, which is a log of those changes. It sends an event only if the data visible to the session's user has
-// changed, so that events do not reveal hidden presence. Its work runs in steps: see [worker].
+// changed. Otherwise the mere arrival of an event would reveal a change of hidden presence. The watch's work runs in
+// steps: see [worker].
 //
-// It reads a newly watched user immediately, without waiting for the grant (the confirmation that the subscription has
-// started). The read and the grant each report an offset of the feed. If the two differ, a change may have been missed,
-// so it reads the user again.
+// The watch reads a newly watched user immediately, without waiting for the grant (the confirmation that the
+// subscription has started). The read and the grant each report an offset of the feed. If the two offsets differ, a
+// change might have been missed, so the watch reads the user again.
 type peopleWatch struct {
 	worker
 	profiles *profileCache
@@ -47,13 +48,13 @@ type watched struct {
 	named    bool   // requested by ID; otherwise watched as a friend
 
 	// The fields read and granted are the feed's next offset, as reported by the last read and by the grant. The
-	// worker's lock guards these three fields.
+	// worker's lock guards wasRead, read and granted.
 	wasRead       bool
-	read, granted wire.Offset // the latter is 0 before the grant, and again after the two are compared
+	read, granted wire.Offset // granted is 0 before the grant, and is reset to 0 once it has been compared with read
 }
 
-// profileChanged implements [profileWatcher]. The grant for the session's own user always marks that user stale, which
-// also reloads their list of friends.
+// profileChanged implements [profileWatcher]. The grant for the session's own user always marks that user as stale. The
+// next step then also reloads that user's list of friends.
 func (one *watched) profileChanged(user wire.UserID, e profileEvent) {
 	switch {
 	case e.person, e.granted != 0 && user == one.watch.User:
@@ -63,8 +64,8 @@ func (one *watched) profileChanged(user wire.UserID, e profileEvent) {
 	}
 }
 
-// compare calls record, which sets one.read or one.granted. If both offsets are then known and differ, it marks the
-// user stale.
+// compare calls the function record, which sets the field read or the field granted. If both offsets are then known and
+// differ, compare marks the user as stale.
 func (one *watched) compare(user wire.UserID, record func()) {
 	one.watch.mu.Lock()
 	record()
@@ -124,7 +125,7 @@ func (w *peopleWatch) key(user wire.UserID) profileKey { return profileKey{w.App
 
 func (w *peopleWatch) markStale(user wire.UserID) { w.notify(func() { addStale(w.stale, user) }) }
 
-// addStale adds a user to the map stale, and keeps their value if it is already true.
+// addStale adds a user to the map stale, with the value false. If the user's value is already true, it stays true.
 func addStale(stale map[wire.UserID]bool, user wire.UserID) {
 	if !stale[user] {
 		stale[user] = false
@@ -174,11 +175,11 @@ func (w *peopleWatch) runStep(ctx context.Context) error {
 	return err
 }
 
-// reconcile makes the watched set equal to the users in wanted, plus the session's own user, plus their friends if
-// withFriends is set. A true value in wanted means that the user was requested by ID. Newly watched users are added to
-// the map stale.
+// reconcile makes the watched set equal to the users in wanted, plus the session's own user. If withFriends is set, the
+// set also includes the friends of the session's user. A true value in wanted means that the user was requested by ID.
+// Newly watched users are added to the map stale.
 func (w *peopleWatch) reconcile(ctx context.Context, wanted map[wire.UserID]bool, withFriends bool, stale map[wire.UserID]bool) error {
-	if err := w.follow(w.User, stale); err != nil { // first, so that no change of the contacts is missed
+	if err := w.follow(w.User, stale); err != nil { // subscribe before reading the contacts, so that no change to them is missed
 		return err
 	}
 	if wanted[w.User] = true; withFriends {
@@ -207,7 +208,7 @@ func (w *peopleWatch) reconcile(ctx context.Context, wanted map[wire.UserID]bool
 	return nil
 }
 
-// follow starts watching a user, unless they are already watched. The session's own user is read only after the
+// follow starts watching a user, unless that user is already watched. The session's own user is read only after the
 // subscription is granted.
 func (w *peopleWatch) follow(user wire.UserID, stale map[wire.UserID]bool) error {
 	if w.watched[user] != nil {
@@ -235,9 +236,9 @@ func (w *peopleWatch) keep(wanted map[wire.UserID]bool, friends bool) {
 	}
 }
 
-// sendDropped sends a final event for each former friend. If the parameter all is set, it does so for every dropped
-// user. A former friend's event includes their profile, because older clients overwrite their stored profile with it,
-// as with any other event.
+// sendDropped sends a final event for each former friend. If the parameter all is set, it sends one for every user who
+// is no longer watched. A former friend's event includes the friend's profile. Older clients overwrite their stored
+// copy of a profile with every event, so an event without the profile would erase that copy.
 func (w *peopleWatch) sendDropped(ctx context.Context, all bool) error {
 	maps.DeleteFunc(w.dropped, func(_ wire.UserID, wasFriend bool) bool { return !wasFriend && !all })
 	for part := range slices.Chunk(slices.Sorted(maps.Keys(w.dropped)), protocol.MaxIDs) {
@@ -288,8 +289,8 @@ func (w *peopleWatch) sendChanged(ctx context.Context, stale map[wire.UserID]boo
 	return nil
 }
 
-// read returns the profiles of watched users. A newly watched user needs no query if the chat list has just read them,
-// and the cache shows that their feed has not advanced since.
+// read returns the profiles of watched users. A newly watched user needs no query if two conditions hold. The user's
+// profile was just read for the chat list, and the cache shows that the user's feed has not advanced since that read.
 func (w *peopleWatch) read(ctx context.Context, users []wire.UserID) (map[wire.UserID]*pb.Person, error) {
 	found := make(map[wire.UserID]*pb.Person, len(users))
 	take := func(p *state.Person) {

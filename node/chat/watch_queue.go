@@ -23,7 +23,7 @@ type eventQueue struct {
 	open   bool // the subscription to the chat list's change feed has started
 
 	used bool   // at least one event has ever been added
-	list string // the encoded chat list as of that start, cleared by any later event; see [tail.Started]
+	list string // the encoded chat list as of the subscription's start; any later event clears it; see [tail.Started]
 }
 
 func (q *eventQueue) add(e event, size int) {
@@ -41,8 +41,8 @@ func (q *eventQueue) take() (events []event, missed bool) {
 	return events, missed
 }
 
-// followList subscribes to the change feed of the user's chat list, and adds its events to q. If withList is set, it
-// also requests the list itself, for q.list.
+// followList subscribes to the change feed of the user's chat list, and adds the feed's events to q. If withList is
+// set, followList also requests the list itself, and stores the list in q.list.
 func (w *worker) followList(q *eventQueue, withList bool) (*subscription, error) {
 	r := w.feed(w.User, state.FeedChats)
 	r.WithList = withList

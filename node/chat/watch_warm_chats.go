@@ -12,9 +12,9 @@ import (
 // warmChats tracks the warm chats of a [chatWatch]. A warm chat is an active or very large group that pushes no updates
 // to its members, so its log needs a subscription.
 //
-// A new message is applied locally to the chat's preview (its state as the chat list shows it). Otherwise a message to
-// 10,000 members would cause 10,000 queries. A move of the read cursor to the last message is also applied locally.
-// After any other log entry, the preview is read again from the shard.
+// A chat's preview is its state as the chat list shows it. The watch applies a new message to the preview locally,
+// without a query. Otherwise a message to 10,000 members would cause 10,000 queries. A move of the read cursor to the
+// last message is also applied locally. After any other log entry, the preview is read again from the shard.
 type warmChats struct {
 	worker *worker
 
@@ -105,8 +105,8 @@ func (n *logChanges) applyTo(p *state.ChatPreview, user wire.UserID) (ok bool) {
 	return ok
 }
 
-// follow subscribes to the log of each warm chat, starting at the offset of its preview. It ends all other
-// subscriptions.
+// follow subscribes to the log of each warm chat in chats, starting at the offset of the chat's preview. It ends the
+// subscriptions to all other chats.
 func (c *warmChats) follow(chats map[wire.ConversationID]*chat) error {
 	c.keepOnly(chats)
 	for id, one := range chats {
@@ -137,8 +137,9 @@ func (c *warmChats) keepOnly(chats map[wire.ConversationID]*chat) {
 	}
 }
 
-// The members' postponed reads of a chat are spread over a time window. Its length is delayPerMember times the number
-// of members, up to maxDelay. So joins and reactions in a large group cost about 200 reads a second.
+// When a chat changes, each member's watch postpones its read of the chat by a different delay. The delays are spread
+// over a time window. The window's length is delayPerMember times the number of members, up to maxDelay. As a result,
+// joins and reactions in a large group cost about 200 reads a second.
 const (
 	delayPerMember = 10 * time.Millisecond
 	maxDelay       = time.Minute
@@ -154,7 +155,8 @@ func urgent(e *state.Entry) bool {
 	}
 }
 
-// postpone schedules a read of a chat. It returns false if the group is too small for a delay.
+// postpone schedules a delayed read of a chat. It returns false, and schedules nothing, if the group is so small that
+// the read needs no delay.
 func (c *warmChats) postpone(one *chat) bool {
 	window := min(time.Duration(one.preview.Members)*delayPerMember, maxDelay)
 	if one.preview.Preset == state.PresetBroadcast { // the app's announcements, which all users receive

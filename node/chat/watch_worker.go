@@ -13,20 +13,20 @@ import (
 )
 
 const (
-	// coalesceInterval is the usual interval between the events of a busy watch (see [worker]). Changes within it are
-	// merged into one event.
+	// coalesceInterval is the usual interval between the events of a busy watch (see [worker]). The changes within one
+	// interval are merged into one event.
 	coalesceInterval = 200 * time.Millisecond
 	// retryAfter is how long a watch waits after a query fails or the session's queue is full.
 	retryAfter  = time.Second
 	stepTimeout = 30 * time.Second
-	// maxQueueBytes bounds the events queued for a step. Beyond it, the watch drops them and queries the changes
-	// instead.
+	// maxQueueBytes bounds the size of the input that is queued for a step. Beyond this size, the watch drops the
+	// queued input and queries the changes instead.
 	maxQueueBytes = 256 << 10
 )
 
-// worker runs one watch. A watch pushes the changes of chats, messages or profiles to a session. The worker runs it in
-// steps, one at a time. A step handles the input that has arrived since the previous step. Fields that only steps
-// access need no lock. The worker's lock also guards the watch's input.
+// worker runs one watch. A watch pushes the changes of chats, messages or profiles to a session. The worker runs the
+// watch in steps, one step at a time. A step handles the input that has arrived since the previous step. A field needs
+// no lock if only steps access it. The worker's lock, mu, guards the watch's input as well as the worker's own flags.
 type worker struct {
 	Client
 	to      Pusher
@@ -106,7 +106,8 @@ func (w *worker) nextPause() time.Duration {
 	return backlog - time.Duration(w.burst-1)*w.interval
 }
 
-// query runs the part of a step that reads from shards, within the node's limit and the step's timeout.
+// query runs the part of a step that reads from shards. The step's first query waits for a permit from the node's
+// [stepLimit]. All queries of a step share one timeout.
 func (w *worker) query(ctx context.Context, read func(context.Context) error) error {
 	if w.release == nil {
 		tasks.GrowStack()

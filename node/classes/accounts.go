@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// Accounts checks one caller's writes to user accounts against the permissions and other rules of [UserClass]. Package
-// people writes accounts with the node's full privileges, which bypass those rules. So it calls these checks first.
+// Accounts checks one caller's writes to user accounts against the permissions and other rules of [UserClass]. The
+// package "people" writes accounts with the node's full privileges, which bypass those rules. So that package calls
+// these checks before it writes.
 type Accounts struct {
 	classes *Classes
 	request *Visit
@@ -20,8 +21,8 @@ type Accounts struct {
 // Accounts returns the account rules for a caller.
 func (c *Classes) Accounts(v *Visit) Accounts { return Accounts{c, v} }
 
-// Create checks a new account with the given id, and returns its default values: see [Classes.Admit]. The placeholder
-// _owner in a default ACL stands for the new account, no matter who signs it up.
+// Create checks a new account with the given id, and returns the account's default values: see [Classes.Admit]. The
+// placeholder _owner in a default ACL stands for the new account, even if another user creates the account.
 func (a Accounts) Create(ctx context.Context, id string, columns map[string]json.RawMessage) ([]data.Change, error) {
 	changes, err := accountChanges(columns)
 	if err != nil {
@@ -63,8 +64,8 @@ func (a Accounts) may(ctx context.Context, id, op string, condition json.RawMess
 }
 
 // accountChanges converts the columns (fields) of a request to the changes that the rules check. Every column yields at
-// least one change, even if its value would change nothing here. Package people parses some columns differently, and
-// may still store such a value.
+// least one change, even if this package parses the column's value as changing nothing. The package "people" parses
+// some columns differently and might still store such a value, so the rules must check the column anyway.
 func accountChanges(columns map[string]json.RawMessage) ([]data.Change, error) {
 	var changes []data.Change
 	for _, path := range slices.Sorted(maps.Keys(columns)) {

@@ -10,13 +10,13 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// The field list ([RuleFields]) names the known columns of a class. It is stored in one object, together with the
-// class's other rules. These constants limit its length, and the length of each name that clients add to it. Without
-// them, clients could fill that object so that no further rule fits.
+// The field list ([RuleFields]) names the known columns of a class. The list is stored in one object, together with the
+// class's other rules. maxFields limits the number of names in the list. maxFieldBytes limits the length of each name
+// that a client adds. Without these limits, clients could fill that object until no further rule fits.
 const maxFields, maxFieldBytes = 500, 64
 
-// addFields adds columns to the field list, up to its limits. A column that does not fit is left out, so later writes
-// to it still need the permission [OpAddFields].
+// addFields adds columns to the field list, within the limits maxFields and maxFieldBytes. A column that does not fit
+// is left out, so later writes to that column still need the permission [OpAddFields].
 func (c *Classes) addFields(ctx context.Context, at data.Place, r *rules, columns []string) error {
 	columns = slices.DeleteFunc(slices.Compact(columns), func(column string) bool { return len(jsonString(column)) > maxFieldBytes+len(`""`) })
 	columns = columns[:min(len(columns), max(maxFields-len(r.lists[RuleFields]), 0))]

@@ -10,16 +10,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// usedClass is the internal class (collection of objects) that records which classes exist. [Declare] adds an empty
-// marker object to it, whose id is the class name. Without a marker, a class would disappear with its last object.
-// Clients cannot access the markers.
+// usedClass is the internal class (collection of objects) that records which classes exist. For each class, [Declare]
+// adds an empty marker object to usedClass. The marker's id is the class name. Without a marker, a class would
+// disappear when its last object is deleted. Clients cannot access the markers.
 const usedClass = "_UsedClass"
 
 // ErrNewClass is returned when a client creates an object in a class that does not exist: see [Visit.NoNewClasses].
 var ErrNewClass = errors.New("creating a class needs the master key, or the setting class.creators=anyone")
 
 // Exists reports whether a class has rules (such as permissions), has objects, or ever had objects. It ignores ACLs, so
-// the caller may not be able to read any of those objects.
+// it can return true even if the caller is not allowed to read any of the objects.
 func (c *Classes) Exists(ctx context.Context, v *Visit, class string) (bool, error) {
 	if class == RoleClass || class == InstallationClass {
 		return true, nil
@@ -34,9 +34,9 @@ func (c *Classes) Exists(ctx context.Context, v *Visit, class string) (bool, err
 	return err == nil && len(found.Objects) > 0, err
 }
 
-// requireClass refuses a class that does not exist, unless the caller may create it. If the class exists, it stores a
-// marker. Later checks then read only the marker, at most once per rulesTTLMillis. A refusal is not cached, so a new
-// class works at once on every node.
+// requireClass refuses a class that does not exist, unless the caller is allowed to create the class. If the class
+// exists, requireClass stores a marker for it (see [usedClass]). Later checks then read only the marker, at most once
+// per rulesTTLMillis. A refusal is not cached, so a newly created class works at once on every node.
 func (c *Classes) requireClass(ctx context.Context, v *Visit, class string) error {
 	if !v.NoNewClasses || v.By.Node || class[0] == '_' { // system classes always exist
 		return nil
@@ -65,8 +65,8 @@ func Declare(ctx context.Context, store data.Store, app wire.AppID, class string
 	return err
 }
 
-// keepClass marks a class as existing, so that it outlives its objects. The current request does not depend on the
-// marker, so errors are ignored and the next call retries.
+// keepClass stores a class's marker, so that the class still exists after its objects are deleted. The current request
+// does not depend on the marker, so errors are ignored and the next call retries.
 func (c *Classes) keepClass(ctx context.Context, v *Visit, class string) {
 	at := data.Place{App: v.App, Class: usedClass, ID: class}
 	if _, cached := c.cache.get(at, c.millis()); cached || class[0] == '_' {

@@ -17,8 +17,8 @@ import (
 // ErrClass is returned for an invalid class name.
 var ErrClass = errors.New("a class is called by letters, digits and _, up to 64, and begins with a letter")
 
-// Classes serves clients' requests for stored objects, for all apps. A class is a named collection of objects, like a
-// table, and an object's fields are called columns. It is safe for concurrent use.
+// Classes serves clients' requests for stored objects, for all apps. It is safe for concurrent use. A class is a named
+// collection of objects, like a table, and an object's fields are called columns.
 type Classes struct {
 	store  data.Store
 	millis func() int64
@@ -41,8 +41,8 @@ type Visit struct {
 
 	NoNewClasses bool // only the master key may create the first object of a class
 
-	// Owner is the user who replaces the placeholder _owner in a default ACL. If it is empty, By.User does. It is a
-	// separate field because a request with the master key can also have a session.
+	// Owner is the user who replaces the placeholder _owner in a default ACL. If Owner is empty, By.User replaces the
+	// placeholder. Owner is separate from By because a request with the master key can also have a user's session.
 	Owner string
 
 	Hooks Hooks // nil: none are called
@@ -132,7 +132,7 @@ func (c *Classes) Change(ctx context.Context, v *Visit, at data.Place, columns m
 	return c.redactSaved(ctx, v, o, err)
 }
 
-// redactSaved strips the columns from a saved object if the class permissions do not let the caller read it.
+// redactSaved strips the columns from a saved object if the class permissions do not let the caller read the object.
 func (c *Classes) redactSaved(ctx context.Context, v *Visit, o *data.Object, err error) (*data.Object, error) {
 	if err == nil && c.may(ctx, v, o.Class, OpGet) != nil {
 		o.Columns = nil
@@ -140,8 +140,8 @@ func (c *Classes) redactSaved(ctx context.Context, v *Visit, o *data.Object, err
 	return o, err
 }
 
-// condition resolves the subqueries in a write condition. It refuses a condition on data that the caller may not read,
-// because the outcome would reveal that data.
+// condition resolves the subqueries in a write condition. It refuses a condition on data that the caller is not allowed
+// to read, because the success or failure of the write would reveal that data.
 func (c *Classes) condition(ctx context.Context, v *Visit, class string, condition json.RawMessage) (json.RawMessage, error) {
 	if len(condition) == 0 {
 		return nil, nil

@@ -19,9 +19,9 @@ var (
 	ErrRequired = errors.New("a required column is missing")
 )
 
-// Admit applies the rules of a class (a collection of objects) to a new object. It refuses an object that the caller
-// may not create. Otherwise it returns the default ACL and default values, as changes to apply before the caller's own.
-// Every code path that creates an object calls it.
+// Admit applies the rules of a class (a collection of objects) to a new object. It refuses an object that the caller is
+// not allowed to create. Otherwise it returns the default ACL and default values, as changes to apply before the
+// caller's own changes. Every code path that creates an object calls Admit.
 func (c *Classes) Admit(ctx context.Context, v *Visit, class string, changes []data.Change) ([]data.Change, error) {
 	if err := c.may(ctx, v, class, OpCreate); err != nil {
 		return nil, err
@@ -60,8 +60,8 @@ func (r *rules) require(v *Visit, class string, changes []data.Change) error {
 // columnPassword holds the password in a request that creates an account. Hooks never see it.
 const columnPassword = "password"
 
-// hookMaySupply reports whether the app's beforeSave hook could still set the missing required columns. If so,
-// [Classes.BeforeCreate] checks them after the hook.
+// hookMaySupply reports whether the app's beforeSave hook might still set the missing required columns. If so,
+// [Classes.BeforeCreate] checks the required columns after the hook has run.
 func (r *rules) hookMaySupply(ctx context.Context, v *Visit, class string, changes []data.Change) bool {
 	if v.Hooks == nil || class == UserClass && slices.Contains(r.missing(changes), columnPassword) {
 		return false
@@ -125,8 +125,8 @@ func (c *Classes) maySet(ctx context.Context, v *Visit, class string, changes []
 	return c.addFields(ctx, data.Place{App: v.App, Class: PermissionClass, ID: class}, r, added)
 }
 
-// maySetAtCreation reports whether a client may set a read-only column when it creates an object. This is allowed if
-// the object could not be created otherwise.
+// maySetAtCreation reports whether a client is allowed to set a read-only column when creating an object. Setting the
+// column is allowed if the object cannot be created without it.
 func (r *rules) maySetAtCreation(class, column string) bool {
 	hasDefault := r.defaults[column] != nil || column == columnACL && r.defaultACL != nil
 	return neededAtCreation(class, column) || r.has(RuleRequired, column) && !hasDefault

@@ -19,8 +19,8 @@ func typeNames() []string {
 	return []string{"String", typeNumber, "Boolean", "Date", typeArray, typeObject, typeFile, "GeoPoint", "Bytes", typePointer, typeRelation, typeAny}
 }
 
-// TypeError reports a value that does not have the type that [RuleTypes] declares for its column (a field of an
-// object).
+// TypeError reports that a value has the wrong type for its column (a field of an object). The rule [RuleTypes]
+// declares the type of each column.
 type TypeError struct {
 	Column    string
 	Want, Got leandoc.ColumnType
@@ -53,8 +53,9 @@ func checkType(column string, t leandoc.ColumnType) error {
 	}
 }
 
-// checkTypes refuses changes that write a value of the wrong type, even with the master key. It ignores stored values,
-// so an object with an older value of another type can still be updated.
+// checkTypes refuses changes that write a value of the wrong type, even if the caller has the master key. It does not
+// check the values that are already stored. So an object can still be updated if it holds a value of the wrong type
+// from before the type was declared.
 func (c *Classes) checkTypes(ctx context.Context, v *Visit, class string, changes []data.Change) error {
 	if !Served(class) {
 		return nil
@@ -99,7 +100,7 @@ func writtenType(one *data.Change, want leandoc.ColumnType) leandoc.ColumnType {
 }
 
 // containerType returns the column type that a write to a nested path implies. An operation on a Relation (a list of
-// references to other objects) arrives as three such writes: to __type, to className and to the list of ids.
+// references to other objects) arrives as three writes to nested paths: to __type, to className and to the list of ids.
 func containerType(path string, value json.RawMessage, want leandoc.ColumnType) leandoc.ColumnType {
 	var name string
 	_ = json.Unmarshal(value, &name) // name stays empty unless the value is a string

@@ -16,7 +16,7 @@
 // Invariants:
 //
 //   - Class permissions apply to every caller except the master key.
-//   - A relation is stored as a list of ids inside its object, and clients never see that list. Role membership is the
-//     exception: it is stored with each member, see [Roster].
+//   - A relation is stored as a list of ids inside the object that has the relation, and clients never see that list.
+//     Role membership is the exception: it is stored with each member. See [Roster].
 //   - Every object passes through [Classes.Visible] before it reaches a client.
 package classes

@@ -17,15 +17,15 @@ import (
 )
 
 // A stored object can refer to a file in any of its columns (fields). A response replaces every such reference with the
-// whole file object, even if the request does not ask for that with "include". SDKs cannot read a File that lacks its
-// objectId or its url.
+// whole file object, even if the request's "include" parameter does not list the column. The replacement is needed
+// because SDKs cannot read a File that lacks its objectId or its url.
 
 const (
 	fileClass = "_File"
 	typeFile  = "File"
 )
 
-// NamesFile reports whether a document may have a column that [Classes.Include] expands to a file.
+// NamesFile reports whether a document might have a column that [Classes.Include] expands to a file.
 func NamesFile(document map[string]any) bool {
 	for _, value := range document {
 		if valueNamesFile(value) {
@@ -69,9 +69,10 @@ func asReference(value map[string]any) (pointer, bool) {
 	return p, p.ID != "" && len(p.ID) <= wire.MaxIDBytes
 }
 
-// keepFileReferences refuses a client's change of the type or id inside a stored file reference, if that reference has
-// a copy of the file's url. After such a change, the file would seem to be deleted. [includer.missingFiles] would then
-// return the copied url, bypassing the file's ACL.
+// keepFileReferences refuses a client's change to the type or id inside a stored file reference, if that reference
+// holds a copy of the file's url. After such a change, the reference would no longer lead to the file, and the file
+// would appear to be deleted. For a deleted file, [includer.missingFiles] leaves the copied url in the response. The
+// client would thus get the url regardless of the file's ACL.
 func (c *Classes) keepFileReferences(ctx context.Context, v *Visit, at data.Place, changes []data.Change) error {
 	var parents [][]string
 	for _, one := range changes {
@@ -86,7 +87,7 @@ func (c *Classes) keepFileReferences(ctx context.Context, v *Visit, at data.Plac
 	}
 	o, err := c.store.Get(ctx, at, asNode())
 	if errors.Is(err, data.ErrNotFound) {
-		return nil // the save will report it
+		return nil // the save will report the missing object
 	}
 	if err != nil {
 		return err
@@ -109,9 +110,10 @@ func copiesFileURL(value any) bool {
 	return ok && p.Class == fileClass && (object["url"] != nil || object["key"] != nil)
 }
 
-// missingFiles rewrites the references in in.sites whose files were not found. If the file exists but the caller may
-// not read it, the reference becomes a plain pointer. That hides the copy of the url which some SDKs store in the
-// reference. If the file no longer exists, the reference keeps its url, which may lead to another server.
+// missingFiles rewrites the references in in.sites whose files were not found. Some SDKs store a copy of the file's url
+// in a reference. If the file exists but the caller is not allowed to read it, the reference becomes a plain pointer,
+// which hides that copy. If the file no longer exists, the reference keeps its url, because the url might lead to
+// another server.
 func (in *includer) missingFiles(ctx context.Context) error {
 	missing := slices.DeleteFunc(in.sites, func(p refSite) bool { return p.stored["__type"] != typeFile || in.objects[p.pointer] != nil })
 	hidden := map[string]bool{}

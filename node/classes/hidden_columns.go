@@ -11,9 +11,9 @@ import (
 	"github.com/quorate/quorate/node/lean/where"
 )
 
-// Visible returns an object as the caller may see it under the rules of its class (its collection). It removes hidden
-// columns (fields), and fills in the defaults of columns without a value. The caller must already have read access to
-// the object. It does not modify o.
+// Visible returns an object as the caller is allowed to see it, under the rules of the object's class (collection).
+// Visible removes hidden columns (fields), and fills in the defaults of columns without a value. It does not modify o.
+// The caller must already have read access to the object.
 func (c *Classes) Visible(ctx context.Context, v *Visit, o *data.Object) (*data.Object, error) {
 	if !Served(o.Class) {
 		return o, nil
@@ -51,8 +51,8 @@ func (c *Classes) mayRead(ctx context.Context, v *Visit, o *data.Object, column 
 	return err
 }
 
-// mayQuery refuses a search that filters or sorts by a hidden column, because the result would reveal its values. The
-// parameter keys lists additional paths whose values the query uses.
+// mayQuery refuses a search that filters or sorts by a hidden column, because the result would reveal the column's
+// values. The parameter keys lists additional paths whose values the search uses.
 func (c *Classes) mayQuery(ctx context.Context, v *Visit, s *data.Search, keys ...string) error {
 	if v.By.Node {
 		return nil
@@ -71,8 +71,8 @@ func (c *Classes) mayQuery(ctx context.Context, v *Visit, s *data.Search, keys .
 	return r.refuseHidden(s, keys, RuleHidden, RuleOwnerOnly)
 }
 
-// refuseHidden refuses a search that uses an internal column. It also refuses a column that is listed by one of the
-// given rules, such as [RuleHidden].
+// refuseHidden refuses a search that uses an internal column. It also refuses a search that uses a column listed by one
+// of the rules in lists, such as [RuleHidden].
 func (r *rules) refuseHidden(s *data.Search, keys []string, lists ...string) error {
 	hidden := internalColumns(s.Class)
 	for _, rule := range lists {

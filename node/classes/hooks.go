@@ -28,8 +28,8 @@ type BeforeHook func(ctx context.Context, object map[string]any) (map[string]jso
 // UpdatedKeys is the field of a hook's object that lists the columns which an update changes.
 const UpdatedKeys = "_updatedKeys"
 
-// HookDocument returns an object as hooks see it. It includes the columns that are hidden from clients, but not the
-// server's internal ones.
+// HookDocument returns an object as hooks see it. The result includes the columns that are hidden from clients, but not
+// the server's internal columns.
 func HookDocument(o *data.Object) map[string]any {
 	document := Document(withRoleRelations(o))
 	for _, column := range internalColumns(o.Class) {
@@ -41,7 +41,7 @@ func HookDocument(o *data.Object) map[string]any {
 // Edits holds the columns that a beforeSave hook has changed, in the format of a request.
 type Edits map[string]json.RawMessage
 
-// Without returns the given changes, except those to columns that the hook edited.
+// Without returns the given changes, but leaves out each change to a column that the hook edited.
 func (e Edits) Without(changes []data.Change) []data.Change {
 	return slices.DeleteFunc(slices.Clone(changes), func(one data.Change) bool { return e[columnOf(one.Path)] != nil })
 }
@@ -118,8 +118,9 @@ func (c *Classes) requireAfterHook(ctx context.Context, v *Visit, class string, 
 	return r.require(v, class, changes)
 }
 
-// sameValue reports whether a hook returned a value unchanged. An SDK decodes and re-encodes every column, which rounds
-// large integers and adds fields to files. Such differences are ignored, so the original value is kept.
+// sameValue reports whether a hook returned a value unchanged. The hook's SDK decodes and re-encodes every column. In
+// doing so, the SDK rounds large integers and adds fields to file references. sameValue ignores such differences, so
+// that the original value is kept.
 func sameValue(sent any, answered json.RawMessage) bool {
 	var a, b any
 	text, err := json.Marshal(sent)
@@ -148,7 +149,7 @@ func normalizeFiles(value any) any {
 	return value
 }
 
-// Pending is an update or a deletion that the rules of its class allow.
+// Pending is an update or a deletion that has passed the rules of the object's class, and has not been written yet.
 type Pending struct {
 	data.Place
 

@@ -15,8 +15,9 @@ import (
 )
 
 const (
-	// maxIncludeDepth limits the columns (field names) in one include path, such as "post.author". maxIncludeColumns
-	// limits the columns in all paths together. A prefix that several paths share is counted once.
+	// maxIncludeDepth limits the number of columns (field names) in one include path, such as "post.author".
+	// maxIncludeColumns limits the number of columns in all paths together. A prefix that several paths share is
+	// counted once.
 	maxIncludeDepth, maxIncludeColumns = 5, 100
 
 	// builtInBytes estimates the size of an included object's id, timestamps, type and class.
@@ -28,12 +29,13 @@ const (
 	encodeByteWork, encodePartWork = 6, 1000
 )
 
-// Include replaces the pointers (references to other objects) at the given paths with those objects. It also replaces
-// every file reference with its file. It skips objects that the caller may not read. The parameter paths is a
-// comma-separated list of dotted paths. The function show renders an included object, and may set its __type.
+// Include replaces each pointer (a reference to another object) at the given paths with the object that the pointer
+// refers to. It also replaces every file reference with its file. It skips objects that the caller is not allowed to
+// read. The parameter paths is a comma-separated list of dotted paths. The function show renders an included object,
+// and is allowed to set the object's __type.
 //
 // Each document and included object is charged to the request's budget once for every time it appears in the response.
-// An object that appears several times is one map in memory.
+// In memory, however, the appearances of an object share one map.
 func (c *Classes) Include(ctx context.Context, v *Visit, documents []map[string]any, paths string, show func(*data.Object) map[string]any) error {
 	tree, err := parsePaths(paths)
 	if err != nil {
@@ -111,7 +113,8 @@ type included struct {
 	size     size
 }
 
-// refSite is one occurrence of a pointer or file reference. Calling put replaces it in its document.
+// refSite is one occurrence of a pointer or file reference in a document. Calling put replaces that occurrence with
+// another value.
 type refSite struct {
 	pointer
 
@@ -158,7 +161,7 @@ func (in *includer) expand(ctx context.Context, level []*included) ([]*included,
 }
 
 func (in *includer) render(o *data.Object, paths *pathTree) *included {
-	for _, value := range o.Columns { // includes data that is not returned, such as the members of a relation
+	for _, value := range o.Columns { // also charge for data that is not returned, such as the members of a relation
 		in.budget.Charge(encodeByteWork * int64(len(value)))
 	}
 	document := maps.Clone(in.show(o))
@@ -171,30 +174,30 @@ func (in *includer) render(o *data.Object, paths *pathTree) *included {
 }
 
 // collect appends a document's references to in.sites.
-func (in *includer) collect(ctx context.Context, of *included) error {
-	for column, value := range of.document {
-		paths := of.paths.under(column)
-		if paths == nil && (!of.files || !valueNamesFile(value)) {
+func (in *includer) collect(ctx context.Context, item *included) error {
+	for column, value := range item.document {
+		paths := item.paths.under(column)
+		if paths == nil && (!item.files || !valueNamesFile(value)) {
 			continue
 		}
 		if raw, encoded := value.(json.RawMessage); encoded {
 			parts := leandoc.Parts(raw)
-			if err := in.budget.Spend(leandoc.DecodeWork(raw) + encodePartWork*parts*of.times); err != nil {
+			if err := in.budget.Spend(leandoc.DecodeWork(raw) + encodePartWork*parts*item.times); err != nil {
 				return err
 			}
 			in.budget.Hold(partBytes * parts)
 			if err := in.budget.Admit(ctx); err != nil {
 				return err
 			}
-			of.document[column], _ = jsonop.Decode(raw) // stored JSON is valid
+			item.document[column], _ = jsonop.Decode(raw) // stored JSON is valid
 		}
-		in.collectAt(of.document[column], func(v any) { of.document[column] = v }, paths, of.times)
+		in.collectAt(item.document[column], func(v any) { item.document[column] = v }, paths, item.times)
 	}
 	return nil
 }
 
-// collectAt appends the references in a value to in.sites. The function put replaces that value in its parent. If paths
-// is nil, it collects only file references, at any depth.
+// collectAt appends the references in a value to in.sites. The function put replaces that value in the enclosing object
+// or array. If paths is nil, collectAt collects only file references, at any depth.
 func (in *includer) collectAt(value any, put func(any), paths *pathTree, times int64) {
 	switch value := value.(type) {
 	case []any:

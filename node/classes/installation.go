@@ -26,8 +26,8 @@ const (
 // maxInstallAttempts limits how often Install starts over after a conflict with a concurrent request.
 const maxInstallAttempts = 5
 
-// Install updates a device's row, or creates one. The request may also specify the row's id. The iOS SDKs do that, even
-// after Apple has given the device a new token.
+// Install updates a device's row, or creates one. The request is also allowed to specify the row's id. The iOS SDKs
+// send the row's id even after Apple has given the device a new push token.
 func (c *Classes) Install(ctx context.Context, v *Visit, columns map[string]json.RawMessage) (*data.Object, error) {
 	if err := c.may(ctx, v, InstallationClass, OpCreate); err != nil {
 		return nil, err
@@ -62,7 +62,7 @@ func (c *Classes) Install(ctx context.Context, v *Visit, columns map[string]json
 			row = ""
 		case !isTaken:
 			return o, err
-		case known != "": // the device has two rows: the app was reinstalled, and then got its old token
+		case known != "": // the device has two rows: the app was reinstalled, and the device then got its old push token again
 			if err := c.deleteDuplicateRow(ctx, v, taken, known); err != nil {
 				return nil, err
 			}
@@ -98,7 +98,7 @@ func (c *Classes) saveDevice(ctx context.Context, s *data.Save) (*data.Object, e
 		return nil, err
 	}
 	row := saved
-	if row.Columns == nil { // the caller may not read it
+	if row.Columns == nil { // the caller is not allowed to read the row
 		if row, err = c.store.Get(ctx, data.Place{App: s.App, Class: InstallationClass, ID: row.ID}, asNode()); err != nil {
 			return nil, err
 		}
@@ -107,8 +107,8 @@ func (c *Classes) saveDevice(ctx context.Context, s *data.Save) (*data.Object, e
 }
 
 // requestedRow returns the row id that the request specifies, or "" if it specifies none. A caller without the update
-// permission may specify only their own device's row. If such a caller specifies a row that does not exist, the id is
-// ignored.
+// permission is allowed to specify only the row of the caller's own device. If such a caller specifies a row that does
+// not exist, the id is ignored.
 func (c *Classes) requestedRow(ctx context.Context, v *Visit, columns map[string]json.RawMessage, keys []deviceKey) (string, error) {
 	var row string
 	_ = json.Unmarshal(columns[leandoc.ColumnID], &row) // may be absent
@@ -168,7 +168,7 @@ func (c *Classes) isDeletedDeviceRow(ctx context.Context, at data.Place, columns
 	return errors.Is(err, data.ErrNotFound)
 }
 
-// deleteDuplicateRow deletes the row that holds a conflicting device key, unless its id is keepID.
+// deleteDuplicateRow deletes the row that holds a conflicting device key, unless that row's id is keepID.
 func (c *Classes) deleteDuplicateRow(ctx context.Context, v *Visit, taken *data.TakenError, keepID string) error {
 	other, err := c.findDevice(ctx, v, []deviceKey{{taken.Column, taken.Value}})
 	if err != nil || other == "" || other == keepID {

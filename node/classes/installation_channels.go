@@ -15,14 +15,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Devices finds the devices that a client (a user) is signed in on. Each device has a row, which is its object in
-// [InstallationClass]. The row lists the push channels that the device subscribes to. A signed-in device subscribes to
-// the channel whose name is the client's id. To avoid scanning all rows, each channel has an index object that lists
-// its devices.
+// Devices finds the devices that a client (a user) is signed in on. Each device has a row, which is the device's object
+// in [InstallationClass]. The row names the push channels that the device subscribes to. A signed-in device subscribes
+// to the channel whose name is the client's id. To avoid a scan of all rows, each channel has an index object, called
+// its list, that holds the ids of the channel's devices.
 //
-// A list may have stale entries, so readers check each row. A missing entry would hide a device, so a row is added to
-// its lists after every save. A list that is not marked complete may lack rows from before the lists existed. Its first
-// reader scans for them and completes it.
+// A list can contain a device that has unsubscribed, so readers check each listed device's row. A device that is
+// missing from a list would not be found, so every save of a row adds the device to the lists of its channels. A list
+// that is not marked complete might lack devices whose rows were saved before lists were introduced. The first reader
+// of such a list scans all rows for those devices, and marks the list complete.
 type Devices struct{ store data.Store }
 
 // NewDevices returns a Devices for the objects in store.
@@ -39,7 +40,8 @@ const (
 
 	// maxListedDevices is the capacity of a list. The devices of a larger channel are found by a search.
 	maxListedDevices = 100
-	// fewChannels is the number of channels up to which every save of a device checks all their lists.
+	// fewChannels limits the work of saving a device. If the device has at most this many channels, every save checks
+	// the lists of all those channels.
 	fewChannels = 100
 )
 
@@ -56,7 +58,8 @@ func (d Devices) Note(ctx context.Context, app wire.AppID, row *data.Object) err
 }
 
 // noteAdded is like [Devices.Note], for a request that added some channels. If the device has more than fewChannels
-// channels, only the lists of the added channels are updated. The request's work budget was checked only for those.
+// channels, only the lists of the added channels are updated, because the request's work budget was checked only for
+// the added channels.
 func (d Devices) noteAdded(ctx context.Context, app wire.AppID, row *data.Object, added map[string]bool) error {
 	channels := channelsOf(row)
 	slices.Sort(channels)
@@ -75,8 +78,8 @@ func (d Devices) addToLists(ctx context.Context, app wire.AppID, id string, chan
 	return nil
 }
 
-// addedChannels returns the channels that a device's save may add. It fails before anything is written if they exceed
-// the request's budget.
+// addedChannels returns the channels that a device's save might add. It fails, before anything is written, if updating
+// the lists of those channels would exceed the request's work budget.
 func addedChannels(ctx context.Context, changes []data.Change) (map[string]bool, error) {
 	const channelWork = int64(1200 * time.Microsecond) // cost of reading and writing one channel's list
 	added := map[string]bool{}
@@ -257,8 +260,8 @@ func (d Devices) search(ctx context.Context, app wire.AppID, clients []string, l
 	return nil
 }
 
-// markComplete stores a scan's result in a list, unless the list has changed since it was read. In that case the next
-// reader scans again.
+// markComplete stores a scan's result in a list, unless the list has changed since it was read. If the list has
+// changed, it stays incomplete, and the next reader scans again.
 func (d Devices) markComplete(ctx context.Context, at data.Place, l *deviceList, devices []string) {
 	s := &data.Save{Place: at, By: asNode(), If: l.version, Changes: []data.Change{
 		{Path: columnDevices, Op: jsonop.Set, Value: jsonStrings(append([]string{}, devices...))}, {Path: columnComplete, Op: jsonop.Set, Value: json.RawMessage("true")},

@@ -16,15 +16,17 @@ import (
 const (
 	columnACL = "ACL"
 
-	// PermissionClass holds the permissions and other rules of each class (collection of objects). They are stored in
-	// an object whose id is the name of the class:
+	// PermissionClass holds the permissions and other rules of each class (collection of objects). The rules of one
+	// class are stored in an object whose id is the name of that class:
 	//
 	//	{"find": {"*": true}, "create": {"onlySignInUsers": true}, "delete": {"role:admin": true, "ID OF A USER": true}, "hidden": ["mail"]}
 	//
-	// Only the master key reads and changes it. docs/leancloud/permissions.md describes all rules.
+	// Only a caller with the master key can read or change these objects. docs/leancloud/permissions.md describes all
+	// rules.
 	PermissionClass = "_Permission"
 
-	// rulesTTLMillis is how long another node may keep using old permissions.
+	// rulesTTLMillis is how long a node caches the rules of a class. After one node changes the rules, other nodes
+	// might use the old rules for this long.
 	rulesTTLMillis = 3000
 	// maxCacheSize bounds the cache. Each class, role and parent role id counts as one.
 	maxCacheSize = 100_000
@@ -135,8 +137,9 @@ func grants(who map[string]bool, by *data.Asker) bool {
 		slices.ContainsFunc(by.Roles, func(role string) bool { return who[RolePrefix+role] })
 }
 
-// MayWrite refuses OpUpdate or OpDelete of an object unless both its class and its ACL allow it. It is for accounts and
-// files. The server writes those with its own privileges, so the store does not check their ACL.
+// MayWrite refuses OpUpdate or OpDelete of an object unless both the class permissions and the object's ACL allow the
+// operation. MayWrite is needed for accounts and files. The server writes those objects with its own privileges, so the
+// store does not check their ACLs.
 func (c *Classes) MayWrite(ctx context.Context, v *Visit, at data.Place, op string) error {
 	if err := c.may(ctx, v, at.Class, op); err != nil || v.By.Node {
 		return err

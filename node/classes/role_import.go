@@ -30,8 +30,9 @@ func MembershipsOf(member *data.Object) (m Memberships) {
 	return m
 }
 
-// Merge calls the function edit on a member's [Memberships], and stores the result in one write. If the member has
-// changed meanwhile, it calls the function again. If the member is a role, call [Roster.Changed] afterwards.
+// Merge calls the function edit on a member's [Memberships], and stores the result in one write. If the member's object
+// changed between the read and the write, Merge reads it again and calls edit again. If the member is a role, call
+// [Roster.Changed] afterwards.
 func (r Roster) Merge(ctx context.Context, who data.Place, dryRun bool, edit func(*Memberships)) error {
 	for {
 		o, ids, err := r.member(ctx, who)

@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	// RoleClass holds an app's roles. A role has a name, users and child roles. The users of a child role have this
-	// role too.
+	// RoleClass holds an app's roles. A role has a name, users and child roles. The users of a child role also have the
+	// parent role.
 	RoleClass = "_Role"
 	roleName  = "name"
 
@@ -18,8 +18,8 @@ const (
 	roleUsers = "users"
 	roleRoles = "roles"
 
-	// roleTTLMillis is how long a node may use a stale role if the node that changed it crashed before calling
-	// [Roster.Changed].
+	// roleTTLMillis is how long a node caches a role. Normally [Roster.Changed] invalidates the cached role sooner. The
+	// timeout matters if a node changes a role and then crashes before it calls Roster.Changed.
 	roleTTLMillis = 60_000
 	// maxEffectiveRoles limits a user's roles, including inherited ones.
 	maxEffectiveRoles = 10_000
@@ -77,13 +77,13 @@ func (c *Classes) expandRoles(ctx context.Context, app wire.AppID, next []string
 		}
 		all, next = append(all, roles...), nil
 		for i := range roles {
-			for _, outer := range roles[i].parents {
+			for _, parent := range roles[i].parents {
 				switch {
-				case seen[outer]:
+				case seen[parent]:
 				case len(seen) >= maxEffectiveRoles:
 					complete = false
 				default:
-					seen[outer], next = true, append(next, outer)
+					seen[parent], next = true, append(next, parent)
 				}
 			}
 		}
@@ -105,8 +105,8 @@ func (c *Classes) limitedRoster(ctx context.Context, app wire.AppID) (Roster, er
 	return limited, err
 }
 
-// loadRoles returns roles by id. It uses a cached role only if it was cached at the given version of the app's roles
-// (see [rolesPlace]). A deleted role yields an entry without a name.
+// loadRoles returns roles by id. It uses a cached role only if that role was cached at the given version of the app's
+// roles (see [rolesPlace]). A deleted role yields an entry without a name.
 func (c *Classes) loadRoles(ctx context.Context, app wire.AppID, ids []string, version uint64) ([]cacheEntry, error) {
 	var roles []cacheEntry
 	var missing []string

@@ -21,9 +21,9 @@ const maxDirectRoles = 2000
 
 // Roster tracks role membership. A member is a user or another role, and lists its roles in its own object.
 //
-// Every request of a signed-in user reads their account anyway, so finding the roles of a user who has none costs
-// nothing. For other users, one more query checks that the node's cached roles are current. The users of a role are
-// found by an indexed search.
+// Every request of a signed-in user reads the user's account anyway. So if the user has no roles, finding that out
+// needs no extra query. If the user has roles, one more query checks that the node's cached roles are current. The
+// users of a role are found by an indexed search.
 //
 // The alternative is a list of users in each role. Such a list would have to be read again whenever someone joined, and
 // the maximum size of an object would limit its length.
@@ -39,15 +39,15 @@ type Roster struct {
 // NewRoster returns a Roster for the objects in store.
 func NewRoster(store data.Store) Roster { return Roster{store: store, tooLarge: newAccessCache()} }
 
-// rolesPlace locates the object that is rewritten whenever an app's role names or role hierarchy change. Its version
-// shows whether cached roles are still current.
+// rolesPlace locates the object that is rewritten whenever an app's role names or role hierarchy change. That object's
+// version shows whether cached roles are still current.
 func rolesPlace(app wire.AppID) data.Place {
 	return data.Place{App: app, Class: PermissionClass, ID: RoleClass}
 }
 
 // Changed invalidates the cached roles of an app on all nodes, by rewriting the object at [rolesPlace]. That object
-// also holds the permissions of [RoleClass]. Its update time is preserved, so that an import does not consider those
-// permissions newer than the ones it imports.
+// also holds the permissions of [RoleClass]. Changed preserves the object's update time. Otherwise a later import would
+// consider the stored permissions newer than the permissions that it imports.
 func (r Roster) Changed(ctx context.Context, app wire.AppID) error {
 	s := &data.Save{Place: rolesPlace(app), By: asNode(), Mode: data.Upsert, Created: 1, Updated: 1}
 	mark, err := r.store.Get(ctx, s.Place, asNode())
@@ -121,7 +121,7 @@ func listOf(class string) string {
 	return roleUsers
 }
 
-// ids returns the ids of the matching objects of a class. It stops paging once it has more than limit.
+// ids returns the ids of the matching objects of a class. It stops paging once it has found more than limit ids.
 func (r Roster) ids(ctx context.Context, app wire.AppID, class string, where any, limit int) ([]string, error) {
 	query, err := json.Marshal(where)
 	if err != nil {
@@ -144,8 +144,8 @@ func (r Roster) ids(ctx context.Context, app wire.AppID, class string, where any
 	}
 }
 
-// storeRoles writes role ids into a member's object, unless the object has changed since it was read. The update time
-// stays the same.
+// storeRoles writes role ids into a member's object, unless the object has changed since it was read. The object's
+// update time stays the same.
 func (r Roster) storeRoles(ctx context.Context, app wire.AppID, member *data.Object, ids []string) (*data.Object, error) {
 	return r.store.Save(ctx, rolesSave(app, member, ids))
 }
@@ -157,8 +157,8 @@ func rolesSave(app wire.AppID, member *data.Object, ids []string) *data.Save {
 	}
 }
 
-// migrate is storeRoles for a member that is not migrated yet. If the object is too large, migration is not retried
-// until the object changes.
+// migrate is storeRoles for a member that is not migrated yet. If the member's object would become too large with the
+// role ids, migration is not retried until the object changes.
 func (r Roster) migrate(ctx context.Context, app wire.AppID, member *data.Object, ids []string) (*data.Object, error) {
 	at := data.Place{App: app, Class: member.Class, ID: member.ID}
 	if tried, ok := r.tooLarge.get(at, 0); ok && tried.version == member.Version {
@@ -171,8 +171,8 @@ func (r Roster) migrate(ctx context.Context, app wire.AppID, member *data.Object
 	return o, err
 }
 
-// member returns a member and its role ids, and migrates it if needed. A member that is too large to migrate stays in
-// the legacy lists.
+// member returns a member's object and role ids, and migrates the member if needed. If the object has no space for the
+// role ids, the member stays in the legacy lists.
 func (r Roster) member(ctx context.Context, at data.Place) (*data.Object, []string, error) {
 	for {
 		o, err := r.store.Get(ctx, at, asNode())
@@ -189,7 +189,7 @@ func (r Roster) member(ctx context.Context, at data.Place) (*data.Object, []stri
 		migrated, err := r.migrate(ctx, at.App, o, ids)
 		switch {
 		case err == nil:
-			ids, _ = directRoles(migrated) // a retried write returns the current object, which others may have changed
+			ids, _ = directRoles(migrated) // a retried write returns the current object, which another request might have changed
 			return migrated, ids, nil
 		case errors.Is(err, data.ErrTooLarge):
 			return o, ids, nil
@@ -214,8 +214,9 @@ func (r Roster) In(ctx context.Context, who data.Place) ([]string, error) {
 	return ids, err
 }
 
-// Place adds a user or a role to the given roles. If isMember is false, it removes it from them instead. It returns the
-// roles whose membership changed. If the member is a role, call [Roster.Changed] afterwards.
+// Place adds a member (a user or a role) to the given roles. If isMember is false, Place removes the member from those
+// roles instead. It returns the roles whose membership changed. If the member is a role, call [Roster.Changed]
+// afterwards.
 func (r Roster) Place(ctx context.Context, who data.Place, roles []string, isMember bool) (changed []string, err error) {
 	for {
 		o, ids, err := r.member(ctx, who)
@@ -249,7 +250,8 @@ func (r Roster) Place(ctx context.Context, who data.Place, roles []string, isMem
 	}
 }
 
-// appendRoles adds to a member's role ids and enforces the limits. It periodically drops deleted roles.
+// appendRoles appends added to a member's role ids, and enforces the limits on the number of roles. It drops the ids of
+// deleted roles each time the count reaches a multiple of rolePruneInterval.
 func (r Roster) appendRoles(ctx context.Context, who data.Place, ids, added []string) ([]string, error) {
 	if len(ids)/rolePruneInterval < (len(ids)+len(added))/rolePruneInterval {
 		var err error
@@ -281,7 +283,8 @@ func (r Roster) unlist(ctx context.Context, who data.Place, roles []string) erro
 }
 
 // Vacate finds which of the given roles no longer exist, and removes those roles from the objects of their former
-// members. Call it before recreating deleted roles with the same ids.
+// members. Call it before recreating deleted roles with the same ids. Otherwise the former members would be in the new
+// roles.
 func (r Roster) Vacate(ctx context.Context, app wire.AppID, roles []string) error {
 	existing, err := r.existingRoles(ctx, app, roles)
 	gone := slices.DeleteFunc(slices.Clone(roles), func(id string) bool { return slices.Contains(existing, id) })
@@ -317,9 +320,9 @@ func (r Roster) existingRoles(ctx context.Context, app wire.AppID, ids []string)
 	return existing, nil
 }
 
-// migrateList migrates the members in a role's legacy list, and removes them from the stored list. Members that are
-// missing or too large to migrate stay in the stored list. On return, the parameter list holds only the members that
-// are too large.
+// migrateList migrates the members in a role's legacy list, and removes the migrated members from the list in the
+// role's object. Members that are missing or too large to migrate stay in that stored list. The parameter list is the
+// caller's copy of the legacy list. On return, the copy holds only the members that are too large.
 func (r Roster) migrateList(ctx context.Context, app wire.AppID, role *data.Object, column string, list *relation) error {
 	all := list.Objects
 	list.Objects = nil

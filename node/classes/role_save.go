@@ -16,7 +16,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// undoTimeout limits the time to delete a new role after adding its members has failed.
+// undoTimeout limits the time for deleting a new role. A new role is deleted again if its members cannot be added.
 const undoTimeout = 5 * time.Second
 
 // memberChange adds members to a role, or removes them.
@@ -43,7 +43,7 @@ func splitMemberChanges(changes []data.Change) (memberships []memberChange, rest
 			memberships = append(memberships, p)
 		case one.Op == jsonop.Set && (inside == "__type" || inside == "className" && string(one.Value) == string(jsonString(class))):
 			rest = append(rest, *one)
-		case one.Op == jsonop.Set && inside == "" && isRelationStub(one.Value): // ignored: the client has sent the field back as it received it
+		case one.Op == jsonop.Set && inside == "" && isRelationStub(one.Value): // ignored: the client has sent the field back unchanged
 		default:
 			return nil, nil, invalid("the %s of a role are changed by AddRelation and RemoveRelation, with objects of class %s", column, class)
 		}
@@ -106,7 +106,7 @@ func checkMemberBudget(ctx context.Context, memberships []memberChange) error {
 func (r Roster) applyMemberChanges(ctx context.Context, s *data.Save, o *data.Object, memberships []memberChange) (err error) {
 	at := data.Place{App: s.App, Class: RoleClass, ID: o.ID}
 	if s.Mode == data.Create {
-		_, _ = r.storeRoles(ctx, s.App, o, nil) // store an empty list of parent roles; on failure, its first use does that
+		_, _ = r.storeRoles(ctx, s.App, o, nil) // store an empty list of parent roles; if this fails, the role's first use stores the list
 	}
 	for _, p := range memberships {
 		errs := make([]error, len(p.ids))
@@ -127,8 +127,8 @@ func maybeDone(err error) bool {
 	return err == nil || unknown
 }
 
-// checkRole validates a role's name. The length is limited because each write command carries the names of the caller's
-// roles.
+// checkRole validates a role's name. The name's length is limited because each write command carries the names of the
+// caller's roles.
 func checkRole(changes []data.Change) error {
 	for i := range changes {
 		one := &changes[i]

@@ -31,8 +31,8 @@ const (
 	RuleOwnerOnly  = "ownerOnly"  // columns of an account that only its user can read
 	RuleReadOnly   = "readOnly"   // columns that clients cannot write
 	RuleRequired   = "required"   // columns that clients must send with a new object
-	RuleDefaults   = "defaults"   // values by column, for objects that have none
-	RuleTypes      = "types"      // types by column, which every written value must have
+	RuleDefaults   = "defaults"   // default values by column, for objects that have no value in that column
+	RuleTypes      = "types"      // types by column; every value that is written must have its column's type
 	RuleDefaultACL = "defaultACL" // the ACL of a new object that comes without one
 
 	RuleUnique        = constraint.RuleUnique        // unique indexes by name
@@ -58,8 +58,8 @@ func operations() []string {
 	return []string{OpCreate, OpFind, OpGet, OpUpdate, OpDelete, OpAddFields}
 }
 
-// rules is the parsed rules object of a class. The zero value restricts nothing. Requests share it, so it never changes
-// after parsing.
+// rules is the parsed rules object of a class. The zero value restricts nothing. Concurrent requests share one rules
+// value, so it must not be modified after parsing.
 type rules struct {
 	rights     map[string]map[string]bool // by operation: its grantees
 	lists      map[string]map[string]bool // by rule: its columns
@@ -89,7 +89,7 @@ func storedRules(columns map[string]json.RawMessage) *rules {
 	return r
 }
 
-// parse reads one key of the object.
+// parse parses one key of a rules object, and stores the key's value in r.
 func (r *rules) parse(key string, value json.RawMessage) error {
 	switch {
 	case key == columnACL: // the ACL of the rules object, which only the master key can access anyway

@@ -26,8 +26,8 @@ func (r *rules) parseConstraints(rule string, value json.RawMessage) error {
 	return err
 }
 
-// checkIndexed refuses a constraint on a column (field) that the server manages, because its stored value may differ
-// from what clients write.
+// checkIndexed refuses a constraint on a column (field) that the server manages, because the stored value of such a
+// column can differ from the value that a client writes.
 func checkIndexed(class, rule, column string) error {
 	managed := slices.Concat(internalColumns(class), map[string][]string{
 		UserClass: {columnPassword, "salt", "sessionToken", "authData"},

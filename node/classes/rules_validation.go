@@ -16,8 +16,8 @@ import (
 )
 
 // CheckRules validates the rules of a class (a collection of objects). The parameter columns holds the fields of the
-// class's object in [PermissionClass], one for each rule. It refuses rules that are unknown, malformed or would have no
-// effect in that class. The error names the rule and the reason.
+// class's object in [PermissionClass], one field for each rule. CheckRules refuses rules that are unknown or malformed,
+// or that would have no effect in that class. The error names the rule and the reason.
 func CheckRules(class string, columns map[string]json.RawMessage) error {
 	if err := checkClassName(class); err != nil {
 		return fmt.Errorf("the id of an object in %s is the name of a class: %w", PermissionClass, err)
@@ -40,7 +40,7 @@ func CheckRules(class string, columns map[string]json.RawMessage) error {
 	return nil
 }
 
-// checkScope refuses a kind of rule that nothing enforces in a class.
+// checkScope refuses a kind of rule if the server does not enforce that kind for the given class.
 func checkScope(class, rule string) error {
 	var why string
 	switch {
@@ -155,8 +155,9 @@ func ServerColumn(column string) bool {
 // maxRuleAttempts limits how often a change of rules is retried after a concurrent change.
 const maxRuleAttempts = 20
 
-// saveRules changes the rules of a class if the result passes [CheckRules]. A change that only removes rules is always
-// accepted. So invalid rules that were stored without validation can be removed one by one.
+// saveRules changes the rules of a class if the result passes [CheckRules]. A change that only removes rules is
+// accepted without that check. So if several invalid rules were stored without validation, they can be removed one by
+// one.
 func (c *Classes) saveRules(ctx context.Context, s *data.Save) (*data.Object, error) {
 	defer c.cache.forget(s.Place)
 	removes := !slices.ContainsFunc(s.Changes, func(one data.Change) bool { return one.Op != jsonop.Delete })

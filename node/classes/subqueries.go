@@ -16,10 +16,11 @@ import (
 )
 
 const (
-	// maxSubqueryLimit is the largest limit of a subquery, and defaultSubqueryLimit applies if it sets none.
+	// maxSubqueryLimit is the largest number of results that a subquery can request. defaultSubqueryLimit applies if
+	// the subquery sets no limit.
 	maxSubqueryLimit, defaultSubqueryLimit = 1000, 100
-	// maxRelated limits the members of a relation that a query can search. A relation is a field that lists references
-	// to other objects. About that many ids fit in one object.
+	// maxRelated is the number of members in the largest relation that a query can search. A relation is a field that
+	// lists references to other objects. About maxRelated ids fit in one object.
 	maxRelated = 40_000
 	// maxSubqueries limits the subqueries in one query.
 	maxSubqueries = 10
@@ -44,7 +45,8 @@ type resolver struct {
 	class string // the class being queried
 }
 
-// Resolve runs the subqueries of a query on a class, and substitutes their results into it.
+// Resolve takes a query on a class, runs its subqueries, and returns the query with each subquery replaced by the
+// subquery's results.
 func (c *Classes) Resolve(ctx context.Context, v *Visit, class string, query json.RawMessage) (json.RawMessage, error) {
 	if class != RoleClass && !bytes.Contains(query, []byte("elect\"")) && !bytes.Contains(query, []byte("Query\"")) && !bytes.Contains(query, []byte("$relatedTo")) {
 		return query, nil
@@ -103,8 +105,8 @@ func (r *resolver) document(all map[string]any) (map[string]any, error) {
 		}
 	}
 	if len(also) > 0 {
-		if here, ok := resolved["$and"].([]any); ok {
-			also = append(also, here...)
+		if existing, ok := resolved["$and"].([]any); ok {
+			also = append(also, existing...)
 		}
 		resolved["$and"] = also
 	}
@@ -138,30 +140,30 @@ type relatedTo struct {
 }
 
 // relation reads the relation that a $relatedTo refers to.
-func (c *Classes) relation(ctx context.Context, v *Visit, of relatedTo) (*relation, error) {
-	if of.Object.ID == "" || of.Key == "" {
+func (c *Classes) relation(ctx context.Context, v *Visit, operand relatedTo) (*relation, error) {
+	if operand.Object.ID == "" || operand.Key == "" {
 		return nil, invalid("$relatedTo wants an object and a key")
 	}
-	owner, err := c.Get(ctx, v, data.Place{App: v.App, Class: of.Object.Class, ID: of.Object.ID})
+	owner, err := c.Get(ctx, v, data.Place{App: v.App, Class: operand.Object.Class, ID: operand.Object.ID})
 	if err == nil {
-		err = c.mayRead(ctx, v, owner, of.Key)
+		err = c.mayRead(ctx, v, owner, operand.Key)
 	}
 	if err != nil {
 		return nil, err
 	}
-	r := relationOf(owner.Columns[of.Key])
+	r := relationOf(owner.Columns[operand.Key])
 	if r == nil {
 		r = &relation{}
 	}
-	if class := memberClass(of.Key); of.Object.Class == RoleClass && class != "" {
+	if class := memberClass(operand.Key); operand.Object.Class == RoleClass && class != "" {
 		r.Class = class // even if the role has no such column
-		err = c.roster.migrateList(ctx, v.App, owner, of.Key, r)
+		err = c.roster.migrateList(ctx, v.App, owner, operand.Key, r)
 	}
 	return r, err
 }
 
-// Related returns the class of the objects in a query's $relatedTo relation, or "" if the relation does not exist.
-// Clients do not always know that class.
+// Related returns the class of the objects in a query's $relatedTo relation, or "" if the relation does not exist. It
+// is needed because clients do not always send that class with the query.
 func (c *Classes) Related(ctx context.Context, v *Visit, query json.RawMessage) (string, error) {
 	var about struct {
 		RelatedTo relatedTo `json:"$relatedTo"`
@@ -178,16 +180,16 @@ func (c *Classes) Related(ctx context.Context, v *Visit, query json.RawMessage) 
 
 // relatedTo rewrites a $relatedTo as a condition that matches the relation's objects.
 func (r *resolver) relatedTo(value any) (map[string]any, error) {
-	var of relatedTo
-	if err := cmp.Or(r.countSubquery(), decodeAs(value, &of)); err != nil {
+	var operand relatedTo
+	if err := cmp.Or(r.countSubquery(), decodeAs(value, &operand)); err != nil {
 		return nil, err
 	}
-	found, err := r.classes.relation(r.ctx, r.v, of)
+	found, err := r.classes.relation(r.ctx, r.v, operand)
 	if err != nil {
 		return nil, err
 	}
-	if class := memberClass(of.Key); of.Object.Class == RoleClass && class != "" {
-		query := map[string]any{data.ColumnRoles: of.Object.ID}
+	if class := memberClass(operand.Key); operand.Object.Class == RoleClass && class != "" {
+		query := map[string]any{data.ColumnRoles: operand.Object.ID}
 		if len(found.Objects) > 0 {
 			query = map[string]any{"$or": []any{query, map[string]any{leandoc.ColumnID: map[string]any{"$in": list(found.Objects)}}}}
 		}
@@ -199,7 +201,7 @@ func (r *resolver) relatedTo(value any) (map[string]any, error) {
 		}
 	}
 	if len(found.Objects) > maxRelated {
-		return nil, invalid("the relation %s has more than %d objects, which is more than a query can look for", of.Key, maxRelated)
+		return nil, invalid("the relation %s has more than %d objects, which is more than a query can look for", operand.Key, maxRelated)
 	}
 	return map[string]any{leandoc.ColumnID: map[string]any{"$in": list(found.Objects)}}, nil
 }
@@ -212,15 +214,15 @@ func list(ids []string) []any {
 	return all
 }
 
-// operators resolves the subqueries in the condition on one key. Each subquery becomes an $in or $nin operator with its
-// results. If the condition already uses that operator, the new one is returned as a separate condition in the second
-// result. All of these conditions must hold.
+// operators resolves the subqueries in the condition on one key. Each subquery becomes an $in or $nin operator that
+// lists the subquery's results. If the condition already uses that operator, the new operator is returned as a separate
+// condition, in the result more. An object must match resolved and every condition in more.
 func (r *resolver) operators(key string, value any) (resolved any, more []any, err error) {
 	ops, ok := value.(map[string]any)
 	if !ok {
 		return value, nil, nil
 	}
-	here := map[string]any{}
+	resolvedOps := map[string]any{}
 	for op, operand := range ops {
 		in := "$in"
 		var found []any
@@ -236,19 +238,19 @@ func (r *resolver) operators(key string, value any) (resolved any, more []any, e
 		case "$select":
 			found, err = r.selected(operand)
 		default:
-			here[op] = operand
+			resolvedOps[op] = operand
 			continue
 		}
 		if err != nil {
 			return nil, nil, err
 		}
-		if ops[in] != nil || here[in] != nil {
+		if ops[in] != nil || resolvedOps[in] != nil {
 			more = append(more, map[string]any{key: map[string]any{in: found}})
 			continue
 		}
-		here[in] = found
+		resolvedOps[in] = found
 	}
-	return here, more, nil
+	return resolvedOps, more, nil
 }
 
 // pointers runs a subquery and returns pointers to its results.
@@ -331,7 +333,8 @@ func (r *resolver) countSubquery() error {
 	return budget.Of(r.ctx).Check()
 }
 
-// find runs a subquery. It fetches only the column in which the path key starts, or only the ids if that path is empty.
+// find runs a subquery. The parameter key is a dotted path. find fetches only the column in which that path starts, or
+// only the objects' ids if key is empty.
 func (r *resolver) find(q *innerQuery, key string) (*data.Found, error) {
 	if err := r.countSubquery(); err != nil {
 		return nil, err
