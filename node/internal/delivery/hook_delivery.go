@@ -13,11 +13,11 @@ import (
 )
 
 const (
-	// pageBytes is how many bytes of a stored object's queued events are read at a time. A read may exceed it by one
-	// event.
+	// pageBytes is how many bytes of a stored object's queued events are read at a time. A read can exceed this limit
+	// by one event.
 	pageBytes = 256 << 10
-	// timeSlice is how long one object's events are delivered before they are acknowledged and other objects get their
-	// turn.
+	// timeSlice is how long one object's events are delivered without interruption. After that time, the delivered
+	// events are acknowledged, and other objects get their turn.
 	timeSlice = time.Second
 	// maxHookReason is the maximum length of a failure reason, in bytes.
 	maxHookReason = 200

@@ -40,14 +40,15 @@ type HookCounts struct {
 // function on the app's server that is called after a stored object has changed. Each class (table) of objects has its
 // own hooks. The methods may be called from any goroutine, and only Close blocks.
 //
-// Unlike conversations, objects have no log to read later. So a write with an after-hook queues its event under the
-// object's slot, in the same command. A write without one stores nothing extra.
+// Unlike conversations, objects have no log from which events could be read later. So if a class has an after-hook, the
+// command that writes an object also queues an event in the object's slot. If the class has no after-hook, the command
+// stores nothing extra.
 //
 //   - An event is deleted only after it was delivered.
 //   - The events of one object are delivered one at a time, in the order of its changes.
 //   - An object whose events fail delays no other object. An event that is refused five times, or still fails after a
 //     day, becomes a dead letter. Delivery then continues with the object's next event.
-//   - While an app's server is unreachable, a shard sends it only one event of each class at a time.
+//   - While an app's server is unreachable, a shard sends that server only one event of each class at a time.
 //   - A class whose hooks hang or fail delays no other class.
 //   - Nothing runs for an app that has no server.
 type HookQueue struct {
@@ -82,8 +83,8 @@ func (r *HookQueue) Close() {
 	r.running.Wait()
 }
 
-// change calls the function update under the lock. It then starts and stops dispatchers, so that a leader runs one for
-// each app that has a server.
+// change calls the function update under the lock. It then starts and stops dispatchers, so that a leader runs one
+// dispatcher for each app that has a server.
 func (r *HookQueue) change(update func()) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -12,15 +12,17 @@ import (
 )
 
 const (
-	// maxHookCalls is the most objects of one class (table) whose hook events a shard delivers concurrently.
+	// maxHookCalls is the maximum number of objects of one class (table) whose hook events a shard delivers
+	// concurrently.
 	maxHookCalls = 16
-	// maxTracked is the most objects of one class that a dispatcher keeps in memory, at about 300 bytes each. When half
-	// of them are done, it scans the store for more.
+	// maxTracked is the maximum number of objects of one class that a dispatcher keeps in memory, at about 300 bytes
+	// each. Further objects wait in the store. The dispatcher scans the store for them when the number in memory has
+	// fallen to half of the limit.
 	maxTracked = 20_000
 	// outageAfter is the number of consecutive failed events after which the app's server is considered down. Only one
 	// delivery at a time, a "probe", then tests whether the server is back.
 	outageAfter = 4
-	// A retry comes after firstBackoff, and each further one after twice as long, up to maxBackoff.
+	// The first retry comes after firstBackoff. The delay doubles for each further retry, up to maxBackoff.
 	firstBackoff, maxBackoff = 500 * time.Millisecond, 30 * time.Second
 )
 
@@ -176,7 +178,8 @@ func (d *hookDispatcher) run(ctx context.Context) {
 	d.opts.Counts.Waiting.Add(-int64(len(d.tracked)))
 }
 
-// scan searches the store for untracked objects, if there may be any and their class is well below maxTracked.
+// scan searches the store for untracked objects. It does so only at the start, after a failed scan, or if a class that
+// has exceeded maxTracked is down to half of that limit.
 func (d *hookDispatcher) scan(ctx context.Context) {
 	d.mu.Lock()
 	wanted := d.unscanned
@@ -233,7 +236,8 @@ func (d *hookDispatcher) done(o *object, probe bool, r hookResult) {
 	case r.reached:
 		l.outages, l.paused = 0, time.Time{}
 	case r.unreachable && (probe || l.outages < outageAfter) && (o.tries == 1 || l.outages >= outageAfter):
-		// Only an event's first failure counts towards an outage, because a single bad event may fail on every attempt.
+		// Only an event's first failure counts towards an outage. Otherwise one bad event that fails on every attempt
+		// would look like an outage.
 		if l.outages++; l.outages >= outageAfter {
 			l.paused = time.Now().Add(retryDelay(l.outages - outageAfter + 1))
 		}

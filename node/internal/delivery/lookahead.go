@@ -10,11 +10,13 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// maxAhead is how many of a conversation's newest entries an [eventsink.LookAheader] gets. That is a sink which wants
-// to see later entries while an earlier one is failing. It has seen the older ones in earlier attempts.
+// maxAhead is how many of a conversation's newest entries are passed to an [eventsink.LookAheader]. Such a sink
+// receives later entries while the delivery of an earlier entry is failing. Entries that are older than the newest
+// maxAhead were passed to the sink in earlier attempts.
 const maxAhead = retryPages * pageSize
 
-// lookAhead passes the entries after a task's failed entry to the sink, if it is an [eventsink.LookAheader].
+// lookAhead applies only if the sink is an [eventsink.LookAheader]. It passes that sink the entries that follow a
+// task's failed entry.
 func (t *dispatcher) lookAhead(ctx context.Context, k *task) {
 	sink, ok := t.sink.(eventsink.LookAheader)
 	if !ok || k.next == 0 || k.letter != nil || ctx.Err() != nil {
@@ -25,8 +27,8 @@ func (t *dispatcher) lookAhead(ctx context.Context, k *task) {
 	k.retryBy, k.wantsNew = time.Now().Add(delay), wantsNew
 }
 
-// laterEntries iterates over the newest entries after a task's failed entry. It stops silently at a read error, which
-// the regular delivery of those entries will report.
+// laterEntries iterates over the newest entries after a task's failed entry. It stops silently at a read error, because
+// the regular delivery of those entries will report the error.
 func (t *dispatcher) laterEntries(k *task) iter.Seq[*state.Entry] {
 	return func(yield func(*state.Entry) bool) {
 		log := state.LogKey{App: t.key.app, Conversation: k.id}
@@ -49,8 +51,8 @@ func (t *dispatcher) laterEntries(k *task) iter.Seq[*state.Entry] {
 	}
 }
 
-// noteGrowth records that a conversation in the retry queue has new entries. An [eventsink.LookAheader] may want them
-// at once.
+// noteGrowth records that a conversation in the retry queue has new entries. If the sink is an [eventsink.LookAheader]
+// that has requested new entries, the next attempt is due at once.
 func (l *retryState) noteGrowth() {
 	l.more = true
 	if l.wantsNew {

@@ -21,11 +21,11 @@ import (
 // Options configure a [Manager].
 type Options struct {
 	Meta *cluster.Meta
-	// Sinks returns the sinks of each app. It must return equal sinks while their settings are unchanged.
-	// The manager never makes two calls at once.
+	// Sinks returns the sinks of each app. As long as an app's settings are unchanged, it must return equal sinks for
+	// that app. The manager never makes two calls at once.
 	Sinks func(*cluster.Table) map[wire.AppID][]eventsink.Sink
-	// HasHooks reports whether an app's after-hooks can be called, which run after a stored object has changed.
-	// CallHook calls one.
+	// HasHooks reports whether an app's after-hooks can be called. An after-hook runs after a stored object has
+	// changed. CallHook calls one after-hook.
 	HasHooks func(wire.AppID) bool
 	CallHook func(context.Context, wire.AppID, *document.Event) error
 
@@ -39,9 +39,9 @@ type Options struct {
 	Wall   clock.Wall
 }
 
-// Manager passes the apps' current event sinks to all replicas on a node. It derives them from the cluster table, which
-// has the apps' settings. Sinks from an older table never replace those from a newer one. A Manager is safe for
-// concurrent use.
+// Manager passes the apps' current event sinks to all replicas on a node. It derives the sinks from the cluster table,
+// which has the apps' settings. Sinks from an older version of the table never replace sinks from a newer version. A
+// Manager is safe for concurrent use.
 type Manager struct {
 	// EventCounts and HookCounts are the totals of all replicas, for metrics.
 	EventCounts Counts
@@ -68,7 +68,7 @@ func (m *Manager) Run(ctx context.Context) error {
 	}
 }
 
-// NewShard creates the delivery of a replica that is being opened.
+// NewShard creates the [Shard] that delivers the events of a replica. It is called while the replica is being opened.
 func (m *Manager) NewShard(st *state.State, logger *slog.Logger) *Shard {
 	conversations := NewConversations(st, ConversationOptions{
 		Millis: m.opts.Wall.Millis, Logger: logger, Sure: m.latest, Counts: &m.EventCounts, Tracer: m.opts.Tracer, Background: m.saveCursor,
@@ -97,8 +97,8 @@ func (m *Manager) Start(id wire.ShardID, s *Shard) {
 	})
 }
 
-// saveCursor proposes a sink's cursor as a background command, which may wait to share a Raft entry with another
-// command.
+// saveCursor proposes a sink's cursor as a background command. Such a command is allowed to wait, so that it can share
+// a Raft entry with another command.
 func (m *Manager) saveCursor(ctx context.Context, app wire.AppID, c kernel.Command) error {
 	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()
@@ -107,7 +107,7 @@ func (m *Manager) saveCursor(ctx context.Context, app wire.AppID, c kernel.Comma
 }
 
 // SettleHookEvents proposes the outcome, such as delivered or failed, of some of an object's hook events. It returns
-// how many events that affected.
+// the number of affected events.
 func SettleHookEvents(ctx context.Context, router *route.Router, app wire.AppID, c *document.Settle) (int, error) {
 	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()

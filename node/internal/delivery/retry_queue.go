@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	// firstRetryDelay is the backoff after a conversation's first failed delivery. It doubles after each further
-	// failure, up to maxRetryDelay.
+	// firstRetryDelay is the backoff after a conversation's first failed delivery. The backoff doubles after each
+	// further failure, up to maxRetryDelay.
 	firstRetryDelay = time.Second
 	maxRetryDelay   = 10 * time.Minute
 	// retryPages is the most pages of log entries that one retry delivers.
@@ -27,7 +27,7 @@ type retryState struct {
 	outlet.Late
 
 	next       time.Time // when the next attempt is due
-	backoffEnd time.Time // only an [eventsink.LookAheader] is retried earlier, and those attempts do not count
+	backoffEnd time.Time // only an [eventsink.LookAheader] is retried before this time, and such early attempts do not count as tries
 	refused    int       // how often the first undelivered entry was refused since this replica became the leader
 
 	more     bool // entries were appended after the last attempt began, so another attempt follows
@@ -42,7 +42,7 @@ func backoffAfter(tries uint32) time.Duration {
 	return backoff.Policy{First: firstRetryDelay, Max: maxRetryDelay}.Delay(int(tries) - 1)
 }
 
-// retryQueue holds the conversations whose delivery to one sink is behind the cursor.
+// retryQueue holds the conversations for which one sink's cursor has moved past entries that are not delivered yet.
 type retryQueue map[wire.ConversationID]*retryState
 
 func newRetryQueue(rows []outlet.Late) retryQueue {
@@ -53,19 +53,20 @@ func newRetryQueue(rows []outlet.Late) retryQueue {
 	return w
 }
 
-// next returns the earliest due time among the conversations that may start now. It returns false if there is none.
-func (w retryQueue) next(b *background) (first time.Time, some bool) {
+// next returns the earliest due time among the conversations that the concurrency limits allow to start an attempt. It
+// returns false if there is no such conversation.
+func (w retryQueue) next(b *background) (first time.Time, found bool) {
 	for _, l := range w {
-		if b.admits(l) && (!some || l.next.Before(first)) {
-			first, some = l.next, true
+		if b.admits(l) && (!found || l.next.Before(first)) {
+			first, found = l.next, true
 		}
 	}
-	return first, some
+	return first, found
 }
 
 // endBackoffs ends the backoffs of some conversations, and the sink's own backoff if it has one.
-func (t *dispatcher) endBackoffs(these retryQueue) {
-	for _, l := range these {
+func (t *dispatcher) endBackoffs(conversations retryQueue) {
+	for _, l := range conversations {
 		l.next, l.backoffEnd, l.hurried = time.Time{}, time.Time{}, l.running
 	}
 	if o, ok := t.sink.(eventsink.Pausing); ok {
@@ -73,7 +74,7 @@ func (t *dispatcher) endBackoffs(these retryQueue) {
 	}
 }
 
-// retry handles the background tasks. It adds the outcomes of finished ones to m, the command that saves the sink's
+// retry handles the background tasks. It adds the outcomes of finished tasks to m, the command that saves the sink's
 // progress. It then starts the retries and redeliveries that are due.
 func (t *dispatcher) retry(ctx context.Context, m *outlet.Move) error {
 	for len(t.finished) > 0 {

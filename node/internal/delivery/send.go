@@ -133,8 +133,9 @@ func (t *dispatcher) deliverEntries(ctx context.Context, id wire.ConversationID,
 	return n, err
 }
 
-// recoverSink is deferred around a call of the sink, and turns its panic into an error. Otherwise a user's message that
-// triggers a panic would crash this node, and then each new leader.
+// recoverSink is deferred around a call of the sink, and turns a panic in the sink into an error. Otherwise a user's
+// message that triggers a panic would crash this node. It would then crash each new leader that tries to deliver the
+// same message.
 func (t *dispatcher) recoverSink(err *error) {
 	if fault := recover(); fault != nil {
 		t.owner.opts.Logger.Error("an outlet has failed", "app", t.key.app, "outlet", t.key.name, "panic", fault, "stack", string(debug.Stack()))

@@ -9,13 +9,15 @@ import (
 )
 
 const (
-	// maxConcurrent is the most conversations whose events are delivered concurrently in one round, which is one batch
-	// of new events. Retries of failed conversations have a separate limit of the same size.
+	// maxConcurrent is the maximum number of conversations whose events are delivered concurrently in one round. A
+	// round delivers one batch of new events. Retries of failed conversations have a separate limit of the same size.
 	maxConcurrent = 32
-	// slowAfter is how long a round waits for one conversation before it continues without it.
+	// slowAfter is how long a round waits for one conversation's delivery. The round then continues, and that delivery
+	// moves to the background.
 	slowAfter = time.Second
-	// maxSlow is the most conversations that are delivered in the background without having failed. Beyond that, the
-	// sink itself is slow, and rounds wait for it.
+	// maxSlow is the maximum number of conversations whose delivery runs in the background because it is slow, and not
+	// because it has failed. At this limit, the sink as a whole is considered slow, and each round waits for all its
+	// deliveries.
 	maxSlow = 128
 )
 
@@ -40,7 +42,7 @@ func (b *background) admits(l *retryState) bool {
 	return !l.running && (l.Tries > 0 && b.failed < maxConcurrent || l.Tries == 0 && b.slow < maxSlow)
 }
 
-// start runs a task in a goroutine, which sends it to t.finished when it ends.
+// start runs a task in a goroutine. When the task ends, the goroutine sends the task to t.finished.
 func (t *dispatcher) start(ctx context.Context, k *task) {
 	k.began, k.delivered = time.Now(), k.after
 	t.running.Go(func() {
@@ -60,7 +62,8 @@ func (t *dispatcher) receive(k *task) {
 }
 
 // runTasks runs the tasks of a round, and adds their outcomes to m, the command that saves the sink's progress. A slow
-// task enters the retry queue and continues in the background, so that the sink's cursor can advance without it.
+// task enters the retry queue and continues in the background, so that the sink's cursor can advance without waiting
+// for that task.
 func (t *dispatcher) runTasks(ctx context.Context, tasks []*task, m *outlet.Move) {
 	var active []*task // oldest first
 	timer := time.NewTimer(slowAfter)

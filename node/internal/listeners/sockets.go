@@ -40,7 +40,7 @@ type Options struct {
 
 	Address       string // for clients, on both TCP and UDP
 	ProxyAddress  string // for proxies that speak the PROXY protocol; empty: none
-	GossipAddress string // only checked to be free, because gossip starts last; empty if the node does not use gossip
+	GossipAddress string // gossip binds this address later, so Listen only checks that it is free; empty if the node does not use gossip
 
 	TrustedProxies []string
 	PerAddress     int  // how many connections from one network may be open before they have signed in; 0 means the default
@@ -208,16 +208,17 @@ func (s *Sockets) listenQUIC() error {
 }
 
 // discardPackets drops the packets that arrived while the node was starting. Their senders have since retried or gone
-// elsewhere, so the stale handshakes would only use up the limit on pending connections.
+// elsewhere, so the handshakes in those packets would never complete. They would only use up the limit on pending
+// connections.
 func discardPackets(packets net.PacketConn) error {
-	const maxPackets = 1 << 15 // more than the buffer holds; a flood would never let it become empty
+	const maxPackets = 1 << 15 // more than the socket's buffer holds; without a limit, a flood of packets would keep the loop running
 	raw, err := packets.(*net.UDPConn).SyscallConn()
 	if err == nil {
 		err = raw.Control(func(fd uintptr) {
 			var scrap [1]byte
 			for range maxPackets {
 				if _, err := syscall.Read(int(fd), scrap[:]); err != nil {
-					return // the socket does not block, so it is empty; QUIC reports any other error
+					return // a read of the non-blocking socket fails when the buffer is empty; QUIC reports any other error
 				}
 			}
 		})

@@ -12,8 +12,9 @@ import (
 )
 
 const (
-	// maxBacklogBytes bounds the memory of a [backlog]'s unpublished chats and, separately, of its unstored ones. A
-	// chat that is dropped at this limit keeps its dirty mark in the store, so a later scan of the marks finds it.
+	// maxBacklogBytes bounds the memory of a [backlog]'s unpublished chats and, separately, of its unstored chats. A
+	// chat that is dropped at this limit keeps its dirty mark in the store, so a later scan of the marks finds the chat
+	// again.
 	maxBacklogBytes = 16 << 20
 	// The maximum memory use of a chat and of a [state.MemberNote], assuming the longest ids.
 	chatBytes = 640
@@ -33,8 +34,9 @@ type chatKey struct {
 
 func keyOf(m state.DirtyMark) chatKey { return chatKey{m.App, m.Conversation} }
 
-// backlog holds a leader's dirty chats: the conversations with a change that their members' chat lists still lack. Each
-// has a dirty mark ([state.DirtyMark]) in the store, and goes through two stages:
+// backlog holds a leader's dirty chats. A chat (conversation) is dirty if it has a change that its members' chat lists
+// still lack. The leader turns that change into one update for each member. Each dirty chat has a dirty mark
+// ([state.DirtyMark]) in the store, and goes through two stages:
 //
 //   - Unpublished: the updates have not been sent to the members' sessions yet.
 //   - Unstored: the updates have been sent, but not written to the members' chat lists. The part of an update that must
@@ -50,10 +52,13 @@ type backlog struct {
 	bytes       int       // memory use of the unstored chats
 	repeats     []chatKey // unstored chats to publish again
 
-	// The field losses counts how often the backlog has lost track of marks, and scannedLosses is the count that the
-	// last complete scan has repaired. As long as they differ, the store may have marks that the backlog lacks. A
-	// change for one member is then published for all members. A chat has only one mark, so clearing it could otherwise
-	// hide an unknown change.
+	// The field losses counts how often the backlog has lost track of marks. The field scannedLosses is the value that
+	// losses had when the last complete scan of the stored marks began. As long as the two fields differ, the store
+	// might have marks that the backlog lacks.
+	//
+	// During that time, even a change that affects one member is published for all members. The reason is that a chat
+	// has only one mark, which might also stand for a lost change that affects other members. Clearing the mark after
+	// updating only one member would leave the others out of date.
 	losses, scannedLosses uint64
 }
 
@@ -121,9 +126,9 @@ func (b *backlog) recordLoss() {
 	tasks.Signal(b.changed)
 }
 
-// needsScan reports whether marks are missing and the backlog has space for them. It also returns the loss count that a
-// scan starting now would repair. If space is short, it drops the chats that failed to be stored, so that the scan
-// reaches the marks of all others.
+// needsScan reports whether marks might be missing from the backlog and the backlog has space for them. It also returns
+// the current loss count, for the scan to pass to addScanned. If space is short, needsScan drops the chats that failed
+// to be stored. Otherwise those chats would keep the scan from reaching the marks of the other chats.
 func (b *backlog) needsScan() (losses uint64, needed bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -140,8 +145,8 @@ func (b *backlog) hasScanSpaceLocked() bool {
 	return b.bytes+len(b.order)*chatBytes < maxBacklogBytes/2
 }
 
-// addScanned queues a page of scanned marks. For the last page, the parameter repaired is the loss count that the scan
-// has repaired. For other pages it is 0.
+// addScanned queues a page of scanned marks. For the last page of a scan, the parameter repaired is the loss count at
+// the start of that scan. For other pages it is 0.
 func (b *backlog) addScanned(marks []state.DirtyMark, repaired uint64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -160,9 +165,9 @@ func (b *backlog) addForAllLocked(m state.DirtyMark) {
 	}
 }
 
-// republish requests that an unstored chat be published again. The chat is queued only in the next call of take. If it
-// were queued now, the publisher might be about to record a newer mark with recordPublished, and the older mark would
-// then replace that one.
+// republish requests that an unstored chat be published again. The chat is queued only in the next call of take,
+// because the publisher might be about to pass a newer mark of this chat to recordPublished. A chat that was queued now
+// would carry the older mark, and publishing it would overwrite the newer mark.
 func (b *backlog) republish(key chatKey) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -210,7 +215,7 @@ func (b *backlog) take(batch []state.DirtyChat) (_ []state.DirtyChat, waiting bo
 }
 
 // dropFailedLocked drops the chats that failed to be stored, so that one unavailable shard does not fill the backlog
-// and stop the updates for all others.
+// and stop the updates for the users of all other shards.
 func (b *backlog) dropFailedLocked() {
 	maps.DeleteFunc(b.unstored, func(_ chatKey, u *unstored) bool {
 		if u.failed {

@@ -11,9 +11,9 @@ import (
 // grant (the leader's response to a new subscription) includes a summary of the user's chat list, which saves a query.
 const GrantedListLevel = 20
 
-// maxGrantedRows bounds the chat list rows that a grant carries. It carries the rows whose stored values are not
-// reliable: [state.ChatRows.Warm] and [state.ChatRows.Pending]. If there are more of those, the grant has no list, and
-// the subscriber queries it instead.
+// maxGrantedRows bounds the chat list rows that a grant carries. A grant carries only the rows whose stored values
+// might be out of date: [state.ChatRows.Warm] and [state.ChatRows.Pending]. If there are more than maxGrantedRows such
+// rows, the grant has no list summary, and the subscriber queries the list instead.
 const maxGrantedRows = 32
 
 // GrantedList is the codec of [tail.Started.List]. That field holds the result of an empty [state.ChatListQuery], which
@@ -46,8 +46,9 @@ func (s *Shard) FeedGrants(logs []state.LogKey) ([]tail.Grant, error) {
 	return grants, err
 }
 
-// listGrant returns the grant for a user's chat list. A new leader must first recover the updates that are not stored
-// yet. listGrant does not wait for that, and returns a grant without a list meanwhile.
+// listGrant returns the grant for a user's chat list. A new leader can summarize a list only after it has recovered the
+// updates that are not stored yet. listGrant does not wait for that recovery. Until the recovery ends, the grant has no
+// list summary.
 func (s *Shard) listGrant(app wire.AppID, user wire.UserID) (tail.Grant, error) {
 	var pending map[wire.ConversationID]uint64
 	if t := s.currentTerm(); t != nil {

@@ -16,9 +16,10 @@ const (
 	chatsPerRound = 128
 	// sendBytes is how many bytes of updates are encoded before they are sent.
 	sendBytes = 64 << 10
-	// rescanDelay is the delay before the next scan, if the backlog overflowed again during the last one. A scan reads
-	// the stored dirty marks, to find the changed chats that the backlog has dropped. As long as a shard is down, each
-	// scan would only publish the same chats again.
+	// rescanDelay is the delay before the next scan, if the backlog overflowed again during the last scan. A scan reads
+	// the stored dirty marks, to find the changed chats that the backlog has dropped. While a member's shard is down,
+	// those chats cannot be stored and keep their marks. Without the delay, one scan after another would publish the
+	// same chats.
 	rescanDelay = 10 * time.Second
 )
 
@@ -105,7 +106,7 @@ func (p *publisher) scan() error {
 }
 
 func (p *publisher) publish(mark state.DirtyMark, updates []state.ChatUpdate) {
-	p.backlog.recordPublished(mark, updates) // before sending, so that a new leader of a member's slot either gets the update or recovers it
+	p.backlog.recordPublished(mark, updates) // before sending, so that a new leader of a member's slot either receives the update or finds it through [Service.ServeRecovery]
 	for i := range updates {
 		u, begin := &updates[i], len(p.encoded)
 		p.encoded = state.AppendPeerValue(p.encoded, u)

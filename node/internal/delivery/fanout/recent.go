@@ -9,8 +9,8 @@ import (
 
 const (
 	// keepRecent is the minimum time that a chat list update is remembered, unless maxRecentBytes of newer updates
-	// arrive. It must exceed the time until the update is stored, even if the shard that sent it has a failover
-	// meanwhile.
+	// arrive. keepRecent must exceed the time that it takes to store an update, even if the sending shard has a
+	// failover meanwhile.
 	keepRecent     = 8 * time.Second
 	maxRecentBytes = 8 << 20
 	recentOverhead = 160 // the bytes of an entry, excluding its ids
@@ -26,9 +26,9 @@ type revision struct {
 	number       uint64
 }
 
-// recent remembers which chats of the shard's users have had updates lately. A read of a chat list uses it to recognize
-// stored rows that are about to change. Entries are kept in two generations, and expire when the older one is dropped.
-// The zero value is empty.
+// recent remembers which chats of the shard's users have had updates lately. A read of a chat list uses these entries
+// to recognize stored rows that are about to change. Entries are kept in two generations. When a new generation begins,
+// the entries of the oldest generation expire. The zero value is empty.
 type recent struct {
 	mu           sync.Mutex
 	newer, older map[member][]revision
@@ -45,15 +45,15 @@ func (r *recent) add(records []record) {
 		if r.bytes > maxRecentBytes || now.Sub(r.began) > keepRecent {
 			r.newer, r.older, r.bytes, r.began = make(map[member][]revision, len(r.newer)), r.newer, 0, now
 		}
-		one := &records[i]
-		key := member{one.App, one.User}
+		rec := &records[i]
+		key := member{rec.App, rec.User}
 		had := r.newer[key]
-		if last := len(had) - 1; last >= 0 && had[last].conversation == one.Conversation {
-			had[last].number = max(had[last].number, one.revision)
+		if last := len(had) - 1; last >= 0 && had[last].conversation == rec.Conversation {
+			had[last].number = max(had[last].number, rec.revision)
 			continue
 		}
-		r.newer[key] = append(had, revision{one.Conversation, one.revision})
-		r.bytes += recentOverhead + len(one.App) + len(one.User) + len(one.Conversation)
+		r.newer[key] = append(had, revision{rec.Conversation, rec.revision})
+		r.bytes += recentOverhead + len(rec.App) + len(rec.User) + len(rec.Conversation)
 	}
 }
 
@@ -71,8 +71,8 @@ func (r *recent) of(m member) map[wire.ConversationID]uint64 {
 	r.expireLocked(time.Now())
 	newest := map[wire.ConversationID]uint64{}
 	for _, generation := range [...][]revision{r.older[m], r.newer[m]} {
-		for _, one := range generation {
-			newest[one.conversation] = max(newest[one.conversation], one.number)
+		for _, rev := range generation {
+			newest[rev.conversation] = max(newest[rev.conversation], rev.number)
 		}
 	}
 	return newest

@@ -13,8 +13,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// recoveryTimeout is how long a new leader waits for an unresponsive node before it serves chat lists. Giving up is
-// safe: that node's shards get new leaders, which send their updates again.
+// recoveryTimeout is how long a new leader waits for an unresponsive node before the leader serves chat lists. Giving
+// up is safe: the shards that the unresponsive node led get new leaders, and those leaders send the unstored updates
+// again.
 const recoveryTimeout = 300 * time.Millisecond
 
 // recoverRecent runs when this node becomes a shard's leader. It queries all nodes for the chat list updates that were
@@ -31,7 +32,7 @@ func (s *Service) recoverRecent(ctx context.Context, slots wire.SlotRange, t *te
 	request := bin.AppendUvarint(bin.AppendUvarint([]byte{frameVersion}, uint64(slots.First)), uint64(slots.Last))
 	s.logLoss(tasks.All(s.cluster.Publishers(), func(_ int, node wire.NodeID) (err error) {
 		var frame []byte
-		if node == s.self { // call it directly, because this node may not serve RPCs yet
+		if node == s.self { // call ServeRecovery directly, because this node might not serve RPCs yet
 			frame, err = s.ServeRecovery(ctx, node, request)
 		} else {
 			frame, err = s.cluster.Call(ctx, node, route.MethodChatRecovery, request)
@@ -46,8 +47,8 @@ func (s *Service) recoverRecent(ctx context.Context, slots wire.SlotRange, t *te
 }
 
 // ServeRecovery handles the request of recoverRecent. The response lists the unstored updates for the new leader's
-// slots, with their revisions but without their content. ServeRecovery also publishes those updates again, because the
-// previous leader may not have passed them on to the sessions.
+// slots. It has each update's revision, but not its content. ServeRecovery also publishes those updates again, because
+// the previous leader might not have passed them on to the sessions.
 func (s *Service) ServeRecovery(ctx context.Context, leader wire.NodeID, request []byte) (frame []byte, _ error) {
 	in := bin.NewReader(request)
 	kernel.CheckVersion(in, frameVersion)
@@ -63,7 +64,7 @@ func (s *Service) ServeRecovery(ctx context.Context, leader wire.NodeID, request
 		if t == nil {
 			continue
 		}
-		t.await(ctx, t.scanned) // wait for the term's first scan of changed chats; after a timeout, its results are published as usual
+		t.await(ctx, t.scanned) // wait for the term's first scan of changed chats; if the wait times out, the scan still publishes those chats later
 		for _, c := range t.backlog.copyUnstored(func(*unstored) bool { return true }) {
 			for _, n := range c.notes {
 				r := record{ChatRef: state.ChatRef{App: c.mark.App, User: n.User, Conversation: c.mark.Conversation}, revision: n.Revision}

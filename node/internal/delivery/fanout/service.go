@@ -18,8 +18,8 @@ type Cluster interface {
 	Leader(slot wire.Slot) (wire.ShardID, wire.NodeID, bool)
 	// Elected records a slot's new leader, which Leader returns from then on.
 	Elected(slot wire.Slot, leader wire.NodeID)
-	// Local returns the fan-out state of this node's replica of a shard, or nil. AllLocal returns that of every
-	// replica.
+	// Local returns the fan-out state of this node's replica of a shard, or nil. AllLocal returns the fan-out state of
+	// every replica on this node.
 	Local(id wire.ShardID) *Shard
 	AllLocal() []*Shard
 	// Publishers returns the nodes that may have sent updates.
@@ -37,7 +37,8 @@ type Cluster interface {
 //     messages. The service sends the updates to the leaders of the members' slots, in one frame for each node.
 //
 //  2. Each of those leaders adds the member's own settings, and passes the update to the nodes with the member's
-//     sessions. It remembers the update's revision, so that a read of the list recognizes the stored row as stale.
+//     sessions. The leader remembers the update's revision, so that a read of the list recognizes the stored row as
+//     stale.
 //
 //  3. A session's watch (its subscription to the chat list) sends the chat to the client. It also sends the total
 //     unread counts, corrected for the updates that are not stored yet.
@@ -45,16 +46,16 @@ type Cluster interface {
 //  4. After storeDelay, the [storer] writes the rows. It then clears the mark, unless the mark was set again. Both
 //     commands are batched, and share Raft entries with other commands.
 //
-// Any step may fail:
+// Any step might fail:
 //
 //   - If an update is lost, the user's change feed later reports a stored row with a newer revision, and the watch then
 //     reads the chat. A loss in that feed shows as a gap in its offsets, and the watch resumes from its last event.
 //   - A new leader of the conversation publishes all marked conversations again.
 //   - A new leader of the user's slot queries all nodes for the unstored revisions before it serves lists. After
-//     recoveryTimeout it stops waiting for a node. That node's changes may then be missing from a list's totals and
-//     order until they are stored.
-//   - A full [backlog] drops conversations, starting with those that have a member whose shard is down. It later finds
-//     them again by their marks.
+//     recoveryTimeout it stops waiting for a node. A list's totals and order might then ignore the updates from that
+//     node, until those updates are stored.
+//   - A full [backlog] drops conversations. It first drops those for which a member's shard is down. The backlog later
+//     finds the dropped conversations again by their marks.
 type Service struct {
 	self    wire.NodeID
 	cluster Cluster
@@ -116,8 +117,8 @@ func (s *Service) ServeUpdates(body []byte) error {
 
 func (s *Service) send(records []record) { s.route(records, false) }
 
-// route sends records to the leaders of their users' slots. If the records came from another node (fromPeer) and this
-// node is no longer the leader, it forwards them. Each record is forwarded at most once.
+// route sends records to the leaders of their users' slots. If a record came from another node (fromPeer) and this node
+// no longer leads the record's slot, route forwards the record. Each record is forwarded at most once.
 func (s *Service) route(records []record, fromPeer bool) {
 	local := newDeliveries()
 	defer local.release()
@@ -143,7 +144,7 @@ func (s *Service) route(records []record, fromPeer bool) {
 }
 
 // enqueue appends a record to a node's queue. If no frame is in flight to that node, enqueue adds the queue to the list
-// toFlush, and the caller must flush it.
+// toFlush, and the caller must flush that queue.
 func (s *Service) enqueue(toFlush []*queue, node wire.NodeID, r *record) []*queue {
 	s.mu.Lock()
 	defer s.mu.Unlock()

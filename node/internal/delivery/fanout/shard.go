@@ -39,7 +39,7 @@ func NewShard(st *state.State, hub *tail.Hub) *Shard {
 	return &Shard{chats: st.Chats, people: st.People, hub: hub, elected: make(chan struct{}, 1), storing: semaphore.NewWeighted(storeJobs)}
 }
 
-// Lead reports a change of leadership.
+// Lead sets whether the replica is the leader.
 func (s *Shard) Lead(leads bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -58,7 +58,7 @@ func (s *Shard) currentTerm() *term {
 	return s.term
 }
 
-// Applied queues the conversations whose change in a Raft entry affects chat lists. It does not block.
+// Applied queues the conversations that a Raft entry has changed in a way that affects chat lists. It does not block.
 func (s *Shard) Applied(dirty []state.DirtyChat) {
 	if len(dirty) == 0 {
 		return
@@ -109,7 +109,7 @@ func (s *Shard) Backlog() int {
 func (s *Shard) deliver(d *delivery) error {
 	t := s.currentTerm()
 	if t == nil {
-		return nil // the next leader recovers them
+		return nil // the next leader recovers the updates
 	}
 	t.recent.add(d.records) // before sending, so that a new subscriber either gets the update or sees that the chat's row is stale
 	keeps := s.hub.KeepsChatUpdates()

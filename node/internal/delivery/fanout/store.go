@@ -20,20 +20,20 @@ import (
 )
 
 const (
-	// storeDelay is how long a change waits before it is written to the members' chat lists. So one write usually
-	// covers both a new message and the member's reading of it. If the live update was lost, the session gets the
-	// change after storeDelay plus storeInterval.
+	// storeDelay is how long a change waits before it is written to the members' chat lists. A member often reads a new
+	// message within that time, and one write then covers both the message and the read. If the update that was sent to
+	// a session is lost, the session gets the change after storeDelay plus storeInterval.
 	storeDelay    = 1500 * time.Millisecond
 	storeInterval = 250 * time.Millisecond
-	// perCommand is the most chat list rows or dirty marks in one command. It is small because messages wait while the
-	// command is applied.
+	// perCommand is the maximum number of chat list rows or dirty marks in one command. It is small because the shard
+	// cannot apply new chat messages while it applies the command.
 	perCommand = 200
 	storeJobs  = 2 // the goroutines that store: run and runRetries
 )
 
-// storer writes the changes that one leader has published to the members' chat list rows. It then clears the
-// conversations' dirty marks, which record that such writes are outstanding. Retries run in a separate goroutine, so
-// that an unavailable shard does not delay the others.
+// storer takes the changes that one leader has published, and writes them to the members' chat list rows. It then
+// clears the conversations' dirty marks, which record that such writes are outstanding. Retries run in a separate
+// goroutine, so that an unavailable shard does not delay the writes to other shards.
 type storer struct {
 	cluster Cluster
 	backlog *backlog
@@ -128,7 +128,7 @@ func (s *storer) deliverNotes(ctx context.Context, chats []unstored, retry bool)
 	})
 }
 
-// deliverTo proposes notes to one shard, a few commands at a time. After an error it returns the notes that may not
+// deliverTo proposes notes to one shard, a few commands at a time. After an error it returns the notes that might not
 // have arrived.
 func (s *storer) deliverTo(ctx context.Context, refs []noteRef) (left []noteRef, _ error) {
 	const commandsAtOnce = 4

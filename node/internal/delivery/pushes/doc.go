@@ -1,6 +1,6 @@
-// Package pushes runs the push notifications of all apps on a node. Package push does the work for one app. This
-// package creates a [push.App] when an app first needs one, and runs it. It also passes each App the changes that the
-// node's replicas apply.
+// Package pushes runs the push notifications of all apps on a node. Package push does the work for one app. Package
+// pushes creates a [push.App] when an app first needs one, and runs that App. It also notifies each App of the changes
+// that the node's replicas apply.
 //
 // A [push.App] lives until the node stops, even if its app turns push notifications off. Nothing
 // is pushed before the node can serve requests.

@@ -34,7 +34,7 @@ type Queries interface {
 
 // Host gives package push access to the node's data. It implements [push.Node].
 type Host struct {
-	// Queries is a function because the Host is created before the value that it returns.
+	// Queries is a function because the Host is created before the implementation of [Queries] exists.
 	Queries func() Queries
 
 	Wall    clock.Wall
@@ -85,12 +85,12 @@ func (h *Host) Current(app wire.AppID, id wire.ConversationID, m *state.Message)
 }
 
 // StillUnread implements [push.Node].
-func (h *Host) StillUnread(app wire.AppID, id wire.ConversationID, of map[wire.UserID][]wire.Seq) (map[wire.UserID][]wire.Seq, error) {
+func (h *Host) StillUnread(app wire.AppID, id wire.ConversationID, seqs map[wire.UserID][]wire.Seq) (map[wire.UserID][]wire.Seq, error) {
 	r := h.replicaOf(app, string(id))
 	if r == nil {
 		return nil, replicas.NotLeader(nil)
 	}
-	return r.State.Chats.StillUnread(app, id, of)
+	return r.State.Chats.StillUnread(app, id, seqs)
 }
 
 // Objects implements [push.Node].
@@ -100,17 +100,18 @@ func (h *Host) Objects() data.Store { return h.Queries().Objects() }
 func (h *Host) Logins(ctx context.Context, app wire.AppID, users []wire.UserID) (map[wire.UserID]push.Logins, error) {
 	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 	defer cancel()
-	of, err := h.Queries().Devices(ctx, app, users)
-	all := make(map[wire.UserID]push.Logins, len(of))
-	for user, d := range of {
+	devices, err := h.Queries().Devices(ctx, app, users)
+	all := make(map[wire.UserID]push.Logins, len(devices))
+	for user, d := range devices {
 		all[user] = push.Logins{Devices: d.Devices, Foreground: d.Foreground}
 	}
 	return all, err
 }
 
 // Totals implements [push.Node]. It returns a user's total unread counts, for the badge on the app's icon. It makes the
-// same request as a client, so both get the same counts. The request names the changed conversation, so that this
-// conversation is read directly. Its change may not have reached the user's chat list yet.
+// same request as a client, so the badge and the client show the same counts. The conversation's latest change might
+// not have reached the user's chat list yet. The request therefore names the changed conversation, which makes the node
+// read that conversation directly.
 func (h *Host) Totals(ctx context.Context, app wire.AppID, user wire.UserID, changed wire.ConversationID) (push.Totals, error) {
 	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 	defer cancel()

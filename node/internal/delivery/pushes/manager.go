@@ -77,7 +77,7 @@ func (m *Manager) Run(ctx context.Context) error {
 	}
 }
 
-// Forget stops deleted apps, so that a later app with the same id does not get their credentials.
+// Forget stops and removes deleted apps, so that a later app with the same id does not get a deleted app's credentials.
 func (m *Manager) Forget(gone func(wire.AppID) bool) {
 	m.mu.RLock()
 	apps := maps.Clone(m.apps)
@@ -101,10 +101,10 @@ func (m *Manager) Applied(a state.Applied, leads bool) {
 		}
 	}
 	for i := range a.Appended {
-		if one := &a.Appended[i]; one.Log.Conversation != "" && (one.Entry == nil || one.Entry.Kind != state.EntryMessage) {
-			if app := m.get(one.Log.App); app != nil {
-				app.MessagesChanged(one.Log.Conversation)
-				m.host.ring(app, one)
+		if appended := &a.Appended[i]; appended.Log.Conversation != "" && (appended.Entry == nil || appended.Entry.Kind != state.EntryMessage) {
+			if app := m.get(appended.Log.App); app != nil {
+				app.MessagesChanged(appended.Log.Conversation)
+				m.host.ring(app, appended)
 			}
 		}
 	}
@@ -145,7 +145,7 @@ func (m *Manager) Sinks(id wire.AppID, raw map[string]string, s appsettings.Push
 		tasks.Signal(m.added)
 	}
 	var placeholders map[string]string
-	_ = json.Unmarshal([]byte(s.Placeholders), &placeholders) // it is empty, or was checked when it was set
+	_ = json.Unmarshal([]byte(s.Placeholders), &placeholders) // the setting is empty, or was checked when it was set
 	return app.Outlets(&push.Settings{
 		Notice: s.Notice, Kinds: kinds, Version: version, Withdraw: s.Withdraw, Hook: offlineHook, PerUser: s.PerUser, Placeholders: placeholders,
 		VerifiedSender: s.VerifiedSender,
@@ -160,8 +160,8 @@ func (m *Manager) Close() error {
 	return nil
 }
 
-// withdrawRevoked withdraws the notifications of users who have lost access to a topic (a sub-conversation) by leaving
-// its group.
+// withdrawRevoked withdraws the notifications of users who have lost access to a topic. A topic is a sub-conversation
+// of a group, and a user loses access to it by leaving the group.
 func (m *Manager) withdrawRevoked(all []state.Revocation) {
 	for _, r := range all {
 		if app := m.get(r.Log.App); app != nil {

@@ -51,9 +51,10 @@ type Before struct {
 	logger   *slog.Logger
 }
 
-// NewBefore returns the before-hook for an app's settings. The dialer restricts the addresses that it may connect to.
+// NewBefore returns the before-hook for an app's settings. The dialer restricts the addresses that the hook is allowed
+// to connect to.
 func NewBefore(s appsettings.EventSettings, dialer *outbound.Dialer, wall clock.Wall, logger *slog.Logger) *Before {
-	signer, _ := outbound.NewSigner(s.Secret) // it was checked when it was set
+	signer, _ := outbound.NewSigner(s.Secret) // the secret was checked when it was set
 	return &Before{
 		settings: s, signer: signer, client: outbound.NewAsker(dialer, maxHookResponse, maxConcurrentHooks/4), permits: make(chan struct{}, maxConcurrentHooks), wall: wall, logger: logger,
 	}
@@ -168,7 +169,7 @@ func withText(body []byte, text string) []byte {
 		return []byte(text)
 	}
 	var all map[string]json.RawMessage
-	_ = json.Unmarshal(body, &all)                                                                              // it is an object
+	_ = json.Unmarshal(body, &all)                                                                              // ParseTyped has checked that the body is a JSON object
 	maps.DeleteFunc(all, func(key string, _ json.RawMessage) bool { return strings.EqualFold(key, "_lctext") }) // decoders match keys case-insensitively
 	all["_lctext"], _ = json.Marshal(text)
 	changed, _ := json.Marshal(all)

@@ -13,11 +13,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Cache holds the webhooks of all apps. A webhook stays the same object as long as its settings are unchanged, so its
-// delivery is not restarted and it keeps its connections.
+// Cache holds the webhooks of all apps. It returns the same [Webhook] as long as that webhook's settings are unchanged.
+// Event delivery therefore does not restart, and the webhook keeps its connections.
 //
-// The cache is used in passes. Each pass requests the webhooks of all apps, and then calls [Cache.EndPass]. A Cache is
-// not safe for concurrent use, so passes must not overlap.
+// The cache is used in passes. In each pass, the caller requests the webhooks of all apps, and then calls
+// [Cache.EndPass]. A Cache is not safe for concurrent use, so passes must not overlap.
 type Cache struct {
 	Dialer  *outbound.Dialer // connects to the apps' servers
 	Wall    clock.Wall
@@ -27,7 +27,7 @@ type Cache struct {
 	previous, current map[cacheKey]*Webhook // the webhooks of the last pass, and of this one
 }
 
-// cacheKey identifies a webhook of an app by all of its settings.
+// cacheKey identifies a webhook by its app and by all of the webhook's settings.
 type cacheKey struct {
 	app      wire.AppID
 	settings appsettings.EventSettings

@@ -109,8 +109,9 @@ func encode(app wire.AppID, id wire.ConversationID, e *state.Entry) ([]byte, err
 	return []byte(strings.TrimSuffix(b.String(), "\n")), err
 }
 
-// changesOf returns the properties that an update has changed, with null for each removed one. If a LeanCloud SDK made
-// the update, e.Changed lacks the removed properties. They are then taken from e.Sent, the update as the SDK sent it.
+// changesOf returns the properties that an update has changed, with null for each removed property. If a LeanCloud SDK
+// made the update, e.Changed lacks the removed properties. changesOf then finds them in e.Sent, which is the update as
+// the SDK sent it.
 func changesOf(e *state.Entry) json.RawMessage {
 	if e.Kind == state.EntryAttributes || e.Kind == state.EntryCounters {
 		return roomChanges(e)
@@ -131,7 +132,7 @@ func changesOf(e *state.Entry) json.RawMessage {
 	if len(changed) == present {
 		return e.Changed
 	}
-	all, _ := json.Marshal(changed) // it was decoded, so it encodes
+	all, _ := json.Marshal(changed) // the values were decoded from JSON, so encoding cannot fail
 	return all
 }
 

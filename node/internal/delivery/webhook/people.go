@@ -25,8 +25,8 @@ type Reports interface {
 	Report(ctx context.Context, app wire.AppID, id string) (*Report, error)
 }
 
-// PeopleSink posts events about people (see package peopleevent) to an app's webhook. Sinks are compared with ==, so
-// the fields Webhook and Reports must hold pointers.
+// PeopleSink posts events about people (see package peopleevent) to an app's webhook. Sinks are compared with ==, which
+// panics for some struct values. The fields Webhook and Reports must therefore hold pointers.
 type PeopleSink struct {
 	Webhook Poster
 	Reports Reports
@@ -41,14 +41,15 @@ func (PeopleSink) Name() string { return peopleevent.SinkName }
 // Types implements [peopleevent.Sink].
 func (s PeopleSink) Types() peopleevent.Set { return s.Chosen }
 
-// Tell implements eventsink.Sink: it delivers entries in order. It skips events whose type the app has turned off since
-// they were recorded.
+// Tell implements eventsink.Sink: it delivers entries in order. Each entry holds one event. Tell skips an event if the
+// app has turned off the event's type since the event was recorded.
 func (s PeopleSink) Tell(ctx context.Context, app wire.AppID, log wire.ConversationID, entries []*state.Entry) (int, error) {
 	for i, entry := range entries {
 		body, err := s.encode(ctx, app, entry)
 		if err == nil && body != nil {
-			// Offsets restart in a restored cluster, so the event's id also includes the time. The newline keeps the id
-			// distinct from those of conversations' events, because no conversation id contains one.
+			// Offsets restart in a restored cluster, so the offset alone could repeat an earlier event's id. The id
+			// therefore also includes the time. No conversation id contains a newline, so the newline keeps this id
+			// distinct from the ids of conversations' events.
 			err = s.Webhook.Post(ctx, ID(app, wire.ConversationID(fmt.Sprint(log, "\n", entry.Stamp)), entry.Offset), body)
 		}
 		if err != nil {

@@ -34,7 +34,7 @@ type Webhook struct {
 	permits chan struct{}
 }
 
-// New returns the webhook of an app. The dialer restricts the addresses that it may connect to.
+// New returns the webhook of an app. The dialer restricts the addresses that the webhook is allowed to connect to.
 func New(s appsettings.EventSettings, dialer *outbound.Dialer, wall clock.Wall) (*Webhook, error) {
 	w := &Webhook{
 		Settings: s, types: strings.Fields(s.Types), client: outbound.NewAsker(dialer, maxResponse, maxConcurrent), wall: wall, permits: make(chan struct{}, maxConcurrent),
@@ -95,8 +95,8 @@ func (w *Webhook) Post(ctx context.Context, id string, body []byte) error {
 	return statusError(status) // the status decides, even if the body could not be read
 }
 
-// statusError converts an HTTP status to an error. Most 4xx statuses reject this particular event and would recur, so
-// they wrap [eventsink.ErrRefused].
+// statusError converts an HTTP status to an error. Most 4xx statuses reject this particular event, and a retry would
+// get the same status. The errors for those statuses wrap [eventsink.ErrRefused].
 func statusError(status int) error {
 	switch {
 	case status >= 200 && status < 300:

@@ -8,8 +8,9 @@ import "reflect"
 // Webhook describes the requests to one URL of an app. Each is a Standard Webhooks event, with a type,
 // a timestamp and data.
 //
-// The Go structs that Data and Response name must have the tags json and help on their fields. A field that holds a
-// struct also has the tag schema, which names that struct. A field without omitempty is required.
+// Data and Response each name a Go struct. Every field of those structs must have the tags "json" and "help". A field
+// that holds another struct also has the tag "schema", which names the inner struct. A field without omitempty is
+// documented as required.
 type Webhook struct {
 	Title, Description string
 	Schema             string            // names the request's schema

@@ -2,6 +2,6 @@
 // keys. A class is a LeanCloud collection of objects, and a column is a field of those objects. This package only
 // computes. Package data enforces the constraints.
 //
-// Two objects violate an index exactly when they share a key. Keys are stored, so the way that they are derived must
-// never change. Missing values and arrays are treated as in MongoDB, which LeanCloud uses.
+// Two objects violate a unique index exactly when they share a key. Keys are stored, so the way that they are derived
+// must never change. Missing values and arrays are treated as in MongoDB, which LeanCloud uses.
 package constraint

@@ -13,11 +13,13 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// MaxKeys limits the keys of one object across all unique indexes. A shard lets each object reserve 64 unique values,
-// and user accounts need some of those for their names and logins.
+// MaxKeys limits the keys of one object across all unique indexes. Each key takes one of the 64 unique values that a
+// shard lets an object reserve. MaxKeys is below 64 because a user account needs further unique values for its names
+// and logins.
 const MaxKeys = 48
 
-// maxCombinations bounds the work on one index for arrays whose elements repeat.
+// maxCombinations bounds the combinations of values that are examined for one index. MaxKeys alone does not bound that
+// work, because repeated elements of an array add combinations but no keys.
 const maxCombinations = 1000
 
 // Key is one entry of an object in a unique index.
@@ -25,8 +27,8 @@ type Key struct {
 	Columns []string
 	Values  []any // by column; nil for a missing value
 
-	// Oversize marks a placeholder key, which has no values. If an object has too many entries in this index, it gets
-	// this one key instead.
+	// Oversize marks a placeholder key, which has no values. If an object would have too many keys in this index, it
+	// gets this one key instead.
 	Oversize bool
 }
 
@@ -80,8 +82,8 @@ type cursor struct {
 	element bool // value is an element of an array, so it is not expanded again
 }
 
-// advance follows the path to its end, or until it reaches an array whose elements each produce a key. It returns that
-// array, or nil.
+// advance follows the path to its end, or until the path reaches an array that must be expanded into one key for each
+// element. It returns that array, or nil.
 func (c *cursor) advance() []any {
 	for ; c.depth < len(c.path); c.depth, c.element = c.depth+1, false {
 		list, _ := c.value.([]any)

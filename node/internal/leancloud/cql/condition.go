@@ -18,8 +18,9 @@ func (p *parser) disjunction() object {
 	return object{"$or": branches}
 }
 
-// conjunction reads terms joined by "and", and merges them into one object. Only a repeated key goes into $and, because
-// the REST API limits the nesting and the number of conditions in a where clause.
+// conjunction reads terms joined by "and", and merges them into one object. A term goes into $and only if the object
+// already has the term's key. $and is avoided because the REST API limits the nesting and the number of conditions in a
+// where clause.
 func (p *parser) conjunction() object {
 	merged := object{}
 	var repeated []any
@@ -105,8 +106,8 @@ func (p *parser) predicate() any {
 	}
 }
 
-// equalTo returns an equality condition. It wraps an object with $-prefixed keys in $eq, so that those keys are not
-// read as operators.
+// equalTo returns an equality condition. If the value is an object that has $-prefixed keys, equalTo wraps the value in
+// $eq, so that those keys are not read as operators.
 func equalTo(value any) any {
 	o, _ := value.(object)
 	for key := range o {

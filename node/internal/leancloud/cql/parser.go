@@ -25,8 +25,8 @@ func (e *Error) Error() string {
 	return fmt.Sprintf("CQL syntax error at line %d, column %d: %s", e.Line, e.Column, e.Reason)
 }
 
-// parser is a recursive descent parser. It keeps the first error, and from then on returns only the end token. So every
-// loop ends, and no rule has to check for errors.
+// parser is a recursive descent parser. It keeps the first error, and from then on sees only the end token. Every loop
+// stops at that token, so no grammar rule has to check for errors.
 type parser struct {
 	source string
 	tokens []token // the tokens not read yet

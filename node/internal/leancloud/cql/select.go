@@ -144,8 +144,9 @@ func (q *query) statement() *Statement {
 	return s
 }
 
-// subquery reads "(select …)". If the subquery selects *, the outer column must be a pointer to one of the selected
-// objects. Otherwise it selects one column, and the outer column must equal one of those values.
+// subquery reads "(select …)". If the subquery selects *, the condition matches when the outer query's column points to
+// one of the selected objects. Otherwise the subquery selects one column, and the condition matches when the outer
+// query's column equals one of the selected values.
 func (p *parser) subquery(negated bool) object {
 	p.expect("(")
 	start, q := p.next(), &query{}

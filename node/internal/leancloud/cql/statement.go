@@ -36,9 +36,9 @@ type Statement struct {
 // ErrValues is the cause when the values of the placeholders cannot be read.
 var ErrValues = errors.New("pvalues must be a JSON array of at most 1 MiB, with one value for each ? of the statement")
 
-// Parse translates a statement. The parameter values is a JSON array with the values of its placeholders, or is empty.
-// As at LeanCloud, the array may have more values than are used. The parameter millis is the value of
-// current_timestamp(). The error is an [*Error] or [ErrValues].
+// Parse translates a statement. The parameter values is empty, or is a JSON array with the values of the statement's
+// placeholders. As at LeanCloud, the array is allowed to have more values than the statement uses. The parameter millis
+// is the value of current_timestamp(). The error is an [*Error] or [ErrValues].
 func Parse(source, values string, millis int64) (*Statement, error) {
 	if len(source) > maxBytes {
 		return nil, &Error{1, 1, fmt.Sprintf("the statement has %d bytes and the limit is %d: pass long values as placeholders", len(source), maxBytes)}
@@ -124,8 +124,9 @@ func (p *parser) insert() *Statement {
 	return s
 }
 
-// maxRepeatedNames limits the total bytes of column names in an insert's rows. They are the only part of a statement
-// that the translation repeats.
+// maxRepeatedNames limits the total bytes of column names in an insert's rows. The translation repeats the column names
+// in every row, so its result could otherwise be far larger than the statement. No other part of a statement is
+// repeated.
 const maxRepeatedNames = 4 * maxBytes
 
 func (p *parser) update() *Statement {

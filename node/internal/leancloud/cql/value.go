@@ -83,7 +83,8 @@ func (p *parser) objectLiteral() object {
 	return o
 }
 
-// typed reads a value, and fails unless it has the type T. The description of that type is for the error message.
+// typed reads a value, and fails unless the value has the type T. The parameter description names that type in the
+// error message.
 func typed[T any](p *parser, description string) T {
 	start := p.peek()
 	v, ok := p.value().(T)
@@ -130,7 +131,8 @@ func (p *parser) function(name token) object {
 	}
 }
 
-// date reads the argument of date(): a string, or a Date object, which is how SDKs encode a date placeholder.
+// date reads the argument of date(), which is a string or a Date object. SDKs send a Date object when the value of a
+// placeholder is a date.
 func (p *parser) date() object {
 	start, v := p.peek(), p.value()
 	if o, ok := v.(object); ok && o["__type"] == "Date" {

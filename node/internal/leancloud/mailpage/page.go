@@ -1,7 +1,7 @@
 // Package mailpage renders the pages on which users verify an e-mail address or choose a new password.
 //
-// A page's URL is a credential. So a page has no script, loads nothing, cannot be framed, and is not cached. Its URL is
-// never sent as a referrer.
+// A page's URL is a credential, and must not leak. So a page has no script, loads nothing, cannot be framed, and is not
+// cached. Its URL is never sent as a referrer.
 package mailpage
 
 import (

@@ -1,5 +1,5 @@
-// Package passwordcost holds the memory cost of new password hashes, so that tests which hash
-// hundreds of passwords can lower it. No flag, setting or variable of a node changes it.
+// Package passwordcost holds the memory cost of new password hashes, so that tests which hash hundreds of passwords can
+// lower that cost. No flag, setting or variable of a node changes the cost.
 package passwordcost
 
 // StandardKiB is what OWASP recommends for Argon2id with two passes.

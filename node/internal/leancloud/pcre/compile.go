@@ -7,17 +7,17 @@ import (
 	"unicode"
 )
 
-// maxBehind is how many characters a lookbehind may match.
+// maxBehind is the maximum number of characters that a lookbehind is allowed to match.
 const maxBehind = 255
 
 type opcode uint8
 
 const (
 	opAccept    opcode = iota // the end of the expression, a lookaround or an atomic group
-	opCharacter               // match one character that is in the field set
-	opAssert                  // check the zero-width assertion in the field empty
+	opCharacter               // match one character that belongs to instruction.set
+	opAssert                  // check the zero-width assertion in instruction.empty
 	opEnd                     // check that the position is the end of the text, or before a final newline
-	opSplit                   // go to the instruction next, and to the instruction other if that fails
+	opSplit                   // go to instruction.next; if matching fails from there, go to instruction.other
 	opSave                    // store the position in the register
 	opProgress                // leave the loop (go to other) if the position equals the register, because the iteration was empty
 	opCapture                 // close the group that opSave opened
@@ -150,8 +150,8 @@ func (c *compiler) character(runes []rune, fold syntax.Flags, next int) int {
 	return c.emit(in)
 }
 
-// choose sets the two targets of an opSplit. The split tries the body of a repetition before the exit, or after it if
-// the repetition is lazy.
+// choose sets the two targets of an opSplit. A greedy repetition tries its body first, and then its exit. A lazy
+// repetition tries its exit first.
 func (c *compiler) choose(split int, re *syntax.Regexp, body, exit int) int {
 	if re.Flags&syntax.NonGreedy != 0 {
 		body, exit = exit, body

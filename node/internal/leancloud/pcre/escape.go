@@ -10,7 +10,8 @@ import (
 	"unicode/utf16"
 )
 
-// The characters that \h and \v match. Each list ends with a range, so that a "-" after it cannot start a new range.
+// The characters that \h and \v match. Each list ends with a range. If a list ended with a single character, a "-" that
+// follows the list in a character class would form a range with that character.
 const (
 	horizontalSpace = `\t \x{a0}\x{1680}\x{180e}\x{202f}\x{205f}\x{3000}\x{2000}-\x{200a}`
 	verticalSpace   = `\x{85}\x{2028}\x{2029}\n-\r`

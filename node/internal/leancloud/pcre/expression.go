@@ -42,8 +42,9 @@ func kindOf(re *syntax.Regexp) (kind string, number int) {
 }
 
 // backtracks reports whether a node needs the backtracking matcher. The parameter last means that the node ends the
-// expression. A $ in that position needs no backtracking: nothing comes after it, so it can simply consume the final
-// newline.
+// expression. PCRE's $ also matches before a final newline, without consuming that newline, which normally needs the
+// backtracking matcher. A $ that ends the expression is an exception: nothing has to match after it, so the [NFA] can
+// simply consume the newline.
 func backtracks(re *syntax.Regexp, last bool) bool {
 	if kind, _ := kindOf(re); kind != "" && kind != nameGroup {
 		return kind != nameEnd || !last
@@ -111,8 +112,9 @@ func sequence(re *syntax.Regexp) []*syntax.Regexp {
 }
 
 // matchesFromLineStart reports whether it is enough to try an expression at the start of each line. That is the case if
-// a match anywhere in a line implies a match at its start. An example is (?=.*a)(?=.*b), the usual search for several
-// words, which would otherwise take quadratic time. The caller must ensure that the expression has no backreferences.
+// a match anywhere in a line implies a match at the start of that line. An example is (?=.*a)(?=.*b), the usual search
+// for several words. Trying that expression at every position would take quadratic time. The caller must ensure that
+// the expression has no backreferences.
 func matchesFromLineStart(re *syntax.Regexp) bool {
 	for _, item := range sequence(re) {
 		if item.Name == nameAhead && matchesFromLineStart(item.Sub[0]) {

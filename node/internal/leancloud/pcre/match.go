@@ -19,8 +19,8 @@ const (
 	anywhere = -1
 )
 
-// frame is an element of the backtracking stack. It is either an alternative that is left to try, or the earlier value
-// of a register, to restore when backtracking.
+// frame is an element of the backtracking stack. It holds either an alternative that has not been tried yet, or a
+// register's earlier value, which backtracking restores.
 type frame struct {
 	target int // the alternative's instruction, or the bitwise complement of the register's index
 	value  int // the alternative's position in the text, or the register's value
@@ -38,8 +38,8 @@ type matcher struct {
 }
 
 // Match reports whether any part of the text matches. It periodically calls the function spend with the cost since the
-// last call. If that returns false or the stack overflows, the result finished is false and the result matched is
-// meaningless.
+// last call. If spend returns false or the stack overflows, Match gives up. It then returns finished == false, and the
+// value of matched is meaningless.
 func (p *Program) Match(text string, spend func(work int64) bool) (matched, finished bool) {
 	m := &matcher{code: p.code, text: text, spend: spend, registers: slices.Repeat([]int{-1}, p.registers), work: int64(p.registers)}
 	for start := 0; !matched && !m.stopped && start <= len(text); start = p.nextStart(text, start) {
@@ -61,8 +61,9 @@ func (p *Program) nextStart(text string, start int) int {
 	}
 }
 
-// run matches from an instruction to opAccept, and returns the position there. After a match, the frames that it pushed
-// are still on the stack. After a failure, the stack and the registers are as before.
+// run matches from an instruction to opAccept, and returns the text position at which the match ends. After a match,
+// the frames that run pushed are still on the stack. After a failure, the stack and the registers are as they were
+// before the call.
 func (m *matcher) run(pc, at, mustEnd int) (end int, ok bool) {
 	base := len(m.stack)
 	for {
@@ -88,8 +89,8 @@ func (m *matcher) report() bool {
 	return !m.stopped
 }
 
-// backtrack pops the latest alternative above the stack height base, and restores the registers to their values at that
-// point.
+// backtrack pops the latest alternative above the stack height base. It restores the registers to the values that they
+// had when that alternative was pushed.
 func (m *matcher) backtrack(base int) (pc, at int, ok bool) {
 	for len(m.stack) > base {
 		f := m.stack[len(m.stack)-1]
@@ -101,7 +102,7 @@ func (m *matcher) backtrack(base int) (pc, at int, ok bool) {
 	return 0, 0, false
 }
 
-// step runs one instruction, and returns the next one and its position.
+// step runs one instruction. It returns the index of the next instruction, and the new position in the text.
 func (m *matcher) step(in *instruction, at int) (pc, next int, ok bool) {
 	switch in.op {
 	case opCharacter:
@@ -153,7 +154,8 @@ func contextAt(text string, at int) syntax.EmptyOp {
 	return syntax.EmptyOpContext(before, after)
 }
 
-// runAtomic is like run, but discards the alternatives after a match, so that nothing backtracks into it.
+// runAtomic is like run, but discards the untried alternatives after a match, so that a later failure cannot backtrack
+// into that match.
 func (m *matcher) runAtomic(pc, at, mustEnd int) (end int, ok bool) {
 	base := len(m.stack)
 	if end, ok = m.run(pc, at, mustEnd); ok {

@@ -12,8 +12,8 @@ import (
 // NFA matches an expression that does not backtrack, in linear time. It is safe for concurrent use.
 //
 // It runs the same program as package regexp, but tracks neither the position nor the priority of a match. Callers
-// limit a query's CPU time by estimating a fixed cost for each state and input byte. Package regexp is not used because
-// it is slower than that estimate when many states are active.
+// limit a query's CPU time by assuming a fixed cost for each combination of a state and an input byte. Package regexp
+// is not used because it exceeds that cost when many states are active.
 type NFA struct {
 	states   []nfaState
 	start    uint32
@@ -48,7 +48,8 @@ func CompileNFA(e *Expression) (*NFA, error) {
 	return n, nil
 }
 
-// expandEnds returns a copy of a tree with \n?\z in place of each endMarker, which is how [Translate] writes PCRE's $.
+// expandEnds returns a copy of a tree with \n?\z in place of each endMarker. [Translate] writes an endMarker for PCRE's
+// $.
 func expandEnds(re *syntax.Regexp) *syntax.Regexp {
 	if re.Name == nameEnd {
 		newline := &syntax.Regexp{Op: syntax.OpLiteral, Rune: []rune{'\n'}}

@@ -61,8 +61,8 @@ type translator struct {
 	referenced int            // the highest group number that a backreference names
 }
 
-// Translate rewrites a PCRE expression in the syntax that [Parse] takes. The options are any of the letters "imsx". It
-// takes time proportional to the length of the expression, and leaves most syntax errors to Parse.
+// Translate rewrites a PCRE expression in the syntax that [Parse] takes. The options are any of the letters "imsx".
+// Translate takes time proportional to the length of the expression, and leaves most syntax errors to Parse.
 func Translate(pattern, options string) (string, error) {
 	t := &translator{rest: pattern, atom: -1, names: map[string]int{}}
 	t.setFlags(options, "", ")")
@@ -228,16 +228,16 @@ func (t *translator) closeGroup() error {
 }
 
 // reference writes a backreference. The target is a group name, a group number, or a negative relative number.
-func (t *translator) reference(to string) error {
-	n, err := strconv.Atoi(to)
+func (t *translator) reference(target string) error {
+	n, err := strconv.Atoi(target)
 	switch {
 	case err != nil:
-		n = t.names[to]
+		n = t.names[target]
 	case n < 0:
 		n += t.groups + 1
 	}
 	if n <= 0 {
-		return fmt.Errorf("a backreference names %.32q, and no such group comes before it", to)
+		return fmt.Errorf("a backreference names %.32q, and no such group comes before it", target)
 	}
 	name := nameReference
 	if t.referenced = max(t.referenced, n); t.flags.fold {

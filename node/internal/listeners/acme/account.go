@@ -21,8 +21,8 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// maxRootsBytes limits the size of the root certificates for an ACME directory. They are stored in the cluster table,
-// which is the metadata that every node keeps a copy of.
+// maxRootsBytes limits the size of the root certificates for an ACME directory. The limit is needed because those
+// certificates are stored in the cluster table, which is the metadata that every node keeps a copy of.
 const maxRootsBytes = 32 << 10
 
 // Names normalizes DNS names to the form used in certificates: lower case and Punycode.

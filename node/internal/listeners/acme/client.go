@@ -24,7 +24,7 @@ const (
 // client talks to the CA.
 type client struct{ *acme.Client }
 
-// publishFunc distributes the response to a challenge to all nodes, because the CA may contact any of them.
+// publishFunc distributes a challenge's response to all nodes, because the CA might contact any node.
 type publishFunc func(ctx context.Context, token string, response cluster.Secret) error
 
 func newClient(directory, roots string) (client, error) {
@@ -40,8 +40,8 @@ func newClient(directory, roots string) (client, error) {
 }
 
 // retryBadNonce retries only requests that failed with status 400, which is how the CA rejects a nonce. By default the
-// library would also retry rate-limited requests. [Renewer] retries those instead, because it stores their backoff so
-// that the backoff survives a restart.
+// library would also retry rate-limited requests. Those requests are left to [Renewer], because Renewer stores the
+// backoff, which then survives a restart.
 func retryBadNonce(tries int, _ *http.Request, resp *http.Response) time.Duration {
 	if resp.StatusCode == http.StatusBadRequest && tries <= maxNonceRetries {
 		return 100 * time.Millisecond
@@ -81,8 +81,8 @@ func Terms(ctx context.Context, a adminapi.ACMEAccount) (string, error) {
 	return directory.Terms, nil
 }
 
-// register looks up the ACME account for the account's key, and creates the account if the CA has none. The operator
-// has already agreed to the terms of service.
+// register looks up the ACME account at the CA by its key, and creates the account if the CA has none. The operator has
+// already agreed to the terms of service.
 func (c client) register(ctx context.Context, account cluster.ACMEAccount) (err error) {
 	if c.Key, err = parseKey(account.Key); err != nil {
 		return err
@@ -128,7 +128,7 @@ func (c client) authorize(ctx context.Context, url, kind string, publish publish
 	return err
 }
 
-// respond builds the response to a challenge. A node can serve it without the account key.
+// respond builds the response to a challenge. A node can serve that response without the account key.
 func (c client) respond(challenge *acme.Challenge, name string) (cluster.Secret, error) {
 	if challenge.Type == cluster.ChallengeHTTP {
 		body, err := c.HTTP01ChallengeResponse(challenge.Token)

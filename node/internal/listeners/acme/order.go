@@ -19,8 +19,9 @@ import (
 // needed, the attempt fails, and [Renewer] schedules the next attempt.
 const maxResumeDelay = 30 * time.Second
 
-// order tracks the progress of one certificate order. After a transient failure the same order is resumed, because a
-// certificate counts against the CA's rate limits even if it is never fetched.
+// order tracks the progress of one certificate order. After a transient failure the same order is resumed. A new order
+// could cause a second certificate to be issued, and each certificate counts against the CA's rate limits even if it is
+// never fetched.
 type order struct {
 	client  client
 	account cluster.ACMEAccount
@@ -60,8 +61,8 @@ func obtain(ctx context.Context, account cluster.ACMEAccount, d *cluster.Domain,
 	}
 }
 
-// transient reports whether the order may still succeed. Let's Encrypt responds with 503 under load,
-// and with 404 while a new object has not reached its database replicas.
+// transient reports whether the order might still succeed after an error. Let's Encrypt responds with 503 under load,
+// and with 404 while a new order or authorization has not reached the CA's database replicas.
 func (o *order) transient(err error) bool {
 	if response, ok := errors.AsType[*acme.Error](err); ok {
 		return response.StatusCode >= http.StatusInternalServerError || response.StatusCode == http.StatusNotFound && o.placed != nil

@@ -16,8 +16,9 @@ import (
 )
 
 // place creates the order at the CA. An order for a renewal has a "replaces" field that names the old certificate (RFC
-// 9773, section 5), which can exempt the order from rate limits. The CA may reject that field, for example because an
-// earlier attempt already named the same certificate. In that case the order is sent again without the field.
+// 9773, section 5). That field can exempt the order from rate limits. The CA might reject the field, for example
+// because an earlier attempt already named the same certificate. In that case the order is sent again without the
+// field.
 func (o *order) place(ctx context.Context) (*acme.Order, error) {
 	if id := o.replacedID(ctx); id != "" {
 		placed, err := o.placeReplacement(ctx, id)
@@ -55,8 +56,9 @@ func (o *order) placeReplacement(ctx context.Context, id string) (*acme.Order, e
 	return o.client.AuthorizeOrder(ctx, acme.DomainIDs(o.domain.Name))
 }
 
-// payloadTransport replaces the payload of POST requests to one URL, and signs them again with ES256. The library
-// cannot add a field to an order. Rewriting the request here keeps the library's nonce and error handling.
+// payloadTransport replaces the payload of POST requests to one URL, and signs those requests again with ES256. It
+// exists because the ACME library cannot add a field to an order. Unlike a separate request, a rewritten request still
+// gets the library's handling of nonces and errors.
 type payloadTransport struct {
 	next    http.RoundTripper
 	url     string

@@ -21,7 +21,8 @@ const (
 	maxProblemBytes = 600
 	// defaultRetryAfter is the wait after a rate limit error that has no Retry-After header.
 	defaultRetryAfter = time.Hour
-	// maxRetryAfter is the longest window of Let's Encrypt's rate limits.
+	// maxRetryAfter caps the wait that a Retry-After header can request. It is the longest window of Let's Encrypt's
+	// rate limits.
 	maxRetryAfter = 7 * 24 * time.Hour
 )
 

@@ -23,7 +23,7 @@ import (
 
 const (
 	// A review fetches a certificate's renewal information (ARI, RFC 9773). reviewInterval is the default time between
-	// reviews. The CA can choose another interval between the minimum and the maximum.
+	// reviews. The CA can choose another interval, from minReviewInterval to maxReviewInterval.
 	reviewInterval, minReviewInterval, maxReviewInterval = 6 * time.Hour, time.Minute, 12 * time.Hour
 	// reviewTimeout is short, because a review blocks the [Renewer] from ordering certificates.
 	reviewTimeout = 10 * time.Second
@@ -74,8 +74,8 @@ func (r *Renewer) review(ctx context.Context, account cluster.ACMEAccount, d *cl
 		if !errors.Is(err, errNoRenewalInfo) && ctx.Err() == nil {
 			r.Logger.Warn("the CA's renewal information was not read", "domain", d.Name, "error", explain(err, account.Challenge))
 		}
-		// If a previous leader node's clock was ahead, that node may have stored a renewal time just before the expiry.
-		// So renew no later than the default time.
+		// If a previous leader's clock was ahead, that leader might have stored a renewal time just before the expiry.
+		// So renew no later than the time that defaultRenewal returns.
 		return min(d.Order.Next, defaultRenewal(leaf, r.Wall()).UnixMilli()), wait
 	}
 	if next = info.choose(leaf, d.Order.Next); next != d.Order.Next {
@@ -85,8 +85,9 @@ func (r *Renewer) review(ctx context.Context, account cluster.ACMEAccount, d *cl
 }
 
 // choose returns when to renew a certificate, in Unix milliseconds. It keeps plannedMillis if that time is in the CA's
-// suggested window, and otherwise picks a random time in the window. It first clamps the window, so that a wrong window
-// can neither let the certificate expire nor cause a loop of renewals.
+// suggested window, and otherwise picks a random time in the window. It first clamps the window to exclude the start
+// and the end of the certificate's lifetime. A wrong window can therefore neither cause a loop of renewals nor let the
+// certificate expire.
 func (info *renewalInfo) choose(leaf *x509.Certificate, plannedMillis int64) int64 {
 	lifetime := leaf.NotAfter.Sub(leaf.NotBefore)
 	earliest, latest := leaf.NotBefore.Add(min(lifetime/3, 24*time.Hour)), leaf.NotAfter.Add(-lifetime/10)

@@ -17,8 +17,8 @@ import (
 const (
 	checkInterval = 500 * time.Millisecond
 	orderTimeout  = 3 * time.Minute
-	// propagationDelay is the time allowed for a committed challenge to reach the other nodes. If a node lags by more
-	// than this, it makes the CA's request wait; see [Server.challenge].
+	// propagationDelay is the time allowed for a committed challenge to reach the other nodes. A node that lags by more
+	// than this delay holds the CA's request until the challenge arrives; see [Server.challenge].
 	propagationDelay = time.Second
 	// clockSlack allows for the difference between the clocks of two leaders.
 	clockSlack = 5 * time.Minute
@@ -36,8 +36,8 @@ func retryDelay(attempt int) time.Duration {
 type Renewer struct {
 	Table    func() *cluster.Table
 	IsLeader func() bool
-	// Propose commits a command, and returns once Table shows its effect. If the command is refused, the error is a
-	// [cluster.RefusedError].
+	// Propose commits a command, and returns once Table shows the command's effect. If the command is refused, the
+	// error is a [cluster.RefusedError].
 	Propose func(context.Context, cluster.Command) error
 	// Latest returns a domain with all committed changes, or nil if it was removed.
 	Latest func(ctx context.Context, name string) (*cluster.Domain, error)
@@ -149,8 +149,9 @@ func (r *Renewer) store(ctx context.Context, progress *cluster.RecordOrder) erro
 	}
 }
 
-// proposeOnce proposes the progress once. An earlier proposal of the same progress may have been applied even though it
-// timed out. This proposal is then refused, and proposeOnce returns nil.
+// proposeOnce proposes the progress once. An earlier proposal of the same progress might have been applied even though
+// it timed out. The new proposal is then refused, but proposeOnce finds that the progress is already stored, and
+// returns nil.
 func (r *Renewer) proposeOnce(ctx context.Context, progress *cluster.RecordOrder) error {
 	err := r.Propose(ctx, *progress)
 	if !errors.As(err, new(*cluster.RefusedError)) {
@@ -184,7 +185,8 @@ func accept(d *cluster.Domain, pair cluster.Secret, now time.Time) error {
 }
 
 // defaultRenewal returns the time at which two thirds of a certificate's lifetime have passed. The result is never
-// earlier than halfway between now and the expiry, so that a wrong clock does not cause a loop of renewals.
+// earlier than halfway between now and the expiry. Otherwise a clock that is far ahead would make each new certificate
+// due at once, and cause a loop of renewals.
 func defaultRenewal(leaf *x509.Certificate, now time.Time) time.Time {
 	return leaf.NotAfter.Add(-min(leaf.NotAfter.Sub(leaf.NotBefore)/3, leaf.NotAfter.Sub(now)/2))
 }

@@ -20,7 +20,7 @@ import (
 // ChallengePath is where a CA fetches the response to an http-01 challenge.
 const ChallengePath = "/.well-known/acme-challenge/"
 
-// challengeWait is how long a request waits for a challenge that may not have reached this node yet.
+// challengeWait is how long a request waits for a challenge that might not have reached this node yet.
 const challengeWait = 3 * time.Second
 
 // Server serves the ACME certificates, and the responses to ACME challenges. It reads both from this node's copy of the
@@ -96,7 +96,7 @@ func (s *Server) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 }
 
 // challenge returns the certificate order for host, if that order has a pending challenge. If host is a configured
-// domain without a pending challenge, it waits up to challengeWait for one to appear.
+// domain without a pending challenge, the method waits up to challengeWait for a challenge to appear.
 func (s *Server) challenge(ctx context.Context, host string) (_ cluster.DomainOrder, open bool) {
 	ctx, cancel := context.WithTimeout(ctx, challengeWait)
 	defer cancel()

@@ -17,7 +17,8 @@ type Clock interface {
 	Learned() <-chan struct{}
 }
 
-// UseClock replaces Options.Wall. Call it before the Manager runs. A nil Manager ignores it.
+// UseClock makes the Manager take the time from c instead of from Options.Wall. Call it before the Manager runs. On a
+// nil Manager it does nothing.
 func (m *Manager) UseClock(c Clock) {
 	if m != nil {
 		m.clock = c
@@ -25,8 +26,8 @@ func (m *Manager) UseClock(c Clock) {
 }
 
 // now returns the time against which certificates are checked. Until the cluster's time is known, the node has only the
-// system clock and the time that it saved before it last stopped. Either may be wrong. The method then returns the
-// earlier of the two, so that no peer's certificate is wrongly rejected as expired.
+// system clock and the time that it saved before it last stopped. Either time might be wrong. During that period the
+// method returns the earlier of the two, so that no peer's certificate is wrongly rejected as expired.
 func (m *Manager) now() time.Time {
 	now, _ := m.trusted()
 	if system := m.system(); !m.knowsTime() && system.Before(now) {
@@ -44,10 +45,11 @@ func (m *Manager) trusted() (time.Time, bool) {
 
 func (m *Manager) knowsTime() bool { return !m.opts.AwaitClock || m.clock != nil && m.clock.Known() }
 
-// useTemporaryCert lets a starting node reach its peers when its certificate is not valid according to the system
-// clock. Either the clock or the certificate may be wrong, and only the peers' time can decide which. So the node
-// presents a temporary certificate that covers both the system time and the stored certificate's validity period. That
-// certificate is never stored, and is dropped once the cluster's time is known.
+// useTemporaryCert lets a starting node reach its peers when its stored certificate is not valid according to the
+// system clock. Either the clock or the certificate might be wrong. The node needs its peers' time to decide which, but
+// needs a valid certificate to reach them. So the node presents a temporary certificate that covers both the system
+// time and the stored certificate's validity period. The temporary certificate is never stored, and is dropped once the
+// cluster's time is known.
 func (m *Manager) useTemporaryCert(stored *transport.KeyPair) error {
 	now, leaf := m.system(), stored.Leaf
 	valid := !now.Before(leaf.NotBefore) && now.Before(leaf.NotAfter)

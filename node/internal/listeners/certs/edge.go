@@ -42,8 +42,9 @@ func RejoinAdvice(edge wire.NodeID) string {
 	return fmt.Sprintf(`run "quorate node remove %s", delete the edge's directory, and join again under a new name, with a token from "quorate cluster join-token --role edge"`, edge)
 }
 
-// EdgeExpired returns an error if this edge's certificate has expired, so that the storage nodes refuse it. It uses the
-// system clock, because a refused edge cannot get the cluster's agreed time from them. A nil Manager returns nil.
+// EdgeExpired returns an error if this edge's certificate has expired, which makes the storage nodes refuse the edge.
+// The method uses the system clock, because a refused edge cannot get the cluster's agreed time from the storage nodes.
+// A nil Manager returns nil.
 func (m *Manager) EdgeExpired() error {
 	for _, c := range m.Own() {
 		if c.For == ForNodes && m.system().After(c.Ends) {
@@ -54,9 +55,9 @@ func (m *Manager) EdgeExpired() error {
 	return nil
 }
 
-// RenewEdge replaces an edge's certificates with those from fetch whenever they are due, until ctx is done.
-// [Manager.Run] then loads them. As on a storage node, a certificate is not replaced if another CA signed it or if its
-// key is in a separate file.
+// RenewEdge runs until ctx is done. Whenever an edge's certificates are due for renewal, it calls fetch and writes the
+// new certificates to their files. [Manager.Run] then loads those files. As on a storage node, a certificate is not
+// replaced if another CA signed it or if its key is in a separate file.
 func (m *Manager) RenewEdge(ctx context.Context, fetch func(context.Context) (EdgeCertificates, error)) error {
 	if m.clock != nil {
 		select {

@@ -38,9 +38,9 @@ type Certificate struct {
 
 func describe(purpose string, leaf *x509.Certificate, chain ...*x509.Certificate) Certificate {
 	c := Certificate{For: purpose, Subject: leaf.Subject.String(), Issuer: leaf.Issuer.String(), Ends: leaf.NotAfter}
-	for _, above := range chain {
-		if above.NotAfter.Before(c.Ends) {
-			c.Ends = above.NotAfter
+	for _, issuer := range chain {
+		if issuer.NotAfter.Before(c.Ends) {
+			c.Ends = issuer.NotAfter
 		}
 	}
 	return c
@@ -49,8 +49,8 @@ func describe(purpose string, leaf *x509.Certificate, chain ...*x509.Certificate
 // days converts a duration to days, rounding up.
 func days(left time.Duration) int { return int((left + day - 1) / day) }
 
-// urgency is 0 for a certificate that is far from expiry. It rises by one at 30, 7
-// and 1 days before the expiry, at the expiry, and on each day after it.
+// urgency is 0 for a certificate that is far from expiry. The urgency rises by one at 30, 7 and 1 days before the
+// expiry, at the expiry, and on each day after the expiry.
 func (c Certificate) urgency(now time.Time) int {
 	left := c.Ends.Sub(now)
 	switch {
@@ -70,31 +70,31 @@ func (c Certificate) urgency(now time.Time) int {
 // Warning says when a node's certificate expires. It is empty if that is more than
 // 30 days away.
 func (c Certificate) Warning(node wire.NodeID, now time.Time) string {
-	what := fmt.Sprintf("the certificate of node %s for %s", node, c.For)
+	subject := fmt.Sprintf("the certificate of node %s for %s", node, c.For)
 	if c.For == ForCA {
-		what = fmt.Sprintf("the CA certificate of node %s", node)
+		subject = fmt.Sprintf("the CA certificate of node %s", node)
 	}
 	date := c.Ends.UTC().Format(time.DateOnly)
 	switch left := c.Ends.Sub(now); {
 	case left > warnBefore:
 		return ""
 	case left > day:
-		return fmt.Sprintf("%s expires in %d days, on %s", what, days(left), date)
+		return fmt.Sprintf("%s expires in %d days, on %s", subject, days(left), date)
 	case left > 0:
-		return fmt.Sprintf("%s expires within a day, on %s", what, date)
+		return fmt.Sprintf("%s expires within a day, on %s", subject, date)
 	default:
-		return fmt.Sprintf("%s expired on %s", what, date)
+		return fmt.Sprintf("%s expired on %s", subject, date)
 	}
 }
 
-// WatchPeers logs a warning when another node's certificate is about to expire, because the operator may not be reading
-// that node's log. The function fetch returns the certificates of all nodes. WatchPeers runs until ctx is done.
+// WatchPeers logs a warning when another node's certificate is about to expire, because the operator might not be
+// reading that node's log. The function fetch returns the certificates of all nodes. WatchPeers runs until ctx is done.
 func (m *Manager) WatchPeers(ctx context.Context, fetch func(context.Context) map[wire.NodeID][]Certificate) error {
 	for {
 		byNode := fetch(ctx)
 		for _, node := range slices.Sorted(maps.Keys(byNode)) {
 			for _, c := range byNode[node] {
-				if node != m.opts.Node && c.For != ForCA { // Run already warns of the CA
+				if node != m.opts.Node && c.For != ForCA { // Run already warns when the CA's certificate is about to expire
 					m.expiries.check(node, c, m.opts.Wall())
 				}
 			}

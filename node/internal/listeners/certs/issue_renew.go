@@ -85,8 +85,8 @@ func (m *Manager) renew(path string, rootCA *x509.Certificate, issue func(hosts 
 }
 
 // isFresh reports whether a certificate covers all hosts and needs no renewal yet. Renewal is due one day before two
-// thirds of the lifetime have passed. For a 90-day certificate, that is one day before the first expiry warning.
-// Renewal is also due if a wrong clock has dated the certificate in the future.
+// thirds of the lifetime have passed. For a 90-day certificate, renewal is thus due one day before the first expiry
+// warning would be logged. Renewal is also due if a wrong clock has dated the certificate in the future.
 func (m *Manager) isFresh(leaf *x509.Certificate, hosts []string) bool {
 	known := m.knowsTime() || mutant.On(mutant.CertificateByOwnClock) // mutant.On is false except in tests that plant a bug
 	now, trusted := m.trusted()

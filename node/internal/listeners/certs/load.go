@@ -68,13 +68,13 @@ func load(opts *Options) (bundle, *transport.Credentials, error) {
 			errs = append(errs, startup.SetupErrorf("tls.ca, the cluster's CA: %w", err))
 		}
 	}
-	pair := func(what, path, key string) *transport.KeyPair {
+	pair := func(description, path, key string) *transport.KeyPair {
 		if path == "" {
 			return nil
 		}
 		loaded, err := transport.LoadKeyPair(path, key)
 		if err != nil {
-			errs = append(errs, startup.SetupErrorf("%s: %w", what, err))
+			errs = append(errs, startup.SetupErrorf("%s: %w", description, err))
 		}
 		return loaded
 	}
@@ -87,8 +87,8 @@ func load(opts *Options) (bundle, *transport.Credentials, error) {
 	return b, credentials, errors.Join(append(errs, err)...)
 }
 
-// credentials builds the node's credentials. It returns an error if peers would refuse them. On a node without peers,
-// some of those problems are only logged as a warning.
+// credentials builds the node's credentials. It returns an error if peers would refuse the credentials. On a node
+// without peers, some of the reasons for such a refusal are only logged as a warning.
 func (b bundle) credentials(opts *Options) (*transport.Credentials, error) {
 	credentials, err := transport.NewCredentials(transport.PoolOf(b.roots...), b.node, opts.Wall, nil)
 	if err != nil {
@@ -117,7 +117,7 @@ func (b bundle) credentials(opts *Options) (*transport.Credentials, error) {
 
 // describe lists the certificates in use: for nodes, for clients, and the CA.
 func (b bundle) describe() []Certificate {
-	// During a CA rotation the file holds both the old CA and the new one.
+	// During a CA rotation the CA file holds both the old CA and the new one. Describe only the most relevant CA.
 	root := slices.MaxFunc(b.roots, func(x, y *x509.Certificate) int { return compareRoots(b.node, x, y) })
 	return []Certificate{
 		describe(ForNodes, b.node.Leaf, b.node.Chain...),

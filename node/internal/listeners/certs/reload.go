@@ -14,8 +14,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// pollInterval is how often the files are checked for changes. Each check reads the small files in full, because when a
-// symlink is redirected, the contents may be the only visible change.
+// pollInterval is how often the files are checked for changes. Each check reads the files in full, which is cheap
+// because they are small. Comparing sizes and modification times could miss a symlink that now points to another file.
 const pollInterval = 10 * time.Second
 
 // Options configure a [Manager].
@@ -24,16 +24,16 @@ type Options struct {
 	Node    wire.NodeID
 	Edge    bool // the node is configured as an edge
 	Files   Files
-	// HasPeers is true if the configuration lists other nodes. Without them, a
-	// certificate that peers would refuse causes only a warning.
+	// HasPeers is true if the configuration lists other nodes. If it is false, a certificate that peers would refuse
+	// causes only a warning.
 	HasPeers bool
 	// Hosts are the names and addresses at which clients reach the node. A
 	// client-facing certificate that the node issues is valid for all of them.
 	Hosts  []string
 	Wall   clock.Wall
 	Logger *slog.Logger
-	// AwaitClock postpones renewals based on age until the clock passed to [Manager.UseClock] has learned the cluster's
-	// time, which is the time that a majority of the nodes agree on.
+	// AwaitClock postpones the renewal of aging certificates until the cluster's time is known. That is the time that a
+	// majority of the nodes agree on. It comes from the clock that is passed to [Manager.UseClock].
 	AwaitClock bool
 }
 
@@ -70,8 +70,7 @@ func Open(opts Options) (*Manager, error) {
 	return m, m.useTemporaryCert(b.node)
 }
 
-// NodeCredentials returns the credentials for connections between nodes. They are
-// updated in place on a reload.
+// NodeCredentials returns the credentials for connections between nodes. A reload updates the credentials in place.
 func (m *Manager) NodeCredentials() *transport.Credentials { return m.nodes }
 
 // ClientFacing returns the current certificate that is shown to clients.
@@ -117,7 +116,7 @@ func (m *Manager) Run(ctx context.Context) error {
 	}
 	for {
 		for _, own := range *m.own.Load() {
-			if learned == nil || m.ca == nil { // otherwise wait for the cluster's time: the certificate may be renewed then
+			if learned == nil || m.ca == nil { // otherwise postpone the warning: this node might renew the certificate once it knows the cluster's time
 				m.expiries.check(m.opts.Node, own, m.opts.Wall())
 			}
 		}

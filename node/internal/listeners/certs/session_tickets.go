@@ -15,8 +15,8 @@ import (
 const (
 	// ticketDays is the lifetime that crypto/tls gives a ticket.
 	ticketDays = 7
-	// maxTicketKeys bounds the cache of derived keys. Each certificate needs one key for each day on which a ticket may
-	// have been issued, so this is enough for about 200 certificates.
+	// maxTicketKeys bounds the cache of derived keys. Each certificate needs one key for each day on which a still
+	// valid ticket might have been issued, so the limit is enough for about 200 certificates.
 	maxTicketKeys = 2048
 	// dayBytes is the size of the day number at the start of a ticket.
 	dayBytes = 4
@@ -26,11 +26,13 @@ const (
 // any node that presents the same certificate for the requested server name. conf.GetCertificate must be set before the
 // call, and must not change afterwards.
 //
-// A ticket is a 4-byte day number followed by the encrypted session. Its key is derived from the day and the
+// A ticket is a 4-byte day number followed by the encrypted session. The encryption key is derived from the day and the
 // certificate's private key. So no keys are distributed, and only a node that can already act as the server can read or
-// forge a ticket. Forward secrecy holds, because a resumed TLS 1.3 session has a new key exchange and early data is
-// refused. A TLS 1.2 ticket contains the session's own secret, so it still uses a random key that never leaves the
-// process.
+// forge a ticket.
+//
+// In TLS 1.3, a leaked ticket key does not reveal past traffic (forward secrecy), because a resumed session has a new
+// key exchange and early data is refused. A TLS 1.2 ticket contains the session's own secret, so sharing its key would
+// lose forward secrecy. TLS 1.2 tickets are therefore encrypted with a random key that never leaves the process.
 func ShareTickets(conf *tls.Config, wall clock.Wall) *tls.Config {
 	t := &tickets{certificate: conf.GetCertificate, wall: wall, keys: map[ticketKeyID]*tls.Config{}}
 	conf.WrapSession, conf.UnwrapSession = t.wrap, t.unwrap

@@ -9,7 +9,7 @@ import (
 )
 
 // enoughEdges is how many running edge nodes a client needs to know in order to fail over. As long as all clients know
-// this many, a new edge is not advertised to them.
+// this many running edges, a new edge is not advertised to the clients.
 const enoughEdges = 4
 
 // RunAdvertiser runs on an edge node until ctx is done. It calls advertise with the current list of edges whenever this

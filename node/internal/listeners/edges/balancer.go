@@ -13,19 +13,19 @@ import (
 
 const (
 	// Clients are asked to move in batches, one batch every moveInterval. The batch size is chosen so that all batches
-	// together take about moveTime, but it is at least 1 and at most maxBatch.
+	// together take about moveTime, but a batch has at least 1 and at most maxBatch clients.
 	moveInterval = 250 * time.Millisecond
 	moveTime     = 20 * time.Second
 	maxBatch     = 250
 	// drainGrace is how long a drain waits for clients after the last one was asked to move.
 	drainGrace = 10 * time.Second
 
-	// An edge's surplus is its number of clients minus the mean of the edges in its zone. The edge moves clients away
-	// once the surplus has been large for surplusDuration. Large means at least a fifth of the mean, and at least
-	// minSurplus clients.
+	// An edge's surplus is its number of clients minus the mean number of clients per edge in its zone. The edge moves
+	// clients away once the surplus has been large for surplusDuration. Large means at least a fifth of the mean, and
+	// at least minSurplus clients.
 	minSurplus      = 50
 	surplusDuration = 30 * time.Second
-	// futileBackoff is the pause after an attempt to move clients has failed. That happens if the clients can reach
+	// futileBackoff is the pause after an attempt to move clients has failed. An attempt fails if the clients can reach
 	// only this edge.
 	futileBackoff = time.Hour
 )
@@ -37,7 +37,8 @@ type BalancerOptions struct {
 	// Clients returns the number of client connections, in both the native and the LeanMessage protocol.
 	Clients   func() int
 	Accepting func() bool
-	// Shed asks up to n more clients to move. With force, it also disconnects clients that ignored an earlier request.
+	// Shed asks up to n clients to move, among those that have not been asked yet. With force, it also disconnects
+	// clients that ignored an earlier request.
 	Shed   func(n int, force bool)
 	Logger *slog.Logger
 }
@@ -53,7 +54,7 @@ type Balancer struct {
 	drainEnd   time.Time
 
 	surplusLeft, batch int       // surplus clients still to move, and how many to move at a time
-	goal               int       // the last attempt to move clients failed if more than this many remain; 0 if there is no attempt to check
+	goal               int       // if more than this many clients remain, the last attempt to move clients has failed; 0 if there is no attempt to check
 	due                time.Time // when to move clients if the surplus persists
 }
 
@@ -92,8 +93,8 @@ func (b *Balancer) drain(clients int) bool {
 		b.drainEnd = time.Now().Add(time.Duration(clients/b.drainBatch)*moveInterval + drainGrace)
 		b.opts.Logger.Info("the edge is draining", "clients", clients)
 	}
-	// If there is no other edge, ask only as many clients as there were at the start. Clients that connect later have
-	// nowhere else to go.
+	// If there is no other edge, ask only as many clients to move as there were at the start of the drain. A client
+	// that connects later has nowhere else to go, so asking it would only make it reconnect here.
 	if _, elsewhere := b.opts.Directory.Other(b.opts.Directory.self, ""); (elsewhere || b.drainLeft > 0) && !mutant.On(mutant.DrainKeepsClients) { // mutant.On is false except in tests that plant a bug
 		b.opts.Shed(b.drainBatch, elsewhere)
 		b.drainLeft = max(0, b.drainLeft-b.drainBatch)

@@ -18,8 +18,9 @@ import (
 const (
 	// missedReports is the number of report intervals after which a silent edge no longer counts as running.
 	missedReports = 3
-	// forgetAfter is how long a silent edge stays in the list sent to clients. The edge may be restarting, and already
-	// released client versions receive the list only when they sign in.
+	// forgetAfter is how long a silent edge stays in the list that is sent to clients. The edge might only be
+	// restarting. Client versions that are already released receive the list only when they sign in. If the edge were
+	// dropped at once, such clients would not learn that it is back.
 	forgetAfter = 10 * time.Minute
 )
 
@@ -89,8 +90,8 @@ func (d *Directory) Running(id wire.NodeID) (Report, bool) {
 		return r.Report, recent
 	}
 	link := d.link(id)
-	// A report with a long interval could outlast the process that sent it, so it is valid only if it arrived over the
-	// current connection.
+	// A report with a long interval could still count as recent after the edge's process has died and been restarted.
+	// Such a report is therefore valid only if it arrived over the current connection.
 	return r.Report, recent && link.Connected && (r.Interval == 0 || !r.at.Before(link.Since))
 }
 
@@ -100,7 +101,8 @@ func (d *Directory) Accepting(id wire.NodeID) bool {
 	return running && r.Accepting
 }
 
-// last returns an edge's latest report. An edge that has never reported is treated as if it had just stopped reporting.
+// last returns an edge's latest report. An edge that has never reported is treated as if it had just missed
+// missedReports reports: it is not running, but stays listed for about forgetAfter.
 func (d *Directory) last(id wire.NodeID) timedReport {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -125,7 +127,7 @@ type tier int
 const (
 	nearby   tier = iota // accepts clients, and is in the same zone as the client's edge
 	remote               // accepts clients, but is not nearby
-	silent               // has no current report, perhaps only because this node is partitioned from it
+	silent               // has no current report, perhaps only because this node is partitioned from the edge
 	refusing             // is running, but accepts no clients
 )
 
@@ -167,8 +169,9 @@ func (d *Directory) candidates(clientNode wire.NodeID, app wire.AppID) (all []ca
 }
 
 // List returns the edges to advertise to an app's clients, best first. clientNode is the node that those clients are
-// connected to. The app may be empty. An empty list means that the clients should use the storage nodes. That happens
-// if there is no edge, or if clientNode is a storage node and no edge is accepting clients.
+// connected to. The parameter app can be empty; see [Directory.candidates]. An empty list means that the clients should
+// use the storage nodes. The list is empty if there is no edge, or if clientNode is a storage node and no edge is
+// accepting clients.
 func (d *Directory) List(clientNode wire.NodeID, app wire.AppID) (nodes []cluster.Node) {
 	all := d.candidates(clientNode, app)
 	if len(all) == 0 || all[0].tier >= silent && !d.table().IsEdge(clientNode) && !mutant.On(mutant.DeadEdgesListed) { // mutant.On is false except in tests that plant a bug
@@ -180,8 +183,8 @@ func (d *Directory) List(clientNode wire.NodeID, app wire.AppID) (nodes []cluste
 	return nodes
 }
 
-// Other returns the best edge for an app's client that is leaving clientNode. It returns false if no other edge is
-// known to accept clients. The app may be empty.
+// Other returns the best edge for a client that belongs to app and is leaving clientNode. It returns false if no other
+// edge is known to accept clients. The parameter app can be empty; see [Directory.candidates].
 func (d *Directory) Other(clientNode wire.NodeID, app wire.AppID) (cluster.Node, bool) {
 	for _, c := range d.candidates(clientNode, app) {
 		if c.ID != clientNode && c.tier < silent {

@@ -6,9 +6,9 @@
 //
 // Invariants:
 //
-//   - An edge holds app keys and the credentials of the S3 bucket for files only in memory.
-//   - A keyless edge gets neither the keys nor the credentials, and none of its RPCs names a user or an app. It only
-//     tunnels its clients to a storage node, where they sign in; see package tunnel.
+//   - An edge never writes app keys or the credentials of the S3 bucket for files to its disk.
+//   - A keyless edge gets neither those keys nor those credentials, and none of its RPCs names a user or an app. It
+//     only tunnels its clients to a storage node, where they sign in; see package tunnel.
 //   - No edge gets the CA key or the gossip key, and an edge can change only its own entry in the table.
 //   - A removed edge learns that it was removed, and nothing else.
 package edges

@@ -27,9 +27,9 @@ import (
 
 const (
 	retryDelay = 100 * time.Millisecond
-	// freshTimeout is how long a starting edge waits for an up-to-date cluster table. The wait fails if the meta group,
-	// which is the Raft group that replicates the table, has no quorum. The edge then accepts a storage node's copy,
-	// even though that copy may be stale.
+	// freshTimeout is how long a starting edge waits for an up-to-date cluster table. The wait fails if the Raft group
+	// that replicates the table (the meta group) has no quorum. The edge then accepts a storage node's copy, even
+	// though that copy might be stale.
 	freshTimeout = 5 * time.Second
 	// announceInterval is how often an edge tries to correct its entry in the table.
 	announceInterval = 5 * time.Second
@@ -107,8 +107,8 @@ func (f *Follower) tryStart(ctx context.Context) (Secrets, error) {
 	return secrets, err
 }
 
-// Secrets fetches the edge's secrets again. Start may have received none, because the edge was not allowed to hold keys
-// at that time.
+// Secrets fetches the edge's secrets again. Start received no secrets if the edge was not allowed to hold keys at that
+// time.
 func (f *Follower) Secrets(ctx context.Context) (Secrets, error) { return f.hello(ctx, f.next()) }
 
 // hello announces this edge's addresses, zone and format level to a storage node, which responds with the edge's
@@ -142,7 +142,7 @@ func (f *Follower) Run(ctx context.Context) error {
 }
 
 // entryIsWrong reports whether the table has the wrong addresses or zone for this edge, or too old a format level. That
-// can happen if a second process with this edge's identity announced itself before it was rejected.
+// can happen if a second process with this edge's identity announced itself before the cluster rejected that process.
 func (f *Follower) entryIsWrong() bool {
 	e, ok := f.Table().Edge(f.opts.Self.ID)
 	return ok && (e.Addresses != f.opts.Self.Addresses || e.Zone != f.opts.Self.Zone || e.FormatMax < cluster.FormatLevel)
@@ -178,7 +178,7 @@ func (f *Follower) fetch(ctx context.Context, to wire.NodeID, r tableRequest) er
 	return f.Install(encoded)
 }
 
-// call sends an RPC to a storage node. If there is no established link to that node, it uses a one-shot connection. A
+// call sends an RPC to a storage node. If there is no established link to that node, call uses a one-shot connection. A
 // removed edge is refused a link, and needs this fallback to learn of its removal.
 func (f *Follower) call(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error) {
 	timeout := propose.Timeout

@@ -12,9 +12,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ErrKeyless rejects a request from a keyless edge, which is an edge node that may not hold app keys and must tunnel
-// its clients to storage nodes. The error is retryable: the edge may not have learned yet that it became keyless, and
-// its clients should try again.
+// ErrKeyless rejects a request from a keyless edge. Such an edge node is not allowed to hold app keys, and must tunnel
+// its clients to storage nodes. The error is retryable, because the edge might not have learned yet that it became
+// keyless. Once the edge has learned that, it tunnels the client's next attempt.
 var ErrKeyless = wire.Errorf(wire.CodeUnavailable, "", "the edge has no keys, and must tunnel its clients to a storage node")
 
 // Guard decides which RPCs of edge nodes are served.
@@ -23,7 +23,7 @@ type Guard struct {
 	Methods peer.Table
 	Table   func() *cluster.Table
 	Changed func() <-chan struct{} // see [cluster.Meta.Changed]
-	// IsEdge reports whether a caller is an edge node. It must not rely on Table alone, because the caller may have
+	// IsEdge reports whether a caller is an edge node. It must not rely on Table alone, because the caller might have
 	// joined after this node's last table update.
 	IsEdge func(wire.NodeID) bool
 	// ForbidsQuery reports whether a query type, given by its number, is reserved for storage nodes.
@@ -95,8 +95,9 @@ func (g Guard) Watch(method uint8, serve peer.StreamHandler) peer.StreamHandler 
 }
 
 // checkAppOpen refuses commands for an app that is closed or deleted. An app is closed before it is deleted or restored
-// from a backup, and that operation waits until all storage nodes have seen the app close. It does not wait for edges,
-// which may be paused or partitioned. So commands from edges must be checked here.
+// from a backup. The deletion or restore then waits until all storage nodes have seen that the app is closed. It does
+// not wait for edges, which might be paused or partitioned. An edge can therefore still send commands for a closed app,
+// and they must be refused here.
 func checkAppOpen(table *cluster.Table, app wire.AppID) error {
 	switch _, open := table.App(app); {
 	case open, app == "":

@@ -12,8 +12,8 @@ import (
 )
 
 // Reaper removes edge nodes that have been down for longer than After. Otherwise, edges that an orchestrator has
-// replaced would count against the limit on edges. They would also block upgrades, because the cluster adopts a new
-// format level only once every node supports it.
+// replaced would count against the limit on edges. Those dead edges would also block upgrades, because the cluster
+// adopts a new format level only once every node supports that level.
 type Reaper struct {
 	Meta      *cluster.Meta
 	Directory *Directory
@@ -21,18 +21,19 @@ type Reaper struct {
 	Logger    *slog.Logger
 }
 
-// Run removes dead edges until ctx is done. Downtime accumulates only during checks in which this node leads the Raft
-// group for cluster metadata. So an edge is not removed merely because this node was paused or partitioned.
+// Run removes dead edges until ctx is done. An edge's downtime grows by a fixed amount for each check, and only while
+// this node leads the Raft group for cluster metadata. A paused node makes no checks, and a partitioned node loses its
+// leadership. So an edge is not removed merely because this node was paused or partitioned.
 func (r *Reaper) Run(ctx context.Context) error {
 	var down map[wire.NodeID]time.Duration
 	for clock.Sleep(ctx, reportInterval) == nil {
-		before := down
+		previous := down
 		down = map[wire.NodeID]time.Duration{}
 		for _, e := range r.Meta.Table().Edges() {
 			if _, running := r.Directory.Running(e.ID); !r.Meta.IsLeader() || running || time.Since(r.Directory.last(e.ID).at) < missedReports*reportInterval {
 				continue
 			}
-			if down[e.ID] = before[e.ID] + reportInterval; down[e.ID] > r.After {
+			if down[e.ID] = previous[e.ID] + reportInterval; down[e.ID] > r.After {
 				r.remove(ctx, e.ID)
 			}
 		}

@@ -15,12 +15,14 @@ const (
 	// peersPerReport scales the interval between unchanged reports with the cluster's size: one reportInterval for
 	// every peersPerReport nodes.
 	peersPerReport = 10
-	// The client count is considered changed when it differs by at least 5%, and by at least minChange.
+	// The client count is considered changed when it differs from the last reported count by at least 5%, and by at
+	// least minChange.
 	minChange = 10
 )
 
-// reporter sends an edge node's load reports to all nodes. A change reaches them within a second. In a large cluster an
-// unchanged report is repeated less often, and nodes detect a dead edge by its broken connection instead.
+// reporter sends an edge node's load reports to all nodes. A changed report reaches the nodes within a second. An
+// unchanged report is repeated every second in a small cluster, and less often in a large one. In a large cluster,
+// nodes therefore detect a dead edge by its broken connection, and not by missing reports.
 type reporter struct {
 	directory *Directory
 	peers     peer.Caller
@@ -35,15 +37,15 @@ func (p *reporter) report(r Report) {
 	nodes := peer.MembersAndEdges(d.table())
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	before := p.sent
+	previous := p.sent
 	p.sent = make(map[wire.NodeID]timedReport, len(nodes))
 	for i := range nodes {
 		id := nodes[i].ID
 		link, next := d.link(id), timedReport{r, time.Now()}
-		if slow := len(nodes) / peersPerReport; slow > 1 && link.CanIdle() {
-			next.Interval = time.Duration(slow) * reportInterval
+		if factor := len(nodes) / peersPerReport; factor > 1 && link.CanIdle() {
+			next.Interval = time.Duration(factor) * reportInterval
 		}
-		if last := before[id]; !next.isDueAfter(last) && (next.Interval == 0 || last.at.After(link.Since)) {
+		if last := previous[id]; !next.isDueAfter(last) && (next.Interval == 0 || last.at.After(link.Since)) {
 			p.sent[id] = last
 			continue
 		}
@@ -56,7 +58,8 @@ func (p *reporter) report(r Report) {
 	}
 }
 
-// isDueAfter reports whether r should be sent to a node whose previous report was last.
+// isDueAfter reports whether r should be sent to a node. The parameter last is the previous report that was sent to
+// that node.
 func (r timedReport) isDueAfter(last timedReport) bool {
 	change := max(r.Clients-last.Clients, last.Clients-r.Clients)
 	switch age := r.at.Sub(last.at); {

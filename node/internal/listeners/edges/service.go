@@ -14,8 +14,8 @@ import (
 )
 
 // longPoll is how long a storage node holds an edge's request for a newer cluster table (the cluster's metadata). The
-// edge then polls the next node. So a storage node that no longer receives table updates delays a change by no more
-// than this.
+// edge then polls the next node. So if one storage node no longer receives table updates, it delays the edge's next
+// update by at most longPoll.
 const longPoll = time.Second
 
 // hello is the request of [route.MethodEdgeHello].

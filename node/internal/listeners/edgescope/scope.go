@@ -1,5 +1,5 @@
 // Package edgescope marks the context of a sign-in or an HTTP request that an edge node has tunneled to this node. An
-// edge may be restricted to certain apps. Code that looks up an app for such a request must treat all other apps as
+// edge can be restricted to certain apps. Code that looks up an app for such a request must treat all other apps as
 // unknown.
 package edgescope
 
@@ -23,7 +23,7 @@ type key struct{}
 // With returns the context for a client of an edge.
 func With(ctx context.Context, s *Scope) context.Context { return context.WithValue(ctx, key{}, s) }
 
-// Of returns the scope of a context, or nil if the client is connected to this node.
+// Of returns the scope of a context, or nil if the client is connected directly to this node.
 func Of(ctx context.Context) *Scope {
 	s, _ := ctx.Value(key{}).(*Scope)
 	return s

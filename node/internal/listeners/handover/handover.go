@@ -3,7 +3,8 @@
 // its clients to storage nodes. The package holds the types that the tunnel, the LeanMessage protocol frontend and the
 // session registry share for a handover.
 //
-// The session state travels through the edge, which is not trusted, so it is signed with the app's master key.
+// The session state travels through the edge, which is not trusted. The state is therefore signed with the app's master
+// key.
 package handover
 
 import (
@@ -25,13 +26,13 @@ var ErrPaused = errors.New("handover: the edge holds the client's frames for ano
 type Conn interface {
 	// SetIdle sets a function that reports whether the client has no request in flight. Call it before the first read.
 	SetIdle(idle func() bool)
-	// Leaving reports whether the node is moving its tunnels to other nodes. If so, the client need not be
-	// disconnected.
+	// Leaving reports whether the node is moving its tunnels to other nodes. If so, the frontend does not have to
+	// disconnect the client when the node stops.
 	Leaving() bool
 	// Inherited returns the state from the previous node, or nil for a new connection. Call it before the first read.
 	Inherited() ([]byte, error)
-	// HandOver sends the state after all frames written so far, and reports whether another node has resumed the
-	// connection.
+	// HandOver sends the session state to the edge, behind all frames that were written so far. It reports whether
+	// another node has resumed the connection.
 	HandOver(state []byte) bool
 }
 
@@ -44,8 +45,8 @@ type Registry[Session any] interface {
 	MovedOut(s Session)
 }
 
-// NextName returns the name that a session gets on its next node. The name changes, so that cleanup after a failure of
-// the previous node does not release the moved session.
+// NextName returns the name that a session gets on its next node. If the previous node later fails, its sessions are
+// released by name. The new name keeps that cleanup from releasing the moved session.
 func NextName(name string) string { return FirstName(name) + "." + rand.Text()[:12] }
 
 // FirstName returns a session's original name, from before any handover.

@@ -16,8 +16,9 @@ import (
 // LeanCloud's generic error codes, for errors without a specific one.
 const leanOther, leanInternal = 1, 4200
 
-// IsNative reports whether a path belongs to Quorate's own APIs, whose error codes are strings. All other paths get
-// numeric codes, as LeanCloud's SDKs expect, because any such path may be a file under an app's domain.
+// IsNative reports whether a path belongs to Quorate's own APIs, whose error codes are strings. All other paths get the
+// numeric codes that LeanCloud's SDKs expect. That includes unknown paths, because those SDKs fetch files from
+// arbitrary paths under an app's domain.
 func IsNative(path string) bool {
 	switch path = strings.TrimLeft(path, "/"); path {
 	case "", "livez", "readyz", "healthz", "v1":
@@ -34,8 +35,8 @@ func WriteError(rw http.ResponseWriter, r *http.Request, status int, text string
 	writeError(rw, r, status, map[string]any{"error": text})
 }
 
-// NotServing responds with 503 to a request that the node has not started to process, so the client can safely retry it
-// on any node. The body repeats the text in the field "status", which health checks read.
+// NotServing responds with 503 to a request whose processing has not begun. The client can therefore safely retry the
+// request on any node. The body repeats the text in the field "status", which health checks read.
 func NotServing(rw http.ResponseWriter, r *http.Request, text string) {
 	if Preflight(rw, r) {
 		return
@@ -46,7 +47,8 @@ func NotServing(rw http.ResponseWriter, r *http.Request, text string) {
 }
 
 // Preflight answers a browser's CORS preflight, and reports whether the request was one. The preflight must succeed
-// even on a node that cannot serve, or the page never sees the error of the actual request.
+// even on a node that cannot serve. Otherwise the browser never sends the actual request, and the web page never sees
+// the node's error.
 func Preflight(rw http.ResponseWriter, r *http.Request) bool {
 	if r.Method != http.MethodOptions || r.Header.Get("Access-Control-Request-Method") == "" || !forWebPages(r.URL.Path) {
 		return false
@@ -103,7 +105,7 @@ type errorWriter struct {
 // WriteHeader implements http.ResponseWriter.
 func (w *errorWriter) WriteHeader(status int) {
 	h := w.Header()
-	bare := status == http.StatusPreconditionFailed && h.Get("ETag") != "" // package http sends this with the file's headers and no body
+	bare := status == http.StatusPreconditionFailed && h.Get("ETag") != "" // package http sends this status with the file's headers and no body
 	if bare || status >= http.StatusBadRequest && strings.HasPrefix(h.Get("Content-Type"), "text/plain") {
 		w.replaced = true
 		h.Del("Content-Length")

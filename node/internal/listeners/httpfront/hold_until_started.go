@@ -14,10 +14,13 @@ const maxStartupWait = 8 * time.Second
 
 // StartupGate handles the HTTP requests that arrive before the node is ready.
 //
-// Those requests get the startup handler's response. Requests from LeanCloud's SDKs and back ends first wait up to
-// maxStartupWait for the node, because they come through load balancers that only check whether the port is open.
-// Failing such a request is costly: an SDK queries its missed notifications only once, and some SDKs never reconnect if
-// their first connection fails.
+// Those requests get the startup handler's response. The exception is requests from LeanCloud's SDKs and back ends.
+// They wait up to maxStartupWait for the node to become ready, and go to the startup handler only if that wait times
+// out.
+//
+// These requests come through load balancers that only check whether the port is open, so they reach a starting node
+// even if other nodes are ready. Failing such a request is costly: an SDK queries its missed notifications only once,
+// and some SDKs never reconnect if their first connection fails.
 type StartupGate struct {
 	handler atomic.Pointer[http.Handler]
 	opened  chan struct{}

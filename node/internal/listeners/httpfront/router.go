@@ -60,8 +60,8 @@ func (f *Router) route(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// isFile reports whether a request without a route is for a file. The path alone does not decide: a file's key may
-// begin with "v1/", and an app may also call the APIs under its file domain.
+// isFile reports whether a request without a route is for a file. Neither the path nor the host decides this alone. A
+// file's path can begin with "v1/", like an API's path, and an app can also call the APIs under its file domain.
 func (f *Router) isFile(r *http.Request) bool {
 	reads := r.Method == http.MethodGet || r.Method == http.MethodHead || r.Method == http.MethodOptions
 	return (reads || !IsNative(r.URL.Path)) && !WrongMethod(f.routes, r) && f.fileDomain((&url.URL{Host: r.Host}).Hostname()) != ""
@@ -73,8 +73,8 @@ func WrongMethod(routes *http.ServeMux, r *http.Request) bool {
 	return pattern == "" && IsNative(r.URL.Path) && statusOf(fallback, r, http.Header{}) == http.StatusMethodNotAllowed
 }
 
-// statusOf runs the handler that an [http.ServeMux] returns for a request without a route, and returns its status, such
-// as 404 or 405. The handler may add fields such as Allow to header.
+// statusOf runs fallback, which is the handler that an [http.ServeMux] returns for a request without a route. statusOf
+// returns the status that the handler writes, such as 404 or 405. The handler might add fields such as Allow to header.
 func statusOf(fallback http.Handler, r *http.Request, header http.Header) int {
 	recorded := &statusRecorder{header: header, status: http.StatusOK}
 	fallback.ServeHTTP(recorded, r)

@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	// maxSpareSockets caps the connections accepted beyond the client limit. They use file descriptors that are
-	// reserved for the node's databases.
+	// maxSpareSockets caps the connections that are accepted beyond the client limit. The cap is needed because those
+	// connections use file descriptors that are reserved for the node's databases.
 	maxSpareSockets = 256
 	spareLifetime   = 3 * time.Second
 )
@@ -19,9 +19,9 @@ const (
 type spareKey struct{}
 
 // LimitClients limits a server to maxClients connections. It returns the limit, which the caller must apply to the
-// server's listeners. A few spare connections beyond maxClients may make one request each, so that a supervisor does
-// not mistake a full node for a dead one. On a spare connection, /livez is served and everything else is refused.
-// onFull is called for each connection beyond maxClients.
+// server's listeners. A few spare connections beyond maxClients are allowed one request each. On a spare connection,
+// /livez is served and everything else is refused. A supervisor's liveness check thus succeeds on a full node, and does
+// not mistake that node for a dead one. onFull is called for each connection beyond maxClients.
 func LimitClients(server *http.Server, maxClients int, onFull func()) *transport.SocketLimit {
 	limit := transport.NewSocketLimit(maxClients+min(1+maxClients/16, maxSpareSockets), onFull)
 	server.ConnContext = func(ctx context.Context, conn net.Conn) context.Context {

@@ -16,8 +16,9 @@ const (
 )
 
 // Handler sets a request's RemoteAddr and Host from its X-Forwarded headers, if the request comes from a trusted proxy.
-// On other requests it discards those headers. Afterwards X-Forwarded-For holds only the client's address, or is absent
-// if a trusted proxy sent none. If the headers are malformed, Handler calls the function refuse to respond.
+// On other requests it discards those headers. In both cases, the next handler finds only the client's address in
+// X-Forwarded-For. That header is absent if a trusted proxy did not send it. If the headers are malformed, Handler
+// calls the function refuse to respond.
 //
 // If no address is trusted, Handler changes nothing, for compatibility with existing deployments.
 func (t Trusted) Handler(next http.Handler, refuse func(w http.ResponseWriter, r *http.Request, status int, text string)) http.Handler {
@@ -37,8 +38,8 @@ func (t Trusted) Handler(next http.Handler, refuse func(w http.ResponseWriter, r
 	})
 }
 
-// applyClient sets the request's RemoteAddr to the last address in X-Forwarded-For that is not a trusted proxy. The
-// client may have forged any entry before that one.
+// applyClient finds the last address in X-Forwarded-For that is not a trusted proxy, and sets the request's RemoteAddr
+// to that address. Earlier entries are ignored, because the client might have forged them.
 func (t Trusted) applyClient(r *http.Request) error {
 	hops := strings.FieldsFunc(strings.Join(r.Header.Values(forwardedFor), ","), func(c rune) bool { return c == ',' || c == ' ' || c == '\t' })
 	for _, hop := range slices.Backward(hops) {

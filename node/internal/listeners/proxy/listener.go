@@ -22,8 +22,9 @@ const (
 )
 
 // Listen wraps a listener so that it accepts only connections that come from a trusted address and begin with a PROXY
-// protocol header. It closes all others. Headers are read concurrently, so a slow one delays no other connection. The
-// wrapped listener must limit the number of open connections.
+// protocol header. It closes all other connections. Headers are read concurrently, so a slow header delays no other
+// connection. Listen does not bound those concurrent reads, so the listener inner must limit the number of open
+// connections.
 func (t Trusted) Listen(inner net.Listener, logger *slog.Logger) net.Listener {
 	ctx, cancel := context.WithCancel(context.Background())
 	l := &listener{

@@ -12,7 +12,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// moveTimeout is how long a client that was asked to move has before [Client.Shed] may disconnect it.
+// moveTimeout is how long a client has to move to another edge after it was asked to. After that time, [Client.Shed] is
+// allowed to disconnect the client.
 const moveTimeout = 5 * time.Second
 
 // ClientOptions are the dependencies of a [Client].
@@ -33,7 +34,7 @@ type Client struct {
 	lastID   uint64
 	load     map[wire.NodeID]int       // number of sessions on each storage node
 	native   int                       // number of signed-in sessions that use the native protocol
-	slow     map[wire.NodeID]time.Time // storage nodes that are tried after the others, and until when
+	slow     map[wire.NodeID]time.Time // storage nodes that are tried after the others, each with the time at which that penalty ends
 	stopping bool
 	closed   bool
 }
@@ -116,8 +117,9 @@ func (c *Client) Goaway(ctx context.Context, within time.Duration) {
 	}
 }
 
-// Shed requests that up to n more clients move to another edge, and returns how many it asked. With force, it also
-// disconnects up to n clients that ignored an earlier request. Only one goroutine may call it.
+// Shed asks up to n clients to move to another edge, among those that have not been asked yet. It returns how many it
+// asked. With force, it also disconnects up to n clients that ignored an earlier request. Shed must always be called
+// from the same goroutine.
 func (c *Client) Shed(n int, force bool) (asked int) {
 	closed := 0
 	for _, s := range c.signedIn() {
@@ -134,7 +136,8 @@ func (c *Client) Shed(n int, force bool) (asked int) {
 }
 
 // Stopping records that the edge is shutting down. Clients that disconnect from now on are about to reconnect
-// elsewhere. So the storage nodes keep their sessions for a grace period, as they do when an edge fails.
+// elsewhere. The edge therefore does not report their disconnects, and the storage nodes keep those clients' sessions
+// for a grace period, as they do when an edge fails.
 func (c *Client) Stopping() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -147,8 +150,8 @@ func (c *Client) isStopping() bool {
 	return c.stopping
 }
 
-// Close ends the tunnels of all connections, and refuses new ones. It does not wait for the connections' goroutines,
-// because the listeners that started them do.
+// Close ends the tunnels of all connections, and refuses new ones. It does not wait for the connections' goroutines.
+// The listeners that started those goroutines wait for them.
 func (c *Client) Close() error {
 	var streams []*mux.Stream
 	c.mu.Lock()

@@ -2,8 +2,8 @@ package tunnel
 
 import "context"
 
-// pause starts a handover, which moves a session to another storage node while its client stays connected to this edge.
-// pause opens a tunnel to that node, and then stops forwarding the client's frames until switchNode runs.
+// pause starts a handover, which moves a session to another storage node while the session's client stays connected to
+// this edge. pause opens a tunnel to the new node, and then stops forwarding the client's frames until switchNode runs.
 func (c *Client) pause(ctx context.Context, s *session) {
 	current, o := s.stream.Load(), s.opening
 	o.Protocol = protocolResume

@@ -20,10 +20,12 @@ import (
 const (
 	// openTimeout limits the total time to find a storage node that accepts a tunnel.
 	openTimeout = 5 * time.Second
-	// hedgeDelay is how long the edge waits for one storage node before it also tries the next. A hung node looks
-	// connected for seconds and has the fewest sessions, so without hedging every new session would wait for it.
+	// hedgeDelay is how long the edge waits for one storage node before it also tries the next. A hung node still looks
+	// connected for seconds. It accepts no new sessions, so it soon has the fewest and is tried first. Without hedging,
+	// every new session would wait for that node.
 	hedgeDelay = 200 * time.Millisecond
-	// maxHedged limits how many nodes are tried at once, because all of them may be slow from overload.
+	// maxHedged limits how many nodes are tried at once. All nodes might be slow from overload, and trying all of them
+	// would add to that load.
 	maxHedged = 3
 	// slowPeriod is how long a node is ranked behind the others after it has failed to respond within hedgeDelay.
 	slowPeriod = 5 * time.Second
@@ -83,9 +85,9 @@ func (c *Client) tryNode(ctx context.Context, id wire.NodeID, body []byte) *mux.
 	if err != nil {
 		return nil
 	}
-	inTime := context.AfterFunc(ctx, func() { _ = stream.Close() })
+	cancelClose := context.AfterFunc(ctx, func() { _ = stream.Close() })
 	first, _ := stream.Recv()
-	if inTime() && len(first) > 0 && first[0] == kindAccepted {
+	if cancelClose() && len(first) > 0 && first[0] == kindAccepted {
 		return stream
 	}
 	_ = stream.Close()
@@ -98,9 +100,9 @@ func (c *Client) markSlow(id wire.NodeID) {
 	c.slow[id] = time.Now().Add(slowPeriod)
 }
 
-// candidates returns the storage nodes, best first. Among equally healthy nodes, a long-lived session goes to the one
-// on which this edge has the fewest sessions. That also brings sessions back to a node that has restarted. HTTP
-// requests are spread at random.
+// candidates returns the storage nodes, best first. Among equally healthy nodes, a long-lived session goes to the node
+// on which this edge has the fewest sessions. A node that has restarted has no sessions, so this rule also refills such
+// a node. HTTP requests are spread at random.
 func (c *Client) candidates(longLived bool) []wire.NodeID {
 	const relayed, slow, leaving, unreachable = 1, 2, 3, 4
 	var ids []wire.NodeID

@@ -17,7 +17,8 @@ import (
 const (
 	// writeTimeout is how long a write may wait for the other side to read.
 	writeTimeout = 10 * time.Second
-	// pingTimeout is how long the edge waits for a client's pong. It is longer than any storage node waits.
+	// pingTimeout is how long the edge waits for a client's pong. It is longer than any storage node waits for that
+	// pong.
 	pingTimeout = 10 * time.Second
 	// The WebSocket statuses for "going away" and "try again later".
 	statusGoingAway, statusSlow = 1001, 1013
@@ -62,8 +63,7 @@ type session struct {
 	moveRequested  time.Time // when [Client.Shed] asked the client to move
 	helpers        sync.WaitGroup
 
-	// The remaining fields are for handovers. The kind constants that they refer to are the handover's messages; see
-	// message.go.
+	// The remaining fields are for handovers. Names such as kindPaused are the messages of a handover; see message.go.
 	sending  chan struct{} // a lock, held while a frame is forwarded and from kindPaused until kindState
 	next     chan attempt  // holds the tunnel to the next node from kindPaused until kindState
 	previous *mux.Stream   // the old tunnel, from kindState until kindResumed; owned by the deliver goroutine
@@ -195,7 +195,8 @@ func (s *session) write(body []byte) error {
 	return s.WriteFrames(frames)
 }
 
-// keepAlive handles LeanMessage's idle timeout and pings. They rely on WebSocket ping frames, which only the edge sees.
+// keepAlive handles LeanMessage's idle timeout and pings. Both rely on WebSocket ping frames, which the edge sees but
+// the storage node does not.
 func (s *session) keepAlive(ctx context.Context, kind byte, body []byte) {
 	switch kind {
 	case kindSilence:

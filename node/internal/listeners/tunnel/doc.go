@@ -8,8 +8,8 @@
 //
 // Invariants:
 //
-//   - The server trusts an edge only for a client's address, origin and use of TLS. The other end of a tunnel must sign
-//     in like any client.
+//   - The server trusts an edge only for a client's address, origin and use of TLS. Whoever is at the other end of a
+//     tunnel must sign in like any client.
 //   - A tunnel reaches only the apps that its edge serves, and never the admin API.
 //   - Until a client has signed in, the edge reads a frame only when the server requests one. The server's limits on
 //     unauthenticated clients therefore work as they do without a tunnel.

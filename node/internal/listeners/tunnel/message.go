@@ -68,7 +68,7 @@ const (
 	// The steps of a handover, in order.
 	kindPause   byte = 13 // to the edge: open a tunnel to another node
 	kindNoNode  byte = 14 // from the edge: no node accepted, so the handover is canceled
-	kindPaused  byte = 15 // from the edge: a node accepted, and gets all later frames
+	kindPaused  byte = 15 // from the edge: another node has accepted the tunnel, and all later client frames go to that node
 	kindState   byte = 16 // | state | comes after the last frames for the client; the edge passes it to the next node
 	kindResumed byte = 17 // from the edge: the next node has sent kindSignedIn
 )

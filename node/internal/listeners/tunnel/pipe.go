@@ -11,8 +11,9 @@ import (
 // bridge copies data in both directions between a stream and one end of a [net.Pipe]. The pipe provides the deadlines
 // that package http needs. bridge returns once either side has closed and its remaining data has been forwarded.
 //
-// If a write fails, that direction discards its data and leaves closing to the other direction. So a response that
-// arrives before the end of an upload is not lost.
+// If a write fails, bridge discards the data for that direction, and closes nothing. The other direction might still
+// have data to forward, and closes the connection when it is done. So a response that arrives before the end of an
+// upload is not lost.
 func bridge(stream *mux.Stream, pipe net.Conn) {
 	var sending sync.WaitGroup
 	defer sending.Wait()

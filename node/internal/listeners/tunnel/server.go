@@ -28,8 +28,8 @@ type ServerOptions struct {
 	Isolated func() error
 	// Draining reports whether the node is being taken out of service, and another node can take its tunnels.
 	Draining func() bool
-	// Grace is how long a session survives if its tunnel breaks while the client is still connected. It gives the
-	// client time to reconnect before the session is reported as lost, which would send the user's last-will message.
+	// Grace is how long a session survives if its tunnel breaks while the client is still connected. The client can
+	// reconnect during that time. Afterwards the session is reported as lost, which sends the user's last-will message.
 	Grace time.Duration
 
 	// Native, Lean and HTTP serve the native protocol, LeanMessage and HTTP. The contexts of Native and HTTP carry an
@@ -50,7 +50,7 @@ type Server struct {
 	warning rate.Sometimes
 	running sync.WaitGroup
 
-	stopping atomic.Bool // once set, add refuses new tunnels; set before Stop and Close list the open ones
+	stopping atomic.Bool // once set, add refuses new tunnels; Stop and Close set it before they list the open tunnels
 
 	mu     sync.Mutex
 	conns  map[uint64]*conn // by id
@@ -62,7 +62,7 @@ func NewServer(opts ServerOptions) *Server {
 	return &Server{opts: opts, web: newWebServer(opts.HTTP, opts.Logger), limits: newLimits(), warning: rate.Sometimes{Interval: time.Minute}, conns: map[uint64]*conn{}}
 }
 
-// Serve serves one tunnel. It keeps reading after the stream's context is canceled, because the last frames may still
+// Serve serves one tunnel. It keeps reading after the stream's context is canceled, because the last frames might still
 // be buffered.
 func (s *Server) Serve(from wire.NodeID, body []byte, stream *mux.Stream) {
 	edge, isEdge := s.opts.Table().Edge(from)

@@ -16,11 +16,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// conn is a storage node's end of one tunnel, which carries one client connection from an edge node. It holds the state
-// that the native and the LeanMessage protocol have in common.
+// conn is a storage node's end of one tunnel, which carries one client connection from an edge node. A conn holds the
+// state that the native and the LeanMessage protocol have in common.
 //
-// Two goroutines read from it. One runs [conn.receive], and takes messages from the stream. The other, the reader,
-// belongs to the protocol's handler and calls [conn.read].
+// Incoming messages pass through two goroutines. The first runs [conn.receive], and takes the messages from the stream.
+// The second, called the reader, belongs to the protocol's handler and calls [conn.read].
 type conn struct {
 	stream   *mux.Stream
 	edge     wire.NodeID
@@ -43,8 +43,8 @@ type conn struct {
 	// The reader calls these functions when the edge sends kindMove or kindAdvertise. They may be nil.
 	onMove, onAdvertise func()
 
-	// The remaining fields are for [conn.move], which moves the connection to another storage node. It calls isIdle and
-	// hasOtherEdge only after the sign-in.
+	// The remaining fields are for [conn.move], which moves the connection to another storage node. That method calls
+	// isIdle and hasOtherEdge only after the client has signed in.
 	isIdle, hasOtherEdge func() bool // hasOtherEdge may be nil
 	moving               atomic.Bool
 	noNode               atomic.Bool // the edge has found no other storage node for the connection (kindNoNode)
@@ -60,7 +60,7 @@ func newConn(stream *mux.Stream, edge wire.NodeID, o opening, table func() *clus
 	return c
 }
 
-// Serves reports whether the edge serves an app. It also records the app as the client's, for [Server.Follow].
+// Serves reports whether the edge serves an app. It also records that the client uses this app, for [Server.Follow].
 func (c *conn) Serves(app wire.AppID) bool {
 	c.app.Store(&app)
 	return c.table().EdgeServes(c.edge, app)
@@ -173,17 +173,18 @@ func (c *conn) next() ([]byte, error) {
 
 // write sends a message within the write deadline.
 func (c *conn) write(message []byte) error {
-	if by := c.writeDeadline.Load(); by != 0 {
-		return c.send(message, time.Until(time.Unix(0, by)))
+	if deadline := c.writeDeadline.Load(); deadline != 0 {
+		return c.send(message, time.Until(time.Unix(0, deadline)))
 	}
 	return c.send(message, writeTimeout)
 }
 
-// sendControl sends a message that is meant for the edge, not for the client. If the send fails, so does the next read.
+// sendControl sends a message that is meant for the edge, not for the client. It returns no error, because a failed
+// send also makes the next read fail.
 func (c *conn) sendControl(message []byte) { _ = c.send(message, writeTimeout) }
 
-// send sends a message, and aborts the tunnel if the edge does not accept it in time. During the grace period of a lost
-// tunnel it silently drops the message, like a socket that has not yet detected the loss of its peer.
+// send sends a message, and aborts the tunnel if the edge does not accept the message in time. During the grace period
+// of a lost tunnel, send silently drops the message, like a socket that has not yet detected the loss of its peer.
 func (c *conn) send(message []byte, within time.Duration) error {
 	if sent, err := c.stream.TrySend(message); !sent && err == nil {
 		defer time.AfterFunc(within, c.abort).Stop()
@@ -218,7 +219,8 @@ func (c *conn) signIn(limit int) bool {
 
 // close makes the edge close the client's connection, and waits until the edge has done so, for at most
 // [transport.CloseLinger]. A real socket lingers in the same way. The wait matters when a new sign-in replaces a dead
-// connection: the old session must not be reported as lost while that sign-in is still in progress.
+// connection. It delays the end of the old session, which must not be reported as lost while the new sign-in is still
+// in progress.
 func (c *conn) close(code int, reason string) {
 	c.closeOnce.Do(func() {
 		close(c.closing)
@@ -228,8 +230,8 @@ func (c *conn) close(code int, reason string) {
 	})
 }
 
-// abort ends the tunnel after the messages already sent. Unless close was called first, the edge tells the client to
-// reconnect.
+// abort ends the tunnel. The edge still receives the messages that were already sent. Unless close was called first,
+// the edge tells the client to reconnect.
 func (c *conn) abort() {
 	c.abortOnce.Do(func() { close(c.aborted) })
 	_ = c.stream.Close()
@@ -250,12 +252,12 @@ func newNativeConn(c *conn, sessions *atomic.Int64) *NativeConn {
 
 // run calls serve in a new goroutine. If serve calls [NativeConn.Continue], the continuation then runs in another new
 // goroutine.
-func (c *NativeConn) run(all *sync.WaitGroup, serve func()) {
-	all.Go(func() {
+func (c *NativeConn) run(goroutines *sync.WaitGroup, serve func()) {
+	goroutines.Go(func() {
 		serve()
 		if next := c.continuation; next != nil {
 			c.continuation = nil
-			c.run(all, next)
+			c.run(goroutines, next)
 			return
 		}
 		c.abort()

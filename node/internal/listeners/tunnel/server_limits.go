@@ -14,8 +14,9 @@ const (
 	maxRequests    = 4096
 )
 
-// sharedLimit divides a capacity among edges. An edge gets a slot only while it holds fewer slots than remain free. So
-// one edge takes at most half, and busy edges leave some slots for the others.
+// sharedLimit divides a capacity among edges. An edge gets a slot only if the number of slots that it holds is less
+// than the number of free slots. So one edge takes at most half of the capacity, and busy edges leave some slots for
+// the other edges.
 type sharedLimit struct {
 	mu   sync.Mutex
 	free int
@@ -26,7 +27,8 @@ func newSharedLimit(capacity int) *sharedLimit {
 	return &sharedLimit{free: capacity, held: map[wire.NodeID]int{}}
 }
 
-// acquire takes a slot for an edge, if the edge may have one. The release function may be called more than once.
+// acquire takes a slot for an edge, if the edge is allowed another slot. It is safe to call the release function more
+// than once.
 func (l *sharedLimit) acquire(edge wire.NodeID) (release func(), ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -45,8 +47,8 @@ func (l *sharedLimit) acquire(edge wire.NodeID) (release func(), ok bool) {
 	}), true
 }
 
-// limits holds a storage node's limits on tunnels. They are checked before a tunnel is accepted, so that a refused edge
-// can still try another node.
+// limits holds a storage node's limits on tunnels. The limits are checked before a tunnel is accepted, so that a
+// refused edge can still try another node.
 type limits struct {
 	connections, pending, requests *sharedLimit
 }

@@ -28,14 +28,15 @@ const (
 	flushDelay = time.Second
 	// pollInterval is how often [conn.await] checks its condition.
 	pollInterval = 10 * time.Millisecond
-	// maxRequestAge is how long an HTTP request can delay a drain, which takes the node out of service.
+	// maxRequestAge is how long an HTTP request can delay a drain. A drain takes the node out of service.
 	maxRequestAge = 5 * time.Minute
 )
 
 var _ handover.Conn = leanConn{}
 
-// leaving reports whether the node is refusing new tunnels and moving its current ones. It is false if the node is cut
-// off from the cluster, because such a node cannot finish its clients' requests. It disconnects the clients instead.
+// leaving reports whether the node is refusing new tunnels and moving its current ones. The result is false if the node
+// is cut off from the cluster, because such a node cannot finish its clients' requests. That node disconnects its
+// clients instead of moving them.
 func (s *Server) leaving() bool {
 	return (s.stopping.Load() || s.opts.Draining()) && s.opts.Isolated() == nil
 }
@@ -89,8 +90,8 @@ func (s *Server) Move(ctx context.Context) {
 // move ends a connection's tunnel in the least disruptive way available:
 //
 //   - A LeanMessage connection is handed over to another storage node, and stays open.
-//   - A native client is asked to sign in at another edge before it disconnects. It cannot do that through the same
-//     edge.
+//   - A native client is asked to sign in at another edge before it leaves its current edge. That works only if another
+//     edge would accept the client, because the client cannot make the new sign-in through its current edge.
 //   - Otherwise the connection is closed between two requests. The session is kept for [ServerOptions.Grace], so its
 //     user stays online and no last-will message is sent while the client reconnects.
 func (c *conn) move(ctx context.Context) {

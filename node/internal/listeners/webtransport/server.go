@@ -2,7 +2,7 @@
 // WebTransport session with one stream. A [transport.Edge] then handles that session like a native QUIC connection,
 // with the same limits, framing and close codes.
 //
-// A connection carries one session and ends with it. HTTP/3 serves nothing else.
+// A connection carries one session, and closes when that session ends. HTTP/3 serves nothing else.
 package webtransport
 
 import (
@@ -25,7 +25,7 @@ const path = "/" + transport.Subprotocol
 const maxHeaderBytes = 4 << 10
 
 // unlimited is the value that the server announces as a session's limit on streams and bytes. QUIC already enforces
-// real limits, but Safari opens no session unless the server announces these too.
+// real limits on the connection, but Safari opens no session unless the server also announces limits for the session.
 const unlimited = 1 << 60
 
 // Server implements [transport.WebTransportServer].

@@ -18,8 +18,8 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// linger is how long a QUIC connection stays open after its WebTransport session has ended. Closing it at once would
-// discard the capsule (the HTTP control message) that carries the close code.
+// linger is how long a QUIC connection stays open after its WebTransport session has ended. Closing the connection at
+// once would discard the capsule that carries the close code. A capsule is a control message in an HTTP stream.
 const linger = transport.CloseLinger / 2
 
 // closeCapsule is the type of WT_CLOSE_SESSION, which holds a code of four bytes and a reason.
@@ -56,11 +56,12 @@ func (s *session) Context() context.Context { return s.ended }
 
 func (s *session) RemoteAddr() net.Addr { return s.raw.RemoteAddr() }
 
-// CloseWithError writes the close capsule itself. The library would send STOP_SENDING with the capsule, and Chromium
-// then reports a lost connection without the code.
+// CloseWithError writes the close capsule without using the WebTransport library. The library would send STOP_SENDING
+// with the capsule, and Chromium would then report a lost connection without the code.
 //
-// The capsule goes straight to the QUIC stream as one whole frame, because the HTTP/3 stream is not safe for concurrent
-// use. With session flow control, the library also writes to that stream when a write blocks.
+// The capsule goes straight to the underlying QUIC stream as one whole frame, because the HTTP/3 stream is not safe for
+// concurrent use. Concurrent use is possible: with session flow control, the library writes to the HTTP/3 stream
+// whenever a write of data is blocked.
 func (s *session) CloseWithError(code quic.ApplicationErrorCode, reason string) error {
 	if s.ended.Err() != nil {
 		return nil
@@ -84,14 +85,14 @@ type stream struct {
 	held  bool // the field ahead holds a byte that Read has not returned yet
 }
 
-func (s *stream) Peek(one []byte) (int, error) {
+func (s *stream) Peek(p []byte) (int, error) {
 	if !s.held {
 		if _, err := io.ReadFull(s.Stream, s.ahead[:]); err != nil {
 			return 0, asNative(err)
 		}
 		s.held = true
 	}
-	return copy(one, s.ahead[:]), nil
+	return copy(p, s.ahead[:]), nil
 }
 
 func (s *stream) Read(p []byte) (int, error) {
@@ -108,9 +109,9 @@ func (s *stream) Write(p []byte) (int, error) {
 	return n, asNative(err)
 }
 
-// asNative converts an error to the one that native QUIC returns in the same situation. Callers interpret a QUIC error
-// code as a [transport.CloseCode], which is right only for a session's close code. So other HTTP/3 errors are reduced
-// to text instead of being wrapped.
+// asNative converts an error to the one that native QUIC returns in the same situation. Callers interpret any QUIC
+// error code as a [transport.CloseCode]. That is right for a session's close code, but not for the codes of other
+// HTTP/3 errors. asNative therefore keeps only the text of those other errors, and does not wrap them.
 func asNative(err error) error {
 	if err == nil || errors.Is(err, io.EOF) || errors.Is(err, os.ErrDeadlineExceeded) {
 		return err

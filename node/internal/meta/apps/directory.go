@@ -1,8 +1,8 @@
 // Package apps looks up apps and their keys in this node's copy of the cluster's metadata table. The meta group is the
 // Raft group that replicates this table.
 //
-// A new app or key works on every node immediately: before a node rejects an unknown one, it catches up with the meta
-// group. Catching up is rate limited, so wrong keys cannot overload the meta group.
+// A new app or key works on every node immediately: a node catches up with the meta group before it rejects an unknown
+// app or key. Catching up is rate limited, so requests with wrong keys cannot overload the meta group.
 package apps
 
 import (
@@ -64,8 +64,8 @@ func (d *Directory) Newer(ctx context.Context, known cluster.App, credential str
 // Gates implements [frontend.Apps]. It returns an app's chain of interceptors, or nil.
 func (d *Directory) Gates(id wire.AppID) *gate.Line { return d.interceptors(id) }
 
-// FileDomain returns the app that serves its imported files under a host name, or "" if there is none. Such a name is
-// the domain that the files had before the import.
+// FileDomain returns the app that serves its imported files under a host name, or "" if there is no such app. That host
+// name is the domain at which the files were served before the import.
 func (d *Directory) FileDomain(name string) wire.AppID {
 	for _, app := range d.table().Apps() {
 		if appsettings.IsFileDomain(app.Settings, name) {

@@ -14,7 +14,8 @@ const (
 	refreshTimeout = time.Second
 	// refreshInterval is the least time between the starts of two refreshes.
 	refreshInterval = 100 * time.Millisecond
-	// The negative cache remembers at most maxUnknown credentials, for unknownTTL.
+	// The negative cache holds the credentials that have already caused a refresh. It remembers at most maxUnknown
+	// credentials, for at most unknownTTL.
 	unknownTTL = 10 * time.Second
 	maxUnknown = 10_000
 )
@@ -45,7 +46,7 @@ func newRefresher(refresh func(context.Context) error) *refresher {
 }
 
 // await returns once the node has applied all metadata changes that were committed before the call. If the same app and
-// credential have caused a refresh recently, it returns immediately.
+// credential have caused a refresh recently, await returns immediately.
 func (f *refresher) await(ctx context.Context, app wire.AppID, credential string) error {
 	key := maphash.Comparable(f.seed, [2]string{string(app), credential})
 	f.mu.Lock()

@@ -10,11 +10,11 @@ import (
 )
 
 const (
-	// tolerance is how far two clocks may differ and still agree.
+	// tolerance is how far two clocks can differ and still count as agreeing.
 	tolerance = time.Second
-	// MaxSkew is how far a system clock may be off before its node stops leading Raft groups. It is also the largest
-	// jump of the cluster's time that needs no confirmation. After a larger jump, expired data is not deleted until the
-	// new time is confirmed; see [Clock.Trusted].
+	// MaxSkew is how far a system clock can differ from the cluster's time before its node stops leading Raft groups.
+	// MaxSkew is also the largest jump of the cluster's time that needs no confirmation. After a larger jump, expired
+	// data is not deleted until the new time is confirmed; see [Clock.Trusted].
 	MaxSkew = 10 * time.Second
 )
 
@@ -44,7 +44,7 @@ func (r *Reading) Skew() time.Duration {
 // Confirmed reports whether the cluster's time is known, is undisputed, and has no unconfirmed jump.
 func (r *Reading) Confirmed() bool { return r.Known && !r.Disputed && r.Jump == 0 }
 
-// after returns the reading as it will be after d, if no clock jumps.
+// after returns the reading as it will be after d, assuming that no clock jumps.
 func (r Reading) after(d time.Duration) Reading {
 	r.System = r.System.Add(d)
 	if !r.Now.IsZero() {
@@ -81,8 +81,8 @@ func New(system clock.Wall, saved Reading) *Clock {
 	return c
 }
 
-// Now returns the cluster's time. Until that is known, it returns the system's time if that is
-// plausible, and otherwise continues from the last saved time.
+// Now returns the cluster's time. Until the cluster's time is known, Now returns the system time if the system time is
+// plausible. If it is not, Now returns the last saved time plus the uptime.
 func (c *Clock) Now() time.Time {
 	now, _ := c.Trusted()
 	return now
@@ -124,7 +124,7 @@ func (c *Clock) Read() Reading {
 		case c.jumped <- struct{}{}:
 		default:
 		}
-		if a.alone { // a single node is its own majority, so adopt the new time now; the first request after a system suspend then sees it
+		if a.alone { // a single node is its own majority, so adopt the new time now; even the first request after a system suspend then sees the new time
 			return c.apply(&round{voters: 1, isVoter: true})
 		}
 	}
@@ -132,8 +132,8 @@ func (c *Clock) Read() Reading {
 	return r
 }
 
-// Confirm marks the cluster's time as confirmed, if that time is within a minute of callerTime. It reports whether it
-// did.
+// Confirm marks the cluster's time as confirmed, if that time is within a minute of callerTime. It reports whether the
+// time was confirmed by this call.
 func (c *Clock) Confirm(callerTime time.Time) bool {
 	c.update.Lock()
 	defer c.update.Unlock()
@@ -159,8 +159,8 @@ func (c *Clock) apply(r *round) Reading {
 	return next.Reading
 }
 
-// measure reads the system clock and the monotonic clock at the same moment. It tries again if the
-// goroutine was descheduled between the two.
+// measure reads the system clock and the monotonic clock at the same moment. It tries again if the goroutine was
+// descheduled between the two reads.
 func (c *Clock) measure() anchor {
 	a := *c.anchor.Load()
 	for tries := 5; ; tries-- {

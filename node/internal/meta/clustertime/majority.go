@@ -8,12 +8,12 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// maxDowntime is how long all nodes may have been off before the time needs confirmation. A longer gap looks like a
-// wrong clock, so expired data is not deleted until an operator confirms the time or a waiting period ends.
+// maxDowntime is how long all nodes can be off without the time needing confirmation afterwards. A longer gap looks
+// like a wrong clock, so expired data is not deleted until an operator confirms the time or a waiting period ends.
 const maxDowntime = 24 * time.Hour
 
-// plausible reports whether the time may change by step without a confirmation. isRunning is false if the change spans
-// a restart, which explains a larger step forward.
+// plausible reports whether the time is allowed to change by step without a confirmation. isRunning is false if the
+// change spans a restart. The downtime can then explain a step forward of up to maxDowntime.
 func plausible(step time.Duration, isRunning bool) bool {
 	return step.Abs() <= MaxSkew || !isRunning && step > 0 && step <= maxDowntime
 }
@@ -31,7 +31,7 @@ type round struct {
 	voters    int  // number of storage nodes, whether or not they responded
 	oldVoters int  // number of voters whose release does not compare clocks
 	isVoter   bool // this node is a voter
-	// guess allows a node that does not know the time to choose one without a majority.
+	// mayGuess allows a node that does not know the time to choose a time without a majority.
 	mayGuess bool
 }
 
@@ -44,8 +44,8 @@ func (r *round) align(own Reading, moment time.Time) []sample {
 	return all
 }
 
-// majority returns the first sample whose system clock a majority of the voters agree with. This node's clock is tried
-// first, and then the others, fastest response first.
+// majority returns the first sample whose system clock agrees with the clocks of a majority of the voters. This node's
+// clock is tried first, and then the other nodes' clocks, fastest response first.
 func (r *round) majority(all []sample) (sample, bool) {
 	if r.voters-r.oldVoters <= r.voters/2 {
 		return all[0], true // too many old nodes for any majority, so use this node's own clock
@@ -79,9 +79,9 @@ func (r *round) decide(own Reading, at time.Time) Reading {
 		if !own.Known || agreed.System.Sub(own.Now).Abs() > agreed.margin { // a smaller difference is network jitter
 			next.Now = agreed.System
 		}
-	case own.Known: // keep the current time, but note any contradiction: a paused virtual machine loses monotonic time, so this node may be the wrong one
+	case own.Known: // keep the current time, but record whether another node contradicts it: a paused virtual machine loses monotonic time, so this node's time might be the wrong one
 		next.Disputed = own.Disputed || contradicts(known, own.Now)
-	case r.oldVoters > 0: // during an upgrade the other nodes may have used their own clocks, so do the same
+	case r.oldVoters > 0: // during an upgrade the other nodes might have used their own system clocks, so use this node's system clock too
 		next.Now, next.Disputed = own.System, contradicts(known, own.System)
 		all, known = all[:1], nil
 	case len(known) > 0:
@@ -105,8 +105,8 @@ func contradicts(known []sample, now time.Time) bool {
 	return slices.ContainsFunc(known, func(s sample) bool { return s.Now.Sub(now).Abs() > MaxSkew })
 }
 
-// compareKnown orders undisputed times first, and then earlier times. An earlier time is safer, because less data
-// expires.
+// compareKnown orders undisputed times before disputed ones, and otherwise earlier times before later ones. An earlier
+// time is safer, because less data expires.
 func compareKnown(a, b sample) int {
 	switch {
 	case a.Disputed == b.Disputed:
@@ -118,8 +118,9 @@ func compareKnown(a, b sample) int {
 	}
 }
 
-// guess chooses a time when no majority agrees. It takes the earliest system clock that is not behind the latest time
-// that any node has saved. If there is no such clock or no saved time, it takes the median.
+// guess chooses a time when no majority agrees. It first finds the latest time that any node has saved. It then takes
+// the earliest system clock that is not behind that saved time. If there is no such clock or no saved time, it takes
+// the median of the system clocks.
 func guess(all []sample) (now time.Time, disputed bool) {
 	saved := slices.MaxFunc(all, func(a, b sample) int { return a.Now.Compare(b.Now) }).Now
 	sorted := slices.SortedFunc(slices.Values(all), func(a, b sample) int { return a.System.Compare(b.System) })
@@ -132,8 +133,9 @@ func guess(all []sample) (now time.Time, disputed bool) {
 
 // unconfirmed returns the unconfirmed jump that results from adopting newTime, and the wait until that jump is
 // confirmed automatically. Each node has its own previous time, and so sees its own jump. The result is the jump with
-// the shortest remaining wait. So if a single node saw the time pass normally, or has had it confirmed, all nodes
-// accept the new time. A new node without a saved time is ignored.
+// the shortest remaining wait. A node that saw the time pass normally, or whose jump is already confirmed, has no wait
+// at all. One such node is therefore enough for all nodes to accept the new time. A new node without a saved time is
+// ignored.
 func unconfirmed(newTime time.Time, all []sample) (jump, wait time.Duration) {
 	var views []Reading
 	for _, s := range all {

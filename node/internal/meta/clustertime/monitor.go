@@ -12,17 +12,21 @@ import (
 )
 
 const (
-	// The intervals between clock comparisons. startInterval applies until the cluster's time is known.
-	// unconfirmedInterval applies as long as that time is unconfirmed or differs from the system clock. Otherwise the
-	// constant interval applies.
+	// The intervals between clock comparisons:
+	//
+	//   - startInterval applies until the cluster's time is known.
+	//   - unconfirmedInterval applies as long as that time is unconfirmed or differs from the system clock.
+	//   - The constant named interval applies otherwise.
 	startInterval, unconfirmedInterval, interval = 100 * time.Millisecond, time.Second, 5 * time.Second
-	// roundTimeout limits one round of comparisons. It thereby also limits how inaccurate a peer's reading can be.
+	// roundTimeout limits one round of comparisons. The error of a peer's reading is at most half of the request's
+	// round trip, so this timeout also limits that error.
 	roundTimeout = 2 * time.Second
-	// MaxDelay is how long it can take a node to notice that its time differs from that of the other nodes.
+	// MaxDelay is how long it can take a node to notice that its time differs from the other nodes' time.
 	MaxDelay = interval + roundTimeout
-	// guessAfter is how long starting nodes whose clocks disagree wait for another node before they guess the time.
+	// guessAfter is how long starting nodes whose clocks disagree wait for a further node, which might complete a
+	// majority. They then guess the time.
 	guessAfter = 2 * time.Second
-	// saveInterval is how old the saved time may get.
+	// saveInterval is how often the cluster's time is saved to disk.
 	saveInterval = time.Minute
 )
 
@@ -35,8 +39,8 @@ type Options struct {
 	Edge bool
 	// Peers returns the other storage nodes.
 	Peers func() []wire.NodeID
-	// HasQuorum reports whether this node can reach a Raft quorum. Without one, the node guesses the time only if all
-	// its peers have responded.
+	// HasQuorum reports whether this node can reach a Raft quorum. Without a quorum, the node guesses the time only if
+	// all its peers have responded.
 	HasQuorum func() bool
 	// Read fetches the [Clock.Read] result of one peer.
 	Read   func(context.Context, wire.NodeID) (Reading, error)
@@ -109,7 +113,7 @@ func (m *Monitor) Confirm(callerTime time.Time) error {
 		return fmt.Errorf("the cluster's time is %s, but the caller's is %s: correct the wrong clock first",
 			m.clock.Now().UTC().Format(time.RFC3339), callerTime.UTC().Format(time.RFC3339))
 	}
-	if err := m.save(); err != nil { // succeed anyway: the disk may be full, and expired data is deleted only after the confirmation
+	if err := m.save(); err != nil { // succeed anyway: the disk might be full, and deleting expired data to free space needs this confirmation
 		m.opts.Logger.Warn("the confirmation of the time was not saved, and may be needed again after a restart", "error", err)
 	}
 	return nil
@@ -167,7 +171,7 @@ func (m *Monitor) collect(ctx context.Context, r *round, peers []wire.NodeID) (r
 		switch got := <-results; {
 		case errors.Is(got.err, ErrOldNode):
 			r.oldVoters++
-		case got.err != nil, got.margin > roundTimeout/2: // a very slow response is ignored too, because this process may have been paused
+		case got.err != nil, got.margin > roundTimeout/2: // a very slow response is ignored too, because this process might have been paused during the request
 			continue
 		default:
 			r.samples = append(r.samples, got.sample)
@@ -183,21 +187,21 @@ func (m *Monitor) collect(ctx context.Context, r *round, peers []wire.NodeID) (r
 
 // log logs the state changes since its last call, and reports whether the unconfirmed jump has changed.
 func (m *Monitor) log(now Reading) (changed bool) {
-	was, logger := m.logged, m.opts.Logger
+	previous, logger := m.logged, m.opts.Logger
 	m.logged = now
-	switch before, skewed := was.Skew().Abs() > MaxSkew, now.Skew().Abs() > MaxSkew; {
-	case skewed && !before:
+	switch wasSkewed, skewed := previous.Skew().Abs() > MaxSkew, now.Skew().Abs() > MaxSkew; {
+	case skewed && !wasSkewed:
 		logger.Warn("the system clock is wrong: the node uses the cluster's time and gives up its leaderships", "ahead", now.Skew().Round(time.Second))
-	case before && !skewed:
+	case wasSkewed && !skewed:
 		logger.Info("the system clock agrees with the cluster again")
 	}
-	changed = (now.Jump - was.Jump).Abs() > MaxSkew
+	changed = (now.Jump - previous.Jump).Abs() > MaxSkew
 	switch {
-	case now.Disputed && !was.Disputed:
+	case now.Disputed && !previous.Disputed:
 		logger.Warn("no majority of the clocks agrees: retention waits", "now", now.Now)
 	case changed && now.Jump != 0:
 		logger.Warn(`the time has jumped: retention waits for "quorate cluster confirm-time"`, "by", now.Jump.Round(time.Second), "now", now.Now)
-	case now.Confirmed() && was.Known && !was.Confirmed():
+	case now.Confirmed() && previous.Known && !previous.Confirmed():
 		logger.Info("the time is confirmed: retention continues", "now", now.Now)
 	}
 	return changed

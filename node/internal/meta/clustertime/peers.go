@@ -22,14 +22,17 @@ type Peers struct {
 }
 
 // List returns the other nodes whose clocks count toward a majority. It omits an unreachable node if the cluster works
-// without that node. That is the case if the node is lost (down for so long that its replicas are rebuilt elsewhere),
-// if it is still joining, or if this node is the only voter.
+// without that node. That is so in three cases:
+//
+//   - The unreachable node is lost, which means down for so long that its replicas are rebuilt elsewhere.
+//   - The unreachable node is still joining.
+//   - The local node is the only voter.
 func (p *Peers) List() []wire.NodeID {
 	table, alone := p.Table(), p.OnlyVoter()
 	return slices.DeleteFunc(p.Others(), func(id wire.NodeID) bool {
 		node, _ := table.Node(id)
-		// Trust the node's state only once the time is known. Before that, this node is starting, and its table may be
-		// stale.
+		// Trust the peer's state in the table only once the time is known. Before that, the local node is starting, and
+		// its table might be stale.
 		dispensable := p.Clock.Known() && (node.State == cluster.NodeLost || node.State == cluster.NodeJoining)
 		return (alone || dispensable) && !p.Linked(id)
 	})
@@ -44,8 +47,8 @@ func (p *Peers) Read(ctx context.Context, id wire.NodeID) (Reading, error) {
 	return r, err
 }
 
-// Confirm tells all nodes that an operator has confirmed the current time. A node that misses the request
-// learns of it at its next comparison.
+// Confirm notifies all nodes that an operator has confirmed the current time. A node that misses the request learns of
+// the confirmation at its next comparison of clocks.
 func (p *Peers) Confirm(ctx context.Context) {
 	peer.Gather[bool](ctx, p.Call, peer.MembersAndEdges(p.Table()), route.MethodConfirmTime, p.Clock.Now())
 }

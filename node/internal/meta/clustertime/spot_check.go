@@ -11,13 +11,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// spotPeers is how many nodes a spot check samples. If a majority has a different time, a check misses that with a
-// probability of at most 1/256.
+// spotPeers is how many nodes a spot check samples. If a majority of the nodes disagree with this node's time, the
+// probability that the sample contains none of them is at most 1/256.
 const spotPeers = 8
 
-// passesSpotCheck reports whether a node in a large cluster can skip comparing its clock with all storage nodes. It can
-// if its time is confirmed, and a random sample of nodes agrees with it. A spot check never changes the time: only a
-// majority does.
+// passesSpotCheck reports whether a node in a large cluster can skip comparing its clock with all storage nodes. The
+// node can skip that comparison if its time is confirmed, and a random sample of nodes agrees with that time. A spot
+// check never changes the time: only a majority does.
 func (m *Monitor) passesSpotCheck(ctx context.Context, peers []wire.NodeID) bool {
 	if own := m.clock.Read(); len(peers) <= 2*spotPeers || !own.Confirmed() || own.Skew().Abs() > tolerance/4 {
 		return false

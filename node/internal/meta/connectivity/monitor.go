@@ -2,7 +2,7 @@
 // It also decides whether the node is isolated: on the losing side of a network partition, so that its clients should
 // use another node.
 //
-// It sends no requests. All its information comes from the links' own heartbeats.
+// The package sends no requests. All its information comes from the links' own heartbeats.
 package connectivity
 
 import (
@@ -23,9 +23,9 @@ import (
 
 const (
 	checkInterval = 500 * time.Millisecond
-	// isolatedChecks is how many consecutive checks must find the node isolated. The delay leaves time to reconnect, or
-	// to find a third node that can relay the traffic. Checks are counted instead of timed, because the process may
-	// have been paused.
+	// isolatedChecks is how many consecutive checks must find the node isolated before the isolation is reported. The
+	// delay leaves time to reconnect, or to find a third node that can relay the traffic. The delay is a count of
+	// checks and not a duration, because a duration would also elapse while the process is paused and cannot reconnect.
 	isolatedChecks = 3
 	// faultChecks is how many consecutive checks must find no direct link before a fault is reported.
 	faultChecks = 6
@@ -109,7 +109,8 @@ func (m *Monitor) ShardLost(slot wire.Slot) error {
 }
 
 // MetaLost implements [failfast.Quorums]. It is like ShardLost, for the Raft group that holds the cluster's metadata.
-// It does not check for a reachable leader, because callers have already failed to reach one.
+// Unlike ShardLost, it does not check for a reachable leader, because its callers have already failed to reach the
+// leader.
 func (m *Monitor) MetaLost() error {
 	if err := m.Isolated(); err != nil && !hasQuorum(m.opts.Table().MetaVoters(), unreachable(m.Links()), "") {
 		return err

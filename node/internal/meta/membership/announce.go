@@ -11,15 +11,15 @@ import (
 )
 
 // Announcer keeps this node's entry in the cluster's metadata current. The entry has the node's addresses, its zone,
-// and the newest format level (version of the durable formats) that it supports.
+// and the newest format level that the node supports. A format level is a version of the durable formats.
 //
-// The cluster upgrades to a level once all nodes have announced it. An operator can hold the upgrade back with
+// The cluster upgrades to a level once all nodes have announced that level. An operator can hold the upgrade back with
 // [cluster.SettingUpgradeHold]. Nodes then announce only the cluster's current level.
 type Announcer struct {
 	Meta *cluster.Meta
 	Self cluster.Node
-	// Hold makes the Announcer turn that setting on before its first announcement, unless the cluster has already
-	// reached this build's level.
+	// Hold makes the Announcer turn on [cluster.SettingUpgradeHold] before the first announcement, unless the cluster
+	// has already reached this build's level.
 	Hold   bool
 	Logger *slog.Logger
 }
@@ -39,8 +39,8 @@ func (a *Announcer) Run(ctx context.Context) error {
 	return nil
 }
 
-// announce updates this node's entry in the table if it is outdated, and reports whether the upgrade was held at the
-// time.
+// announce updates this node's entry in the table if the entry is outdated. It reports whether the upgrade was held at
+// the time.
 func (a *Announcer) announce(ctx context.Context) (held bool, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()
@@ -71,8 +71,8 @@ func (a *Announcer) announce(ctx context.Context) (held bool, _ error) {
 	return held, err
 }
 
-// startHold turns on the upgrade hold if a.Hold is set. It then clears a.Hold, so that an operator can release the hold
-// without restarting this node.
+// startHold turns on the upgrade hold if a.Hold is set. It then clears a.Hold. Otherwise this node would turn the hold
+// on again each time an operator released it.
 func (a *Announcer) startHold(ctx context.Context) error {
 	t := a.Meta.Table()
 	if a.Hold && t.Level() < cluster.FormatLevel && !cluster.UpgradeHeld(t) && !mutant.On(mutant.NodeHoldIgnored) { // mutant.On is false except in tests that plant a bug

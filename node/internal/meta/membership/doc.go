@@ -3,5 +3,6 @@
 // ([RemovalWatch]), and monitors the gossip protocol ([GossipMonitor]).
 //
 // The peer list is also kept on disk, so it is available before the node has opened the Raft group for cluster
-// metadata. A removed node still has a valid certificate, but its peers answer only that it was removed.
+// metadata. A removed node still has a valid certificate, but its peers respond to its requests only with the news of
+// its removal.
 package membership

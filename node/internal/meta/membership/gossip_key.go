@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	// settingGossipKey is the cluster setting that holds the gossip key once it has
-	// been rotated. It overrides the key in the nodes' configurations.
+	// settingGossipKey is the cluster setting that holds the gossip key after a key rotation. The setting overrides the
+	// key in the nodes' configurations.
 	settingGossipKey = "gossip.key"
 	// gossipKeyBytes is the length of an AES-256 key.
 	gossipKeyBytes = 32
@@ -33,8 +33,8 @@ func ParseGossipKey(text string) (cluster.Secret, error) {
 	return cluster.Secret(key), nil
 }
 
-// RotateGossipKey returns a command that stores a new gossip key in the cluster's settings, from which all nodes adopt
-// it.
+// RotateGossipKey returns a command that stores a new gossip key in the cluster's settings. All nodes then adopt the
+// key from there.
 func RotateGossipKey() cluster.Command {
 	return cluster.PutSetting{Key: settingGossipKey, Value: NewGossipKey()}
 }

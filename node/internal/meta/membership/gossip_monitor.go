@@ -28,8 +28,8 @@ func GossipSeeds(table *cluster.Table, self wire.NodeID) (seeds []string) {
 	return seeds
 }
 
-// GossipMonitor warns about peers that answer RPCs but are missing from the gossip protocol's member list. That means
-// that their gossip key differs, or that a gossip port is closed.
+// GossipMonitor warns about peers that answer RPCs but are missing from the gossip protocol's member list. Either such
+// a peer has a different gossip key than this node, or a gossip port is closed.
 type GossipMonitor struct {
 	Self  wire.NodeID
 	Table func() *cluster.Table

@@ -14,9 +14,9 @@ import (
 // votersTTL is how long the list of voters is reused. It is far below Raft's election timeout.
 const votersTTL = 100 * time.Millisecond
 
-// IdleFollowers identifies the Raft followers that need heartbeats less often. It is for the meta group, which is the
-// Raft group for the cluster's metadata. Every storage node is a member of that group, but at most five are voters. The
-// non-voters are the idle followers.
+// IdleFollowers identifies the idle followers, which are the Raft followers that need heartbeats less often than voters
+// do. It is used for the meta group, which is the Raft group for the cluster's metadata. Every storage node is a member
+// of that group, but at most five are voters. The non-voters are the idle followers.
 type IdleFollowers struct {
 	// Meta returns nil until the group is open.
 	Meta func() *cluster.Meta
@@ -31,8 +31,8 @@ type voterList struct {
 	at    time.Time
 }
 
-// Idle implements [raftnet.Options.Idle]. A node of an earlier release is never idle, because it would forget its
-// leader between slow heartbeats.
+// Idle implements [raftnet.Options.Idle]. A node that runs an earlier release is never idle, because that node would
+// forget its leader between the infrequent heartbeats.
 func (f *IdleFollowers) Idle(follower raftnet.Server) (connected time.Time, idle bool) {
 	meta, link := f.Meta(), f.Link(follower.Node)
 	if meta == nil || !meta.IsLeader() || !link.CanIdle() {

@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Admit adds a machine to the cluster without a join token. The machine must already have proved that it has the shared
-// join secret for its role, which is either edge node or storage node. Admit creates a token and passes it to
-// [Joins.Redeem] immediately.
+// Admit adds a machine that has no join token to the cluster. The machine must already have proved that it has the
+// shared join secret for its role, which is either edge node or storage node. Admit creates a token on the machine's
+// behalf, and passes that token to [Joins.Redeem] immediately.
 func (s *Joins) Admit(ctx context.Context, r *JoinRequest, edge bool) (wire.NodeID, error) {
 	if err := s.meta.Refresh(ctx); err != nil {
 		return "", err

@@ -16,8 +16,9 @@ import (
 
 // Joins creates join tokens and redeems them.
 //
-// A join token admits one node, and expires. The cluster's metadata holds a [cluster.Ticket] for each token, with only
-// the hash of the token's secret. A request without a valid token or shared join secret writes nothing to the Raft log.
+// A join token admits one node, and expires. The cluster's metadata holds a [cluster.Ticket] for each token. The ticket
+// has the hash of the token's secret, but not the secret itself. A request without a valid token or shared join secret
+// writes nothing to the Raft log.
 type Joins struct {
 	self   wire.NodeID
 	meta   *cluster.Meta
@@ -30,8 +31,8 @@ func NewJoins(self wire.NodeID, meta *cluster.Meta, wall clock.Wall, logger *slo
 	return &Joins{self: self, meta: meta, wall: wall, logger: logger}
 }
 
-// CreateToken registers a token that expires after lifetime. The caller adds the
-// CA's fingerprint.
+// CreateToken registers a token that expires after lifetime. The caller must add the CA's fingerprint to the returned
+// token.
 func (s *Joins) CreateToken(ctx context.Context, lifetime time.Duration) (JoinToken, error) {
 	return s.create(ctx, lifetime, cluster.Ticket{})
 }

@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	// linkPollInterval is how often a draining node, which is one that is being taken out of service, checks whether it
-	// has lost a connection to a peer.
+	// linkPollInterval is how often a draining node checks whether it has lost a connection to a peer. A draining node
+	// is one that is being taken out of service.
 	linkPollInterval = 100 * time.Millisecond
 	// removalQueryTimeout bounds one round of queries to the peers.
 	removalQueryTimeout = time.Second
@@ -37,7 +37,8 @@ type RemovalOptions struct {
 }
 
 // RemovalWatch detects that this node was removed from the cluster. The removal rarely reaches the node's own copy of
-// the cluster's metadata, because peers close their connections to the node as soon as they have applied it.
+// the cluster's metadata, because peers close their connections to the node as soon as they have applied the removal.
+// RemovalWatch therefore queries the peers.
 type RemovalWatch struct {
 	opts     RemovalOptions
 	reported atomic.Bool
@@ -62,8 +63,8 @@ func (w *RemovalWatch) Run(ctx context.Context) error {
 		var poll <-chan time.Time
 		if w.Leaving() {
 			poll = time.After(linkPollInterval)
-			if now := w.opts.LostLinks(); now != lost {
-				lost = now
+			if count := w.opts.LostLinks(); count != lost {
+				lost = count
 				w.Check(ctx)
 			}
 		}
@@ -76,17 +77,17 @@ func (w *RemovalWatch) Run(ctx context.Context) error {
 	}
 }
 
-// Check asks the peers whether this node was removed, and reports whether it was. If a peer says so, Check stops the
-// node.
+// Check queries the peers, and reports whether this node was removed. If a peer responds that the node was removed,
+// Check stops the node.
 func (w *RemovalWatch) Check(ctx context.Context) bool {
 	if w.opts.Peers.IsRemoved(w.opts.Self) {
-		return true // this node's own peer list shows the removal, so the monitor of the node's store identity stops the node
+		return true // this node's own peer list shows the removal; the monitor of the store's identity reads that list too, and stops the node
 	}
 	ctx, cancel := context.WithTimeout(ctx, removalQueryTimeout)
 	defer cancel()
-	var all sync.WaitGroup
+	var queries sync.WaitGroup
 	for _, id := range w.opts.Peers.Others() {
-		all.Go(func() {
+		queries.Go(func() {
 			a, err := w.opts.Query(ctx, id)
 			if err == nil && a.Removed && !w.reported.Swap(true) {
 				w.opts.Stop(id)
@@ -96,6 +97,6 @@ func (w *RemovalWatch) Check(ctx context.Context) bool {
 			}
 		})
 	}
-	all.Wait()
+	queries.Wait()
 	return w.reported.Load()
 }

@@ -24,7 +24,7 @@ type PeerListOptions struct {
 	FS         vfs.FS
 	Dir        string
 	// Table returns the cluster's metadata. The table is empty until the node has opened the Raft group that replicates
-	// it.
+	// the table.
 	Table  func() *cluster.Table
 	Logger *slog.Logger
 }
@@ -52,8 +52,8 @@ func (p *PeerList) Load() {
 	p.stored.Store(stored)
 }
 
-// Update adopts the nodes of a newer table and saves them. If the nodes have changed, it calls onChange before it
-// writes to disk.
+// Update adopts the nodes of a table that is newer than the stored list, and saves them. If the nodes have changed,
+// Update calls onChange before it writes to disk.
 func (p *PeerList) Update(t *cluster.Table, onChange func()) {
 	if stored := p.stored.Load(); t.Index() <= stored.Index || slices.Equal(stored.Nodes, t.Nodes()) {
 		return
@@ -104,8 +104,8 @@ func (p *PeerList) Others() []wire.NodeID {
 	return slices.DeleteFunc(slices.Compact(all), func(id wire.NodeID) bool { return id == p.opts.Self || p.IsRemoved(id) })
 }
 
-// DisconnectRemoved calls the given function for each removed peer. The function must close the peer's connection
-// permanently, because the peer's certificate is still valid.
+// DisconnectRemoved calls the given function for each removed peer. The function must close the peer's connection and
+// refuse later ones. The peer's certificate is still valid, so the peer could otherwise reconnect.
 func (p *PeerList) DisconnectRemoved(disconnect func(wire.NodeID)) {
 	for _, node := range p.nodes() {
 		if node.State == cluster.NodeRemoved && node.ID != p.opts.Self {
@@ -114,8 +114,8 @@ func (p *PeerList) DisconnectRemoved(disconnect func(wire.NodeID)) {
 	}
 }
 
-// RefuseRemoved answers an RPC if its caller was removed, and reports whether it
-// did. The caller learns of its removal and nothing else.
+// RefuseRemoved answers an RPC if the node that sent the RPC was removed, and reports whether it answered. That node
+// learns of its removal and nothing else.
 func (p *PeerList) RefuseRemoved(from wire.NodeID, method uint8, reply func([]byte, error)) bool {
 	if !p.IsRemoved(from) {
 		return false

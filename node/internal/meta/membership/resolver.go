@@ -9,8 +9,9 @@ import (
 
 // Resolver finds the network addresses of peers for the transport between nodes (package mux).
 //
-// If the peer list and the configuration have different addresses for a node, either may be the newer one. So each call
-// picks one of the two at random. With strict alternation, a periodic caller could get the stale address every time.
+// If the peer list and the configuration have different addresses for a node, either address might be the newer one. So
+// each call picks one of the two at random. Taking turns would not be enough: a caller that happens to make every
+// second call would get the stale address every time.
 type Resolver struct {
 	peers      *PeerList
 	configured map[wire.NodeID]string

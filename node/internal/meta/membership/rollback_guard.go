@@ -11,9 +11,9 @@ import (
 	"github.com/quorate/quorate/node/identity"
 )
 
-// RollbackGuard stops a node whose binary is too old for the cluster's format level, which is the version of the
-// durable formats that the cluster writes. It saves the level in a file, so that the node stops before it opens a
-// database that it cannot read.
+// RollbackGuard stops a node whose binary is too old for the cluster's format level. That level is the version of the
+// durable formats that the cluster writes. The guard saves the level in a file. At the next start, a binary that is too
+// old can then stop before it opens a database that it cannot read.
 type RollbackGuard struct {
 	FS     vfs.FS
 	Dir    string
@@ -24,8 +24,8 @@ type RollbackGuard struct {
 func (g RollbackGuard) Check() error { return checkLevel(g.stored()) }
 
 // Follow returns a function to call with each new version of the cluster's metadata table. That function saves the
-// table's format level, and calls fail if this build cannot read the level. That can happen if the cluster was upgraded
-// while this node was down.
+// table's format level, and calls fail if this build does not support the level. The level can be unsupported if the
+// cluster was upgraded while this node was down.
 func (g RollbackGuard) Follow(fail func(error)) func(*cluster.Table) {
 	stored := g.stored()
 	return func(t *cluster.Table) {

@@ -1,6 +1,6 @@
-// Package startup records why a starting node is blocked, so that its log, its
-// peers and its HTTP clients can all be given the same reason. A [SetupError] marks
-// a failure that a restart cannot fix, so that a supervisor does not restart the node.
+// Package startup records why a starting node is blocked, so that the node can report the same reason in its log, to
+// its peers and to its HTTP clients. A [SetupError] marks a failure that a restart cannot fix, so that a supervisor
+// does not restart the node.
 package startup
 
 import (
@@ -15,8 +15,8 @@ import (
 // LogInterval is how often a blocked node logs what it waits for.
 const LogInterval = 5 * time.Second
 
-// marker is the text that identifies a blocked node's error. Nodes of all releases search for it, so it must not
-// change.
+// marker is the text that identifies a blocked node's error. Nodes of all releases search for this text in their peers'
+// errors, so the text must not change.
 const marker = " waits: "
 
 // Wait holds the reason why a starting node is blocked. The zero value means that the node is not blocked. A Wait is

@@ -11,17 +11,17 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// AsUpload runs work that counts as one of a user's concurrent uploads.
+// AsUpload calls the function work. While work runs, it counts as one of a user's concurrent uploads.
 func (s *Service) AsUpload(app wire.AppID, user wire.UserID, work func() error) error {
 	return s.uploads.run(appUser{app, user}, maxUploadsPerUser, work)
 }
 
-// Copy copies a file that a reader may see, and returns the message element that refers to the copy. The parameter
-// target is the command that creates the copy. If the deadline passes, Copy returns nil after its current step, and the
-// next call resumes the work.
+// Copy copies a file, and returns the message element that refers to the copy. The parameter from identifies the user,
+// who must be allowed to read the file. The parameter target is the command that creates the copy. If the deadline
+// passes, Copy finishes its current step, and returns a nil element without an error. The next call resumes the work.
 //
-// The copy does not share the original's blobs (its content in the file store). A blob's location and lifetime are tied
-// to the one file row that names it.
+// The copy does not share the original's blobs, which hold a file's content in the file store. Sharing is impossible
+// because a blob's location and lifetime are tied to the one file row that names the blob.
 func (s *Service) Copy(ctx context.Context, from state.Reader, id string, target *state.BeginCopy, deadline time.Time) (*pb.Element, error) {
 	owner := state.Reader{App: from.App, Conversation: target.Conversation, User: from.User}
 	if file, err := s.load(ctx, owner, target.ID); err == nil && file.Finished {
@@ -66,12 +66,12 @@ func (s *Service) beginCopy(ctx context.Context, source state.FileRow, user wire
 // copyPart appends the next part of the source to a file.
 func (s *Service) copyPart(ctx context.Context, source, file state.FileRow) error {
 	index := len(file.Parts)
-	from := s.open(ctx, source, source.Parts[index:index+1])
-	defer func() { _ = from.Close() }()
-	if err := s.Charge(ctx, file.App, file.Owner, from.size); err != nil {
+	content := s.open(ctx, source, source.Parts[index:index+1])
+	defer func() { _ = content.Close() }()
+	if err := s.Charge(ctx, file.App, file.Owner, content.size); err != nil {
 		return err
 	}
-	part, err := s.put(ctx, file, from, from.size)
+	part, err := s.put(ctx, file, content, content.size)
 	if err != nil {
 		return err
 	}
