@@ -80,8 +80,8 @@ func (w *RemovalWatch) Run(ctx context.Context) error {
 // Check queries the peers, and reports whether this node was removed. If a peer responds that the node was removed,
 // Check stops the node.
 func (w *RemovalWatch) Check(ctx context.Context) bool {
-	if w.opts.Peers.IsRemoved(w.opts.Self) { // this node's own peer list shows the removal; in that case, the monitor of the node's store identity stops the node
-		return true // this node's own peer list shows the removal; the monitor of the store's identity reads that list too, and stops the node
+	if w.opts.Peers.IsRemoved(w.opts.Self) {
+		return true // this node's own peer list shows the removal; in that case, the monitor of the node's store identity stops the node
 	}
 	ctx, cancel := context.WithTimeout(ctx, removalQueryTimeout)
 	defer cancel()
