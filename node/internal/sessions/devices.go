@@ -61,8 +61,8 @@ func (m *Manager) EndLogin(ctx context.Context, app wire.AppID, session string, 
 	if logout.Device == "" || !cluster.KnowsRules(m.opts.Table()) {
 		return nil
 	}
-	// Mark this session as closing before checking for others. If two sessions close at once, at least one of them then
-	// finds no other, and signs the device out.
+	// Mark this session as closing before checking for other sessions of the device. If two sessions close at once, at
+	// least one of them then finds no other session, and signs the device out.
 	m.registry.markClosing(session)
 	// If the check fails, assume that there is no other session. Signing the device out by mistake is safer than
 	// leaving it signed in.

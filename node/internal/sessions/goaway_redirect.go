@@ -14,17 +14,18 @@ import (
 )
 
 // isolatedMoveDelay applies to a session that starts while this node is isolated (cut off from the rest of the
-// cluster). The client is asked to move to another node only after this delay. That node may be isolated too, so
-// without a delay the client could reconnect in a tight loop.
+// cluster). The client is asked to move to another node only after this delay. The other node might be isolated too, so
+// without a delay the client might reconnect in a tight loop.
 const isolatedMoveDelay = 2 * time.Second
 
-// moveTimeout is how long a client that was asked to move has before [Manager.Shed] may disconnect it.
+// moveTimeout is how much time a client gets to move to another node. After that time, [Manager.Shed] is allowed to
+// disconnect the client.
 const moveTimeout = 5 * time.Second
 
 // Edges is the directory of edge nodes, which serve clients but store no data.
 type Edges interface {
-	// List returns the edges for an app's clients that are connected to clientNode, best first. An empty list means
-	// that the clients should use the storage nodes.
+	// List returns the edges to which an app's clients can go from clientNode, best first. An empty list means that the
+	// clients should use the storage nodes.
 	List(clientNode wire.NodeID, app wire.AppID) []cluster.Node
 	// Other returns the best edge for an app's client that is leaving clientNode.
 	Other(clientNode wire.NodeID, app wire.AppID) (cluster.Node, bool)
@@ -43,8 +44,9 @@ func (m *Manager) Goaway(within time.Duration) {
 	}
 }
 
-// Shed asks up to n more native clients to move now, and returns how many it asked. With force, it also disconnects up
-// to n clients that ignored an earlier request, such as those that reach the cluster only through a load balancer.
+// Shed asks up to n native clients that have not been asked yet to move to another node now. It returns how many
+// clients it asked. With force, it also disconnects up to n clients that ignored an earlier request. For example, a
+// client ignores the request if it reaches the cluster only through a load balancer.
 func (m *Manager) Shed(n int, force bool) int {
 	fresh, overdue := m.registry.toMove(n)
 	for _, s := range fresh {
@@ -75,8 +77,8 @@ func (m *Manager) AdvertiseAt(edge wire.NodeID, s *session.Session) {
 }
 
 // otherEdge returns the edge to which a client should move from clientNode, or nil if there is none. It also returns
-// nil if clientNode is a storage node. Such a client has chosen to use storage nodes, and picks the next one from its
-// own list.
+// nil if clientNode is a storage node. A client of a storage node has chosen to use storage nodes, and picks the next
+// one from its own list.
 func (m *Manager) otherEdge(clientNode wire.NodeID, s *session.Session) *pb.NodeInfo {
 	if !m.opts.Table().IsEdge(clientNode) {
 		return nil
@@ -124,8 +126,8 @@ func (m *Manager) failoverList(clientNode wire.NodeID, all []cluster.Node) []*pb
 }
 
 // outsideZone removes the other nodes in clientNode's zone from a failover list, if at least two other zones accept
-// clients. Clients try the list in random order, so after a zone failure each dead node in the list would cost them a
-// timeout.
+// clients. If clientNode's zone fails, those nodes are dead too. Clients try the list in random order, so each dead
+// node in the list might cost a client a timeout.
 func outsideZone(clientNode *cluster.Node, all []cluster.Node, accepting func(wire.NodeID) bool) []cluster.Node {
 	zones := map[string]bool{}
 	for i := range all {
@@ -179,8 +181,8 @@ func (m *Manager) ClientURLsFor(app wire.AppID) (urls []string) {
 	return urls
 }
 
-// OwnURLs lists the URLs by which a client may have reached this node, its own first. Unlike ClientURLs, it neither
-// reads nor updates the load estimates of the edges.
+// OwnURLs lists the URLs by which a client might have reached this node. The node's own URL normally comes first.
+// Unlike ClientURLs, OwnURLs neither reads nor updates the load estimates of the edges.
 func (m *Manager) OwnURLs() []string {
 	if own, ok := m.opts.Table().Edge(m.opts.Self); ok {
 		return []string{m.opts.BaseURL(own.Addresses.HTTP)}

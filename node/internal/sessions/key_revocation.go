@@ -15,19 +15,19 @@ var errKeyRevoked = wire.Errorf(wire.CodeUnauthenticated, "session", "the key th
 var errAppClosed = wire.Errorf(wire.CodeUnauthenticated, "session", "the app was deleted, or is being restored")
 
 // FollowKeys returns a function to call with each new version of the cluster's metadata table. When an app's keys or
-// the operator keys have changed, that function closes the native-protocol sessions that depend on a revoked key. It
-// then calls onKeysChanged, so that other protocols can do the same.
+// the operator keys have changed, that function closes the native-protocol sessions that depend on a revoked key. The
+// function then calls onKeysChanged, so that other protocols can close their sessions too.
 func (m *Manager) FollowKeys(onKeysChanged func(*cluster.Table)) func(*cluster.Table) {
 	seen := m.opts.Table()
-	return func(now *cluster.Table) {
-		if sameKeys(seen, now) && slices.Equal(seen.OperatorKeys(), now.OperatorKeys()) {
+	return func(table *cluster.Table) {
+		if sameKeys(seen, table) && slices.Equal(seen.OperatorKeys(), table.OperatorKeys()) {
 			return
 		}
-		seen = now
+		seen = table
 		for _, s := range m.registry.native() {
-			m.checkSigningKey(now, s)
+			m.checkSigningKey(table, s)
 		}
-		onKeysChanged(now)
+		onKeysChanged(table)
 	}
 }
 

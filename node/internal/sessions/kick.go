@@ -20,17 +20,18 @@ import (
 // session with each tag.
 var (
 	errReplaced = loginEnded(wire.EndTagTaken)
-	// This node lost contact with the user's shard for so long that the shard released the tag. The client signs in
-	// again and reclaims the tag.
+	// errLeaseExpired means that this node lost contact with the user's shard for so long that the shard released the
+	// tag. The client signs in again and reclaims the tag.
 	errLeaseExpired = wire.Errorf(wire.CodeUnavailable, "session", "the node was away: sign in again")
-	// A client may abandon a sign-in, for example during a leader election, and sign in again. If the abandoned sign-in
-	// is applied last, it takes the tag from the client's live session.
+	// errOwnSignIn means that the session lost its tag to another sign-in of the same client. A client might abandon a
+	// sign-in, for example during a leader election, and sign in again. If the abandoned sign-in is applied last, it
+	// takes the tag from the client's live session.
 	errOwnSignIn = wire.Errorf(wire.CodeUnavailable, "session", "another sign-in of this client has taken the tag: sign in again")
 )
 
 // loginEnded returns the error for a login that has ended. If another login has replaced this one, the error has the
-// code "conflict", which stops all published client versions from reconnecting. Otherwise two devices would keep
-// replacing each other.
+// code "conflict", which stops all published client versions from reconnecting. If the replaced client did reconnect,
+// two devices would keep replacing each other.
 func loginEnded(reason wire.EndReason) *wire.Error {
 	e := &wire.Error{Code: wire.CodeUnauthenticated, Op: "session", Text: "the user was signed out", Ended: reason}
 	switch reason {
@@ -153,7 +154,8 @@ func (m *Manager) Refresh(s *session.Session) {
 	}
 }
 
-// updateNameAndAvatar sets a session's name and avatar, unless it has newer ones.
+// updateNameAndAvatar copies a profile's name and avatar to a session, unless the session already has that version of
+// the profile or a newer one.
 func updateNameAndAvatar(s *session.Session, profile *session.Face) {
 	for profile != nil {
 		if had := s.Face.Load(); had != nil && had.Updated >= profile.Updated || s.Face.CompareAndSwap(had, profile) {
@@ -162,8 +164,8 @@ func updateNameAndAvatar(s *session.Session, profile *session.Face) {
 	}
 }
 
-// Reconnected is called when this node's stream to a shard is restored. The shard may have released tags in the
-// meantime, so Reconnected rechecks the sessions that hold a tag there.
+// Reconnected is called when this node's stream to a shard is restored. The shard might have released tags while the
+// stream was down, so Reconnected rechecks the sessions that hold a tag in that shard.
 func (m *Manager) Reconnected(id wire.ShardID) {
 	inShard := func(app wire.AppID, user wire.UserID) bool {
 		r, ok := m.opts.Table().Route(wire.SlotOf(app, string(user)))

@@ -72,17 +72,19 @@ type Options struct {
 
 // Manager owns the sessions of this node.
 //
-// When a node dies, all its clients reconnect at once, so a reconnect must be cheap. It takes the following requests
-// between nodes, which TestReturnCosts checks:
+// When a node dies, all its clients reconnect at once, so a reconnect must be cheap. A reconnect takes the following
+// requests between nodes. TestReturnCosts checks this list.
 //
 //   - The sign-in is one linearizable read. It fetches the user's ban, revoked logins and profile, and the last offset
-//     of the user's event log. A known device causes no write on the same day.
-//   - Subscribing to the user's event log, which marks the user online, is one request. The user's state is read again
-//     only if the log has grown since the sign-in, or if the session has a tag.
-//   - Subscribing to the user's chat list is one request. The response carries the list's version, its totals, and the
-//     chats whose stored rows may still change. The list itself is queried only if the client has a different version.
-//   - The title of a direct chat is the other user's name. It takes one subscription for each such user that the node
-//     is not subscribed to yet. These requests are batched, so a changed title can arrive just after the list.
+//     of the user's event log. A device that has already signed in on the same day causes no write.
+//   - Subscribing to the user's event log is one request. The subscription marks the user as online. The user's state
+//     is read again only if the log has grown since the sign-in, or if the session has a tag.
+//   - Subscribing to the user's chat list is one request. The response carries the list's version, the list's totals,
+//     and the chats whose stored rows might still change. The list itself is queried only if the client has a different
+//     version.
+//   - The title of a direct chat is the other user's name. Keeping the titles current takes one subscription for each
+//     such user, unless the node is already subscribed to that user. These requests are batched, so a changed title can
+//     arrive just after the list.
 //
 // A reconnect needs no Raft round, unless the user was offline for more than 3 s, or the session has a tag or a will.
 // In a cluster that has not been upgraded to format level 20, a reconnect costs more: it repeats the sign-in's read,
@@ -97,8 +99,8 @@ type Manager struct {
 // New returns a manager without sessions.
 func New(opts Options) *Manager { return &Manager{opts: opts} }
 
-// NewIncarnation returns a unique name for one run of a node. After the node restarts, the new name lets shard leaders
-// recognize the session state of the earlier run as orphaned.
+// NewIncarnation returns a unique name for one run of a node. The name changes when the node restarts. So shard leaders
+// can recognize that the session state stored under the earlier name is orphaned.
 func NewIncarnation(node wire.NodeID) string {
 	name := newName()
 	if suffix := "/" + name[:8]; len(node)+len(suffix) <= wire.MaxIDBytes {

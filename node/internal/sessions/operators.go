@@ -61,8 +61,8 @@ func (m *Manager) signInOperator(ctx context.Context, hello *pb.Hello, secret st
 	}, nil
 }
 
-// auditOf returns the audit log recorder for a session that signed in with an access token. Only sessions of the app
-// itself and of the CLI are audited, so it returns nil for an ordinary user.
+// auditOf returns the audit log recorder for a session that signed in with an access token. Only two kinds of session
+// are audited: those that act as the app itself, and those of the CLI. auditOf returns nil for an ordinary user.
 func (m *Manager) auditOf(ctx context.Context, id *auth.Identity, agent string) *audit.Session {
 	commandLine := strings.HasPrefix(agent, commandLineAgent)
 	if id.User != "" && !commandLine {

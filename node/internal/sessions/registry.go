@@ -35,17 +35,17 @@ type registry struct {
 	atLastGC      int                         // number of sessions at the last garbage collection
 }
 
-// A garbage collection is due when the number of sessions has grown by minGrowth. In a large registry, the growth must
-// also be at least the current number divided by growthDivisor. This keeps the cost of collections per session
-// constant.
+// A garbage collection is due when the number of sessions has grown by minGrowth since the last collection. In a large
+// registry, the growth must also be at least the current number divided by growthDivisor. A collection costs more as
+// the heap grows, so this second rule keeps the cost per session constant.
 const minGrowth, growthDivisor = 512, 8
 
 // collectionDue is called after a sign-in, and reports whether to force a garbage collection. A sign-in allocates ten
 // times as much memory as the session retains, and Go does not compact the heap. If a thousand clients arrived without
 // a collection, fragmentation would double the memory of each session for its lifetime.
 //
-// Only net growth triggers a collection, because sessions that replace others reuse the freed memory. Otherwise an
-// overloaded node with reconnecting clients would spend most of its time collecting.
+// Only net growth triggers a collection, because a session that replaces another session reuses the freed memory. If
+// every sign-in counted, an overloaded node with reconnecting clients would spend most of its time collecting.
 func (l *registry) collectionDue() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -101,20 +101,20 @@ func (l *registry) open(s frontend.Session) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.initLocked()
-	_, again := l.others[s.Name]
-	if !again {
+	_, existed := l.others[s.Name]
+	if !existed {
 		k := userKey{s.App, s.User}
 		l.user[k] = append(l.user[k], userSession{name: s.Name})
 	}
 	l.others[s.Name] = s
-	return !again
+	return !existed
 }
 
 // end removes a session of another protocol, and reports whether it was there.
 func (l *registry) end(s frontend.Session) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if _, there := l.others[s.Name]; !there {
+	if _, found := l.others[s.Name]; !found {
 		return false
 	}
 	delete(l.others, s.Name)
@@ -127,7 +127,7 @@ func (l *registry) end(s frontend.Session) bool {
 func (l *registry) markClosing(name string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if _, there := l.others[name]; there {
+	if _, found := l.others[name]; found {
 		l.closing[name] = true
 	}
 }
@@ -169,7 +169,8 @@ func (l *registry) connections(app wire.AppID, users []wire.UserID) (all []prese
 	return all
 }
 
-// toPing returns the given users' sessions on one device that can be pinged. Only sessions of other protocols can be.
+// toPing returns the sessions that the given users have on one device, and that can be pinged. Native sessions cannot
+// be pinged in this way, so the result has only sessions of other protocols.
 func (l *registry) toPing(app wire.AppID, users []wire.UserID, device string) (all []frontend.Session) {
 	if device == "" {
 		return nil

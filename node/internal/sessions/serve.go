@@ -10,12 +10,12 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// RenewInterval is how often a busy session may continue on a new goroutine. A goroutine's stack grows under load, and
-// a new goroutine starts with a small stack again. The switch has no measurable cost.
+// RenewInterval is the shortest time between two moves of a busy session to a new goroutine. A goroutine's stack grows
+// under load, and a new goroutine starts with a small stack again. The move has no measurable cost.
 //
-// Ending the old goroutine also returns its unused GC assist credit, which is marking work that it did in advance, to
-// the runtime. If thousands of sessions each kept their credit, they would together do a whole garbage collection at
-// once, and stall the node.
+// Ending the old goroutine also returns its unused GC assist credit to the runtime. That credit stands for marking work
+// that the goroutine did in advance for the garbage collector. If thousands of sessions each kept their credit, they
+// would together do a whole garbage collection at once, and stall the node.
 const RenewInterval = 200 * time.Millisecond
 
 // Serve runs a session of the native protocol. When the session returns [session.ErrRenew], Serve arranges for it to

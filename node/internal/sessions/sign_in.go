@@ -205,7 +205,7 @@ func (m *Manager) claim(ctx context.Context, id *auth.Identity, known *state.Dev
 		}
 	}
 	token := id.Fingerprint
-	if hello.GetLogin() != 0 || hello.GetReconnect() { // skip the fingerprint on a reconnect: a client that signs its own tokens has a new one each time
+	if hello.GetLogin() != 0 || hello.GetReconnect() { // skip the fingerprint on a reconnect: a client that signs its own tokens has a new token on every reconnect
 		token = 0
 	}
 	err := m.recordDevice(ctx, id, known, state.DeviceInfo{Name: id.Device, Platform: id.Platform, Agent: hello.GetAgent(), Tag: hello.GetTag()}, token)

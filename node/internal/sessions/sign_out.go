@@ -23,7 +23,7 @@ const lossRetryDelay = time.Second
 // room. signedOut is false if the session ended without signing out. Such a session is called lost.
 func (m *Manager) release(s frontend.Session, signedOut bool) {
 	announced := s
-	announced.Name = handover.FirstName(s.Name) // the name from before any move between nodes, which the ClientOnline hook was given
+	announced.Name = handover.FirstName(s.Name) // use the name that the ClientOnline hook was given, which is the session's name before any move between nodes
 	m.opts.Engine(s.App).ClientOffline(announced, signedOut, m.opts.Shards.Go)
 	hasState := s.Tag != "" || s.HasWill || s.InRoom
 	switch {
@@ -70,8 +70,8 @@ func (m *Manager) logout(ctx context.Context, s frontend.Session, tag string) er
 }
 
 // reportLost reports a session as lost, and retries until the shard's leader accepts the report or ctx is done. It
-// gives up if this node is an edge that has lost its app keys, because such a node may not send reports. The leader
-// then releases the state of all this node's sessions after [presence.Lease].
+// gives up if this node is an edge that has lost its app keys, because such a node is not allowed to send reports. The
+// leader then releases the state of all this node's sessions after [presence.Lease].
 func (m *Manager) reportLost(ctx context.Context, s frontend.Session, cancelWill bool) {
 	for ctx.Err() == nil && !m.opts.Table().Keyless(m.opts.Self) {
 		loss := presence.Loss{App: s.App, User: s.User, Tag: s.Tag, Session: s.Name, Others: s.Replaced || m.Count(s.App, s.User) > 0, CancelWill: cancelWill}

@@ -59,7 +59,7 @@ func decodeProbe(b []byte) (probe, error) {
 func (m *Manager) IsThere(ctx context.Context, h leanmessage.Holder) bool {
 	i := strings.LastIndexByte(h.Node, '/')
 	if i < 0 {
-		return true // the incarnation is normally "node/suffix", but a long node ID is left out, so the node cannot be contacted
+		return true // h.Node is normally "node/suffix", but it omits a node ID that is too long; without the ID, the node cannot be contacted
 	}
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
@@ -72,7 +72,8 @@ func (m *Manager) IsThere(ctx context.Context, h leanmessage.Holder) bool {
 }
 
 // ServeProbe handles a probe on the session's node. If the session is unknown here, it must have claimed the tag and
-// then failed to open. ServeProbe reports such a session as lost, because it would otherwise hold the tag forever.
+// then failed to open. ServeProbe reports such a session as lost, because the session would otherwise hold the tag
+// forever.
 func (m *Manager) ServeProbe(ctx context.Context, body []byte) ([]byte, error) {
 	p, err := decodeProbe(body)
 	if err != nil {

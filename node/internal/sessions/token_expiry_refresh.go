@@ -17,7 +17,7 @@ var errTokenExpired = &wire.Error{
 	Code: wire.CodeUnauthenticated, Op: "session", Text: "the token has expired: sign in with a new one", Ended: wire.EndTokenExpired,
 }
 
-// RefreshToken replaces a session's token with a newer one of the same user and device.
+// RefreshToken replaces a session's token with a newer token for the same user and device.
 func (m *Manager) RefreshToken(ctx context.Context, s *session.Session, token string) (*pb.Refreshed, error) {
 	app, id, err := m.authenticate(ctx, s.Identity.App, token)
 	if err != nil {
@@ -56,8 +56,8 @@ func (m *Manager) recordToken(ctx context.Context, id *auth.Identity, login int6
 	return nil
 }
 
-// watchToken closes a session now if its token's key has been revoked. It also schedules the session to close when its
-// credential expires, if that expiry is enforced.
+// watchToken closes a session now if the key that signed the session's token has been revoked. It also schedules the
+// session to close when the token or operator key expires, if that expiry is enforced.
 func (m *Manager) watchToken(s *session.Session) {
 	table, id := m.opts.Table(), s.Token()
 	m.checkSigningKey(table, s) // the key may have been revoked before the session was registered

@@ -18,7 +18,7 @@ import (
 //
 // followed, for a user with a profile, by | updated | name | avatar |.
 type userState struct {
-	validAfter int64  // tokens issued earlier are revoked; in milliseconds
+	validAfter int64  // in Unix milliseconds; tokens that were issued before this time are revoked
 	session    string // the name of the session that holds the requested tag, or ""
 	banned     bool
 	profile    *session.Face // the user's name and avatar; nil if the user has no profile

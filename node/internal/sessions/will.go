@@ -13,8 +13,8 @@ import (
 )
 
 // setWill stores a will, which is a message that the cluster sends if the user's last session is lost. The app's
-// interceptors, which can refuse or change a message, run now. When the will is sent, there is no client left to
-// receive a refusal.
+// interceptors can refuse or change a message. setWill runs them now, because when the will is sent, there is no client
+// left to receive a refusal.
 func (m *Manager) setWill(ctx context.Context, h kernel.Header, will *state.SetWill) error {
 	if chain := m.opts.Apps.Gates(h.App); chain != nil {
 		act := &gate.Act{Kind: gate.Send, App: h.App, By: h.Actor, Conversation: will.Conversation, Message: gate.Message{
@@ -29,9 +29,10 @@ func (m *Manager) setWill(ctx context.Context, h kernel.Header, will *state.SetW
 	return err
 }
 
-// cancelWill runs after a sign-out, and does nothing if the user still has a session on this node. An earlier session
-// may have been lost while the user was still online, so that its will is still pending. cancelWill cancels that will.
-// It reads the will first and cancels it by session name, so a newer will is not affected.
+// cancelWill runs after a sign-out, and cancels the user's pending will. A will is pending if an earlier session was
+// lost while the user was still online through another session. cancelWill does nothing if the user still has a session
+// on this node. It reads the will first, and then cancels the will by its session's name, so a will that is set in the
+// meantime is not affected.
 func (m *Manager) cancelWill(ctx context.Context, s frontend.Session) {
 	if m.Count(s.App, s.User) > 0 {
 		return

@@ -34,9 +34,9 @@ const (
 	MaxColumnBytes = 16 << 10 // total size of all columns, including their names
 )
 
-// ParseAttributes parses a JSON object of columns, and omits those that clients may not set. A client may send an
-// operation, such as Increment, in place of a value. The column then gets the result of applying that operation to a
-// missing value.
+// ParseAttributes parses a JSON object of columns, and omits the columns that clients are not allowed to set. A client
+// can send an operation, such as Increment, in place of a value. The column then gets the result of applying that
+// operation to a missing value.
 func ParseAttributes(text []byte) (Attributes, error) {
 	var a Attributes
 	columns, err := parseColumns(text)
@@ -143,11 +143,11 @@ func parseColumns(text []byte) (map[string]json.RawMessage, error) {
 }
 
 // maxDepth bounds the nesting depth of a conversation's JSON. That JSON is sent to all members, and some clients crash
-// when it is very deep.
+// on very deeply nested JSON.
 const maxDepth = 64
 
-// UniqueID returns the fingerprint of a member set that LeanCloud stores with unique conversations. It is never used
-// for lookups, because two sets can have the same fingerprint.
+// UniqueID returns the fingerprint of a set of members. LeanCloud stores this fingerprint with each unique
+// conversation. The fingerprint is never used for lookups, because two sets can have the same fingerprint.
 func UniqueID(members []wire.UserID) string {
 	names := slices.Clone(members)
 	slices.Sort(names)

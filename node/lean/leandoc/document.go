@@ -68,9 +68,9 @@ func Date(millis int64) map[string]any {
 // exactDigits is how many decimal digits a float64 always preserves.
 const exactDigits = 15
 
-// Decode decodes a JSON value. Numbers become float64, unless the text has a run of digits too long for a float64 to
-// preserve. In that case all its numbers become json.Number. Few values need that, and floats decode three times as
-// fast.
+// Decode decodes a JSON value. Numbers become float64, unless the text has a run of digits that is too long for a
+// float64 to preserve. In that case all numbers in the text become json.Number. float64 is the default because few
+// values need json.Number, and float64 decodes three times as fast.
 func Decode(text []byte) (any, error) {
 	digits, longest := 0, 0
 	for _, c := range text {
@@ -95,8 +95,8 @@ func Decode(text []byte) (any, error) {
 // attributes) become columns too. If decode is set, properties have the types that [Decode] returns. Otherwise they are
 // left as raw JSON.
 //
-// Other protocols can store properties that LeanCloud's cannot represent. So a property is omitted if clients could not
-// parse it, or if it has the name of a built-in column.
+// Other protocols can store properties that LeanCloud's protocol cannot represent. So a property is omitted if clients
+// would fail to parse it, or if it has the name of a built-in column.
 func Columns(c *state.ConversationDetail, wanted func(column string) bool, decode bool) map[string]any {
 	all := map[string]any{}
 	for _, p := range c.Properties {
@@ -110,10 +110,10 @@ func Columns(c *state.ConversationDetail, wanted func(column string) bool, decod
 		}
 	}
 	preset := c.Policy.Preset
-	set := func(column string, is bool, v any) {
-		if is && wanted(column) {
+	set := func(column string, present bool, v any) {
+		if present && wanted(column) {
 			all[column] = v
-		} else if !is {
+		} else if !present {
 			delete(all, column)
 		}
 	}

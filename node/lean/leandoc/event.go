@@ -11,8 +11,8 @@ import (
 // Op is the type of an event.
 type Op string
 
-// The events of a conversation. Those that begin with "members" list the affected users. Their counterparts without
-// that prefix mean that the user who receives the event is affected.
+// The events of a conversation. An event whose name begins with "members" lists the affected users. The matching event
+// without that prefix means that the recipient of the event is the affected user.
 const (
 	OpJoined           Op = "joined"
 	OpLeft             Op = "left"
@@ -45,9 +45,9 @@ type Event struct {
 	Role          state.Role
 }
 
-// OfConversation returns the events that a user gets for an entry of a conversation's log. The user's own joins and
-// leaves come from their own log instead (see [OfUser]). The exception is OpMembersJoined, which a new member also
-// gets, because it lists everybody who joined with them.
+// OfConversation returns the events that a user gets for an entry of a conversation's log. The events for the user's
+// own joins and leaves come from the user's log instead (see [OfUser]). However, a new member does get OpMembersJoined
+// from the conversation's log, because that event lists everybody who joined at the same time.
 func OfConversation(id wire.ConversationID, preset state.Preset, e *state.Entry, user wire.UserID) []Event {
 	event := Event{Conversation: id, Offset: e.Offset, By: e.Actor, Members: e.Users, Millis: e.Stamp, Stamp: e.Stamp}
 	affected := slices.Contains(e.Users, user)
@@ -100,8 +100,8 @@ func (e Event) when(deliver bool, op Op) []Event {
 }
 
 // targetAndMembers returns the events for an action on some users, such as muting them. Every member gets membersOp,
-// which lists those users. A recipient who is one of them gets ownOp first. A blocked or unblocked recipient gets only
-// ownOp, because they are not a member.
+// which lists the affected users. A recipient who is one of the affected users gets ownOp first. A recipient who was
+// just blocked or unblocked gets only ownOp, because that recipient is not a member.
 func (e Event) targetAndMembers(deliver, affected bool, ownOp, membersOp Op) []Event {
 	if !deliver {
 		return nil

@@ -15,10 +15,12 @@ import (
 // protocols see.
 const storedNameBytes = 1024
 
-// Two kinds of names cannot be stored directly: one that is too long, and the empty name, which would be taken for no
-// name. Such a name is kept in full in a property (custom attribute) called "name", and the stored name is its prefix.
-// If the stored name no longer matches that prefix, the conversation has been renamed since, and the property is
-// ignored.
+// Two kinds of names cannot be stored directly. One is a name that is too long. The other is the empty name, because an
+// empty stored name means that the conversation has no name.
+//
+// Such a name is kept in full in a property (custom attribute) called "name". The stored name is then the full name,
+// truncated to storedNameBytes. If the stored name no longer equals the truncated property, the conversation has been
+// renamed in the meantime, and the property is ignored.
 
 // storeName returns the name to store, and the property that holds the full name. The property is nil if the name can
 // be stored directly.
@@ -57,22 +59,22 @@ func nameOf(stored string, properties []state.Property) (string, bool) {
 	return stored, stored != ""
 }
 
-// Whole restores the full name in the result of an update. Both arguments are JSON objects: sent is the update as the
-// client requested it, and changed holds the resulting values. If the name in changed was truncated, Whole returns
-// changed with the name from sent. Otherwise it returns changed as it is.
+// Whole restores the full name in the result of an update. Both arguments are JSON objects. The argument sent is the
+// update as the client requested it. The argument changed holds the resulting values. If the resulting name was
+// truncated, Whole returns those values with the full name from the request. Otherwise it returns them unmodified.
 func Whole(sent, changed []byte) []byte {
 	if len(changed) < storedNameBytes-utf8.UTFMax || !bytes.Contains(changed, []byte(`"name":`)) {
 		return changed
 	}
-	var requested, now map[string]json.RawMessage
+	var requested, results map[string]json.RawMessage
 	var full, stored string
-	if json.Unmarshal(sent, &requested) != nil || json.Unmarshal(changed, &now) != nil ||
-		json.Unmarshal(requested[ColumnName], &full) != nil || json.Unmarshal(now[ColumnName], &stored) != nil ||
+	if json.Unmarshal(sent, &requested) != nil || json.Unmarshal(changed, &results) != nil ||
+		json.Unmarshal(requested[ColumnName], &full) != nil || json.Unmarshal(results[ColumnName], &stored) != nil ||
 		len(full) == len(stored) || !strings.HasPrefix(full, stored) {
 		return changed
 	}
-	now[ColumnName] = requested[ColumnName]
-	whole, err := json.Marshal(now)
+	results[ColumnName] = requested[ColumnName]
+	whole, err := json.Marshal(results)
 	if err != nil {
 		return changed
 	}

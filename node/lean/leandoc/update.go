@@ -53,8 +53,8 @@ func Update(id wire.ConversationID, text []byte) (*state.UpdateConversation, err
 	return c, nil
 }
 
-// ParseUpdate parses an update of columns. Each key is a column or a dotted path within one, and maps to a new value or
-// an operation. Columns that clients may not set are omitted.
+// ParseUpdate parses an update of columns. Each key is a column or a dotted path within a column, and maps to a new
+// value or an operation. Columns that clients are not allowed to set are omitted.
 func ParseUpdate(text []byte) ([]state.Change, error) {
 	columns, err := parseColumns(text)
 	if err != nil {
@@ -145,7 +145,7 @@ func Resolved(sent, changed []byte) []byte {
 	if err != nil {
 		return changed
 	}
-	now, _ := jsonop.Decode(changed)
+	results, _ := jsonop.Decode(changed)
 	for path, value := range columns {
 		column, _, _ := strings.Cut(path, ".")
 		if ReadOnly(column) {
@@ -155,7 +155,7 @@ func Resolved(sent, changed []byte) []byte {
 		if _, ok := asOperation(value); !ok {
 			continue
 		}
-		b, err := json.Marshal(valueAt(now, strings.Split(path, ".")))
+		b, err := json.Marshal(valueAt(results, strings.Split(path, ".")))
 		if err != nil {
 			return changed
 		}

@@ -15,7 +15,7 @@ import (
 )
 
 // acknowledge handles a client's acknowledgement of delivered messages. There is no reply. Losing an acknowledgement is
-// harmless, because the next one covers it.
+// harmless, because the next acknowledgement also covers all earlier messages of the conversation.
 func acknowledge(_ context.Context, c *client, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	done(nil, nil)
 	m := in.GetAckMessage()
@@ -32,10 +32,10 @@ func acknowledge(_ context.Context, c *client, in *leanpb.GenericCommand, done f
 }
 
 // markAllDelivered records the acknowledgements whose sequence numbers must be looked up in the shards.
-func (c *client) markAllDelivered(ctx context.Context, some []pendingAck) {
+func (c *client) markAllDelivered(ctx context.Context, acks []pendingAck) {
 	var positions []ask.PlaceIn
-	for _, one := range some {
-		positions = append(positions, c.servicePositions(one.PlaceIn)...)
+	for _, ack := range acks {
+		positions = append(positions, c.servicePositions(ack.PlaceIn)...)
 	}
 	for _, p := range c.resolvePositions(ctx, positions) {
 		c.markDelivered(p.id, p.seq)
@@ -62,7 +62,7 @@ func (c *client) resolvePositions(ctx context.Context, positions []ask.PlaceIn) 
 		}
 		byID[root] = p
 	}
-	found, _ := query.Collect(ctx, query.Grouping{Shards: c.host(), App: c.app}, roots, func(ctx context.Context, group []string) (some []resolvedPosition, _ error) {
+	found, _ := query.Collect(ctx, query.Grouping{Shards: c.host(), App: c.app}, roots, func(ctx context.Context, group []string) (resolved []resolvedPosition, _ error) {
 		q := &ask.Places{}
 		for _, root := range group {
 			q.Of = append(q.Of, byID[root])
@@ -72,20 +72,22 @@ func (c *client) resolvePositions(ctx context.Context, positions []ask.PlaceIn) 
 			return nil, err
 		}
 		for i, seq := range a.Places.Seqs {
-			some = append(some, resolvedPosition{q.Of[i].Conversation, seq})
+			resolved = append(resolved, resolvedPosition{q.Of[i].Conversation, seq})
 		}
-		return some, nil
+		return resolved, nil
 	})
 	return found
 }
 
-// markDelivered advances the user's delivery cursor in a conversation to seq. Some clients have the messages that they
-// missed while offline replayed to them. For such a client, it also advances the cursor of the device.
+// markDelivered advances the user's delivery cursor in a conversation to seq. Some clients request a replay of the
+// messages that they missed while offline. For such a client, markDelivered also advances the cursor of the client's
+// device.
 func (c *client) markDelivered(id wire.ConversationID, seq wire.Seq) {
 	if seq == 0 {
 		return
 	}
-	// If the batcher is full, it drops this cursor update. The client's next acknowledgement covers it.
+	// If the batcher is full, it drops this cursor update. The client's next acknowledgement makes up for the dropped
+	// update.
 	acks := c.door().acks
 	_ = acks.Add(c.app, state.CursorMove{Conversation: id, User: c.user, Delivered: seq})
 	if c.socket.wantsReplay {

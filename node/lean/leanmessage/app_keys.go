@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// bind binds the socket to the current version of the app that a command names.
+// bind binds the socket to the app that a command names, with the app's current keys and settings.
 func (s *socket) bind(ctx context.Context, in *leanpb.GenericCommand) error {
 	for {
 		t, err := requestedApp(ctx, s, in)
@@ -21,7 +21,7 @@ func (s *socket) bind(ctx context.Context, in *leanpb.GenericCommand) error {
 		s.tenant.Store(t)
 		// Look the app up again. A key may have been revoked after the first lookup, and [Door.Renewed] may have
 		// skipped this socket because its tenant was not stored yet.
-		if now, err := requestedApp(ctx, s, in); err != nil || now == t {
+		if latest, err := requestedApp(ctx, s, in); err != nil || latest == t {
 			return err
 		}
 	}
@@ -38,8 +38,8 @@ func tryKeys(ctx context.Context, s *socket, credential string, try func(auth.Ke
 	return err
 }
 
-// renewKeys switches the socket to the app's new keys, unless the socket's tenant is no longer t. It keeps the old
-// settings, because changed settings take effect at the next sign-in.
+// renewKeys switches the socket to the app's new keys, unless the socket's tenant is no longer t. The socket keeps the
+// app's old settings, because changed settings take effect only at the next sign-in.
 func renewKeys(s *socket, t *tenant, app cluster.App) {
 	if slices.Equal(app.Keys(), t.Keys()) {
 		return
@@ -49,8 +49,8 @@ func renewKeys(s *socket, t *tenant, app cluster.App) {
 	s.tenant.CompareAndSwap(t, next)
 }
 
-// Renewed notifies the frontend that the keys of apps have changed. Sockets use the new keys from now on, and sessions
-// that signed in with a revoked key end. The sockets of a deleted app are closed.
+// Renewed notifies the frontend that the keys of apps have changed. Sockets use the new keys from now on. A session
+// ends if the key that it signed in with was revoked. The sockets of a deleted app are closed.
 func (d *Door) Renewed(apps func(wire.AppID) (cluster.App, bool)) {
 	for _, s := range d.all() {
 		t := s.tenant.Load()
@@ -69,9 +69,9 @@ func (d *Door) Renewed(apps func(wire.AppID) (cluster.App, bool)) {
 	}
 }
 
-// checkSigner ends the session if the app has revoked a key that its sign-in depends on.
+// checkSigner ends the session if the session's sign-in depends on a key that the app has revoked.
 func (c *client) checkSigner() {
-	if now := c.snapshot(); !c.tenant().keys().HasLean(now.signer, now.through...) {
+	if current := c.snapshot(); !c.tenant().keys().HasLean(current.signer, current.through...) {
 		c.run(func(context.Context) { c.expel(CodeKickedByApp, "the key that signed the session in was withdrawn") })
 	}
 }

@@ -11,7 +11,8 @@ import (
 )
 
 // checkLimits applies the rate limits that a user has across all protocols, and the app's storage quota. It runs on the
-// goroutine that reads the socket. If the user floods the node, it blocks, so that the socket is read more slowly.
+// goroutine that reads the socket. If the user floods the node, checkLimits blocks, which slows down the reading of the
+// socket.
 func (c *client) checkLimits(rate rateClass, in *leanpb.GenericCommand) *Error {
 	limits := frontend.LimitsOf(c.host(), c.app)
 	if limits == nil {
@@ -98,7 +99,7 @@ func (s *socket) checkSessionLimits(creds credentials) error {
 	return creds.limitError(err)
 }
 
-// countSignIn charges a sign-in to the user's rate limit, before anything is written for it.
+// countSignIn charges a sign-in to the user's rate limit. It is called before the sign-in writes anything.
 func (c *client) countSignIn(ctx context.Context, creds credentials) error {
 	limits := frontend.LimitsOf(c.host(), c.app)
 	if limits == nil || limits.Settings().Limit(ratelimit.SignIns) == 0 {

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// requestedApp returns the app that a command names, if the socket may use it. A socket is bound to the first app that
-// it uses, and cannot switch to another.
+// requestedApp returns the app that a command names, if the socket is allowed to use that app. A socket is bound to the
+// first app that it uses, and cannot switch to another.
 func requestedApp(ctx context.Context, s *socket, in *leanpb.GenericCommand) (*tenant, error) {
 	id := wire.AppID(in.GetAppId())
 	if t := s.tenant.Load(); t != nil && id == "" {
@@ -37,8 +37,8 @@ func requestedApp(ctx context.Context, s *socket, in *leanpb.GenericCommand) (*t
 	return t, nil
 }
 
-// errNoApp closes a socket whose command names an unknown or unavailable app, or a different app from the one it is
-// bound to.
+// errNoApp closes a socket whose command names an unknown or unavailable app, or an app other than the one that the
+// socket is bound to.
 var errNoApp = errors.New("leanmessage: no such app")
 
 // errOrigin closes a socket that was opened by a web page whose origin the app does not allow.

@@ -12,9 +12,9 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// The edge (package tail) delivers the new entries of a conversation's or a user's log to a session in batches. If the
-// session falls behind, the edge only reports the range that was missed. The session then runs a catch-up: it reads
-// that range from the log, and pushes (sends) the entries to its client.
+// The edge is the part of package tail that delivers the new entries of a conversation's or a user's log to a session,
+// in batches. If the session falls behind, the edge delivers no entries, and only reports the range that was missed.
+// The session then runs a catch-up: it reads that range from the log, and pushes (sends) the entries to its client.
 
 const (
 	// catchUpBackoff is the delay before a failed log query is retried.
@@ -29,8 +29,8 @@ const (
 // The goal advances if the edge delivers more batches in the meantime.
 func (c *client) readMissed(ctx context.Context, l *followedLog) {
 	for !c.caughtUp(l) {
-		one, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
-		err := c.readLogPage(one, l)
+		pageCtx, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
+		err := c.readLogPage(pageCtx, l)
 		cancel()
 		if err == nil {
 			continue
@@ -71,8 +71,8 @@ func (c *client) endReadingLocked(l *followedLog) {
 	}
 }
 
-// abandonReading ends the catch-up when the user may no longer read the log, or the log no longer has the missed
-// entries. The session continues from the edge's current offset.
+// abandonReading ends the catch-up when the user is no longer allowed to read the log, or the log no longer has the
+// missed entries. The session continues from the edge's current offset.
 func (c *client) abandonReading(l *followedLog) {
 	c.feed.pushMu.Lock()
 	defer c.feed.pushMu.Unlock()
@@ -80,7 +80,7 @@ func (c *client) abandonReading(l *followedLog) {
 	c.endReadingLocked(l)
 }
 
-// readLogPage reads the next page of a log, and pushes it once the send queue has space.
+// readLogPage reads the next page of a log, and pushes the page's entries once the send queue has space.
 func (c *client) readLogPage(ctx context.Context, l *followedLog) error {
 	root := string(l.id)
 	if root == "" {
@@ -110,9 +110,9 @@ func (c *client) readLogPage(ctx context.Context, l *followedLog) error {
 	defer c.feed.pushMu.Unlock()
 	c.send(c.pushesLocked(nil, l, b), true)
 	c.reachedLocked(l, b)
-	// If the page reached the end of the log, the goal may be beyond that end, because the log was cut short. In that
-	// case, lower the goal. But keep the goal if the edge advanced it during the query, because the response may lack
-	// the new entries.
+	// If the page reached the end of the log, the goal might be beyond that end, because the log was cut short. In that
+	// case, lower the goal. But keep the goal if the edge advanced it during the query. The log might then have grown
+	// after the shard built its response.
 	if a.Log.Upto >= a.Log.Last && l.goal == goal {
 		l.goal = min(goal, max(l.upto, a.Log.Last))
 	}

@@ -14,12 +14,12 @@ import (
 )
 
 // roomGrace is how long the user's shard remembers the chat room of a disconnected client, so that the client can
-// rejoin it. An app may allow less time than this for rejoining.
+// rejoin the room. An app can set a shorter time limit for rejoining.
 const roomGrace = 30 * time.Minute
 
 // roomLock serializes a session's entering and leaving of chat rooms. The user's shard records which room the user is
-// in, and its response can be stale by the time it arrives. So the lock is held from the request to that shard until
-// the session's subscription has been updated to match.
+// in. Without the lock, another change of rooms might make the shard's response stale before the session acts on it. So
+// the lock is held from the request to that shard until the session's subscription matches the response.
 type roomLock struct {
 	mu  sync.Mutex
 	sem chan struct{} // guarded by mu; created on first use, because few sessions ever enter a room
@@ -121,8 +121,8 @@ func roomChanged(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 // leaveOldRooms takes the session out of the rooms that its user is no longer in. It retries after errors.
 func (c *client) leaveOldRooms(ctx context.Context) { c.retry(ctx, c.unfollowOtherRooms) }
 
-// unfollowOtherRooms unsubscribes from every room except the user's current one. It queries the user's shard for that
-// room, because the user may have re-entered it in the meantime.
+// unfollowOtherRooms unsubscribes from every room except the user's current room. It queries the user's shard for the
+// current room, because the user might have left a room and already re-entered it.
 func (c *client) unfollowOtherRooms(ctx context.Context) error {
 	end, err := c.room.acquire(ctx)
 	if err != nil {
@@ -133,18 +133,18 @@ func (c *client) unfollowOtherRooms(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	in := false
+	inRoom := false
 	for _, l := range c.feed.all() {
 		if l.preset != state.PresetRoom {
 			continue
 		}
 		if stored.Room != nil && stored.Room.Conversation == l.id {
-			in = true
+			inRoom = true
 			continue
 		}
 		c.unfollow(l.id)
 	}
-	if !in && c.snapshot().inRoom {
+	if !inRoom && c.snapshot().inRoom {
 		c.updateState(func(s *session) { s.inRoom = false })
 	}
 	return nil
@@ -167,7 +167,8 @@ func (c *client) startRoom(ctx context.Context, create *state.CreateConversation
 }
 
 // changeRoomMembers handles a command that adds or removes members of a chat room. A room has no stored members, so
-// users can only enter or leave it themselves. The function enterOrLeave does that.
+// users cannot add or remove others. They can only enter or leave the room themselves, which the function enterOrLeave
+// does.
 func (c *client) changeRoomMembers(
 	ctx context.Context, change *memberChange, o leanpb.OpType, enterOrLeave func(context.Context, wire.ConversationID) error,
 ) (*leanpb.GenericCommand, error) {
@@ -196,8 +197,8 @@ func (c *client) enterRoomUnlessBanned(ctx context.Context, id wire.Conversation
 	return c.enterRoom(ctx, id)
 }
 
-// checkRoomBan fails if a chat room has banned the user. It queries the room's list of bans and ignores the result,
-// because the shard refuses that query from a banned user.
+// checkRoomBan fails if a chat room has banned the user. It queries the room's list of bans on the user's behalf. The
+// shard refuses that query from a banned user, so only the error matters, and the list is ignored.
 func (c *client) checkRoomBan(ctx context.Context, id wire.ConversationID) error {
 	_, err := c.host().Ask(ctx, c.app, c.user, string(id), &ask.Request{
 		Listed: &ask.Listed{Conversation: id, List: ask.ListBlocked, Of: []wire.UserID{c.user}},

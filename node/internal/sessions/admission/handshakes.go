@@ -12,8 +12,9 @@ import (
 )
 
 const (
-	// Each handshake holds a permit for exactly handshakeHold, however fast its client is. That allows 500 handshakes a
-	// second per processor. Those handshakes, and the sign-ins that come after them, use about half of a processor.
+	// Each handshake holds a permit for handshakeHold, however fast its client is. Together, these two constants allow
+	// 500 handshakes a second per processor. Those handshakes, and the sign-ins that come after them, use about half of
+	// a processor.
 	handshakesPerProcessor = 4
 	handshakeHold          = 8 * time.Millisecond
 	// The timer that releases a permit fires late on a busy node, so the timer's lag measures the load. A lag up to
@@ -25,7 +26,7 @@ const (
 	maxPenalty = 64 * time.Millisecond
 	// maxHandshakeWait is less than the 2 s after which the Go client tries another node.
 	maxHandshakeWait = 1500 * time.Millisecond
-	// maxHandshakesWaiting bounds the waiters of all addresses together.
+	// maxHandshakesWaiting bounds the number of waiting handshakes, for all client addresses together.
 	maxHandshakesWaiting = 8192
 )
 
@@ -61,8 +62,8 @@ func (h *Handshakes) Limit(conf *tls.Config) *tls.Config {
 	return conf
 }
 
-// admit waits for a permit for one handshake. The queue is fair between apps, so admit passes the client's network in
-// place of an app.
+// admit waits for a permit for one handshake. The queue shares permits fairly between the values of Request.App. A
+// handshake has no app yet, so admit puts the client's network in that field.
 func (h *Handshakes) admit(ctx context.Context, remote string) error {
 	network := netprefix.Of(remote).String()
 	if h.probers.allow(network) {

@@ -20,7 +20,7 @@ const (
 )
 
 // probers are the addresses that have recently checked the node's health. Their handshakes skip the queue. Otherwise a
-// load balancer could mistake a busy node for a dead one, and shift the overload to the next node.
+// load balancer might mistake a busy node for a dead one, and shift the overload to the next node.
 type probers struct {
 	mu        sync.Mutex
 	byNetwork map[string]*prober
@@ -47,9 +47,9 @@ func (p *probers) note(network string) {
 	if p.byNetwork == nil {
 		p.byNetwork = map[string]*prober{}
 	}
-	maps.DeleteFunc(p.byNetwork, func(_ string, one *prober) bool { return time.Since(one.seen) > proberLife })
-	if one := p.byNetwork[network]; one != nil {
-		one.seen = time.Now()
+	maps.DeleteFunc(p.byNetwork, func(_ string, entry *prober) bool { return time.Since(entry.seen) > proberLife })
+	if entry := p.byNetwork[network]; entry != nil {
+		entry.seen = time.Now()
 	} else if len(p.byNetwork) < maxProbers {
 		p.byNetwork[network] = &prober{time.Now(), rate.NewLimiter(probesPerSecond, probesPerSecond)}
 	}
@@ -58,6 +58,6 @@ func (p *probers) note(network string) {
 func (p *probers) allow(network string) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	one := p.byNetwork[network]
-	return one != nil && time.Since(one.seen) <= proberLife && one.limit.Allow()
+	entry := p.byNetwork[network]
+	return entry != nil && time.Since(entry.seen) <= proberLife && entry.limit.Allow()
 }

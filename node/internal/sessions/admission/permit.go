@@ -33,7 +33,8 @@ func (p *Permit) Release() {
 // holdSamples is roughly how many permits the moving average of the hold time covers.
 const holdSamples = 32
 
-// heldPermits lists the outstanding permits, oldest first. They expire in that order, so none needs its own timer.
+// heldPermits lists the outstanding permits, oldest first. The permits expire in that order, so no permit needs its own
+// timer.
 type heldPermits struct {
 	ring     Permit // sentinel of a circular list; ring.next is the oldest permit
 	count    int

@@ -28,8 +28,9 @@ type Metrics struct {
 //     app's users or its back end);
 //  3. the waiter in that lane whose user has received the fewest permits recently, with ties served oldest first.
 //
-// A user's number of recent permits is called their usage. When a lane is full, the waiter with the highest usage is
-// refused. So a heavy user is refused immediately, and a light user overtakes the others.
+// A user's number of recent permits is called their usage. When a lane is full, the request with the highest usage is
+// refused, whether it is already waiting or has just arrived. So a heavy user is refused immediately, and a light user
+// overtakes the other waiters.
 //
 // Invariant: whenever mu is unlocked, no waiter is eligible for a free permit.
 type queue struct {
@@ -108,9 +109,9 @@ func (q *queue) enqueue(r Request, now time.Time) (*Permit, *waiter) {
 		q.lastExcess = now
 		return q.grantLocked(r, now), nil
 	}
-	rank, in := q.rankLocked(r), q.byKey[string(r.App)]
-	if in != nil && len(in.waiters[r.lane()]) >= classRules[r.Class].maxWaiting {
-		last := in.waiters[r.lane()][len(in.waiters[r.lane()])-1]
+	rank, keyWaiters := q.rankLocked(r), q.byKey[string(r.App)]
+	if keyWaiters != nil && len(keyWaiters.waiters[r.lane()]) >= classRules[r.Class].maxWaiting {
+		last := keyWaiters.waiters[r.lane()][len(keyWaiters.waiters[r.lane()])-1]
 		if rank >= last.rank {
 			return nil, nil
 		}
@@ -119,12 +120,12 @@ func (q *queue) enqueue(r Request, now time.Time) (*Permit, *waiter) {
 	if q.waiting[r.Class] >= q.maxWaiting {
 		return nil, nil
 	}
-	if in == nil {
-		in = &keyQueue{key: string(r.App)}
-		q.byKey[in.key], in.turn = in, q.turns.PushBack(in)
+	if keyWaiters == nil {
+		keyWaiters = &keyQueue{key: string(r.App)}
+		q.byKey[keyWaiters.key], keyWaiters.turn = keyWaiters, q.turns.PushBack(keyWaiters)
 	}
-	w := &waiter{Request: r, rank: rank, keyQueue: in, outcome: make(chan *Permit, 1)}
-	in.insert(w)
+	w := &waiter{Request: r, rank: rank, keyQueue: keyWaiters, outcome: make(chan *Permit, 1)}
+	keyWaiters.insert(w)
 	q.waiting[r.Class]++
 	q.armLocked(now)
 	return nil, w
@@ -142,8 +143,8 @@ func (q *queue) decayLocked(now time.Time) {
 	if !q.usage.decay(now) {
 		return
 	}
-	for _, in := range q.byKey {
-		for _, lane := range in.waiters {
+	for _, keyWaiters := range q.byKey {
+		for _, lane := range keyWaiters.waiters {
 			for _, w := range lane {
 				w.rank /= 2
 			}
@@ -155,29 +156,32 @@ func (q *queue) hasCapacityLocked(class Class) bool {
 	return q.held.count < q.limit && q.held.byClass[class] < q.classLimit[class]
 }
 
-// mayExceedLocked reports whether a request may get a permit beyond the limit. It may if it would be served next
-// anyway, and the limit is exceeded by less than half. Permits are released in bursts, at the end of each Raft round.
-// So without this exception, even the first waiter would wait for much of a round.
+// mayExceedLocked reports whether a request is allowed to get a permit beyond q.limit. There are two conditions. The
+// request would be served next anyway, and fewer than 1.5 times q.limit permits are held.
+//
+// Permits are released in bursts, at the end of each Raft round. So without this exception, even the first waiter would
+// wait for much of a round.
 func (q *queue) mayExceedLocked(r Request) bool {
 	if q.usage == nil || q.held.count-q.limit >= q.limit/2 || q.held.byClass[r.Class] >= q.classLimit[r.Class] {
 		return false
 	}
-	in := q.byKey[string(r.App)]
+	keyWaiters := q.byKey[string(r.App)]
 	switch {
 	case len(q.byKey) == 0: // there is no waiter to overtake
 		return false
-	case in == nil:
+	case keyWaiters == nil:
 		held := q.held.byKey[string(r.App)]
 		return held < q.limit/4 && q.waitersHoldMoreLocked(held)
-	case len(in.waiters[r.lane()]) == 0:
+	case len(keyWaiters.waiters[r.lane()]) == 0:
 		return r.Class == SignIn && q.held.byClass[SignIn] == 0
 	default:
-		return r.Class == Messages && len(q.byKey) == 1 && 2*(q.usage.of(r)+1) < in.waiters[r.lane()][0].rank
+		return r.Class == Messages && len(q.byKey) == 1 && 2*(q.usage.of(r)+1) < keyWaiters.waiters[r.lane()][0].rank
 	}
 }
 
-// waitersHoldMoreLocked reports whether every waiting key holds more than the given number of permits. Waiters get no
-// permit while the limit is exceeded, so overtaking a key that holds equally many could starve it.
+// waitersHoldMoreLocked reports whether every key with waiters holds more than the given number of permits. Holding
+// equally many is not enough. Waiters get no permit while the limit is exceeded, so a key that was overtaken by its
+// equals might starve.
 func (q *queue) waitersHoldMoreLocked(permits int) bool {
 	for key := range q.byKey {
 		if q.held.byKey[key] <= permits {
@@ -196,12 +200,12 @@ func (q *queue) grantLocked(r Request, now time.Time) *Permit {
 
 // endWaitLocked removes a waiter from the queue, and sends it the permit p. A nil p refuses the request.
 func (q *queue) endWaitLocked(w *waiter, p *Permit) {
-	in := w.keyQueue
-	i := slices.Index(in.waiters[w.lane()], w)
-	in.waiters[w.lane()] = slices.Delete(in.waiters[w.lane()], i, i+1)
-	if !slices.ContainsFunc(in.waiters[:], func(all []*waiter) bool { return len(all) > 0 }) {
-		q.turns.Remove(in.turn)
-		delete(q.byKey, in.key)
+	keyWaiters := w.keyQueue
+	i := slices.Index(keyWaiters.waiters[w.lane()], w)
+	keyWaiters.waiters[w.lane()] = slices.Delete(keyWaiters.waiters[w.lane()], i, i+1)
+	if !slices.ContainsFunc(keyWaiters.waiters[:], func(all []*waiter) bool { return len(all) > 0 }) {
+		q.turns.Remove(keyWaiters.turn)
+		delete(q.byKey, keyWaiters.key)
 	}
 	q.waiting[w.Class]--
 	w.keyQueue = nil
@@ -228,9 +232,9 @@ func (q *queue) dispatchLocked(now time.Time) {
 func (q *queue) nextLocked() (next *waiter) {
 	fewest := unlimited
 	for turn := q.turns.Front(); turn != nil && fewest > 0; turn = turn.Next() {
-		in := turn.Value.(*keyQueue)
-		if held := q.held.byKey[in.key]; held < fewest {
-			if due := q.dueLocked(in); due != nil {
+		keyWaiters := turn.Value.(*keyQueue)
+		if held := q.held.byKey[keyWaiters.key]; held < fewest {
+			if due := q.dueLocked(keyWaiters); due != nil {
 				next, fewest = due, held
 			}
 		}
@@ -239,9 +243,9 @@ func (q *queue) nextLocked() (next *waiter) {
 }
 
 // dueLocked returns the next waiter to serve among those of one key, or nil if none is eligible.
-func (q *queue) dueLocked(in *keyQueue) (due *waiter) {
-	for lane, all := range &in.waiters {
-		if len(all) > 0 && q.hasCapacityLocked(all[0].Class) && (due == nil || in.pass[lane] < in.pass[due.lane()]) {
+func (q *queue) dueLocked(keyWaiters *keyQueue) (due *waiter) {
+	for lane, all := range &keyWaiters.waiters {
+		if len(all) > 0 && q.hasCapacityLocked(all[0].Class) && (due == nil || keyWaiters.pass[lane] < keyWaiters.pass[due.lane()]) {
 			due = all[0]
 		}
 	}
@@ -277,10 +281,10 @@ func (q *queue) rankLocked(r Request) float32 {
 }
 
 // waitingOf returns the number of waiting requests in the given classes.
-func (q *queue) waitingOf(some ...Class) (n int) {
+func (q *queue) waitingOf(wanted ...Class) (n int) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	for _, class := range some {
+	for _, class := range wanted {
 		n += q.waiting[class]
 	}
 	return n

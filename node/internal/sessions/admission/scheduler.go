@@ -13,9 +13,9 @@ const (
 	// If a yield takes longer than slowYield, the number of runnable socket writers is limited for congestionPeriod.
 	slowYield        = 50 * time.Millisecond
 	congestionPeriod = 5 * time.Second
-	// runnablePerProcessor is how many socket writers may be in Go's run queue during that period. With a much lower
-	// value, the writers would lose the CPU to the goroutines that apply Raft entries and compact the databases. They
-	// would then stay queued for as long as the node is busy.
+	// runnablePerProcessor is how many socket writers per processor are allowed in Go's run queue during that period.
+	// With a much lower value, the writers would lose the CPU to the goroutines that apply Raft entries and compact the
+	// databases. The writers would then stay queued for as long as the node is busy.
 	runnablePerProcessor = 128
 	// sampleInterval is how often a request yields to measure the delay, if no socket writer has yielded.
 	sampleInterval = 20 * time.Millisecond
@@ -23,10 +23,10 @@ const (
 
 // Scheduler measures how long runnable work waits for the CPU, by timing calls of [runtime.Gosched] (yields).
 //
-// It also keeps message delivery from starving the shards. One admitted message can wake the writers of thousands of
-// sockets, and Raft's goroutines would wait behind all of them. So after a slow yield, a writer needs a permit to be
-// runnable, and the other writers wait here in order. One app gets at most half of the permits, so other apps can
-// overtake it.
+// The Scheduler also keeps message delivery from starving the shards. One admitted message can wake the writers of
+// thousands of sockets, and Raft's goroutines would wait behind all those writers. So after a slow yield, a writer
+// needs a permit to be runnable, and the writers without a permit wait in Yield, in order. One app gets at most half of
+// the permits, so that the writers of other apps can overtake that app's writers.
 //
 // A nil Scheduler only yields.
 type Scheduler struct {
@@ -92,7 +92,7 @@ func (s *Scheduler) YieldIfFull(app wire.AppID) {
 }
 
 // sampleDelay yields unless another goroutine has done so recently. It provides measurements on a node that serves only
-// HTTP requests, and so has no socket writers.
+// HTTP requests. Such a node has no socket writers whose yields could be timed.
 func (s *Scheduler) sampleDelay(app wire.AppID, now time.Time) {
 	if now.Sub(s.began)-time.Duration(s.lastYield.Load()) > sampleInterval {
 		s.Yield(app)

@@ -20,11 +20,11 @@ const episodeGap = time.Minute
 // Shed describes an app whose requests the node is refusing or delaying because of overload.
 type Shed struct {
 	App wire.AppID `json:"app"`
-	// Requests counts the refused or delayed requests in the current episode. An episode ends after a minute without
-	// any.
+	// Requests counts the refused or delayed requests in the current episode of overload. An episode ends after a
+	// minute in which no request of the app was refused or delayed.
 	Requests uint64 `json:"requests"`
-	// User is the heaviest user, if they cause at least a tenth of the app's load. It is empty if no user does, or if
-	// the back end is the heaviest.
+	// User is the user who causes the most load, if their share is at least a tenth of the app's load. It is empty if
+	// no user has such a share, or if the app's back end causes more load than any user.
 	User wire.UserID `json:"user,omitempty"`
 }
 
@@ -42,9 +42,11 @@ type appRefusals struct {
 	backlog        [classes]time.Time // for each class, when the node would finish all refused requests at its current rate
 }
 
-// refuse records a request that was not admitted, and returns its error. serviceTime is the estimated interval between
-// two admitted requests of this app and class. The errors' retry times spread an app's refused requests over the time
-// that the node needs to serve all of them.
+// refuse records a request that was not admitted, and returns the error for that request. serviceTime is the estimated
+// interval between two admitted requests of this app and class.
+//
+// The error carries a random retry delay. The delays are chosen so that an app's retries are spread over the time that
+// the node needs to serve all the refused requests.
 func (c *Controller) refuse(r Request, serviceTime time.Duration) error {
 	spread, first := c.shed.record(r, serviceTime)
 	if first {
@@ -79,7 +81,8 @@ func (l *shedLog) record(r Request, serviceTime time.Duration) (spread time.Dura
 	return max(spread, rule.minSpread), app.episode == 1
 }
 
-// Shedding returns the apps whose requests were shed in the last minute, those with the most first.
+// Shedding returns the apps whose requests were shed in the last minute. The app with the most shed requests comes
+// first.
 func (c *Controller) Shedding() (all []Shed) {
 	if c == nil {
 		return nil
@@ -110,5 +113,5 @@ func (c *Controller) ShedTotal(app wire.AppID) uint64 {
 	return 0
 }
 
-// ShedAtShards returns how many messages were refused or delayed because their shard was full.
+// ShedAtShards returns how many messages were refused or delayed because their shard was backlogged.
 func (c *Controller) ShedAtShards() uint64 { return c.shed.atShards.Load() }

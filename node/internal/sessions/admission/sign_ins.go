@@ -9,12 +9,12 @@ import (
 
 // SignIns limits concurrent sign-ins in all protocols, through a [Controller]. A nil SignIns admits everybody.
 //
-// LeanCloud's LeanMessage protocol cannot send a refused client a retry time. If the client is reconnecting, the server
-// instead holds its socket open for that time, at most 7.5 s, and then closes the socket. If the client is signing in
-// for the first time, it gets error 4200.
+// LeanCloud's LeanMessage protocol has no way to send a retry delay to a refused client. If the client is reconnecting,
+// the server instead holds the client's socket open for the length of the delay, at most 7.5 s, and then closes the
+// socket. If the client is signing in for the first time, it gets error 4200.
 //
-// Sessions of the app itself, and sign-ins with an operator key, skip the queue. If an edge node tunnels its clients to
-// the storage nodes, those nodes admit the sign-ins.
+// Two kinds of sign-in skip the queue: those that act as the app itself, and those with an operator key. If an edge
+// node tunnels its clients to the storage nodes, the storage nodes admit the sign-ins.
 type SignIns struct {
 	controller *Controller
 	waves      *waves
@@ -23,8 +23,8 @@ type SignIns struct {
 // NewSignIns returns a SignIns that takes its permits from c.
 func NewSignIns(c *Controller) *SignIns { return &SignIns{controller: c, waves: newWaves()} }
 
-// Admit is like AdmitUser, for a user who is not known yet. It must stay, because the public type leanmessage.Options
-// uses it.
+// Admit is like AdmitUser, for a user who is not known yet. Admit must not be removed, because the public type
+// leanmessage.Options uses it.
 func (s *SignIns) Admit(ctx context.Context, app wire.AppID) (done func(), _ error) {
 	permit, err := s.AdmitUser(ctx, app, "", 0)
 	return permit.Release, err

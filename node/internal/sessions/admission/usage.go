@@ -10,9 +10,9 @@ const (
 	usageHalfLife = 10 * time.Second
 	// minUsage is the count below which a user is forgotten. With this value, a single request is remembered for 30 s.
 	minUsage = 0.2
-	// A backlogged shard refuses messages, but light users are exempt. An app earns one exemption for every exemptEvery
-	// admitted messages, and can save up to exemptBurst of them. Without this bound, a flood from many new users would
-	// be exempt entirely.
+	// A backlogged shard refuses messages, but users with a low count are exempt. An app earns one exemption for every
+	// exemptEvery admitted messages, and can save up to exemptBurst exemptions. Every new user has a low count, so
+	// without this bound a flood from many new users would be exempt entirely.
 	exemptEvery, exemptBurst = 4, 64
 )
 
@@ -84,9 +84,10 @@ func (u *usage) decay(now time.Time) bool {
 	return true
 }
 
-// exempts reports whether a request may be sent to a backlogged shard. It may if its app has less than half of the mean
-// usage of all apps. It also may if its user has less than half of the mean usage within the app, and the app has an
-// exemption left.
+// exempts reports whether a request is allowed to go to a backlogged shard. That is so in two cases:
+//
+//   - The request's app has less than half of the mean usage of all apps.
+//   - The request's user has less than half of the mean usage within the app, and the app has an exemption left.
 func (u *usage) exempts(r Request) bool {
 	var total, apps float32
 	for key, f := range u.flows {
@@ -105,7 +106,7 @@ func (u *usage) exempts(r Request) bool {
 	return true
 }
 
-// heaviest returns the app's user with the most permits, or "" if that user has less than a tenth of them.
+// heaviest returns the app's user with the most permits, or "" if that user has less than a tenth of the app's permits.
 func (u *usage) heaviest(app wire.AppID) (user wire.UserID) {
 	if u == nil {
 		return ""

@@ -11,7 +11,7 @@ const minWait = MaxWait / 10
 
 // WaitBudget makes the requests of one socket share a single timeout for getting a permit. Later requests are stuck in
 // the socket while an earlier one waits, so separate timeouts would add up. The budget refills whenever no request is
-// waiting. Only the goroutine that reads the socket may use it.
+// waiting. Only the goroutine that reads the socket is allowed to use the budget.
 type WaitBudget struct {
 	fullAt time.Time // when the budget will have refilled completely
 }

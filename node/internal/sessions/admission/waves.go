@@ -10,22 +10,24 @@ import (
 	"github.com/quorate/quorate/clock"
 )
 
-// Each sign-in sends messages that wake this node, a shard's leader and a follower several times. That costs more than
-// the sign-in's reads. So above a low rate, sign-ins start in batches, called waves, that share those messages and
-// wake-ups.
+// Each sign-in sends messages between nodes. These messages wake this node, a shard's leader and a follower several
+// times. The messages and wake-ups cost more than the sign-in's reads. So when sign-ins exceed a low rate, they start
+// in batches, called waves. The sign-ins of one wave share the messages and wake-ups.
 const (
 	waveEvery = 50 * time.Millisecond
 	// The burst size and the rate per second of sign-ins that start without waiting for a wave.
 	loneBurst, loneRate = 32, 20
-	// A wave of fewer than minWave sign-ins saves nothing, and may slow down a program that signs in one user after
+	// A wave of fewer than minWave sign-ins saves nothing, and might slow down a program that signs in one user after
 	// another. After such a wave, batching is off for wavePause.
 	minWave   = 4
 	wavePause = time.Second
 )
 
-// waves batches sign-ins. In practice it takes effect from about 80 sign-ins a second. A program with four or more
-// workers that sign in back to back therefore gets about 20 sign-ins a second per worker. The metrics do not include
-// the wait for a wave.
+// waves batches sign-ins. In practice, batching takes effect from about 80 sign-ins a second. The metrics do not
+// include the wait for a wave.
+//
+// Batching limits a program that has four or more workers, each of which signs in one user after another. Each worker
+// gets one sign-in into each wave, which is about 20 sign-ins a second.
 type waves struct {
 	lone *rate.Limiter // allows the sign-ins that start without waiting for a wave
 

@@ -13,16 +13,17 @@ import (
 // amount used so far.
 //
 // Broadcasting every use to every node would make a request's cost grow with the cluster. So in a large cluster each
-// budget has a home node. Nodes report their uses to the home, which forwards them only to the other nodes that use
-// that budget. Nodes of earlier releases do not support homes, and still get all uses directly. A connected node
-// supports homes if [mux.Peer.CanIdle] is true for it.
+// budget has a home node. Nodes report their uses to the home. The home forwards each use only to the other nodes that
+// have reported a use of the same budget. Nodes of earlier releases do not support homes, and still get all uses
+// directly. A connected node supports homes if [mux.Peer.CanIdle] is true for it.
 //
 // The home is chosen among the reachable nodes by the budget's hash. If the home dies, each node keeps its current
-// count. A node that has not seen a budget before accepts one request before the home sends it the level. Such a node
-// also charges a retried request a second time, if the client first sent that request to another node.
+// level for the budget. A node that has not seen a budget before accepts one request before the home sends the level to
+// that node. Such a node also charges a retried request a second time, if the client first sent that request to another
+// node.
 
-// largeCluster is the smallest number of nodes at which budgets have homes. At this size, unchanged quota reports are
-// also sent less often.
+// largeCluster is the smallest number of nodes at which budgets have homes. From this size on, unchanged quota reports
+// are also sent less often than in a small cluster.
 const largeCluster = 20
 
 func (c *config) isLarge() bool { return len(c.hosts) >= largeCluster }
@@ -71,9 +72,9 @@ func (l *Limiter) share(c *config, uses []ratelimit.Use) {
 	}
 }
 
-// isScarce reports whether a budget's level must be sent to all nodes. That is the case if its period is at least an
-// hour, and at least half of it is used. A node that has not seen a budget accepts one use of any size, so a user could
-// otherwise spend an hour's budget again on each node.
+// isScarce reports whether a budget's level must be sent to all nodes. That is the case if the budget's period is at
+// least an hour, and at least half of the budget is used. A node that has not seen a budget accepts one use of any
+// size. So if the level were not sent, a user would be able to spend an hour's budget again on each node.
 func isScarce(use ratelimit.Use, level int64) bool {
 	return use.Class.Period() >= time.Hour && 2*level >= use.Limit
 }
@@ -81,7 +82,7 @@ func isScarce(use ratelimit.Use, level int64) bool {
 // collect runs on a home node. It charges the reported uses, and forwards them to the other nodes that use the same
 // budgets. A node that is new to a budget is sent the budget's current level.
 func (l *Limiter) collect(c *config, from wire.NodeID, uses []ratelimit.Use) {
-	passed, levels := map[string][]ratelimit.Use{}, map[string][]ratelimit.Use{}
+	forwarded, levels := map[string][]ratelimit.Use{}, map[string][]ratelimit.Use{}
 	for _, use := range uses {
 		if from != l.opts.Self {
 			l.users.Charge(use)
@@ -96,7 +97,7 @@ func (l *Limiter) collect(c *config, from wire.NodeID, uses []ratelimit.Use) {
 		}
 		for _, id := range before {
 			if id != string(from) {
-				passed[id] = append(passed[id], use)
+				forwarded[id] = append(forwarded[id], use)
 			}
 		}
 		for _, id := range added {
@@ -104,7 +105,7 @@ func (l *Limiter) collect(c *config, from wire.NodeID, uses []ratelimit.Use) {
 		}
 	}
 	for _, id := range c.others {
-		if r := (report{Uses: passed[string(id)], Levels: levels[string(id)]}); len(r.Uses)+len(r.Levels) > 0 {
+		if r := (report{Uses: forwarded[string(id)], Levels: levels[string(id)]}); len(r.Uses)+len(r.Levels) > 0 {
 			l.send([]wire.NodeID{id}, r)
 		}
 	}

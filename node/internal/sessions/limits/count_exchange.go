@@ -20,8 +20,8 @@ const (
 	usesPerReport = 256
 )
 
-// report is the message in which a node shares its usage of rate limits and quotas. Nodes of older releases reject it,
-// which is harmless.
+// report is the message in which a node shares its usage of rate limits and quotas. Nodes of older releases reject the
+// message, and that rejection is harmless.
 type report struct {
 	Uses   []ratelimit.Use `json:"uses,omitempty"`
 	Quotas *quotaReport    `json:"quotas,omitempty"`

@@ -100,7 +100,8 @@ func (l *Limiter) Limits(app wire.AppID) frontend.AppLimits {
 // CountSlowMode implements [frontend.LimitHost].
 func (l *Limiter) CountSlowMode(wire.AppID) { l.count(slowMode) }
 
-// current returns the settings for the current cluster table, and parses them again if the table has changed.
+// current returns the limit settings in the current cluster table. It parses the settings again if the table has
+// changed.
 func (l *Limiter) current() *config {
 	table := l.opts.Table()
 	if c := l.config.Load(); c != nil && c.table == table {
@@ -133,7 +134,7 @@ func (l *Limiter) count(limit string) {
 	l.exceeded[limit]++
 }
 
-// Collect writes the metrics. They name no app, because anyone who can reach the metrics port can read them.
+// Collect writes the metrics. The metrics name no app, because anyone who can reach the metrics port can read them.
 func (l *Limiter) Collect(v *metrics.Values) {
 	l.mu.Lock()
 	exceeded := maps.Clone(l.exceeded)

@@ -26,8 +26,8 @@ type quotaReporter struct {
 	at   time.Time
 }
 
-// send sends this node's quota usage to the other nodes. In a large cluster an unchanged report is repeated only every
-// Interval, except to nodes that run an older release or have just reconnected.
+// send sends this node's quota usage to the other nodes. In a large cluster, an unchanged report is repeated only once
+// per quotaReport.Interval. Nodes that run an older release or have just reconnected get the report on every call.
 func (q *quotaReporter) send(l *Limiter, c *config) {
 	r := &quotaReport{Storage: l.storage.own()}
 	if c.sessionQuotas {

@@ -18,8 +18,8 @@ const (
 	// minRetryAfter keeps clients from retrying in a tight loop.
 	minRetryAfter = 500 * time.Millisecond
 
-	// minPause and maxPause bound how long a throttled connection pauses. The minimum makes the node read a flood of
-	// requests in batches.
+	// minPause and maxPause bound how long a throttled connection pauses. During a pause, requests pile up in the
+	// socket. So the minimum makes the node read a flood of requests in batches.
 	minPause, maxPause = 100 * time.Millisecond, time.Second
 
 	// noLimit stands in for a disabled rate limit when a request must still be recorded, so that a retry with the same
@@ -77,7 +77,7 @@ func (a *appLimits) Take(ctx context.Context, use frontend.Use) error {
 				used, a.settings.Storage, appsettings.SettingStorageQuota)
 		}
 	}
-	if use.Class == ratelimit.Conversations { // also charge a write: the charge for a new conversation is refunded if it already exists, but looking it up is still a write
+	if use.Class == ratelimit.Conversations { // also charge one write: if the conversation already exists, the charge for creating it is refunded, but the lookup still costs a write
 		if err := a.take(ctx, a.toRateUse(frontend.Use{User: use.User, Class: ratelimit.Writes, Amount: 1})); err != nil {
 			return err
 		}
@@ -93,7 +93,7 @@ func (a *appLimits) take(ctx context.Context, u ratelimit.Use) error {
 }
 
 // await charges a use and returns 0, if the limit allows the use. Otherwise it returns the time until the limit would
-// allow it. If the decision depends on reports from other nodes, await first waits for them.
+// allow the use. If the decision depends on reports from other nodes, await first waits for those reports.
 func (a *appLimits) await(ctx context.Context, u ratelimit.Use) time.Duration {
 	for u.Limit > 0 {
 		verdict := a.limiter.users.Take(u, a.nodes)
@@ -142,7 +142,7 @@ func (a *appLimits) Pace(ctx context.Context, use frontend.Use) {
 	u := a.toRateUse(use)
 	if wait := a.await(ctx, u); wait > 0 {
 		a.limiter.count(u.Class.Setting())
-		// Charging first makes the user's other sessions wait behind this one.
+		// Charge before sleeping, so that the user's other sessions wait behind this session.
 		_ = clock.Sleep(ctx, min(a.limiter.users.Charge(u), maxPause)) // the request handles a canceled context itself
 	}
 }

@@ -20,7 +20,7 @@ type sessionCounts struct {
 	count func() map[wire.AppID]int64 // counts this node's sessions
 
 	mu     sync.Mutex
-	local  nodeSessions // the last count, and the sessions admitted since
+	local  nodeSessions // the last count of this node's sessions, plus the sessions admitted since that count
 	others map[wire.NodeID]nodeSessions
 }
 

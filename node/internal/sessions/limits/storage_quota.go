@@ -55,7 +55,8 @@ func (s *storageSizes) of(app wire.AppID) int64 {
 	return 0
 }
 
-// record stores new shard sizes. Each replaces all sizes whose slots overlap it, which handles splits and merges.
+// record stores new shard sizes. A new size replaces every stored size whose slot range overlaps its own. In this way,
+// the sizes from before a split or merge are dropped.
 func (s *storageSizes) record(sizes ...shardSize) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -87,8 +88,8 @@ func (l *Limiter) Storage(app wire.AppID) (size int64, measured bool) {
 }
 
 // RunStorageScans periodically measures the shards that this node leads, until ctx is done. It sleeps as long as no app
-// has a storage quota. Counting bytes as each command is applied would be exact, but it would slow down every write of
-// every app.
+// has a storage quota. The alternative to scanning is to count bytes as each command is applied. That would be exact,
+// but would slow down every write of every app.
 func (l *Limiter) RunStorageScans(ctx context.Context) error {
 	for {
 		apps := l.current().storageQuotas
@@ -112,7 +113,8 @@ func (l *Limiter) RunStorageScans(ctx context.Context) error {
 	}
 }
 
-// measure adds up the keys and values of the apps' rows in a shard, and the sizes of their files.
+// measure computes how many bytes each of the given apps stores in a shard. It adds up the keys and values of the app's
+// rows, and the sizes of the app's files.
 func measure(ctx context.Context, shard Shard, apps map[wire.AppID]bool) (shardSize, error) {
 	size := shardSize{Slots: shard.State.Slots(), Bytes: map[wire.AppID]int64{}, valid: shard.Valid}
 	for next, end := kernel.Bounds(size.Slots); next != nil && shard.Valid(); {

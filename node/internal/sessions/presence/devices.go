@@ -19,9 +19,10 @@ import (
 )
 
 const (
-	// maxDevicesQueried is the most users in one query for devices. One user's devices can take 40 KiB.
+	// maxDevicesQueried is the maximum number of users in one query for devices. One user's devices can take 40 KiB.
 	maxDevicesQueried = 100
-	// connectionsTimeout is how long a node may take to list its sessions. After that, they count as disconnected.
+	// connectionsTimeout is how long a node is allowed to take to list its sessions. If the node takes longer, its
+	// sessions count as disconnected.
 	connectionsTimeout = time.Second
 	// pingTimeout is added to connectionsTimeout if the node must ping the sessions first.
 	pingTimeout = 3 * time.Second
@@ -40,7 +41,8 @@ type Devices struct {
 type ConnectionsRequest struct {
 	App   wire.AppID    `json:"app"`
 	Users []wire.UserID `json:"users"`
-	// Ping names a device. Its LeanCloud sessions are pinged first, and closed if they do not answer.
+	// Ping names a device. The node first pings that device's LeanCloud sessions, and closes the ones that do not
+	// answer.
 	Ping string `json:"ping,omitempty"`
 }
 
@@ -51,8 +53,8 @@ type Connection struct {
 	Background bool        `json:"background,omitempty"`
 }
 
-// connectionsRPC holds the two formats of route.MethodConnections, JSON and binary. Unlike a shard query, its requests
-// do not begin with a format number, so both numbers are 0.
+// connectionsRPC holds the two formats of route.MethodConnections, JSON and binary. The request of a shard query begins
+// with a format number, but the requests of this RPC do not. So both formats are given the number 0.
 var connectionsRPC = query.NewKind("connections", 0, query.JSON[ConnectionsRequest](), query.JSON[[]Connection]()).WithBinary(0) //nolint:gochecknoglobals // a lookup table
 
 // ConnectionsFormatOf returns the format of an encoded [ConnectionsRequest], and of its response.
@@ -75,9 +77,9 @@ func (c *Client) callConnections(ctx context.Context, node wire.NodeID, r Connec
 	return format.Response.Decode(body)
 }
 
-// Devices returns the devices of the given users. It first asks the shards' leaders for each user's stored devices, and
-// for the nodes that the user is connected to. It then asks those nodes for the sessions. As long as any node is too
-// old to support this, an online user is reported with one foreground session that has no device.
+// Devices returns the devices of the given users. It first queries the shards' leaders for each user's stored devices,
+// and for the nodes that the user is connected to. It then queries those nodes for the sessions. As long as any node is
+// too old to support these queries, an online user is reported with one foreground session that has no device.
 func (c *Client) Devices(ctx context.Context, app wire.AppID, users []wire.UserID) (map[wire.UserID]Devices, error) {
 	return c.devices(ctx, app, users, "")
 }
@@ -120,8 +122,8 @@ func (c *Client) devices(ctx context.Context, app wire.AppID, users []wire.UserI
 	return all, ctx.Err()
 }
 
-// connections asks nodes for their sessions. A node that does not respond is treated as having none. Its users may then
-// get an unnecessary push notification, which is better than missing one.
+// connections queries nodes for their sessions. A node that does not respond is treated as having no sessions. That
+// node's users might then get an unnecessary push notification, which is better than missing a necessary one.
 func (c *Client) connections(ctx context.Context, app wire.AppID, byNode map[wire.NodeID][]wire.UserID, ping string) []Connection {
 	timeout := connectionsTimeout
 	if ping != "" {

@@ -5,8 +5,8 @@
 //
 // Some session state outlives a connection, and is stored in the shard: the session's tag (a label that only one
 // session of a user can hold), its will (a message to send if the session is lost), and its presence in a chat room. A
-// session is lost if it ends without signing out. Its node reports that, and the state is then removed. If the node
-// itself disappears, the leader removes the state after [Lease].
+// session is lost if it ends without signing out. The session's node reports the loss to the shard's leader, which then
+// removes the state. If the node itself disappears, the leader removes the state after [Lease].
 //
 // A [Client] sends queries and reports from any node. A [Tracker] does the work of the shard's leader.
 package presence

@@ -20,7 +20,8 @@ const (
 	// passed.
 	Lease = 5 * time.Second
 	// fullCheckInterval is how often a leader compares all its stored sessions with the connected nodes, even if no
-	// lease has expired. That catches a node that died before it opened a stream to this leader.
+	// lease has expired. The comparison catches a node that died before it opened a stream to this leader. Such a node
+	// has no lease that could expire.
 	fullCheckInterval = 5 * time.Minute
 	// lossesPerCommand is the maximum number of sessions in one SessionsLost command.
 	lossesPerCommand = 200
@@ -28,9 +29,9 @@ const (
 
 // Tracker maintains users' presence for the shards that this node leads.
 //
-// It writes users' online status to the shard's state, batching many users into one command. That lets other users
-// watch the status, and keeps "last seen" across a failover. A new leader reconciles the stored status with the users
-// who are connected.
+// The Tracker writes users' online status to the shard's state, and batches many users into one command. Because the
+// status is stored, other users can watch it, and the "last seen" time survives a failover. A new leader reconciles the
+// stored status with the users who are connected.
 type Tracker struct {
 	Replicas *replicas.Set
 	Router   *route.Router
@@ -78,8 +79,9 @@ func (t *Tracker) ExpireLeases(ctx context.Context) error {
 	}
 }
 
-// renew extends the leases of the connected nodes, and reports whether to check for lost sessions. A check is due one
-// lease after the replica became leader, whenever a lease expires, and every fullCheckInterval.
+// renew extends the leases of the connected nodes, and reports whether to check for lost sessions. The first check is
+// due when the replica has been the leader for the duration Lease. Further checks are due whenever a lease expires, and
+// every fullCheckInterval.
 func (w *leases) renew(now time.Time, r *replicas.Replica) bool {
 	if !r.Leads() || r.Sealed() {
 		*w = leases{}

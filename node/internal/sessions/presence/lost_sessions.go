@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Loss reports a session that ended without signing out. It is encoded as
+// Loss is the report that a session ended without signing out. It is encoded as
 //
 //	| version | shard | app | user | tag | session | others (1 byte) |
 //

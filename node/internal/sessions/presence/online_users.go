@@ -46,8 +46,8 @@ func (c *Client) Present(ctx context.Context, app wire.AppID, id wire.Conversati
 
 func (c *Client) queries() query.Client { return query.Client{Router: c.Router, Table: c.Table} }
 
-// parallelQueries is how many shard queries one call runs at once. It is high because the queries are cheap, and push
-// notifications wait for their results.
+// parallelQueries is how many shard queries one call runs at once. The number is high for two reasons: the queries are
+// cheap, and push notifications are delayed until the queries finish.
 const parallelQueries = 64
 
 func (c *Client) grouping(app wire.AppID, size int) query.Grouping {

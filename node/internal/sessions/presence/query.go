@@ -25,8 +25,8 @@ const (
 	maxListed  = 1000 // users in one response
 )
 
-// errNewLeader is returned by a shard's new leader until all nodes have had time to connect to it. Before that, the
-// leader would wrongly report the users of the missing nodes as offline.
+// errNewLeader is returned by a shard's new leader until all nodes have had time to connect to it. Without this error,
+// the leader would report users as offline just because their node has not connected yet.
 var errNewLeader = wire.Errorf(wire.CodeUnavailable, "", "the leader is too new to know who is online")
 
 // Query and DevicesQuery are the presence queries. They share a format number, a request type and a handler. Only the

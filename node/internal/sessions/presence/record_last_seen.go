@@ -46,8 +46,8 @@ func (t *Tracker) Record(ctx context.Context, r *replicas.Replica) {
 			}
 		}
 		moves, waiting := pending.Take()
-		// After a shard split, a node may still have a subscription here for a user who now belongs to the other shard.
-		// A change for that user would fail the whole command.
+		// After a shard split, a node might still have a subscription in this shard for a user who now belongs to the
+		// other shard. A presence change for that user would make the whole command fail.
 		moves = slices.DeleteFunc(moves, func(m tail.Move) bool { return !r.Slots.Contains(m.User.Slot()) })
 		if len(moves) == 0 || !cluster.KnowsChats(t.Table()) {
 			return waiting, nil

@@ -12,9 +12,10 @@ const maxSpare = 64
 type Socket[F any] interface {
 	// Yield lets other goroutines run first, so that more frames share a write on a busy node.
 	Yield()
-	// Write sends frames of size bytes in all, and does not keep the slice. It closes the queue if it fails.
+	// Write sends the frames, whose total length is size bytes. It does not keep the slice. If the write fails, Write
+	// closes the queue.
 	Write(frames []F, size int)
-	// CatchUp queues what the client has missed while the queue was full.
+	// CatchUp queues the data that the client has missed while the queue was full.
 	CatchUp()
 	// Disconnect closes the connection. It is the last call.
 	Disconnect(code int, reason string)
@@ -49,7 +50,8 @@ type Queue[F any] struct {
 // Init sets the socket. It must be called before anything is queued.
 func (q *Queue[F]) Init(socket Socket[F]) { q.socket = socket }
 
-// FullLocked reports whether size more bytes would exceed the limit. An empty queue takes any size.
+// FullLocked reports whether adding size bytes would make the queue exceed limit. An empty queue accepts a frame of any
+// size.
 func (q *Queue[F]) FullLocked(size, limit int) bool { return q.bytes > 0 && q.bytes+size > limit }
 
 // AddLocked queues a frame of size bytes. A closed queue drops it, and returns false.

@@ -18,8 +18,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Relay sends each transient message to the leader of its conversation's shard. On that leader, it delivers the message
-// to the subscribers.
+// Relay sends each transient message to the leader of the conversation's shard. The Relay on that leader delivers the
+// message to the subscribers.
 type Relay struct {
 	Router   *route.Router
 	Peers    peer.Caller

@@ -1,5 +1,5 @@
-// Package userban refuses requests on behalf of users whom the app has banned or erased. It is for the server API and
-// LeanCloud's REST API. Those APIs must check each request, because they have no session that a ban could close.
+// Package userban refuses requests that act as a user whom the app has banned or erased. The server API and LeanCloud's
+// REST API use it. Those APIs must check each request, because they have no session that a ban could close.
 //
 // The result for an allowed user is cached for a second. So a node reads each active user's shard at most once a
 // second, and a ban takes effect within that time. Refusals are not cached.
@@ -37,7 +37,7 @@ type Checker struct {
 	shards Shards
 
 	mu      sync.Mutex
-	second  int64 // the second for which the map allowed is valid, in units of cacheMillis since 1970
+	second  int64 // the second in which the entries of c.allowed are valid, in units of cacheMillis since 1970
 	allowed map[appUser]bool
 }
 
@@ -51,7 +51,8 @@ func NewChecker(shards Shards) *Checker {
 	return &Checker{shards: shards, allowed: map[appUser]bool{}}
 }
 
-// Check returns [ErrBanned], [ErrErased], the failure of the query, or nil if the user may act.
+// Check returns nil if the user is allowed to act. Otherwise it returns [ErrBanned], [ErrErased], or the error of a
+// failed query.
 func (c *Checker) Check(ctx context.Context, app wire.AppID, user wire.UserID) error {
 	key, second := appUser{app, user}, c.shards.Millis()/cacheMillis
 	if c.cached(key, second) {

@@ -10,8 +10,8 @@ import (
 )
 
 // inFlightBytes is how many bytes of Raft entries a follower still accepts when its disk is [Exhausted]. The allowance
-// is for shards that have stopped accepting commands. Their in-flight entries must commit, or they would block later
-// elections and moves of replicas.
+// is for shards that have stopped accepting commands. The entries that such a shard has already proposed must still
+// commit, because uncommitted entries would block later elections and moves of replicas.
 const inFlightBytes = 4 << 20
 
 // Level is how full a disk is. A higher level allows fewer commands. A node keeps a reserve of free space, and its disk
@@ -25,8 +25,8 @@ const (
 	Exhausted              // no commands; half of the reserve is used
 )
 
-// LevelOf returns the level of a disk. The argument full cannot be derived from the argument space, because it has
-// hysteresis.
+// LevelOf returns the level of a disk. The caller passes full separately, because it cannot be derived from the free
+// space alone: a disk stops being full only when somewhat more than the reserve is free.
 func LevelOf(full bool, space cluster.DiskSpace) Level {
 	switch {
 	case !full:
@@ -51,16 +51,16 @@ type Quorum struct {
 //
 // A failed write ends the process, so each writer stops before the disk runs out of space:
 //
-//   - A leader refuses commands unless its own disk and those of a quorum have free space. Commands that
-//     [state.MayUseReserve] accepts may use half of the reserve.
-//   - A follower on a full disk drops appends with commands while the shard can commit without it. Otherwise it accepts
-//     them, until it has used half of the reserve plus inFlightBytes.
+//   - A leader refuses commands unless its own disk and the disks of a quorum have free space. Commands that
+//     [state.MayUseReserve] accepts are allowed to use half of the reserve.
+//   - A follower on a full disk drops Raft appends that carry commands, as long as the shard can commit without this
+//     follower. Otherwise the follower accepts the appends, until it has used half of the reserve plus inFlightBytes.
 //   - An incoming snapshot does not begin on a full disk, and is abandoned when the disk becomes full.
 //   - A compaction is discarded when three eighths of the reserve are left, and tried again later.
 //
-// Votes, heartbeats and membership changes need almost no space and are always allowed, so a full shard can elect a
-// leader and move. A node whose disk is full notifies the others. Each node then polls the nodes that share a Raft
-// group with it, once a second.
+// Votes, heartbeats and membership changes need almost no space and are always allowed. So a shard on full disks can
+// still elect a leader and move to other nodes. A node whose disk is full notifies the other nodes. Once a second, each
+// node then polls the nodes with which it shares a Raft group.
 type Admission struct {
 	level    func() Level
 	quorums  atomic.Pointer[map[wire.ShardID]Quorum]
@@ -103,8 +103,8 @@ func (s ShardAdmission) AdmitCommand(command []byte) bool {
 	return (s.level() != Exhausted || mutant.On(mutant.ReserveUsedUp)) && state.MayUseReserve(command)
 }
 
-// AdmitEntries reports whether the replica, as follower, may append commands. A follower on a full disk falls behind on
-// purpose, to save its reserve until the shard cannot commit without it.
+// AdmitEntries reports whether the replica, as follower, is allowed to append commands. A follower on a full disk falls
+// behind on purpose. It saves its reserve for the time when the shard needs this follower in order to commit.
 func (s ShardAdmission) AdmitEntries(bytes int) bool {
 	switch s.node.level() {
 	case Normal:

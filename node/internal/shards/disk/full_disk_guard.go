@@ -64,9 +64,9 @@ func (g *Guard) Space() cluster.DiskSpace {
 	return cluster.DiskSpace{Free: g.Free(), Size: g.Size(), Reserve: g.reserve(g.Size())}
 }
 
-// CompactionRoom returns how many more bytes compactions may write. Compactions free space, so they may use more of the
-// reserve than commands do. They leave three eighths of it free. With the default reserve, that is enough to flush a
-// memtable.
+// CompactionRoom returns how many more bytes compactions are allowed to write. Compactions end up freeing space, so
+// they get more of the reserve than commands do. They leave three eighths of the reserve free. With the default
+// reserve, that remainder is enough to flush a memtable.
 func (g *Guard) CompactionRoom() uint64 {
 	free, total, err := g.opts.Measure(g.opts.Dir)
 	if err != nil { // Run logs such errors
@@ -75,8 +75,8 @@ func (g *Guard) CompactionRoom() uint64 {
 	return free - min(free, g.reserve(total)/8*3)
 }
 
-// NearlyFull reports whether file uploads must be refused. They stop when less than twice the reserve is free, so that
-// users can still send messages after uploads have filled the disk.
+// NearlyFull reports whether file uploads must be refused. Uploads stop when the free space is less than twice the
+// reserve. That leaves space for users to send messages after uploads have used up their share of the disk.
 func (g *Guard) NearlyFull() bool {
 	return g.Full() || g.Free() < 2*g.reserve(g.Size())
 }

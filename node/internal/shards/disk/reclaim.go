@@ -18,7 +18,7 @@ const (
 type Reclaimer interface {
 	// Reclaim frees the space of deleted Raft log entries. It may temporarily use up to headroom bytes.
 	Reclaim(ctx context.Context, headroom uint64) error
-	// ReclaimState frees the space of deleted rows, if that is at least minBytes.
+	// ReclaimState frees the space of deleted rows, if they take up at least minBytes.
 	ReclaimState(ctx context.Context, minBytes uint64) error
 	// CanFlush reports whether an optional flush is safe: there is enough free space, and compactions are keeping up.
 	CanFlush() bool

@@ -22,9 +22,10 @@ const (
 	slowRatio   = 4
 	slowAfter   = 4 * time.Second
 
-	// A slow disk must stay fast for minRecovery before it is treated as recovered. A disk may be slow only under a
-	// leader's load, and look fast otherwise. So the required time doubles, up to maxRecovery, whenever the disk
-	// becomes slow again within maxRecovery of its last recovery.
+	// A slow disk must stay fast for minRecovery before it is treated as recovered. Some disks are slow only while
+	// their node leads shards, and look fast as soon as the node has given up its leaderships. To keep such a disk from
+	// flapping, the required time doubles whenever the disk becomes slow again within maxRecovery of its last recovery.
+	// The required time never exceeds maxRecovery.
 	minRecovery, maxRecovery = time.Minute, 32 * time.Minute
 )
 
@@ -56,14 +57,15 @@ func NewLatencyMonitor(log Log, logger *slog.Logger) *LatencyMonitor {
 	return &LatencyMonitor{log: log, logger: logger}
 }
 
-// Latency returns the recent median duration of a sync, or 0 if there were too few.
+// Latency returns the recent median duration of a sync, or 0 if there were too few syncs.
 func (m *LatencyMonitor) Latency() time.Duration { return time.Duration(m.latency.Load()) }
 
 // Slow reports whether the disk is so slow that this node should not lead shards.
 func (m *LatencyMonitor) Slow() bool { return m.slow.Load() }
 
-// Run samples the latency each second until ctx is done. While any node's disk may be slow, an idle node makes extra
-// syncs. Without those samples, a slow disk could not be compared with its peers, and could not recover.
+// Run samples the latency each second until ctx is done. While any node's disk is suspected of being slow, an idle node
+// makes extra syncs to get samples. Without those samples, there would be no latencies to compare a slow disk with, and
+// an idle slow disk would never count as recovered.
 func (m *LatencyMonitor) Run(ctx context.Context) error {
 	samples := make([]time.Duration, latencySamples) // oldest first; 0 for an idle second
 	count, total := m.log.SyncTime()
@@ -127,7 +129,7 @@ func (m *LatencyMonitor) contradicts(own time.Duration, peers []time.Duration) b
 	if m.Slow() {
 		return own > 0 && own < limit/2
 	}
-	// Require a latency from every peer. A peer without one may be just as slow. It may also run an older version,
-	// which would transfer the leadership of shards back to this node.
+	// Require a latency from every peer. A peer that reports no latency might be just as slow as this node. It might
+	// also run an older version, which would transfer the leadership of shards back to this node.
 	return own > limit && len(peers) > 0 && !slices.Contains(peers, 0)
 }

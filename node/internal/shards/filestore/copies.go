@@ -23,19 +23,23 @@ const (
 	legacyCopyID = "restored"
 )
 
-// Copies records which apps are copies, which means that they were restored from another cluster's backup. The other
-// cluster may still own such an app's files in an S3 bucket.
+// Copies records which apps are copies. An app is a copy if it was restored from another cluster's backup. The other
+// cluster might still own such an app's files in an S3 bucket.
 //
-// Each copy has a hidden object with a random copy id. The id is in an object and not in a setting for three reasons.
-// An object needs no new data format. Edge nodes can read it. And during the app's deletion, it remains until the app's
-// files have been handled.
+// Each copy has a hidden object with a random copy id. The id is in an object, and not in a setting, for three reasons:
 //
-// A restore creates the object before any row, and never overwrites a row. A copy of a copy therefore gets its own id.
-// An app that is restored from its own cluster's backup keeps the id that it had, or has none.
+//   - An object needs no new data format.
+//   - Edge nodes can read an object.
+//   - During the app's deletion, the object remains until the app's files have been handled.
+//
+// A restore creates the hidden object before it restores any row, and never overwrites an existing row. So if the
+// backup is itself of a copy, the backup's id does not replace the new id. An app that is restored from its own
+// cluster's backup keeps the id that it had, if it had one.
 type Copies struct {
 	Objects func() data.Store
 	Table   func() *cluster.Table
-	// Audit is used to find restores by earlier releases. It is nil on an edge, which may not read the audit log.
+	// Audit is used to find the restores that earlier releases made. It is nil on an edge, which is not allowed to read
+	// the audit log.
 	Audit *audit.Log
 
 	legacyApps atomic.Pointer[[]audit.Target] // the apps that earlier releases restored, according to the audit log; nil until first needed
@@ -60,8 +64,8 @@ func (c *Copies) ID(ctx context.Context, app wire.AppID) (id string, _ error) {
 	return id, nil
 }
 
-// legacyID searches the audit log for a restore of the app by an earlier release. It stores a match in the app's hidden
-// object, because audit entries expire.
+// legacyID returns legacyCopyID if the audit log shows that an earlier release restored the app, and "" otherwise. It
+// stores legacyCopyID in the app's hidden object, because audit entries expire.
 func (c *Copies) legacyID(ctx context.Context, app wire.AppID) (string, error) {
 	if c.Audit == nil || !cluster.KnowsAudit(c.Table()) {
 		return "", nil
@@ -76,7 +80,7 @@ func (c *Copies) legacyID(ctx context.Context, app wire.AppID) (string, error) {
 	if !slices.Contains(*c.legacyApps.Load(), audit.Target("").With("app", string(app))) {
 		return "", nil
 	}
-	if _, open := c.Table().App(app); !open { // the app may be in the middle of its deletion, which must leave no row
+	if _, open := c.Table().App(app); !open { // the app might be in the middle of being deleted, and a hidden object created now would be left behind
 		return legacyCopyID, nil
 	}
 	return legacyCopyID, c.create(ctx, app, legacyCopyID)

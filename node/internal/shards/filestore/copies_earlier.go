@@ -33,10 +33,10 @@ func legacyCopies(ctx context.Context, log *audit.Log) ([]audit.Target, error) {
 	return copiesIn(entries), nil
 }
 
-// copiesIn returns the apps that the audit entries show to be restored from another cluster. The entries must be sorted
-// oldest first. Entries from releases 0.3.0 and 0.4.0 do not name the backup's cluster. So every restore is assumed to
-// come from another cluster, unless the app was deleted before the restore. That indicates a rollback within the same
-// cluster.
+// copiesIn returns the apps that were restored from another cluster, according to the audit entries. The entries must
+// be sorted oldest first. Entries from releases 0.3.0 and 0.4.0 do not name the backup's cluster. So every such restore
+// is assumed to come from another cluster, unless the app was deleted before the restore. A deletion followed by a
+// restore indicates a rollback within the same cluster.
 func copiesIn(entries []state.AuditEntry) (apps []audit.Target) {
 	deleted := map[string]bool{}
 	for i := range entries {

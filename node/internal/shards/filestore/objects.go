@@ -22,8 +22,8 @@ func NewObjects(meta *cluster.Meta, set *replicas.Set) *Objects {
 	return &Objects{meta: meta, replicas: set}
 }
 
-// Each implements [files.Objects]. It visits every file that the node should have, and fails if it
-// may have missed one.
+// Each implements [files.Objects]. It visits every file that the node should have. It returns an error if the scan
+// might have missed a file.
 func (o *Objects) Each(visit func(files.Place, files.Content) bool) error {
 	local, complete := o.replicas.List()
 	if !complete {
@@ -110,8 +110,8 @@ func (o *Objects) EachBegun(visit func(at files.Place, until int64) bool) error 
 	return nil
 }
 
-// HasLegacyFiles reports whether the node's replicas hold any file of the app whose download URL lacks a secret token.
-// Early releases stored files in that way.
+// HasLegacyFiles reports whether the app has a legacy file in the node's replicas. A legacy file is one whose download
+// URL lacks a secret token. Early releases stored such files.
 func (o *Objects) HasLegacyFiles(ctx context.Context, app wire.AppID) (found bool, err error) {
 	for _, r := range o.replicas.All() {
 		if checkInService(r) != nil { // the nodes with the shard's other replicas check the same files

@@ -55,8 +55,8 @@ func (o *Orphans) Run(ctx context.Context) error {
 	return nil
 }
 
-// releaseHolds releases the files that are still kept for a moderation report that no longer needs them. Such a report
-// was erased, or was decided without its files being released.
+// releaseHolds releases the files that are kept as evidence for a moderation report, if the report no longer needs
+// them. That happens if the report was erased, or if it was decided but its files were not released at that time.
 func (o *Orphans) releaseHolds(ctx context.Context, r *replicas.Replica) error {
 	if !r.Leads() {
 		return nil
@@ -67,8 +67,8 @@ func (o *Orphans) releaseHolds(ctx context.Context, r *replicas.Replica) error {
 		return len(holds) < orphansPerScan && ctx.Err() == nil
 	})
 	for ; err == nil && len(holds) > 0; holds = holds[1:] {
-		one, cancel := context.WithTimeout(ctx, dropTimeout)
-		err = o.Reports().ReleaseIfSettled(one, holds[0])
+		callCtx, cancel := context.WithTimeout(ctx, dropTimeout)
+		err = o.Reports().ReleaseIfSettled(callCtx, holds[0])
 		cancel()
 	}
 	return err
@@ -89,8 +89,8 @@ func (o *Orphans) collect(ctx context.Context, r *replicas.Replica) (more bool, 
 		return false, err
 	}
 	for _, file := range slices.Concat(onDisks, inBucket) {
-		one, cancel := context.WithTimeout(ctx, dropTimeout)
-		err := attachments.Drop(one, o.Router, file, state.DropIfOrphaned, o.Store.Remove)
+		callCtx, cancel := context.WithTimeout(ctx, dropTimeout)
+		err := attachments.Drop(callCtx, o.Router, file, state.DropIfOrphaned, o.Store.Remove)
 		cancel()
 		if err != nil && (!errors.Is(err, files.ErrBucket) || errors.Is(err, files.ErrSilent)) {
 			return false, err // the remaining files would fail too

@@ -38,8 +38,8 @@ type Options struct {
 	Objects files.Objects
 	// S3 is not used if its URL is empty.
 	S3 files.S3Options
-	// Cluster is the name under which this cluster claims the ownership of files in the bucket. Only the owner deletes
-	// them.
+	// Cluster is the name under which this cluster claims the ownership of files in the bucket. Only the cluster that
+	// owns a file deletes it.
 	Cluster string
 	Copies  *Copies
 	// Generation increases each time that the node replaces a lost disk.
@@ -64,8 +64,8 @@ func New(opts Options) (Stores, error) {
 	return s, nil
 }
 
-// MarkCopy records that an app is restored from a backup of another cluster, whose name is original. It records that
-// even if this cluster has no bucket, because one may be configured afterwards.
+// MarkCopy records that an app is restored from a backup of another cluster. original is that cluster's name. MarkCopy
+// makes the record even if this cluster has no bucket, because a bucket might be configured later.
 func (s Stores) MarkCopy(ctx context.Context, app wire.AppID, original string) error {
 	if err := s.copies.mark(ctx, app); err != nil || s.Bucket == nil {
 		return err

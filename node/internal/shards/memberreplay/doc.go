@@ -1,9 +1,10 @@
 // Package memberreplay repairs users' conversation lists from the member lists of conversations.
 //
-// A conversation's shard sends each membership to the user's shard through its outbox, which is a queue of rows for
-// other shards. It deletes the outbox row once that is delivered. The user's shard may later lack the membership: after
-// an operator has accepted the loss of data, or after the restore of a single conversation. A replay sends the
-// memberships again. Replaying a membership that the user's shard already has changes nothing.
+// A conversation's shard sends each membership to the user's shard through an outbox, which is a queue of rows for
+// other shards. The conversation's shard deletes each outbox row once the row is delivered. The user's shard might
+// later lack the membership: after an operator has accepted the loss of data, or after the restore of a single
+// conversation. A replay sends the memberships again. Replaying a membership that the user's shard already has changes
+// nothing.
 //
 // Two other things go through the outbox, but are not replayed: users' blocks of other users, and the entries with
 // which a unique conversation is found by its members.

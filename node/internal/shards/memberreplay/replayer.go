@@ -19,8 +19,8 @@ import (
 // QueryFunc sends a request to the shard that owns the query's slot (hash bucket).
 type QueryFunc func(context.Context, route.Query, *ask.Request) (*ask.Answer, error)
 
-// Replayer sends memberships from the shards of conversations to the shards of their members again. That repairs the
-// users' conversation lists.
+// Replayer resends each membership from the conversation's shard to the member's shard. That repairs the users'
+// conversation lists.
 type Replayer struct {
 	table  func() *cluster.Table
 	query  QueryFunc
@@ -81,8 +81,8 @@ func (r *Replayer) ReplayApp(ctx context.Context, app wire.AppID) error {
 	return ctx.Err()
 }
 
-// ReplayConversation replays the memberships of one conversation. Its last page may also replay memberships of other
-// conversations, which is harmless.
+// ReplayConversation replays the memberships of one conversation. The last page that it reads might also hold
+// memberships of other conversations. Those are replayed too, which is harmless.
 func (r *Replayer) ReplayConversation(ctx context.Context, app wire.AppID, id wire.ConversationID) error {
 	for last := (state.Joined{Conversation: id}); last.Conversation == id; {
 		page, err := r.replayPage(ctx, app, wire.SlotOf(app, string(id)), last)

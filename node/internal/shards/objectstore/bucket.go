@@ -91,8 +91,9 @@ func (b *Bucket) Sibling(name string) (*Bucket, error) {
 // connect returns a client for the bucket's region. If the region is not confirmed yet, it first sends a request to
 // discover it.
 //
-// If signing is true, the caller only signs a URL, which needs no connection. In that case connect sends no request if
-// an earlier one has finished, even without success. So URLs can be signed while the store is down.
+// If signing is true, the caller only signs a URL, which needs no connection. In that case connect skips the discovery
+// request if an earlier discovery request has finished, even without success. So URLs can be signed while the store is
+// down.
 func (s *storeClient) connect(ctx context.Context, signing bool) *minio.Client {
 	s.mu.Lock()
 	client, known := s.client, s.confirmed || signing && s.probed
@@ -146,7 +147,8 @@ func (b *Bucket) Exists(ctx context.Context) (bool, error) {
 type Upload struct {
 	Body io.Reader
 	Size int64 // -1: unknown
-	// PartSize is how many bytes go into one request. A body of unknown size needs that much memory. 0: 16 MiB.
+	// PartSize is how many bytes go into one request. Uploading a body of unknown size needs that much memory. 0 means
+	// 16 MiB.
 	PartSize uint64
 	Type     string // empty: application/octet-stream
 }

@@ -12,13 +12,13 @@ import (
 )
 
 const (
-	// IdleInterval is how often the placement of replicas, the members of Raft groups and their leaders are checked
-	// while nothing changes.
+	// IdleInterval is the time between two checks while nothing changes. The checks cover the placement of replicas,
+	// the members of Raft groups, and the groups' leaders.
 	IdleInterval = 5 * time.Second
 	// pollTimeout is how long planning waits for a node's status.
 	pollTimeout = time.Second
-	// maxLag is how many Raft entries a replica may be behind and still be treated as caught up. If it is chosen as the
-	// next leader, it receives the missing entries during the leadership transfer.
+	// maxLag is how many Raft entries a replica can be behind and still be treated as caught up. If such a replica is
+	// chosen as the next leader, it receives the missing entries during the leadership transfer.
 	maxLag = 1000
 )
 

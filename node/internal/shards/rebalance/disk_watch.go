@@ -28,9 +28,9 @@ type DiskWatchOptions struct {
 	Notify func(wire.NodeID)
 }
 
-// DiskWatch tracks whether the other nodes' disks are full. It passes that to this node's [disk.Admission], which
-// decides what the replicas may write. A node with a full disk wakes the others, so there is no polling while all disks
-// have free space.
+// DiskWatch tracks whether the other nodes' disks are full. It passes the result to this node's [disk.Admission], which
+// decides what the replicas are allowed to write. A node with a full disk wakes the other nodes' DiskWatch, so no
+// polling is needed while all disks have free space.
 type DiskWatch struct {
 	opts DiskWatchOptions
 	wake chan struct{} // capacity 1
@@ -112,7 +112,8 @@ func quorumOf(w cluster.World, sh *cluster.Shard) disk.Quorum {
 	return disk.Quorum{Level: level, HasRoom: level == disk.Normal && view.Follows == sh.Placement.Version}
 }
 
-// AppliedByAll returns, for each shard whose replicas all respond, the last entry that all have applied.
+// AppliedByAll returns, for each shard, the index of the last Raft entry that all its replicas have applied. It omits a
+// shard if one of the shard's replicas does not respond.
 func (f StatusFunc) AppliedByAll(ctx context.Context, table *cluster.Table) map[cluster.Life]uint64 {
 	nodes, applied := f.poll(ctx), map[cluster.Life]uint64{}
 	for _, sh := range health.ShardStatuses(table, nodes) {

@@ -11,8 +11,8 @@ import (
 )
 
 // caughtUpAfter is how long a node must have been connected before it is assumed to have caught up. By default, Raft
-// transfers leadership to the voter that it has sent the most entries to. If that voter has just reconnected, commands
-// would wait while it catches up.
+// transfers leadership to the voter that has been sent the most entries. If that voter has just reconnected, commands
+// would have to wait until the voter has caught up.
 const caughtUpAfter = 3 * time.Second
 
 // HandOver transfers the leadership of all shards to other nodes, concurrently. A node calls it
@@ -47,9 +47,13 @@ func tryInOrder(ctx context.Context, order []wire.NodeID, try func(context.Conte
 // successors returns the nodes to try as the next leader, in order. An empty id lets Raft pick the voter that lags
 // least. The nodes in unfit should not lead, because they have a slow disk or a skewed clock.
 //
-// The alternative to Raft's pick is the voter that has been connected longest and is not unfit. That voter is tried
-// first if any voter has just reconnected or is unfit. It is tried second if a voter is down. In an idle shard a dead
-// voter does not lag, so Raft may pick it.
+// The alternative to Raft's pick is the fallback voter: among the voters that are not unfit, the one that has been
+// connected longest. The order depends on the state of the voters:
+//
+//   - If any voter has just reconnected or is unfit, the fallback voter is tried first, and Raft's pick second.
+//   - Otherwise, if a voter is down, Raft's pick is tried first, and the fallback voter second. In an idle shard a dead
+//     voter does not lag, so Raft might pick the dead voter.
+//   - Otherwise only Raft's pick is tried.
 func successors(voters []wire.NodeID, peers []mux.Peer, unfit ...wire.NodeID) []wire.NodeID {
 	var longest mux.Peer
 	var avoidRaftPick, down bool

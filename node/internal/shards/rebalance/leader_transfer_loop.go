@@ -48,8 +48,8 @@ func NewLeaders(meta *cluster.Meta, set *replicas.Set, own Fitness, statuses Sta
 	return l
 }
 
-// Run keeps leaders balanced until ctx is done. Each node looks at the shards that it leads. If another node should
-// lead some of them, it transfers those one at a time.
+// Run keeps leaders balanced until ctx is done. Each node looks at the shards that it leads. If some of those shards
+// should be led by another node, Run transfers their leadership, one shard at a time.
 func (l *Leaders) Run(ctx context.Context) error {
 	ticks := time.NewTicker(IdleInterval)
 	defer ticks.Stop()
@@ -84,9 +84,10 @@ func (l *Leaders) leadsUnpreferred() bool {
 	})
 }
 
-// balance carries out the leadership transfers away from this node that [cluster.Plan] proposes. If the node's disk is
-// full or slow, or its clock is skewed, it instead gives up every leadership that it can. It returns true if the node
-// still leads with a slow disk or a skewed clock, because no better node is available.
+// balance carries out those leadership transfers from [cluster.Plan] that move a leadership away from this node. If the
+// node's disk is full or slow, or its clock is skewed, balance instead gives up every leadership that it can. It
+// returns true if the node has a slow disk or a skewed clock, but must keep leading because no better node is
+// available.
 func (l *Leaders) balance(ctx context.Context) (stuck bool) {
 	round, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 	defer cancel()

@@ -14,12 +14,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// yieldInterval is how often a node checks whether it leads with a slow disk or a skewed clock. Such
-// a node still stands for election, because it may be the only one that can win.
+// yieldInterval is how often a node checks whether it leads with a slow disk or a skewed clock. The check must be
+// repeated, because such a node still stands for election: it might be the only node that can win.
 const yieldInterval = 500 * time.Millisecond
 
-// penalty measures how unsuitable a node is as a leader. It is 0 for a healthy node. A full disk gets the highest
-// penalty because it refuses writes, whereas a slow disk only delays them.
+// penalty measures how unsuitable a node is as a leader. The result is 0 for a healthy node. A full disk gets the
+// highest penalty, because a node with a full disk refuses writes, whereas a slow disk only delays writes.
 func penalty(n cluster.NodeView) int {
 	p := 4 * int(levelOf(n))
 	if n.ClockSkewed {
@@ -31,7 +31,7 @@ func penalty(n cluster.NodeView) int {
 	return p
 }
 
-// fitterThan returns the candidates with the lowest penalty, provided that it is lower than the leader's penalty.
+// fitterThan returns the candidates with the lowest penalty, provided that this penalty is lower than the leader's.
 // Requiring a strictly lower penalty prevents leadership from moving in a cycle.
 func fitterThan(w cluster.World, leader wire.NodeID, candidates []wire.NodeID) []wire.NodeID {
 	least := penalty(w.Nodes[leader]) - 1
@@ -62,8 +62,9 @@ func (l *Leaders) observe(nodes []adminapi.ProcessStatus) {
 	l.unfit.Store(&unfit)
 }
 
-// yield transfers the leadership of every Raft group that a node with a lower penalty can lead. It reports whether
-// there was such a group. The transfers are concurrent, because each waits for the disk.
+// yield gives up this node's leadership of a Raft group if a node with a lower penalty can lead the group instead. It
+// does so for all groups, and reports whether any group had such a node. The transfers are concurrent, because each
+// transfer waits for the disk.
 func (l *Leaders) yield(ctx context.Context, world cluster.World, nodes []adminapi.ProcessStatus) (found bool) {
 	self := l.replicas.Self().Node
 	impaired := world.Nodes[self].SlowDisk || world.Nodes[self].ClockSkewed

@@ -14,24 +14,27 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// planInterval is how often the planner runs while something moves or has just changed.
+// planInterval is how often the planner runs during a split or merge, and just after the table has changed.
 const planInterval = 200 * time.Millisecond
 
 // idlePollsPerInterval is how many nodes the planner polls in one interval, on average, while the cluster is stable. In
 // a cluster with more nodes, the planner runs proportionally less often.
 const idlePollsPerInterval = 10
 
-// freeingTime is how long a node may take to reclaim the space of a replica that it has deleted.
+// freeingTime is how long a node might need to reclaim the space of a replica that it has deleted.
 const freeingTime = 30 * time.Second
 
 // Planner places the replicas of shards on nodes, by proposing the steps of [cluster.Arrange]. It does so while this
-// node leads the meta group, which is the Raft group that holds the cluster's metadata (the table). Its only state is
-// two times for each node: when the node went down, and when it last gave up a replica. A new leader starts those
-// timers again.
+// node leads the meta group, which is the Raft group that holds the cluster's metadata (the table). The planner's only
+// state is two timestamps for each node: when the node went down, and when the node last gave up a replica. The
+// timestamps are not replicated, so a new leader starts without them.
 //
-// Only the planner polls all nodes. A job that runs on every node polls only the nodes that share a Raft group with its
-// own. In a stable cluster of 100 nodes, polling alone would take 50 s to detect a failed node. An unreachable node, a
-// full disk or a change of the table wakes the planner sooner. Raft elections never wait for the planner.
+// Only the planner polls all nodes. Jobs that run on every node poll only their node's neighbours, which are the nodes
+// that share a Raft group with it.
+//
+// In a stable cluster of 100 nodes, the planner polls only every 50 s. It does not have to wait that long to detect a
+// failure, because it is woken when a node becomes unreachable, a disk becomes full, or the table changes. Raft
+// elections never wait for the planner.
 type Planner struct {
 	meta     *cluster.Meta
 	sealer   *Sealer
@@ -49,8 +52,8 @@ func NewPlanner(meta *cluster.Meta, sealer *Sealer, statuses StatusFunc, serving
 // Wake makes the planner run now. It does not block.
 func (p *Planner) Wake() { tasks.Signal(p.wake) }
 
-// Run plans until ctx is done. The interval grows with the time since the table last changed. In a stable cluster, it
-// also grows with the number of nodes.
+// Run plans until ctx is done. The interval between two planning steps grows with the time since the table last
+// changed. In a stable cluster, the interval also grows with the number of nodes.
 func (p *Planner) Run(ctx context.Context) error {
 	downSince := map[wire.NodeID]time.Time{}
 	removedAt := map[wire.NodeID]time.Time{}
@@ -124,7 +127,7 @@ func isStable(w cluster.World) bool {
 }
 
 // markFreeing records the current time in removedAt for each node that is giving up a replica. It then sets the field
-// Freeing of each node that was doing so within the last freeingTime.
+// Freeing of each node whose time in removedAt is less than freeingTime ago.
 func markFreeing(world cluster.World, removedAt map[wire.NodeID]time.Time) {
 	for _, sh := range world.Table.Shards() {
 		for _, id := range sh.Placement.Nonvoters {
@@ -161,7 +164,7 @@ func (p *Planner) Propose(ctx context.Context, commands []cluster.Command) error
 	return nil
 }
 
-// Statuses returns the status of every node. A node that takes more than a second counts as down.
+// Statuses returns the status of every node. A node that takes more than a second to respond counts as down.
 func (p *Planner) Statuses(ctx context.Context) []adminapi.ProcessStatus { return p.statuses.poll(ctx) }
 
 // World returns the current state of the cluster, as the planning functions need it.

@@ -24,9 +24,9 @@ const (
 	reconfigureTimeout = 5 * time.Second
 )
 
-// Reconfigurer changes the members of each Raft group that this node leads, until they match the cluster's metadata
-// (the table). That includes the meta group, which stores the table. Changes are needed after a lost disk, and at each
-// step of moving a replica.
+// Reconfigurer changes the members of each Raft group that this node leads, until the members match the cluster's
+// metadata (the table). The groups include the meta group, which stores the table. Changes are needed after a lost
+// disk, and at each step of moving a replica.
 type Reconfigurer struct {
 	self     wire.NodeID
 	meta     *cluster.Meta
@@ -56,7 +56,7 @@ type ledGroup struct {
 // intervals while a group needs a change.
 func (r *Reconfigurer) Run(ctx context.Context) error {
 	// The map committed holds each group's commit index at the previous check. A member must have applied that index
-	// before it becomes a voter, so that it has every write that was acknowledged before that check.
+	// before it becomes a voter. The new voter then has every write that was acknowledged before the previous check.
 	var committed map[cluster.Life]uint64
 	for {
 		changed := r.meta.Changed()
@@ -102,7 +102,8 @@ func (r *Reconfigurer) ledGroups() (led []ledGroup) {
 }
 
 // reconfigure makes the membership changes that are possible now, and reports whether the group matches the table. It
-// refreshes the table before the first change, because a stale table could undo the changes of the previous leader.
+// refreshes the table before the first change, because acting on a stale table might undo the changes of the previous
+// leader.
 func (r *Reconfigurer) reconfigure(ctx context.Context, g ledGroup, caughtUp func(raftnet.Server) bool) bool {
 	ctx, cancel := context.WithTimeout(ctx, reconfigureTimeout)
 	defer cancel()
@@ -123,7 +124,8 @@ func (r *Reconfigurer) reconfigure(ctx context.Context, g ledGroup, caughtUp fun
 		case change.Do == raftnet.Nothing:
 			return sameMembers(members, want)
 		case g.replica == nil && change.Do == raftnet.Demote && CountVoters(members) <= min(CountVoters(want), policy.Replicas):
-			// Promote the new voter first, as the planner does for shards. Two voters would not survive a lost disk.
+			// Postpone the demotion until the new voter is promoted, as the planner does for shards. Demoting first
+			// might leave only two voters, and such a group would not survive a lost disk.
 			return false
 		case fresh:
 			err = r.apply(ctx, g, change)
@@ -146,9 +148,12 @@ func sameMembers(a, b []raftnet.Member) bool {
 
 var errSelfDemotion = errors.New("the next leader must demote this node")
 
-// apply makes one membership change. A leader never demotes itself, and transfers the leadership instead. Otherwise it
-// could lose the leadership at a moment when only its own log has the demotion. As a non-voter, it could then not stand
-// for election. Nor could it vote for the others, whose logs are shorter.
+// apply makes one membership change. A leader never demotes itself. It transfers the leadership instead, and the next
+// leader makes the change.
+//
+// A leader that demoted itself might lose the leadership at a moment when only its own log has the demotion. As a
+// non-voter, that node would not stand for election. It would also refuse to vote for the other members, because their
+// logs are shorter than its own.
 func (r *Reconfigurer) apply(ctx context.Context, g ledGroup, c raftnet.Change) error {
 	if c.Server.Node == r.self && g.replica != nil {
 		return errors.Join(errSelfDemotion, g.replica.Raft.TransferLeadership(ctx, ""))

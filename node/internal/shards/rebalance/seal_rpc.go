@@ -15,13 +15,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// stragglerTimeout is how long a split or merge waits for the remaining replicas once a quorum has responded. A replica
-// that is left behind must be sent the whole shard.
+// stragglerTimeout is how long a split or merge waits for the remaining replicas once a quorum has responded. The wait
+// is worthwhile because a replica that misses the seal must later be sent the whole shard.
 const stragglerTimeout = 2 * time.Second
 
 // Sealer seals the parent shards of a split or merge; see [cluster.Reshape]. A sealed shard accepts no more commands.
-// The requests come from the leader of the meta group, which holds the cluster's metadata (the table). Every voter of
-// the parents serves them.
+// The requests to seal come from the leader of the meta group, which is the Raft group that holds the cluster's
+// metadata (the table). Every voter of the parents serves these requests.
 //
 // The slots (hash buckets of rows) that a Raft group owns never change. A split or a merge therefore ends the parent
 // groups and starts their children:
@@ -34,12 +34,12 @@ const stragglerTimeout = 2 * time.Second
 //     copied, because keys begin with their slot. A replica that missed the seal starts empty and gets
 //     a snapshot.
 //
-// Each replica of a child thus starts either with the same rows as the others, or empty. Every majority includes a
-// replica that is not empty, so an empty one is never elected. Idempotency keys are stored under their slots and move
-// with them, so retries stay safe.
+// Each replica of a child thus starts either empty, or with the same rows as the other replicas that are not empty.
+// Every majority includes a replica that is not empty. That replica does not vote for an empty one, so an empty replica
+// is never elected. Idempotency keys are stored under their slots and move with the slots, so retries stay safe.
 //
-// A seal cannot be undone, which rules out a race between finishing a split and cancelling it. The
-// price is that a sealed shard waits for the meta group.
+// A seal cannot be undone, which rules out a race between finishing a split and cancelling it. The price is that a
+// sealed shard stays unavailable until the meta group has replaced it with its children.
 type Sealer struct {
 	meta     *cluster.Meta
 	replicas *replicas.Set
@@ -57,13 +57,13 @@ func NewSealer(meta *cluster.Meta, set *replicas.Set, send peer.Transport, logge
 type sealRequest struct {
 	Index uint64 `json:"index"` // the index of a table that contains the Reshape
 	Epoch uint64 `json:"epoch"`
-	// Prepare requests only a flush of the stores. That shortens the later flush after the seal, during which commands
-	// are blocked.
+	// Prepare requests only a flush of the stores, without a seal. Commands are blocked during the flush that follows
+	// the seal, and this earlier flush leaves it less to write.
 	Prepare bool `json:"prepare,omitempty"`
 }
 
-// sealParents returns the nodes that have sealed the parents, with the generations of their
-// stores. It reports false if they are not a quorum.
+// sealParents asks the parents' voters to seal the parents. It returns the nodes that have done so, with the
+// generations of their stores. It reports false if those nodes are not a quorum.
 func (s *Sealer) sealParents(ctx context.Context, table *cluster.Table) (sealed map[wire.NodeID]uint32, ok bool) {
 	parent, _ := table.Shard(cluster.Reshaping(table).Parents[0])
 	voters := parent.Placement.Voters

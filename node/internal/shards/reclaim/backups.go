@@ -14,31 +14,33 @@ import (
 	"github.com/quorate/quorate/node/route"
 )
 
-// stage is the progress of a backup. It only increases, so nodes can merge their records in any order.
+// stage is the progress of a backup. A backup's stage only increases, so nodes can merge their records of backups in
+// any order.
 type stage int
 
 const (
 	begun      stage = iota // started, and possibly complete: an older CLI never reports completion
-	stored                  // complete, and the newest in its location
+	stored                  // complete, and the newest backup in its storage location
 	superseded              // failed, or followed by a later backup that has saved the Raft log entries since this one
 )
 
 const (
-	// backupsPerStage is how many backups of each stage are recorded. The oldest are dropped.
+	// backupsPerStage is how many backups of each stage are recorded. Beyond that number, the oldest records are
+	// dropped.
 	backupsPerStage = 32
-	// A backup that is still in its first stage is treated as failed once a much newer backup is stored. abandonAfter
-	// is the difference in age that this takes.
+	// A backup that is still in the stage begun is treated as failed once a much newer backup is stored. The stored
+	// backup must be newer by more than abandonAfter.
 	abandonAfter = 24 * time.Hour
 )
 
-// Backup records the Raft log positions at which a backup was taken. The next backup in the same location needs the
-// entries from those positions on. Without them, no point in time between the two backups can be restored.
+// Backup records the Raft log positions at which a backup was taken. The next backup in the same location needs the log
+// entries from those positions on. Without those entries, no point in time between the two backups can be restored.
 type Backup struct {
 	Stage  stage      `json:"stage"`
 	Shards []Position `json:"shards,omitempty"`
 }
 
-// Backups are recent backups by their time, in Unix nanoseconds.
+// Backups holds the records of recent backups. The key is the time at which a backup was taken, in Unix nanoseconds.
 type Backups map[int64]Backup
 
 // merge adds another node's backup records. It then marks abandoned backups as superseded, and drops the oldest
@@ -95,8 +97,9 @@ func (r *Reclaimer) BackupBegun(ctx context.Context, catalog *backup.Catalog) {
 	r.announce(ctx, Backups{catalog.Time.UnixNano(): b})
 }
 
-// BackupStored records that the backup taken at the time at is complete. That releases the entries that were kept since
-// the previous backup in the same location.
+// BackupStored records that a backup is complete. The parameter at is the time of that backup. The parameter previous
+// is the time of the previous backup in the same location, or zero. The log entries that were kept since the previous
+// backup are released.
 func (r *Reclaimer) BackupStored(ctx context.Context, at, previous time.Time) {
 	updates := Backups{}
 	if !previous.IsZero() {
@@ -106,8 +109,8 @@ func (r *Reclaimer) BackupStored(ctx context.Context, at, previous time.Time) {
 	r.announce(ctx, updates)
 }
 
-// announce sends backup updates to all nodes, without waiting. A node that misses them queries its peers before it
-// truncates a log.
+// announce sends updated backup records to all nodes, without waiting. It is harmless if a node misses the records,
+// because every node queries its peers before it truncates a log.
 func (r *Reclaimer) announce(ctx context.Context, updates Backups) {
 	r.Exchange(ctx, updates)
 	body, _ := json.Marshal(updates) // cannot fail: it holds only numbers

@@ -59,13 +59,13 @@ func (r *Reclaimer) fetchBackups(ctx context.Context, table *cluster.Table) map[
 	return responded
 }
 
-// linked reports whether id is this node, or a node that it is connected to.
+// linked reports whether id is this node, or a node that this node is connected to.
 func (r *Reclaimer) linked(id wire.NodeID) bool {
 	return id == r.opts.Self || r.opts.Mux.Connect(id).Connected
 }
 
-// allowedCuts returns the pending cuts, lowered so that no other replica loses entries that it needs. A shard is
-// omitted unless all its nodes respond, because any of them may have recorded a backup.
+// allowedCuts returns the pending cuts, lowered so that the logs keep every entry that another replica still needs. A
+// shard is omitted unless all its nodes respond, because any of those nodes might have recorded a backup.
 func (r *Reclaimer) allowedCuts(ctx context.Context, ignoreBackups bool) map[cluster.Life]uint64 {
 	table := r.opts.Table()
 	responded := r.fetchBackups(ctx, table)

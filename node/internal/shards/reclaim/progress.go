@@ -27,24 +27,27 @@ func indexIn(positions []Position, life cluster.Life) uint64 {
 
 const progressVersion = 1
 
-// progress is the durable state of a [Reclaimer], which frees the disk space of deleted data. Its slices are replaced,
-// never modified in place.
+// progress is the durable state of a [Reclaimer], which frees the disk space of deleted data. The slices in a progress
+// are replaced, never modified in place.
 type progress struct {
 	Version int `json:"v"`
-	// Peak is the approximate maximum size of the rows that are not deleted, in bytes, since the last large deletion.
+	// Peak is roughly the highest total size that the live (not deleted) rows have had since the last large deletion,
+	// in bytes.
 	Peak uint64 `json:"peak,omitempty"`
-	// Rounds is the number of the reclaimer's periodic checks that remain in which it looks for the rest of that
+	// Rounds is the number of remaining follow-up rounds. A large deletion might still be running when it is detected.
+	// So for several of its periodic checks (rounds) after the detection, the reclaimer looks for the rest of the
 	// deletion.
 	Rounds int `json:"rounds,omitempty"`
-	// Cuts are the planned truncation points of the Raft logs. Each is applied once nothing needs the entries before
-	// it.
+	// Cuts are the planned truncation points of the Raft logs. A cut is applied once no replica or backup needs the
+	// entries before that point.
 	Cuts []Position `json:"cuts,omitempty"`
-	// CompactLog is set before a truncation, and cleared when its space has been freed.
+	// CompactLog is set before the logs are truncated, and cleared when the space of the deleted entries has been
+	// freed.
 	CompactLog bool `json:"compact_log,omitempty"`
 
 	Backups Backups `json:"backups,omitempty"`
-	// Inherited holds the last log indexes that an older release wrote. That release recorded no backups, so a backup
-	// may have been taken at any earlier index.
+	// Inherited holds the last log indexes that an older release wrote. That release kept no records of backups, so a
+	// backup might have been taken at any index up to these.
 	Inherited []Position `json:"inherited,omitempty"`
 }
 
@@ -55,7 +58,8 @@ type progressStore struct {
 	saved   chan []byte // capacity 1; holds the bytes that were last saved, and receiving them acquires the write lock
 }
 
-// newProgressStore decodes the stored progress. If that is missing or unreadable, it starts with fallback.
+// newProgressStore decodes the stored progress from text. If text is empty or unreadable, the store starts with
+// fallback.
 func newProgressStore(text []byte, fallback *progress, save func([]byte) error) *progressStore {
 	s := &progressStore{save: save, saved: make(chan []byte, 1)}
 	n := new(progress)
@@ -69,7 +73,7 @@ func newProgressStore(text []byte, fallback *progress, save func([]byte) error) 
 
 func (s *progressStore) get() *progress { return s.current.Load() }
 
-// update applies a change to a copy of the progress, and saves it if it differs.
+// update applies a change to a copy of the progress. It saves the copy if the copy differs from the saved progress.
 func (s *progressStore) update(change func(*progress)) error {
 	saved := <-s.saved
 	defer func() { s.saved <- saved }()

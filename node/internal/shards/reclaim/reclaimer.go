@@ -1,7 +1,8 @@
 // Package reclaim frees the disk space of deleted data, after a large deletion or on request.
 //
-// It keeps every Raft log entry that another replica needs. By default, it also keeps the entries that a point-in-time
-// restore needs. An operator can override that. Package disk handles a nearly full disk, with different priorities.
+// The package keeps every Raft log entry that another replica needs. By default, it also keeps the entries that a
+// point-in-time restore needs, but an operator can override that default. A nearly full disk is handled by package disk
+// instead, which has different priorities.
 package reclaim
 
 import (
@@ -30,11 +31,12 @@ const (
 	// A deletion is large if it is at least largeBytes, and at least 1/largeShare of the state store, which holds the
 	// shards' rows.
 	largeBytes, largeShare = 16 << 20, 10
-	// A deletion is also large if the size of the remaining (live) rows has dropped by 1/fallShare. That is well above
-	// the sampling error.
+	// A deletion is also large if the size of the remaining (live) rows has dropped from its peak by 1/fallShare. That
+	// size is estimated by sampling, and such a drop is well above the sampling error.
 	fallShare = 5
-	// A deletion may still be running when it is detected. So in the next followUpRounds rounds, the threshold is only
-	// 1/followUpShare of a large deletion. The deleted data that remains is then less than a fifth of the total.
+	// A deletion might still be running when it is detected. So in the next followUpRounds rounds, the state store is
+	// compacted as soon as the deleted data reaches 1/followUpShare of a large deletion. The deleted data that remains
+	// is then less than a fifth of the total.
 	followUpRounds, followUpShare = 10, 4
 )
 
@@ -67,11 +69,12 @@ type Options struct {
 // Reclaimer frees the space of deleted data on one node.
 //
 // Deleted data stays in two places. It stays in the state store's files until later writes cause a compaction. It stays
-// in the Raft logs until later entries push it out. On an idle node, neither ever happens.
+// in the Raft logs until the logs have grown enough to be truncated. On an idle node, neither ever happens.
 //
-// In each round in which a replica has applied entries, the node samples the state store to estimate its live and
-// deleted bytes. Sampling detects every kind of deletion, even from before a restart, and adds no cost to applying
-// entries. A large deletion appears as deleted rows, or as a drop in live rows if Pebble has already compacted them.
+// In each round in which a replica has applied entries, the node samples the state store to estimate the bytes of live
+// rows and of deleted rows. Sampling detects every kind of deletion, even one from before a restart, and adds no cost
+// to applying entries. A large deletion shows up as many deleted rows. If Pebble has already compacted the deleted rows
+// away, the deletion shows up as a drop in live rows.
 //
 // After a large deletion, the node records the current end of each Raft log, and compacts the state store. It truncates
 // the logs up to those points as soon as replicas and backups allow. The progress is durable, so a restart only delays
@@ -127,7 +130,8 @@ func (r *Reclaimer) withLock(ctx context.Context, work func() error) error {
 }
 
 func (r *Reclaimer) round(ctx context.Context) error {
-	// Also resample before acting on a large deletion: the stores may have compacted it since the last sample.
+	// Also resample before acting on a large deletion: the stores might have compacted the deleted rows away since the
+	// last sample.
 	if !slices.Equal(r.applied(), r.sampledAt) || r.usage.Deleted >= largeDeletion(r.usage) {
 		if err := r.sample(ctx); err != nil {
 			return err
@@ -144,7 +148,7 @@ func (r *Reclaimer) round(ctx context.Context) error {
 	return errors.Join(err, r.reclaimLogs(ctx, false))
 }
 
-// largeDeletion returns the number of deleted bytes from which a deletion is large.
+// largeDeletion returns the smallest number of deleted bytes that counts as a large deletion.
 func largeDeletion(u raftlog.StateUsage) uint64 { return max(largeBytes, u.Disk/largeShare) }
 
 // plan advances the progress by one round, and reports whether to compact the state.
@@ -161,7 +165,8 @@ func (n *progress) plan(u raftlog.StateUsage, applied []Position) bool {
 
 func (r *Reclaimer) sample(ctx context.Context) error {
 	applied := r.applied()
-	// Write out buffered rows first. A follower batches its writes, and meanwhile keeps the store's old files open.
+	// Write out buffered rows first. A follower batches its writes, and keeps the store's old files open until the
+	// batch is written.
 	for _, replica := range r.opts.Replicas.All() {
 		if err := replica.State.Settle(); err != nil {
 			return fmt.Errorf("write the rows of shard %d: %w", replica.ID, err)

@@ -56,8 +56,8 @@ func (r *Recovery) Quarantine(ctx context.Context, visit peer.Transport) (Outcom
 	return Quarantined, err
 }
 
-// Finish moves the file that records the damage into the directory of the data that were moved aside. Call it once the
-// cluster has recorded the node's new, empty store.
+// Finish moves the file that records the damage into the quarantine directory, which holds the data that were moved
+// aside. Call Finish once the cluster has recorded the node's new, empty store.
 func (r *Recovery) Finish(context.Context) error {
 	if identity.Damage(r.opts.FS, r.opts.Dir) == "" {
 		return nil
@@ -69,8 +69,8 @@ func (r *Recovery) Finish(context.Context) error {
 func (r *Recovery) confirmQuorum(ctx context.Context, visit peer.Transport) error {
 	err := errors.New("there is no other node")
 	for _, id := range r.opts.Peers() {
-		one, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
-		_, err = visit(one, id, route.MethodSpare, nil)
+		callCtx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
+		_, err = visit(callCtx, id, route.MethodSpare, nil)
 		if cancel(); err == nil {
 			break
 		}
@@ -79,7 +79,8 @@ func (r *Recovery) confirmQuorum(ctx context.Context, visit peer.Transport) erro
 }
 
 // CheckQuorumWithout is the peer's side of confirmQuorum. It returns an error if any Raft group lacks a quorum without
-// the node id. That node must not be serving. The function observe collects the current state of all shards.
+// the node that the parameter id names. That node must not be serving. The function observe collects the current state
+// of all shards.
 func CheckQuorumWithout(ctx context.Context, id wire.NodeID, meta *cluster.Meta, observe func(context.Context) cluster.World) error {
 	if err := meta.Refresh(ctx); err != nil {
 		return wire.Errorf(wire.CodeUnavailable, "", "the meta group has no leader")

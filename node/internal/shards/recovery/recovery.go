@@ -18,12 +18,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ErrDamaged is wrapped by the error of a node that stops because of a damaged
-// file, and that will rebuild its data from its peers when it is restarted.
+// ErrDamaged is wrapped by the error with which a node stops because of a damaged file. It means that the node will
+// rebuild its data from its peers when it is restarted.
 var ErrDamaged = errors.New("this node will rebuild its data from its peers")
 
-// maxQuarantines is how many times a node sets its damaged data aside and rebuilds it. After that, an operator has to
-// look at its disk.
+// maxQuarantines is how many times a node sets its damaged data aside and rebuilds the data. After that, an operator
+// has to inspect the node's disk.
 const maxQuarantines = 3
 
 // Options configure a [Recovery].

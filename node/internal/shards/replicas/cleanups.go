@@ -11,17 +11,17 @@ const (
 	// timers. Cleanups are the timers that delete expired messages and old idempotency keys. The budget bounds how long
 	// a sweep delays other commands.
 	cleanupBudget = 500 * time.Microsecond
-	// pacedSweepWork is the CPU time that is charged to the node's rate limiter for background work, for each sweep
-	// that leaves a backlog. It exceeds cleanupBudget for three reasons: the last cleanup overruns the budget, old rows
-	// are read from disk, and the sweep takes a Raft round.
+	// pacedSweepWork is the CPU time that is charged for each sweep that leaves a backlog of due cleanups. The charge
+	// goes to the node's rate limiter for background work. It exceeds cleanupBudget for three reasons: the last cleanup
+	// overruns the budget, old rows are read from disk, and the sweep takes a Raft round.
 	pacedSweepWork = 7 * cleanupBudget
-	// commandBudget is the extra budget that a sweep gets for each other command since the last sweep. It is not rate
-	// limited, so cleanups keep up with any load.
+	// commandBudget is the extra budget that a sweep gets for every command that the shard has run since the last
+	// sweep. This extra budget grows with the load and is not rate limited, so cleanups keep up with any load.
 	commandBudget = 2 * kernel.CleanupWork
-	// maxCleanupBudget caps the budget of a sweep. A shard with a full disk always uses it.
+	// maxCleanupBudget caps the budget of a sweep. On a full disk, every sweep gets this maximum.
 	maxCleanupBudget = 20 * time.Millisecond
 
-	minCleanups = 4 // while there is a backlog, a sweep may read at least this many timers
+	minCleanups = 4 // while there is a backlog, the limit on the timers that a sweep reads is at least this number
 )
 
 // cleanupPacer decides when the next sweep with cleanups runs, and how many cleanups it takes.

@@ -31,8 +31,8 @@ func (r *Replica) Pace(ctx context.Context, work time.Duration) error {
 	return storesOf(r.storage).Pacer().Wait(ctx, work)
 }
 
-// Go runs a background job, which the replica waits for before it closes. Only the callback of
-// [Set.Run] may call it.
+// Go runs a background job. The replica waits for the job before it closes. Only the callback of [Set.Run] is allowed
+// to call Go.
 func (r *Replica) Go(job func()) { r.jobs.Go(job) }
 
 // stopJobs stops the background jobs and the event delivery, and waits for them.
@@ -45,11 +45,11 @@ func (r *Replica) stopJobs() {
 }
 
 // RunLeaderJob calls work repeatedly until ctx is done, but only while the replica leads. It calls work when wake is
-// signalled, and after each interval. If work reports that there may be more to do, it is called again at once. After
-// an error it is called again after [propose.RetryDelay].
+// signalled, and after each interval. If work reports that there might be more to do, work is called again at once. If
+// work returns an error, it is called again after [propose.RetryDelay].
 //
-// Most of a node's replicas are followers, so the job saves work by running no timer on a follower. The caller must
-// therefore signal wake when the replica becomes the leader.
+// Most of a node's replicas are followers, so RunLeaderJob saves CPU time by running no timer on a follower. The caller
+// must therefore signal wake when the replica becomes the leader.
 func (r *Replica) RunLeaderJob(ctx context.Context, wake <-chan struct{}, interval time.Duration, work func(context.Context) (more bool, err error)) {
 	timer := time.NewTimer(0)
 	defer timer.Stop()

@@ -23,9 +23,9 @@ import (
 // PrepareFunc may rewrite a replica's Raft stores before Raft starts on them.
 type PrepareFunc func(holding.Replica, raftnet.Stores) error
 
-// open opens a replica that the ledger (the node's durable list of its replicas) names. The function prepare may be
-// nil. The parameter ended holds the replicas that were just closed. After a split or merge, they include the new
-// replica's parents.
+// open opens one replica from the ledger, which is the node's durable list of its replicas. The function prepare can be
+// nil. The parameter ended holds the replicas that were just closed. After a split or merge, those replicas include the
+// new replica's parents.
 func (s *Set) open(held holding.Replica, prepare PrepareFunc, ended []*Replica) (err error) {
 	stores, logger := storesOf(s.storage), s.opts.Logger
 	r := &Replica{
@@ -187,7 +187,7 @@ func metaReader(slots wire.SlotRange) raftlog.MetaReader {
 // minIndexBytes is the minimum memory for the indexes.
 const minIndexBytes = 128 << 20
 
-// indexBytes returns the memory for all indexes of conversations and objects: an eighth of the node's.
+// indexBytes returns the memory for all indexes of conversations and objects: an eighth of the node's memory.
 func indexBytes(memory uint64) uint64 { return max(memory/8, minIndexBytes) }
 
 // minSearchBytes is the minimum memory for the search filters, which speed up the search of messages. It is enough for
@@ -207,6 +207,7 @@ func packedBytes(memory uint64) int64 { return int64(max(memory/32, minPackedByt
 // memory.
 func keyFilterBytes(memory uint64) int64 { return packedBytes(memory) / 8 }
 
-// batchBytes returns how many bytes of rows each replica buffers before it writes to the store.
-// With larger batches, fewer rows are written twice and more are adjacent in the memtable.
+// batchBytes returns how many bytes of rows each replica buffers before it writes to the store. A larger batch has two
+// benefits. A row that changes repeatedly is written to the store less often, and more of the written rows are adjacent
+// in the memtable.
 func batchBytes(replicas int) int { return min(max(2<<20/max(replicas, 1), 64<<10), 512<<10) }

@@ -28,7 +28,7 @@ const (
 	outboxInterval = 15 * time.Second
 )
 
-// errBackingOff makes the job retry soon. It means that all remaining rows are for shards to which a delivery has just
+// errBackingOff makes the job retry soon. It means that every remaining row is for a shard whose last delivery has just
 // failed.
 var errBackingOff = errors.New("backing off from the target shards")
 

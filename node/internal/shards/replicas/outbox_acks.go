@@ -12,8 +12,9 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// maxPendingAcks is how many delivered outbox rows may wait to be deleted in the background. Each delivery round must
-// read past those rows. Beyond this limit, the delivery waits until its rows are deleted, which costs a Raft round.
+// maxPendingAcks is how many delivered outbox rows are allowed to wait for their deletion in the background. The limit
+// exists because each delivery round must read past those rows. Beyond the limit, a delivery round waits until the rows
+// that it delivered are deleted, which costs a Raft round.
 const maxPendingAcks = deliverRows
 
 // proposeFunc proposes a command and waits for it.
@@ -30,15 +31,18 @@ type outboxAcks struct {
 	rows    map[kernel.OutboxRef]bool // the pending rows: delivered, but not deleted yet; guarded by mu
 }
 
-// pending returns the rows that are delivered but not deleted yet. They must not be delivered again. Call it before
-// reading the outbox, because a row may be deleted, and leave this set, at any time.
+// pending returns the rows that are delivered but not deleted yet. These rows must not be delivered again.
+//
+// Call pending before reading the outbox. In the opposite order, a row might be read from the outbox, and then be
+// deleted and leave the pending set. That row would be delivered again.
 func (a *outboxAcks) pending() map[kernel.OutboxRef]bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return maps.Clone(a.rows)
 }
 
-// add deletes delivered rows, in the background if there are few. If the deletion fails, they are delivered again.
+// add deletes delivered rows from the outbox, in the background if there are few. If the deletion fails, the rows are
+// delivered again.
 func (a *outboxAcks) add(ctx context.Context, rows []kernel.OutboxRow) error {
 	if len(rows) == 0 {
 		return nil
@@ -82,7 +86,7 @@ func (a *outboxAcks) release(refs []kernel.OutboxRef) {
 		delete(a.rows, ref)
 	}
 	if len(a.rows) == 0 {
-		a.rows = nil // drop the map: cloning it costs as much as at its peak size
+		a.rows = nil // drop the map, because cloning even an emptied map costs as much as it did at the map's peak size
 	}
 }
 

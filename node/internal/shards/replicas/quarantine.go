@@ -10,13 +10,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Difference returns how the replica's data has diverged from that of other replicas, if it was quarantined (taken out
-// of service) for that reason. It returns nil if the replica is in service.
+// Difference returns how the replica's data has diverged from the data of the other replicas, if the replica was
+// quarantined (taken out of service) for that reason. It returns nil if the replica is in service.
 func (r *Replica) Difference() *shard.Difference { return r.difference.Load() }
 
-// Quarantine takes a replica that has diverged out of service. It records the reason on disk, so that the replica stays
-// out after a restart. The cluster then replaces the replica, unless as many replicas agree with it as disagree (a
-// tie).
+// Quarantine takes a diverged replica out of service. It records the reason on disk, so that the replica stays out of
+// service after a restart. The cluster then replaces the replica, unless there is a tie. In a tie, the replicas that
+// have this replica's data are as many as the replicas that have different data.
 func (s *Set) Quarantine(r *Replica, d *shard.Difference) error {
 	s.changing <- struct{}{}
 	defer func() { <-s.changing }()

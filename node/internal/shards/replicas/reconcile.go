@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/node/route"
 )
 
-// Open opens the replicas that are on this node's disk. It then opens those that the cluster's metadata (the table)
-// places on this node. It calls prepare for each of them. [Set.Run] does not call prepare for the replicas that it
-// opens later.
+// Open opens the replicas that are on this node's disk. It then opens any further replicas that the cluster's metadata
+// (the table) places on this node. It calls prepare for every replica that it opens. prepare is not called for the
+// replicas that [Set.Run] opens later.
 func (s *Set) Open(prepare PrepareFunc) (err error) {
 	if s.ledger, err = holding.Open(storesOf(s.storage)); err != nil {
 		return err
@@ -25,8 +25,8 @@ func (s *Set) Open(prepare PrepareFunc) (err error) {
 }
 
 // Run opens and closes replicas as the table changes, and runs their background jobs, until ctx is done. It calls
-// onStart once for each replica. That callback may add jobs with [Replica.Go]. Its context is cancelled when the
-// replica's jobs must stop.
+// onStart once for each replica. onStart is allowed to add jobs with [Replica.Go]. The context that onStart receives is
+// cancelled when the replica's jobs must stop.
 func (s *Set) Run(ctx context.Context, router *route.Router, onStart func(context.Context, *Replica)) error {
 	defer func() {
 		for _, r := range s.All() {
@@ -82,8 +82,8 @@ func (s *Set) reconcile(table *cluster.Table, prepare PrepareFunc) (err error) {
 	return nil
 }
 
-// closeEnded closes and returns the replicas that the ledger next no longer has. Some of them may be sealed for a split
-// or merge. When closeEnded returns, the rows of those are on disk.
+// closeEnded closes and returns the replicas that the new ledger, next, no longer lists. Some of these replicas might
+// be sealed for a split or merge. When closeEnded returns, the rows of the sealed replicas are on disk.
 func (s *Set) closeEnded(next *holding.Ledger) (ended []*Replica, _ error) {
 	s.mu.Lock()
 	s.mu.complete = false

@@ -29,8 +29,8 @@ import (
 // from this node).
 var ErrReshaped = wire.Errorf(wire.CodeUnavailable, "", "the shard is being split, merged or moved")
 
-// NotLeader returns the error for a request that needs the shard's leader. It names the leader
-// if r knows one. r may be nil.
+// NotLeader returns the error for a request that needs the shard's leader. The error names the leader if r knows one. r
+// can be nil.
 func NotLeader(r *Replica) error {
 	e := &wire.Error{Code: wire.CodeNotLeader, Text: "no leader of the shard was reached"}
 	if r != nil {
@@ -42,7 +42,8 @@ func NotLeader(r *Replica) error {
 // Replica is one shard's replica on this node. Its exported fields never change after it is opened.
 type Replica struct {
 	ID wire.ShardID
-	// Life distinguishes the shard from those with the same id before and after a split or merge.
+	// Life distinguishes the shard from earlier and later shards that have the same id. A split or merge can reuse an
+	// id.
 	Life cluster.Life
 	// Generation is the generation of the replica's Raft server; see [raftnet.Server].
 	Generation uint32
@@ -72,7 +73,7 @@ type Replica struct {
 
 	leads            atomic.Bool
 	ended            atomic.Bool
-	flushed          atomic.Bool                      // it is sealed, and the seal is on disk
+	flushed          atomic.Bool                      // the replica is sealed, and the seal is on disk
 	difference       atomic.Pointer[shard.Difference] // why the replica is out of service; nil if it is in service
 	placementVersion atomic.Uint64
 	load             atomic.Pointer[loadSample]
@@ -97,15 +98,15 @@ func (r *Replica) Leads() bool { return r.leads.Load() }
 // belong to another replica.
 func (r *Replica) Ended() bool { return r.ended.Load() }
 
-// PlacementVersion returns the version of the shard's placement (its assignment to nodes) to which this replica, as
-// leader, has reconfigured the Raft group; see [cluster.ShardView].
+// PlacementVersion returns the version of the last placement that this replica, as leader, has applied to the Raft
+// group's members. A placement is the shard's assignment to nodes; see [cluster.ShardView].
 func (r *Replica) PlacementVersion() uint64 { return r.placementVersion.Load() }
 
 // SetPlacementVersion sets what PlacementVersion returns.
 func (r *Replica) SetPlacementVersion(version uint64) { r.placementVersion.Store(version) }
 
-// Submit implements route.Replica. A sealed replica refuses commands before they enter the Raft log, so that it has
-// nothing in flight when it is closed. They would be refused anyway when they were applied.
+// Submit implements route.Replica. A sealed replica refuses commands before they enter the Raft log, so that no command
+// is in flight when the replica is closed. The commands would be refused anyway when they were applied.
 func (r *Replica) Submit(key uint64, command []byte, done func(shard.Outcome)) {
 	if r.Sealed() && !mutant.On(mutant.UnsealedParent) { // a planted bug, see package mutant
 		done(shard.Outcome{Result: kernel.Refuse(kernel.Sealed, ErrReshaped.Error())})
@@ -194,8 +195,8 @@ func (r *Replica) feedGrants(logs []state.LogKey) ([]tail.Grant, error) {
 	return grants, err
 }
 
-// stopRaft stops the replica's Raft member. It may be called twice. It closes the transport first, which cancels every
-// wait for another node's response.
+// stopRaft stops the replica's Raft member. It is safe to call twice. It closes the transport first, which cancels
+// every wait for another node's response.
 func (r *Replica) stopRaft() error {
 	r.setLeader(false)
 	if err := errors.Join(r.Transport.Close(), r.Raft.Close()); !errors.Is(err, shard.ErrClosed) {

@@ -15,7 +15,7 @@ import (
 )
 
 // rewindInterval is how often a leader compares the shard's time with the cluster's time. A shard's time is the
-// timestamp of its last Raft entry. A rewind is a command that sets that time back.
+// timestamp of its last Raft entry. A rewind is a command that sets the shard's time back.
 const rewindInterval = time.Second
 
 // TimeAhead returns how far the shard's time is ahead of the cluster's, or 0.
@@ -57,13 +57,13 @@ func (r *Replica) runRewinds(ctx context.Context, router *route.Router, opts *Op
 	})
 }
 
-// rewindDelay postpones a rewind until the node has compared its clock with those of its peers again. The reason is
-// that the node's virtual machine may have been paused. The node's clock is then behind, and the shard's time is
-// correct.
+// rewindDelay postpones a rewind until the node has once more compared its clock with its peers' clocks. The shard
+// might only appear to be ahead, because the node's virtual machine was paused. In that case the node's clock is
+// behind, and the shard's time is correct.
 type rewindDelay struct{ first, last time.Time } // first and last of the consecutive checks that found the shard ahead
 
-// elapsed records whether the current check found the shard ahead. It returns true if the shard is not ahead, or has
-// been ahead for long enough.
+// elapsed records whether the current check found the shard's time ahead. It returns true if there is no reason to
+// postpone a rewind: either the shard is not ahead, or it has been ahead for longer than [clustertime.MaxDelay].
 func (d *rewindDelay) elapsed(ahead bool) bool {
 	if !ahead || time.Since(d.last) > 3*rewindInterval {
 		d.first = time.Now()
@@ -73,7 +73,8 @@ func (d *rewindDelay) elapsed(ahead bool) bool {
 }
 
 // needsRewind returns the cluster's time in milliseconds, and whether to propose a rewind to that time. It returns
-// false as long as the cluster's time is in doubt, because the shard may be correct and the clock behind.
+// false as long as the cluster's time is in doubt, because the shard's time might be correct and the clock might be
+// behind.
 func needsRewind(shard *kernel.Record, trusted clock.Trusted, levelAllows bool) (int64, bool) {
 	now, ok := trusted()
 	ok = ok || mutant.On(mutant.RewindInDoubt) // a planted bug, see package mutant

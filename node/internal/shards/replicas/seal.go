@@ -29,8 +29,9 @@ func (s *Set) Seal(ctx context.Context, replicas []*Replica) error {
 	return nil
 }
 
-// seal waits until the replica is sealed and its rows are written to the store. The leader proposes the seal twice,
-// because followers learn of a commit only from the next entry.
+// seal waits until the replica is sealed and its rows are written to the store. The leader proposes the seal twice.
+// Followers learn that an entry is committed only when they receive the next entry, so the second proposal makes them
+// apply the first.
 func (r *Replica) seal(ctx context.Context) error {
 	command := kernel.EncodeCommand(nil, kernel.Header{}, &kernel.Seal{Slots: r.Slots})
 	for began := time.Now(); !r.Sealed(); {

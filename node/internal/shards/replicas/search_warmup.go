@@ -18,20 +18,20 @@ import (
 )
 
 const (
-	// workingSetKey is the key of the working set in a replica's stable store. The working set lists the search filters
-	// that slow searches have read from disk. Replicas preload those filters into the search cache. A search filter
-	// summarizes a block of messages, so that a search can skip the block.
+	// workingSetKey is the key of the working set in a replica's stable store. A search filter summarizes a block of
+	// messages, so that a search can skip the block. The working set lists the search filters that slow searches have
+	// read from disk. Replicas preload those filters into the search cache.
 	workingSetKey = "search working set"
 	// workingSetEvery is the minimum time between two saves of the working set. It is also how often a replica with a
 	// working set checks for new followers and installed snapshots.
 	workingSetEvery = 5 * time.Second
-	// startingFor is how long after opening a replica loads filters without rate limiting, because it may become the
-	// leader at any moment.
+	// For the duration startingFor after a replica is opened, the replica loads filters without rate limiting, because
+	// it might become the leader at any moment.
 	startingFor = 10 * time.Second
 	// minCacheFree is the number of free bytes below which the search cache counts as full.
 	minCacheFree = 4 << 20
-	// minStepBytes is the minimum number of bytes that one loading step is charged against the limit of
-	// [searchWarmup.load]. It ensures that loading ends even if the steps find nothing.
+	// Each loading step counts as at least minStepBytes toward the byte limit of [searchWarmup.load]. That ensures that
+	// loading ends even if the steps find nothing.
 	minStepBytes = 16 << 10
 )
 
@@ -54,7 +54,7 @@ func (r *Replica) restoreWorkingSet(ended []*Replica) error {
 	return nil
 }
 
-// saveWorkingSet writes the working set, unless the disk has it already.
+// saveWorkingSet writes the working set, unless the same set is already on disk.
 func (r *Replica) saveWorkingSet() error {
 	r.saving.Lock()
 	defer r.saving.Unlock()
@@ -69,8 +69,8 @@ func (r *Replica) saveWorkingSet() error {
 	return nil
 }
 
-// ClearWorkingSet empties the search working set, in memory and on disk. The set may still name an app that was deleted
-// while the replica was offline.
+// ClearWorkingSet empties the search working set, in memory and on disk. Otherwise the set might still name an app that
+// was deleted while the replica was offline.
 func (r *Replica) ClearWorkingSet() error {
 	r.Search.WorkingSet.Clear(r.State.Record().Applied)
 	return r.saveWorkingSet()
@@ -92,7 +92,7 @@ func (s *Set) ServeWorkingSet(body []byte) ([]byte, error) {
 	return all, nil
 }
 
-// searchWarmup preloads a replica's search cache, so that searches are fast when it becomes the leader.
+// searchWarmup preloads a replica's search cache, so that searches are fast when the replica becomes the leader.
 type searchWarmup struct {
 	set     *Set
 	replica *Replica
@@ -138,8 +138,9 @@ func (s *Set) RunSearchWarmup(ctx context.Context, r *Replica, send peer.Transpo
 // starting uses only free cache space, and evicts nothing.
 func (w *searchWarmup) load(ctx context.Context, starting bool) {
 	r, cache := w.replica, w.set.filters
-	// Reload after a Raft snapshot was installed, because that invalidates the loaded filters. Also reload while the
-	// replica catches up, because the filters may not have existed at the last load.
+	// Reload after a Raft snapshot was installed, because a snapshot invalidates the loaded filters. Also reload while
+	// the replica catches up on its Raft log. At the last load, the replica might not yet have applied the entries that
+	// create some of the filters.
 	reloads, applied := r.State.Reloads(), r.State.Record().Applied
 	if reloads != w.reloads || w.behind && applied > w.applied {
 		r.Search.WorkingSet.Reload()

@@ -27,10 +27,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// unbatchedPerProcessor is a rate, in commands per second and per processor. Above it, every command waits for the
-// node's group commit, which batches the commands of all shards; see [shard.Beat]. A Raft round costs a leader and two
-// followers about 0.5 ms of CPU time in total. Below this rate, unbatched rounds therefore use at most about a third of
-// the CPU.
+// unbatchedPerProcessor is a rate, in commands per second and per processor. Above this rate, every command waits for
+// the node's group commit, which batches the commands of all shards; see [shard.Beat]. Below this rate, commands do not
+// wait, and each can cost a Raft round of its own. A Raft round costs a leader and two followers about 0.5 ms of CPU
+// time in total. Such unbatched rounds therefore use at most about a third of the CPU.
 const unbatchedPerProcessor = 200
 
 // Meta is the node's copy of the cluster's metadata, which is called the table.
@@ -42,8 +42,8 @@ type Meta interface {
 
 // Observer is notified of the changes of all replicas of the node. Its methods must not block.
 type Observer interface {
-	// Applied reports the changes that one Raft entry made, before the replica delivers the entry's events. The
-	// argument is a value because a pointer would escape to the heap for every entry.
+	// Applied reports the changes that one Raft entry made, before the replica delivers the entry's events. The changes
+	// are passed by value, because a pointer would make them escape to the heap for every entry.
 	Applied(a state.Applied, leads bool)
 	// BecameLeader reports that a replica has begun to lead.
 	BecameLeader()
@@ -137,8 +137,8 @@ func (s *Set) Get(id wire.ShardID) *Replica {
 	return nil
 }
 
-// Current is like Get, but returns only a replica of the shard as the given table defines it. It returns nil for a
-// replica from before or after a split or merge, which may have the same id.
+// Current is like Get, but the replica must belong to the shard as the given table defines it. A split or merge can
+// reuse a shard's id. Current returns nil if the replica belongs to an earlier or later shard with that id.
 func (s *Set) Current(table *cluster.Table, id wire.ShardID) *Replica {
 	sh, _ := table.Shard(id)
 	if r := s.Get(id); r != nil && r.Life == sh.Life() {

@@ -22,7 +22,7 @@ const (
 	// kinds of timers, and the limit applies to each kind separately. Cleanups delete expired messages and old
 	// idempotency keys. All other timers are called deadlines.
 	TimersPerSweep = 200
-	// sweepTickMillis is the length of a tick, which is the time between the sweeps of a busy shard.
+	// sweepTickMillis is the length of a tick. A busy shard sweeps once per tick.
 	sweepTickMillis = 100
 	// A shard is treated as busy when it runs more than one timer per tick, after an initial burst of timerBurst
 	// timers.
@@ -70,7 +70,7 @@ func (s *sweeper) sweep(ctx context.Context) (more bool, _ error) {
 	if cleanupDelay <= 0 {
 		s.paceCleanups(sweep, result, full)
 	}
-	// If the sweep listed timers but ran none of them, they wait for the next interval.
+	// If the sweep listed timers but ran none of them, those timers wait for the next timersInterval.
 	return result.Count > 0 || cleanupDelay > 0 || sweep.more && len(sweep.Timers) == 0, err
 }
 
@@ -107,8 +107,8 @@ func (s *sweeper) propose(ctx context.Context, sweep dueSweep) (kernel.Result, e
 	return result, err
 }
 
-// onlyCleansUp reports whether a sweep of these timers can be proposed at low priority. That requires that neither a
-// user nor a follow-up sweep waits for it.
+// onlyCleansUp reports whether a sweep of these timers can be proposed at low priority. That is the case if neither a
+// user nor a follow-up sweep waits for this sweep.
 func onlyCleansUp(timers []kernel.Timer) bool {
 	return len(timers) < TimersPerSweep && !slices.ContainsFunc(timers, func(w kernel.Timer) bool {
 		return !state.DeletesByAge(w) || state.DeletesInSteps(w)
@@ -122,11 +122,11 @@ type dueSweep struct {
 }
 
 // nextSweep selects the due deadline timers, and at most maxCleanups cleanup timers. As long as the cluster's time is
-// in doubt, it skips the timers that delete data by age. Those include all cleanups.
+// in doubt, it skips the timers that delete data by age. All cleanups are such timers.
 //
-// carriesTime is true if all nodes support a sweep that carries the cluster's time. Otherwise the sweep measures age by
-// the timestamp of the shard's last entry. In that case the timers that delete by age are also skipped if that
-// timestamp is in the future.
+// carriesTime is true if all nodes support a sweep that carries the cluster's time. If carriesTime is false, the sweep
+// measures age by the timestamp of the shard's last entry. The timers that delete by age are then also skipped while
+// that timestamp is in the future.
 func nextSweep(shard *kernel.Core, trusted clock.Trusted, carriesTime bool, maxCleanups int) (_ dueSweep, err error) {
 	sweep, stamp := dueSweep{Sweep: new(kernel.Sweep)}, shard.Record().Stamp
 	now, ok := trusted()
@@ -151,13 +151,13 @@ func nextSweep(shard *kernel.Core, trusted clock.Trusted, carriesTime bool, maxC
 
 // sweepPacer batches the sweeps of a busy shard.
 //
-// A message to an idle chat may set two timers. The effect of each timer takes several Raft rounds to reach the
-// members' chat lists. Sweeps therefore wait for a tick of the wall clock: all shards then sweep at the same moment,
-// and share those rounds and their disk syncs. A sweep does not wait if there is a backlog of timers, or if it
-// continues a deletion that takes several steps.
+// A message to an idle chat can set two timers. The effect of each timer takes several Raft rounds to reach the
+// members' chat lists. To reduce that cost, sweeps wait for the next tick of the wall clock. All shards then sweep at
+// the same moment, and share those Raft rounds and the rounds' disk syncs. A sweep does not wait if there is a backlog
+// of timers, or if it continues a deletion that takes several steps.
 type sweepPacer struct {
 	tick   int64 // the tick of the last sweep
-	excess int64 // timers beyond one for each tick: a leaky bucket
+	excess int64 // a leaky bucket: each swept timer adds 1, and each tick removes 1
 }
 
 // delay records a sweep, and returns how long the next sweep must wait.

@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/shard"
 )
 
-// TruncateLogs deletes old entries from the replicas' Raft logs. The map before has an index for each shard, and the
-// entries before that index are deleted. The replica must have applied that index. Replicas normally keep such entries
-// for followers that lag.
+// TruncateLogs deletes old entries from the replicas' Raft logs. The parameter before maps each shard to an index, and
+// the entries below that index are deleted. The shard's replica must have applied that index. Without this call,
+// replicas keep such entries for followers that lag.
 func (s *Set) TruncateLogs(ctx context.Context, before map[cluster.Life]uint64) error {
 	return tasks.All(s.All(), func(_ int, r *Replica) error { // concurrently, to share a flush
 		if before[r.Life] == 0 {
@@ -25,7 +25,7 @@ func (s *Set) TruncateLogs(ctx context.Context, before map[cluster.Life]uint64) 
 	})
 }
 
-// FirstIndex returns the index of the oldest entry in the replica's Raft log, or 0 if it is empty.
+// FirstIndex returns the index of the oldest entry in the replica's Raft log, or 0 if the log is empty.
 func (r *Replica) FirstIndex() uint64 {
 	first, _ := r.firstIndex() // it reads only memory
 	return first

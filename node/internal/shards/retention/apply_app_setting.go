@@ -18,7 +18,8 @@ import (
 )
 
 const (
-	// A scan reads an app's conversations in pages of up to scanPage. It changes up to paceBatch of them concurrently.
+	// A scan reads an app's conversations in pages of up to scanPage conversations. It changes up to paceBatch
+	// conversations concurrently.
 	scanPage  = 200
 	paceBatch = 4
 	// scanTimeSlice is how long a scan runs without interruption. After that, other scans run and the settings are read
@@ -41,7 +42,8 @@ type scanKey struct {
 type scan struct {
 	after wire.ConversationID // the last conversation that was visited
 	// unpaced is true if the scan runs without rate limiting. That happens if the disk is full. It also happens if most
-	// conversations of the last page had too short a retention, because a delay would then lose messages.
+	// conversations of the last page had a shorter retention than the target. Any delay would then let those
+	// conversations delete messages that should be kept.
 	unpaced  bool
 	finished time.Time // when the last complete pass ended
 }
@@ -102,9 +104,10 @@ func (t target) isDue(lastScan time.Time) bool {
 func targetOf(settings map[string]string, trusted clock.Trusted) target {
 	now, ok := trusted()
 	keep := inForce(settings, appsettings.SettingRetention, now)
-	// A new value is in a grace period before it takes effect. There are two cases with no safe value to apply
-	// meanwhile: the app had no previous setting, or the cluster's time is in doubt. Then apply the new value only to
-	// conversations whose retention it lengthens, because a delay would lose their messages.
+	// A new value goes through a grace period before it takes effect. In two cases there is no safe value to apply
+	// during that period: the app had no previous setting, or the cluster's time is in doubt. In those cases, apply the
+	// new value only where it lengthens a conversation's retention. If such a conversation had to wait, it would delete
+	// messages that the new value keeps.
 	if keep < 0 || !ok && settings[appsettings.SettingRetention+appsettings.PendingSuffix] != "" {
 		return target{keep: limitOf(settings, appsettings.SettingRetention), onlyLengthen: true}
 	}
@@ -143,14 +146,14 @@ func (j *Jobs) setRetention(ctx context.Context, r *replicas.Replica, key scanKe
 	if s.unpaced = 2*shorter > visited || j.replicas.Full(r.ID); s.unpaced {
 		batch = scanPage
 	}
-	for some := range slices.Chunk(ids, batch) {
-		if err := tasks.All(some, func(_ int, id wire.ConversationID) error {
+	for chunk := range slices.Chunk(ids, batch) {
+		if err := tasks.All(chunk, func(_ int, id wire.ConversationID) error {
 			_, err := j.shards.Change(ctx, kernel.Header{App: key.app}, &state.Retain{Conversation: id, Millis: millis})
 			return err
 		}); err != nil {
 			return err
 		}
-		if err := pace(throttle.Replicated(retainWork * time.Duration(len(some)))); err != nil {
+		if err := pace(throttle.Replicated(retainWork * time.Duration(len(chunk)))); err != nil {
 			return err
 		}
 	}

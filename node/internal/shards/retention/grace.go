@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// Change is a shortening of one of an app's limits: how long messages are kept, or how long a conversation may be idle.
-// It takes effect after a grace period, in which it can be undone. A limit of 0 means forever. A negative limit leaves
-// each conversation's retention unchanged.
+// Change is a shortening of one of an app's limits: how long messages are kept, or how long a conversation is allowed
+// to be idle. The change takes effect after a grace period, during which it can be undone. A limit of 0 means forever.
+// A negative limit leaves each conversation's retention unchanged.
 type Change struct {
 	Setting        string
 	Keep, Previous time.Duration // the new limit and the old one
@@ -19,7 +19,7 @@ type Change struct {
 }
 
 // pendingFormat is the format of the hidden setting that stores a Change: a version, Keep and Previous in nanoseconds,
-// and Effective in Unix milliseconds. It is written in the same command as the new limit.
+// and Effective in Unix milliseconds. The hidden setting is written in the same command as the new limit.
 const pendingFormat = "1 %d %d %d"
 
 func limitSettings() []string { return []string{appsettings.SettingRetention, appsettings.SettingIdle} }
@@ -32,9 +32,9 @@ func limitOf(settings map[string]string, name string) time.Duration {
 	return times.Retention
 }
 
-// pending returns the stored Change of a setting, and reports whether it is in its grace period. It reports false if
-// the Change's Keep differs from the setting's current value. An older release, which has no grace periods, leaves such
-// a stale Change behind when it changes the setting.
+// pending returns the stored Change of a setting, and reports whether the Change is in its grace period. It reports
+// false if the Change is stale, which means that its Keep differs from the setting's current value. An older release
+// has no grace periods, and leaves a stale Change behind when it changes the setting.
 func pending(settings map[string]string, name string, now time.Time) (Change, bool) {
 	c, millis := Change{Setting: name}, int64(0)
 	_, err := fmt.Sscanf(settings[name+appsettings.PendingSuffix], pendingFormat, &c.Keep, &c.Previous, &millis)
@@ -52,8 +52,9 @@ func Pending(settings map[string]string, now time.Time) (all []Change) {
 	return all
 }
 
-// Restart adapts an app's settings that are restored from a backup made at the time saved. It starts a new grace period
-// for each change that was pending at that time, because the change may have been undone after the backup.
+// Restart adapts the settings of an app that is restored from a backup. The parameter saved is the time of the backup.
+// Restart starts a new grace period for each change that was pending at that time, because the change might have been
+// undone after the backup.
 func Restart(settings map[string]string, saved, now time.Time) map[string]string {
 	next, effective := maps.Clone(settings), now.Add(appsettings.Parse(settings).RetentionGrace)
 	for _, c := range Pending(settings, saved) {
@@ -80,9 +81,12 @@ func inForce(settings map[string]string, name string, now time.Time) time.Durati
 	return limitOf(settings, name)
 }
 
-// Plan prepares an update of an app's settings. The result planned is the update plus the hidden settings that record
-// its grace periods. The result shortened lists the limits that the update shortens. Repeating an update does not
-// extend its grace period.
+// Plan prepares an update of an app's settings. It has two results:
+//
+//   - planned is the update, plus the hidden settings that record the update's grace periods.
+//   - shortened lists the limits that the update shortens.
+//
+// Repeating an update does not extend its grace period.
 func Plan(settings, update map[string]string, now time.Time, atOnce bool) (planned map[string]string, shortened []Change) {
 	next := map[string]string{}
 	maps.Copy(next, settings)

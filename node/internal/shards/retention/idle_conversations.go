@@ -40,7 +40,7 @@ func (j *Jobs) RunIdleExpiry(ctx context.Context) error {
 }
 
 // idleCutoff returns the idle limit in force, and the cutoff time. A conversation that was last active before the
-// cutoff is ended. The limit is 0 if no conversation may be ended.
+// cutoff is ended. The limit is 0 if ending conversations is not allowed now.
 func idleCutoff(settings map[string]string, trusted clock.Trusted) (limit time.Duration, before time.Time) {
 	now, ok := trusted()
 	if !ok && !mutant.On(mutant.IdleInDoubt) {
@@ -80,7 +80,8 @@ func (j *Jobs) endIdle(ctx context.Context, r *replicas.Replica, app wire.AppID,
 	return err
 }
 
-// endIfStillIdle ends a conversation unless it has been active since the scan, and reports whether it did.
+// endIfStillIdle ends a conversation unless the conversation has been active since the scan. It reports whether it
+// ended the conversation.
 func (j *Jobs) endIfStillIdle(ctx context.Context, app wire.AppID, c *state.EndIdle) (bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
 	defer cancel()

@@ -29,8 +29,8 @@ func (j *Jobs) RunUndoExpiry(ctx context.Context, objects data.Store, contents f
 	return nil
 }
 
-// ExpireUndo deletes expired undo data in the shards that the node leads. Undo data are the objects that an import
-// saves so that it can be undone.
+// ExpireUndo deletes expired undo data in the shards that the node leads. An import saves objects from which the import
+// can be undone, and those objects are the undo data.
 func (j *Jobs) ExpireUndo(ctx context.Context, objects data.Store, contents files.Store) {
 	for _, r := range j.replicas.All() {
 		for _, app := range j.table().Apps() {
@@ -55,8 +55,8 @@ func (j *Jobs) expireJournal(ctx context.Context, r *replicas.Replica, journal u
 			return err
 		}
 		errs := make([]error, len(ids))
-		scan, cancel := context.WithTimeout(ctx, undoTimeout)
-		tasks.ForEach(len(ids), undoConcurrency, func(i int) { errs[i] = journal.Expire(scan, contents, classes[0], ids[i], now) })
+		scanCtx, cancel := context.WithTimeout(ctx, undoTimeout)
+		tasks.ForEach(len(ids), undoConcurrency, func(i int) { errs[i] = journal.Expire(scanCtx, contents, classes[0], ids[i], now) })
 		cancel()
 		if err := cmp.Or(errs...); err != nil {
 			return err

@@ -14,8 +14,8 @@ import (
 const (
 	// pollInterval is how often the jobs read the apps' settings.
 	pollInterval = 5 * time.Second
-	// maxScanInterval bounds the time between two scans of an app's conversations. That time is otherwise a tenth of
-	// the app's retention or idle limit.
+	// The time between two scans of an app's conversations is a tenth of the app's retention or idle limit, but at most
+	// maxScanInterval.
 	maxScanInterval = time.Hour
 )
 

@@ -47,7 +47,7 @@ func (d *DivergenceDetector) Run(ctx context.Context) error {
 	}
 }
 
-// compare takes each replica of this node that has diverged out of service. It then checks the node's copy of the
+// compare finds this node's diverged replicas, and takes them out of service. It then checks the node's copy of the
 // cluster's metadata.
 func (d *DivergenceDetector) compare(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)

@@ -11,9 +11,10 @@ type Report struct {
 	Slots   int     `json:"slots"`
 	Nodes   int     `json:"nodes"`
 	Agree   int     `json:"agree"`   // the number of ranges in which all replicas have the same rows
-	Differ  []Range `json:"differ"`  // the ranges in which they do not
+	Differ  []Range `json:"differ"`  // the ranges in which the replicas' rows differ
 	Missing []Range `json:"missing"` // the ranges for which a replica has not responded
-	// Damaged describes the files that failed their checksums. Their nodes rebuild their data.
+	// Damaged describes the files that failed their checksums. A node with such a file rebuilds its data, if every Raft
+	// group has a quorum without that node.
 	Damaged []string `json:"damaged,omitempty"`
 }
 
@@ -24,7 +25,7 @@ type Range struct {
 	Last   wire.Slot              `json:"last_slot"`
 	Hashes map[wire.NodeID]string `json:"hashes"`
 
-	// Wrong is the node whose hash differs from the one that all others share. Its replica is replaced.
+	// Wrong is the node whose hash differs from the hash that all other nodes share. That node's replica is replaced.
 	Wrong wire.NodeID `json:"wrong,omitempty"`
 
 	life   cluster.Life

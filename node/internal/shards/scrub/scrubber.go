@@ -77,8 +77,8 @@ func (s *Scrubber) Scrub(ctx context.Context) (Report, error) {
 		slices.Sort(hashes)
 		switch {
 		case len(slices.Compact(hashes)) > 1:
-			// Quarantine (take out of service) at most one replica of a shard, because the others are needed for its
-			// quorum.
+			// Quarantine (take out of service) at most one replica of a shard, because the shard needs its other
+			// replicas for a quorum.
 			if !slices.ContainsFunc(report.Differ, func(d Range) bool { return d.Shard == r.Shard && d.Wrong != "" }) {
 				s.quarantineOutlier(ctx, r)
 			}

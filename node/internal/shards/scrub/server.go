@@ -24,8 +24,8 @@ const (
 type Recovery struct {
 	// CanSpare reports whether every Raft group keeps its quorum while this node rebuilds.
 	CanSpare func(context.Context) bool
-	// Stop stops the node, so that it rebuilds its data at the next start. It must return at
-	// once, and leave time for the response to be sent.
+	// Stop stops the node, so that the node rebuilds its data at the next start. Stop must return at once, and must
+	// leave time for the response to the [CheckRequest] to be sent.
 	Stop func(damage error)
 	// Explain returns the error with a list of the affected shards added.
 	Explain func(damage error) error
@@ -101,7 +101,8 @@ func (s *Server) Check(ctx context.Context, request CheckRequest) (string, error
 	if !raftlog.IsDamage(err) {
 		return "", err
 	}
-	// If the cluster needs this node for a quorum, keep it running. It works as long as nothing reads the damaged part.
+	// If the cluster needs this node for a quorum, keep the node running. The node works as long as nothing reads the
+	// damaged part of the file.
 	if s.recovery.CanSpare(ctx) {
 		s.recovery.Stop(err)
 	}

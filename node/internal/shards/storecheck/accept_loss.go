@@ -16,8 +16,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// AcceptLoss implements --accept-loss. It makes this node the only voter of each Raft group whose other members the
-// operator has declared permanently lost.
+// AcceptLoss implements --accept-loss, with which the operator declares nodes permanently lost. If all other members of
+// a Raft group are lost, AcceptLoss makes this node the group's only voter.
 type AcceptLoss struct {
 	store     *Checker
 	lostNodes []wire.NodeID
@@ -62,10 +62,12 @@ func (l *AcceptLoss) Apply(ctx context.Context, r holding.Replica, stores raftne
 	case len(gone) == 0:
 		return nil
 	}
-	// The loss is first recorded in the meta group, which holds the cluster's metadata, so that the lost nodes can
-	// rejoin only with empty stores. For the meta group itself, recording the loss and changing the voters are one
-	// write. In a shard, one write both changes the voters and ensures that new entries cannot be mistaken for lost
-	// ones.
+	// First record the loss in the meta group, which holds the cluster's metadata. The lost nodes can then rejoin only
+	// with empty stores. Then change the voters:
+	//
+	//   - If the group is the meta group itself, a single write records the loss and changes the voters.
+	//   - If the group is a shard, a single write changes the voters and ensures that new entries cannot be mistaken
+	//     for lost entries.
 	for _, s := range gone {
 		if err := l.recordLoss(ctx, id, s); err != nil {
 			return err
@@ -85,8 +87,8 @@ func (l *AcceptLoss) Apply(ctx context.Context, r holding.Replica, stores raftne
 }
 
 // recordLoss records in the meta group that the store of the server s is lost. It records nothing if the loss is
-// already recorded, or if the meta group is not open yet. It returns an error if the node responds and still has that
-// store.
+// already recorded, or if the meta group is not open yet. It returns an error if the server's node responds and still
+// has that store.
 func (l *AcceptLoss) recordLoss(ctx context.Context, id wire.ShardID, s raftnet.Server) error {
 	s.Generation = cluster.StoreOf(s)
 	if known, _ := l.store.table().Store(s.Node); known.Generation > s.Generation {

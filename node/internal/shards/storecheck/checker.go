@@ -42,8 +42,11 @@ type Options struct {
 	// Bootstrap is the configured initial state of the cluster.
 	Bootstrap cluster.Bootstrap
 
-	// The operator's flags for this start. DiskLost declares this node's disk lost. The flag Found allows a majority of
-	// the initial nodes to bootstrap a new cluster. AcceptLoss lists the nodes that are permanently lost.
+	// The operator's flags for this start:
+	//
+	//   - DiskLost declares this node's disk lost.
+	//   - Found (as in "to found a cluster") allows a majority of the initial nodes to bootstrap a new cluster.
+	//   - AcceptLoss lists the nodes that are permanently lost.
 	DiskLost   bool
 	Found      bool
 	AcceptLoss []wire.NodeID
@@ -61,8 +64,8 @@ type Options struct {
 	Logger *slog.Logger
 }
 
-// Checker owns the identity of the node's store, which is the node's data on disk. It verifies that identity with the
-// peers, and responds to their queries about their own stores.
+// Checker owns the identity of the node's store, which is the node's data on disk. The Checker verifies that identity
+// with the peers. It also responds when a peer queries this node in order to verify the peer's own store.
 type Checker struct {
 	opts      Options
 	net       Network
@@ -113,8 +116,8 @@ func (c *Checker) MarkInUse() error {
 	return c.save(own) // save even if unchanged: one of the identity file's two copies may be missing
 }
 
-// Bootstrap returns the initial state of the cluster. It is empty for a store that
-// replaces a lost one, which gets everything from its peers.
+// Bootstrap returns the initial state of the cluster. The result is empty if the node's store replaces a lost store,
+// because the node then gets all its data from its peers.
 func (c *Checker) Bootstrap() cluster.Bootstrap {
 	own := c.identity.Load()
 	if c.Generation() > 1 {
@@ -129,7 +132,7 @@ func (c *Checker) Bootstrap() cluster.Bootstrap {
 	return b
 }
 
-// save writes the store's identity to disk. Only then does it become visible to peers' queries.
+// save writes the store's identity to disk. The identity becomes visible to peers' queries only after that write.
 func (c *Checker) save(own identity.Identity) error {
 	if err := c.opts.MakeDir(); err != nil {
 		return fmt.Errorf("make the directory %s: %w", c.opts.Dir, err)
@@ -146,13 +149,13 @@ func (c *Checker) newIdentity(generation uint32) identity.Identity {
 	return identity.New(c.opts.Bootstrap.ClusterID, c.opts.Self, generation)
 }
 
-// newView returns the input for the decision whether the node may run with a directory. The caller adds the peers'
-// responses and the operator's flags.
+// newView returns the input for deciding whether the node is allowed to run with the given data directory. The caller
+// adds the peers' responses and the operator's flags.
 func (c *Checker) newView(directory identity.Directory) *identity.View {
 	return &identity.View{Dir: c.opts.Dir, Cluster: c.opts.Bootstrap.ClusterID, Self: c.opts.Self, Directory: directory}
 }
 
-// table returns the meta group's table, or an empty one before that is open.
+// table returns the meta group's table, or an empty table if the meta group is not open yet.
 func (c *Checker) table() *cluster.Table {
 	if meta := c.opts.Meta(); meta != nil {
 		return meta.Table()

@@ -15,15 +15,16 @@ import (
 )
 
 // LostDiskGrace is how long a node that was started with --disk-lost waits before it declares its disk lost. During
-// that time another process may appear under the same node name, with the disk. A supervisor restarts a node in less
-// time.
+// that time, another process that does have the disk might appear under the same node name. The grace period is longer
+// than a supervisor needs to restart such a process.
 const LostDiskGrace = 10 * time.Second
 
 // quorumAdvice is the advice for an operator if the cluster cannot record a node's new store (its data on disk).
 const quorumAdvice = "a majority must have their data. First look for the missing disks. If all but one are lost for good, stop the node that has it and start it with --accept-loss, which gives up what it lacks"
 
 // DeclareDiskLost acts like --disk-lost without the grace period. It is for a node that has set its own data aside as
-// corrupt. The disk is then on this machine, so no other machine can start with it. Call it before [Checker.Admit].
+// corrupt. No grace period is needed, because the disk is on this machine, and so no other machine can start with the
+// disk. Call DeclareDiskLost before [Checker.Admit].
 func (c *Checker) DeclareDiskLost() {
 	c.diskLost = true
 	c.absentSince = time.Now().Add(-LostDiskGrace)
@@ -41,8 +42,9 @@ func (c *Checker) graceLeft(v identity.Verdict) time.Duration {
 	return LostDiskGrace - time.Since(c.absentSince)
 }
 
-// claimNewStore creates a store in place of a lost one, and registers it with the cluster. Unless it fails, it returns
-// a reason to wait, which is shown to the operator. The caller must then repeat its check of the store.
+// claimNewStore creates a store in place of a lost one, and registers the new store with the cluster. Unless it returns
+// an error, it returns a reason to wait, even after a successful registration. The reason is shown to the operator. The
+// caller must then repeat its check of the store.
 func (c *Checker) claimNewStore(ctx context.Context, view *identity.View, v identity.Verdict) (reason string, err error) {
 	own := view.Directory.Identity
 	if own.InUse || own.Generation != v.Generation || len(view.Directory.Data) > 0 {

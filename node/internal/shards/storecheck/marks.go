@@ -13,8 +13,8 @@ import (
 )
 
 // marks holds the disk marks that the node has sent and received, including changes that are not saved yet. A disk mark
-// is a counter that a node saves on its disk and then sends to a peer. A disk whose counter is below the one that the
-// peer has received is an old copy.
+// is a counter that a node saves on its disk and then sends to a peer. If the mark on a disk is lower than the mark
+// that the peer has received, that disk is an old copy.
 //
 // The type also tracks which peers have completed the handshake, in which this process compares marks with a peer.
 type marks struct {
@@ -45,9 +45,9 @@ func (m *marks) write(change func(*identity.Marks)) error {
 	defer func() { <-m.writing }()
 	m.mu.Lock()
 	change(&m.mu.state)
-	now := m.mu.state.Clone()
+	snapshot := m.mu.state.Clone()
 	m.mu.Unlock()
-	return now.Save(m.fs, m.dir)
+	return snapshot.Save(m.fs, m.dir)
 }
 
 // advance increments and saves the mark for each given peer. A mark must be saved before it is sent.
@@ -69,7 +69,7 @@ func (m *marks) received(from wire.NodeID) *identity.Mark {
 	return nil
 }
 
-// sent returns the highest mark that a peer may have received from this disk.
+// sent returns the highest mark that a peer might have received from this disk.
 func (m *marks) sent(to wire.NodeID) uint64 {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -18,9 +18,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// MarkInterval is how often a node sends its peers a new disk mark, which is a counter that the node first saves on its
-// disk. If a copy of the disk is restored that was made before the last mark, the peers have a higher mark than the
-// copy, and the copy is detected.
+// MarkInterval is how often a node sends its peers a new disk mark. A disk mark is a counter that the node saves on its
+// disk before sending it. Suppose that the disk is restored from a copy that was made before the last mark. The peers
+// then have a higher mark than the restored disk, and that reveals the old copy.
 const MarkInterval = time.Minute
 
 // handshakeBackoff spaces the handshake attempts with an unresponsive peer. A message from the peer triggers an
@@ -32,9 +32,10 @@ var handshakeBackoff = backoff.Policy{First: queryRetryDelay, Max: time.Second}
 // MarkExchange detects that the node runs on an old copy of its disk; see
 // [identity.Marks].
 //
-// Each process does one handshake with each peer. In it, the process fetches the last mark that the peer received from
-// this node, and sends a new one, which the peer saves. Raft exchanges no messages with the peer before that. So a peer
-// that has ever seen a later state of the disk never accepts a vote from the old copy.
+// Each process does one handshake with each peer. In the handshake, the process fetches the last mark that the peer
+// received from this node. The process then sends a new mark, which the peer saves. Raft exchanges no messages with the
+// peer until the handshake is complete. So a peer that has ever received a mark from a later state of the disk never
+// accepts a vote from the old copy.
 type MarkExchange struct {
 	store  *Checker
 	marks  *marks
@@ -49,8 +50,8 @@ func NewMarkExchange(store *Checker) *MarkExchange {
 
 // Load reads the marks from disk. Call it before any peer can query them.
 //
-// If the file of marks is damaged, Load drops the marks, but only if no peer remains that may have received them. Such
-// a peer would mistake this disk for an old copy.
+// If the file of marks is damaged, Load drops the marks, but only if no peer remains that might have received them.
+// Such a peer would have a higher mark than this disk, and would mistake the disk for an old copy.
 func (x *MarkExchange) Load() error {
 	m := x.marks
 	state, err := identity.ReadMarks(m.fs, m.dir)
@@ -71,9 +72,9 @@ func (x *MarkExchange) Load() error {
 	return err
 }
 
-// OverwriteDropped replaces the damaged file whose marks Load dropped. Call it only after --accept-loss, which gives up
-// the other nodes, has succeeded. If --accept-loss fails, the next start must find the damaged file again, because
-// empty marks would look like an old copy.
+// OverwriteDropped replaces the damaged file of marks, if Load has dropped the marks. Call it only after --accept-loss,
+// which gives up the other nodes, has succeeded. If --accept-loss fails, the next start must find the damaged file
+// again, because a file with empty marks would make the disk look like an old copy.
 func (x *MarkExchange) OverwriteDropped() error {
 	m := x.marks
 	m.mu.Lock()
@@ -85,9 +86,9 @@ func (x *MarkExchange) OverwriteDropped() error {
 	return m.write(func(*identity.Marks) {})
 }
 
-// UntilRefused wraps the loop that connects the node to its peers, so that it ends
-// once the disk is found to be an old copy. Another process may be running as this
-// node with the right disk, and must not be disturbed.
+// UntilRefused wraps the loop that connects the node to its peers. The wrapped loop stops connecting once the disk is
+// found to be an old copy. Another process might be running as this node with the right disk, and this process's
+// connections would displace those of the other process.
 func (x *MarkExchange) UntilRefused(connect func(context.Context) error) func(context.Context) error {
 	refused, disconnect := context.WithCancel(context.Background())
 	x.marks.disconnect = disconnect
@@ -191,7 +192,8 @@ func (x *MarkExchange) handshake(ctx context.Context, id wire.NodeID) bool {
 func (x *MarkExchange) takeOverLinks() { x.store.net.Enter(x.peers.Others()...) }
 
 // broadcast sends a new mark to all peers that have completed the handshake. One disk never produces the same mark
-// twice. So a peer that already has the new mark got it from another process, which runs on a copy of the disk.
+// twice. So if a peer already has the new mark, the peer got the mark from another process that runs on a copy of this
+// disk. broadcast then stops this node.
 func (x *MarkExchange) broadcast(ctx context.Context) {
 	m := x.marks
 	verified := slices.DeleteFunc(slices.Sorted(maps.Keys(m.verifiedPeers())), x.peers.IsRemoved)
@@ -205,9 +207,9 @@ func (x *MarkExchange) broadcast(ctx context.Context) {
 	var all sync.WaitGroup
 	for _, id := range verified {
 		all.Go(func() {
-			now := m.sent(id)
-			if answer, err := x.send(ctx, id, now, false); err == nil {
-				x.stopIfRefused(id, answer, now-1)
+			mark := m.sent(id)
+			if answer, err := x.send(ctx, id, mark, false); err == nil {
+				x.stopIfRefused(id, answer, mark-1)
 			}
 		})
 	}

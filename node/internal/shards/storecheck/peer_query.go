@@ -11,21 +11,22 @@ import (
 )
 
 const (
-	// queryTimeout bounds one round of queries to the peers. After it, a node that has its data starts even if no peer
-	// has responded.
+	// queryTimeout bounds one round of queries to the peers. After this timeout, a node that has its data starts even
+	// if no peer has responded.
 	queryTimeout = time.Second
 	// queryRetryDelay is the delay before an unresponsive peer is queried again.
 	queryRetryDelay = 50 * time.Millisecond
-	// duplicateWait is how long the other peers have to report that a second process runs as this node. It begins when
-	// one peer has given an authoritative response, which is one that is based on current metadata.
+	// duplicateWait is how long the remaining peers get to report that a second process runs as this node. The wait
+	// begins when the first peer has given an authoritative response. A response is authoritative if it is based on
+	// current metadata.
 	duplicateWait = 250 * time.Millisecond
 )
 
 // queryAll queries all peers concurrently for their record of this node's store (its data on disk). During startup, the
 // peers also check whether another process is running as this node.
 //
-// It returns early after one authoritative response, unless this node lacks its data. In that case it waits for all
-// peers, because any of them may be the one that finds the other process.
+// queryAll returns early after one authoritative response, unless this node lacks its data. In that case queryAll waits
+// for all peers, because any peer might be the one that finds the other process.
 func (c *Checker) queryAll(ctx context.Context) map[wire.NodeID]identity.Answer {
 	var request []byte
 	waitForAll := !c.hasData.Load() || c.diskLost && c.opts.Meta() == nil
@@ -63,7 +64,7 @@ func (c *Checker) queryAll(ctx context.Context) map[wire.NodeID]identity.Answer 
 	return answers
 }
 
-// Query returns one peer's report on its own store and on this node's.
+// Query returns one peer's report on the peer's own store and on this node's store.
 func (c *Checker) Query(ctx context.Context, to wire.NodeID) (identity.Answer, error) {
 	return c.query(ctx, to, nil)
 }
@@ -80,8 +81,8 @@ func (c *Checker) query(ctx context.Context, to wire.NodeID, request []byte) (id
 }
 
 // Serve handles a peer's [route.MethodStore] request. The response is authoritative (its field Sure is true) only if
-// the leader of the metadata's Raft group confirms that this node's metadata is current. A node that has just found a
-// leader may still lack earlier entries.
+// the leader of the metadata's Raft group confirms that this node's metadata is current. Merely knowing a leader is not
+// enough, because a node that has just found a leader might still lack some of the leader's entries.
 func (c *Checker) Serve(ctx context.Context, from wire.NodeID, request []byte) ([]byte, error) {
 	if caller, err := identity.DecodeAnswer(request); err == nil && caller.Mark != nil {
 		return c.receiveMark(from, caller)
@@ -133,8 +134,8 @@ func (c *Checker) addressOf(node wire.NodeID) string {
 	return "an unknown address"
 }
 
-// report returns this node's information about its own store, and about the store of the node subject, which may be
-// this node.
+// report returns this node's information about two stores: its own, and that of the node named by subject. subject can
+// be this node.
 func (c *Checker) report(subject wire.NodeID, sure bool) identity.Answer {
 	own := c.identity.Load()
 	if own == nil {
@@ -145,12 +146,13 @@ func (c *Checker) report(subject wire.NodeID, sure bool) identity.Answer {
 	return a
 }
 
-// receiveMark records a peer's disk mark, and returns the previous one. A disk mark is a counter with which
-// [MarkExchange] detects an old copy of a disk. If the request sets Keep, the mark is saved at once. Otherwise it is
-// saved together with this node's next own mark.
+// receiveMark records a peer's disk mark, and returns the mark that the peer sent before. A disk mark is a counter with
+// which [MarkExchange] detects an old copy of a disk. If the request sets Keep, the peer's mark is saved at once.
+// Otherwise it is saved the next time that this node saves a mark of its own.
 //
-// A process without the node's data has no record of received marks, so it must return an error. A peer that runs on an
-// old copy would read an empty response as "no later mark", and then advance its counter past the real one.
+// A process without the node's data has no record of received marks, so it must return an error instead of an empty
+// response. A peer that runs on an old copy would read an empty response as "no later mark". That peer would then
+// advance its counter past the counter on its real disk, and the old copy would no longer be detected.
 func (c *Checker) receiveMark(from wire.NodeID, request identity.Answer) ([]byte, error) {
 	if !c.hasData.Load() {
 		return nil, wire.Errorf(wire.CodeUnavailable, "", "node %s does not have its data yet", c.opts.Self)

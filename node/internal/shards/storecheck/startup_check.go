@@ -10,15 +10,16 @@ import (
 	"github.com/quorate/quorate/node/internal/meta/startup"
 )
 
-// A node that may not open its data yet repeats its check after a delay. The delay is a tenth of the time that it has
-// waited so far, within these bounds.
+// A node that is not yet allowed to open its data repeats its check after a delay. The delay is a tenth of the time
+// that the node has waited so far, within these bounds.
 const (
 	minRetryDelay = 200 * time.Millisecond
 	maxRetryDelay = time.Second
 )
 
-// Admit blocks until the node may open the data in its directory. Until then, it writes nothing there that a later
-// start could mistake for the node's data. An error that arrives on the channel failed ends the wait.
+// Admit blocks until the node is allowed to open the data in its directory. Until then, Admit writes nothing to the
+// directory that a later start could mistake for the node's data. If an error arrives on the parameter failed, Admit
+// stops waiting and returns that error.
 func (c *Checker) Admit(ctx context.Context, failed <-chan error) error {
 	if err := c.validateLostNodes(); err != nil {
 		return err
@@ -75,9 +76,9 @@ func (c *Checker) act(ctx context.Context, view *identity.View) (reason string, 
 	}
 }
 
-// refusal returns the error that ends the process. If another process already runs as this node, it returns a setup
-// error, so that a supervisor does not restart this process. This process would otherwise take over when the other one
-// restarts.
+// refusal returns the error that ends the process. If another process already runs as this node, the result is a setup
+// error, so that a supervisor does not restart this process. If this process kept being restarted, it would take over
+// as the node at a moment when the other process is restarting.
 func refusal(view *identity.View, verdict identity.Verdict) error {
 	for _, answer := range view.Answers {
 		if answer.Other != "" {
@@ -111,9 +112,9 @@ func (c *Checker) localView() (*identity.View, error) {
 }
 
 // restoreIdentity recovers the store's missing identity from the local copy of the cluster's metadata. The identity is
-// normally in store.json, with a second copy in the subdirectory meta. An older directory has no second copy, so it
-// needs this recovery if store.json is lost. For data that was written before stores had identities, restoreIdentity
-// returns the zero identity.
+// normally in store.json, with a second copy in the subdirectory "meta". A data directory from an older release has no
+// second copy, and so needs this recovery if store.json is lost. For data that was written before stores had
+// identities, restoreIdentity returns the zero identity.
 func (c *Checker) restoreIdentity() (own identity.Identity, err error) {
 	table, err := c.opts.StoredTable()
 	if err != nil {

@@ -13,10 +13,12 @@ import (
 // watchInterval is how often Watch repeats its check while the cluster's metadata does not change.
 const watchInterval = 5 * time.Second
 
-// Watch stops the node if the cluster expects it to run with another store (its data on disk). Watch also registers the
-// store if the cluster has no record of it. That happens if the store was created before stores had identities, or was
-// not yet known when the cluster was bootstrapped. The node must have opened the Raft group that holds the cluster's
-// metadata.
+// Watch stops the node if the cluster expects the node to run with a different store. A store is a node's data on disk.
+//
+// Watch also registers the store if the cluster has no record of it. The record is missing if the store was created
+// before stores had identities, or was not yet known when the cluster was bootstrapped.
+//
+// Before Watch is called, the node must have opened the Raft group that holds the cluster's metadata.
 func (c *Checker) Watch(ctx context.Context) error {
 	own := c.Identity()
 	sure := false
@@ -25,8 +27,9 @@ func (c *Checker) Watch(ctx context.Context) error {
 		changed := meta.Changed()
 		view := c.newView(identity.Directory{Identity: own})
 		view.Answers = map[wire.NodeID]identity.Answer{}
-		// Without a leader, the local metadata may be stale, because peers do not contact a node whose store was
-		// replaced. Query the peers instead.
+		// While this node knows no leader, its local metadata might be stale. In particular, the metadata would not
+		// show that this node's store was replaced, because peers stop contacting such a node. So query the peers
+		// instead.
 		hasLeader := meta.Leader() != ""
 		if !sure || !hasLeader {
 			view.Answers = c.queryAll(ctx)
@@ -49,11 +52,12 @@ func (c *Checker) Watch(ctx context.Context) error {
 	}
 }
 
-// claimIfUnknown registers a store that the cluster has no record of, once all nodes support that command.
+// claimIfUnknown registers the store if the cluster has no record of it. It does nothing until all nodes support the
+// command that registers a store.
 func (c *Checker) claimIfUnknown(ctx context.Context, own identity.Identity) {
 	table := c.table()
-	now, known := table.Store(own.Node)
-	if known && (now.ID != "" || now.Generation != own.Generation) || !table.KnowsStores("") {
+	recorded, known := table.Store(own.Node)
+	if known && (recorded.ID != "" || recorded.Generation != own.Generation) || !table.KnowsStores("") {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
