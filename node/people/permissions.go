@@ -11,9 +11,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Rules decides what a caller may do with accounts, based on the permissions of the class _User and on the account's
-// access control list (ACL). It does not apply to signing in, ending sessions, verifying an address or resetting a
-// password with a code.
+// Rules decides what a caller is allowed to do with accounts. It uses the permissions of the class _User and the
+// account's access control list (ACL). The rules do not apply to signing in, ending sessions, verifying an address or
+// resetting a password with a code.
 type Rules interface {
 	// Create returns an error if the caller may not sign up. Otherwise it returns the default values of the new
 	// account, which the caller's own values override.
@@ -35,7 +35,7 @@ func (p *People) authorizeSignUp(ctx context.Context, v *Visit, d *draft, column
 	return err
 }
 
-// mayUpdate refuses a change of somebody else's account, and one that the rules forbid.
+// mayUpdate refuses an update if the account is somebody else's, or if the rules forbid the update.
 func (v *Visit) mayUpdate(ctx context.Context, id string, columns map[string]json.RawMessage, condition json.RawMessage) error {
 	if err := v.checkOwner(id); err != nil || v.Rules == nil {
 		return err
@@ -43,7 +43,7 @@ func (v *Visit) mayUpdate(ctx context.Context, id string, columns map[string]jso
 	return v.Rules.Update(ctx, id, writableColumns(columns), condition)
 }
 
-// mayDelete refuses the removal of somebody else's account, and one that the rules forbid.
+// mayDelete refuses a deletion if the account is somebody else's, or if the rules forbid the deletion.
 func (v *Visit) mayDelete(ctx context.Context, id string, condition json.RawMessage) error {
 	if err := v.checkOwner(id); err != nil || v.Rules == nil {
 		return err

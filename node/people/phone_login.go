@@ -9,12 +9,14 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// ByPhone signs a user in with a code that was sent to their phone. If no account has the number, it creates an account
-// with the fields in the map columns. A phone number in that map is ignored, because the code does not prove it.
+// ByPhone signs a user in with a code that was sent to their phone. If no account has the number, ByPhone creates an
+// account with the fields in the map columns. A phone number in that map is ignored, because the code proves ownership
+// only of the number in the parameter phone.
 //
-// ByPhone can also create an account if the number is disputed, which means that its account has since been taken over
-// by e-mail (see account_takeover.go). If the caller sends a password that is not that account's, the takeover was by a
-// different person. The number is then removed from the old account, and a new account gets it.
+// ByPhone can also create an account if the number is disputed. A number is disputed if somebody has taken over the
+// number's account by e-mail (see account_takeover.go). If the caller sends a password that does not match that
+// account, the caller is not the person who took it over. The number is then removed from the old account and given to
+// a new account.
 func (p *People) ByPhone(ctx context.Context, v *Visit, phone, code string, columns map[string]json.RawMessage) (*User, error) {
 	if err := p.checkSignUpCode(ctx, v, phone, code); err != nil {
 		return nil, err

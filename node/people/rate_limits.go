@@ -74,8 +74,8 @@ func newUsage(p *People, v *Visit, limit appsettings.RateLimit) *usage {
 	return u
 }
 
-// count applies an operation to the limit, on the shard leader that counts it. If that leader does not respond, it uses
-// the local table. It logs a refusal.
+// count applies an operation to the rate limit, on the shard leader that counts the limit. If that leader does not
+// respond, count uses this node's own table instead. Refusals are logged.
 func (u *usage) count(ctx context.Context, op limitOp) *ratelimit.ExceededError {
 	if u.request.Limit.Off() {
 		return nil
@@ -97,8 +97,8 @@ func (u *usage) count(ctx context.Context, op limitOp) *ratelimit.ExceededError 
 	return refusal
 }
 
-// refund gives the charge back to the app's limit. The limit of the client's IP address stays charged. Use it only if
-// the request certainly had no effect.
+// refund gives the charge back to the app's limit. The limit of the client's IP address stays charged. Call refund only
+// if the request certainly had no effect.
 func (u *usage) refund(ctx context.Context) {
 	_ = u.count(context.WithoutCancel(ctx), limitRefund) // a refund is never refused
 }
@@ -151,6 +151,6 @@ func (p *People) countCode(ctx context.Context, v *Visit, to string) (*usage, er
 		attempt.end(ctx, attemptAborted)
 		return nil, fmt.Errorf("%w: %w", ErrTooManyCodes, refusal)
 	}
-	attempt.end(ctx, attemptFailed) // only failed attempts are counted, and every code must be: it costs the app money and disturbs the recipient
+	attempt.end(ctx, attemptFailed) // beginAttempt's limits count only failed attempts, so report every code as one: each code costs the app money and disturbs the recipient
 	return counted, nil
 }

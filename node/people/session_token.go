@@ -158,9 +158,9 @@ func (p *People) save(ctx context.Context, v *Visit, id string, d *draft, condit
 }
 
 // nextRevocationTime returns the value of [User.Ended] for a revocation of sessions that happens now. That value is
-// later compared with times from the user's shard, whose clock may differ from this node's. So the result is one
-// millisecond after the last revocation that the shard has recorded. If the shard does not respond, the result is this
-// node's time.
+// later compared with times from the user's shard, whose clock might differ from this node's. So the result does not
+// come from this node's clock. It is one millisecond after the last revocation that the shard has recorded. Only if the
+// shard does not respond is the result this node's time.
 func (p *People) nextRevocationTime(ctx context.Context, v *Visit, id string) int64 {
 	if p.opts.Since != nil {
 		if last, err := p.opts.Since(ctx, v.App, id); err == nil {

@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// SignUp creates an account with the fields in the map columns. If they include a third-party login that belongs to an
-// account, it signs in to that account instead. If mustExist is set, it never creates an account, and returns
-// [ErrNoUser] if there is none.
+// SignUp creates an account with the fields in the map columns. If those fields include a third-party login that
+// already belongs to an account, SignUp signs in to that account instead. If mustExist is set, SignUp never creates an
+// account, and returns [ErrNoUser] if it finds no existing one.
 func (p *People) SignUp(ctx context.Context, v *Visit, columns map[string]json.RawMessage, mustExist bool) (*User, error) {
 	d, err := readDraft(columns, v.By.Node)
 	if err != nil {

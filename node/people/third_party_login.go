@@ -29,7 +29,7 @@ type login struct {
 	data     json.RawMessage // the platform's entry in authData, the field in which clients send their logins
 
 	weChat bool   // the platform is configured in the settings users.wechat.*, so LeanCloud's rules for a unionid (an id that several apps share) apply
-	alias  string // the unionid that WeChat has confirmed; some apps have stored it as the login's id
+	alias  string // the unionid that WeChat has confirmed; also used for lookups, because some apps have stored the unionid as the login's own id
 }
 
 // hasThirdParty reports whether the draft has a login that is not anonymous.
@@ -70,13 +70,13 @@ func (d *draft) readAuthData(platform string, value json.RawMessage) error {
 		}
 		return nil
 	}
-	var one map[string]json.RawMessage
-	switch err := json.Unmarshal(value, &one); {
+	var fields map[string]json.RawMessage
+	switch err := json.Unmarshal(value, &fields); {
 	case !platformPattern.MatchString(platform):
 		return fmt.Errorf("%q is no name of a platform", platform)
 	case err != nil:
 		return fmt.Errorf("the data of %s are no object", platform)
-	case one == nil || textOf(one["__op"]) == "Delete":
+	case fields == nil || textOf(fields["__op"]) == "Delete":
 		d.unlinked = append(d.unlinked, platform)
 	default:
 		d.logins = append(d.logins, &login{platform: platform, data: value})
@@ -84,8 +84,9 @@ func (d *draft) readAuthData(platform string, value json.RawMessage) error {
 	return nil
 }
 
-// loginFields holds the fields of a login, including its ids. It is a map so that names match case-sensitively: the
-// app's server checks only the exact names.
+// loginFields holds the fields of a login, including its ids. It is a map and not a struct, so that JSON decoding
+// matches field names case-sensitively. That matters because the app's server verifies only the fields with the exact
+// names.
 type loginFields map[string]stringOrNumber
 
 // stringOrNumber decodes a JSON string or a non-negative number as a string. Other values decode as empty.
@@ -112,8 +113,8 @@ func (i loginFields) primaryID() (id string, count int) {
 	return id, count
 }
 
-// digests returns the hashes of the login's ids, by which its account is looked up. Each is keyed by the path of the
-// account's field that stores it.
+// digests returns the hashes of the login's ids. An account is looked up by these hashes. Each key of the map is the
+// path of the account field that stores the hash.
 func (l *login) digests() (map[string]string, error) {
 	var i loginFields
 	if err := json.Unmarshal(l.data, &i); err != nil {
@@ -218,15 +219,15 @@ func (p *People) verifyLogin(ctx context.Context, v *Visit, l *login) error {
 	return l.keepVerifiedID()
 }
 
-// keepVerifiedID handles a login that the app's server accepted without returning authData. The server may have checked
-// only one id, so a login with several ids is refused. The unionid is dropped, because the server may not have checked
-// it, although it also gives access to an account.
+// keepVerifiedID handles a login that the app's server accepted without returning authData. The server might have
+// checked only one id, so a login with several ids is refused. The unionid (an id that several apps share) is dropped
+// from the login. It would also give access to an account, but the server might not have checked it.
 func (l *login) keepVerifiedID() error {
 	var i loginFields
 	if err := json.Unmarshal(l.data, &i); err != nil {
 		return invalid("the data of %s: %w", l.platform, err)
 	}
-	if _, all := i.primaryID(); all > 1 {
+	if _, idCount := i.primaryID(); idCount > 1 {
 		return invalid("the data of %s have several ids: send the one that the app's server checks", l.platform)
 	}
 	if _, ok := i["unionid"]; !ok {
@@ -241,8 +242,8 @@ func (l *login) keepVerifiedID() error {
 	return err
 }
 
-// findByLogins returns the account of one of the draft's logins, or nil. WeChat logins are tried first, in the order of
-// weChatAccount. For other logins, per-app ids take precedence over unionids.
+// findByLogins returns the account of one of the draft's logins, or nil. WeChat logins are tried first, with
+// [People.weChatAccount]. For other logins, per-app ids take precedence over unionids.
 func (p *People) findByLogins(ctx context.Context, v *Visit, d *draft) (*data.Object, error) {
 	for _, l := range d.logins {
 		if !l.weChat {

@@ -42,11 +42,13 @@ func (p *People) Change(ctx context.Context, v *Visit, id string, columns map[st
 	return u, err
 }
 
-// skipSameAddresses drops the writes that would leave the e-mail address or the phone number unchanged. Such a write
-// also marks the address as unverified, which should not happen when a user resubmits a profile form.
+// skipSameAddresses drops the writes that would leave the e-mail address or the phone number unchanged. Every write of
+// an address comes with a second write that marks the address as unverified. An address should not lose its
+// verification just because a user resubmits a profile form.
 //
-// Both the write and its "unverified" mark must be dropped. If the write stayed, it could overwrite a different address
-// that was set and verified concurrently, and inherit that verification.
+// Both writes must be dropped. Suppose that only the "unverified" mark were dropped, and that a concurrent request set
+// and verified a different address. The remaining write would then restore the old address, which would wrongly count
+// as verified.
 func (d *draft) skipSameAddresses(o *data.Object) {
 	for _, column := range []string{columnEmail, columnPhone} {
 		if address := d.textAt(column); address == "" || address != textOf(o.Columns[column]) {
@@ -58,8 +60,8 @@ func (d *draft) skipSameAddresses(o *data.Object) {
 	}
 }
 
-// relink applies the changes in d to an account's third-party logins. If the user gains another way to sign in, it also
-// removes their anonymous login, so that the anonymous id no longer gives access to the account.
+// relink applies the changes in d to an account's third-party logins. If the user gains another way to sign in, relink
+// also removes their anonymous login, so that the anonymous id no longer gives access to the account.
 func (p *People) relink(ctx context.Context, v *Visit, o *data.Object, d *draft) error {
 	changed := len(d.unlinked)+len(d.logins) > 0
 	if d.hasThirdParty() || d.named && d.password != "" && len(d.logins) == 0 {
@@ -75,7 +77,8 @@ func (p *People) relink(ctx context.Context, v *Visit, o *data.Object, d *draft)
 	return nil
 }
 
-// saveWithPassword saves a draft. If the draft has a new password, it hashes it and renews the session token.
+// saveWithPassword saves a draft. If the draft has a new password, the password is hashed and the session token is
+// renewed.
 func (p *People) saveWithPassword(ctx context.Context, v *Visit, id string, d *draft, condition json.RawMessage) (*User, error) {
 	renewed := d.password != ""
 	if err := p.hashPassword(ctx, d); err != nil {

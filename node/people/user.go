@@ -41,9 +41,9 @@ type User struct {
 	// New reports that this request created the account.
 	New bool
 	// Ended is when all of the user's sessions were last revoked, or 0 if never. It is in Unix milliseconds, by the
-	// clock of the user's shard. That shard revokes the user's messaging sessions in a separate step, and if its last
-	// revocation is older than Ended, the step is still outstanding. Like Token, Ended is set only for the user
-	// themselves.
+	// clock of the user's shard. That shard revokes the user's messaging sessions in a separate step. If the shard's
+	// last revocation is older than Ended, that step is still outstanding. Like Token, Ended is set only if the caller
+	// is signed in as this user.
 	Ended int64
 }
 

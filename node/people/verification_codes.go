@@ -20,9 +20,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Purpose is the reason for sending a verification code. The app's server receives it to choose the message text. A
-// code can be used for any purpose, since every code proves ownership of its phone number or e-mail address. There is
-// one exception: if a node sends a verification e-mail itself, through SMTP, the code cannot reset a password.
+// Purpose is the reason for sending a verification code. The app's server receives the purpose, and uses it to choose
+// the message text. A code that was sent for one purpose also works for the others, since every code proves ownership
+// of its phone number or e-mail address. There is one exception: if a node sends a verification e-mail itself, through
+// SMTP, the code cannot reset a password.
 type Purpose string
 
 // The purposes.
@@ -114,15 +115,16 @@ func (p *People) SendCode(ctx context.Context, v *Visit, phone string, purpose P
 	return p.delegateCode(ctx, v, sentCode{Column: columnPhone, To: phone, life: life}, purpose, request)
 }
 
-// isReservedField reports whether only the node may set a field of the webhook request. It ignores case, as some
-// servers do.
+// isReservedField reports whether only the node is allowed to set a field of the webhook request. The comparison
+// ignores case, because some webhook servers ignore the case of field names.
 func isReservedField(name string) bool {
 	return slices.ContainsFunc([]string{"app", "event", "purpose", "code", "ttl", "user", columnPhone, columnEmail}, func(own string) bool {
 		return strings.EqualFold(name, own)
 	})
 }
 
-// MailCode sends a user a code: through SMTP if the app has set a server, else through its webhook.
+// MailCode sends a code to a user's e-mail address. It uses the app's SMTP server if one is configured, and otherwise
+// the app's webhook.
 func (p *People) MailCode(ctx context.Context, v *Visit, email string, purpose Purpose) error {
 	if email == "" {
 		return ErrNoEmail
@@ -260,9 +262,9 @@ func (p *People) takeCode(ctx context.Context, v *Visit, o *data.Object, code st
 	return p.store.Delete(ctx, data.Place{App: v.App, Class: codeClass, ID: o.ID}, asNode(), json.RawMessage(`{"code":"`+want+`"}`))
 }
 
-// takeCodeByValue looks a code up by its value and consumes it. It is needed because several SDKs do not send the
-// code's recipient. An SMS code is then valid only from the IP address that requested it. Otherwise one guess could
-// match any outstanding code.
+// takeCodeByValue looks a code up by its value and consumes it. This lookup is needed because several SDKs submit a
+// code without its phone number or e-mail address. An SMS code that is submitted in this way is valid only from the IP
+// address that requested the code. Without that restriction, one guess could match the outstanding code of any user.
 func (p *People) takeCodeByValue(ctx context.Context, v *Visit, code string) (*sentCode, error) {
 	if len(code) == mailCodeDigits {
 		return p.takeMailedCode(ctx, v, code)

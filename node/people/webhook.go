@@ -64,7 +64,7 @@ const (
 )
 
 // Servers returns a function that posts webhook requests through dialer. The function does not follow redirects. A
-// response may have up to 64 KiB and must arrive within 5 seconds.
+// response is limited to 64 KiB and must arrive within 5 seconds.
 func Servers(dialer *outbound.Dialer) Asks {
 	client := outbound.NewAsker(dialer, maxWebhookResponse, 4)
 	permits := keyedsem.New[string](maxWebhookRequests)

@@ -73,8 +73,9 @@ func checkClaims(claimed loginFields, who *wechat.Identity) error {
 }
 
 // storedLogin returns the stored login with the given openid. It is used when the client claims a unionid but WeChat
-// returns none. It refuses a new user, because an account created without the unionid could permanently duplicate the
-// account that the user has in another app.
+// returns none. If no account has the openid, storedLogin returns an error, so that no account is created. The user
+// might already have an account through another app, and a new account without the unionid would be a permanent
+// duplicate.
 func (p *People) storedLogin(ctx context.Context, v *Visit, platform, openID string) (loginFields, error) {
 	o, err := p.findByUnique(ctx, v, columnAuthDigests+"."+platform, digest(platform, openID))
 	if errors.Is(err, ErrNoUser) {
@@ -88,10 +89,11 @@ func (p *People) storedLogin(ctx context.Context, v *Visit, platform, openID str
 	return stored, nil
 }
 
-// keepStoredUnion replaces an unconfirmed unionid in fields with the one from the stored login. The stored unionid may
-// be unconfirmed too, so it must not give access to more than before. The fields "platform" and "main_account" link a
-// unionid to the user's main account, which all their apps share. They are therefore removed unless the stored login
-// has the same platform.
+// keepStoredUnion sets the unionid in fields to the one from the stored login, for use when WeChat has confirmed none.
+// The stored unionid might be unconfirmed too, so the new login must not give access to any account that the stored
+// login did not. The fields "platform" and "main_account" would give such access: they link a unionid to the user's
+// main account, which all of the user's apps share. These two fields are therefore removed, unless the stored login
+// already has the same "platform" value.
 func keepStoredUnion(fields map[string]json.RawMessage, claimed, stored loginFields) {
 	if stored["unionid"] != "" {
 		fields["unionid"] = jsonOf(string(stored["unionid"]))
@@ -126,9 +128,10 @@ func (p *People) identify(ctx context.Context, v *Visit, app wechat.App, proof w
 	return who, err
 }
 
-// checkTrustedLogin applies with the setting users.third-party=trust, which accepts logins without verifying them. If
-// the app also uses WeChat, it refuses a login with a unionid, which could give access to a WeChat user's account. Apps
-// choose the platform name of a unionid freely, so only "qq" and "weibo" are assumed not to be WeChat.
+// checkTrustedLogin is used when the app has the setting users.third-party=trust, which accepts logins without
+// verifying them. If the app also uses WeChat, a login with a unionid is refused, because a forged unionid would give
+// access to a WeChat user's account. The exceptions are unionids of the platforms "qq" and "weibo". Apps choose
+// platform names freely, so any other name might stand for WeChat.
 func (v *Visit) checkTrustedLogin(l *login) error {
 	if u := l.union(); v.Settings.WeChat.Enabled() && u.id != "" && u.platform != "qq" && u.platform != "weibo" {
 		return fmt.Errorf("%w: the unionid cannot be verified, because users.wechat.* does not name the platform %s", wechat.ErrRejected, l.platform)
@@ -136,9 +139,12 @@ func (v *Visit) checkTrustedLogin(l *login) error {
 	return nil
 }
 
-// weChatAccount finds the account of a verified login, in the same order as LeanCloud. It first tries the account that
-// is marked as the unionid's main account, and then the openid's account. The last resort is an account that has the
-// unionid but is not marked as main. Logins that the app's webhook verifies create such accounts.
+// weChatAccount finds the account of a verified login. Like LeanCloud, it tries these accounts in order:
+//
+//   - The account that is marked as the unionid's main account.
+//   - The account that has the openid.
+//   - An account that has the unionid but is not marked as main. Such an account is created when a login is verified by
+//     the app's webhook instead of by WeChat.
 func (p *People) weChatAccount(ctx context.Context, v *Visit, l *login) (*data.Object, error) {
 	var unmarked *data.Object
 	if u := l.union(); u.id != "" {

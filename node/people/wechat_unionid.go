@@ -37,11 +37,13 @@ func (l *login) union() union {
 func (u union) path() string   { return columnAuthDigests + "." + unionOf(u.platform) }
 func (u union) digest() string { return digest(unionOf(u.platform), u.id) }
 
-// secret returns the name of the entry in the account's Secrets that marks it as the unionid's main account.
+// secret returns the name of an entry in an account's Secrets. That entry marks the account as the unionid's main
+// account.
 func (u union) secret() string { return secretAuthData + "." + unionOf(u.platform) }
 
-// dropUnusedUnionIDs removes from the account o each unionid that none of its logins will have once the changes in d
-// are saved. Users cannot see these entries, so they could not remove them.
+// dropUnusedUnionIDs removes unused unionids from the account o. A unionid is unused if none of the account's logins
+// will have it once the changes in d are saved. Users cannot see the stored unionid entries, so they have no way to
+// remove the entries themselves.
 func (d *draft) dropUnusedUnionIDs(o *data.Object) {
 	kept, logins := d.remainingLogins(o)
 	var all map[string]json.RawMessage
@@ -82,7 +84,7 @@ func (d *draft) unlinksUnion(o *data.Object, entry string) bool {
 }
 
 // remainingLogins examines the stored logins that the draft keeps. It returns the paths of their lookup digests, and
-// their number. The number excludes the anonymous login and the entries for unionids.
+// the number of those logins. The number excludes the anonymous login and the entries for unionids.
 func (d *draft) remainingLogins(o *data.Object) (kept map[string]bool, logins int) {
 	kept = map[string]bool{}
 	for name, value := range o.Secrets {

@@ -10,7 +10,7 @@ import (
 )
 
 // An announcement is a push notification that an app sends to many devices, outside any conversation. Its progress is
-// stored in a record. It is sent in steps, and each step sends one page of devices to each push service.
+// stored in a record. The announcement is sent in steps. In one step, each push service notifies one page of devices.
 const (
 	// maxActiveAnnouncements is how many of an app's announcements a node sends concurrently.
 	maxActiveAnnouncements = 16
@@ -51,9 +51,9 @@ func (g *schedule) take(now int64) (id string, wait time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	first := now + maxScheduleWait.Milliseconds()
-	for one, due := range g.due {
-		if due < first && !g.busy[one] && len(g.busy) < maxActiveAnnouncements {
-			id, first = one, due
+	for candidate, due := range g.due {
+		if due < first && !g.busy[candidate] && len(g.busy) < maxActiveAnnouncements {
+			id, first = candidate, due
 		}
 	}
 	if first > now {
@@ -64,8 +64,8 @@ func (g *schedule) take(now int64) (id string, wait time.Duration) {
 	return id, 0
 }
 
-// done records that a step has ended, and schedules the next step for the time due. If due is 0, there is no next step.
-// A time that [App.Announced] has set during the step takes precedence.
+// done records that a step has ended, and schedules the next step at the given due time. If due is 0, there is no next
+// step. If [App.Announced] has set a due time during the step, that time is kept instead.
 func (g *schedule) done(id string, due int64) {
 	g.mu.Lock()
 	defer g.mu.Unlock()

@@ -24,8 +24,8 @@ import (
 const devicesPage = announcement.MaxDevices
 
 // announcementStep is one step in sending an announcement, which is a push notification outside any conversation. The
-// announcement's record has a separate cursor and due time for each push service. A step sends one page of devices to
-// each service that is due.
+// announcement's record has a separate cursor and due time for each push service. In one step, each service that is due
+// notifies one page of devices.
 type announcementStep struct {
 	app *App
 
@@ -114,7 +114,7 @@ func (s *announcementStep) send(ctx context.Context) error {
 	return nil
 }
 
-// content returns the content to send. If it returns nil and no error, it has ended the announcement.
+// content returns the content to send. A nil result without an error means that this method has ended the announcement.
 func (s *announcementStep) content(ctx context.Context) (*content, error) {
 	r := s.record
 	c, err := parse(r.Data)
@@ -158,8 +158,9 @@ func (s *announcementStep) loadPage(ctx context.Context, e *job) (last string, e
 	return last, err
 }
 
-// eligibleDevices returns the devices that are signed in, according to login data no older than the time since. If the
-// announcement pushes a broadcast message, it also omits devices on which the app is in the foreground.
+// eligibleDevices returns the devices that are signed in, according to login data that was read at or after the time in
+// the parameter since. If the announcement pushes a broadcast message, the result also omits devices on which the app
+// is in the foreground.
 func (a *App) eligibleDevices(ctx context.Context, r *announcement.Record, all []*device, since int64) ([]*device, error) {
 	all, logins, err := a.signedIn(ctx, all, since)
 	if r.Message == "" {
@@ -181,18 +182,18 @@ func (a *App) stillAddressed(ctx context.Context, r *announcement.Record, all []
 }
 
 // reread reads a device's row again. It returns nil if the row is gone, or no longer matches the query.
-func (a *App) reread(ctx context.Context, was *data.Object, where json.RawMessage) (*device, error) {
+func (a *App) reread(ctx context.Context, oldRow *data.Object, where json.RawMessage) (*device, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	store, by := a.node.Objects(), data.Asker{Node: true}
-	row, err := store.Get(ctx, data.Place{App: a.id, Class: classes.InstallationClass, ID: was.ID}, by)
+	row, err := store.Get(ctx, data.Place{App: a.id, Class: classes.InstallationClass, ID: oldRow.ID}, by)
 	if errors.Is(err, data.ErrNotFound) {
 		return nil, nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	if row.Version != was.Version && len(where) > 0 {
+	if row.Version != oldRow.Version && len(where) > 0 {
 		query, _ := json.Marshal(map[string]any{leandoc.ColumnID: row.ID, "$and": []json.RawMessage{where}}) // cannot fail: the query is valid JSON
 		found, err := store.Find(ctx, &data.Search{App: a.id, Class: classes.InstallationClass, By: by, Where: query, Limit: 1})
 		if err != nil || len(found.Objects) == 0 {
@@ -217,8 +218,8 @@ func (s *announcementStep) explicitRows() []data.Object {
 }
 
 // recordResult updates the announcement's record after a page was sent to one push service. If sendErr is not nil, the
-// same page is retried after a backoff. Otherwise the service's cursor moves to the row ID next, which is empty after
-// the last page.
+// same page is retried after a backoff. Otherwise the service's cursor moves to the row ID in the parameter next. An
+// empty next means that the page was the last one.
 func (s *announcementStep) recordResult(o *sink, prog *progress, next string, sendErr error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

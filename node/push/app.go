@@ -20,7 +20,7 @@ type Options = service.Options
 
 // Settings are an app's push configuration.
 type Settings struct {
-	Notice   string     // template for messages without their own push data; if empty, they are not pushed
+	Notice   string     // template for messages without their own push data; if it is empty, such messages are not pushed
 	Kinds    []string   // the push services that the app has credentials for, such as "apns" and "fcm"
 	Version  uint64     // version of the credentials
 	Withdraw bool       // remove notifications from devices once their messages are no longer unread
@@ -34,7 +34,7 @@ type Settings struct {
 }
 
 // route redirects a device to the app's webhook if the app has a webhook, but has no credentials for the device's own
-// push service. Otherwise it returns the device unchanged.
+// push service. Otherwise route returns the device unchanged.
 func (s *Settings) route(d *device) *device {
 	if d.kind == "webhook" || !slices.Contains(s.Kinds, d.kind) && slices.Contains(s.Kinds, "webhook") {
 		return d.viaWebhook()

@@ -30,11 +30,11 @@ type badgeCounter func(context.Context) (int, error)
 // badgeCounterFor returns the function that computes a device's badge for the notification e. It returns nil if the
 // notification has a fixed badge or leaves the badge unchanged, or if the push service increments the badge itself.
 func (a *App) badgeCounterFor(e *job, d *device) badgeCounter {
-	switch total := e.content.unreadKeyword(d.kind); {
+	switch keyword := e.content.unreadKeyword(d.kind); {
 	case e.keepBadge:
 		return nil
-	case total != "" && d.user != "":
-		return a.unreadCounter(userChat{e.key.conversation, d.user}, total)
+	case keyword != "" && d.user != "":
+		return a.unreadCounter(userChat{e.key.conversation, d.user}, keyword)
 	case e.content.payloadFor(d.kind).text(columnBadge) == increment && slices.Contains([]string{"apns", "fcm", "webpush", "webhook"}, d.kind):
 		return func(ctx context.Context) (int, error) { return a.increment(ctx, e.key, d) }
 	default:
@@ -53,10 +53,10 @@ func (c *content) unreadKeyword(kind string) string {
 
 // unreadCounter returns a function that counts a user's unread messages, as the keyword "Unread" or "UnreadUnmuted"
 // specifies.
-func (a *App) unreadCounter(r userChat, total string) badgeCounter {
+func (a *App) unreadCounter(r userChat, keyword string) badgeCounter {
 	return func(ctx context.Context) (int, error) {
 		t, err := a.node.Totals(ctx, a.id, r.user, r.conversation)
-		if total == unmuted {
+		if keyword == unmuted {
 			return t.Unmuted, err
 		}
 		return t.Unread, err

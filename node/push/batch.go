@@ -11,13 +11,14 @@ import (
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// One bad push token can fail a whole batched request. So tokens that are suspected of this never share a request with
-// other tokens. Each attempt also divides the suspect tokens among splitInto requests, to narrow down the bad one.
+// One bad push token can fail a whole batched request. So a token that is suspected of being bad shares requests only
+// with other suspect tokens. Each attempt also divides the suspect tokens among splitInto requests, to narrow down the
+// bad one.
 const splitInto = 8
 
-// retriesUnchanged reports whether requests to a kind of push service must be retried with the same tokens, as long as
-// the service may be down. A webhook's request ID is derived from the tokens, and receivers use that ID to detect
-// duplicates.
+// retriesUnchanged reports whether a request to a kind of push service must keep the same tokens when it is retried
+// during a possible outage. That is true for the webhook. Its request ID is derived from the tokens, and receivers use
+// that ID to detect duplicates.
 func retriesUnchanged(kind string) bool { return kind == "webhook" }
 
 // request is one request to a push service: a notification, and the devices that get it.
@@ -39,8 +40,9 @@ type request struct {
 	outcomes map[string]service.Outcome // only for an abandoned request: the outcomes by device row ID; set before done is closed
 }
 
-// buildRequests groups devices into requests by their credentials. A device gets a request to itself if its badge must
-// be counted, or if it is in a backoff. The caller must release the profile of each request to the credential cache.
+// buildRequests groups devices into requests by their credentials. A device gets a request of its own if its badge must
+// be counted, or if the device is in a backoff. The caller must release the profile of each request to the credential
+// cache.
 func (o *sink) buildRequests(e *job, devices []*device) []*request {
 	type batch struct {
 		profile *profile
@@ -49,23 +51,23 @@ func (o *sink) buildRequests(e *job, devices []*device) []*request {
 	open := map[batch]*request{}
 	var all []*request
 	for _, d := range devices {
-		one := o.app.credentials.acquire(d, e.content.team)
-		if one == nil {
+		acquired := o.app.credentials.acquire(d, e.content.team)
+		if acquired == nil {
 			continue
 		}
-		_, paused := one.health.paused(d, e.call)
-		b := batch{one, one.health.isSuspect(d)}
+		_, paused := acquired.health.paused(d, e.call)
+		b := batch{acquired, acquired.health.isSuspect(d)}
 		c := open[b]
 		if c != nil && b.suspect && len(c.devices)*splitInto >= len(devices) {
 			c = nil
 		}
-		if c == nil || paused || c.count != nil || one.service != nil && len(c.devices) >= one.service.Most() {
-			c = &request{profile: one, notice: e.notification(o.kind), count: o.app.badgeCounterFor(e, d), probe: e.probe, at: time.UnixMilli(o.app.node.Millis())}
+		if c == nil || paused || c.count != nil || acquired.service != nil && len(c.devices) >= acquired.service.Most() {
+			c = &request{profile: acquired, notice: e.notification(o.kind), count: o.app.badgeCounterFor(e, d), probe: e.probe, at: time.UnixMilli(o.app.node.Millis())}
 			if all = append(all, c); !paused {
 				open[b] = c
 			}
 		} else {
-			o.app.credentials.release(one)
+			o.app.credentials.release(acquired)
 		}
 		c.devices = append(c.devices, d)
 	}
@@ -152,8 +154,9 @@ func isBadRequest(answers []service.Answer) bool {
 // and accepted none, the payload is assumed to be the cause.
 const badPayloadAfter = 3
 
-// bisect resends a rejected request in halves, and updates its answers. Otherwise one malformed token would make the
-// other devices lose every notification. It gives up if the payload is the cause.
+// bisect resends a rejected request in halves, and updates the request's answers. Without this, one malformed token
+// would make the other devices in the request lose every notification. bisect gives up if the payload seems to be the
+// cause of the rejection.
 func (c *request) bisect(ctx context.Context, tokens []service.Token, answers []service.Answer) {
 	accepted, rejected := false, 0
 	var divide func(from, to int)

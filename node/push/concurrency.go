@@ -20,9 +20,9 @@ const (
 	// slowPage replaces slowRequest when a page of devices is sent an announcement (a push outside any conversation).
 	// It is longer, because the announcement's statistics include only the responses that arrive in time.
 	slowPage = 3 * time.Second
-	// slowService replaces slowRequest for all push services other than Web Push. When such a request is abandoned, its
-	// message stays undelivered in the conversation's log. Later messages are then sent out of order, to test whether
-	// the service works (see probe.go).
+	// slowService replaces slowRequest for all push services other than Web Push. When a request to such a service is
+	// abandoned, the request's message stays undelivered in the conversation's log. Later messages are then sent out of
+	// order, to test whether the service works (see probe.go).
 	slowService = 2 * time.Second
 )
 
@@ -88,12 +88,13 @@ func (o *sink) sendTo(ctx context.Context, e *job, to destination, queue []*requ
 }
 
 // skipsSlowRequests reports whether a notification counts as delivered once its request is abandoned. That applies only
-// to Web Push, where users choose the host, and not to calls. For other services, the message must stay undelivered in
-// the conversation's log until the service accepts the notification.
+// to Web Push, where users choose the host, and never to the notification of an incoming call. For other services, the
+// message must stay undelivered in the conversation's log until the service accepts the notification.
 func (o *sink) skipsSlowRequests(e *job) bool { return o.kind == kindWebPush && !e.call }
 
 // acquire waits until the concurrency limits allow one more request, and returns the function that releases the
-// permits. It returns nil when ctx is done. For a call or Web Push, it also returns nil when timeLeft has run out.
+// permits. It returns nil when ctx is done. For the notification of an incoming call, and for Web Push, it also returns
+// nil when timeLeft has run out.
 func (o *sink) acquire(ctx context.Context, to destination, timeLeft func() time.Duration) (release func()) {
 	if o.kind != kindWebPush && !to.call {
 		if o.permits.Acquire(ctx, to) != nil {
@@ -107,8 +108,9 @@ func (o *sink) acquire(ctx context.Context, to destination, timeLeft func() time
 	return release
 }
 
-// acquireWithin takes two permits: one of the destination, and one of the pool that all prompt hosts, or all slow
-// hosts, share. It returns nil if that takes longer than limit.
+// acquireWithin takes one permit from the destination's limit, and one from a shared pool. There is one pool for all
+// hosts that respond promptly, and another for the remaining hosts. acquireWithin returns nil if getting the permits
+// takes longer than limit.
 func (o *sink) acquireWithin(ctx context.Context, to destination, limit time.Duration) (release func()) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
@@ -126,7 +128,8 @@ func (o *sink) acquireWithin(ctx context.Context, to destination, limit time.Dur
 	}
 }
 
-// start sends a request in a new goroutine. If the request is abandoned, that goroutine also handles its answers.
+// start sends a request in a new goroutine. If the request is abandoned, that goroutine also handles the answers to the
+// request.
 func (o *sink) start(ctx context.Context, e *job, c *request, release func()) {
 	c.began, c.done = time.Now(), make(chan struct{})
 	if o.skipsSlowRequests(e) {

@@ -47,7 +47,7 @@ type profile struct {
 	guard       service.Guard // decides which push tokens are really dead
 	health      health        // the backoffs of push tokens and hosts
 
-	refs    int  // calls of acquire without a release; guarded by the cache's lock, as is retired
+	refs    int  // number of acquire calls that have no release yet; the cache's lock guards refs and retired
 	retired bool // the cache has dropped the profile, so the last release closes its client
 }
 
@@ -129,9 +129,9 @@ func (v *credentialCache) acquire(d *device, team string) *profile {
 	return p
 }
 
-// find returns the profile that a device names, or else the default profile of its service. An Apple device that names
-// no profile gets one of its developer team, if there is one. A non-empty team overrides the device's team. The caller
-// holds the lock.
+// find returns the profile that a device names, or else the default profile of the device's service. If an Apple device
+// names no profile, find prefers a profile that belongs to the device's developer team. The parameter team, unless it
+// is empty, overrides the device's team. The caller holds the lock.
 func (v *credentialCache) find(d *device, team string) *profile {
 	if team == "" {
 		team = d.team

@@ -43,8 +43,8 @@ type Credentials struct {
 	Millis func() int64
 }
 
-// Set stores credentials under a name, and replaces any earlier ones. If they are invalid, the error wraps
-// [data.ErrInvalid]. An error never quotes the credentials.
+// Set stores credentials under a name, and replaces any earlier ones. If the new credentials are invalid, the error
+// wraps [data.ErrInvalid]. An error never quotes the credentials.
 func (c *Credentials) Set(ctx context.Context, name string, credentials json.RawMessage) error {
 	if err := CheckName(name); err != nil {
 		return fmt.Errorf("%w: %w", data.ErrInvalid, err)
@@ -71,7 +71,7 @@ func (c *Credentials) Drop(ctx context.Context, name string) error {
 	return err
 }
 
-// List describes the stored credentials, sorted by name, and returns their version.
+// List describes the stored credentials, sorted by name. It also returns the version of the object that stores them.
 func (c *Credentials) List(ctx context.Context) ([]Known, uint64, error) {
 	o, err := c.Store.Get(ctx, credentialsLocation(c.App), data.Asker{Node: true})
 	if errors.Is(err, data.ErrNotFound) {

@@ -22,7 +22,7 @@ import (
 const (
 	// requestTimeout limits one request to a push service or to the store.
 	requestTimeout = 10 * time.Second
-	// maxVersions limits how many versions of a message one attempt prepares a notification for.
+	// maxVersions limits how often one attempt prepares a notification for a message that keeps being edited.
 	maxVersions = 3
 )
 
@@ -78,11 +78,11 @@ func (o *sink) mayPush(e *state.Entry) bool {
 	return e.MayPush() && o.app.node.Millis()-max(e.Message.Arrived(), e.Stamp) <= maxAgeMillis
 }
 
-// attempt pushes one message, and returns its progress, or nil if the notification could not be prepared. An error
-// means that some devices are still waiting for the notification.
+// attempt pushes one message, and returns the progress of its notification. The progress is nil if the notification
+// could not be prepared. An error means that some devices are still waiting for the notification.
 //
-// The map blocked holds the row IDs of devices that are waiting for an earlier message, and these are left out. If it
-// is not empty, the attempt is a probe: it runs out of order, to test whether the push service works.
+// The map blocked holds the row IDs of devices that are waiting for an earlier message. Those devices are left out. If
+// the map is not empty, the attempt is a probe: it runs out of order, to test whether the push service works.
 func (o *sink) attempt(ctx context.Context, at pushKey, m *state.Message, blocked map[string]bool) (*progress, error) {
 	var hook *hookAnswer
 	if p := o.savedProgress(at); p != nil && p.finished {
@@ -125,8 +125,8 @@ func (o *sink) prepare(ctx context.Context, at pushKey, m *state.Message, earlie
 	return o.jobFor(ctx, at, m, earlier)
 }
 
-// jobFor returns this sink's job for a message, or nil if there is nothing to send. The cached plan may be old, and the
-// app's hook may be slow. So each attempt checks the message and its recipients again.
+// jobFor returns this sink's job for a message, or nil if there is nothing to send. The message or its recipients might
+// have changed since the plan was cached, or while the app's hook was running. So each attempt checks both again.
 func (o *sink) jobFor(ctx context.Context, at pushKey, m *state.Message, earlier *hookAnswer) (*job, error) {
 	var p *plan
 	var e job
@@ -191,15 +191,15 @@ func (o *sink) deliverRest(ctx context.Context, e *job, prog *progress) (waitErr
 	if o.send(ctx, e, requests); ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
-	for _, one := range requests {
+	for _, req := range requests {
 		switch {
-		case !one.abandoned:
-			waitErr = cmp.Or(o.handleAnswers(ctx, e, one, prog), waitErr)
+		case !req.abandoned:
+			waitErr = cmp.Or(o.handleAnswers(ctx, e, req, prog), waitErr)
 		case o.skipsSlowRequests(e):
-			prog.done[one.devices[0].row.ID], prog.refused = service.Wait, one.profile.name+": an endpoint has not answered in time"
+			prog.done[req.devices[0].row.ID], prog.refused = service.Wait, req.profile.name+": an endpoint has not answered in time"
 		default:
-			prog.inFlight = append(prog.inFlight, one)
-			for _, d := range one.devices {
+			prog.inFlight = append(prog.inFlight, req)
+			for _, d := range req.devices {
 				prog.markWaiting(d)
 			}
 		}
@@ -258,7 +258,7 @@ func (o *sink) handleAnswers(ctx context.Context, e *job, c *request, prog *prog
 				prog.outage = prog.outage || c.profile.health.down(d)
 				prog.markWaiting(d)
 			}
-			if c.profile.health.shouldLog(&service.Answer{Code: "waits"}) { // one key for all reasons, since their texts contain port numbers
+			if c.profile.health.shouldLog(&service.Answer{Code: "waits"}) { // all reasons share one key for throttling the log, because their texts vary by port number
 				o.app.logger.Warn("notices wait for a push service", "service", c.profile.name, "reason", describe(a))
 			}
 			continue

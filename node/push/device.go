@@ -100,7 +100,7 @@ func deviceOf(row *data.Object, user wire.UserID, now int64) *device {
 	default:
 		d.kind = vendors[strings.ToLower(o.text("vendor"))]
 		d.token.Value = cmp.Or(o.text("registrationId"), o.text("deviceToken"))
-		if d.kind == "" { // it used LeanCloud's own push service, which only the app's webhook can replace
+		if d.kind == "" { // the device used LeanCloud's own push service, which only the app's webhook can replace
 			d.kind = "webhook"
 			d.token.Value = cmp.Or(d.token.Value, o.text("installationId"))
 		}
@@ -121,8 +121,8 @@ func hasToken(row *data.Object, token string) bool {
 	return d != nil && d.token.Value == token
 }
 
-// fields returns the non-empty strings in a row, under new names. The map names gives the new name for each column to
-// copy.
+// fields copies selected columns of a row into a new map. Each key of names is a column to copy, and its value is the
+// key to use in the result. Only non-empty strings are copied.
 func fields(o object, names map[string]string) map[string]string {
 	all := map[string]string{}
 	for column, name := range names {

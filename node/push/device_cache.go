@@ -55,8 +55,8 @@ func (d *deviceCache) byUser(ctx context.Context, users []wire.UserID) (map[wire
 	}
 	for user, rows := range read {
 		for _, row := range rows {
-			if one := deviceOf(row, wire.UserID(user), now); one != nil {
-				byUser[one.user] = append(byUser[one.user], one)
+			if parsed := deviceOf(row, wire.UserID(user), now); parsed != nil {
+				byUser[parsed.user] = append(byUser[parsed.user], parsed)
 			}
 		}
 	}
@@ -85,7 +85,7 @@ func (d *deviceCache) stillOwned(ctx context.Context, all []*device) ([]*device,
 			}
 		}
 	}
-	return slices.DeleteFunc(owned, func(one *device) bool { return one == nil }), nil
+	return slices.DeleteFunc(owned, func(dev *device) bool { return dev == nil }), nil
 }
 
 // lookup returns the cached devices of the given users, and the users who have no valid cache entry.

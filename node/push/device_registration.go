@@ -19,7 +19,8 @@ import (
 )
 
 const (
-	// maxRegistered is how many devices a user can register. One more evicts the least recently registered device.
+	// maxRegistered is how many devices a user can register. Registering one more evicts the least recently registered
+	// device.
 	maxRegistered = 20
 	// maxTokenBytes limits a push token. A browser's token is a URL.
 	maxTokenBytes = 1 << 10
@@ -74,7 +75,8 @@ func (r Register) Set(ctx context.Context, d *pb.SetDevice) error {
 }
 
 // removeDuplicates deletes the rows that LeanCloud's Android SDKs or a browser saved with the same token. Those rows
-// keep the token in a column without a unique index. Finding them takes a search, so this is done only for new tokens.
+// keep the token in a column without a unique index. Finding them therefore takes a search, so removeDuplicates
+// searches only when a token is new.
 func (r Register) removeDuplicates(ctx context.Context, token string) error {
 	at, by := data.Place{App: r.App, Class: classes.InstallationClass}, data.Asker{Node: true}
 	if _, err := r.Store.Holder(ctx, at, "deviceToken", token, by); !errors.Is(err, data.ErrNotFound) {
@@ -132,11 +134,11 @@ func (r Register) installation(id string) string {
 
 // trim removes the user's oldest devices beyond maxRegistered.
 func (r Register) trim(ctx context.Context) error {
-	of, err := classes.NewDevices(r.Store).Of(ctx, r.App, []string{string(r.User)})
+	byUser, err := classes.NewDevices(r.Store).Of(ctx, r.App, []string{string(r.User)})
 	if err != nil {
 		return err
 	}
-	rows := slices.DeleteFunc(of[string(r.User)], func(row *data.Object) bool {
+	rows := slices.DeleteFunc(byUser[string(r.User)], func(row *data.Object) bool {
 		return !strings.HasPrefix(object(row.Columns).text("installationId"), registeredPrefix)
 	})
 	slices.SortFunc(rows, func(a, b *data.Object) int { return cmp.Compare(b.Updated, a.Updated) })
@@ -158,8 +160,8 @@ func (r Register) remove(ctx context.Context, installation string) error {
 	row, err := r.Store.Holder(ctx, at, "installationId", installation, by)
 	if err == nil {
 		at.ID = row.ID
-		still, _ := json.Marshal(map[string]string{"installationId": installation}) // never fails
-		err = r.Store.Delete(ctx, at, by, still)
+		condition, _ := json.Marshal(map[string]string{"installationId": installation}) // never fails
+		err = r.Store.Delete(ctx, at, by, condition)
 	}
 	if errors.Is(err, data.ErrNotFound) || errors.Is(err, data.ErrCondition) {
 		return nil

@@ -3,8 +3,8 @@
 // Package delivery passes new messages to this package, on the node that leads each conversation's shard. There is one
 // event sink for each push service that an app has credentials for, so a service that is down delays no other. For each
 // message, all sinks share one plan of what to send and to whom. The plan holds the content (payload.go, template.go)
-// and the members' devices (device.go) that are signed in (signed_in_devices.go) and not in use (foreground.go).
-// Package service makes the requests, with the credentials from credential_cache.go.
+// and the members' devices (device.go). It includes only devices that are signed in (signed_in_devices.go) and not in
+// use (foreground.go). Package service makes the requests, with the credentials from credential_cache.go.
 //
 // Announcements, which are pushes outside a conversation, go through the same sinks when they are due, one page of
 // devices at a time (announcement_send.go). Sent notifications are tracked in memory (withdraw_tracking.go), and
@@ -13,8 +13,8 @@
 //
 // Backoffs apply to a push token or to a host of a push service (service_backoff.go), and concurrency limits apply to a
 // host (concurrency.go). Notifications that fail for individual devices are retried from memory (retry.go). During an
-// outage of the whole service, they stay on disk instead. To distinguish the two cases, a later notification is sent to
-// another device out of order, as a probe (probe.go).
+// outage of the whole service, notifications stay pending on disk instead. To distinguish the two cases, a later
+// notification is sent to another device out of order, as a probe (probe.go).
 //
 // What always holds:
 //

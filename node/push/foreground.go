@@ -11,8 +11,8 @@ import (
 // away reports whether the user has no session in the foreground.
 func (l *Logins) away() bool { return len(l.Foreground) == 0 }
 
-// mayWake reports whether the user may have a device that should be notified, because the app is not in the foreground
-// there. If it returns false, the user's push tokens need not be read.
+// mayWake reports whether the user might have a device that should be notified, that is, a device on which the app is
+// not in the foreground. If mayWake returns false, the user's push tokens need not be read.
 func (l *Logins) mayWake(s *Settings) bool {
 	if l.away() || s.PerUser {
 		return l.away()
@@ -38,8 +38,8 @@ func (l *Logins) suppresses(s *Settings, d *device) bool {
 	}
 }
 
-// wakeable returns the devices that are signed in and not in the foreground. It uses login data no older than the time
-// since, in milliseconds since 1970.
+// wakeable returns the devices that are signed in and not in the foreground. It uses only login data that was read at
+// or after the time in the parameter since, which is in milliseconds since 1970.
 func (a *App) wakeable(ctx context.Context, all []*device, since int64) ([]*device, error) {
 	s := a.settings.Load()
 	all, logins, err := a.signedIn(ctx, all, since)

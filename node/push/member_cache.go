@@ -10,8 +10,8 @@ import (
 // cleared.
 const maxCachedMembers = 200_000
 
-// memberCache caches the members of conversations until they change. Without it, the sink of each push service would
-// read the members of every active conversation once per [checkInterval].
+// memberCache caches each conversation's members until the membership changes. Without the cache, the sink of each push
+// service would read the members of every active conversation once per [checkInterval].
 type memberCache struct {
 	mu    sync.Mutex
 	known map[wire.ConversationID]*memberList
@@ -38,20 +38,20 @@ func (r *memberCache) reset() {
 	r.known = nil
 }
 
-// cachedMembers returns the members of a conversation who may get push notifications. It returns false if they cannot
-// be read, or if there are more than one page ([membersPage]) of them.
+// cachedMembers returns the members of a conversation who are eligible for push notifications. It returns false if the
+// members cannot be read, or if they fill more than one page ([membersPage]).
 func (a *App) cachedMembers(id wire.ConversationID) ([]wire.UserID, bool) {
 	r := &a.memberCache
 	r.mu.Lock()
-	if one := r.known[id]; one != nil && one.loaded {
+	if list := r.known[id]; list != nil && list.loaded {
 		r.mu.Unlock()
-		return one.users, true
+		return list.users, true
 	}
 	if r.known == nil || r.size > maxCachedMembers {
 		r.known, r.size = map[wire.ConversationID]*memberList{}, 0
 	}
-	one := &memberList{} // inserted before loading, so that a concurrent change invalidates it
-	r.known[id], r.size = one, r.size+1
+	list := &memberList{} // inserted before loading, so that a concurrent change invalidates it
+	r.known[id], r.size = list, r.size+1
 	r.mu.Unlock()
 
 	page, err := a.members(id, "")
@@ -59,10 +59,10 @@ func (a *App) cachedMembers(id wire.ConversationID) ([]wire.UserID, bool) {
 		return nil, false
 	}
 	for i := range page.Members {
-		one.users = append(one.users, page.Members[i].User)
+		list.users = append(list.users, page.Members[i].User)
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	one.loaded, r.size = true, r.size+len(one.users)
-	return one.users, true
+	list.loaded, r.size = true, r.size+len(list.users)
+	return list.users, true
 }

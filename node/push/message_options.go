@@ -14,7 +14,7 @@ const (
 	// maxOverrideBytes limits the title, description and data of [Overrides] together. Apple and Google accept 4 KiB in
 	// total.
 	maxOverrideBytes = 2 << 10
-	// maxDataBytes bounds the data alone, which FCM carries twice.
+	// maxDataBytes limits the data alone, because an FCM message carries two copies of the data.
 	maxDataBytes = 1 << 10
 	// keyOverrides is the key under which a message's push data holds [Overrides]. The push data then has no other key.
 	keyOverrides = "_overrides"
@@ -63,8 +63,8 @@ func (o Overrides) apply(n *service.Notice) {
 	}
 }
 
-// applyToApple applies the overrides to the "aps" object in appleFields, which comes from the template. That object
-// would otherwise take precedence over the notification's title, text and sound.
+// applyToApple applies the overrides to the "aps" object in appleFields. That object comes from the template. If it
+// were left unchanged, its values would take precedence over the overridden title, text and sound.
 func (o Overrides) applyToApple(appleFields object) {
 	var aps, alert object
 	if o.Title+o.Description+o.Sound == "" || json.Unmarshal(appleFields["aps"], &aps) != nil {

@@ -18,8 +18,9 @@ type Node interface {
 	Current(app wire.AppID, id wire.ConversationID, m *state.Message) (*state.Message, string, error)
 	// Followers returns a page of the members who follow a thread.
 	Followers(app wire.AppID, id wire.ConversationID, thread wire.MessageID, p state.Paging) (state.MemberPage, error)
-	// StillUnread takes some messages of a conversation for each user, and returns those whose notifications the user's
-	// devices should still show. It does not consider whether the user has muted the chat.
+	// StillUnread takes a list of a conversation's messages for each user. From each list, it returns the messages
+	// whose notifications the user's devices should still show. It does not consider whether the user has muted the
+	// conversation.
 	StillUnread(app wire.AppID, id wire.ConversationID, of map[wire.UserID][]wire.Seq) (map[wire.UserID][]wire.Seq, error)
 	// Totals counts the unread messages in all of a user's chats. The result includes the latest changes to the given
 	// conversation.

@@ -22,8 +22,8 @@ const notificationTTL = 7 * 24 * time.Hour
 type object map[string]json.RawMessage
 
 // content is a notification's content, in the format of push data. Push data is the JSON that describes a notification
-// in LeanMessage, LeanCloud's chat protocol. It has keys such as "alert" and "title", and may have a separate payload
-// for each platform.
+// in LeanMessage, LeanCloud's chat protocol. Push data has keys such as "alert" and "title", and can have a separate
+// payload for each platform.
 type content struct {
 	route
 

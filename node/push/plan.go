@@ -18,7 +18,8 @@ const (
 	maxPlans = 2000
 	// maxPlannedDevices limits the total number of devices in those plans.
 	maxPlannedDevices = 50_000
-	// planTTL is how long a plan is cached. After that, users may have come back online or signed out.
+	// planTTL is how long a plan is cached. An older plan is unreliable, because its recipients might have come back
+	// online or signed out.
 	planTTL = 30 * time.Second
 )
 
@@ -55,8 +56,8 @@ type job struct {
 	streamed  bool // its message's text was sent in pieces, as a stream
 }
 
-// hookAnswer is the response of the app's hook for one version of a message. Retries reuse it, because the hook may
-// send notifications itself.
+// hookAnswer is the response of the app's hook for one version of a message. Retries reuse the response instead of
+// calling the hook again. The hook might send notifications itself, and a second call would duplicate them.
 type hookAnswer struct {
 	hooks.Waking
 
@@ -88,8 +89,8 @@ type planCache struct {
 func (p *plan) matches(m *state.Message) bool { return sameVersion(p.message, m) }
 
 // sameVersion reports whether a message has not been edited between two reads.
-func sameVersion(was, m *state.Message) bool {
-	return was.Edited == m.Edited && was.ContentType == m.ContentType && bytes.Equal(was.Body, m.Body) && bytes.Equal(was.Push, m.Push)
+func sameVersion(earlier, m *state.Message) bool {
+	return earlier.Edited == m.Edited && earlier.ContentType == m.ContentType && bytes.Equal(earlier.Body, m.Body) && bytes.Equal(earlier.Push, m.Push)
 }
 
 // get returns the plan for the given version of a message, and builds it if necessary. A retry passes the earlier
@@ -97,31 +98,31 @@ func sameVersion(was, m *state.Message) bool {
 func (p *planCache) get(ctx context.Context, at pushKey, m subject, earlier *hookAnswer) (*plan, error) {
 	p.mu.Lock()
 	p.evict()
-	one := p.known[at]
-	if one != nil && !one.matches(m.Message) {
-		p.drop(at, one)
-		one = nil
+	entry := p.known[at]
+	if entry != nil && !entry.matches(m.Message) {
+		p.drop(at, entry)
+		entry = nil
 	}
-	first := one == nil
+	first := entry == nil
 	if first {
-		one = &plan{message: m.Message, begun: time.Now(), ready: make(chan struct{})}
-		one.job = job{key: at, id: string(m.ID), seq: m.Seq, until: expiryOf(m.Message), keepBadge: m.Is(state.TraitKeepBadge)}
-		one.inThread, one.streamed = m.Is(state.TraitThreadReply), m.Is(state.TraitStreamed)
-		one.hook = earlier
-		p.known[at], p.order = one, append(p.order, at)
+		entry = &plan{message: m.Message, begun: time.Now(), ready: make(chan struct{})}
+		entry.job = job{key: at, id: string(m.ID), seq: m.Seq, until: expiryOf(m.Message), keepBadge: m.Is(state.TraitKeepBadge)}
+		entry.inThread, entry.streamed = m.Is(state.TraitThreadReply), m.Is(state.TraitStreamed)
+		entry.hook = earlier
+		p.known[at], p.order = entry, append(p.order, at)
 	}
 	p.mu.Unlock()
 	if first {
-		if one.err = p.fill(ctx, m, &one.job); one.err != nil {
-			p.discard(at, one)
+		if entry.err = p.fill(ctx, m, &entry.job); entry.err != nil {
+			p.discard(at, entry)
 		} else {
-			p.countDevices(at, one)
+			p.countDevices(at, entry)
 		}
-		close(one.ready)
+		close(entry.ready)
 	}
 	select {
-	case <-one.ready:
-		return one, one.err
+	case <-entry.ready:
+		return entry, entry.err
 	case <-ctx.Done():
 		return nil, context.Cause(ctx)
 	}
@@ -140,30 +141,30 @@ func (p *planCache) evict() {
 }
 
 // drop removes a plan. The caller holds the lock.
-func (p *planCache) drop(at pushKey, one *plan) {
+func (p *planCache) drop(at pushKey, entry *plan) {
 	delete(p.known, at)
 	i := slices.Index(p.order, at) // usually 0
 	copy(p.order[1:], p.order[:i])
 	p.order = p.order[1:]
-	p.deviceCount -= one.deviceCount
+	p.deviceCount -= entry.deviceCount
 }
 
 // countDevices adds the devices of a newly built plan to the cache's total.
-func (p *planCache) countDevices(at pushKey, one *plan) {
+func (p *planCache) countDevices(at pushKey, entry *plan) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.known[at] == one {
-		one.deviceCount = len(one.devices)
-		p.deviceCount += one.deviceCount
+	if p.known[at] == entry {
+		entry.deviceCount = len(entry.devices)
+		p.deviceCount += entry.deviceCount
 	}
 }
 
 // discard removes a plan that could not be built, so that the next caller builds it again.
-func (p *planCache) discard(at pushKey, one *plan) {
+func (p *planCache) discard(at pushKey, entry *plan) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.known[at] == one {
-		p.drop(at, one)
+	if p.known[at] == entry {
+		p.drop(at, entry)
 	}
 }
 

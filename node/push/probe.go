@@ -15,19 +15,20 @@ import (
 )
 
 // When a push service returns status 500 or times out, it is unclear whether the device or the service is at fault. A
-// success for another device shows that the service works. But in an app with little traffic, the notification for
-// another device is queued behind the failed one. So that later notification is sent out of order, which is called a
-// probe.
+// success for another device would show that the service works. But in an app with little traffic, the only
+// notification for another device might be queued behind the failed one. So that later notification is sent out of
+// order, which is called a probe.
 //
 // If the probe succeeds and the first device fails again, the first device's notifications move to the retry queue in
 // memory. Otherwise all notifications stay pending on disk.
 //
-// It would be simpler to assume a device fault until several users have failed. But a small app would then keep all
-// notifications of an outage in memory, and lose them if the leader changed.
+// It would be simpler to blame the device until notifications have failed for several users. But during an outage, a
+// small app would then keep all its notifications in memory, and lose them if the shard's leader changed.
 
 const (
-	// maxSuspects is how many devices may be waiting for a failed notification before probes stop. It applies to each
-	// conversation, and to each page of an announcement's devices. Beyond it, the service is assumed to be at fault.
+	// maxSuspects is how many devices can be waiting for a failed notification before probes stop. The limit applies to
+	// each conversation, and to each page of an announcement's devices. If more devices are waiting, the service is
+	// assumed to be at fault.
 	maxSuspects = 100
 	// probePages is how many pages of devices are searched for a device to probe, each time a page of an announcement
 	// has failed. An announcement is a push outside any conversation, and is sent to one page of devices at a time.
@@ -41,8 +42,8 @@ func (p *progress) worthProbing() bool {
 	return p != nil && !p.outage && len(p.waiting) > 0 && len(p.waiting) <= maxSuspects
 }
 
-// LookAhead implements [eventsink.LookAheader]. A device that is waiting for one message gets no later ones, which keeps its
-// notifications in order.
+// LookAhead implements [eventsink.LookAheader]. A device that is waiting for one message gets no later ones, so that
+// the device's notifications stay in order.
 func (o *sink) LookAhead(ctx context.Context, id wire.ConversationID, failed wire.Offset, later iter.Seq[*state.Entry]) (time.Duration, bool) {
 	first, delay := o.savedProgress(pushKey{conversation: id, offset: failed}), eventsink.Never
 	if first != nil && len(first.inFlight) > 0 {
@@ -102,9 +103,10 @@ func (p *progress) nextProbe(previous *progress, blocked map[string]bool) time.D
 	}
 }
 
-// probe is called after an announcement was sent to a page of devices. If some of them failed, it sends the
-// announcement to one device of a later page, and records the outcome in prog. Each call uses the next device. After
-// the last device, it starts again after pageEnd, the last row ID of the failed page.
+// probe is called after an announcement was sent to a page of devices. If some of those devices failed, probe sends the
+// announcement to one device of a later page, and records the outcome in prog. Each call moves on to the next device.
+// When no later device is left, the search starts over at the first row after pageEnd, which is the last row ID of the
+// failed page.
 func (s *announcementStep) probe(ctx context.Context, o *sink, e job, prog *progress, pageEnd string) {
 	if pageEnd == "" || !prog.worthProbing() || len(prog.ahead) >= maxSuspects {
 		return
@@ -132,9 +134,9 @@ func (s *announcementStep) probe(ctx context.Context, o *sink, e job, prog *prog
 }
 
 // recheck ends the backoffs of a host's push tokens when the host accepts a probe, or accepts any request after a
-// failed probe. The reason is that an outage may just have ended. The failed tokens should then be retried at once,
-// instead of having their notifications moved to the retry queue. This happens at most once in each token's run of
-// failures.
+// failed probe. Such a success might mean that an outage has just ended. The failed tokens should then be retried at
+// once, instead of having their notifications moved to the retry queue. A token's backoff is ended in this way at most
+// once in each series of consecutive failures.
 func (h *health) recheck(name string, answers []service.Answer, probe bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

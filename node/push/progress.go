@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// maxProgressEntries is the number of messages for which a sink tracks which devices were notified. Beyond it, some
-// devices get a duplicate notification, which has the same ID and is shown once.
+// maxProgressEntries is the maximum number of messages for which a sink tracks which devices were notified. Beyond that
+// number, some devices get a duplicate notification. The duplicate has the same ID as the original, so only one of them
+// is shown.
 const maxProgressEntries = 10_000
 
 // progress records which devices have received a notification that is still pending on disk. The notification is for a
@@ -50,7 +51,7 @@ func (p *progress) markWaiting(d *device) {
 	}
 }
 
-// collect records the outcomes of the requests in p.inFlight that have ended, and removes those requests. It returns
+// collect finds the ended requests in p.inFlight, records their outcomes, and removes them from p.inFlight. It returns
 // the row IDs of the devices whose requests are still in flight.
 func (p *progress) collect() map[string]bool {
 	rows := map[string]bool{}
@@ -87,13 +88,13 @@ func (o *sink) startProgress(e *job) *progress {
 		return prog
 	}
 	prog.done, prog.refused, prog.inFlight, prog.searched = maps.Clone(p.done), p.refused, slices.Clone(p.inFlight), p.searched
-	if p.probe == e.probe { // restart the time when a probe becomes a normal attempt or the reverse: a success during an earlier probe does not rule out an outage now
+	if p.probe == e.probe { // otherwise prog.since starts anew: a probe has become a normal attempt or the reverse, and a success during an earlier probe does not rule out an outage now
 		prog.since = p.since
 	}
 	return prog
 }
 
-// saveProgress saves an attempt's progress. Passing nil deletes it, when no further attempt will follow.
+// saveProgress saves an attempt's progress. When no further attempt will follow, pass nil to delete the saved progress.
 func (o *sink) saveProgress(at pushKey, p *progress) {
 	o.mu.Lock()
 	defer o.mu.Unlock()

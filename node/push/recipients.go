@@ -19,8 +19,8 @@ import (
 )
 
 const (
-	// grace is how long after a message's arrival its recipients' presence (whether they are online) is checked at the
-	// earliest. A user who comes back online within that time needs no notification.
+	// grace is the minimum delay between a message's arrival and the check of its recipients' presence (whether they
+	// are online). A user who comes back online within that time needs no notification.
 	grace = time.Second
 	// checkInterval is how often presence is checked. All shards check at the same moment, so that their queries can be
 	// batched.
@@ -67,14 +67,14 @@ func (a *App) audience(id wire.ConversationID, m *state.Message) (*audience, err
 			return nil, err
 		}
 		for i := range page.Members {
-			one := &page.Members[i]
-			after = one.User
-			may, quiet := m.MayPushTo(one)
+			member := &page.Members[i]
+			after = member.User
+			may, quiet := m.MayPushTo(member)
 			if may {
-				all.users = append(all.users, one.User)
+				all.users = append(all.users, member.User)
 			}
 			if quiet {
-				all.muted[one.User] = true
+				all.muted[member.User] = true
 			}
 		}
 		if !page.More {
@@ -89,13 +89,13 @@ func (a *App) audience(id wire.ConversationID, m *state.Message) (*audience, err
 
 // stillUnreadBy returns the users who should still be notified of a message.
 func (a *App) stillUnreadBy(id wire.ConversationID, seq wire.Seq, users []wire.UserID) (map[wire.UserID]bool, error) {
-	of := make(map[wire.UserID][]wire.Seq, len(users))
+	seqsByUser := make(map[wire.UserID][]wire.Seq, len(users))
 	for _, user := range users {
-		of[user] = []wire.Seq{seq}
+		seqsByUser[user] = []wire.Seq{seq}
 	}
-	of, err := a.node.StillUnread(a.id, id, of)
-	due := make(map[wire.UserID]bool, len(of))
-	for user, seqs := range of {
+	seqsByUser, err := a.node.StillUnread(a.id, id, seqsByUser)
+	due := make(map[wire.UserID]bool, len(seqsByUser))
+	for user, seqs := range seqsByUser {
 		due[user] = len(seqs) > 0
 	}
 	return due, err

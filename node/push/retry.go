@@ -16,8 +16,9 @@ import (
 )
 
 // While a push service is down, a message stays undelivered in its conversation's log, and later messages queue behind
-// it. If only some devices fail, they could hold up the conversation's notifications for hours in the same way. So the
-// notifications for those devices move to a retry queue in memory, and delivery continues with the next message.
+// it. If failures of individual devices were handled in the same way, a few devices could hold up the conversation's
+// notifications for hours. So the notifications for such devices move to a retry queue in memory, and delivery
+// continues with the next message.
 
 const (
 	// maxAgeMillis is the age after which a message is no longer pushed. A failing service is retried for that long.
@@ -61,18 +62,19 @@ type retryTarget struct {
 	failedAgain bool      // it has failed since its last attempt began
 }
 
-// laneOf returns the key of a notification's lane, which is its own key without the offset.
+// laneOf returns the key of a notification's lane. That is the notification's key without the offset.
 func laneOf(at pushKey) pushKey {
 	return pushKey{conversation: at.conversation, announcement: at.announcement}
 }
 
-// find returns the index at which a notification is, or belongs, in the lane, and whether it is there.
+// find returns the index of a notification in the lane, and true. If the notification is not in the lane, find returns
+// the index at which to insert it, and false.
 func (l *retryLane) find(at pushKey) (int, bool) {
 	return slices.BinarySearchFunc(l.items, at, func(it *retryItem, at pushKey) int { return cmp.Compare(it.job.key.offset, at.offset) })
 }
 
-// add queues a notification for a device. It returns the lane if it had to create one, and the number of notifications
-// that it dropped to stay within maxRetryKiB.
+// add queues a notification for a device. If a new lane had to be created, add returns that lane. It also returns the
+// number of notifications that were dropped to stay within maxRetryKiB.
 func (q *retryQueue) add(e *job, d *device, h *health) (created *retryLane, dropped int) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -92,7 +94,7 @@ func (q *retryQueue) add(e *job, d *device, h *health) (created *retryLane, drop
 	it.job.hook = e.hook
 	if it.waiting[d.row.ID] == nil {
 		it.waiting[d.row.ID] = &retryTarget{}
-		if !e.queuedAt.IsZero() { // a retry has failed after its entry was removed, so the count of tries is lost; derive the backoff from its age
+		if !e.queuedAt.IsZero() { // a retry has failed after its target was removed, so the count of tries is lost; derive the backoff from the time since the job was first queued
 			it.waiting[d.row.ID].next = time.Now().Add(min(time.Since(e.queuedAt), maxRetryBackoff))
 		}
 		q.addSize(lane, it, 1)
@@ -144,7 +146,7 @@ func (q *retryQueue) has(at pushKey) (found bool) {
 }
 
 // items removes a lane's finished and expired items, and returns the others. It also returns how many devices were
-// waiting for the expired items. It removes the lane if it is empty.
+// waiting for the expired items. If the lane is then empty, it is removed from the queue.
 func (q *retryQueue) items(at pushKey, lane *retryLane) (left []*retryItem, expired int) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -176,8 +178,8 @@ func (q *retryQueue) begin(it *retryItem) (job, map[string]*device) {
 	return it.job, due
 }
 
-// end finishes an attempt, and removes the devices that need no further attempt from the item. If the attempt returned
-// an error, it removes only devices that have an outcome in prog.
+// end finishes an attempt. Devices that need no further attempt are removed from the item. If the attempt returned an
+// error, only devices that have an outcome in prog are removed.
 func (q *retryQueue) end(lane *retryLane, it *retryItem, tried map[string]*device, prog *progress, err error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -207,9 +209,9 @@ func (o *sink) isRetry(at pushKey) bool {
 	return o.savedProgress(at) != nil || o.queue.has(at)
 }
 
-// postpone moves a notification that has failed for a device to the retry queue. It returns false if the caller must
-// retry the notification instead. That applies to an incoming call, to a probe (see probe.go), to a job with keepInLog
-// set, and whenever the whole service may be down.
+// postpone moves a notification to the retry queue after it has failed for a device. It returns false if the caller
+// must retry the notification instead. The caller must do so for an incoming call, for a probe (see probe.go), for a
+// job with keepInLog set, and whenever the whole service might be down.
 func (o *sink) postpone(e *job, p *profile, d *device, a *service.Answer, prog *progress) bool {
 	if e.call || e.probe || e.keepInLog || !a.PerToken && !p.health.isolated(d, prog.since) {
 		return false

@@ -16,12 +16,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The notifications for voice and video calls bypass event delivery, because that waits for seconds and retries for
-// hours. Instead, every replica tracks a new call in memory, and the current leader sends its notifications. So a new
-// leader may send them again.
+// The notifications for voice and video calls bypass event delivery, because event delivery waits for seconds and
+// retries for hours. Instead, every replica tracks a new call in memory, and the current leader sends the call's
+// notifications. Replicas do not share which notifications were sent, so a new leader might send them again.
 
 const (
-	// ringWindow is how long after its start a call is pushed, and its notifications are withdrawn.
+	// ringWindow is the period after a call's start during which the call's notifications are sent and withdrawn.
 	ringWindow = 2 * time.Minute
 	// ringInterval is how often a call is checked for users who have answered, for failed pushes, and for devices that
 	// have left the foreground.
@@ -52,8 +52,8 @@ type ring struct {
 	requests ringRequests
 }
 
-// Ring starts pushing a call. Its start time is in milliseconds since 1970. The function read returns the call's state
-// from the local replica. Ring never blocks.
+// Ring starts pushing a call. The parameter started is the call's start time, in milliseconds since 1970. The function
+// read returns the call's state from the local replica. Ring never blocks.
 func (a *App) Ring(started int64, read func() (Ringing, error)) {
 	until := started + ringWindow.Milliseconds()
 	if a.node.Millis() >= until { // the call is old, as when the Raft log is replayed
@@ -128,7 +128,8 @@ func (r *ring) push(ctx context.Context, current Ringing) error {
 	if err := cmp.Or(a.credentials.load(ctx, s.Version), r.prepare(ctx, current.Call)); err != nil {
 		return err
 	}
-	// Check the call again, because the steps above may have been slow, and an iPhone must ring for every VoIP push.
+	// Check the call again, because it might have ended during the steps above. An iPhone must ring for every VoIP
+	// push, even for a call that has ended.
 	if current, err = r.read(); err != nil || a.node.Millis() >= r.job.until.UnixMilli() {
 		return err
 	}
@@ -212,8 +213,8 @@ func (r *ring) withdraw(ctx context.Context, ringing []wire.UserID) {
 	}
 }
 
-// overVoIP returns a copy of an Apple device that is addressed by its PushKit token. If it has none, it returns the
-// device unchanged.
+// overVoIP returns a copy of an Apple device in which the PushKit (VoIP) token replaces the ordinary push token. A
+// device without a PushKit token is returned unchanged.
 func (d *device) overVoIP() *device {
 	token := object(d.row.Columns).text(columnVoIP)
 	if token == "" {

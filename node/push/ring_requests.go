@@ -35,14 +35,14 @@ func (q *ringRequests) start(ctx context.Context, a *App, call *job, devices []*
 		}
 		batches[b], q.rows[d.row.ID] = append(batches[b], d), true
 	}
-	for b, these := range batches {
+	for b, batchDevices := range batches {
 		e := *call
-		e.devices = these
+		e.devices = batchDevices
 		q.running.Go(func() {
 			prog, _ := a.sink(b.kind).deliver(ctx, &e) // a device that needs a retry has no outcome
 			q.mu.Lock()
 			defer q.mu.Unlock()
-			for _, d := range these {
+			for _, d := range batchDevices {
 				q.ended = append(q.ended, ringResult{d, prog.done[d.row.ID]})
 			}
 		})

@@ -80,8 +80,8 @@ func isReserved(key string) bool {
 	return strings.EqualFold(key, "call") || strings.EqualFold(key, "withdraw")
 }
 
-// controlsPresentation reports whether a key decides how a notification is presented, which other one it replaces, or
-// what a tap opens.
+// controlsPresentation reports whether a key decides how a notification is presented, which earlier notification is
+// replaced, or what a tap opens.
 func controlsPresentation(kind, key string) bool {
 	return slices.Contains(vendorKeys[kind], key) || slices.Contains([]string{
 		"aps", "category", "thread-id", "collapse-id", "interruption-level", "url-args", "target-content-id", keyChannel, keyPayload,

@@ -15,23 +15,24 @@ import (
 )
 
 const (
-	// A backoff starts at firstBackoff, and doubles up to maxBackoff. For the notification of an incoming call, it is
-	// at most callBackoff.
+	// A backoff starts at firstBackoff, and doubles up to maxBackoff. For the notification of an incoming call, the
+	// backoff is at most callBackoff.
 	firstBackoff, maxBackoff, callBackoff = time.Second, time.Minute, 5 * time.Second
 	// maxRetryAfter bounds the backoff that a push service can request with the Retry-After header.
 	maxRetryAfter = time.Hour
-	// toleratedFailures is how many consecutive failures it takes before a host's Retry-After is honored. Apple asks
-	// for 15 minutes whenever a single request fails.
+	// toleratedFailures is how many consecutive failures are tolerated before a host's Retry-After is honored. Honoring
+	// it at once would be too costly, because Apple demands a 15-minute backoff whenever a single request fails.
 	toleratedFailures = 3
 	// outageUsers is the number of different users for whom a host must fail in a row before all its devices back off.
 	// That state is called an outage.
 	outageUsers = 3
-	// falseOutages limits how many outages one broken token can contribute to. After failing in that many without a
-	// success in between, the token no longer counts against its host. Otherwise a few broken tokens would pause the
-	// host again and again.
+	// falseOutages limits how many outages one broken token can contribute to. Once a token has failed in that many
+	// outages, and has not succeeded in between, its failures no longer count against its host. Otherwise a few broken
+	// tokens would pause the host again and again.
 	falseOutages = 2
-	// Each [health] tracks up to maxTokens failing push tokens and maxHosts hosts, at up to 1 KiB each. Beyond that it
-	// evicts some entries. An evicted token or host may get one request before its backoff would have ended.
+	// Each [health] tracks up to maxTokens failing push tokens and maxHosts hosts, at up to 1 KiB per entry. Beyond
+	// those limits, some entries are evicted. An evicted token or host might get one request before its backoff would
+	// have ended.
 	maxTokens, maxHosts = 10_000, 1000
 	// logInterval is the minimum time between two warnings with the same reason.
 	logInterval = 10 * time.Minute
@@ -41,8 +42,9 @@ const (
 const kindWebPush = "webpush"
 
 // health holds the backoffs for one push service with one set of credentials. A failed request pauses its push token.
-// The whole host is paused only if the tokens of several users fail with no success in between, so that no user can
-// pause others. The zero value is ready to use, and its methods may be called from any goroutine.
+// The whole host is paused only if the tokens of several users fail with no success in between. A single user therefore
+// cannot pause the notifications of others. The zero value is ready to use, and the methods can be called from any
+// goroutine.
 type health struct {
 	mu      sync.Mutex
 	seed    maphash.Seed
@@ -91,7 +93,8 @@ func (f *failures) add(a *service.Answer, began time.Time, honorRetryAfter bool)
 	}
 }
 
-// pauses reports whether a request must wait. A call waits at most callBackoff, unless the token itself is throttled.
+// pauses reports whether a request must wait. The notification of an incoming call waits at most callBackoff, unless
+// the token itself is throttled.
 func (f *failures) pauses(call bool) bool {
 	if f == nil || f.count == 0 {
 		return false
@@ -126,8 +129,8 @@ func (h *health) key(d *device) uint64 {
 	return maphash.String(h.seed, d.token.Value)
 }
 
-// paused reports whether a device's notification must wait, and why. A call is tried even while
-// its host is paused.
+// paused reports whether a device's notification must wait, and why. The notification of an incoming call is tried even
+// while the device's host is paused.
 func (h *health) paused(d *device, call bool) (string, bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -147,9 +150,13 @@ func (h *health) paused(d *device, call bool) (string, bool) {
 	return "", false
 }
 
-// tokenPauses reports whether a token is in its backoff. If the token failed in a batch, the Retry-After may be meant
-// for another token of that batch. So Retry-After is ignored in two cases: for the first retry of a suspect token,
-// which goes into a smaller batch, and once the host has accepted a request. The caller holds the lock.
+// tokenPauses reports whether a token is in its backoff. The caller holds the lock.
+//
+// If the token failed in a batch, the Retry-After might have been meant for another token of that batch. So Retry-After
+// is then ignored in two cases:
+//
+//   - This is the first retry of a suspect token. That retry goes into a smaller batch.
+//   - The host has accepted a request since the failed request began.
 func (h *health) tokenPauses(f failures, call bool) bool {
 	if f.shared && (f.suspect && f.count == 1 || h.acceptedSince(f.host, f.began)) {
 		f.retryAfter = 0
@@ -164,8 +171,8 @@ func (h *health) acceptedSince(name string, since time.Time) bool {
 }
 
 // hangs reports whether a device's request has been in flight for so long that the device should get no further
-// requests. For services other than Web Push, the device must also have failed before, because the whole service may
-// just be slow. The caller holds the lock.
+// requests. For services other than Web Push, hangs returns true only if the device has also failed before. Without
+// such a failure, the delay might just mean that the whole service is slow. The caller holds the lock.
 func (h *health) hangs(d *device, waited time.Duration) bool {
 	if d.kind == kindWebPush {
 		return waited >= slowRequest
@@ -279,7 +286,7 @@ func (h *health) record(devices []*device, answers []service.Answer, began time.
 }
 
 // recordTokenFailure pauses a push token, and reports whether this failure counts against the host. Only the first of a
-// token's consecutive failures does, because a single token may fail indefinitely.
+// token's consecutive failures counts, because a broken token can keep failing even though the host works.
 func (h *health) recordTokenFailure(d *device, a *service.Answer, began time.Time, shared bool) (first bool) {
 	key := h.key(d)
 	if a.PerToken && a.After >= maxAgeMillis*time.Millisecond && d.kind != kindWebPush {
@@ -292,8 +299,8 @@ func (h *health) recordTokenFailure(d *device, a *service.Answer, began time.Tim
 		h.tokens[key] = f
 	}
 	first = f.count == 0 && f.outages < falseOutages
-	// A webhook's token becomes suspect only with evidence: it first failed in a request of its own, or it fails again
-	// although the host works.
+	// A webhook's token becomes suspect only with evidence. Either the token's first failure was in a request of its
+	// own, or the token fails again although the host works.
 	if !retriesUnchanged(d.kind) || f.count == 0 && !shared || f.count > 0 && h.acceptedSince(f.host, f.since) {
 		f.suspect = true
 	}
@@ -302,7 +309,7 @@ func (h *health) recordTokenFailure(d *device, a *service.Answer, began time.Tim
 	return first
 }
 
-// recordAccepted ends a host's outage, and the backoffs of the tokens that failed during it.
+// recordAccepted ends a host's outage, and the backoffs of the tokens that failed during the outage.
 func (h *health) recordAccepted(name string, server *hostHealth) {
 	if server.outage.count > 0 {
 		h.endOutage(name)
@@ -311,8 +318,8 @@ func (h *health) recordAccepted(name string, server *hostHealth) {
 	*server = hostHealth{accepted: now, lastPrompt: now}
 }
 
-// endOutage resets the failures of a host's tokens. If only a few tokens have failed, they may have caused the outage.
-// So their entries are kept, with their count of outages increased (see falseOutages).
+// endOutage resets the failures of a host's tokens. If only a few tokens have failed, those tokens might have caused
+// the outage. So their entries are kept, and each entry's count of outages is increased (see falseOutages).
 func (h *health) endOutage(name string) {
 	var failed []uint64
 	for key, f := range h.tokens {
@@ -328,8 +335,8 @@ func (h *health) endOutage(name string) {
 	}
 }
 
-// fail records that the host has failed for a user. Once it has failed for outageUsers users, each failure adds to its
-// outage.
+// fail records that the host has failed for a user. Once the host has failed for outageUsers users, each failure is
+// also counted in server.outage, which pauses the whole host.
 func (server *hostHealth) fail(user string, a *service.Answer, began time.Time) {
 	if len(server.users) < outageUsers && !slices.Contains(server.users, user) {
 		server.users = append(server.users, user)
@@ -369,7 +376,7 @@ func (h *health) shouldLog(a *service.Answer) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	now, reason := time.Now(), describe(a)
-	if server, ok := h.logged[reason]; ok && now.Sub(server) < logInterval {
+	if loggedAt, ok := h.logged[reason]; ok && now.Sub(loggedAt) < logInterval {
 		return false
 	}
 	if h.logged == nil || len(h.logged) >= 100 {

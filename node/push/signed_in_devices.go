@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxLoginAge is how old a user's cached [Logins] may be when a message's notification is first sent, in milliseconds.
-// They must also have been read after the message arrived.
+// maxLoginAge is the maximum age of a user's cached [Logins] when a message's notification is first sent, in
+// milliseconds. The cached logins must also have been read after the message arrived.
 const maxLoginAge = 3000
 
 // Logins says which of a user's devices are signed in, and which are in use.
@@ -38,10 +38,12 @@ func (l *Logins) signedIn(d *device) bool {
 	}
 }
 
-// signedInLegacy is [Logins.signedIn] for a push token that a LeanCloud SDK or an older release saved. Signing a user
-// out of all devices invalidates such a token only if its device is listed in l.All. The reason is that the user may
-// have signed in again under an older release, which listed no devices, and such clients register their token only
-// once.
+// signedInLegacy is [Logins.signedIn] for a push token that was saved by a LeanCloud SDK or by an older release.
+// Signing a user out of all devices invalidates such a token only if the token's device is listed in l.All.
+//
+// An unlisted device might still be signed in, because older releases did not list devices, and the user might have
+// signed in again under such a release. The token's registration time would not show that new login, because these
+// clients register their token only once.
 func (l *Logins) signedInLegacy(name string, registered int64) bool {
 	recorded := l.Devices
 	recorded.ValidAfter = 0
@@ -60,8 +62,8 @@ func (l *Logins) nameOf(owner wire.UserID, installation string) string {
 }
 
 // signedIn returns the devices whose login is still valid, and the logins of their users. It uses login data no older
-// than the time notBefore, in milliseconds since 1970. It deletes the stored rows of the other devices. Rows that
-// LeanCloud's SDKs saved are kept, because several users can share them.
+// than the time notBefore, in milliseconds since 1970. If a device's login has ended, signedIn deletes the device's
+// stored row. The exception is a row that was saved by a LeanCloud SDK, because several users can share such a row.
 func (a *App) signedIn(ctx context.Context, all []*device, notBefore int64) ([]*device, map[wire.UserID]*Logins, error) {
 	var users []wire.UserID
 	for _, d := range all {

@@ -16,8 +16,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Longer texts and names are truncated, so that a payload fits the 4 KiB limit of Apple and Google. The unit is bytes
-// of JSON.
+// Texts and names that exceed these limits are truncated, so that a payload fits the 4 KiB limit of Apple and Google.
+// The unit is bytes of JSON.
 const (
 	maxTextBytes = 600
 	maxNameBytes = 120
@@ -30,8 +30,8 @@ const (
 	varPreview = "${preview}"
 )
 
-// subject is the message that a notification is about, with the details of its conversation that the app's notification
-// template can show.
+// subject is the message that a notification is about. It also holds details of the message's conversation, for use in
+// the app's notification template.
 type subject struct {
 	*state.Message
 
@@ -72,8 +72,8 @@ func (a *App) render(ctx context.Context, m subject, o Overrides) (*content, err
 	return c, nil
 }
 
-// authorOf returns the author of a message's current text. Another user may edit the message while its notification is
-// pending.
+// authorOf returns the author of a message's current text. The author differs from the sender if another user has
+// edited the message while its notification was pending.
 func authorOf(m *state.Message) wire.UserID {
 	if m.More == nil {
 		return m.From
@@ -112,7 +112,8 @@ func previewOf(sender, group, text string) string {
 var jsonString = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
 
 // fill replaces the variables in the strings of a JSON template. Values are escaped, so a value cannot break out of its
-// string. That also holds for a string that itself contains JSON. Variables inside a value are not replaced.
+// string. If a string itself contains JSON, values are escaped for that inner JSON too. Variables inside a value are
+// not replaced.
 func fill(template string, values *strings.Replacer) string {
 	if !strings.Contains(template, "${") {
 		return template

@@ -41,7 +41,7 @@ func (a *App) Try(ctx context.Context, user wire.UserID, text string) ([]Tried, 
 	if err := a.credentials.load(ctx, s.Version); err != nil {
 		return nil, err
 	}
-	of, err := classes.NewDevices(a.node.Objects()).Of(ctx, a.id, []string{string(user)})
+	rowsByUser, err := classes.NewDevices(a.node.Objects()).Of(ctx, a.id, []string{string(user)})
 	if err != nil {
 		return nil, err
 	}
@@ -57,8 +57,8 @@ func (a *App) Try(ctx context.Context, user wire.UserID, text string) ([]Tried, 
 		c, _ = parse([]byte("This is a test")) // plain text always parses
 	}
 	e := &job{id: string(m.ID), group: "test", until: time.UnixMilli(m.Timestamp).Add(notificationTTL), content: c}
-	all := make([]Tried, 0, len(of[string(user)]))
-	for _, row := range of[string(user)] {
+	all := make([]Tried, 0, len(rowsByUser[string(user)]))
+	for _, row := range rowsByUser[string(user)] {
 		all = append(all, a.try(ctx, e, row, user))
 	}
 	return all, nil
@@ -81,15 +81,15 @@ func (a *App) try(ctx context.Context, e *job, row *data.Object, user wire.UserI
 	}
 	d = e.content.apply(a.settings.Load().route(d))
 	t.Service, t.Token = d.kind, d.token.Value[:min(8, len(d.token.Value))]+"…"
-	one := a.credentials.acquire(d, e.content.team)
-	if one == nil {
+	acquired := a.credentials.acquire(d, e.content.team)
+	if acquired == nil {
 		t.Reason = "the app has no credentials for this service"
 		return t
 	}
-	defer a.credentials.release(one)
-	req := &request{profile: one, notice: e.notification(d.kind), devices: []*device{d}, at: time.UnixMilli(a.node.Millis())}
+	defer a.credentials.release(acquired)
+	req := &request{profile: acquired, notice: e.notification(d.kind), devices: []*device{d}, at: time.UnixMilli(a.node.Millis())}
 	req.send(ctx)
-	t.Service = one.name
+	t.Service = acquired.name
 	t.Sent, _ = json.Marshal(map[string]any{"title": req.notice.Title, "text": req.notice.Text, "data": req.notice.Data}) // never fails
 	if len(req.answers) == 0 {
 		t.Reason = req.answer(0).Detail

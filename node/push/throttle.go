@@ -7,9 +7,9 @@ import (
 
 const (
 	// spread is the time over which a batch of notifications is sent. New messages are collected for one
-	// [checkInterval], and become ready to push at the same moment. Pushing them all at once would take CPU time from
-	// clients that are sending messages. The value is short enough that a batch ends at least [grace] before the next
-	// batch starts.
+	// [checkInterval], and become ready to push at the same moment. Pushing them all at once would take CPU time away
+	// from serving clients that are sending messages. spread is short enough that a batch ends at least [grace] before
+	// the next batch starts.
 	spread = (checkInterval - grace) * 4 / 5
 	// maxGap is the longest delay between two pushes. It applies when there are few messages.
 	maxGap = time.Millisecond
@@ -18,7 +18,7 @@ const (
 // pacer spaces out pushes according to the number of messages in the previous checkInterval. It does not limit
 // throughput: under a backlog, each interval handles more than twice as many messages as the one before.
 //
-// Without it, the slowest message sends by clients take eight times as long.
+// Without the pacer, the worst-case latency of sending a message is eight times as high for clients.
 type pacer struct {
 	mu                sync.Mutex
 	next, window      time.Time // the earliest time for the next push, and the start of the current interval

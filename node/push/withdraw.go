@@ -72,13 +72,13 @@ func (a *App) runWithdrawals(ctx context.Context) {
 
 // reconcile queues a withdrawal for each of a conversation's notifications whose message is no longer unread.
 func (a *App) reconcile(id wire.ConversationID) {
-	of := a.shown.messages(id)
-	left, err := a.node.StillUnread(a.id, id, of)
+	seqsByUser := a.shown.messages(id)
+	left, err := a.node.StillUnread(a.id, id, seqsByUser)
 	if err != nil {
 		a.logger.Debug("push notifications cannot be compared with their conversation", "error", err)
 		return
 	}
-	for user, seqs := range of {
+	for user, seqs := range seqsByUser {
 		if len(left[user]) < len(seqs) {
 			a.shown.expire(userChat{id, user}, func(n shownNotification) bool {
 				return slices.Contains(seqs, n.seq) && !slices.Contains(left[user], n.seq)
@@ -133,11 +133,11 @@ func (a *App) withdrawAll(ctx context.Context, round []withdrawal) (failed []wit
 func (a *App) devicesFor(ctx context.Context, round []withdrawal) (map[wire.UserID][]*device, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	of := map[wire.UserID][]*device{}
+	byUser := map[wire.UserID][]*device{}
 	for i := range round {
-		of[round[i].user] = nil
+		byUser[round[i].user] = nil
 	}
-	all, err := a.devices.forUsers(ctx, slices.Collect(maps.Keys(of)))
+	all, err := a.devices.forUsers(ctx, slices.Collect(maps.Keys(byUser)))
 	if err != nil {
 		return nil, err
 	}
@@ -147,9 +147,9 @@ func (a *App) devicesFor(ctx context.Context, round []withdrawal) (map[wire.User
 		all, _, err = a.signedIn(ctx, all, a.node.Millis())
 	}
 	for _, d := range all {
-		of[d.user] = append(of[d.user], d)
+		byUser[d.user] = append(byUser[d.user], d)
 	}
-	return of, err
+	return byUser, err
 }
 
 // stillReachable returns the devices that still belong to their users and are signed in.

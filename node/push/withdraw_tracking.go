@@ -10,17 +10,17 @@ import (
 )
 
 const (
-	// maxTracked is how many notifications of an app are tracked. Beyond it, those of an arbitrary conversation are
-	// dropped from tracking, and stay on their devices.
+	// maxTracked is how many notifications of an app are tracked. Beyond that number, the notifications of an arbitrary
+	// conversation are dropped from tracking, and stay on their devices.
 	maxTracked = 200_000
 	// maxShown is how many of the latest notifications are tracked for one device and conversation. Phones keep no more
-	// than that, and that many IDs fit into one push payload.
+	// notifications than that. The IDs of that many notifications also fit into one push payload.
 	maxShown = 100
 )
 
-// shownTracker tracks the notifications that devices show, so that they can be withdrawn (removed from the devices)
-// once their messages are no longer unread. It is kept only in memory, because a disk write for each notification would
-// cost more than an occasional stale notification.
+// shownTracker tracks the notifications that devices show. A notification can then be withdrawn (removed from its
+// device) once its message is no longer unread. The tracker is kept only in memory, because a disk write for each
+// notification would cost more than an occasional stale notification.
 type shownTracker struct {
 	changed chan struct{} // signalled when there may be something to withdraw
 
@@ -59,7 +59,7 @@ func newShownTracker() *shownTracker {
 
 // add records that a device was sent the notification of a message.
 func (s *shownTracker) add(e *job, d *device) {
-	one := shownNotification{seq: e.seq, id: e.id, row: d.row.ID, group: e.group, badge: e.content.unreadKeyword(d.kind), route: e.content.route, inThread: e.inThread, streamed: e.streamed}
+	added := shownNotification{seq: e.seq, id: e.id, row: d.row.ID, group: e.group, badge: e.content.unreadKeyword(d.kind), route: e.content.route, inThread: e.inThread, streamed: e.streamed}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for id, users := range s.shown {
@@ -76,10 +76,10 @@ func (s *shownTracker) add(e *job, d *device) {
 	}
 	users := s.shown[e.key.conversation]
 	had, kept := len(users[d.user]), 0
-	all := slices.DeleteFunc(users[d.user], func(n shownNotification) bool { return n.row == one.row && n.id == one.id })
-	all = append(all, one)
+	all := slices.DeleteFunc(users[d.user], func(n shownNotification) bool { return n.row == added.row && n.id == added.id })
+	all = append(all, added)
 	for i, n := range slices.Backward(all) {
-		if n.row == one.row {
+		if n.row == added.row {
 			if kept++; kept > maxShown {
 				all = slices.Delete(all, i, i+1)
 			}
@@ -120,13 +120,13 @@ func (s *shownTracker) takeDirty() []wire.ConversationID {
 func (s *shownTracker) messages(id wire.ConversationID) map[wire.UserID][]wire.Seq {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	of := map[wire.UserID][]wire.Seq{}
+	seqsByUser := map[wire.UserID][]wire.Seq{}
 	for user, all := range s.shown[id] {
 		for i := range all {
-			of[user] = append(of[user], all[i].seq)
+			seqsByUser[user] = append(seqsByUser[user], all[i].seq)
 		}
 	}
-	return of
+	return seqsByUser
 }
 
 // expire stops tracking some of a user's notifications in one conversation, and queues them for withdrawal. The
@@ -152,7 +152,7 @@ func (s *shownTracker) expire(r userChat, isObsolete func(shownNotification) boo
 	if len(users) == 0 {
 		delete(s.shown, r.conversation)
 	}
-	if s.queued < maxTracked { // otherwise they stay on the device
+	if s.queued < maxTracked { // otherwise the notifications stay on the device
 		s.due[r], s.queued = append(s.due[r], gone...), s.queued+len(gone)
 		tasks.Signal(s.changed)
 	}

@@ -31,8 +31,8 @@ func (c Class) Setting() string {
 	}[c]
 }
 
-// Period returns the time that the class's limit refers to. A user who has used up the limit has all of it again after
-// this time.
+// Period returns the period of the class's limit, as in "n requests per period". A user who has used up the limit
+// regains the full allowance after one period.
 func (c Class) Period() time.Duration {
 	switch c {
 	case Conversations, FriendRequests, UploadBytes:

@@ -101,8 +101,8 @@ func (t *Table) Take(r Request) *ExceededError { return t.admit(r, true) }
 // Check returns the refusal that Take would return, and counts nothing.
 func (t *Table) Check(r Request) *ExceededError { return t.admit(r, false) }
 
-// Refund returns a failed request's amount to the app's limit. The amount still counts against the address limit, which
-// bounds how often one client can fail.
+// Refund returns a failed request's amount to the app's limit. The amount still counts against the address limit, so
+// that one client cannot make an unlimited number of failing requests.
 func (t *Table) Refund(r Request) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -165,8 +165,8 @@ func (c *counts) bucketFor(address string, now, limit int64) (b bucket, tracked 
 	return c.overflow, false
 }
 
-// bucket is a leaky bucket. Unlike a rate.Limiter it allows refunds and does not store its limit, so raising a limit
-// takes effect at once.
+// bucket is a leaky bucket. Unlike a rate.Limiter, it allows refunds. It also does not store a limit: callers pass the
+// current limit each time, so a raised limit takes effect at once.
 type bucket struct {
 	level float64 // the amount in the bucket at the last update
 	at    int64   // the time of the last update, in milliseconds

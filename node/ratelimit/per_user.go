@@ -57,8 +57,9 @@ type Verdict struct {
 // Users tracks per-user usage across the cluster. It is safe for concurrent use.
 //
 // Each node decides locally, and reports its usage to the others. Until a report has had time to arrive, a node grants
-// only its share of the remaining budget, but always at least one request. So a limit can be exceeded by about one
-// request per node. The user repays the excess by waiting longer.
+// only its share of the remaining budget, which is divided equally among the nodes. A node always grants at least one
+// request that fits the remaining budget, even if its share is smaller. So a limit can be exceeded by about one request
+// per node. The user repays the excess by waiting longer.
 type Users struct {
 	millis func() int64
 
@@ -73,7 +74,7 @@ type usage struct {
 	bucket
 
 	limit    int64
-	recent   float64 // the amount taken on this node since recentAt, which other nodes may not have been sent yet
+	recent   float64 // the amount taken on this node since recentAt; it might not have been reported to the other nodes yet
 	recentAt int64
 	keys     []acceptedKey // oldest first
 	keyAt    int64         // when the newest key was added
@@ -137,9 +138,9 @@ func (t *Users) Charge(use Use) time.Duration {
 	return u.wait(use.Class, 0)
 }
 
-// Join records that the given nodes need reports of a budget's usage. They stay subscribed until the budget has
-// drained. Join returns the nodes that were already subscribed, the nodes that it has added, and the budget's level,
-// rounded up.
+// Join subscribes the given nodes to reports of a budget's usage. The nodes stay subscribed until the budget's level
+// has drained to zero. Join returns the nodes that were already subscribed, the newly subscribed nodes, and the
+// budget's level, rounded up.
 func (t *Users) Join(use Use, nodes ...string) (before, added []string, level int64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -153,7 +154,7 @@ func (t *Users) Join(use Use, nodes ...string) (before, added []string, level in
 	return before, added, int64(math.Ceil(u.level))
 }
 
-// Raise sets a budget's level to use.Amount if the level is lower, on this node only.
+// Raise raises a budget's level to use.Amount, on this node only. A level that is already higher is left unchanged.
 func (t *Users) Raise(use Use) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -14,7 +14,8 @@ const (
 	// queueDelay is how long commands may wait, beyond the latency of an idle shard.
 	queueDelay = 50 * time.Millisecond
 	// congestionLinger is how long the limit on pending commands stays in force after a queue was last seen at the
-	// shard. The limit must linger, because enforcing it makes the queue disappear.
+	// shard. Enforcing the limit makes the queue disappear, so lifting the limit at once would let the queue build up
+	// again.
 	congestionLinger = 3 * time.Second
 	// No command is refused while this node has fewer than minNodePending commands pending in total, or fewer than
 	// minShardPending at the shard. Lower limits would shrink batches and cost throughput.
@@ -42,7 +43,7 @@ type admission struct {
 }
 
 // Overloaded reports whether a new command to a slot's shard would only wait in a queue. If so, the caller should
-// refuse the command, provided that its client can retry later.
+// refuse the command, provided that the client who sent it can retry later.
 func (r *Router) Overloaded(slot wire.Slot) bool {
 	if r.pending.Load() < minNodePending {
 		return false
@@ -95,7 +96,8 @@ func (a *admission) complete(now time.Time, took time.Duration) {
 	} else if !a.busy { // without load, a higher latency means that the leader may have moved farther away
 		a.idle += (a.fastest - a.idle) / 16
 	}
-	// The throughput estimate rises quickly and falls slowly, because a disk stall does not predict the next window.
+	// The throughput estimate rises quickly and falls slowly. A window with low throughput might be due to a brief disk
+	// stall, which says little about the next window.
 	rate, weight := float64(a.completed)/length.Seconds(), 0.1
 	if rate > a.rate {
 		weight = 0.5

@@ -2,10 +2,10 @@
 // node or another.
 //
 // Each conversation and each user hashes to a slot, and the slot map assigns slots to shards. A command goes to the
-// leader of the shard that owns its slot, by RPC if the leader is another node. A [Router] treats the leaders that it
-// has cached as hints: a replica that is not the leader returns a redirect. A query may name a minimum offset, up to
-// which the replica must have applied the conversation's or user's log. Such a query may be answered by the local
-// replica. A query without a minimum offset is answered by the leader.
+// leader of the shard that owns the command's slot, by RPC if the leader is another node. A [Router] caches each
+// shard's leader, but only as a hint: a replica that is not the leader returns a redirect. A query can name a minimum
+// offset, up to which the replica must have applied the conversation's or user's log. The local replica is allowed to
+// answer such a query. A query without a minimum offset is answered by the leader.
 //
 // What always holds:
 //

@@ -286,7 +286,8 @@ func (o Options) retryDelay(n int) time.Duration {
 	return backoff.Policy{First: o.FirstPause, Max: o.MaxPause}.Delay(min(n, 8))
 }
 
-// retry schedules another attempt after a backoff. It fails the command if that would pass the deadline.
+// retry schedules another attempt after a backoff. If the backoff would end after the deadline, retry fails the command
+// instead.
 func (t *pendingCommand) retry(cause *wire.Error) {
 	if t.router.lanes.requeue(t) {
 		return
@@ -356,8 +357,8 @@ func (r *Router) leader(route cluster.Route, retries int) wire.NodeID {
 	return r.guess(route, retries)
 }
 
-// guess picks a voter that is likely to know the leader. A good guess matters on a node without a replica, for requests
-// that are not retried, such as transient messages.
+// guess picks a voter that is likely to know the leader. A good guess matters when this node has no replica of the
+// shard and the request gets only one attempt, as a transient message does.
 func (r *Router) guess(route cluster.Route, retries int) wire.NodeID {
 	lagging, _ := r.lagging.Load(route.Shard)
 	likely := func(node wire.NodeID) bool { return lagging != node && r.linked(node) }

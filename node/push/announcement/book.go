@@ -56,7 +56,8 @@ func Place(app wire.AppID, id string) data.Place { return data.Place{App: app, C
 // asNode returns the identity with which the node itself accesses the store.
 func asNode() data.Asker { return data.Asker{Node: true} }
 
-// encoded marshals a value of this package. That cannot fail, because its raw fields were validated as JSON on input.
+// encoded marshals a value of this package. That cannot fail, because the value's raw fields were validated as JSON on
+// input.
 func encoded(value any) json.RawMessage {
 	text, _ := json.Marshal(value)
 	return text
@@ -66,8 +67,8 @@ func set(column string, value any) data.Change {
 	return data.Change{Path: column, Op: jsonop.Set, Value: encoded(value)}
 }
 
-// Add stores a new announcement. The argument request is an optional idempotency key: a repeated request returns the
-// first one's record.
+// Add stores a new announcement. The parameter request is an optional idempotency key. If a recent call had the same
+// key, Add returns the record that the earlier call created.
 func (b Book) Add(ctx context.Context, o Order, request string) (*Record, error) {
 	if request != "" {
 		if first, err := b.findDuplicate(ctx, request); first != nil || err != nil {

@@ -2,10 +2,11 @@
 // target devices, the schedule and the progress.
 //
 // Each announcement is one stored object, so it is on a majority of disks when it is acknowledged. A protocol frontend
-// adds it to the app's [Book]. Package push sends it from the leader of the object's shard.
+// adds the announcement to the app's [Book]. Package push then sends the announcement, on the node that leads the
+// object's shard.
 //
 // What always holds:
 //
 //   - Progress is saved only if the record's version is unchanged, so two leaders never count a device twice.
-//   - Once its record is removed, an announcement is sent to no further page of devices.
+//   - Once an announcement's record is removed, the announcement is sent to no further page of devices.
 package announcement

@@ -10,7 +10,8 @@ import (
 
 // ErasedWith reports whether an announcement's record must be deleted when a user is erased. Announcements select
 // devices by channel, and each user's devices are in a channel that is named after the user. The record is deleted if
-// it selects the user's channel, unless it is unfinished and also selects other channels.
+// the announcement selects the user's channel. The exception is an unfinished announcement that also selects other
+// channels.
 func ErasedWith(record *document.Document, user wire.UserID) bool {
 	channels := channelsIn(OrderOf(record).Where)
 	return slices.Contains(channels, user) && (len(channels) == 1 || string(record.Column(columnOpen)) != "true")
@@ -28,13 +29,13 @@ func channelsIn(where json.RawMessage) (channels []wire.UserID) {
 		Channels json.RawMessage   `json:"channels"`
 		And      []json.RawMessage `json:"$and"`
 	}
-	var one wire.UserID
+	var single wire.UserID
 	var list struct {
 		In []wire.UserID `json:"$in"`
 	}
 	_ = json.Unmarshal(where, &query)
-	if json.Unmarshal(query.Channels, &one) == nil {
-		channels = append(channels, one)
+	if json.Unmarshal(query.Channels, &single) == nil {
+		channels = append(channels, single)
 	} else if json.Unmarshal(query.Channels, &list) == nil {
 		channels = list.In
 	}

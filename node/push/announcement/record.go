@@ -19,8 +19,8 @@ type Order struct {
 	Name string          `json:"name"` // for looking it up; need not be unique
 	Data json.RawMessage `json:"data"` // the notification's payload
 
-	// Message is the ID of a broadcast message, which goes to all users. If it is set, that message's notification is
-	// sent instead of Data. It needs the cluster's storage format to be at level 22 or later.
+	// Message is the ID of a broadcast message, which goes to all users. If Message is set, that message's notification
+	// is sent instead of Data. This field needs the cluster's storage format to be at level 22 or later.
 	Message wire.MessageID `json:"message,omitempty"`
 
 	Where json.RawMessage `json:"where,omitempty"` // a query on the devices' rows; empty matches all
@@ -36,7 +36,7 @@ type Order struct {
 	Channel string `json:"channel,omitempty"` // Android notification channel
 }
 
-// Named lists devices of one kind by their push tokens. They need not be registered.
+// Named lists devices of one kind by their push tokens. The devices need not be registered.
 type Named struct {
 	Type    string   `json:"type"`
 	Vendor  string   `json:"vendor,omitempty"`
@@ -55,8 +55,8 @@ type Progress struct {
 	Errors  []string `json:"errors,omitempty"`
 }
 
-// Lane is one push service's position in the list of devices, which is sent one page at a time. Each service has its
-// own position, so that a service that is down delays no other.
+// Lane is one push service's position in the list of devices. An announcement is sent to one page of that list at a
+// time. Each service has its own position, so that a service that is down delays no other.
 type Lane struct {
 	After string `json:"after,omitempty"` // the ID of the device row after which the next page starts
 	Due   int64  `json:"due,omitempty"`   // when the next page is due, in milliseconds since 1970

@@ -27,7 +27,7 @@ const (
 	apnsMaxCollapse  = 64                  // maximum bytes of a collapse ID
 	apnsMaxTTL       = 30 * 24 * time.Hour // the longest that Apple stores a notification
 	apnsMaxVoIPTTL   = 5 * time.Second     // a late VoIP push would ring for a call that is over
-	apnsTokenTTL     = 55 * time.Minute    // the access token is renewed after 50 minutes; Apple allows renewal after 20, and rejects it after 60
+	apnsTokenTTL     = 55 * time.Minute    // the access token is renewed after 50 minutes; Apple allows a renewal after 20 minutes, and rejects a token after 60
 	apnsErrorBackoff = 15 * time.Minute    // the backoff that Apple requires after a server error
 )
 
@@ -49,7 +49,7 @@ type apns struct {
 
 	options *Options
 	login   *tokenSource
-	clients map[bool]*http2Client // by whether it is for the sandbox; not shared with other credentials, since Apple ties a connection to one team
+	clients map[bool]*http2Client // the key is true for the sandbox; not shared with other credentials, since Apple ties a connection to one team
 }
 
 func openAPNs(credentials json.RawMessage, o *Options) (Service, error) {

@@ -13,8 +13,8 @@ const (
 	roundSize = 200
 	// maxDoubtful is how many doubtful answers in a round are still plausible. More suggest a wrong configuration.
 	maxDoubtful = 6
-	// fewTokens is a number of distinct tokens. If no more than this many get doubtful answers in a full round, they
-	// are considered dead, however many doubtful answers there were.
+	// fewTokens is a number of distinct tokens. If the doubtful answers of a full round concern no more than this many
+	// tokens, those tokens are considered dead, however many doubtful answers there were.
 	fewTokens = 3
 	// maxDoubtfulWithoutSuccess is the number of doubtful answers that ends a round early if nothing has been sent
 	// successfully.
@@ -22,8 +22,8 @@ const (
 )
 
 // Guard prevents the deletion of push tokens that only look dead because of a wrong configuration, such as the wrong
-// topic, another project or a new key. It sees all answers for one set of credentials, and trusts the doubtful answers
-// only if most other answers are successes. New credentials need a new Guard.
+// topic, another project or a new key. A Guard sees all answers for one set of credentials. It trusts the doubtful
+// answers only if most other answers are successes. New credentials need a new Guard.
 //
 // Its methods may be called from any goroutine. The zero value is ready to use.
 type Guard struct {
@@ -42,7 +42,7 @@ type Gone struct {
 }
 
 // Add records the answer for a token whose request was sent at the given time. It returns the tokens that are now
-// confirmed dead, which may include those of earlier answers.
+// confirmed dead. The result can include tokens from earlier calls.
 func (g *Guard) Add(token string, at time.Time, a Answer) []Gone {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -66,8 +66,8 @@ func (g *Guard) Add(token string, at time.Time, a Answer) []Gone {
 	return g.evaluate()
 }
 
-// evaluate ends the round if it has enough answers, and returns the tokens that it confirms as dead. The caller holds
-// the lock.
+// evaluate ends the round if the round has enough answers, and returns the tokens that are then confirmed dead. The
+// caller holds the lock.
 func (g *Guard) evaluate() []Gone {
 	switch all := g.sent + g.doubtful; {
 	case g.sent == 0 && g.doubtful >= maxDoubtfulWithoutSuccess, all >= roundSize && g.doubtful > maxDoubtful && len(g.suspects) > fewTokens:

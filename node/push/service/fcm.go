@@ -215,7 +215,8 @@ func fcmAnswer(r *reply) Answer {
 		a.Outcome, a.Doubtful = Dead, true
 	}
 	if r.status == http.StatusTooManyRequests {
-		// An exceeded project quota returns Google's generic error, which names the consumer.
+		// When the quota of the whole project is exceeded, Google returns its generic quota error, whose text contains
+		// "for consumer". Any other quota error concerns only this token.
 		a.PerToken = a.Code == "QUOTA_EXCEEDED" && !strings.Contains(refusal.Error.Message, "for consumer")
 		a.After = cmp.Or(a.After, fcmBackoff)
 	}

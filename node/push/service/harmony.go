@@ -58,7 +58,8 @@ func openHarmony(credentials json.RawMessage, o *Options) (Service, error) {
 	return s, nil
 }
 
-// sign creates an access token that is valid for an hour. The service checks it against its own clock.
+// sign creates an access token that is valid for an hour. The service checks the token's times against the service's
+// own clock.
 func (s *harmony) sign(context.Context) (string, time.Duration, *Answer) {
 	now := s.wall()
 	t := jwt.NewWithClaims(jwt.SigningMethodPS256, jwt.MapClaims{

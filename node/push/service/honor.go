@@ -16,9 +16,9 @@ type honorCredentials struct {
 	ClientID     string `json:"client_id"`
 	ClientSecret string `json:"client_secret"`
 
-	// Marketing classifies notifications as marketing, rather than as service and communication messages. They then
-	// have no sound and are limited to two a day. The same applies if Honor has not approved the app to classify its
-	// own notifications.
+	// Marketing classifies notifications as marketing, rather than as service and communication messages. Marketing
+	// notifications have no sound and are limited to two a day. The same restrictions apply if Honor has not given the
+	// app permission to classify notifications itself.
 	Marketing bool `json:"marketing,omitempty"`
 	// BadgeClass is the app's launcher activity, such as com.example.MainActivity. Without it, the app's icon shows no
 	// badge.

@@ -118,8 +118,8 @@ func retryAfter(header http.Header, now time.Time) time.Duration {
 	return min(max(until.Sub(now), 0), maxRetryAfter)
 }
 
-// encode marshals JSON without HTML escaping, which would make each < and & count as six bytes against a service's size
-// limit.
+// encode marshals JSON without HTML escaping. With that escaping, each < and & would count as six bytes against a
+// service's size limit.
 func encode(value any) ([]byte, error) {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)

@@ -29,8 +29,8 @@ const (
 // http2Client keeps a single HTTP/2 connection to a server that treats frequent connecting as an attack. All requests
 // share the connection. If a connection ends within stableAfter, the client reconnects with exponential backoff.
 //
-// [http.Client] is unsuitable, because it opens connections freely, and opens thousands if the server ends each one
-// with a graceful GOAWAY.
+// [http.Client] is unsuitable, because it opens new connections whenever it needs them. It opens thousands if the
+// server ends each connection with a graceful GOAWAY.
 type http2Client struct {
 	transport *http.Transport
 	to        *url.URL
@@ -44,8 +44,8 @@ type http2Client struct {
 	err   error         // why there is no connection
 }
 
-// http2Conn is one connection. It sends one request at a time until the first response arrives. Before that, the server
-// allows only one stream, and its real limit is unknown.
+// http2Conn is one connection. It sends one request at a time until the first response arrives. Until then, the server
+// allows only one stream, and has not announced its real limit on concurrent streams.
 type http2Conn struct {
 	*http.ClientConn
 
@@ -83,8 +83,8 @@ func (l *http2Client) close() {
 	}
 }
 
-// post sends a request. It retries if the server has certainly not processed it, on a new connection if necessary. An
-// error means that no response arrived, although the server may still have processed the request.
+// post sends a request. If the server has certainly not processed the request, post retries, on a new connection if
+// necessary. An error means that no response arrived, although the server might still have processed the request.
 func (l *http2Client) post(ctx context.Context, path string, header http.Header, body []byte) (*reply, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
@@ -136,7 +136,8 @@ func (l *http2Client) get(ctx context.Context) (*http2Conn, error) {
 	return l.conn, nil
 }
 
-// drop retires a connection, so that the next request dials a new one. Its requests in flight continue.
+// drop retires a connection, so that the next request dials a new one. Requests in flight on the retired connection
+// continue.
 func (l *http2Client) drop(w *http2Conn, why error) {
 	l.lock <- struct{}{}
 	defer func() { <-l.lock }()
@@ -208,7 +209,8 @@ func (w *http2Conn) post(r *http.Request, wall clock.Wall) (*reply, error) {
 }
 
 // classifyError wraps err in an unprocessedError if the server has certainly not processed the request. That includes
-// any request that was not completely written. It matches error texts, because net/http does not export these errors.
+// any request that was not completely written. The other cases are recognized by their error texts, because net/http
+// does not export those errors.
 func classifyError(err error, written bool) error {
 	text := err.Error()
 	switch {

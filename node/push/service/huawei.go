@@ -193,8 +193,8 @@ func huaweiCode(code code) Answer {
 }
 
 // partialAnswers returns an answer for each token after a partial success. The JSON in msg lists the failed tokens, but
-// the position of that list differs between versions, and is not always documented. So a token is treated as failed if
-// it appears as a string anywhere in msg.
+// the position of that list differs between versions of the API, and is not always documented. So a token is treated as
+// failed if it appears as a string anywhere in msg.
 func partialAnswers(msg string, tokens []Token) []Answer {
 	var list any // nil if msg is not JSON
 	_ = json.Unmarshal([]byte(msg), &list)

@@ -24,8 +24,8 @@ import (
 // category.
 
 // unverifiedService wraps a service, and sets [Answer.Doubtful] for every dead token until one notification has been
-// sent successfully. Until then, the credentials may belong to another app, and vendors do not document how they
-// respond to another app's tokens.
+// sent successfully. Before that success, the credentials might belong to another app. Vendors do not document how they
+// respond to another app's tokens, so they might report valid tokens as dead.
 type unverifiedService struct {
 	Service
 	verified atomic.Bool
@@ -98,8 +98,8 @@ func narrowToTokens(answers []Answer) []Answer {
 	return answers
 }
 
-// withAccessToken sends with an access token, and once more with a new one if the service rejects the first. A rejected
-// request delivers nothing, so the retry causes no duplicates.
+// withAccessToken calls send with an access token. If the service rejects that token, send is called once more with a
+// new token. A rejected request delivers nothing, so the retry causes no duplicates.
 func withAccessToken(ctx context.Context, l *tokenSource, n int, send func(token string) (answers []Answer, refused bool)) []Answer {
 	var answers []Answer
 	failed := l.use(ctx, func(token string) bool {
@@ -168,7 +168,7 @@ func (r *reply) withCode(a Answer, code code, text string) Answer {
 // secretLike matches strings that may be secrets, access tokens or push tokens.
 var secretLike = regexp.MustCompile(`[A-Za-z0-9+/=_:.%-]{16,}`)
 
-// redact prepares a service's error text for the operator, and removes any secrets that it echoes.
+// redact prepares a service's error text for the operator, and removes any secrets that the text contains.
 func redact(text string) string {
 	if len(text) > 16*maxDetail {
 		text = text[:16*maxDetail]
@@ -205,7 +205,8 @@ func shortID(n *Notice) string {
 	return hex.EncodeToString(sum[:16])
 }
 
-// clampTTL returns how long a service should store a notification: until it expires, but within the service's limits.
+// clampTTL returns how long a service should store a notification: until the notification expires, but within the
+// service's limits.
 func clampTTL(n *Notice, now time.Time, lower, upper time.Duration) time.Duration {
 	if n.Until.IsZero() {
 		return upper
@@ -213,7 +214,8 @@ func clampTTL(n *Notice, now time.Time, lower, upper time.Duration) time.Duratio
 	return min(max(n.Until.Sub(now), lower), upper)
 }
 
-// titleAndText returns the texts to display. Vendors require both, so an empty one is replaced by the other.
+// titleAndText returns the title and the text to display. Vendors require both, so if one is empty, the other takes its
+// place.
 func titleAndText(n *Notice) (title, text string) {
 	title, text = strings.TrimSpace(n.Title), strings.TrimSpace(n.Text)
 	if title == "" {

@@ -112,13 +112,13 @@ func meizuAnswers(r *reply, tokens []Token) []Answer {
 	}
 	named := map[string]Answer{}
 	for code, list := range value {
-		var these []string
-		if json.Unmarshal(list, &these) != nil {
+		var failedTokenValues []string
+		if json.Unmarshal(list, &failedTokenValues) != nil {
 			continue
 		}
 		a := meizuToken(code)
 		a.Code = redact(code)
-		for _, token := range these {
+		for _, token := range failedTokenValues {
 			named[token] = a
 		}
 	}

@@ -34,8 +34,8 @@ type Options struct {
 	Wall clock.Wall
 }
 
-// kinds maps each kind of service to its constructor. The service's credentials struct documents the JSON that it
-// takes. Constructors open no connections.
+// kinds maps each kind of service to its constructor. Each constructor takes the credentials as JSON, in the format
+// that the service's credentials struct documents. Constructors open no connections.
 //
 //nolint:gochecknoglobals // a table that never changes
 var kinds = map[string]func(credentials json.RawMessage, o *Options) (Service, error){
@@ -54,7 +54,7 @@ var kinds = map[string]func(credentials json.RawMessage, o *Options) (Service, e
 }
 
 // Open returns a service of the given kind, using one set of credentials in a JSON object. Its errors are meant for the
-// person who entered the credentials, and never quote them.
+// person who entered the credentials. An error never quotes the credentials.
 func Open(kind string, credentials json.RawMessage, o *Options) (Service, error) {
 	open, ok := kinds[kind]
 	if !ok {
@@ -68,17 +68,17 @@ func Open(kind string, credentials json.RawMessage, o *Options) (Service, error)
 }
 
 func (o *Options) withDefaults() *Options {
-	with := Options{}
+	filled := Options{}
 	if o != nil {
-		with = *o
+		filled = *o
 	}
-	if with.Dial == nil {
-		with.Dial = outbound.New().DialContext
+	if filled.Dial == nil {
+		filled.Dial = outbound.New().DialContext
 	}
-	if with.Wall == nil {
-		with.Wall = clock.System
+	if filled.Wall == nil {
+		filled.Wall = clock.System
 	}
-	return &with
+	return &filled
 }
 
 // base returns the named base URL without a trailing slash, or fallback if it is not overridden.

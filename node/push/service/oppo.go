@@ -35,7 +35,7 @@ type oppoCredentials struct {
 	// have no sound and are limited to two a day. Default: IM.
 	Category string `json:"category,omitempty"`
 	// Level sets where notifications appear: 1 in the notification drawer, 2 also on the lock screen, and 16 also as a
-	// banner, if OPPO has approved that. By default OPPO derives it from the category.
+	// banner. Banners need OPPO's approval. By default OPPO derives the level from the category.
 	Level int `json:"notify_level,omitempty"`
 	// Template is the ID of a template for private messages. TitleVariables and TextVariables hold its variables. In
 	// their values, {title} and {text} are replaced by the notification's title and text, as in {"name": "{title}"}.
@@ -107,17 +107,17 @@ func (s *oppo) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
 	}
 	answers := make([]Answer, len(tokens))
 	for _, region := range []oppoRegion{s.china, s.abroad} {
-		var here []Token
+		var regionTokens []Token
 		var indexes []int
 		for i := range tokens {
 			if isAbroad(tokens[i].Value) == (region == s.abroad) {
-				here, indexes = append(here, tokens[i]), append(indexes, i)
+				regionTokens, indexes = append(regionTokens, tokens[i]), append(indexes, i)
 			}
 		}
-		if len(here) == 0 {
+		if len(regionTokens) == 0 {
 			continue
 		}
-		for i, a := range s.send(ctx, region, notification, here) {
+		for i, a := range s.send(ctx, region, notification, regionTokens) {
 			answers[indexes[i]] = a
 		}
 	}

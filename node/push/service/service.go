@@ -30,7 +30,7 @@ type Notice struct {
 	Text   string
 	Sound  string
 	Silent bool // only passed to the app, and not displayed
-	Call   bool // it announces an incoming call; the app displays it itself, if the service can wake the app
+	Call   bool // it announces an incoming call; if the service can wake the app, the app displays the call itself
 	Urgent bool // it withdraws the notification of a call, and must wake the device so that the ringing stops
 
 	// SoundFile is the same as Sound, but is set only if the sound is known to be a file in the app on every platform.
@@ -57,7 +57,8 @@ func (n *Notice) androidSound() string {
 }
 
 // Withdraws reports whether a kind of service can remove notifications, or wake the app to remove them. Web Push
-// cannot, because browsers must display something for every push. The other phone vendors' services cannot wake an app.
+// cannot, because browsers must display something for every push. Of the phone vendors' services, only "harmony"
+// qualifies: the others cannot wake an app.
 func Withdraws(kind string) bool {
 	return kind == "apns" || kind == "fcm" || kind == "harmony" || kind == "webhook"
 }

@@ -22,8 +22,8 @@ const (
 	maxOrigins = 100
 )
 
-// vapid signs Web Push requests (RFC 8292). A browser's subscription is permanently tied to the signing key that it was
-// created with.
+// vapid signs Web Push requests (RFC 8292). A browser's subscription is created for one signing key, and never works
+// with another key.
 type vapid struct {
 	key     *ecdsa.PrivateKey
 	public  string

@@ -24,7 +24,7 @@ const (
 	vivoKeys  = 10   // keys of custom data
 	vivoData  = 1024 // characters of custom data, counting keys and values
 
-	vivoMaxSingleSends    = 16      // limits concurrent requests for single tokens; more tokens share one "list message" (see sendList)
+	vivoMaxSingleSends    = 16      // limits concurrent single-token requests; a send to more tokens than this uses one "list message" instead (see sendList)
 	vivoListQuotaExceeded = "10252" // the daily quota of list messages is used up
 	vivoUnauthorized      = "10000"
 )
@@ -137,8 +137,9 @@ func (s *vivo) send(ctx context.Context, path, token string, message map[string]
 	return vivoAnswers(r, tokens, s.wall())
 }
 
-// call sends a request with a new request ID, because the service rejects a reused ID even if the first request failed.
-// A duplicate notification replaces the first one on the screen.
+// call sends a request. Every request gets a new request ID, even a retry, because the service rejects a reused ID even
+// if the first request failed. A retry can therefore deliver a notification twice, but the duplicate replaces the
+// original on the screen.
 func (s *vivo) call(ctx context.Context, path, token string, message map[string]any) (*reply, error) {
 	message["appId"], message["requestId"] = json.RawMessage(s.AppID), rand.Text()
 	return s.postJSON(ctx, s.host+path, http.Header{"Authtoken": {token}}, message)

@@ -130,8 +130,9 @@ func sealOnce(browser *subscriber, text []byte) ([]byte, error) {
 }
 
 // webpushAnswer maps the HTTP status to an answer. If the endpoint rejects the credentials, the outcome is a doubtful
-// [Dead] instead of [Credentials]. The reason is that clients choose the endpoints, and one endpoint must not stop the
-// others. If all endpoints reject the credentials, the [Guard] reports them as wrong.
+// [Dead] instead of [Credentials]. The reason is that clients choose the endpoints, and a rejection by one endpoint
+// must not stop pushes to the others. If all endpoints reject the credentials, the [Guard] reports that the credentials
+// are wrong.
 func webpushAnswer(r *reply) Answer {
 	a := Answer{Outcome: r.outcome(), After: r.after}
 	if a.Outcome == Sent {

@@ -40,8 +40,8 @@ type xiaomiCredentials struct {
 	// Blank replaces a variable whose value is empty once emoji are removed. Xiaomi does not accept emoji in variables.
 	// Default: 新消息 ("new message").
 	Blank string `json:"template_blank,omitempty"`
-	// Escaped URL-encodes the custom data a second time, as Xiaomi's documentation asks. Set it only for apps that
-	// expect this, since others expect plain JSON. Default: false.
+	// Escaped URL-encodes the custom data a second time, as Xiaomi's documentation specifies. Set it only for an app
+	// that expects the extra encoding, since other apps expect plain JSON. Default: false.
 	Escaped bool `json:"escaped_payload,omitempty"`
 }
 
@@ -180,7 +180,8 @@ func xiaomiAnswers(r *reply, tokens []Token) []Answer {
 		Bad string `json:"bad_regids"`
 	}
 	if json.Unmarshal(result.Data, &data) == nil && data.Bad != "" {
-		// This list is known only from third-party code, so the answer is marked as doubtful.
+		// The field bad_regids is known only from third-party code, so the answers for its tokens are marked as
+		// doubtful.
 		named := map[string]Answer{}
 		for token := range strings.SplitSeq(data.Bad, ",") {
 			named[token] = Answer{Outcome: Dead, Doubtful: true, Code: "bad_regids"}

@@ -210,6 +210,6 @@ func (l *serverConn) goAwayLocked(lastID uint32, code http2.ErrCode, reason stri
 	}
 }
 
-// closeSoon closes the connection after a short delay. That mimics TCP, where a client's writes still succeed until it
-// has noticed the close.
+// closeSoon closes the connection after a short delay. The delay mimics TCP, where a client's writes still succeed
+// until the client has noticed the close.
 func (l *serverConn) closeSoon() { time.AfterFunc(time.Millisecond, func() { _ = l.conn.Close() }) }

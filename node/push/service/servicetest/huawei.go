@@ -56,8 +56,8 @@ func (h *Huawei) answer(m *Maker, r *http.Request, body []byte) Reply {
 	return huaweiSendReply(tokens, illegal, map[string]any{"success": len(tokens) - len(illegal), "failure": len(illegal), "illegal_tokens": illegal})
 }
 
-// huaweiSendReply returns the response to a message of which no, all or some tokens were invalid. In the last case, msg
-// describes the failures.
+// huaweiSendReply returns the response to a message. The slice illegal holds the invalid tokens among the message's
+// tokens. If some but not all tokens are invalid, the response includes msg, which describes the failures.
 func huaweiSendReply(tokens, illegal []string, msg map[string]any) Reply {
 	switch len(illegal) {
 	case 0:

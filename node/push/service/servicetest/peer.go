@@ -30,9 +30,9 @@ type Trouble struct {
 	Unheard    bool // close the connection before processing the request
 	Unanswered bool // process the request, then close the connection without responding
 
-	// GoAway makes the APNs fake send an HTTP/2 GOAWAY frame with this reason. If the field Unheard is also set, the
-	// frame marks the request as unprocessed, so the client may resend it. If neither of the two fields above is set,
-	// the request gets its response.
+	// GoAway makes the APNs fake send an HTTP/2 GOAWAY frame with this reason. If Unheard is also set, the frame marks
+	// the request as unprocessed, so the client can safely resend the request. If neither Unheard nor Unanswered is
+	// set, the request still gets its response.
 	GoAway string
 	// Refused makes the APNs fake refuse the stream, as if the connection had too many requests.
 	Refused bool
