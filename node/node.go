@@ -76,7 +76,7 @@ type Node struct {
 	syncs  histogram.Histogram // fsync latency of the stores' logs
 	mux    *mux.Mux
 	meta   *cluster.Meta // the Raft group that holds the cluster's metadata; nil on an edge node
-	tables tableSource   // supplies the cluster table (that metadata)
+	tables tableSource   // supplies the cluster table, which is the cluster's metadata
 	shards *replicas.Set
 	router *route.Router
 	fanOut *fanout.Service
@@ -199,7 +199,7 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 		err = nil // the node was stopped during startup
 	}
 	n.serving.Store(false)
-	defer n.peerTasks.Close() // peer RPCs can start before their cleanup is registered in n.parts
+	defer n.peerTasks.Close() // peer RPCs can start before n.parts has the cleanup for n.peerTasks
 	return errors.Join(n.recovery.Record(err), n.parts.close())
 }
 

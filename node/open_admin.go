@@ -15,8 +15,8 @@ import (
 )
 
 // adminRoutes returns the HTTP routes of the admin API. An edge node (one that only serves clients) has just the health
-// checks. The function operator returns the app whose master key administers the cluster, and the dialer connects to
-// the apps' own servers.
+// checks. The function operator returns the app whose master key administers the cluster. The parameter servers is the
+// dialer for connections to the apps' own servers.
 func (n *Node) adminRoutes(operator func() wire.AppID, servers *outbound.Dialer) []admin.Route {
 	if n.cfg.isEdge() {
 		return admin.EdgeRoutes(admin.NewProbes(n.cfg.Node, n.cfg.Cluster, n.readiness, n.writeCheck))

@@ -51,7 +51,8 @@ func (n *Node) auditLog() *audit.Log {
 }
 
 // erase permanently erases a user or a conversation. It first replaces the user's id in the audit log with a pseudonym.
-// The order matters: the eraser ends by purging deleted data from the disks, which then includes the old audit entries.
+// The order matters, because the eraser ends by purging deleted data from the disks. With the pseudonym already
+// written, that purge also removes the old audit entries that had the real id.
 func (n *Node) erase(ctx context.Context, target state.Erasure) (adminapi.Erased, error) {
 	if err := n.auditLog().Pseudonymize(ctx, target.App, target.User); err != nil {
 		return adminapi.Erased{}, err

@@ -10,11 +10,12 @@ import (
 // cluster without a quorum can still report its problem.
 const leadersTimeout = 5 * time.Second
 
-// awaitLeaders waits until this node's copy of the cluster's metadata is current, and each of its replicas has a
+// awaitLeaders waits until this node's copy of the cluster's metadata is current, and each of the node's replicas has a
 // leader.
 //
-// Raft does not store the commit index. After a restart, the metadata can therefore lack changes that this node had
-// already applied, such as the revocation of a key.
+// The metadata needs the wait because Raft does not store the commit index. A restarted node does not apply its log
+// again until a leader reports that index. Until then, the metadata can lack changes that this node had already
+// applied, such as the revocation of a key.
 func (n *Node) awaitLeaders(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, leadersTimeout)
 	defer cancel()

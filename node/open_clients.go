@@ -17,8 +17,8 @@ const (
 	// drainSpread is the period over which a draining node (one that an operator is taking out of use) asks its clients
 	// to reconnect elsewhere. Spreading the requests keeps the clients from all reconnecting at once.
 	drainSpread = 2 * time.Second
-	// stopSpread is the corresponding period for a node that is shutting down. After the requests have been started,
-	// the node waits for reconnectGrace, so that clients have time to reconnect.
+	// stopSpread is the corresponding period for a node that is shutting down. After the node has begun asking its
+	// clients to reconnect, it waits for reconnectGrace, so that they have time to do so.
 	stopSpread, reconnectGrace = 300 * time.Millisecond, 100 * time.Millisecond
 )
 

@@ -27,8 +27,8 @@ import (
 )
 
 // newDelivery creates the parts for interceptors (which inspect messages before they are stored), push notifications
-// and event delivery. The replicas need these parts when they open, so the parts are created early. They use callbacks
-// to reach dependencies that open later.
+// and event delivery. These parts are created early, because a replica needs them as soon as it opens. Some
+// dependencies of these parts open later, and are therefore reached through callbacks.
 func (n *Node) newDelivery() {
 	host, dialer, logger := lazyHost(n.host), outbound.New(n.cfg.Webhooks...), n.env.Logger
 	n.interceptors = n.newInterceptors(dialer)
@@ -52,9 +52,9 @@ func (n *Node) newDelivery() {
 	})
 }
 
-// sinks returns each app's event sinks: the receivers of its events, such as webhooks and push services. They come from
-// the app's settings in the cluster table. It also drops the cached sinks of deleted apps. A new kind of sink is added
-// here.
+// sinks returns each app's event sinks: the receivers of the app's events, such as webhooks and push services. The
+// sinks are built from the app's settings in the cluster table. The method also drops the cached sinks of deleted apps.
+// To add a new kind of sink, extend this method.
 func (n *Node) sinks(table *cluster.Table, webhooks *webhook.Cache, reporters *interceptors.WordReporters) map[wire.AppID][]eventsink.Sink {
 	all := map[wire.AppID][]eventsink.Sink{}
 	for _, app := range table.Apps() {
@@ -100,8 +100,8 @@ func (n *Node) pushServices() *push.Options {
 	return &push.Options{Wall: n.env.Wall, Bases: n.cfg.Push, Dial: outbound.New(allowed...).DialContext}
 }
 
-// lazyHost forwards each call to the node's [frontendHost], which it looks up only then. It is for parts that are
-// created before the frontendHost is usable.
+// lazyHost forwards each call to the node's [frontendHost], which it looks up at the time of the call. It is for parts
+// that are created before the frontendHost is usable.
 type lazyHost func() frontendHost
 
 func (h lazyHost) Millis() int64 { return h().Millis() }

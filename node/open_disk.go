@@ -46,8 +46,8 @@ func (n *Node) serveReclaim(ctx context.Context, body []byte, stream *mux.Stream
 	peer.ServeStream(ctx, body, stream, n.reclaimer.Reclaim)
 }
 
-// serveKnownBackups merges another node's records of recent backups with this node's, and returns this node's. The
-// records determine how much Raft log is kept for point-in-time restores.
+// serveKnownBackups merges another node's records of recent backups into this node's records, and returns this node's
+// records. The records determine how much Raft log is kept for point-in-time restores.
 func (n *Node) serveKnownBackups(ctx context.Context, known reclaim.Backups) reclaim.Backups {
 	return n.reclaimer.Exchange(ctx, known)
 }

@@ -132,7 +132,7 @@ func (n *Node) currentGossip() cluster.Gossip {
 func (n *Node) watchAppChanges(ctx context.Context) error {
 	revoke := n.sessions.FollowKeys(func(t *cluster.Table) { n.lean.Renewed(t.App) })
 	return eachTable(n.tables, func(t *cluster.Table) {
-		if t.Keyless(n.cfg.Node) { // an edge node without keys gets a table without apps, which must not count as their deletion; see edges.KeySwitch
+		if t.Keyless(n.cfg.Node) { // an edge node without keys gets a table without apps, but the apps were not deleted; see edges.KeySwitch
 			return
 		}
 		revoke(t)
@@ -140,8 +140,8 @@ func (n *Node) watchAppChanges(ctx context.Context) error {
 	})(ctx)
 }
 
-// maySpeakLocally checks a user's permission to send against this node's replica, which may be stale. It is used only
-// by a bug that tests plant on purpose; see [operations.Dispatcher].
+// maySpeakLocally checks a user's permission to send. It reads this node's replica, which might be stale. It is used
+// only by a bug that tests plant on purpose; see [operations.Dispatcher].
 func (n *Node) maySpeakLocally(app wire.AppID, id wire.ConversationID, user wire.UserID) bool {
 	owner, _ := n.table().Route(wire.SlotOf(app, string(id)))
 	r := n.shards.Get(owner.Shard)

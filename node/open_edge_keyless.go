@@ -18,8 +18,8 @@ func (n *Node) tunneling() bool { return n.tunnels != nil && (n.keyless() || !n.
 // refreshApps refreshes this node's copy of the cluster's metadata, which lists the apps. On a keyless edge it returns
 // edges.ErrKeyless.
 //
-// An edge can lose its keys during a sign-in. Without that error, the sign-in would fail because its app is unknown,
-// and the client would give up instead of reconnecting.
+// An edge can lose its keys during a sign-in, and its metadata then lists no apps. Without edges.ErrKeyless, the
+// sign-in would fail with an unknown app, and the client would give up instead of reconnecting.
 func (n *Node) refreshApps(ctx context.Context) error {
 	if err := n.tables.Refresh(ctx); err != nil || !n.keyless() {
 		return err

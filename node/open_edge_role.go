@@ -73,9 +73,9 @@ func (n *Node) followCluster(ctx context.Context) error {
 	return n.openEdgeFiles(secrets)
 }
 
-// openEdgeFiles opens an edge's file stores, which forward all content to the storage nodes or to the S3 bucket. The
-// local store that they require is an empty one in memory, which reports that it is full. If the edge was given no
-// secrets, nothing is opened.
+// openEdgeFiles opens an edge's file stores, which forward all content to the storage nodes or to the S3 bucket. File
+// stores require a local store, so the edge supplies an empty one in memory that always reports being full. If the edge
+// was given no secrets, nothing is opened.
 func (n *Node) openEdgeFiles(secrets edges.Secrets) error {
 	if secrets.Withheld {
 		return nil
@@ -117,8 +117,8 @@ func (n *Node) startEdgeJobs(context.Context) error {
 	return nil
 }
 
-// refuseClients immediately reports to all nodes that this edge accepts no clients. Otherwise other nodes could send
-// the clients that leave this edge back to it. It does nothing on a storage node.
+// refuseClients immediately reports to all nodes that this edge accepts no clients. Without the report, other nodes
+// might send this edge's departing clients back here. On a storage node, refuseClients does nothing.
 func (n *Node) refuseClients() {
 	if n.balancer != nil {
 		n.balancer.Report(edges.Report{})

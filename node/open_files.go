@@ -51,7 +51,7 @@ func (n *Node) openFiles(context.Context) error {
 }
 
 // restoredCopies returns the records of which apps were restored from another cluster's backup. Such an app shares its
-// files in the bucket with the original.
+// files in the S3 bucket with the original app in that other cluster.
 func (n *Node) restoredCopies(log *audit.Log) *filestore.Copies {
 	return &filestore.Copies{Objects: func() data.Store { return n.shardClient.Objects() }, Table: n.table, Audit: log}
 }

@@ -88,8 +88,9 @@ func (n *Node) web() WebHandlers {
 
 // appRoutes returns the routes that access an app's data, other than those of LeanCloud's REST API.
 //
-// Apart from that API, these are the only routes that a storage node serves to the clients of a keyless edge. Such an
-// edge may be restricted to certain apps, and each route must enforce that restriction; see package edgescope.
+// Apart from that API, these are the only routes that a storage node serves to the clients of a keyless edge (a
+// client-only node without app keys). Such an edge can be restricted to certain apps, and each route must enforce that
+// restriction; see package edgescope.
 func (n *Node) appRoutes() []admin.Route { return append(n.serverAPIRoutes(), n.attachmentRoute()) }
 
 // routes returns all HTTP routes outside LeanCloud's REST API.

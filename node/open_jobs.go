@@ -55,7 +55,8 @@ func (n *Node) startJobs(context.Context) error {
 }
 
 // newDataJobs creates the parts for backup, restore, erasure and the deletion of apps. It also creates the membership
-// replayer, which repairs users' conversation lists after a data loss or a restore. It starts none of them.
+// replayer, which repairs users' conversation lists after a data loss or a restore. None of these parts is started
+// here.
 func (n *Node) newDataJobs() {
 	shards, logger := n.shardClient, n.env.Logger
 	n.memberReplay = memberreplay.New(n.table, shards.AskSlot, n.router, logger)

@@ -31,7 +31,7 @@ type JoinRequest struct {
 	Lost   bool          `json:"lost,omitempty"` // the machine is an existing member that has lost its data directory
 	Role   string        `json:"role,omitempty"` // the role that the token must be for; empty: any
 
-	provenRole string // if the machine has proved that it knows a role's join secret: that role; it then needs no token
+	provenRole string // the role whose join secret the machine has proved that it knows; if set, no token is needed
 }
 
 // Welcome is the response to a [JoinRequest].
@@ -104,8 +104,8 @@ func (n *Node) serveJoin(ctx context.Context, request []byte, provenRole string)
 	return w, err
 }
 
-// redeemToken adds a node to the cluster. It returns the new node's configuration, which is a copy of this node's
-// without the paths, listen addresses and other machine-specific values.
+// redeemToken adds a node to the cluster, and returns the new node's configuration. That configuration is a copy of
+// this node's configuration, without the paths, listen addresses and other machine-specific values.
 func (n *Node) redeemToken(ctx context.Context, r *JoinRequest) (Config, error) {
 	joiner := r.Node.node()
 	id, err := n.admit(ctx, r)

@@ -21,7 +21,7 @@ func (n *Node) runRebalancing() {
 	n.parts.run("leader balancing", n.leaders.Run)
 	n.parts.run("raft reconfiguration", rebalance.NewReconfigurer(n.meta, n.shards, n.status.Nodes, n.status.Neighbours, logger).Run)
 	n.parts.run("planner", n.planner.Run)
-	n.links.OnUnreachable(n.planner.Wake) // in a large, healthy cluster the planner polls rarely, so it would notice a failure late
+	n.links.OnUnreachable(n.planner.Wake) // without this wake-up the planner would notice a failure late, because it polls rarely in a large, healthy cluster
 }
 
 // runScrubs starts the periodic scrubs, which read all data back from the disks and compare the replicas.

@@ -73,8 +73,8 @@ func (n *Node) openMux(ctx context.Context) error {
 // stopAsCopy stops this process because another process is running as the same node. It closes the connections to peers
 // at once, so that this process cannot vote during its shutdown.
 //
-// The error is a SetupError, which signals that a supervisor must not restart this process. A restarted copy would take
-// the original's place as soon as the original restarts.
+// The error is a SetupError, which signals that a supervisor must not restart this process. If this duplicate process
+// kept being restarted, it would take the original process's place as soon as the original restarted.
 func (n *Node) stopAsCopy(cause error) {
 	err := startup.SetupErrorf("%w: %s", cause, startup.CopyAdvice(n.cfg.Dir, n.cfg.isEdge()))
 	n.parts.fail(err)
@@ -82,8 +82,8 @@ func (n *Node) stopAsCopy(cause error) {
 	n.marks.Disconnect()
 }
 
-// raftNetwork returns the network that carries Raft messages. It exchanges them with a peer only after a handshake has
-// confirmed that this node's disk is not an old copy.
+// raftNetwork returns the network that carries Raft messages. The network exchanges messages with a peer only after a
+// handshake has confirmed that this node's disk is not an old copy.
 func (n *Node) raftNetwork() raftnet.Network {
 	var net raftnet.Network = n.mux
 	if n.env.Raft != nil {

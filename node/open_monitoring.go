@@ -39,7 +39,7 @@ func (n *Node) openHealth(context.Context) error {
 }
 
 // survey returns the part of "quorate doctor" that connects to the nodes' advertised addresses, to find out which
-// process responds there. It returns nil in a simulator, which has no sockets.
+// process responds at each address. It returns nil in a simulator, which has no sockets.
 func (n *Node) survey() *doctor.Survey {
 	if _, onMachine := n.env.Nodes.(*tlsNetwork); !onMachine {
 		return nil
@@ -76,8 +76,8 @@ func (n *Node) process() *monitor.Process {
 	}
 }
 
-// openMetrics starts sampling the node's rates and latencies. If listen.metrics is set, it also serves Prometheus
-// metrics and pprof profiles there.
+// openMetrics starts sampling the node's rates and latencies. If the setting listen.metrics has an address, it also
+// serves Prometheus metrics and pprof profiles at that address.
 func (n *Node) openMetrics(ctx context.Context) error {
 	n.runActivity()
 	if n.cfg.Listen.Metrics == "" {

@@ -27,8 +27,8 @@ func (n *Node) newStoreGuards() {
 	})
 }
 
-// loadMarks reads the disk marks before peers can request them. Marks are increasing counters that nodes exchange, to
-// detect a node that runs on an old copy of its disk.
+// loadMarks reads the disk marks before peers can request them. Marks are increasing counters. Nodes exchange their
+// marks to detect a node that runs on an old copy of its disk.
 func (n *Node) loadMarks(context.Context) error {
 	err := n.marks.Load()
 	if errors.Is(n.recovery.Record(err), ErrDamaged) {

@@ -20,8 +20,8 @@ import (
 // tunnels to other storage nodes.
 const tunnelDrainInterval = time.Second
 
-// openTunnels starts a storage node's tunnel server. An edge node that has no app keys cannot authenticate clients. It
-// passes each client's connection to a storage node, on a stream that is called a tunnel.
+// openTunnels starts a storage node's tunnel server. An edge node that has no app keys cannot authenticate clients.
+// Such an edge passes each client's connection to a storage node, on a stream that is called a tunnel.
 func (n *Node) openTunnels(newSession func(transport.ClientConn) *session.Session, web http.Handler) {
 	n.tunneled = tunnel.NewServer(tunnel.ServerOptions{
 		Table: n.table, BaseURL: n.baseURL, Isolated: n.links.Isolated, Grace: presence.Lease, Logger: n.env.Logger,
@@ -48,8 +48,8 @@ func (n *Node) draining() bool {
 	return own.State == cluster.NodeDraining
 }
 
-// drainsTunnels reports whether this node is draining and another storage node can take over its tunnels. If no other
-// node can, this node keeps serving them.
+// drainsTunnels reports whether this node is draining and another storage node can take over this node's tunnels. If no
+// other node can, this node keeps serving the tunnels.
 func (n *Node) drainsTunnels() bool {
 	return n.draining() && slices.ContainsFunc(n.table().Nodes(), func(other cluster.Node) bool {
 		return other.State == cluster.NodeJoined && n.mux.Connect(other.ID).Connected

@@ -16,7 +16,8 @@ import (
 )
 
 // This file has the handlers of the RPCs between nodes, which [Node.peerTable] lists. That list is built before most
-// parts of the node exist. So each handler is a thin method that reads its part from the Node only when it is called.
+// parts of the node exist, so it cannot refer to those parts directly. Each handler is therefore a thin method that
+// looks up the part in the Node when an RPC arrives.
 
 func (n *Node) servePropose(body []byte, reply func([]byte, error)) {
 	n.router.ServePropose(body, reply)

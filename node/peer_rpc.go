@@ -9,7 +9,8 @@ import (
 )
 
 // peerTable returns every RPC between nodes, with its rules and its handler. Storage nodes hold the data, and may call
-// every method. Edge nodes only serve clients, and the field Callers says which methods they may call.
+// every method. Edge nodes only serve clients. The field Callers of each method says which edge nodes may call that
+// method.
 func (n *Node) peerTable() peer.Table {
 	return peer.Table{
 		// Even keyless edges, which are not trusted with the apps' keys, may call these methods. Read the comment of
@@ -22,8 +23,8 @@ func (n *Node) peerTable() peer.Table {
 		route.MethodEdgeCerts: {Callers: peer.AllNodes, Handle: n.fromEdgeService((*edges.Service).Certificates)},
 		route.MethodEdgeLoad:  {Callers: peer.AllNodes, OnEdges: true, Handle: n.serveEdgeLoad},
 
-		// Edges that have the apps' keys use these methods to serve their clients. For a command or a query, the guard
-		// (see peerGuard) also checks that edges may send that kind.
+		// Edges that have the apps' keys use these methods to serve their clients. The guard (see peerGuard) also
+		// checks each command or query, because edges are allowed to send only certain kinds.
 		route.MethodPropose:     {Callers: peer.EdgesWithKeys, Inline: n.servePropose},
 		route.MethodQuery:       {Callers: peer.EdgesWithKeys, Handle: n.serveQuery},
 		route.MethodTail:        {Callers: peer.EdgesWithKeys, Stream: n.serveTail},

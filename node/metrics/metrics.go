@@ -82,8 +82,8 @@ func (collector) Describe(chan<- *prometheus.Desc) {}
 // Collect implements [prometheus.Collector].
 func (c collector) Collect(out chan<- prometheus.Metric) { c(&Values{out}) }
 
-// Handler returns the metrics endpoint. It serves the values that read reports, and the standard Go runtime and process
-// metrics.
+// Handler returns the metrics endpoint. It serves the values that the callback read reports, and the standard Go
+// runtime and process metrics.
 func Handler(read func(*Values)) http.Handler {
 	all := prometheus.NewRegistry()
 	all.MustRegister(collector(read), collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))

@@ -9,8 +9,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Watch reports stored messages to the moderators if they contain words from an app's "report" word list. It is an
-// event sink, so it does not delay senders and misses no message when a node fails.
+// Watch reports stored messages to the moderators if the messages contain words from an app's "report" word list. Watch
+// is an event sink: it receives each message from the event log, after the message is stored. It therefore does not
+// delay senders, and misses no message when a node fails.
 type Watch struct {
 	listCache
 

@@ -9,7 +9,7 @@
 // Invariants:
 //
 //   - Once a node has seen a change of a list, it filters every later message with the new list.
-//   - Reporting is idempotent. A message gets one report per reporting user, and one from the word list for each of its
-//     versions.
+//   - Reporting is idempotent. A message gets one report per reporting user. The word list makes one report for each
+//     version of the message.
 //   - A report is decided only once, and records who decided it.
 package moderation

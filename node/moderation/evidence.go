@@ -13,8 +13,9 @@ import (
 )
 
 // A hold keeps the files of a reported message from being deleted until a moderator has decided the report. A report
-// and its files are in different shards, so they cannot be written atomically. The report is written first. So if a
-// hold has no pending report, it is always safe to release the hold.
+// and its hold are in different shards, so they cannot be written atomically. The report is written first, so a hold
+// never exists before its report. A hold without a pending report therefore belongs to a report that was decided or
+// erased, and is always safe to release.
 
 // FileHolder places and releases holds on files.
 type FileHolder interface {

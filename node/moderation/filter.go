@@ -16,8 +16,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// CodeHidden is the code that the LeanMessage protocol uses for a message that had words replaced, or was refused
-// because of them.
+// CodeHidden is the code that the LeanMessage protocol uses for a message that contained listed words. Either those
+// words were replaced, or the message was refused.
 const CodeHidden = -4408
 
 const (
@@ -85,8 +85,8 @@ func (f *Filter) Allows(ctx context.Context, document []byte) (bool, error) {
 	return list.CheckBody("", whole).Action == 0, nil
 }
 
-// check checks a message body. It takes the content type as a message stores it, and converts that to the type that
-// clients see. A body that may have been streamed is also checked as Markdown.
+// check checks a message body against a word list. The argument contentType is the message's stored type, which check
+// converts to the type that clients see. A body that might have been streamed is also checked as Markdown.
 func check(list *words.List, contentType string, body []byte, mayBeStreamed bool) words.Checked {
 	if mayBeStreamed {
 		return list.CheckMarkdown(state.ShownType(contentType), body)
@@ -94,7 +94,7 @@ func check(list *words.List, contentType string, body []byte, mayBeStreamed bool
 	return list.CheckBody(state.ShownType(contentType), body)
 }
 
-// listCache holds an app's compiled word list, and reloads it when the settings select another.
+// listCache holds an app's compiled word list, and reloads it when the settings select another list.
 type listCache struct {
 	lists   func() Lists
 	app     wire.AppID

@@ -29,8 +29,8 @@ const (
 var ErrTooLarge = errors.New("the word list is too large")
 
 // Lists stores the word lists of apps. A list is immutable. It is compressed and split into parts. Each part is stored
-// in its own object, in a secret field that clients cannot read. An app setting selects the active list, so every node
-// notices a change.
+// in its own object, in a secret field that clients cannot read. An app setting selects the active list. Changing the
+// words means storing a new list and updating that setting, so every node notices the change.
 type Lists struct{ Store data.Store }
 
 // listRef identifies a stored list. Its string form is the value of the setting.

@@ -10,8 +10,8 @@ import (
 // FiltersNames implements [gate.NameFilter].
 func (*Filter) FiltersNames() {}
 
-// filterNames replaces the words of a list with stars in each of the names, in place. It returns false if a name
-// contains a word that must be refused.
+// filterNames replaces each listed word in the names with stars, in place. It returns false if a name contains a word
+// that must be refused.
 func filterNames(list *words.List, names []string) bool {
 	for i, name := range names {
 		v := list.Check(name)
@@ -29,7 +29,7 @@ func filterConversationName(list *words.List, a *gate.Act) bool {
 	var attributes map[string]json.RawMessage
 	var name string
 	if json.Unmarshal(a.Attributes, &attributes) != nil || json.Unmarshal(attributes["name"], &name) != nil {
-		return true // there is no name, or the request is refused as malformed
+		return true // there is no name, or the attributes are malformed and the request will be refused elsewhere
 	}
 	v := list.Check(name)
 	if v.Action == words.Replace {

@@ -54,8 +54,8 @@ type Reported struct {
 	Files  []string    `json:"files,omitempty"`  // the IDs of the files that it refers to
 }
 
-// Verdict is the outcome of a report. For a reported user, Keep dismisses the report, and Remove upholds it without any
-// other effect.
+// Verdict is the outcome of a report. For a report about a user, Keep dismisses the report, and Remove upholds the
+// report but has no other effect.
 type Verdict string
 
 // The verdicts.
@@ -94,7 +94,8 @@ const (
 )
 
 // Make stores a report about a message, and returns the report. It also places a hold on the message's files, which
-// keeps them until the decision. A repeated report returns the existing one.
+// keeps the files from being deleted until the report is decided. If the same report was made before, Make returns the
+// existing report.
 func (r Reports) Make(ctx context.Context, app wire.AppID, report *Report, m *state.Message) (*Report, error) {
 	full := *report
 	full.Message = Reported{ID: m.ID, From: m.From, Timestamp: m.Sent(), ContentType: m.ContentType}
@@ -114,7 +115,7 @@ func (r Reports) Make(ctx context.Context, app wire.AppID, report *Report, m *st
 	return stored, r.hold(ctx, app, stored, m.Seq)
 }
 
-// create stores a report and returns it, or returns the one that already has its id.
+// create stores a report and returns it. If a report with the same ID exists, create returns that report instead.
 func (r Reports) create(ctx context.Context, app wire.AppID, report *Report) (*Report, error) {
 	document, err := json.Marshal(report)
 	if err != nil {

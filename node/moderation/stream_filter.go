@@ -9,8 +9,8 @@ import (
 )
 
 // checkMessage checks a message's body against a word list. A streamed message arrives in pieces, and only its new text
-// is checked. If the end of that text cannot be judged yet, checkMessage withholds it until the next piece. For
-// example, a listed "ass" may become the harmless "assistant", and "cof" may become a listed "coffee".
+// is checked. If the end of that text cannot be judged yet, checkMessage withholds the end until the next piece
+// arrives. For example, a listed "ass" might become the harmless "assistant", and "cof" might become a listed "coffee".
 func checkMessage(list *words.List, a *gate.Act) words.Checked {
 	m, s := &a.Message, a.Message.Stream
 	if s == nil {
@@ -22,7 +22,8 @@ func checkMessage(list *words.List, a *gate.Act) words.Checked {
 	}
 	v := list.CheckAppend(state.ShownType(m.ContentType), string(m.Body), s.Shown)
 	c := words.Checked{Action: v.Action, Body: []byte(v.Text)}
-	// If the text has become valid JSON, clients decode it, and its escapes can spell a word.
+	// If the text has become valid JSON, clients will decode it. JSON escapes can then spell a listed word that the
+	// check above has missed.
 	if json.Valid(c.Body) && check(list, m.ContentType, c.Body, true).Action >= words.Replace {
 		c.Action = words.Refuse
 	}

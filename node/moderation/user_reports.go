@@ -26,8 +26,8 @@ type ReportedUser struct {
 	Avatar string      `json:"avatar,omitempty"`
 }
 
-// ReportUser stores a report about a user, and returns it. It returns the reporter's earlier report instead if that
-// report is still pending, or if this call is a retry of it.
+// ReportUser stores a report about a user, and returns the report. It returns the reporter's earlier report instead if
+// the earlier report is still pending, or if this call is a retry (see retryWindow).
 func (r Reports) ReportUser(ctx context.Context, app wire.AppID, by wire.UserID, user ReportedUser, reason string) (*Report, error) {
 	// The moderators' tools, and the code that erases a user's data, look for the reported user in Message.From.
 	report := &Report{By: by, Reason: reason, At: r.Millis(), Message: Reported{From: user.ID}, User: &user}

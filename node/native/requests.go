@@ -56,15 +56,15 @@ func RefusedByGate(op string, r *gate.Refusal) *wire.Error {
 // StoredType returns the content type to store for a message. An empty type becomes the type for plain content.
 func StoredType(contentType string) string { return protocol.StoredType(contentType) }
 
-// Translate converts a request into an encoded command. It calls adjust so that the caller can change the command
-// before it is encoded. The result ok is false if the request does not map to a single command.
+// Translate converts a request into an encoded command. Before encoding, it passes the command to the callback adjust,
+// which is allowed to change the command. The result ok is false if the request does not map to a single command.
 func Translate(a Asker, req *pb.Request, adjust func(kernel.Command)) (change Change, ok bool, err error) {
 	return operations.Translate(a, req, adjust)
 }
 
 // Asks validates and routes a query. The result root is the conversation or user whose shard serves the query. The
-// result atLeast is the offset in root's event log that a replica must have reached to serve it. An offset of 0
-// requires a linearizable read.
+// result atLeast is the offset in root's event log that a replica must have reached to serve the query. An offset of 0
+// means that the query requires a linearizable read.
 func Asks(a Asker, req *pb.Request) (root string, atLeast wire.Offset, err error) {
 	return operations.Route(a, req)
 }
@@ -87,8 +87,8 @@ func Answer(op string, req *pb.Request, r kernel.Result) *pb.Response {
 	return operationOf(req).ResponseTo(op, req, r)
 }
 
-// Passed is called after the interceptors have accepted a request. It copies their changes to the message from a back
-// into req.
+// Passed is called after the interceptors have accepted a request. The interceptors might have changed the message in
+// the [gate.Act]. Passed copies those changes back into req.
 func Passed(a *gate.Act, req *pb.Request) { operationOf(req).Rewrite(a, req) }
 
 // operationOf returns the operation of a request, or an empty operation if there is none.

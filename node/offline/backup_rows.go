@@ -21,8 +21,8 @@ const frameBytes = 256 << 10
 
 func (r replica) slots() wire.SlotRange { return wire.SlotRange{First: r.First, Last: r.Last} }
 
-// write writes the replica's rows to w as backup frames. The rows are as of the end of the replica's Raft log. If the
-// log has entries that were not yet applied to the state on disk, they are applied to a temporary copy.
+// write writes the replica's rows to w as backup frames. The rows are as of the end of the replica's Raft log. Log
+// entries that were not yet applied to the state on disk are applied to a temporary copy of that state.
 func (r replica) write(ctx context.Context, w io.Writer) error {
 	if r.Beyond == 0 {
 		return r.writeRows(ctx, w, r.store.stores.State())
@@ -30,8 +30,8 @@ func (r replica) write(ctx context.Context, w io.Writer) error {
 	return r.withReplayedCopy(ctx, func(_ *state.State, db *pebble.DB) error { return r.writeRows(ctx, w, db) })
 }
 
-// ReadState calls read with a temporary copy of a shard's state. The copy includes all entries of the shard's Raft log,
-// although the last ones may never have been committed. The parameter sh must come from [Store.Contents].
+// ReadState calls read with a temporary copy of a shard's state. All entries of the shard's Raft log are applied to the
+// copy, although the last entries might never have been committed. The parameter sh must come from [Store.Contents].
 func (s *Store) ReadState(ctx context.Context, sh Shard, read func(*state.State) error) error {
 	return replica{Shard: sh, store: s}.withReplayedCopy(ctx, func(st *state.State, _ *pebble.DB) error { return read(st) })
 }

@@ -22,9 +22,9 @@ import (
 
 // BackupSource implements [backup.Source] for the directories of stopped nodes of one cluster.
 //
-// It takes each shard from the replica that Raft would elect: the one whose log ends in the highest term, or the
-// longest such log if there is a tie. If the directories include a quorum of the shard's replicas, that replica has
-// every acknowledged command.
+// It takes each shard from the replica that Raft would elect. That is the replica whose log ends in the highest term.
+// If there is a tie, the longest log wins. If the directories include a quorum of the shard's replicas, the chosen
+// replica has every acknowledged command.
 type BackupSource struct {
 	stores []*Store
 	table  *cluster.Table // the newest copy of the cluster's metadata among the stores
@@ -100,8 +100,8 @@ func (r replica) compare(other replica) int {
 
 // Copy implements [backup.Source]. It refuses directories that are older than the previous backup.
 //
-// The backup records no Raft index for its shards. The last entries of a stopped node's log may never be committed, so
-// a later backup must not continue from them.
+// The backup records no Raft index for its shards. The last entries of a stopped node's log might never be committed,
+// so a later backup must not continue from those entries.
 func (b *BackupSource) Copy(ctx context.Context, after []backup.Shard) (io.ReadCloser, error) {
 	catalog := backup.CatalogOf(b.table)
 	catalog.Time, catalog.Offline = b.wall().UTC(), true
@@ -151,23 +151,23 @@ func (b *BackupSource) replicas(sh cluster.Shard) (all []replica, _ error) {
 		if !holds(ledger, sh.Life()) {
 			continue
 		}
-		switch one, err := s.shard(sh); {
+		switch info, err := s.shard(sh); {
 		case err != nil:
 			return nil, preferInUse(s.dir, fmt.Errorf("read shard %d in %s: %w", sh.ID, s.dir, err))
-		case one.Differs != nil && !one.Differs.Trusted:
+		case info.Differs != nil && !info.Differs.Trusted:
 			b.logf(`shard %d: the replica in %s has diverged and is not used; see "quorate store trust --help"`, sh.ID, s.dir)
-		case one.LogFirst > one.Applied+1:
+		case info.LogFirst > info.Applied+1:
 			b.logf("shard %d: the replica in %s is incomplete and is not used", sh.ID, s.dir)
-		case one.Applied > 0 || one.LogLast > 0:
-			all = append(all, replica{one, s})
+		case info.Applied > 0 || info.LogLast > 0:
+			all = append(all, replica{info, s})
 		}
 	}
 	return all, nil
 }
 
-// holds reports whether, according to its ledger (its inventory of replicas), a directory has the rows and log of the
-// given Raft group. The shard ID is not enough, because a child of a split or merge may reuse its parent's ID. A
-// directory without a ledger is from a release that had no splits or merges.
+// holds reports whether a directory has the rows and log of the given Raft group. It consults the ledger l, which is
+// the directory's inventory of replicas. The shard ID is not enough to identify the group, because a child of a split
+// or merge can reuse its parent's ID. A directory without a ledger is from a release that had no splits or merges.
 func holds(l *holding.Ledger, life cluster.Life) bool {
 	if l.Index == 0 {
 		return life.Since == 0
@@ -176,8 +176,8 @@ func holds(l *holding.Ledger, life cluster.Life) bool {
 		!slices.ContainsFunc(l.Heirs, func(h holding.Heir) bool { return h.Life == life })
 }
 
-// choose returns the most advanced of the given replicas. It warns if the shard's other replicas form a quorum, because
-// they could have committed writes that none of the given ones has.
+// choose returns the most advanced of the given replicas. It warns if the shard's remaining replicas, which were not
+// given, form a quorum. That quorum might have committed writes that none of the given replicas has.
 func (b *BackupSource) choose(sh cluster.Shard, all []replica) replica {
 	best, voters, seen := slices.MaxFunc(all, replica.compare), sh.Placement.Voters, 0
 	for _, r := range all {

@@ -6,8 +6,9 @@
 //
 //   - Nothing is written to the directory, except by [Trust]. The directory is opened through a file system that
 //     refuses writes, so the disk may be mounted read-only.
-//   - The directory of a running node is refused, except by [Keys]. A node can start on a directory that is being read,
-//     because this package holds locks only for less time than a starting node waits for them.
+//   - The directory of a running node is refused, except by [Keys]. A node can start on a directory that is being read.
+//     A starting node waits some time for the directory's locks, and this package never holds a lock for that long.
 //   - The state on disk reflects the Raft log up to some entry. Later messages are found by applying the rest of the
-//     log in memory. The end of a log may never have been committed, so the result says where that part begins.
+//     log in memory. The end of a log might never have been committed, so [History] says which messages come from the
+//     log.
 package offline

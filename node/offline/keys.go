@@ -18,8 +18,9 @@ type AppKeys struct {
 	Operator  bool       `json:"operator,omitempty"` // this is the operator app, whose master key administers the cluster
 }
 
-// Keys reads the keys of an app from a node's directory. The node may be running. If id is empty, Keys returns the keys
-// of the operator app. If the cluster has no operator app either, it returns the keys of all apps.
+// Keys reads the keys of an app from a node's directory. The node is allowed to be running. If id is empty, Keys
+// returns the keys of the operator app. If id is empty and the cluster has no operator app, it returns the keys of all
+// apps.
 func Keys(dir string, id wire.AppID) (found []AppKeys, _ error) {
 	table, err := currentTable(dir)
 	if err != nil {

@@ -62,7 +62,7 @@ func (s *Store) historyOf(app wire.AppID, id wire.ConversationID) (*History, err
 	h := &History{App: app, id: id, rows: rows, from: 1}
 	h.state, err = state.Open(rows, sh.Slots(), state.Options{})
 	if err == nil {
-		if c, err := h.state.Conversation(app, id); err == nil { // otherwise its creation may still be in the log
+		if c, err := h.state.Conversation(app, id); err == nil { // if the lookup fails, the conversation's creation might still be in the unapplied part of the log
 			h.Flushed = c.LastSeq
 		}
 		err = s.replay(h.state, sh.ID, func(entry []byte) ([]byte, error) { return filterEntry(slot, entry) })
@@ -79,8 +79,8 @@ func (s *Store) historyOf(app wire.AppID, id wire.ConversationID) (*History, err
 }
 
 // copySlot copies the rows of one slot (the hash bucket that contains the conversation) into an in-memory store. It
-// also copies the shard's record, the row with the last applied index, so that the rest of the Raft log can be applied
-// to the copy.
+// also copies the shard's record, which is the row that holds the last applied index. That index is needed to apply the
+// rest of the Raft log to the copy.
 func (s *Store) copySlot(sh cluster.Shard, slot wire.Slot) (*pebble.DB, error) {
 	rows, err := pebble.Open("", &pebble.Options{FS: vfs.NewMem(), DisableWAL: true, Logger: silentLogger{}})
 	if err != nil {
@@ -140,8 +140,9 @@ func (s *Store) replay(st *state.State, id wire.ShardID, filter func(entry []byt
 }
 
 // filterEntry removes from a Raft log entry the commands that cannot affect the given slot. The entry is returned even
-// if no command remains, because it still advances the shard's time. Commands that cover several slots, such as those
-// that fire due timers, are kept. In the copy, they simply find no rows of other slots.
+// if no command remains, because an empty entry still advances the shard's time. Commands that cover several slots,
+// such as those that fire due timers, are kept. They are harmless, because the copy that copySlot makes has no rows of
+// other slots.
 func filterEntry(slot wire.Slot, entry []byte) ([]byte, error) {
 	stamp, commands, err := kernel.DecodeEntry(entry)
 	if err != nil {
@@ -176,7 +177,7 @@ func (h *History) Next() ([]*state.Message, error) {
 // Close frees the memory.
 func (h *History) Close() error { return h.rows.Close() }
 
-// silentLogger discards the log messages of a temporary store. Errors are still returned by the calls.
+// silentLogger discards the log messages of a temporary store. The store's methods still return their errors.
 type silentLogger struct{}
 
 // Infof implements pebble.Logger.

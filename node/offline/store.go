@@ -101,45 +101,45 @@ func (s *Store) Contents() (Contents, error) {
 		c.Apps = append(c.Apps, s.table.Apps()[i].ID)
 	}
 	for _, sh := range s.table.Shards() {
-		one, err := s.shard(sh)
+		info, err := s.shard(sh)
 		if err != nil {
 			return c, preferInUse(s.dir, fmt.Errorf("read shard %d: %w", sh.ID, err))
 		}
-		if one.Applied > 0 || one.LogLast > 0 {
-			c.Shards = append(c.Shards, one)
+		if info.Applied > 0 || info.LogLast > 0 {
+			c.Shards = append(c.Shards, info)
 		}
 	}
 	return c, nil
 }
 
 func (s *Store) shard(sh cluster.Shard) (Shard, error) {
-	one := Shard{ID: sh.ID, First: sh.First, Last: sh.Last}
+	info := Shard{ID: sh.ID, First: sh.First, Last: sh.Last}
 	record, err := s.record(sh.Slots())
 	if err != nil {
-		return one, err
+		return info, err
 	}
-	one.Applied, one.StateTerm, one.Chain = record.Applied, record.Term, fmt.Sprintf("%016x", record.Chain)
+	info.Applied, info.StateTerm, info.Chain = record.Applied, record.Term, fmt.Sprintf("%016x", record.Chain)
 	log, err := s.stores.Group(uint32(sh.ID))
 	if err != nil {
-		return one, err
+		return info, err
 	}
-	if one.Term, err = log.GetUint64([]byte("CurrentTerm")); err != nil {
-		return one, err
+	if info.Term, err = log.GetUint64([]byte("CurrentTerm")); err != nil {
+		return info, err
 	}
-	if one.Differs, err = shard.ReadDifference(log); err != nil {
-		return one, err
+	if info.Differs, err = shard.ReadDifference(log); err != nil {
+		return info, err
 	}
-	one.LogFirst, _ = log.FirstIndex() // reads from memory, and cannot fail
-	one.LogLast, _ = log.LastIndex()
-	if one.LogLast > 0 {
+	info.LogFirst, _ = log.FirstIndex() // reads from memory, and cannot fail
+	info.LogLast, _ = log.LastIndex()
+	if info.LogLast > 0 {
 		var last raft.Log
-		if err := log.GetLog(one.LogLast, &last); err != nil {
-			return one, err
+		if err := log.GetLog(info.LogLast, &last); err != nil {
+			return info, err
 		}
-		one.LogTerm = last.Term
+		info.LogTerm = last.Term
 	}
-	one.Beyond = one.LogLast - min(one.LogLast, one.Applied)
-	return one, nil
+	info.Beyond = info.LogLast - min(info.LogLast, info.Applied)
+	return info, nil
 }
 
 // record reads the bookkeeping row of the shard with the given slots (hash buckets). The row has the index of the last

@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// Anybody can put any phone number or e-mail address on an account. This file calls both an "address", and decides who
-// controls the account once the real owner of an address appears. The parameter column names the account's field that
-// holds the address: columnPhone or columnEmail.
+// Anybody can put any phone number or e-mail address on an account. In this file, "address" means either of the two.
+// The file decides who controls the account once the real owner of an address appears. In all functions, the parameter
+// column names the account's field that holds the address: columnPhone or columnEmail.
 
 // isProven reports whether the account's user has proved that they own an address, either by verifying it while signed
 // in or by signing in with it. A verification without a session does not count.
@@ -21,7 +21,7 @@ func isProven(o *data.Object, column string) bool {
 	return string(o.Columns[verifiedColumn(column)]) == "true" && (clicked == nil || string(clicked) != string(o.Columns[column]))
 }
 
-// isDisputed reports whether an address was proved by somebody who may no longer be the account's user. A disputed
+// isDisputed reports whether an address was proved by somebody who might no longer be the account's user. A disputed
 // address gives no access until the current user proves it again.
 func isDisputed(o *data.Object, column string) bool {
 	disputed := o.Secrets[secretDisputed+column]
@@ -29,8 +29,8 @@ func isDisputed(o *data.Object, column string) bool {
 }
 
 // signInByPhone signs in a caller who has proved that they own the account's phone number. If the caller also has the
-// account's session or password, they are its current user. Otherwise they may take the account over: see
-// [draft.takeOver].
+// account's session or password, they are its current user. Otherwise the sign-in can take the account over from its
+// current user: see [draft.takeOver].
 func (p *People) signInByPhone(ctx context.Context, v *Visit, o *data.Object, password string) (*User, error) {
 	if isProven(o, columnPhone) {
 		return signedIn(o), nil
@@ -62,8 +62,8 @@ func (p *People) signInByPhone(ctx context.Context, v *Visit, o *data.Object, pa
 // account's.
 var errDifferentUser = fmt.Errorf("%w", ErrDoubted)
 
-// releasePhone removes a disputed phone number from an account, so that its owner can create a new account with it. The
-// user who took over the old account by e-mail keeps everything else.
+// releasePhone removes a disputed phone number from an account, so that the number's owner can create a new account
+// with it. The rest of the old account stays with the user who took it over by e-mail.
 func (p *People) releasePhone(ctx context.Context, v *Visit, o *data.Object) error {
 	d := newDraft()
 	d.remove(columnPhone)
@@ -83,9 +83,10 @@ func (p *People) releasePhone(ctx context.Context, v *Visit, o *data.Object) err
 // the third-party logins and the other address.
 //
 // There is one exception. A proven phone number stays on an account that is taken over by e-mail, because many users
-// sign up by phone and never verify their e-mail address. But the number may also belong to an attacker, who has put a
-// victim's e-mail address on their own account and waits for the victim to take it over. So the number becomes
-// disputed: it gives access again only after a caller presents both a code for it and the new password.
+// sign up by phone and never verify their e-mail address. But the number might instead belong to an attacker. The
+// attacker would put a victim's e-mail address on the attacker's own account, wait for the victim to take that account
+// over, and then sign in by phone. So the number becomes disputed. It gives access again only after a caller presents
+// both a code that was sent to the number and the account's new password.
 func (d *draft) takeOver(o *data.Object, column string, isUser bool) {
 	d.markProven(column)
 	if isUser || isProven(o, column) {

@@ -28,7 +28,7 @@ type Counter struct {
 	limits   *ratelimit.Table
 }
 
-// NewCounter returns an empty Counter. Millis returns the Unix time in milliseconds.
+// NewCounter returns an empty Counter. The function millis returns the Unix time in milliseconds.
 func NewCounter(millis func() int64) *Counter {
 	return &Counter{newAttemptTable(millis), ratelimit.NewTable(millis)}
 }
@@ -125,7 +125,7 @@ func (p *People) beginAttempt(ctx context.Context, app wire.AppID, limits []fail
 		last.tallies = append(last.tallies, tally{Key: digest(string(app), b.subject, b.subkey)[:maxKey/2], Most: b.maxFailures})
 	}
 	errs := make([]error, len(t.parts))
-	t.each(func(i int, one *attemptPart) { errs[i] = t.beginPart(ctx, one) })
+	t.each(func(i int, part *attemptPart) { errs[i] = t.beginPart(ctx, part) })
 	err := errors.Join(errs...)
 	if err == nil {
 		return t, nil
@@ -150,12 +150,12 @@ func (t *pendingAttempt) each(do func(i int, one *attemptPart)) {
 	all.Wait()
 }
 
-func (t *pendingAttempt) beginPart(ctx context.Context, one *attemptPart) error {
-	if !one.local {
-		a, err := t.send(ctx, one, "")
+func (t *pendingAttempt) beginPart(ctx context.Context, part *attemptPart) error {
+	if !part.local {
+		a, err := t.send(ctx, part, "")
 		switch {
 		case err != nil:
-			one.local = true
+			part.local = true
 		case a.Locked > 0:
 			return &LockedError{After: time.Duration(a.Locked) * time.Millisecond}
 		case a.Busy:
@@ -164,26 +164,26 @@ func (t *pendingAttempt) beginPart(ctx context.Context, one *attemptPart) error 
 			return nil
 		}
 	}
-	return t.people.attempts.begin(one.tallies)
+	return t.people.attempts.begin(part.tallies)
 }
 
 // end reports the attempt's outcome, even if ctx is canceled.
 func (t *pendingAttempt) end(ctx context.Context, how outcome) {
-	t.each(func(i int, one *attemptPart) {
+	t.each(func(i int, part *attemptPart) {
 		how := how
 		if i > 0 && how == attemptPassed {
 			how = attemptAborted // a success resets the failures of the first subject only
 		}
-		if one.local {
-			t.people.attempts.end(one.tallies, how)
+		if part.local {
+			t.people.attempts.end(part.tallies, how)
 			return
 		}
-		_, _ = t.send(context.WithoutCancel(ctx), one, how) // if the leader is gone, its counts are gone too
+		_, _ = t.send(context.WithoutCancel(ctx), part, how) // if the leader is gone, its counts are gone too
 	})
 }
 
-func (t *pendingAttempt) send(ctx context.Context, one *attemptPart, ended outcome) (countResult, error) {
-	return t.people.queryCounter(ctx, t.app, one.name, countQuery{Tallies: one.tallies, Ended: ended})
+func (t *pendingAttempt) send(ctx context.Context, part *attemptPart, ended outcome) (countResult, error) {
+	return t.people.queryCounter(ctx, t.app, part.name, countQuery{Tallies: part.tallies, Ended: ended})
 }
 
 func (p *People) countsLocally() bool { return p.opts.Counts == nil && p.opts.Queries == nil }

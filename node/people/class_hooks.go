@@ -60,10 +60,13 @@ func (v *Visit) onAuthData(ctx context.Context, d *draft) error {
 	return nil
 }
 
-// checkHookedIDs applies if the hook onAuthData is the only check of a login. The parameter sent is the login as the
-// client sent it, and l is the login that the hook returned. A login may have several different ids, but only its
-// primary id is used to find the account. Such a login is refused if its primary id is still the one from the client,
-// because the hook may have checked a different id.
+// checkHookedIDs refuses a third-party login whose primary id the hook onAuthData might not have checked. It applies
+// only if that hook is the only check of the login. The parameter sent is the login as the client sent it, and l is the
+// login that the hook returned.
+//
+// A login can have several different ids, but only its primary id is used to find the account. A login with several ids
+// is refused if the hook left the client's primary id unchanged, because the hook might have checked one of the other
+// ids instead.
 func (v *Visit) checkHookedIDs(sent json.RawMessage, l *login) error {
 	if _, weChat := v.Settings.WeChat.App(l.platform); weChat || v.By.Node || v.Settings.ThirdParty != appsettings.ThirdPartyTrusted {
 		return nil
@@ -77,9 +80,9 @@ func (v *Visit) checkHookedIDs(sent json.RawMessage, l *login) error {
 	return nil
 }
 
-// beforeSave passes a new account through the hook beforeSave. The hook does not get the password, but may set one. Its
-// edits are parsed with the caller's rights, so they cannot mark an address as verified unless the caller has the
-// master key.
+// beforeSave passes a new account through the hook beforeSave. The hook does not get the password, but is allowed to
+// set one. The hook's edits are parsed with the caller's rights, so they cannot mark an address as verified unless the
+// caller has the master key.
 func (v *Visit) beforeSave(ctx context.Context, d *draft) (context.Context, error) {
 	if v.Hooks == nil {
 		return ctx, nil
@@ -99,7 +102,7 @@ func (v *Visit) beforeSave(ctx context.Context, d *draft) (context.Context, erro
 }
 
 // loginChanges describes the logins that a draft links or unlinks. It returns them as changes to the account's field
-// authData, which is where hooks expect them.
+// authData, which is where hooks expect logins.
 func (d *draft) loginChanges() []data.Change {
 	var changes []data.Change
 	for _, name := range slices.Sorted(maps.Keys(d.secrets)) {
@@ -115,7 +118,8 @@ func (d *draft) loginChanges() []data.Change {
 	return changes
 }
 
-// beforeUpdate passes an account update through its hook. The hook sees that the password changes, but not its value.
+// beforeUpdate passes an account update through the app's hook. The hook sees that the password changes, but does not
+// see the new password.
 func (v *Visit) beforeUpdate(ctx context.Context, id string, d *draft, condition json.RawMessage) (context.Context, error) {
 	changes := slices.Concat(d.changes, d.loginChanges())
 	if d.password != "" {

@@ -13,8 +13,9 @@
 //     read. The columns hold only digests for lookups, and the digests are never returned.
 //   - A password change ends all the user's sessions, including messaging sessions, and returns a new session token.
 //   - Anybody can put any e-mail address or phone number on an account. The first caller who signs in by proving
-//     ownership of it revokes all other access to the account, unless they also have the password or a session. A phone
-//     number that was proved earlier gives access again once its owner has also presented the new password. See
+//     ownership of that address or number takes the account over, which revokes all other access to it. Nothing is
+//     revoked if the caller also has the password or a session. After a takeover by e-mail, a phone number that was
+//     proved earlier gives access again only once the number's owner has also presented the new password. See
 //     account_takeover.go.
 //   - Only a few passwords are hashed at a time, which bounds memory use.
 //   - Failed logins are counted across all nodes, in bounded memory; see attempt_counter.go.

@@ -49,7 +49,7 @@ func (d *draft) remove(path string) {
 }
 
 // readDraft parses the columns of a request, which are values or update operations. It skips read-only columns. It also
-// skips emailVerified and mobilePhoneVerified, unless the parameter master reports that the caller has the master key.
+// skips emailVerified and mobilePhoneVerified, unless master is true, which means that the caller has the master key.
 func readDraft(columns map[string]json.RawMessage, master bool) (*draft, error) {
 	d := newDraft()
 	return d, d.read(columns, master)

@@ -21,10 +21,12 @@ const (
 	Newer                    // the stored account is newer or identical, and was left unchanged
 )
 
-// Bring imports an account from one row of a LeanCloud export, keeping its id and timestamps. Its password and session
-// keep working if the export includes them. If the account exists, a newer row replaces its columns. But the password,
-// session, third-party logins and ACL come from the latest row that has them. A newer row may lack them, because
-// LeanCloud's console exports them and its REST API does not.
+// Bring imports an account from one row of a LeanCloud export, keeping its id and timestamps. The account's password
+// and session keep working if the export includes them.
+//
+// If the account exists and the row is newer than the account, the row replaces the account's columns. But the
+// password, session, third-party logins and ACL each come from the latest row that has that value. A newer row might
+// lack these values, because LeanCloud's console exports them and its REST API does not.
 func (p *People) Bring(ctx context.Context, v *Visit, columns map[string]json.RawMessage) (Brought, error) {
 	row, err := merge.ReadRow(v.at(""), columns)
 	if err != nil {
@@ -114,8 +116,8 @@ func prepareNames(row *merge.Row) error {
 }
 
 // prepareBcrypt moves the hash in the column "bcryptPassword" to the column "password". If "password" already has a
-// usable hash, that hash is kept instead. It must be the newer one, because an account gets "bcryptPassword" only when
-// it is imported.
+// usable hash, that hash is kept instead. The hash in "password" is then the newer of the two, because an account gets
+// "bcryptPassword" only when it is imported.
 func prepareBcrypt(row *merge.Row) {
 	hash, other := textOf(row.Values[columnBcrypt]), textOf(row.Values[secretPassword])
 	if hash == "" {

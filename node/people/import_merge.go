@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/node/internal/leancloud/merge"
 )
 
-// secretRehashed names one of an account's secrets, the fields that only nodes can read. The first sign-in replaces an
-// imported password hash with a stronger one, and stores the digest of the new hash under this name. As long as that
-// digest matches the current hash, the password has not been changed in this cluster.
+// secretRehashed names one of an account's secrets, which are the fields that only nodes can read. The first sign-in
+// replaces an imported password hash with a stronger one, and stores the digest of the new hash under this name. As
+// long as that digest matches the current hash, the password has not been changed in this cluster.
 const secretRehashed = "rehashed"
 
 // ImportRules returns the rules for merging imported rows into accounts. For the parameter unlisted, see
@@ -61,8 +61,8 @@ var importedSecrets = map[string]string{ //nolint:gochecknoglobals // a table
 	secretPassword: secretPassword, secretToken: secretToken, columnPhoneDisputed: secretDisputed + columnPhone,
 }
 
-// readImported fills in stored, which describes the existing account o in the columns of an imported row, so that the
-// two can be merged.
+// readImported describes the existing account o in the format of an imported row, so that the account and the row can
+// be merged. It writes that description to stored.
 func readImported(o *data.Object, row *merge.Row, stored *merge.Stored) {
 	maps.DeleteFunc(stored.Values, func(column string, _ json.RawMessage) bool { return IsHidden(column) && column != columnBcrypt })
 	for column, secret := range importedSecrets {
@@ -74,14 +74,14 @@ func readImported(o *data.Object, row *merge.Row, stored *merge.Stored) {
 		stored.Values[columnAuthData] = json.RawMessage("{}")
 	}
 	// Earlier releases generated a session token for an account that was imported without a password. Such a token is
-	// only a fallback, which the row may replace. The exception is an account that was edited after a row that has no
-	// password either: its token may have been renewed on purpose.
+	// only a fallback, which the row is allowed to replace. There is one exception: the row has no password either, and
+	// the account was edited more recently than the row. The account's token might then have been renewed on purpose.
 	stored.Fallback[secretToken] = o.Secrets[secretPassword] == nil && (row.Values[secretPassword] != nil || o.Updated <= row.Updated)
 
 	hash, ended := textOf(o.Secrets[secretPassword]), o.Secrets[secretEnded] != nil
 	stored.Reencoded = map[string]bool{secretPassword: textOf(o.Secrets[secretRehashed]) == digest(hash)}
 	stored.Replaced = map[string]bool{}
-	if strings.HasPrefix(hash, argonPrefix) { // replacing a password ends the sessions, and rehashing it does not
+	if strings.HasPrefix(hash, argonPrefix) { // a password change ends the sessions and so sets secretEnded; a rehash does not
 		stored.Replaced[secretPassword] = ended
 	}
 	if ended {
@@ -89,8 +89,8 @@ func readImported(o *data.Object, row *merge.Row, stored *merge.Stored) {
 	}
 }
 
-// writeImported moves the merged credentials from changes to the write s, as secrets and lookup digests. The account o
-// is nil if it is new.
+// writeImported removes the merged credentials from the map changes, and adds them to the save request s as secrets and
+// lookup digests. The parameter o is the existing account, or nil for a new account.
 func writeImported(s *data.Save, o *data.Object, changes merge.Values) error {
 	d := newDraft()
 	d.imported = true
@@ -165,7 +165,7 @@ func uniteLogins(a, b json.RawMessage) (chosen json.RawMessage, conflict bool) {
 	return chosen, conflict
 }
 
-// eitherTrue prefers true, because false may only mean that a row lacked the column.
+// eitherTrue prefers true, because false might mean only that a row lacked the column.
 func eitherTrue(a, b json.RawMessage) (json.RawMessage, bool) {
 	if string(b) == "true" {
 		return b, false

@@ -89,8 +89,8 @@ func (p *People) rehash(ctx context.Context, v *Visit, o *data.Object, password 
 	}
 	// Do not overwrite a concurrent password change. Such a change also renews the session token, so require the token
 	// to be unchanged.
-	same := []byte(`{"` + columnSession + `":` + string(o.Columns[columnSession]) + `}`)
-	changed, err := p.save(ctx, v, o.ID, d, same)
+	sameSession := []byte(`{"` + columnSession + `":` + string(o.Columns[columnSession]) + `}`)
+	changed, err := p.save(ctx, v, o.ID, d, sameSession)
 	switch {
 	case errors.Is(err, data.ErrCondition), errors.Is(err, ErrNoUser):
 		return nil, ErrBusy

@@ -15,7 +15,7 @@ const (
 	lockTime = 15 * time.Minute
 	// attemptTimeout is longer than any attempt. An attempt without an outcome by then is considered abandoned.
 	attemptTimeout = time.Minute
-	// maxCounters bounds the number of counters. When it is reached, the half with the lowest counts is evicted.
+	// maxCounters bounds the number of counters. When the table is full, the half with the lowest counts is evicted.
 	maxCounters = 1 << 16
 )
 
@@ -73,24 +73,24 @@ func (t *attemptTable) begin(tallies []tally) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, b := range tallies {
-		switch one := t.all[b.Key]; {
-		case one.failed >= b.Most && !one.expired(now):
-			return &LockedError{After: time.Duration(one.lastFailure-now)*time.Millisecond + lockTime}
-		case one.inFlight >= b.Most*inFlightFactor && !one.abandoned(now):
+		switch counter := t.all[b.Key]; {
+		case counter.failed >= b.Most && !counter.expired(now):
+			return &LockedError{After: time.Duration(counter.lastFailure-now)*time.Millisecond + lockTime}
+		case counter.inFlight >= b.Most*inFlightFactor && !counter.abandoned(now):
 			return ErrBusy
 		}
 	}
 	t.evict(now)
 	for _, b := range tallies {
-		one := t.all[b.Key]
-		if one.expired(now) {
-			one.failed = 0
+		counter := t.all[b.Key]
+		if counter.expired(now) {
+			counter.failed = 0
 		}
-		if one.abandoned(now) {
-			one.inFlight = 0
+		if counter.abandoned(now) {
+			counter.inFlight = 0
 		}
-		one.inFlight, one.began = one.inFlight+1, now
-		t.all[b.Key] = one
+		counter.inFlight, counter.began = counter.inFlight+1, now
+		t.all[b.Key] = counter
 	}
 	return nil
 }
@@ -101,19 +101,19 @@ func (t *attemptTable) end(tallies []tally, how outcome) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for i, b := range tallies {
-		one := t.all[b.Key]
-		one.inFlight = max(one.inFlight-1, 0) // the counter may have been evicted
+		counter := t.all[b.Key]
+		counter.inFlight = max(counter.inFlight-1, 0) // the counter may have been evicted
 		switch {
 		case how == attemptFailed:
-			one.failed, one.lastFailure = one.failed+1, now
+			counter.failed, counter.lastFailure = counter.failed+1, now
 		case how == attemptPassed && i == 0:
-			one.failed = 0
+			counter.failed = 0
 		}
-		if one.failed+one.inFlight == 0 {
+		if counter.failed+counter.inFlight == 0 {
 			delete(t.all, b.Key)
 			continue
 		}
-		t.all[b.Key] = one
+		t.all[b.Key] = counter
 	}
 }
 
@@ -128,16 +128,16 @@ func (t *attemptTable) evict(now int64) {
 	if len(t.all) < maxCounters {
 		return
 	}
-	maps.DeleteFunc(t.all, func(_ string, one attemptCount) bool {
-		return one.expired(now) && (one.inFlight == 0 || one.abandoned(now))
+	maps.DeleteFunc(t.all, func(_ string, counter attemptCount) bool {
+		return counter.expired(now) && (counter.inFlight == 0 || counter.abandoned(now))
 	})
 	type count struct {
 		key string
 		n   int
 	}
 	counts := make([]count, 0, len(t.all))
-	for key, one := range t.all {
-		counts = append(counts, count{key, one.failed + one.inFlight})
+	for key, counter := range t.all {
+		counts = append(counts, count{key, counter.failed + counter.inFlight})
 	}
 	slices.SortFunc(counts, func(a, b count) int { return cmp.Compare(a.n, b.n) })
 	for _, c := range counts[:max(len(counts)-maxCounters/2, 0)] {
@@ -145,8 +145,8 @@ func (t *attemptTable) evict(now int64) {
 	}
 }
 
-// loginLimits returns the failure limits for signing in to an account. The strictest limit is per account and client
-// address, so that a few wrong guesses from elsewhere do not lock the user out.
+// loginLimits returns the failure limits for signing in to an account. The strictest limit counts each combination of
+// account and client address separately, so that a few wrong guesses from another address do not lock the user out.
 func (v *Visit) loginLimits(account string) []failureLimit {
 	if v.From == "" {
 		return []failureLimit{{account, "", 6}}

@@ -14,7 +14,8 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// The paths of the pages that e-mails link to. Do not change them: e-mails that were already sent contain them.
+// The paths of the pages that e-mails link to. Do not change these paths, because e-mails that were already sent
+// contain them.
 const (
 	VerifyPage = "/1.1/mail/{app}/verify/{code}"
 	ResetPage  = "/1.1/mail/{app}/reset/{code}"
@@ -50,8 +51,9 @@ func (p *People) mailTo(ctx context.Context, v *Visit, u *User, purpose Purpose)
 	})
 }
 
-// message renders the mail with a code. Its link comes from the settings alone: a link
-// built from the request's Host header would let the requester choose who gets the code.
+// message renders the e-mail that carries a code. The link in the e-mail is built from the app's settings alone. If it
+// were built from the request's Host header, the requester could point the link at their own server and so obtain the
+// code.
 func (v *Visit) message(u *User, purpose Purpose, code string) *mailer.Message {
 	settings := &v.Settings.Mail
 	template, page := settings.Verify.Or(mailer.DefaultVerify(v.Settings.Chinese())), VerifyPage
@@ -73,8 +75,8 @@ func unverifiedEmail(columns map[string]json.RawMessage) string {
 }
 
 // verifyNewEmail is called after the account change d has been saved. It sends a verification e-mail if d set a new
-// address and the app's settings require it. If sending fails, the change stays saved, and the user can request another
-// e-mail.
+// address and the app's settings require verification. If sending fails, the change stays saved, and the user can
+// request another e-mail.
 func (p *People) verifyNewEmail(ctx context.Context, v *Visit, d *draft, u *User) {
 	wanted := v.Settings.VerifyEmail == appsettings.VerifyAlways || v.Settings.VerifyEmail == appsettings.VerifyRequired
 	if !wanted || d.textAt(columnEmail) == "" || unverifiedEmail(u.Columns) == "" {
@@ -101,8 +103,8 @@ func (p *People) MailedTo(ctx context.Context, v *Visit, code string, purpose Pu
 	return s.To, nil
 }
 
-// findMailedCode looks up a valid e-mail code. Such a code is too long to guess, so failures are not counted. A lockout
-// for guessing SMS codes therefore does not affect it.
+// findMailedCode looks up a valid e-mail code. Such a code is too long to guess, so the lookup neither counts failures
+// nor checks for a lockout. An e-mail code therefore works even during a lockout for guessing SMS codes.
 func (p *People) findMailedCode(ctx context.Context, v *Visit, code string) (*data.Object, *sentCode, error) {
 	if len(code) != mailCodeDigits {
 		return nil, nil, ErrCode

@@ -17,8 +17,8 @@ const (
 
 	// maxBcryptCost bounds one password check to about half a second. Each increment of the cost doubles the time.
 	maxBcryptCost = 13
-	// bcryptRoundWork is the CPU time that a request is charged for each of the 2^cost rounds, in about nanoseconds
-	// (see package budget).
+	// bcryptRoundWork is the CPU time that a request is charged for each of the 2^cost rounds. The unit is roughly a
+	// nanosecond (see package budget).
 	bcryptRoundWork = 60_000
 )
 

@@ -23,7 +23,7 @@ const (
 	hashThreads = 1
 	hashBytes   = 32
 	saltBytes   = 16
-	hashWork    = 50_000_000 // CPU time that a request is charged for one hash, in about nanoseconds (see package budget)
+	hashWork    = 50_000_000 // CPU time that a request is charged for one hash; the unit is roughly a nanosecond (see package budget)
 
 	maxPassword = 1 << 10 // bytes
 	maxWaiting  = 64      // queued requests per hashing slot

@@ -52,12 +52,13 @@ type Options struct {
 	Counts Counts
 	// Queries, if set, is used instead of Counts. Quorate's own nodes set Queries.
 	Queries *query.Client
-	// Unlisted may be set if no role lists an imported account among its members. Older releases stored such a list in
-	// each role, whereas now each account stores its own roles. With Unlisted, newly imported accounts are marked with
-	// [data.SecretRoles], like accounts that sign up, which declares that their own list of roles is complete.
+	// Unlisted concerns the roles of imported accounts. Older releases stored a list of members in each role, whereas
+	// now each account stores its own roles. Set Unlisted only if no role has an imported account in such an old member
+	// list. Newly imported accounts are then marked with [data.SecretRoles], like accounts that sign up. The mark
+	// declares that the account's own list of roles is complete.
 	Unlisted bool
 	// Hashing is the number of passwords hashed concurrently, at 19 MiB each. The default is a quarter of GOMAXPROCS.
-	// Up to 64 times as many requests wait, and further ones are refused.
+	// Up to 64 times Hashing requests can wait, and further requests are refused.
 	Hashing int
 	// Logger receives failures of webhooks, e-mail and WeChat, and rate limit refusals. Default: nothing is logged.
 	Logger *slog.Logger
@@ -120,8 +121,8 @@ var (
 // ErrBlankName is returned for a username of white space.
 var ErrBlankName = fmt.Errorf("%w: it is blank", ErrNoName)
 
-// ErrUnverified is returned for a login by password if the app requires a verified e-mail address and the account's is
-// not verified. See [appsettings.VerifyRequired].
+// ErrUnverified is returned for a login by password if the app requires a verified e-mail address and the account's
+// address is not verified. See [appsettings.VerifyRequired].
 var ErrUnverified = errors.New("the e-mail address is not verified")
 
 // LockedError reports a lockout after too many failed attempts. After is the remaining time.
@@ -150,8 +151,8 @@ func (p *People) findByUnique(ctx context.Context, v *Visit, column, value strin
 }
 
 // notifySessionsEnded calls [Options.Ended] after a write that revokes an account's sessions. The parameter err is the
-// result of that write. If the write was refused, no call is made. After a [wire.Error] the write may have been
-// applied, so the call is made.
+// result of that write. If the write was refused, no call is made. A [wire.Error] means that the write might have been
+// applied, so the call is made in that case too.
 func (p *People) notifySessionsEnded(ctx context.Context, v *Visit, id string, err error) {
 	_, unknown := errors.AsType[*wire.Error](err)
 	if p.opts.Ended != nil && (err == nil || unknown) {

@@ -118,10 +118,10 @@ func makeObject(q objectRequest) (any, error) {
 	return q.saved(o, map[string]any{"objectId": o.ID, "createdAt": leandoc.Time(o.Created)}), nil
 }
 
-// saved returns the response to a write. That is the map short by default, or the whole object if the request sets the
-// parameter "fetchWhenSave" or "new". It never fails, because the write has succeeded and a client would repeat the
-// write after an error.
-func (q objectRequest) saved(o *data.Object, short map[string]any) map[string]any {
+// saved returns the response to a write. By default the response is the argument minimal. If the request sets the
+// parameter "fetchWhenSave" or "new", the response is the whole object. The method returns no error, because the write
+// has already succeeded and a client would repeat the write after an error.
+func (q objectRequest) saved(o *data.Object, minimal map[string]any) map[string]any {
 	for _, name := range []string{"fetchWhenSave", "new"} {
 		if whole, err := q.boolean(name); err != nil || !whole {
 			continue
@@ -133,7 +133,7 @@ func (q objectRequest) saved(o *data.Object, short map[string]any) map[string]an
 			return document
 		}
 	}
-	return short
+	return minimal
 }
 
 func changeObject(q objectRequest) (any, error) {
@@ -226,8 +226,8 @@ func (q objectRequest) expand(documents ...map[string]any) error {
 	return q.selectKeys(documents...)
 }
 
-// include replaces references with the objects that they refer to. It does so for all files, and for the pointers that
-// are listed in the parameter "include".
+// include replaces references with the objects that they refer to. It replaces all references to files, and those
+// pointers to other objects that are listed in the parameter "include".
 func (q objectRequest) include(documents ...map[string]any) error {
 	var failed error
 	err := q.classes.Include(q.ctx(), q.visit, documents, q.parameter("include"), func(o *data.Object) map[string]any {
@@ -262,9 +262,9 @@ func (q objectRequest) search() (*data.Search, error) {
 	return s, nil
 }
 
-// isRelationQuery reports whether a query is for the objects in a relation, which is a column that lists other objects.
-// The client does not know the class of those objects, so the path names the class of the object that has the relation.
-// The query needs the permissions of the listed objects' class.
+// isRelationQuery reports whether a query is for the members of a relation. A relation is a column that lists other
+// objects, its members. The client does not know the members' class, so the path names the class of the object that has
+// the column. The query is nevertheless checked against the permissions of the members' class.
 func (q *request) isRelationQuery() bool { return q.query.Has("redirectClassNameForKey") }
 
 // find runs a search.

@@ -8,9 +8,9 @@ import (
 	"github.com/quorate/quorate/node/people"
 )
 
-// A client that exports an app sends this header together with the master key. Accounts are then returned with their
-// password hashes and sessions, and all objects with their ACLs. It is a header because a URL parameter could be copied
-// from a log or followed by a browser.
+// A client that exports an app sends exportHeader with the value exportSecrets, together with the master key. Accounts
+// are then returned with their password hashes and sessions, and all objects with their ACLs. The option is a header
+// rather than a URL parameter, because a URL could be copied from a log or followed by a browser.
 const (
 	exportHeader  = "X-Quorate-Export"
 	exportSecrets = "secrets"

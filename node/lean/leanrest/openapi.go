@@ -92,11 +92,11 @@ func operation(r *route) map[string]any {
 		}
 	}
 	for _, p := range parseParameters(r.query) {
-		one := map[string]any{"name": p.name, "in": "query", "schema": p.schema()}
+		described := map[string]any{"name": p.name, "in": "query", "schema": p.schema()}
 		if p.required {
-			one["required"] = true
+			described["required"] = true
 		}
-		parameters = append(parameters, one)
+		parameters = append(parameters, described)
 	}
 	if len(parameters) > 0 {
 		op["parameters"] = parameters
@@ -141,8 +141,8 @@ type parameter struct {
 // parseParameters parses a space-separated list of declarations: see [parameter].
 func parseParameters(text string) []parameter {
 	var list []parameter
-	for one := range strings.FieldsSeq(text) {
-		name, kind, _ := strings.Cut(one, ":")
+	for declaration := range strings.FieldsSeq(text) {
+		name, kind, _ := strings.Cut(declaration, ":")
 		name, required := strings.CutSuffix(name, "!")
 		list = append(list, parameter{name, kind, required})
 	}
@@ -203,7 +203,9 @@ func responseSchema(r *route) map[string]any {
 // schemaFor returns the schema for the value of [route.response], which is either the name of a common response or a
 // list of fields.
 func schemaFor(answer string) map[string]any {
-	list := func(of string) map[string]any { return map[string]any{"type": "array", "items": ref(of)} }
+	list := func(schemaName string) map[string]any {
+		return map[string]any{"type": "array", "items": ref(schemaName)}
+	}
 	switch answer {
 	case "nothing", "document", "file":
 		return typed("object")
@@ -258,11 +260,11 @@ func (n need) security() []any {
 	}
 	var all []any
 	for _, proof := range []string{"key", "sign"} {
-		one := map[string]any{"app": []string{}, proof: []string{}}
+		requirement := map[string]any{"app": []string{}, proof: []string{}}
 		if n == needSession {
-			one["session"] = []string{}
+			requirement["session"] = []string{}
 		}
-		all = append(all, one)
+		all = append(all, requirement)
 	}
 	return all
 }

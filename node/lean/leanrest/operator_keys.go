@@ -18,8 +18,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// operatorKeyOf returns the operator key of a request, if it has one. An operator key is the credential of a cluster
-// administrator, and may be read-only.
+// operatorKeyOf returns the operator key of a request, if the request has one. An operator key is the credential of a
+// cluster administrator. Some operator keys are read-only.
 func operatorKeyOf(r *http.Request) (string, bool) {
 	key, ok := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
 	return key, ok && operatorkey.Is(key)
@@ -56,7 +56,7 @@ var (
 )
 
 // effect classifies a request by what it reads or changes. The result goes into the audit log, and decides whether a
-// read-only key may make the request. It applies only to requests with the rights of the master key.
+// read-only key may make the request. Only requests with the rights of the master key are classified.
 func (q *request) effect() audit.Effect {
 	switch r := q.route; {
 	case r.path == v1+"/online", r.path == v2+"/clients/check-online":

@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/node/classes"
 )
 
-// checkParameters refuses a request with a parameter that cannot be honoured. It runs before the handler, so that such
-// a request changes nothing and gets no misleading response. Like LeanCloud, it ignores names that are not documented
-// for the route, because SDKs and proxies add their own.
+// checkParameters refuses a request with a parameter that cannot be honoured. The check runs before the handler, so
+// that such a request changes nothing and gets no misleading response. As in LeanCloud, parameters that are not
+// documented for the route are ignored, because SDKs and proxies add parameters of their own.
 func (q *request) checkParameters() error {
 	if q.http.Method != http.MethodGet && q.query.Has("where") && !q.route.takes("where") {
 		return badRequest(codeOther, "this call takes no where: nothing was done")
@@ -45,8 +45,8 @@ func (q *request) checkClassQuery() error {
 }
 
 // mergeValues reduces a parameter to one value. The parameters "keys", "include" and "order" are lists of field names.
-// They may be repeated or be JSON arrays, and all their names are joined with commas. Any other parameter with two
-// different values is an error.
+// Each of these three is allowed to be repeated or to be a JSON array, and its field names are joined with commas. Any
+// other parameter with two different values is an error.
 func (q *request) mergeValues(name string) error {
 	values := q.query[name]
 	if len(values) == 0 {
@@ -70,7 +70,7 @@ func (q *request) mergeValues(name string) error {
 	return nil
 }
 
-// hasEffect reports whether a value differs from those that SDKs send for "not set".
+// hasEffect reports whether a parameter's value is meaningful, rather than a placeholder that SDKs send for "not set".
 func hasEffect(value string) bool {
 	return !slices.Contains([]string{"", "0", "false", "null", "{}", "[]"}, strings.ToLower(strings.TrimSpace(value)))
 }

@@ -12,8 +12,8 @@ import (
 )
 
 // This file applies class permissions to requests. A class is LeanCloud's term for a table of objects, and its
-// permissions say who may read or write them. Every stored object in a response passes through objectRequest.document
-// or objectRequest.account.
+// permissions say who may read or write those objects. Every stored object in a response passes through
+// objectRequest.document or objectRequest.account.
 
 // newObjectRequest looks up the caller, and returns the objectRequest for a class.
 func newObjectRequest(q *request, class string) (objectRequest, error) {
@@ -29,8 +29,8 @@ func objectRequestFor(q *request, class string, by data.Asker) objectRequest {
 	return objectRequest{request: q, classes: q.handler.classes, class: class, visit: visit}
 }
 
-// findOwner handles a request that has both the master key and a session. It records the session's user as the owner,
-// whom the default ACL of a new object can refer to.
+// findOwner handles a request that has both the master key and a session. It records the session's user in
+// q.visit.Owner, because the default ACL of a new object can grant rights to the object's owner.
 func (q objectRequest) findOwner() error {
 	if !q.visit.By.Node {
 		return nil
@@ -42,7 +42,7 @@ func (q objectRequest) findOwner() error {
 	return err
 }
 
-// document returns the caller's view of an object that they may read.
+// document returns the caller's view of an object. The caller must have permission to read the object.
 func (q objectRequest) document(o *data.Object) (map[string]any, error) {
 	o, err := q.classes.Visible(q.ctx(), q.visit, o)
 	switch {
@@ -60,7 +60,7 @@ func (q objectRequest) document(o *data.Object) (map[string]any, error) {
 // account returns the caller's view of an account from package people.
 func (q objectRequest) account(u *people.User) (map[string]any, error) {
 	visit := *q.visit
-	if u.Token != "" { // the caller has just authenticated as this user, which overrides the request's session
+	if u.Token != "" { // the caller has just authenticated as u, so u replaces the user of the request's session
 		visit.By.User = u.ID
 	}
 	o, err := q.classes.Visible(q.ctx(), &visit, objectOf(u))
@@ -100,7 +100,7 @@ func (q *request) permitConversations() error {
 		return err
 	}
 	err = permit(classes.OpGet)
-	if err != nil && !q.query.Has("where") { // allow the write, unless it has a condition, whose outcome would reveal the conversation's fields
+	if err != nil && !q.query.Has("where") { // allow a write without a condition; the outcome of a condition would reveal the conversation's fields
 		q.writeOnly = true
 		return nil
 	}
@@ -109,13 +109,13 @@ func (q *request) permitConversations() error {
 
 // operation returns the class permission that a conversation route needs.
 func (r *route) operation() string {
-	one := strings.Contains(r.path, "{id}")
+	described := strings.Contains(r.path, "{id}")
 	switch {
-	case r.method == http.MethodGet && one:
+	case r.method == http.MethodGet && described:
 		return classes.OpGet
 	case r.method == http.MethodGet:
 		return classes.OpFind
-	case !one:
+	case !described:
 		return classes.OpCreate
 	case r.method == http.MethodDelete && strings.HasSuffix(r.path, "{id}"):
 		return classes.OpDelete

@@ -9,8 +9,8 @@ import (
 )
 
 // isAnonymous reports whether a request accesses conversations with only the app key. Such a request has no user, so it
-// is treated as a non-member of every conversation. The result is false on the other routes that accept the app key.
-// Those routes authenticate a user with a signature or a session, and check that user's membership.
+// is treated as a non-member of every conversation. Some routes accept the app key but also authenticate a user, with a
+// signature or a session. The result is false on those routes, which check that user's membership.
 func (q *request) isAnonymous() bool {
 	if q.role == leansign.Master {
 		return false
@@ -22,9 +22,9 @@ func (q *request) isAnonymous() bool {
 // conversation is visible to non-members.
 func (q *request) hides(e state.Exposure) bool { return e == state.ExposurePrivate && q.isAnonymous() }
 
-// checkExposure refuses an anonymous request for a conversation that is not fully visible to non-members, if the app
-// ships its key to its users. Otherwise anybody could list the members of a conversation that was created through
-// Quorate's native protocol, or change it.
+// checkExposure refuses an anonymous request for a conversation that is not fully visible to non-members. The check
+// applies only if the app ships its key to its users. Without the check, anybody could change a conversation that was
+// created through Quorate's native protocol, or list its members.
 func (q *request) checkExposure(e state.Exposure) error {
 	if e == state.ExposureFull || !q.isAnonymous() || !auth.KeyIsPublic(q.app.Settings) {
 		return nil

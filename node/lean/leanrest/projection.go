@@ -73,7 +73,7 @@ func (q *request) selectKeys(documents ...map[string]any) error {
 }
 
 // dropColumns removes the top-level fields that are excluded entirely. Calling it before the parameter "include" is
-// applied avoids reading the objects that those fields point to.
+// applied avoids reading the objects that the removed fields point to.
 func (p *projection) dropColumns(documents []map[string]any) {
 	if len(p.only)+len(p.without) == 0 {
 		return
@@ -98,11 +98,11 @@ func (p *projection) narrow(into map[string]any, key string, value any, paths ke
 }
 
 // narrowed filters value. If keep is true, the result has only the given paths. Otherwise it has everything except
-// those paths. The result is a copy, because an included object is shared by all pointers to it. The second result is
-// false if nothing remains, for example if keep is true and value is a scalar.
+// those paths. The result is a copy, because several pointers can share one object that the parameter "include" has
+// loaded. The second result is false if nothing remains, for example if keep is true and value is a scalar.
 func (p *projection) narrowed(value any, paths keyTree, keep bool) (any, bool) {
 	switch value := value.(type) {
-	case json.RawMessage: // re-encode immediately, because decoded values use many times more memory
+	case json.RawMessage: // decode, filter and re-encode at once, because a decoded value uses many times the memory of its JSON
 		if p.err == nil {
 			p.err = p.budget.Spend(2 * leandoc.DecodeWork(value))
 		}

@@ -90,7 +90,7 @@ func pushToMatches(q *request) (any, error) {
 }
 
 // checkPushAudience checks a push whose body has neither "where" nor "channels", and which would therefore go to all
-// devices. It refuses unknown fields, because such a field may be a misspelled filter and a push cannot be undone.
+// devices. It refuses unknown fields, because such a field might be a misspelled filter and a push cannot be undone.
 func (q *request) checkPushAudience() error {
 	var unknown map[string]json.RawMessage
 	err := q.decode(&unknown)
@@ -222,8 +222,8 @@ func parseTime(name, text string) (int64, error) {
 	return 0, badRequest(codeOther, "%s is %.40q, want a time such as 2027-01-12T08:00:00.000Z", name, text)
 }
 
-// storePush completes the push notification o with the request's common fields, and stores it for delivery. The caller
-// must have set its recipients.
+// storePush completes the push notification o with the request's common fields, and stores it for delivery. The
+// recipients must already be set in o.
 func (q *request) storePush(o announcement.Order) (any, error) {
 	var p newPush
 	if err := q.decode(&p); err != nil {

@@ -60,8 +60,8 @@ func (q *request) namedPushRecords() ([]*announcement.Record, error) {
 	return all, nil
 }
 
-// getPush returns the record of a push. Without the master key, it omits the payload and the recipients, because ids
-// that apps choose can be guessed.
+// getPush returns the record of a push. For a caller without the master key, it omits the payload and the recipients.
+// An app can choose its own push ids, so such a caller might have guessed the id.
 func getPush(q *request) (any, error) {
 	if q.role != leansign.Master && q.settings.Push.Clients { // a client could push with any condition, and learn about other users' devices from the counts
 		return nil, &failure{status: http.StatusForbidden, code: codeForbidden, text: "this wants the app's master key while push.clients is on"}

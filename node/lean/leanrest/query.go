@@ -10,8 +10,8 @@ import (
 	"unicode/utf8"
 )
 
-// readQuery parses the query parameters. A malformed parameter is an error instead of being skipped, because a request
-// that lost its filter, the parameter "where", would apply to everything.
+// readQuery parses the query parameters. A malformed parameter is an error instead of being skipped. If the filter
+// "where" were skipped, the request would apply to everything.
 func (q *request) readQuery() error {
 	all, err := url.ParseQuery(strings.ReplaceAll(q.http.URL.RawQuery, ";", "%3B"))
 	if err != nil {
@@ -81,7 +81,7 @@ func (q *request) number(name string, fallback, lowest, highest int64) (int64, e
 
 // boolean parses a boolean parameter. An absent parameter is false.
 func (q *request) boolean(name string) (bool, error) {
-	switch text := q.parameter(name); strings.ToLower(text) { // Python writes True
+	switch text := q.parameter(name); strings.ToLower(text) { // Python clients send "True" with a capital
 	case "", "false", "0", "no", "null":
 		return false, nil
 	case "true", "1", "yes":

@@ -77,8 +77,8 @@ func (q *request) decode(target any) error {
 	return decode(q.body, target, "")
 }
 
-// decode unmarshals JSON, and converts errors to failures. If text is only one field of the body, name is that field's
-// name for error messages.
+// decode unmarshals JSON, and converts errors to failures. If text is only one field of the body, the argument name
+// says which field, for use in error messages.
 func decode(text []byte, into any, name string) error {
 	err := json.Unmarshal(text, into)
 	if e, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
@@ -107,8 +107,8 @@ func jsonType(k reflect.Kind) string {
 	}
 }
 
-// header returns the header for a command that the app itself issues. Its random idempotency key makes retries between
-// this node and the shard safe.
+// header returns the header for a command that the app itself issues. The header has a random idempotency key, which
+// makes it safe for this node to resend the command to the shard.
 func (q *request) header() kernel.Header {
 	return kernel.Header{App: q.app.ID, Token: kernel.Token{Random: randomText()}, Origin: kernel.Origin{Node: string(q.host.Self())}}
 }
@@ -129,7 +129,7 @@ func randomText() string {
 	return base64.RawURLEncoding.EncodeToString(b[:])
 }
 
-// users validates a non-empty list of user ids. The parameter name is what error messages call the list.
+// users validates a non-empty list of user ids. Error messages refer to the list by the given name.
 func users(name string, ids []string) ([]wire.UserID, error) {
 	if len(ids) == 0 {
 		return nil, badRequest(codeMissing, "%s is missing", name)

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// requestedURL returns the scheme, host and port that the client used, which a proxy may hide. The slice advertised
-// holds the nodes' client URLs, with this node's first.
+// requestedURL returns the scheme, host and port that the client used, which a proxy might hide. The argument
+// advertised lists the URLs at which clients reach the nodes. This node's URL comes first.
 func requestedURL(r *http.Request, advertised []string) string {
 	secure := "https://" + r.Host
 	if r.TLS != nil || slices.Contains(advertised, secure) {

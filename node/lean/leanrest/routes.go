@@ -12,7 +12,7 @@ type route struct {
 	method, path string
 	summary      string       // summary in the OpenAPI document
 	need         need         // the credential that the route requires
-	access       string       // OpenAPI text on who may call the route, if the field need is not the whole rule
+	access       string       // OpenAPI text on who may call the route; set only if there are rules beyond route.need
 	feature      feature      // feature that the app must have enabled; 0 for none
 	family       family       // the group of routes with which this one shares a rate limit
 	kind         state.Preset // required kind of the conversation in the path; 0 for any
@@ -51,8 +51,8 @@ func routes() []route {
 		v1Routes(), v1ServiceRoutes(), classRoutes(), objectRoutes(), cqlRoutes(), schemaRoutes(), userRoutes(), codeRoutes(), fileRoutes(), pushRoutes(), functionRoutes(), documentRoutes())
 }
 
-// unservedRoutes returns the paths of unimplemented features that a wildcard route would otherwise match. They get the
-// same response as any path without a route.
+// unservedRoutes returns routes for unimplemented features whose paths a wildcard route would otherwise match. A
+// request for one of these paths gets the same response as a request for any path without a route.
 func unservedRoutes() []route {
 	var all []route
 	for _, path := range []string{"/1.1/users/friendshipRequests", "/1.1/users/strictlyQuery"} { // these must not match /1.1/users/{id}

@@ -10,7 +10,8 @@ import (
 
 // scan pages through all objects of a class with a cursor. By default the objects are sorted by id, and the cursor is
 // the last id of the previous page. The parameter "scan_key" selects another field to sort by. The cursor is then an
-// encoded [cursor], so objects with equal values are neither skipped nor repeated.
+// encoded [cursor], which holds both the last value of that field and the last id. The id breaks ties, so objects with
+// equal values are neither skipped nor repeated.
 func (q objectRequest) scan() (any, error) {
 	s, err := q.search()
 	if err != nil {

@@ -19,7 +19,7 @@ import (
 
 // wantsScreening reports whether a request is an export that has requested screening. Screening adds a verdict
 // ([portable.Verdict]) for each row of the response page. The verdict says whether the row must be withheld from the
-// export, or what the row would lose in it. See package portable.
+// export, or which of the row's data the export would lose. See package portable.
 func (q *request) wantsScreening() bool {
 	return q.route.method == get && q.exporting() && q.http.Header.Get(portable.Header) != ""
 }
@@ -64,8 +64,8 @@ func (q *request) screenUsers(page any, n int, user func(i int) wire.UserID) (an
 	}
 	verdicts, err := q.fetchVerdicts(subjects)
 	var s portable.Screening
-	for _, one := range subjects {
-		s.Verdicts = append(s.Verdicts, verdicts[one])
+	for _, subject := range subjects {
+		s.Verdicts = append(s.Verdicts, verdicts[subject])
 	}
 	return withVerdicts(page, s), err
 }
@@ -78,7 +78,7 @@ func (q objectRequest) screenObjects(page any, objects []data.Object) (any, erro
 	return q.screenUsers(page, len(objects), func(i int) wire.UserID { return wire.UserID(objects[i].ID) })
 }
 
-// screenConversations screens a page of conversations, and removes banned users from their members.
+// screenConversations screens a page of conversations, and removes banned users from each conversation's member list.
 func (q *request) screenConversations(page any, documents []map[string]any) (any, error) {
 	if !q.wantsScreening() {
 		return page, nil
@@ -105,8 +105,8 @@ func (q *request) screenConversations(page any, documents []map[string]any) (any
 	return withVerdicts(page, s), err
 }
 
-// screenMessages screens a page of messages. A message is withheld if its conversation is. Private messages and
-// broadcasts depend in the same way on the service conversation (a channel of the app itself) that they belong to.
+// screenMessages screens a page of messages. A message is withheld if its conversation is withheld. A service
+// conversation is a channel of the app itself. If one is withheld, so are its private messages and its broadcasts.
 func (q *request) screenMessages(items []messageItem, found []ask.AppMessage) (any, error) {
 	if !q.wantsScreening() {
 		return items, nil
@@ -131,7 +131,8 @@ func (q *request) screenMessages(items []messageItem, found []ask.AppMessage) (a
 }
 
 // screenSubscriberView screens the messages that one user sees in a service conversation. It withholds only
-// disappearing messages. The others are safe to export, because after an import only that user sees them.
+// disappearing messages. The other messages are safe to export, because they will be visible only to the same user once
+// the export is imported.
 func (q *request) screenSubscriberView(items []messageItem, messages []ask.Message) any {
 	if !q.wantsScreening() {
 		return items

@@ -78,9 +78,9 @@ func (q *request) sendTransientToUsers(service wire.ConversationID, to []wire.Us
 		if !ok {
 			continue
 		}
-		one := *c
-		one.Conversation = thread
-		response, err := q.sendTransient(&one, q.header().Origin)
+		inThread := *c
+		inThread.Conversation = thread
+		response, err := q.sendTransient(&inThread, q.header().Origin)
 		if err != nil && failure404(err) == nil {
 			return nil, err
 		}
@@ -124,7 +124,7 @@ func (q *request) findServiceMessage(id wire.ConversationID, mid string, c *mess
 }
 
 // findBroadcast looks up a broadcast by its id, and returns nil if there is none. If service is set, the broadcast must
-// belong to it.
+// belong to that service.
 func (q *request) findBroadcast(service wire.ConversationID, mid string) (*ask.Broadcast, error) {
 	here := ask.Place{Message: wire.MessageID(mid), Included: true}
 	page, err := q.queryBroadcasts(&ask.Broadcasts{Service: service, Start: here, Newer: true, Limit: 1})
@@ -189,7 +189,7 @@ func (q *request) changeServiceMessage(id wire.ConversationID, mid string, c *me
 }
 
 // changeForUsers edits or recalls a message in the threads of the given users. It skips users who did not receive the
-// message, and fails if none of them did.
+// message, and fails if no given user received it.
 func (q *request) changeForUsers(service wire.ConversationID, mid string, c *messageChange, recall bool) error {
 	to, err := users("to_clients", c.ToClients[:min(len(c.ToClients), q.settings.Limit.Recipients)])
 	if err != nil {

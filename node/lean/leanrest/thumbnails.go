@@ -20,8 +20,8 @@ const (
 	thumbnailHeader = "X-Quorate-Thumbnail"
 )
 
-// serveThumbnail sends a thumbnail. If it cannot make one, it sends the original image instead of an error. An app's
-// image view can display the original too, but would not retry after an error.
+// serveThumbnail sends a thumbnail. If no thumbnail can be made, it sends the original image instead of an error. The
+// reason is that an app's image view can display the original just as well, whereas it would not retry after an error.
 func (c *contentServer) serveThumbnail(rw http.ResponseWriter, r *http.Request, f storedFile, wanted thumbnail.Wanted) error {
 	source := thumbnail.Source{
 		Key:  string(f.at.App) + "/" + f.content.Sum.String(),
@@ -49,7 +49,7 @@ func (c *contentServer) serveThumbnail(rw http.ResponseWriter, r *http.Request, 
 }
 
 // thumbnailsOf returns the host's thumbnail service, so that all thumbnails of a node share one memory budget. If the
-// host has none, it creates one.
+// host has no such service, thumbnailsOf creates one.
 func thumbnailsOf(host Host) *thumbnail.Service {
 	if h, ok := host.(frontend.Thumbnailer[thumbnail.Service]); ok {
 		return h.Thumbnails()

@@ -81,11 +81,11 @@ func unsupportedPath(path string) *failure {
 	return nil
 }
 
-func hasPathPrefix(parts, with []string) bool {
-	if len(parts) < len(with) {
+func hasPathPrefix(parts, prefix []string) bool {
+	if len(parts) < len(prefix) {
 		return false
 	}
-	for i, part := range with {
+	for i, part := range prefix {
 		if part != "*" && part != parts[i] {
 			return false
 		}

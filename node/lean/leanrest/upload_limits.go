@@ -53,8 +53,8 @@ func (q *request) newUpload() *upload {
 	return u
 }
 
-// uploadExemption returns the URL parameter that exempts a master key's upload from rate limits. It is needed because
-// the PUT carries no key.
+// uploadExemption returns the URL parameter that exempts an upload from rate limits, if the upload was requested with
+// the master key. The parameter is needed because the later PUT, which sends the content, carries no key.
 func (q *request) uploadExemption(id string, until time.Time) string {
 	if q.role != leansign.Master {
 		return ""
@@ -117,9 +117,10 @@ func (u *upload) beginWithToken(metaData json.RawMessage, toBucket bool) error {
 	return u.takeBytes(size)
 }
 
-// beginPut charges a repeated PUT against the upload rate like a new file, because it writes another copy to disk. The
-// first PUT is free, because it was charged when its token was issued. A PUT is a repeat if the content has already
-// arrived, or if this node has seen a PUT for the file within the last hour.
+// beginPut applies the upload rate limit to a PUT. The first PUT of a file is free, because the file was charged when
+// its upload token was issued. A repeated PUT is charged like a new file, because the repeat writes another copy to
+// disk. A PUT is a repeat if the content has already arrived, or if this node has seen a PUT for the file within the
+// last hour.
 func (u *upload) beginPut(id string, arrived bool, size int64) error {
 	if u.settings.Uploads.Off() {
 		return nil
@@ -131,7 +132,7 @@ func (u *upload) beginPut(id string, arrived bool, size int64) error {
 	return u.begin(size)
 }
 
-// checkSize checks an announced size against the limits, without consuming them. A size below 1 means unknown.
+// checkSize checks an announced size against the limits, without charging any bytes. A size below 1 means unknown.
 func (u *upload) checkSize(size int64) error {
 	if size > int64(u.settings.MaxBytes) {
 		return tooLarge(u.settings.MaxBytes)

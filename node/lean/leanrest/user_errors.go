@@ -17,8 +17,8 @@ const (
 	codeWeChat          = 252
 )
 
-// accountMessages holds LeanCloud's messages for account errors. Apps compare them exactly, so nothing may be added to
-// them.
+// accountMessages holds LeanCloud's messages for account errors. Apps compare these messages exactly, so no text may be
+// added to a message.
 var accountMessages = map[int]string{ //nolint:gochecknoglobals // a table
 	codeBadEmail:        "The email address was invalid.",
 	codeBadPhone:        "The mobile phone number was invalid.",
@@ -42,7 +42,7 @@ var accountMessages = map[int]string{ //nolint:gochecknoglobals // a table
 	codeWrongCode:       "Invalid SMS code.",
 }
 
-// chineseMessages holds the messages that differ in LeanCloud's regions in China.
+// chineseMessages holds the messages that LeanCloud's regions in China use in place of those in accountMessages.
 var chineseMessages = map[int]string{ //nolint:gochecknoglobals // a table
 	codeEmailTaken: "此电子邮箱已经被占用。",
 	codeLocked:     "登录失败次数超过限制，请稍候再试，或者通过忘记密码重设密码。",
@@ -82,7 +82,7 @@ func inLeanCloudWords(f *failure, chinese bool) *failure {
 	return f
 }
 
-// tooManyMails adds the prefix that apps look for to the error of a rate-limited email.
+// tooManyMails prefixes the error of a rate-limited email with the text by which apps recognize that error.
 func tooManyMails(err error, chinese bool) error {
 	f := accountFailure(err)
 	if f == nil || f.code != codeTooManyCodes {

@@ -86,9 +86,11 @@ func signUp(r *request) (any, error) {
 	return q.signUpResponse(q.loggedIn(q.people.SignUp(q.ctx(), q.visit, columns, existing)))
 }
 
-// credentials parses the sign-in credentials from the body. Old SDKs send a GET, which has them in the query instead.
-// Field names must match exactly, so all other fields are removed first. Package json ignores case, and would otherwise
-// mistake an app's own field, such as "Email", for a credential.
+// credentials parses the sign-in credentials from the body. Old SDKs send a GET, which has the credentials in the query
+// instead.
+//
+// Package json ignores the case of field names, and would mistake an app's own field, such as "Email", for a
+// credential. Every field whose name is not exactly that of a credential is therefore removed before decoding.
 func (q *request) credentials() (people.Proof, error) {
 	if q.http.Method == http.MethodGet {
 		return people.Proof{
@@ -140,8 +142,8 @@ func byPhone(r *request) (any, error) {
 	return q.signUpResponse(q.loggedIn(q.people.ByPhone(q.ctx(), q.visit, proof.Phone, proof.Code, columns)))
 }
 
-// me returns the account of a session. The parameter session_token overrides the header, because SDKs use it to check a
-// token while the header still has the current user's session.
+// me returns the account of a session. The parameter session_token overrides the session header, because SDKs use the
+// parameter to check another token while the header still has the current user's session.
 func me(r *request) (any, error) {
 	token := sessionOf(r)
 	if r.query.Has("session_token") {
@@ -177,8 +179,8 @@ func getUser(r *request) (any, error) {
 }
 
 // includedSession returns the request's own session token if the request has include=sessionToken and is signed in to
-// the account with this id. Otherwise it returns "". The Java SDK loses its session when it fetches an account and gets
-// no token.
+// the account with this id. Otherwise it returns "". The Java SDK needs the token, because it loses its session when it
+// fetches an account and the response has no token.
 func includedSession(q *request, id string) (string, error) {
 	paths := strings.Split(q.parameter("include"), ",")
 	if !slices.ContainsFunc(paths, func(path string) bool { return strings.TrimSpace(path) == "sessionToken" }) {

@@ -26,8 +26,8 @@ const (
 // The other words come from various SDK versions: an SDK passes its word to the app's signing code, which signs
 // whatever it is given.
 //
-// Some SDKs pass "invite" when removing members. Kick does not accept it, because a signature for inviting users would
-// then also allow removing them.
+// Some SDKs pass "invite" when removing members. Kick does not accept that word, because a signature for inviting users
+// would then also allow removing them.
 func (v Verb) words() []string {
 	switch v {
 	case Start:
@@ -61,8 +61,8 @@ type Action struct {
 	Client       string   // ID of the client that performs the action
 	Conversation string   // ID as the client sent it; empty for Login and Start
 	Members      []string // IDs as the client sent them, in any order
-	// Loose also accepts a Start that is signed without its members, as one chapter of LeanCloud's documentation
-	// describes. Such a signature is identical to a login signature.
+	// Loose makes [Check] also accept a Start that is signed without its members, as one chapter of LeanCloud's
+	// documentation describes. Such a signature is identical to a login signature.
 	Loose bool
 }
 

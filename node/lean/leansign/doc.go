@@ -1,8 +1,9 @@
 // Package leansign verifies the signatures of LeanMessage apps.
 //
-// An app's own server authorizes an action by signing a line of text that describes it, using HMAC-SHA1 with the app's
-// master key. The client sends the signature with its command. SDKs, samples and their versions differ in the details
-// of that line, so [Check] accepts every documented or published form. [Sign] produces the documented one.
+// An app's own server authorizes an action by signing a line of text that describes the action, using HMAC-SHA1 with
+// the app's master key. The client sends the signature with its command. The details of the line differ between SDKs,
+// code samples and versions, so [Check] accepts every documented or published form. [Sign] produces the documented
+// form.
 //
 // REST requests authenticate the app instead, with a key or a digest of a key. See [Keys].
 //

@@ -77,8 +77,8 @@ func sign(stamp, key string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// roleIfEqual returns role if given equals want and is not empty, and Nobody otherwise. It compares hashes in constant
-// time, so the lengths may differ.
+// roleIfEqual returns role if the strings given and want are equal and not empty. Otherwise it returns Nobody. It
+// compares the hashes of the strings, so that the comparison takes constant time even if the strings differ in length.
 func roleIfEqual(given, want string, role Role) Role {
 	a, b := sha256.Sum256([]byte(given)), sha256.Sum256([]byte(want))
 	if subtle.ConstantTimeCompare(a[:], b[:]) != 1 || want == "" {

@@ -21,8 +21,8 @@ type Bound struct {
 	Keys   []Key  // every match is indexed under one of these; if empty, nothing matches
 }
 
-// Bounds returns the query's restrictions that an index can look up. It omits those on a conversation's ID and members,
-// which [Query.Plan] handles more efficiently.
+// Bounds returns those restrictions of the query that an index can look up. It omits the restrictions on a
+// conversation's ID and members, which [Query.Plan] handles more efficiently.
 func (q *Query) Bounds() []Bound {
 	return slices.DeleteFunc(q.all.bounds(), func(b Bound) bool { return b.Column == keyID || b.Column == keyMembers })
 }
@@ -48,8 +48,8 @@ func boundsOf(c condition) []Bound {
 	}
 }
 
-// bounds returns the bounds of an $or. There is one for each column that every branch restricts, and it has the keys of
-// all branches.
+// bounds returns the bounds of an $or. A column gets a bound only if every branch restricts that column. The bound has
+// the keys of all branches.
 func (e either) bounds() []Bound {
 	var common []Bound
 	for i, c := range e {

@@ -49,8 +49,8 @@ func (o Order) After(edge json.RawMessage) (*Place, error) {
 }
 
 // Narrow adds a condition to a query, so that a search can skip the index entries before a cursor from [Order.Edge]. It
-// does so only if the order is by createdAt or updatedAt, which every document has. The new query matches everything
-// that the original matches after the cursor, and possibly more.
+// does so only if the order is by createdAt or updatedAt, which every document has. The new query keeps every match of
+// the original that sorts after the cursor. It might also keep some matches that do not sort after the cursor.
 func (o Order) Narrow(query, edge json.RawMessage) json.RawMessage {
 	column, down := o.First()
 	if len(edge) == 0 || column != "createdAt" && column != "updatedAt" {

@@ -38,8 +38,8 @@ type field struct {
 	regex     *pcre.Program     // used instead of matchText if the expression needs backtracking
 	prefix    []Span            // the index keys of the strings that the expression can match; nil if unrestricted
 
-	// For $in, a long list of operands is also stored in the map keyed, by [Key]. The operands of a short list, and
-	// those that have no Key, are in the slice unkeyed.
+	// These fields hold the operands of $in for lookups. The operands of a long list are in the map keyed, under their
+	// [Key]. The operands of a short list, and any operands that have no Key, are in the slice unkeyed.
 	keyed   map[Key][]any
 	unkeyed []any
 	null    bool // null is among the operands
@@ -112,8 +112,8 @@ func (f *field) matchesMissing() bool {
 	}
 }
 
-// holds reports whether the condition is true for one value. For a list, it must be true for the list itself or for one
-// of its elements.
+// holds reports whether the condition is true for one value. If the value is a list, the condition must be true for the
+// list itself or for one of its elements.
 func (f *field) holds(v any) bool {
 	v = normal(v)
 	listed, isList := v.([]any)

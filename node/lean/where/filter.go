@@ -20,7 +20,8 @@ const (
 )
 
 // Filter is the part of a query that an ordered index can evaluate without reading a document. Such an index holds a
-// [Record] for each document and indexed column (field), which lists the keys of the values there.
+// [Record] for each document and indexed column (field). The record lists the keys of the document's values in that
+// column.
 type Filter struct {
 	Op     FilterOp
 	Of     []Filter
@@ -77,8 +78,9 @@ func spansOn(filters []Filter, column string) int {
 	return slices.IndexFunc(filters, func(f Filter) bool { return f.Op == FilterSpans && f.Column == column })
 }
 
-// either converts a disjunction. For each column that every branch restricts, it adds a filter with the union of their
-// spans, which an index can search. If the branches test nothing else, that filter replaces the disjunction.
+// either converts a disjunction. For each column that every branch restricts, it adds a filter with the union of the
+// branches' spans, because an index can search such a filter. If the branches test nothing but one such column, the
+// added filter replaces the disjunction.
 func (s Summaries) either(conditions either) Filter {
 	whole, plain := Filter{Op: FilterAny}, true
 	for _, c := range conditions {
@@ -170,7 +172,7 @@ func (f *field) containsFilter(name string, column *Summary) Filter {
 	return each
 }
 
-// filter returns a span filter for the column, without the spans that cannot contain any of its keys.
+// filter returns a span filter for the column. It omits the spans that cannot contain any of the column's keys.
 func (s *Summary) filter(name string, spans []Span) Filter {
 	spans = slices.DeleteFunc(spans, func(one Span) bool {
 		return one.From[0] != kindNull && s.keys[one.From[0]] == 0 || bytes.Equal(one.From, one.To)

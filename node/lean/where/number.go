@@ -52,7 +52,7 @@ func (n number) compare(other number) int {
 		sign = -1
 	}
 	switch {
-	case n.exact: // other is outside the range of int64, although it rounds to the same float, so it is further from zero
+	case n.exact: // both round to the same float, but only other is outside the range of int64, so other is further from zero
 		return -sign
 	case other.exact:
 		return sign

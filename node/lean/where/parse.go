@@ -16,13 +16,13 @@ import (
 // The limits of a query. A query that exceeds one fails with ErrInvalid.
 const (
 	MaxQueryBytes = 1 << 20  // size of the JSON text
-	MaxBytes      = 64 << 10 // maxParts applies only above this size, so that queries that earlier releases accepted still work
+	MaxBytes      = 64 << 10 // maxParts applies only to a query above this size; earlier releases accepted smaller queries without that limit
 	maxDepth      = 8        // nesting of $and, $or, $nor and $not
 	maxConditions = 128      // in the whole query
 	maxParts      = 100_000  // values in all lists together; an object costs the number of its members plus two
 	maxPath       = 256      // bytes of a key
 	maxRegex      = 4096     // bytes of a regular expression
-	maxSteps      = 2000     // instructions in all regular expressions; each may run for every input character
+	maxSteps      = 2000     // instructions in all regular expressions; each instruction might run for every input character
 )
 
 // ErrInvalid is wrapped by the errors for a query that is malformed, unsupported or too large.

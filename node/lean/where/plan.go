@@ -15,8 +15,9 @@ type Plan struct {
 	Member string   // otherwise, if not empty, this user is a member of every match
 }
 
-// Plan returns the plan for the query. A query may require several users to be members, and the plan picks one of them.
-// It picks the user preferred if possible, because the caller already has the list of that user's conversations.
+// Plan returns the plan for the query. If the query requires several users to be members, the plan picks one of them.
+// The argument preferred names the user to pick if possible, because the caller already has the list of that user's
+// conversations.
 func (q *Query) Plan(preferred string) Plan {
 	if ids, ok := q.all.possibleValues(keyID); ok {
 		slices.Sort(ids)
@@ -33,7 +34,7 @@ func (q *Query) Plan(preferred string) Plan {
 	}
 }
 
-// bounded is a condition that may restrict the string at a key to a finite set.
+// bounded is a condition that might restrict the string at a key to a finite set.
 type bounded interface {
 	// possibleValues returns a set of strings such that every match has one of them at the key. It returns false if the
 	// condition implies no such set.
@@ -106,7 +107,7 @@ func (f *field) possibleValues(key string) ([]string, bool) {
 	}
 }
 
-// required appends the strings that every match must have at the key. A match may have others too.
+// required appends the strings that every match must have at the key. A match might have other strings there too.
 func (a all) required(key string, texts []string) []string {
 	for _, c := range a {
 		switch c := c.(type) {

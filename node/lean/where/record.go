@@ -10,8 +10,8 @@ import (
 	"time"
 )
 
-// An ordered index encodes each value as a key, whose bytes sort in the same order as the values. The first byte of a
-// key is its kind. The kinds up to kindDate are in the order that [rank] gives to the types of values.
+// An ordered index encodes each value as a key. Keys sort bytewise in the same order as their values. The first byte of
+// a key is its kind. The kinds up to kindDate are in the order that [rank] gives to the types of values.
 const (
 	kindNull byte = iota
 	kindNumber
@@ -41,7 +41,8 @@ const (
 
 // Record is an ordered index's data for one column (field) of one document. It holds the distinct keys that conditions
 // can match, each preceded by a length byte. A list, for example, has a key for each element. The document sorts by the
-// first key. The record of a missing value is empty, and its methods treat it as having the null key.
+// first key. The record of a missing value is empty. The methods of Record treat an empty record as having the null
+// key.
 type Record []byte
 
 var nullKey = []byte{kindNull} //nolint:gochecknoglobals // a constant
@@ -277,8 +278,8 @@ func (o Order) Columns() []SortColumn {
 	return append(columns, SortColumn{Name: keyID})
 }
 
-// Key returns the [SortKey] that p has in the i-th sort column, as listed by [Order.Columns]. It returns nil if the
-// value has no key that sorts correctly among that column's keys. The parameter dates means that the index stores the
+// Key returns the [SortKey] that p has in the i-th sort column, as listed by [Order.Columns]. It returns nil if p's
+// value in that column has no key that sorts correctly among the column's keys. If dates is true, the index stores the
 // column's time strings as dates.
 func (p *Place) Key(i int, column Summary, dates bool) []byte {
 	var v any = p.id

@@ -13,8 +13,9 @@ import (
 const exhausted = 1 << 50
 
 // Backtracks reports whether a regular expression of the query has lookaround, backreferences or atomic groups. Such a
-// query can be very slow, so it should be evaluated with [Query.MatchWithin] and a meter, which limits its CPU cost.
-// Without a meter, each condition is limited to [budget.MaxWork], and is false if it exceeds that.
+// query can be very slow, so it should be evaluated with [Query.MatchWithin] and a meter, which limits the CPU cost.
+// Without a meter, each backtracking condition is limited to [budget.MaxWork]. A condition that exceeds this limit
+// counts as false.
 func (q *Query) Backtracks() bool { return q.backtracks }
 
 func (p *parser) regex(at path, arg, options any) (condition, error) {
@@ -97,8 +98,8 @@ func isPrefix(re *syntax.Regexp) bool {
 	return re.Op == syntax.OpConcat && len(re.Sub) == 2 && re.Sub[0].Op == syntax.OpBeginText && re.Sub[1].Op == syntax.OpLiteral
 }
 
-// prefixMatcher returns a function that matches the strings that start with a literal. It must not use an NFA, because
-// [byteWork] estimates a much lower cost for such an expression.
+// prefixMatcher returns a function that matches the strings that start with a literal. The function must not use an
+// NFA, because the cost that [byteWork] estimates for such an expression is much lower than an NFA's.
 func prefixMatcher(literal *syntax.Regexp) func(string) bool {
 	prefix := string(literal.Rune)
 	if literal.Flags&syntax.FoldCase == 0 {

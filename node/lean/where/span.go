@@ -132,7 +132,7 @@ func sureIf(sure bool, spans []Span) []Span {
 	return spans
 }
 
-// operandSpans returns the spans of the values for which a comparison with an operand may hold.
+// operandSpans returns the spans of the values for which a comparison with an operand might hold.
 func operandSpans(operand any, op operation, column *Summary) []Span {
 	if t, ok := timeOf(operand); ok {
 		return timeSpans(operand, t, op, column)
@@ -149,7 +149,8 @@ func operandSpans(operand any, op operation, column *Summary) []Span {
 }
 
 // timeSpans returns the spans for a time operand, following the rules of [compare]. The operand is compared
-// chronologically with dates and time strings. If it is a string, it is compared bytewise with all other strings.
+// chronologically with dates and time strings. An operand that is itself a string is also compared bytewise with the
+// strings that are not times.
 func timeSpans(operand any, t instant, op operation, column *Summary) []Span {
 	spans := keySpans(appendTimeKey(nil, kindDate, t), op)
 	spans = append(spans, sureIf(false, keySpans(appendTimeKey(nil, kindTimeText, t), op))...)
@@ -165,8 +166,8 @@ func timeSpans(operand any, t instant, op operation, column *Summary) []Span {
 	return spans
 }
 
-// prefixSpans returns the spans of the strings that a regular expression can match, if it begins with ^ and a literal.
-// Otherwise it returns nil.
+// prefixSpans returns the spans of the strings that a regular expression can match, if the expression begins with ^ and
+// a case-sensitive literal. Otherwise it returns nil.
 func prefixSpans(re *syntax.Regexp) []Span {
 	if re.Op != syntax.OpConcat || len(re.Sub) < 2 || re.Sub[0].Op != syntax.OpBeginText ||
 		re.Sub[1].Op != syntax.OpLiteral || re.Sub[1].Flags&syntax.FoldCase != 0 {

@@ -110,7 +110,8 @@ func referenceOf(object map[string]any) (r reference, ok bool) {
 }
 
 // isFileLocation reports whether key names the "url" or "key" field of a file reference. Some SDKs copy these fields
-// from the file into the reference. Queries must not see them, or they would reveal what the file's ACL hides.
+// from the file into the reference. Queries must not match on these fields, because the results would reveal data that
+// the file's ACL hides.
 func isFileLocation(object map[string]any, key string) bool {
 	if key != "url" && key != "key" {
 		return false

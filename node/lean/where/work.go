@@ -32,8 +32,8 @@ const (
 	lastCased = 0x1E943
 )
 
-// ParseWork returns the work of parsing a query once, including its subqueries. It is also valid for a query that is
-// rejected.
+// ParseWork returns the work of parsing a query once, including its subqueries. The estimate also holds for a query
+// that the parser rejects.
 func ParseWork(text []byte) int64 {
 	work := int64(len(text)) * textWork
 	if len(text) == 0 || !strings.Contains(string(text), "regex") && !strings.Contains(string(text), `\u00`) {
@@ -109,9 +109,10 @@ func stepsOf(re *syntax.Regexp) int {
 	})
 }
 
-// statesOf returns how many NFA states of an expression can be active at one input character. A literal has one active
-// state for each occurrence of its first character, where a new match could start. A state is weighted more heavily if
-// it searches a table, as it does for a large character class or for case folding beyond ASCII.
+// statesOf returns how many NFA states of an expression can be active at one input character. A literal counts as one
+// state for each time that its first character occurs within the literal, because a new match could start at each
+// occurrence. A state that searches a table counts as several states. Large character classes and case folding beyond
+// ASCII need such a search.
 func statesOf(re *syntax.Regexp) int {
 	const smallClass, tableStates = 8, 3 // a class of up to four ranges (8 bounds) is scanned linearly
 	return measure(re, func(leaf *syntax.Regexp) (states int) {
