@@ -20,14 +20,14 @@ const (
 	bitBindDevice     = 0x04 // wants push notifications on its device
 	bitTransientAck   = 0x08 // wants acks for transient messages
 	bitNotifications  = 0x10 // fetches the events that it has missed
-	bitPartialFailure = 0x20 // wants a separate result for each member
+	bitPartialFailure = 0x20 // wants a separate result for each user that a command names
 	bitGroupReceipts  = 0x40 // supports receipts in groups
-	bitOmitPeer       = 0x80 // can omit peerId when it is the socket's only session
+	bitOmitPeer       = 0x80 // can omit peerId if the socket has only this session
 )
 
-// client is one session: a client ID (a user) that is signed in on a socket. The session subscribes to the logs of its
-// user and of their conversations, and is the [tail.Sink] that receives the new entries. It turns them into pushes,
-// which are frames that the server sends on its own initiative.
+// client is one session: a client ID (a user) that is signed in on a socket. The session subscribes to the user's log
+// and to the log of each of the user's conversations. It is the [tail.Sink] that receives the new entries of those
+// logs. The session turns the entries into pushes, which are frames that the server sends on its own initiative.
 type client struct {
 	id          uint64 // identifies the session on this node; see [kernel.Origin]
 	name        string // identifies the session in the cluster
@@ -45,7 +45,7 @@ type client struct {
 	room       roomLock
 
 	pendingAcks ackQueues
-	tasks       sync.WaitGroup // the client's commands and queued acknowledgements; started by the reading goroutine
+	tasks       sync.WaitGroup // counts the client's commands and queued acknowledgements; the goroutine that reads the socket starts them
 	running     atomic.Int32   // the number of running tasks that [client.run] has started
 	leaving     atomic.Bool    // the client has logged out
 	willDone    chan struct{}  // closed once the latest will (see [client.registerWill]) is stored or refused; owned by the reading goroutine
@@ -65,23 +65,23 @@ type session struct {
 	device      string
 	renamed     string          // the device's current name; empty if unchanged
 	bitmap      int64           // the client's capabilities: bitPatch and so on
-	login       uint64          // the number that the user's shard gave this session's login when it took the tag
+	login       uint64          // the number that the user's shard gave this session's login when the session took the tag
 	issued      int64           // issue time of the signature or token used to sign in, in milliseconds; 0 if none
 	validAfter  int64           // the user's [state.Sessions.ValidAfter] when the session opened
 	deviceLogin int64           // the number of the device's login: see [state.Devices.Login]
 	signer      cluster.KeyID   // the master key that authorized the sign-in; 0 if none was required
-	through     []cluster.KeyID // the master keys that signed its session tokens, if the app requires signed logins
+	through     []cluster.KeyID // the master keys that signed the session's tokens, if the app requires signed logins
 	linked      string          // the device that receives the user's push notifications; empty if none
-	willBody    []byte          // the body of the will; kept for a handover to another node, because the user's shard does not return it
+	willBody    []byte          // the body of the will; kept for a handover to another node, because the user's shard does not return the body
 	hasWill     bool            // the session has set a will: a message to send if the user's last session is lost
 	inRoom      bool            // the session is in a chat room
 	back        bool            // the client opened the session as a reconnect
-	replaced    bool            // another session has taken its tag
+	replaced    bool            // another session has taken this session's tag
 	resumed     bool            // the session that took the tag is on the same device
 	taken       lastLogin
 
 	// When it opened the session, the client had seen unread counts up to the time unreadSince, and patches (edits and
-	// recalls) up to patchSince. Later changes must be pushed. Each is 0 if the client sent no time.
+	// recalls) up to patchSince. Later changes must be pushed. Each field is 0 if the client did not send that time.
 	unreadSince int64
 	patchSince  int64
 }
@@ -131,7 +131,7 @@ func addressOf(conn Conn) string {
 	return host
 }
 
-// session returns the description of the session that the node keeps.
+// session returns a description of the session, in the form that the node keeps.
 func (c *client) session() frontend.Session {
 	s := c.snapshot()
 	return frontend.Session{App: c.app, User: c.user, Name: c.name, Tag: c.tag, Device: s.device, Address: addressOf(c.socket.conn), HasWill: s.hasWill, InRoom: s.inRoom, Replaced: s.replaced, Resumed: s.resumed, Doubt: c.revalidateLater, IsThere: c.isConnected}
@@ -149,7 +149,7 @@ func (c *client) run(task func(ctx context.Context)) {
 	})
 }
 
-// answer queues the reply to a request, and then the pushes that waited for it.
+// answer queues the reply to a request, and then the pushes that waited for that reply.
 func (c *client) answer(r *request, reply *leanpb.GenericCommand, err error) {
 	if err != nil {
 		reply = errorCommand(commonCodes.failed(err))
@@ -157,9 +157,9 @@ func (c *client) answer(r *request, reply *leanpb.GenericCommand, err error) {
 	c.out.answer(c.socket, r.number, c.socket.reply(r.in, string(c.user), reply))
 }
 
-// send queues pushes in order, either all or none. It returns false if the queue is full. The session then catches up
-// on the missed entries once there is space. If ignoreLimit is set, the pushes are queued even if the queue is full.
-// After the session has ended, send drops the pushes and returns true.
+// send queues pushes in order, either all or none. It returns false if the queue is full. Once the queue has space
+// again, the session catches up on the log entries that it could not push. If ignoreLimit is set, the pushes are queued
+// even if the queue is full. After the session has ended, send drops the pushes and returns true.
 func (c *client) send(out []outgoing, ignoreLimit bool) bool {
 	return len(out) == 0 || c.out.send(c.socket, out, ignoreLimit)
 }
@@ -176,8 +176,8 @@ func (c *client) sendBlocking(ctx context.Context, out ...outgoing) bool {
 }
 
 // finish ends the session, which stops its pushes and subscriptions. If loggedOut is set, the client ended the session
-// itself. Only the first call has an effect. The caller must not hold a lock of package tail, so it must not be a
-// [tail.Sink] method.
+// itself. Only the first call has an effect. The caller must not hold a lock of package tail. That package holds a lock
+// while it calls a [tail.Sink] method, so those methods must not call finish.
 func (c *client) finish(loggedOut bool) {
 	c.mu.Lock()
 	ended := c.ended

@@ -181,8 +181,8 @@ func errorf(code int, format string, args ...any) *Error {
 	return &Error{Code: code, Detail: fmt.Sprintf(format, args...)}
 }
 
-// codes maps a shard's reasons for refusing a command to the error codes of one group of commands. A refusal that is
-// not listed falls back to commonCodes.
+// codes maps refusals to the error codes of one group of commands. A refusal is a shard's reason for rejecting a
+// command. If a refusal is not in the map, its code comes from commonCodes.
 type codes map[kernel.Refusal]int
 
 // commonCodes maps refusals to the default error codes of all commands.

@@ -17,7 +17,7 @@ type command struct {
 	onSocket func(*socket, *leanpb.GenericCommand)
 
 	large bool // the reply from the handler may be large
-	turn  turn // whether the handler queries or changes a conversation, to order it among the user's other requests
+	turn  turn // whether the handler queries or changes a conversation; used to order the command among the user's other requests
 }
 
 // commandTable lists every command that a client may send.

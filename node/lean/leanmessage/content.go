@@ -23,8 +23,9 @@ func shownID(id wire.ConversationID, preset state.Preset) string {
 	return leandoc.ShownID(id, preset)
 }
 
-// storedID converts a client's cid to the stored conversation ID. The result may be invalid. It is empty for the two
-// internal kinds of conversation that clients cannot address: a service's threads, and the app's log of broadcasts.
+// storedID converts a client's cid to the stored conversation ID. It does not validate the result. The result is empty
+// for the two internal kinds of conversation that clients cannot address: a service's threads, and the app's log of
+// broadcasts.
 func storedID(cid string) wire.ConversationID {
 	id, _ := leandoc.StoredID(cid)
 	if _, isThread := state.ServiceOf(id); isThread || id == state.BroadcastLog {
@@ -46,8 +47,8 @@ type directFlags struct {
 // directBytes is the approximate encoded size of a message, excluding its body and conversation ID.
 const directBytes = 64
 
-// encodeDirect encodes a message as a DirectCommand. It produces the same bytes as leanpb without building the struct,
-// because it is on the delivery path of every message.
+// encodeDirect encodes a message as a DirectCommand. It produces the same bytes as package leanpb would. It runs for
+// every delivered message, so it avoids the cost of building the leanpb struct.
 func encodeDirect(m *state.Message, cid string, preset state.Preset, flags directFlags) []byte {
 	body, binary := ask.Shown(m)
 	b := make([]byte, 0, directBytes+len(body)+len(cid))

@@ -28,11 +28,11 @@ func countMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*l
 	}
 	count := int(kind.Members)
 	if kind.Preset == state.PresetRoom {
-		there, err := c.host().Present(ctx, c.app, id, 0)
+		present, err := c.host().Present(ctx, c.app, id, 0)
 		if err != nil {
 			return nil, err
 		}
-		count = there.Count
+		count = present.Count
 	}
 	return convReply(leanpb.OpType_result, &leanpb.ConvCommand{Cid: new(cid), Count: new(int32(count))}), nil
 }
@@ -60,11 +60,11 @@ func listMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*le
 		if err := c.checkRoomBan(ctx, id); err != nil {
 			return nil, memberCodes.failed(err)
 		}
-		there, err := c.host().Present(ctx, c.app, id, limit)
+		present, err := c.host().Present(ctx, c.app, id, limit)
 		if err != nil {
 			return nil, err
 		}
-		reply.M = names(there.Users)
+		reply.M = names(present.Users)
 		slices.Sort(reply.M)
 	} else {
 		for _, member := range a.Members.Members {

@@ -16,7 +16,7 @@ import (
 type memberChange struct {
 	id    wire.ConversationID
 	users []wire.UserID
-	self  bool // the session's user is the only one named
+	self  bool // the command names only the session's own user
 }
 
 // memberChange parses and validates a command that adds or removes members.
@@ -71,7 +71,7 @@ func removeMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*
 	if err != nil {
 		return nil, err
 	}
-	// Leaving needs no signature, because some clients do not sign it.
+	// Leaving needs no signature, because some clients do not sign that command.
 	if c.tenant().settings.Sign.Conversation && !change.self {
 		action := leansign.Action{Verb: leansign.Kick, Conversation: m.GetCid(), Members: m.GetM()}
 		if err := c.checkSignature(ctx, action, convSignature(m), CodeConvSignatureFailed); err != nil {
@@ -96,9 +96,9 @@ func removeMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*
 	return c.membersChanged(ctx, leanpb.OpType_removed, &change, r, kernel.NotMember)
 }
 
-// resolveNotMember handles the case that the shard refused to remove a single user with NotMember. That refusal can
-// mean that the caller is not a member, or that the user to remove is not. In the second case, the removal is treated
-// as a success.
+// resolveNotMember is called when the shard has refused to remove a single user, with the refusal NotMember. That
+// refusal can mean that the caller is not a member, or that the user to remove is not a member. In the second case, the
+// removal is treated as a success.
 func (c *client) resolveNotMember(ctx context.Context, change *memberChange, r kernel.Result) (kernel.Result, error) {
 	kind, err := c.kindOf(ctx, change.id)
 	if err != nil {

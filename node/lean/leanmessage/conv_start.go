@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// startConversation creates a conversation. For a unique or temporary conversation, it returns the existing one with
-// the same members, if there is one.
+// startConversation creates a conversation. If the client requests a unique or temporary conversation, and such a
+// conversation with the same members already exists, startConversation returns the existing one instead.
 func startConversation(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetConvMessage()
 	c.socket.requests.noteMembership(requestOf(ctx), "")

@@ -57,7 +57,8 @@ func (c *client) kindOf(ctx context.Context, id wire.ConversationID) (ask.Kind, 
 		return ask.Kind{}, errNoConversation()
 	}
 	kind := a.Kinds.Kinds[0]
-	// Check the expiry here too, because a shard's clock advances only when it applies commands.
+	// A shard's clock advances only when the shard applies commands, so an idle shard might return an expired
+	// conversation. Check the expiry with this node's clock too.
 	if kind.Expires != 0 && c.host().Millis() >= kind.Expires {
 		return ask.Kind{}, errorf(CodeConvNotFound, "its time is over")
 	}

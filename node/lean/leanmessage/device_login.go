@@ -14,8 +14,9 @@ import (
 // Logins records on which devices users are signed in. A login is the period from a user's sign-in on a device to their
 // sign-out, and can span many sessions.
 type Logins interface {
-	// RecordLogin records a sign-in, unless the device list in the parameter known already contains it. If the user's
-	// shard refuses the sign-in, the result says so and the error is nil.
+	// RecordLogin records a sign-in. The parameter known is the user's current device list. If that list already
+	// contains the sign-in, nothing is recorded. If the user's shard refuses the sign-in, the result holds the refusal
+	// and the error is nil.
 	RecordLogin(ctx context.Context, app wire.AppID, known *state.Devices, login *state.SignInDevice) (kernel.Result, error)
 	// EndLogin records the logout of a session. The login continues as long as its device has another session.
 	EndLogin(ctx context.Context, app wire.AppID, session string, logout *state.SignOutDevice) error
@@ -68,7 +69,7 @@ func (c *client) logOutDevice(ctx context.Context) error {
 }
 
 // loginEnded returns why the session's login has ended, or [wire.NotEnded]. The argument is the state of the user's
-// sessions, read from their shard.
+// sessions, as read from the user's shard.
 func (s *session) loginEnded(stored *state.Sessions) wire.EndReason {
 	return stored.Logins().Revokes(state.Credential{Device: s.device, Login: s.deviceLogin})
 }

@@ -23,7 +23,7 @@ type op struct {
 //nolint:gochecknoglobals // a constant
 var opOpen = op{leanpb.CommandType_session, leanpb.OpType_open}
 
-// noCommand stands for a missing cmd field. Zero cannot, because it is a valid command type.
+// noCommand stands for a missing cmd field. Zero cannot be used for that, because zero is a valid command type.
 const noCommand leanpb.CommandType = -1
 
 func opOf(in *leanpb.GenericCommand) op {
@@ -44,9 +44,9 @@ type handler func(ctx context.Context, c *client, in *leanpb.GenericCommand) (*l
 // goroutine.
 type starter func(ctx context.Context, c *client, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error))
 
-// request is a client's command that is in flight. The changes that the command makes carry its number in their
-// [kernel.Origin]. The session uses that number to delay the notifications about those changes until the reply has been
-// sent.
+// request is a client's command that is in flight. The changes that the command makes carry the request's number in
+// their [kernel.Origin]. The session uses that number to delay the notifications about those changes until the reply
+// has been sent.
 type request struct {
 	number uint64
 	in     *leanpb.GenericCommand
@@ -103,7 +103,7 @@ func (s *socket) dispatch(c *client, cmd command, in *leanpb.GenericCommand) {
 		s.requests.note(r.number, func(p *pending) { p.turn = cmd.turn })
 	}
 	ctx, cancel := context.WithTimeout(withRequest(c.life, r), s.door.opts.RequestTimeout)
-	var once atomic.Bool // a command may have been answered before it panicked
+	var once atomic.Bool // prevents a second reply if a command panics after it was answered
 	done := func(reply *leanpb.GenericCommand, err error) {
 		if once.Swap(true) {
 			return
@@ -175,8 +175,8 @@ func orEmpty[M any](m *M) *M {
 	return m
 }
 
-// answersWithoutID reports whether a command gets a reply even if it has no request ID (the field i). Some clients
-// reconnect and ping without one.
+// answersWithoutID reports whether a command gets a reply even if it has no request ID (the field i). Some clients omit
+// that ID when they reconnect or ping.
 func answersWithoutID(in *leanpb.GenericCommand) bool {
 	switch o := opOf(in); o.cmd {
 	case leanpb.CommandType_echo, leanpb.CommandType_login:
@@ -186,8 +186,8 @@ func answersWithoutID(in *leanpb.GenericCommand) bool {
 	}
 }
 
-// reply fills in the common fields of out, which is the reply to a command, and encodes it. It returns nil if the
-// command gets no reply.
+// reply encodes out, which is the reply to the command in. It first fills in the fields that all replies have. It
+// returns nil if the command gets no reply.
 func (s *socket) reply(in *leanpb.GenericCommand, peer string, out *leanpb.GenericCommand) []byte {
 	if out == nil || in.I == nil && !answersWithoutID(in) {
 		return nil

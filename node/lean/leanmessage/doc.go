@@ -2,13 +2,13 @@
 // (LeanMessage) over WebSocket. It turns the clients' commands into commands,
 // queries and subscriptions of its [Host].
 //
-// A socket carries the sessions of one app, one for each client ID. Its reading goroutine runs [Door.Serve]. A writing
-// goroutine exists only while there is something to write. The user, app and settings always come from the session,
-// never from a field of a command.
+// A socket carries the sessions of one app, one session for each client ID. The goroutine that reads the socket runs
+// [Door.Serve]. A writing goroutine exists only while there is something to write. The user, app and settings always
+// come from the session, never from a field of a command.
 //
-// The type client is one session. A session follows (subscribes to) the log of its user and the logs of their
-// conversations. The edge (package tail) delivers the new entries of those logs to it. The session turns them into
-// pushes, which are frames that the server sends on its own initiative.
+// The type client is one session. A session follows (subscribes to) its user's log and the log of each of that user's
+// conversations. The edge (package tail) delivers the new entries of those logs to the session. The session turns the
+// entries into pushes, which are frames that the server sends on its own initiative.
 //
 // A command has a type (cmd) and an operation (op). The table in command_table.go gives each pair its rate limit class
 // and its handler. Commands that need no open session are methods of the socket. The others are of two kinds:
@@ -23,17 +23,17 @@
 // echo or login.
 //
 // Translators are the functions that turn log entries into pushes. They are looked up by entry kind, and each group of
-// features has its own map of them. A translator returns the frames that one session gets for an entry, each marked
-// with the request that caused it, if any. The edge holds one of its locks during the call, so a translator must not
-// block.
+// features has its own map of translators. A translator returns the frames that one session gets for an entry. If a
+// request caused a frame, the frame is marked with that request. The edge holds one of its locks while it calls a
+// translator, so a translator must not block.
 //
 // Invariants:
 //
 //   - The reply to a request is queued before any push that the request caused. Pushes stay in order, so a held push
 //     also holds back later ones. The "opened" reply precedes every push of its session.
 //   - Each request ID is answered at most once. Frames that the server initiates have no request ID.
-//   - A socket's send queue is bounded. While it is full, the frontend stops reading commands and rejects pushes from
-//     the edge. Once there is space, the edge reports that the session is behind. A client that reads nothing for
-//     Options.WriteTimeout is disconnected.
+//   - A socket's send queue is bounded. While the queue is full, the frontend stops reading commands and rejects new
+//     entries from the edge. Once there is space, the edge reports that the session is behind, and the session reads
+//     the missed entries from the log. A client that reads nothing for Options.WriteTimeout is disconnected.
 //   - The frontend holds no durable state. A client can resume its session on any node with its session token.
 package leanmessage

@@ -11,10 +11,11 @@ import (
 // A client learns of its own messages and changes from the replies to its requests. So the log entries that a session
 // created are not pushed (sent) back to it. The functions in this file recognize those entries.
 
-// awaitOwnRequests waits for the socket's pending requests if they may have created any of the entries. That is the
-// case if an entry's author has a session on this socket. Unlike entries that are delivered live, entries read from a
-// stored log do not say which session created them. So only the responses to those requests show which entries are this
-// session's own.
+// awaitOwnRequests waits for the socket's pending requests if those requests might have created any of the entries.
+// That is possible if an entry's author has a session on this socket.
+//
+// The wait is needed for entries that were read from a stored log. Unlike entries that are delivered live, they do not
+// say which session created them. Only the results of the pending requests show which of them are this session's own.
 func (c *client) awaitOwnRequests(ctx context.Context, l *followedLog, entries []*state.Entry) {
 	mayBeOwn := func(e *state.Entry) bool {
 		by := authorOf(e)
@@ -44,7 +45,7 @@ func isChange(k state.EntryKind) bool {
 }
 
 // isOwnEntry reports whether an entry is a message or a change that this session made. The client has learned of such
-// an entry from the reply.
+// an entry from the reply to its request.
 func (c *client) isOwnEntry(id wire.ConversationID, e *state.Entry) bool {
 	if e.Kind != state.EntryMessage && !isChange(e.Kind) {
 		return false
@@ -55,9 +56,9 @@ func (c *client) isOwnEntry(id wire.ConversationID, e *state.Entry) bool {
 // skipsEntry reports whether an entry must not be pushed to the session. It skips imported messages, which appear only
 // in the history, and the session's own entries.
 //
-// There is one exception. Suppose that somebody else makes a change, and this session then overwrites it. The reply to
-// this session can reach the client before the push of the older change. The client then takes the older value for the
-// current one. To correct that, the session's own change is pushed too.
+// There is one exception. Suppose that somebody else changes a value, and this session then overwrites that value. The
+// reply to this session's request can reach the client before the push of the other person's change. The client then
+// treats the other person's value as the current one. To correct that, the session's own change is pushed too.
 func (c *client) skipsEntry(l *followedLog, id wire.ConversationID, e *state.Entry) bool {
 	if e.Kind == state.EntryMessage && e.Message != nil && e.Message.Brought != 0 {
 		return true

@@ -16,7 +16,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// maxPatches is how many messages one command may change. The protocol calls an edit or a recall a "patch".
+// maxPatches is the maximum number of messages that one command can change. The protocol calls an edit or a recall a
+// "patch".
 const maxPatches = 20
 
 // patchCodes maps refusals to error codes for editing and recalling messages.
@@ -34,7 +35,7 @@ func modify(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.
 	if len(patches) == 0 || len(patches) > maxPatches {
 		return nil, errorf(CodeMessageNotFound, "%d messages to change, want 1 to %d", len(patches), maxPatches)
 	}
-	// Reload the app's settings, because a socket may stay open for days.
+	// Reload the app's settings, because a socket can stay open for days and its copy might be out of date.
 	app, ok, err := c.host().App(ctx, c.app)
 	if err != nil || !ok {
 		return nil, errorf(CodeInternalError, "the app is not known")
@@ -115,7 +116,7 @@ func (c *client) dropNewFiles(ctx context.Context, id wire.ConversationID, p *le
 	}
 	var kept []*pb.Element
 	for _, m := range a.History.Messages {
-		if !m.Streaming() { // file references in a message that is still streaming are unchecked, and the stream may end before the edit applies
+		if !m.Streaming() { // skip a message that is still streaming: its file references are unchecked, and the stream might end before the edit applies
 			kept = protocol.Elements(state.ShownType(m.ContentType), m.Body)
 		}
 	}
@@ -123,8 +124,8 @@ func (c *client) dropNewFiles(ctx context.Context, id wire.ConversationID, p *le
 	return nil
 }
 
-// matchesTimestamp reports whether the item's message ID is consistent with its timestamp. The ID of an imported
-// message encodes no time, so it always matches.
+// matchesTimestamp reports whether the message ID in p is consistent with the timestamp in p. The ID of an imported
+// message encodes no time, so such an ID matches any timestamp.
 func matchesTimestamp(id wire.ConversationID, p *leanpb.PatchItem) bool {
 	seq, ok := wire.MessageID(p.GetMid()).Seq(id)
 	return !ok || p.Timestamp == nil || wire.NewMessageID(id, p.GetTimestamp(), seq) == wire.MessageID(p.GetMid())
@@ -152,11 +153,11 @@ func (c *client) patchCommand(id wire.ConversationID, p *leanpb.PatchItem) (kern
 	return edit, nil
 }
 
-// pushPatch returns the frame that notifies a session of a message that was edited or recalled, or has disappeared
+// pushPatch returns the frame that notifies a session that a message was edited, was recalled, or has disappeared
 // (expired).
 func pushPatch(c *client, b *tail.Batch, e *state.Entry) []outgoing {
 	if e.Message == nil || !c.supports(bitPatch) || b.Log.Conversation == state.BroadcastLog {
-		return nil // a change to a broadcast (a message to all users) affects only users who have not received it yet
+		return nil // a change to a broadcast (a message to all users) affects only users who have not received the broadcast yet
 	}
 	body := sharedPush(b, e, func() []byte {
 		return encode(patchPush(e.Message, shownID(b.Log.Conversation, c.presetOf(b.Log.Conversation)), c.host().Millis()))

@@ -25,7 +25,8 @@ func conversationEntries() map[state.EntryKind]translator {
 	return all
 }
 
-// onMembership queues a membership entry of the user's log. [client.applyMembership] pushes it later.
+// onMembership queues an entry of the user's log that changes their membership of a conversation.
+// [client.applyMembership] pushes the entry later.
 func onMembership(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	c.queueMembership(e)
 	return nil

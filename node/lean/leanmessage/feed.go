@@ -10,14 +10,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// feed tracks a session's progress in the logs that it follows (subscribes to): the user's own log, and the log of each
-// of their conversations. The edge (package tail) delivers new entries in batches, and the session pushes (sends) them
-// to its client. If the session falls behind, it runs a catch-up, which reads the missed entries from the log.
+// feed tracks a session's progress in the logs that the session follows (subscribes to). Those are the user's own log,
+// and the log of each of the user's conversations. The edge (package tail) delivers new entries in batches, and the
+// session pushes (sends) them to its client. If the session falls behind, it runs a catch-up, which reads the missed
+// entries from the log.
 type feed struct {
-	// pushMu is held while a batch of a log is pushed, and while queuing any other push that must go between two
-	// specific entries of a log.
+	// pushMu is held while a batch of log entries is pushed. It is also held to queue any other push that must go
+	// between two specific entries of a log.
 	pushMu   sync.Mutex
-	removals []membershipEvent // the latest pushed entries that blocked or removed the user; guarded by pushMu
+	removals []membershipEvent // the user's latest blocks and removals that were pushed to the client; guarded by pushMu
 
 	inherited map[wire.ConversationID][]wire.Offset // entries that the session created before it was handed over to this node; immutable
 
@@ -35,7 +36,7 @@ type followedLog struct {
 	fromEnd bool         // the subscription starts at the current end of the log
 
 	upto wire.Offset // all entries up to this offset were pushed
-	seq  wire.Seq    // the sequence number of the last message among them
+	seq  wire.Seq    // the sequence number of the last message among those entries
 	time int64       // that message's time in milliseconds; 0 if unknown
 	read wire.Seq    // the user's read cursor, as last seen by this session
 
@@ -53,8 +54,8 @@ type followedLog struct {
 const maxOwned = 256
 
 // ownEntry identifies an entry that one of the session's requests created. Such an entry is not pushed back to the
-// session. The session must remember it, because an entry read from the stored log does not say which session created
-// it.
+// session. The session must remember these entries, because the stored log does not record which session created an
+// entry.
 type ownEntry struct {
 	id     wire.ConversationID
 	offset wire.Offset
@@ -118,8 +119,8 @@ func (f *feed) getOrAdd(id wire.ConversationID, after wire.Offset) *followedLog 
 	return l
 }
 
-// put starts tracking a log. If the log is tracked already, the result fresh is false. The result ending then reports
-// whether the existing subscription is about to be dropped.
+// put starts tracking a log. If the log is tracked already, put changes nothing and returns false for fresh. In that
+// case, ending reports whether the existing subscription is about to be dropped.
 func (f *feed) put(l *followedLog) (fresh, ending bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -175,7 +176,7 @@ func (f *feed) all() []*followedLog {
 }
 
 // seqOf converts a position (a message ID, a time, or both) to a sequence number without querying a shard. It returns
-// false if it cannot. It usually can, because the position is usually that of the last message pushed.
+// false if a query is needed. That is rare, because the position is usually that of the last message pushed.
 func (f *feed) seqOf(p ask.PlaceIn) (wire.Seq, bool) {
 	named, ok := p.Message.Seq(p.Conversation)
 	if ok && p.Time == 0 {
@@ -198,11 +199,11 @@ func (f *feed) seqOf(p ask.PlaceIn) (wire.Seq, bool) {
 }
 
 // receiptTime returns the timestamp for a delivery or read receipt. Another member has moved their cursor to the
-// message numbered cursorSeq, at the time movedAt. The receipt is for the message asked.
+// message numbered cursorSeq, at the time movedAt. The parameter asked identifies the message that the receipt is for.
 //
-// A client treats every message up to the returned time as delivered or read. The message after the cursor may have
-// been sent before movedAt, without having reached that member yet. So the result stays before the time of that next
-// message.
+// A client treats every message up to the returned time as delivered or read. Returning movedAt is therefore not always
+// safe: the message after the cursor might have been sent before movedAt, without having reached that member yet. So
+// the result stays before the time of that next message.
 func (f *feed) receiptTime(id wire.ConversationID, cursorSeq wire.Seq, movedAt int64, asked *state.Asked) int64 {
 	l := f.of(id)
 	if l == nil {
@@ -220,7 +221,7 @@ func (f *feed) receiptTime(id wire.ConversationID, cursorSeq wire.Seq, movedAt i
 	}
 }
 
-// presetOf returns the kind of a conversation that the session follows, or 0 if it does not follow it.
+// presetOf returns the kind of a conversation, or 0 if the session does not follow that conversation.
 func (c *client) presetOf(id wire.ConversationID) state.Preset {
 	if l := c.feed.of(id); l != nil {
 		return l.preset
@@ -261,8 +262,8 @@ func (c *client) Deliver(b *tail.Batch) bool {
 	return true
 }
 
-// pushesLocked appends the session's pushes for a batch. If an unread count is waiting to be pushed, it is inserted
-// among them at its offset.
+// pushesLocked appends the session's pushes for a batch. If an unread count is waiting to be pushed, the count is
+// inserted among those pushes, at the log offset at which it was taken.
 func (c *client) pushesLocked(out []outgoing, l *followedLog, b *tail.Batch) []outgoing {
 	unread := l.unread
 	for _, e := range b.Entries {
@@ -302,8 +303,8 @@ func (c *client) reachedLocked(l *followedLog, b *tail.Batch) {
 	}
 }
 
-// unfollow unsubscribes from a conversation. The caller must not hold a lock of package tail, so it must not be a
-// [tail.Sink] method.
+// unfollow unsubscribes from a conversation. The caller must not hold a lock of package tail. That package holds a lock
+// while it calls a [tail.Sink] method, so those methods must not call unfollow.
 func (c *client) unfollow(id wire.ConversationID) {
 	l := c.feed.of(id)
 	if l == nil || id == "" {

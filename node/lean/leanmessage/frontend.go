@@ -22,7 +22,7 @@ type Conn interface {
 	Subprotocol() string
 	// Origin returns the origin of the web page that opened the connection. It is empty for other clients.
 	Origin() string
-	// ReadMessage returns the next message. It is valid until the next call.
+	// ReadMessage returns the next message. The returned bytes are valid until the next call.
 	ReadMessage() ([]byte, error)
 	// WriteMessages sends messages in one write.
 	WriteMessages(messages []transport.LeanMessage) error
@@ -57,8 +57,8 @@ type Host interface {
 	frontend.Host
 	// IsThere checks whether the session that holds a user's tag still has a live client, by querying that session's
 	// node. A tag is a label such as "mobile", which only one session of a user can hold. IsThere is called when a
-	// reconnecting device wants the tag. If the holder's client is gone, its session is treated as lost, and the tag is
-	// released shortly afterwards.
+	// reconnecting device tries to take the tag. If the holder's client is gone, the holder's session is treated as
+	// lost, and the tag is released shortly afterwards.
 	IsThere(ctx context.Context, h Holder) bool
 	// OnlineFor returns which of the given users are online and allow the reader to see that.
 	OnlineFor(ctx context.Context, app wire.AppID, reader wire.UserID, users []wire.UserID) ([]wire.UserID, error)
@@ -70,7 +70,7 @@ type Host interface {
 type Link struct {
 	App    wire.AppID
 	User   wire.UserID
-	Device string // the device's push token, or the app's ID for it
+	Device string // the device's push token, or the ID that the app uses for the device
 	Out    bool
 }
 
@@ -85,28 +85,35 @@ type Holder struct {
 
 // Door is the protocol frontend that serves a node's LeanMessage clients.
 //
-// It only translates. Any rule that LeanMessage needs for the data is implemented in the state machine, and so applies
-// to native clients too. The frontend has no durable state, so a client can reconnect to any node. Session tokens are
-// signed, and carry the tag, the device and the client's capabilities. The user's shard stores their chat room and
-// their will (a message to send if they lose their connection). Acknowledgements are stored as delivery and read
-// cursors.
+// The frontend only translates between protocols. Any rule that LeanMessage needs for the data is implemented in the
+// state machine, and so applies to native clients too.
 //
-// A session subscribes to the logs of its user and their conversations, and pushes (sends) new entries to its client.
-// It opens in three steps, so that each message is either included in an unread count or pushed, but not both:
+// The frontend has no durable state, so a client can reconnect to any node. The state is kept elsewhere:
+//
+//   - A signed session token carries the device, the client's capabilities, and the tag (a label that only one session
+//     of a user can hold).
+//   - The user's shard stores the user's chat room and will (a message to send if the user loses their connection).
+//   - Acknowledgements are stored as delivery and read cursors.
+//
+// A session subscribes to its user's log and to the log of each of that user's conversations, and pushes (sends) new
+// entries to its client. A session opens in three steps, so that each message is either included in an unread count or
+// pushed, but not both:
 //
 //   - First the frontend queries the user's shard: whether the user was signed out, which device has the tag, and which
-//     room they are in.
-//   - Then each shard reports the unread counts and the edits in its share of the user's conversations. It also reports
-//     the log offset at which it took them.
+//     room the user is in.
+//   - Then each shard reports the unread counts and the edits for those of the user's conversations that it stores. For
+//     each conversation, it also reports the log offset at which it read these values.
 //   - Finally the session subscribes to each log from that offset.
 //
-// A session is not pushed its own messages. Nor is it pushed an entry of the user's log that a later reply has made
-// obsolete. The protocol has no way to report to a client that it is behind. So the frontend reads the missed entries
-// from the log, and pushes them in order whenever the socket's send queue has space.
+// A session's own messages are not pushed back to it. An entry of the user's log is not pushed either if a later reply
+// has made the entry obsolete.
 //
-// A query for conversations may name their IDs, or one of their members. It then goes only to the shards that hold
-// those conversations. Any other query goes to all shards. Each of them uses its index (package columns), or scans its
-// conversations up to a limit on work.
+// A client can fall behind, but the protocol has no way to report that to the client. So the frontend itself reads the
+// missed entries from the log, and pushes them in order whenever the socket's send queue has space.
+//
+// If a query for conversations names their IDs, or one of their members, it goes only to the shards that hold those
+// conversations. Any other query goes to all shards. Each shard then uses its index (package columns), or scans its
+// conversations until it reaches a limit on the work for one query.
 type Door struct {
 	host        Host
 	opts        Options
@@ -142,7 +149,7 @@ func (d *Door) nextID() uint64 { return leanSessionBit | d.lastID.Add(1) }
 // Serve serves one connection until it ends.
 func (d *Door) Serve(conn Conn) { d.serve(newSocket(d, conn)) }
 
-// ServeTunnel is Serve for a client of a keyless edge.
+// ServeTunnel is like Serve, but for a client that is connected through a [Tunnel].
 func (d *Door) ServeTunnel(t Tunnel) {
 	s := newSocket(d, t)
 	s.tunnel = t
@@ -177,9 +184,9 @@ func (d *Door) Len() int {
 	return len(d.sockets)
 }
 
-// Goaway asks all clients to move to another node. Clients reconnect immediately, so it spreads the requests over the
-// given duration to avoid a reconnect storm. It returns when that time is over. It skips tunneled clients whose
-// sessions are being handed over.
+// Goaway asks all clients to move to another node. A client reconnects as soon as it is asked. To avoid a reconnect
+// storm, Goaway therefore spreads the requests over the given duration, and returns when that time is over. It skips
+// tunneled clients whose sessions are being handed over.
 func (d *Door) Goaway(within time.Duration) {
 	all, began := d.all(), time.Now()
 	for i, s := range all {
@@ -198,7 +205,7 @@ func (d *Door) CloseAll(reason string) {
 	}
 }
 
-// Shed asks up to n clients that it has not asked before to go to another node.
+// Shed asks up to n clients to move to another node. It skips the clients that it has asked before.
 func (d *Door) Shed(n int) {
 	for _, s := range d.all() {
 		if n > 0 && !s.askedToMove.Swap(true) {

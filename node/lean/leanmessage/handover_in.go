@@ -25,7 +25,7 @@ import (
 const socketStateTTL = time.Minute
 
 // inherit resumes the sessions that another node has handed over with this socket, if any. On failure it closes the
-// socket. The client then reconnects, and the normal sign-in reports whether it is still allowed in.
+// socket. The client then reconnects, and the normal sign-in decides whether the client still has access.
 func (s *socket) inherit() error {
 	if s.movable == nil {
 		return nil
@@ -93,8 +93,8 @@ func (s *socket) inheritedClient(from *sessionState) *client {
 	return c
 }
 
-// takeOver is the sign-in of an inherited session. It is not charged to any rate limit, because the client has not
-// caused it.
+// takeOver signs an inherited session in. This sign-in does not count against any rate limit, because the client has
+// not caused it.
 func (c *client) takeOver(ctx context.Context, from *sessionState) error {
 	stored, err := loadSessions(ctx, c)
 	if err != nil {
@@ -115,8 +115,9 @@ func (c *client) takeOver(ctx context.Context, from *sessionState) error {
 	return c.followInherited(ctx, from)
 }
 
-// followInherited subscribes to the logs of the user and their conversations, each at the offset where the previous
-// node stopped. If that fails for any conversation, the session catches up as it does after a reconnect.
+// followInherited subscribes to the user's log and to the logs of the user's conversations. Each subscription starts at
+// the offset where the previous node stopped. If subscribing fails for any conversation, the session catches up as it
+// does after a reconnect.
 func (c *client) followInherited(ctx context.Context, from *sessionState) error {
 	logs := make([]*followedLog, len(from.Logs))
 	for i, l := range from.Logs {
@@ -131,7 +132,7 @@ func (c *client) followInherited(ctx context.Context, from *sessionState) error 
 		}
 		incomplete = true // for example, the log no longer has that offset
 		if l.preset == state.PresetRoom {
-			c.updateState(func(s *session) { s.inRoom, s.back = false, true }) // for [client.rejoinRoom]
+			c.updateState(func(s *session) { s.inRoom, s.back = false, true }) // makes [client.rejoinRoom] enter the chat room again
 		}
 	}
 	if incomplete {
@@ -141,9 +142,13 @@ func (c *client) followInherited(ctx context.Context, from *sessionState) error 
 	return c.followAndWait(ctx, tail.Request{Log: state.LogKey{App: c.app, User: c.user}, After: from.UserLog})
 }
 
-// claim updates the user's shard, which still names the old session as the owner of three things. They are the user's
-// will (a message to send if the session is lost), their chat room, and the session's tag (a label that only one
-// session can hold). It assigns them to this session and node.
+// claim updates the user's shard, which still names the old session as the owner of up to three things:
+//
+//   - the user's will (a message to send if the session is lost)
+//   - the user's presence in a chat room
+//   - the session's tag (a label that only one session can hold)
+//
+// It assigns them to this session and node.
 func (c *client) claim(ctx context.Context, stored *state.Sessions, from *sessionState) error {
 	var commands []kernel.Command
 	if w := stored.Will; w != nil && from.HasWill && w.Session == from.Name {
@@ -155,7 +160,7 @@ func (c *client) claim(ctx context.Context, stored *state.Sessions, from *sessio
 	if r := stored.Room; r != nil && r.Session == from.Name {
 		commands = append(commands, &state.EnterRoom{User: c.user, Conversation: r.Conversation, Session: c.name, Node: c.host().Place()})
 	}
-	if c.tag != "" && from.Device == "" { // only a device with a name can take the tag from its own old session, so release it first
+	if c.tag != "" && from.Device == "" { // release the tag first, because a device without a name cannot take the tag from its own old session
 		commands = append(commands, &state.Logout{User: c.user, Tag: c.tag, Session: from.Name})
 	}
 	for _, command := range commands {

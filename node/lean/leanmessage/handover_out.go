@@ -20,15 +20,16 @@ import (
 const settleTimeout, settleInterval = time.Second, 5 * time.Millisecond
 
 // socketState is the state that another node needs to take over a socket. The client is connected through a tunnel from
-// an edge node, so it keeps its connection. It would be simpler to send the client a goaway command, which makes it
-// reconnect. But the SDKs then drop the socket at once, retry no command, and refuse sends until they have a new
-// socket.
+// an edge node, so the client keeps its connection during the handover. A simpler design would send the client a goaway
+// command, which makes it reconnect. But after a goaway, the SDKs drop the socket at once, do not retry unanswered
+// commands, and refuse to send until they have a new socket.
 //
-// A session subscribes to the logs of its user and their conversations. Each subscription resumes from the last offset
-// that was sent to the client, so no entry is lost or repeated. Transient messages and receipts are not in any log, so
-// the client misses those that arrive during the handover.
+// A session subscribes to its user's log and to the log of each of that user's conversations. Each subscription resumes
+// from the last offset that was sent to the client, so no entry is lost or repeated. Transient messages and receipts
+// are not in any log, so the client misses any of them that arrive during the handover.
 //
-// Nodes of different versions exchange this struct as JSON. So fields may be added, but never renamed.
+// Nodes of different versions exchange this struct as JSON. So it is safe to add a field, but a field must never be
+// renamed.
 type socketState struct {
 	Millis   int64 // when the snapshot was taken
 	Sessions []sessionState
@@ -72,8 +73,8 @@ func (s *socket) idle() bool {
 }
 
 // handOver answers the commands that were already read, and then hands the sessions to another node. The sessions stay
-// subscribed to their users' logs until the next node subscribes, so the users stay online. If the handover fails, the
-// sessions count as lost.
+// subscribed to their users' logs until the next node subscribes. A user counts as online while their log has a
+// subscriber, so the users stay online. If the handover fails, the sessions count as lost.
 func (s *socket) handOver() {
 	s.runStep(func(ctx context.Context) { s.requests.await(ctx, func(uint64, pending) bool { return true }) })
 	if s.closing { // the socket is already scheduled to close, and the client is waiting for that
@@ -84,8 +85,8 @@ func (s *socket) handOver() {
 	var frozen []*client
 	var all socketState
 	for _, c := range s.sessions() {
-		if one, ok := c.freeze(settling); ok {
-			frozen, all.Sessions = append(frozen, c), append(all.Sessions, one)
+		if saved, ok := c.freeze(settling); ok {
+			frozen, all.Sessions = append(frozen, c), append(all.Sessions, saved)
 		}
 	}
 	all.Millis = s.door.host.Millis()
@@ -104,8 +105,8 @@ func (s *socket) handOver() {
 }
 
 // freeze stops sending to the session's client, and returns the session's state. It first waits until no background
-// task is running, or until ctx ends. A handover calls it instead of [client.finish]. It returns false if the session
-// had already ended.
+// task is running, or until ctx ends. It returns false if the session had already ended. A handover calls freeze
+// instead of [client.finish].
 func (c *client) freeze(ctx context.Context) (sessionState, bool) {
 	c.feed.pushMu.Lock()
 	for c.running.Load() > 0 && ctx.Err() == nil {
@@ -120,15 +121,15 @@ func (c *client) freeze(ctx context.Context) (sessionState, bool) {
 	now, ended := c.state, c.ended
 	c.ended = true
 	c.mu.Unlock()
-	one := sessionState{
+	saved := sessionState{
 		Name: c.name, Tag: c.tag, User: c.user, Device: now.device, Renamed: now.renamed, Linked: now.linked,
 		Bitmap: now.bitmap, UnreadSince: now.unreadSince, PatchSince: now.patchSince,
 		Issued: now.issued, ValidAfter: now.validAfter, DeviceLogin: now.deviceLogin, Signer: now.signer, Through: now.through,
 		WillBody: now.willBody, HasWill: now.hasWill, InRoom: now.inRoom, Back: now.back, Unsettled: unsettled,
 	}
-	c.memberships.save(&one)
-	c.feed.save(&one)
-	return one, !ended
+	c.memberships.save(&saved)
+	c.feed.save(&saved)
+	return saved, !ended
 }
 
 func (m *membershipTracker) save(into *sessionState) {

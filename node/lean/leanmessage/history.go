@@ -53,8 +53,8 @@ func logs(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.Ge
 	return &leanpb.GenericCommand{Cmd: leanpb.CommandType_logs.Enum(), LogsMessage: out}, nil
 }
 
-// historyOf reads a page of a conversation's messages. A service (system) conversation is stored in several parts, so
-// for that kind it merges their messages.
+// historyOf reads a page of a conversation's messages. A service (system) conversation is stored in several parts. For
+// such a conversation, historyOf merges the messages of all the parts.
 func (c *client) historyOf(ctx context.Context, q *ask.History) (*ask.HistoryPage, error) {
 	if c.isKnownService(q.Conversation) {
 		return c.serviceHistory(ctx, q)

@@ -30,8 +30,8 @@ func (s *socket) loginInstallation(in *leanpb.GenericCommand) {
 }
 
 // refuseInstallation sends the error for a failed installation login, and keeps the socket open. Some SDKs log in for
-// push notifications automatically, and send session/open without waiting for the reply. That second command then fails
-// too, and the SDK reports its error to the app.
+// push notifications automatically, and send session/open without waiting for the reply. Because the socket stays open,
+// the session/open gets an error too, and the SDK reports that second error to the app.
 func (s *socket) refuseInstallation(in *leanpb.GenericCommand, err error) {
 	e := commonCodes.failed(err)
 	switch {

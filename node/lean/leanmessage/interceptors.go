@@ -10,13 +10,13 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// newAct returns the basic description of a client's action for the interceptors. Those are the app's hooks and
-// filters, which can refuse or rewrite an action before it runs.
+// newAct returns the basic description of a client's action, to be passed to the interceptors. Interceptors are the
+// app's hooks and filters, which can refuse or rewrite an action before it runs.
 func (c *client) newAct(kind gate.Kind, cid string) *gate.Act {
 	return &gate.Act{Kind: kind, App: c.app, By: c.user, Address: addressOf(c.socket.conn), Conversation: storedID(cid), Message: gate.Message{From: c.user}}
 }
 
-// interceptSend runs a message through the interceptors, and then sends it.
+// interceptSend runs a message through the interceptors, and sends the message unless they refuse it.
 func (c *client) interceptSend(ctx context.Context, interceptors *gate.Line, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	m := in.GetDirectMessage()
 	act := c.sendAct(m)
@@ -53,7 +53,8 @@ func (c *client) sendAct(m *leanpb.DirectCommand) *gate.Act {
 }
 
 // interceptWill runs a will through the interceptors. A will is a message to send if the user's last session is lost.
-// It is checked when it is set, because by the time it is sent the client is gone and could not receive a refusal.
+// The check happens when the client sets the will. By the time the will is sent, the client is gone and cannot receive
+// a refusal.
 func (c *client) interceptWill(ctx context.Context, interceptors *gate.Line, w *state.SetWill) error {
 	act := c.newAct(gate.Send, string(w.Conversation))
 	act.Message = gate.Message{
@@ -66,8 +67,9 @@ func (c *client) interceptWill(ctx context.Context, interceptors *gate.Line, w *
 	return nil
 }
 
-// pushRewritten notifies the sender that an interceptor changed their message before it was stored. The notification is
-// sent after the reply. It has the form of an edit, because clients support no other way to change a message.
+// pushRewritten notifies the sender that an interceptor changed the message before it was stored. The notification is
+// sent after the reply. The notification has the form of an edit, because clients support no other way to change a
+// message.
 func (c *client) pushRewritten(ctx context.Context, act *gate.Act, cid string, sent, at int64) {
 	if !c.supports(bitPatch) {
 		return
@@ -109,8 +111,8 @@ func rewrittenBody(act *gate.Act) (text *string, binary []byte) {
 	return new(string(act.Message.Body)), nil
 }
 
-// rejected converts an interceptor's refusal to an error for the client. The JavaScript SDKs expose only the reason, so
-// the app's human-readable text goes into that field too.
+// rejected converts an interceptor's refusal to an error for the client. The JavaScript SDKs expose only the error's
+// Reason field, so the app's human-readable text goes into Reason as well as into Detail and AppMsg.
 func rejected(code int, r *gate.Refusal) *Error {
 	e := &Error{Code: code, Reason: r.Detail, Detail: r.Detail, AppMsg: r.Detail}
 	if r.Code != 0 {

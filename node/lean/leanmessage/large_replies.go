@@ -17,11 +17,11 @@ const (
 	maxUnsent = 256 << 20
 )
 
-// paging bounds the memory used by large replies, which are pages of history or of conversations. Each can be
-// megabytes, and stays queued while its client does not read.
+// paging bounds the memory used by large replies, which are pages of history or of conversations. Such a reply can be
+// several megabytes, and it stays queued for as long as its client does not read from the socket.
 type paging struct {
 	slots  chan struct{} // semaphore with one slot for each reply being built
-	unsent atomic.Int64  // bytes of all kinds that are queued for writing
+	unsent atomic.Int64  // bytes queued for writing on all sockets, including frames that are not large replies
 }
 
 // reply calls build to produce a large reply. It first waits for three things: a slot in the socket's semaphore

@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// endOfTime is later than all messages, in milliseconds.
+// endOfTime is a timestamp, in milliseconds, that is later than that of any message.
 const endOfTime = 1 << 47
 
 // read marks messages as read by the user. There is no reply. Instead, the new unread count is sent to all the user's
@@ -33,19 +33,19 @@ func read(_ context.Context, c *client, in *leanpb.GenericCommand, done func(*le
 	}
 }
 
-// readServices marks positions as read in conversations that are, or may be, service (system) conversations. Those are
-// stored in several parts, each with its own read cursor.
-func (c *client) readServices(ctx context.Context, some []pendingAck) {
-	for _, one := range some {
+// readServices marks positions as read in conversations that are, or might be, service (system) conversations. A
+// service conversation is stored in several parts, each with its own read cursor.
+func (c *client) readServices(ctx context.Context, batch []pendingAck) {
+	for _, one := range batch {
 		c.readService(ctx, one.PlaceIn)
 	}
 }
 
 // markAllRead marks positions as read in ordinary conversations.
-func (c *client) markAllRead(ctx context.Context, some []pendingAck) {
+func (c *client) markAllRead(ctx context.Context, batch []pendingAck) {
 	var unresolved []ask.PlaceIn
 	var known []resolvedPosition
-	for _, one := range some {
+	for _, one := range batch {
 		if one.seq > 0 {
 			known = append(known, resolvedPosition{one.Conversation, one.seq})
 		} else {
@@ -133,7 +133,7 @@ func (c *client) markReadInShard(ctx context.Context, group []string, byRoot map
 	return nil
 }
 
-// maxRead returns the times up to which the other members have received and read a conversation.
+// maxRead returns the times up to which the other members have received and read a conversation's messages.
 func maxRead(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetConvMessage()
 	id := storedID(m.GetCid())

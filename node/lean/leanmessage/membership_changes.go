@@ -15,9 +15,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Each user has a log, whose entries record the conversations that they join and leave. A session applies such an entry
-// in two ways. It sends its client a push (a frame that the server initiates), and it subscribes to or unsubscribes
-// from the conversation.
+// Each user has a log, whose entries record the conversations that the user joins and leaves. A session does two things
+// to apply such an entry. It sends its client a push (a frame that the server initiates), and it subscribes to or
+// unsubscribes from the conversation.
 
 const (
 	// maxQueuedMemberships is how many of a user's joins and leaves may wait to be applied. If a session falls further
@@ -26,7 +26,7 @@ const (
 	// userLogTimeout is how long the reply to a join or leave waits for the matching entry in the user's log. The entry
 	// usually takes a few milliseconds, or a few hundred on a busy machine.
 	userLogTimeout = time.Second
-	// maxRecent bounds the number of conversations in each of the [membershipTracker]'s fields recent, answered and
+	// maxRecent bounds the number of conversations in each of three fields of [membershipTracker]: recent, answered and
 	// seen.
 	maxRecent = 64
 )
@@ -35,14 +35,14 @@ const (
 // are applied one at a time, in order.
 type membershipTracker struct {
 	mu      sync.Mutex
-	waiting map[wire.ConversationID][]*state.Entry // queued entries; a key exists while a goroutine is applying them; guarded by mu
+	waiting map[wire.ConversationID][]*state.Entry // queued entries; a conversation has a key while a goroutine is applying its entries; guarded by mu
 	count   int                                    // number of entries in waiting; guarded by mu
 	since   *wire.Offset                           // the tracker handles the user's log after this offset; guarded by mu
 
 	recent   []wire.ConversationID         // conversations that the client recently joined; guarded by mu
 	answered []membershipEvent             // each conversation's last event that the client got a reply for; guarded by mu
 	seen     []membershipEvent             // each conversation's last event seen in the user's log; guarded by mu
-	changed  chan struct{}                 // if not nil, closed when seen next changes; guarded by mu
+	changed  chan struct{}                 // if not nil, closed at the next change to the field seen; guarded by mu
 	expires  map[wire.ConversationID]int64 // expiry times of temporary conversations, in milliseconds; guarded by mu
 }
 
@@ -62,8 +62,9 @@ func (m *membershipTracker) begin(at wire.Offset) {
 	}
 }
 
-// covers reports whether the tracker handles the entry at this offset of the user's log. If so, [client.resume], which
-// subscribes to the user's existing conversations, must skip that entry's conversation.
+// covers reports whether the tracker handles the entry at the given offset of the user's log. If so, the tracker
+// subscribes to that entry's conversation. [client.resume], which subscribes to the user's existing conversations, must
+// then skip the conversation.
 func (m *membershipTracker) covers(entry wire.Offset) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -90,17 +91,17 @@ func (m *membershipTracker) recentlyJoined() []wire.ConversationID {
 }
 
 // markAnswered records an event whose reply is about to be sent to the client.
-func (m *membershipTracker) markAnswered(one membershipEvent) {
+func (m *membershipTracker) markAnswered(change membershipEvent) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.answered = withLatest(m.answered, one)
+	m.answered = withLatest(m.answered, change)
 }
 
 // markSeen records an event that has appeared in the user's log, and wakes callers of await.
-func (m *membershipTracker) markSeen(one membershipEvent) {
+func (m *membershipTracker) markSeen(change membershipEvent) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.seen = withLatest(m.seen, one)
+	m.seen = withLatest(m.seen, change)
 	if m.changed != nil {
 		close(m.changed)
 		m.changed = nil
@@ -109,18 +110,18 @@ func (m *membershipTracker) markSeen(one membershipEvent) {
 
 // withLatest adds an event to a list, replacing any earlier event of the same conversation. It keeps the newest
 // maxRecent events.
-func withLatest(all []membershipEvent, one membershipEvent) []membershipEvent {
-	all = append(slices.DeleteFunc(all, func(o membershipEvent) bool { return o.id == one.id }), one)
+func withLatest(all []membershipEvent, change membershipEvent) []membershipEvent {
+	all = append(slices.DeleteFunc(all, func(o membershipEvent) bool { return o.id == change.id }), change)
 	return all[max(0, len(all)-maxRecent):]
 }
 
 // await waits until an event has appeared in the user's log, for at most userLogTimeout.
-func (m *membershipTracker) await(ctx context.Context, one membershipEvent) {
+func (m *membershipTracker) await(ctx context.Context, change membershipEvent) {
 	ctx, cancel := context.WithTimeout(ctx, userLogTimeout)
 	defer cancel()
 	for ctx.Err() == nil {
 		m.mu.Lock()
-		if slices.ContainsFunc(m.seen, func(o membershipEvent) bool { return o.id == one.id && o.offset >= one.offset }) {
+		if slices.ContainsFunc(m.seen, func(o membershipEvent) bool { return o.id == change.id && o.offset >= change.offset }) {
 			m.mu.Unlock()
 			return
 		}
@@ -136,11 +137,13 @@ func (m *membershipTracker) await(ctx context.Context, one membershipEvent) {
 	}
 }
 
-// isUndone reports whether the client already has the reply to a later event that reverses this one.
-func (m *membershipTracker) isUndone(one membershipEvent) bool {
+// isUndone reports whether the client already has the reply to a later event that reverses the given event.
+func (m *membershipTracker) isUndone(change membershipEvent) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return slices.ContainsFunc(m.answered, func(o membershipEvent) bool { return o.id == one.id && o.offset > one.offset && o.joined != one.joined })
+	return slices.ContainsFunc(m.answered, func(o membershipEvent) bool {
+		return o.id == change.id && o.offset > change.offset && o.joined != change.joined
+	})
 }
 
 // expiry returns when a temporary conversation expires, in milliseconds, or 0 if that is unknown.
@@ -195,8 +198,8 @@ func (m *membershipTracker) next(id wire.ConversationID) *state.Entry {
 	return waiting[0]
 }
 
-// queueMembership queues a membership entry of the user's log, to be applied in the background. It must not block,
-// because package tail holds a lock while it delivers the entry.
+// queueMembership queues a membership entry of the user's log, to be applied in the background. The function must not
+// block, because package tail holds a lock while it delivers the entry.
 func (c *client) queueMembership(e *state.Entry) {
 	start, ok := c.memberships.enqueue(e)
 	switch {
@@ -224,18 +227,18 @@ func (c *client) applyMembership(ctx context.Context, e *state.Entry) {
 	if l.preset == 0 && !c.retry(ctx, func(ctx context.Context) error { return c.loadPreset(ctx, l) }) {
 		return
 	}
-	one := membershipEvent{id: e.Conversation, offset: e.ConversationOffset, joined: e.Kind == state.EntryJoined}
+	change := membershipEvent{id: e.Conversation, offset: e.ConversationOffset, joined: e.Kind == state.EntryJoined}
 	if l.preset == 0 || l.preset == state.PresetTemporary && !c.supports(bitTemporary) {
-		c.memberships.markSeen(one)
+		c.memberships.markSeen(change)
 		return // the conversation is gone, or the client does not support its kind
 	}
 	c.pushMissedBlock(ctx, e)
 	for _, event := range leandoc.OfUser(l.preset, e) {
 		push := c.eventPush(&event, l.preset)
-		c.orderMembershipPush(&push, one, e.Actor)
+		c.orderMembershipPush(&push, change, e.Actor)
 		c.send([]outgoing{push}, true)
 	}
-	c.memberships.markSeen(one)
+	c.memberships.markSeen(change)
 	if e.Kind != state.EntryJoined {
 		c.memberships.setExpiry(e.Conversation, 0)
 		return
@@ -246,8 +249,8 @@ func (c *client) applyMembership(ctx context.Context, e *state.Entry) {
 // retry calls attempt until it succeeds or fails permanently. It returns false if ctx ends first.
 func (c *client) retry(ctx context.Context, attempt func(context.Context) error) bool {
 	for ctx.Err() == nil {
-		one, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
-		err := attempt(one)
+		change, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
+		err := attempt(change)
 		cancel()
 		if err == nil || errors.Is(err, tail.ErrTooMany) {
 			return true
@@ -275,28 +278,28 @@ func (c *client) loadPreset(ctx context.Context, l *followedLog) error {
 	return nil
 }
 
-// awaitOwnMembership is called before replying to a command that may have added the user to a conversation or removed
-// them. If the command did, it waits for the matching push, so that the push goes out together with the reply. If the
-// push came later, the client could mistake it for a newer change by somebody else.
-func (c *client) awaitOwnMembership(ctx context.Context, one membershipEvent, r *kernel.Result) {
-	if one.offset == 0 {
+// awaitOwnMembership is called before replying to a command that might have added the user to a conversation or removed
+// the user from one. If the command did so, awaitOwnMembership waits for the matching push, so that the push goes out
+// together with the reply. If the push came later, the client might mistake it for a newer change by somebody else.
+func (c *client) awaitOwnMembership(ctx context.Context, change membershipEvent, r *kernel.Result) {
+	if change.offset == 0 {
 		return
 	}
 	if !r.Existed && !slices.ContainsFunc(r.Users, func(u kernel.UserResult) bool { return u.User == c.user }) {
-		c.memberships.await(ctx, one)
+		c.memberships.await(ctx, change)
 	}
-	c.memberships.markAnswered(one)
+	c.memberships.markAnswered(change)
 }
 
 // orderMembershipPush orders the push of a join or leave relative to replies. The actor is the user who made the
 // change.
 //
-// The push waits for the reply to the request that may have caused it. It is dropped if the client already has the
-// reply to a later, opposite event, because the push would undo that event in the client. Only pushes of the user's own
-// changes are dropped, because only those changes were reported in a reply.
-func (c *client) orderMembershipPush(push *outgoing, one membershipEvent, actor wire.UserID) {
-	push.cause = c.socket.requests.lastMembershipRequest(actor, one.id)
+// The push waits for the reply to the request that might have caused the push. The push is dropped if the client
+// already has the reply to a later, opposite event, because the push would undo that event in the client. Only pushes
+// of the user's own changes are dropped, because only those changes were reported in a reply.
+func (c *client) orderMembershipPush(push *outgoing, change membershipEvent, actor wire.UserID) {
+	push.cause = c.socket.requests.lastMembershipRequest(actor, change.id)
 	if actor == c.user {
-		push.stale = func() bool { return c.memberships.isUndone(one) }
+		push.stale = func() bool { return c.memberships.isUndone(change) }
 	}
 }

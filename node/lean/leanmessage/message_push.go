@@ -59,8 +59,8 @@ func pushMessage(c *client, b *tail.Batch, e *state.Entry, preset state.Preset) 
 		if !ok {
 			return nil
 		}
-		one := encodeDirect(m, cid, preset, directFlags{})
-		return appendDirectPush(make([]byte, 0, len(one)+24), one, c.host().Millis())
+		encoded := encodeDirect(m, cid, preset, directFlags{})
+		return appendDirectPush(make([]byte, 0, len(encoded)+24), encoded, c.host().Millis())
 	})
 	return outgoing{head: c.pushPrefix, body: body}, body != nil
 }
@@ -77,8 +77,8 @@ func (c *client) transientPushes(t *tail.Transient) []outgoing {
 		if !ok {
 			return nil
 		}
-		one := encodeDirect(m, cid, preset, directFlags{transient: true})
-		body = appendDirectPush(make([]byte, 0, len(one)+24), one, c.host().Millis())
+		encoded := encodeDirect(m, cid, preset, directFlags{transient: true})
+		body = appendDirectPush(make([]byte, 0, len(encoded)+24), encoded, c.host().Millis())
 		t.Lean = body
 	}
 	return []outgoing{{head: c.pushPrefix, body: body, cause: c.causeOf(t.Origin)}}

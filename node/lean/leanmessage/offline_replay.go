@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Some clients do not want unread counts. Instead, the messages that their device missed while it was offline are
-// replayed (sent) to them when they open a session.
+// Some clients do not use unread counts. When such a client opens a session, the server instead replays (sends) the
+// messages that the client's device missed while it was offline.
 
 const (
 	// replayBatch is how many messages are replayed at once.
@@ -36,7 +36,7 @@ type missedMessage struct {
 }
 
 // replayMissed pushes the messages that the device has missed, in timestamp order. It sends one batch at a time, and
-// waits for the acknowledgement before the next.
+// waits for the client to acknowledge a batch before it sends the next.
 func (c *client) replayMissed(ctx context.Context, states []*ask.State) {
 	var all []missedMessage
 	for _, s := range states {
@@ -50,8 +50,8 @@ func (c *client) replayMissed(ctx context.Context, states []*ask.State) {
 		all = all[len(batch):]
 		out := make([]outgoing, 0, len(batch))
 		for _, m := range batch {
-			one := encodeDirect(m.Message, shownID(m.id, m.preset), m.preset, directFlags{offline: true, hasMore: len(all) > 0})
-			out = append(out, outgoing{head: c.pushPrefix, body: appendDirectPush(nil, one, c.host().Millis())})
+			encoded := encodeDirect(m.Message, shownID(m.id, m.preset), m.preset, directFlags{offline: true, hasMore: len(all) > 0})
+			out = append(out, outgoing{head: c.pushPrefix, body: appendDirectPush(nil, encoded, c.host().Millis())})
 		}
 		done := c.replay.track(batch)
 		if !c.sendBlocking(ctx, out...) || len(all) > 0 && !awaitAcks(ctx, done) {
@@ -92,7 +92,7 @@ func (w *replayWindow) track(batch []missedMessage) <-chan struct{} {
 	return w.done
 }
 
-// acked records that the client has received a conversation up to a message.
+// acked records that the client has received a conversation's messages up to the sequence number seq.
 func (w *replayWindow) acked(id wire.ConversationID, seq wire.Seq) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -11,7 +11,7 @@ import (
 type Options struct {
 	// Logins records the devices of sessions. Default: none are recorded.
 	Logins Logins
-	// SignIns limits how many sessions can be opening at a time. Default: there is no limit.
+	// SignIns limits how many sessions can be in the process of opening at the same time. Default: there is no limit.
 	SignIns *admission.SignIns
 	// Admission delays and refuses commands while the node is overloaded. Default: all are admitted.
 	Admission *admission.Controller
@@ -35,7 +35,7 @@ type Options struct {
 	MaxQueueBytes int
 	// MaxSessions is how many sessions one socket may have. Default 256.
 	MaxSessions int
-	// RouteLife is how long clients may cache the response of Discover. Default 1h.
+	// RouteLife is how long clients are allowed to cache the response of [Door.Discover]. Default 1h.
 	RouteLife time.Duration
 	// Logger receives the frontend's log messages. Default: nothing is logged.
 	Logger *slog.Logger

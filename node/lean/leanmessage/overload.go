@@ -8,15 +8,16 @@ import (
 )
 
 // admissionTimeout is how long a command waits for admission when the node is overloaded. The protocol cannot ask a
-// client to retry later, and the SDKs pass any error on to the app. So waiting is better than refusing, and the wait is
-// as long as the SDKs' request timeout of 10 s allows.
+// client to retry later, and the SDKs pass any error on to the app. So waiting is better than refusing. The wait must
+// still leave the command time to finish within the SDKs' request timeout of 10 s.
 const admissionTimeout = 3 * time.Second
 
-// awaitAdmission waits for a command's turn at the node's admission controller. The permit may be nil.
+// awaitAdmission waits until the node's admission controller admits a command. The returned permit can be nil even
+// without an error.
 //
-// The socket is not read meanwhile, so later commands wait too. All commands of a socket therefore share one budget of
-// waiting time. If each could wait for admissionTimeout, the fourth would run after the SDK had already reported a
-// timeout for it.
+// The socket is not read during the wait, so later commands wait too. All commands of a socket therefore share one
+// budget of waiting time. If each command had its own admissionTimeout, the waits would add up. The fourth command in
+// line would then run after the SDK had already reported a timeout for it.
 func (s *socket) awaitAdmission(c *client, rate rateClass, in *leanpb.GenericCommand) (*admission.Permit, *Error) {
 	controller := s.door.opts.Admission
 	r := admission.Request{App: c.app, User: c.user, Class: admission.Reads, Patience: admissionTimeout}

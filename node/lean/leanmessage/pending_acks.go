@@ -17,9 +17,9 @@ const (
 	ackBatchSize = 200
 )
 
-// ackQueue holds a client's delivery or read acknowledgements that need a request to a shard. These commands have no
-// reply and are not rate limited, so only this queue keeps a client from overloading the node. It keeps only the latest
-// position in each conversation, and one goroutine drains it.
+// ackQueue holds those of a client's delivery or read acknowledgements that need a request to a shard. Acknowledgements
+// get no reply and are not rate limited, so only this queue prevents a client from overloading the node with them. The
+// queue keeps only the latest position in each conversation, and one goroutine drains the queue.
 type ackQueue struct {
 	mu      sync.Mutex
 	waiting map[wire.ConversationID]pendingAck // guarded by mu
@@ -33,7 +33,7 @@ type pendingAck struct {
 	seq wire.Seq
 }
 
-// before reports whether e is at an earlier position than other, which is in the same conversation.
+// before reports whether e is at an earlier position than other. Both must be in the same conversation.
 func (e pendingAck) before(other pendingAck) bool {
 	if e.seq > 0 && other.seq > 0 {
 		return e.seq < other.seq
@@ -48,17 +48,17 @@ type ackQueues struct {
 }
 
 // put queues an acknowledgement. It returns true if the caller must start a goroutine to drain the queue.
-func (e *ackQueue) put(one pendingAck) (start bool) {
+func (e *ackQueue) put(entry pendingAck) (start bool) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	old, there := e.waiting[one.Conversation]
+	old, exists := e.waiting[entry.Conversation]
 	switch {
-	case !there && len(e.waiting) >= maxPendingAcks, there && one.before(old):
+	case !exists && len(e.waiting) >= maxPendingAcks, exists && entry.before(old):
 		return false
 	case e.waiting == nil:
 		e.waiting = map[wire.ConversationID]pendingAck{}
 	}
-	e.waiting[one.Conversation] = one
+	e.waiting[entry.Conversation] = entry
 	start, e.running = !e.running, true
 	return start
 }
@@ -67,25 +67,25 @@ func (e *ackQueue) put(one pendingAck) (start bool) {
 func (e *ackQueue) take() []pendingAck {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	some := make([]pendingAck, 0, min(len(e.waiting), ackBatchSize))
+	batch := make([]pendingAck, 0, min(len(e.waiting), ackBatchSize))
 	for id, one := range e.waiting {
-		if len(some) == ackBatchSize {
+		if len(batch) == ackBatchSize {
 			break
 		}
-		some = append(some, one)
+		batch = append(batch, one)
 		delete(e.waiting, id)
 	}
-	if len(some) == 0 {
+	if len(batch) == 0 {
 		e.running, e.waiting = false, nil
 	}
-	return some
+	return batch
 }
 
-// queueAck queues an acknowledgement. A background goroutine later passes it to the function process, as part of a
-// batch. There is no reply, so the client assumes success and may disconnect right away. Processing therefore continues
-// for up to RequestTimeout after the socket has closed.
-func (c *client) queueAck(e *ackQueue, one pendingAck, process func(ctx context.Context, some []pendingAck)) {
-	if !e.put(one) {
+// queueAck queues an acknowledgement. A background goroutine later passes the acknowledgement to the function process,
+// as part of a batch. An acknowledgement gets no reply, so the client assumes success and might disconnect right away.
+// Processing therefore continues for up to RequestTimeout after the socket has closed.
+func (c *client) queueAck(e *ackQueue, entry pendingAck, process func(ctx context.Context, batch []pendingAck)) {
+	if !e.put(entry) {
 		return
 	}
 	c.tasks.Add(1)
@@ -95,14 +95,14 @@ func (c *client) queueAck(e *ackQueue, one pendingAck, process func(ctx context.
 		defer cancel()
 		defer context.AfterFunc(c.life, func() {
 			if c.socket.life.Err() == nil {
-				cancel() // the socket is still open; a logout loses nothing here, because it waits for this task before it ends the session
+				cancel() // only the session has ended, not the socket; a logout waits for this task first, so it loses no acknowledgements
 				return
 			}
 			time.AfterFunc(c.door().opts.RequestTimeout, cancel)
 		})()
-		for some := e.take(); len(some) > 0; some = e.take() {
+		for batch := e.take(); len(batch) > 0; batch = e.take() {
 			if ctx.Err() == nil {
-				process(ctx, some)
+				process(ctx, batch)
 			}
 		}
 	})

@@ -6,9 +6,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// outbox keeps a session's replies and pushes (frames that the server initiates) in order. A push that a request caused
-// is held until that request is answered, and so are all later pushes. All fields except the first are guarded by
-// requests.mu.
+// outbox keeps a session's replies and pushes (frames that the server initiates) in order. If a request caused a push,
+// the push is held until that request is answered. All later pushes are held too. The mutex requests.mu guards all the
+// other fields.
 type outbox struct {
 	requests *requests // shared by all sessions of the socket
 
@@ -30,9 +30,10 @@ func (o *outbox) begin(by wire.UserID, opensOrCloses bool) uint64 {
 	return number
 }
 
-// answer queues the reply to a request, and then the pushes that waited for it. The push of an earlier conversation
-// update may still be delayed: see [updateGap]. That push is queued before the reply. If it arrived after the reply,
-// the client would apply the older update over the newer change.
+// answer queues the reply to a request, and then the pushes that waited for that reply.
+//
+// The push of an earlier conversation update might still be delayed: see [updateGap]. Such a push is queued before the
+// reply. If it arrived after the reply, the client would overwrite the result of this request with the earlier update.
 func (o *outbox) answer(s *socket, number uint64, frame []byte) {
 	o.requests.mu.Lock()
 	defer o.requests.mu.Unlock()
@@ -94,8 +95,9 @@ func (o *outbox) isClosed() bool {
 	return o.ended
 }
 
-// waitsLocked reports whether a push must be held. That is the case if the request that caused it is unanswered, or is
-// another session's conversation update that was answered less than updateGap ago.
+// waitsLocked reports whether a push must be held. That depends on the request that caused the push. The push is held
+// if that request is unanswered. It is also held if that request is another session's conversation update, and was
+// answered less than updateGap ago.
 func (o *outbox) waitsLocked(p outgoing) bool {
 	r := o.requests
 	return p.cause != 0 && (r.isOpenLocked(p.cause) || r.lastUpdate == p.cause && r.updater != o)

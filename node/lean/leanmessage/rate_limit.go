@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// rateWindow is the period over which a user's commands are counted. It starts with their first command.
+// rateWindow is the period over which a user's commands are counted. The period starts with the user's first command.
 const rateWindow = time.Minute
 
 // rateClass is a group of commands that share a rate limit. The zero value is invalid, so that a row of the
@@ -28,13 +28,13 @@ const (
 	rateClasses   // the size of an array that is indexed by class
 )
 
-// reconnectsPerOther is the limit on a user's reconnects, as a multiple of the rateOther limit. It is higher because an
-// unstable network is not the user's fault.
+// reconnectsPerOther is the limit on a user's reconnects, as a multiple of the rateOther limit. Reconnects get the
+// higher limit because an unstable network is not the user's fault.
 const reconnectsPerOther = 4
 
-// lookupsPerOther is the limit on a user's conversation lookups by ID, as a multiple of the rateOther limit. SDKs do a
-// lookup automatically for each message in a conversation that they have not cached, and do not show the message if the
-// lookup fails.
+// lookupsPerOther is the limit on a user's conversation lookups by ID, as a multiple of the rateOther limit. The limit
+// is high because SDKs do these lookups automatically, one for each message whose conversation is not in their cache.
+// If the lookup fails, they do not show the message.
 const lookupsPerOther = 40
 
 // rates counts each user's commands on this node. The zero value is ready to use. A user's counts are discarded after
@@ -65,11 +65,11 @@ func isLookup(m *leanpb.ConvCommand) bool {
 		return false
 	}
 	var id string
-	var some struct {
+	var idList struct {
 		In []string `json:"$in"`
 	}
-	one := where["objectId"]
-	return one != nil && (json.Unmarshal(one, &id) == nil || json.Unmarshal(one, &some) == nil && some.In != nil)
+	idCondition := where["objectId"]
+	return idCondition != nil && (json.Unmarshal(idCondition, &id) == nil || json.Unmarshal(idCondition, &idList) == nil && idList.In != nil)
 }
 
 // take counts a user's command and returns 0. If the user is over the limit, it instead returns how long they must
@@ -117,8 +117,8 @@ func (r *rates) sweepLocked(now time.Time) {
 	}
 }
 
-// errReconnectLimit closes a socket whose user reconnects too often. An error reply would make the SDK end the session
-// permanently, whereas after a close it backs off and retries.
+// errReconnectLimit causes the socket to be closed when its user reconnects too often. After an error reply, the SDK
+// would end the session permanently. After a close, the SDK backs off and retries.
 var errReconnectLimit = errors.New("leanmessage: a session comes back too often")
 
 // checkRate counts a command, and returns an error if it exceeds the rate limit of its class.

@@ -13,16 +13,19 @@ import (
 )
 
 // Each conversation and each user has a log, whose entries a session pushes (sends) to its client. When a member is
-// blocked, they are also removed. The removal appears in both logs, but only the conversation's log records the block.
-// A removed user can neither subscribe to that log nor read it. So if a session was not subscribed at that moment, for
-// example during a failover, it must query the conversation's shard for the block.
+// blocked from a conversation, they are also removed from it. The removal appears in both the conversation's log and
+// the user's log, but only the conversation's log records the block. A removed user can neither subscribe to the
+// conversation's log nor read it. A session might not be subscribed at the moment of the block, for example during a
+// failover. Such a session must query the conversation's shard for the block.
 
-// blockQueryTimeout bounds how long the push of a removal waits for that query. It outlasts a failover.
+// blockQueryTimeout bounds how long the push of a removal waits for the query for a block. The timeout is longer than a
+// failover takes.
 const blockQueryTimeout = 20 * time.Second
 
-// awaitRemoval is given the entry of the user's log which says that they left a conversation. If somebody else removed
-// them, it waits until the conversation's log has been pushed up to that removal, because the user's log may be ahead.
-// It waits for at most userLogTimeout.
+// awaitRemoval takes the entry in the user's log that records the user's leaving a conversation. If somebody else
+// removed the user, awaitRemoval waits until the conversation's log has been pushed up to that removal. The wait is
+// needed because the user's log can be delivered ahead of the conversation's log. The wait lasts at most
+// userLogTimeout.
 func (c *client) awaitRemoval(ctx context.Context, left *state.Entry) {
 	ctx, cancel := context.WithTimeout(ctx, userLogTimeout)
 	defer cancel()
@@ -39,14 +42,14 @@ func (c *client) awaitRemoval(ctx context.Context, left *state.Entry) {
 	}
 }
 
-// noteRemovalLocked records a pushed entry if it blocks or removes the session's user.
+// noteRemovalLocked records an entry that was pushed to the client, if the entry blocks or removes the session's user.
 func (c *client) noteRemovalLocked(id wire.ConversationID, e *state.Entry) {
 	if (e.Kind == state.EntryBanned || e.Kind == state.EntryMembersRemoved) && slices.Contains(e.Users, c.user) {
 		c.feed.removals = withLatest(c.feed.removals, membershipEvent{id: id, offset: e.Offset})
 	}
 }
 
-// sawRemoval reports whether the session has already been pushed the removal or block from the conversation's log.
+// sawRemoval reports whether the removal or block in the conversation's log has already been pushed to the client.
 func (f *feed) sawRemoval(left *state.Entry) bool {
 	f.pushMu.Lock()
 	defer f.pushMu.Unlock()
@@ -55,8 +58,8 @@ func (f *feed) sawRemoval(left *state.Entry) bool {
 	})
 }
 
-// pushMissedBlock handles an entry of the user's log which says that they were removed from a conversation. If a block
-// caused the removal, it pushes that block, unless the session has already received it.
+// pushMissedBlock handles the entry in the user's log that records the user's removal from a conversation. If a block
+// caused the removal, pushMissedBlock pushes that block, unless the session has already received the block.
 func (c *client) pushMissedBlock(ctx context.Context, e *state.Entry) {
 	if e.Kind != state.EntryLeft || e.Actor == c.user || e.ConversationGone() || c.feed.sawRemoval(e) {
 		return

@@ -13,8 +13,8 @@ import (
 )
 
 // requests tracks the unanswered commands of all sessions on a socket. A command can cause pushes, which are
-// notifications to clients. Such a push is held back from all these sessions until the command is answered. An app that
-// is signed in as two users therefore sees events in the order in which it caused them.
+// notifications to clients. Such a push is held back from all the socket's sessions until the command is answered. So
+// even an app that is signed in as two users sees events in the order in which the app caused them.
 type requests struct {
 	last *atomic.Uint64 // the frontend's request counter, which makes numbers unique across sockets
 
@@ -30,10 +30,10 @@ type requests struct {
 // updateGap is the minimum time between the reply to a conversation change and certain other frames. It is needed
 // because the JavaScript SDK processes frames concurrently if it reads them together. It applies in two cases:
 //
-//   - The push of an update to the socket's other sessions is sent this long after the reply. Otherwise those clients
-//     would see the change before the app's call returned.
+//   - The push of a conversation update goes to the socket's other sessions this long after the reply. Otherwise those
+//     sessions would see the update before the app's SDK call that made it had returned.
 //   - A change does not start until this long after the reply to a conversation query. Otherwise the query's stale
-//     result could revert the change in the client's cache.
+//     result might revert the change in the client's cache.
 const updateGap = 50 * time.Millisecond
 
 // pending is a request without an answer.
@@ -69,20 +69,22 @@ func (r *requests) noteUpdate(number uint64) {
 	r.note(number, func(p *pending) { p.updates = true })
 }
 
-func (r *requests) note(number uint64, what func(*pending)) {
+func (r *requests) note(number uint64, update func(*pending)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if p, open := r.open[number]; open {
-		what(&p)
+		update(&p)
 		r.open[number] = p
 	}
 }
 
 // turn marks a request as a conversation query or a conversation change, so that the two kinds take turns. A change
-// waits for the user's earlier queries, and a query waits for their earlier changes. The zero value does not wait.
+// waits for the user's earlier queries, and a query waits for the user's earlier changes. A request with the zero value
+// does not wait.
 //
-// Otherwise a query result from before a change could arrive together with the reply to that change. SDKs take longer
-// to process the result than the reply, and would restore the old members and name.
+// Without this ordering, a query result from before a change might arrive together with the reply to that change. SDKs
+// take longer to process the query result than the reply. They would therefore apply the query result last, and restore
+// the conversation's old members and name.
 type turn uint8
 
 const (
@@ -128,10 +130,10 @@ func (r *requests) lastMembershipRequest(by wire.UserID, id wire.ConversationID)
 func mayChange(_ uint64, p pending) bool { return !p.opensOrCloses && p.turn != turnQuery }
 
 // await waits until the currently open requests that match the filter are answered, or ctx ends.
-func (r *requests) await(ctx context.Context, which func(uint64, pending) bool) {
+func (r *requests) await(ctx context.Context, filter func(uint64, pending) bool) {
 	r.mu.Lock()
 	all := slices.Collect(maps.Keys(r.open))
-	all = slices.DeleteFunc(all, func(number uint64) bool { return !which(number, r.open[number]) })
+	all = slices.DeleteFunc(all, func(number uint64) bool { return !filter(number, r.open[number]) })
 	for slices.ContainsFunc(all, r.isOpenLocked) {
 		if r.changed == nil {
 			r.changed = make(chan struct{})
@@ -153,8 +155,8 @@ func (r *requests) isOpenLocked(number uint64) bool {
 	return open
 }
 
-// answeredLocked removes a request whose reply the outbox o has queued, and releases the pushes of all sessions that
-// waited for it.
+// answeredLocked removes a request after the outbox o has queued its reply. In all sessions, it then releases the
+// pushes that waited for that reply.
 func (r *requests) answeredLocked(s *socket, number uint64, o *outbox) {
 	if r.open[number].turn == turnQuery {
 		r.lastQuery = time.Now()
@@ -186,7 +188,7 @@ func (r *requests) releaseUpdateLocked(s *socket) {
 	}
 }
 
-// releaseLocked queues the held pushes of all sessions that no longer have to wait.
+// releaseLocked queues, for all sessions, the held pushes that no longer have to wait.
 func (r *requests) releaseLocked(s *socket) {
 	for _, o := range r.waiting {
 		o.releaseLocked(s)

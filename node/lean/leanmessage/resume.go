@@ -22,7 +22,8 @@ import (
 const (
 	// resumeBackoff is the delay between attempts to bring a session up to date.
 	resumeBackoff = 500 * time.Millisecond
-	// maxFollowed is how many conversations a session follows (subscribes to). Above it, only the newest are followed.
+	// maxFollowed is the maximum number of conversations that a session follows (subscribes to). If the user has more,
+	// only the newest are followed.
 	maxFollowed = tail.MaxSubscriptions - 10
 	// syncBatchSize is how many conversations one sync query covers. A sync query ([ask.Sync]) returns what the user
 	// has missed in each conversation, and the log offset from which to subscribe.
@@ -34,16 +35,16 @@ const (
 // resumption is the progress of bringing a session up to date: see [client.resume].
 type resumption struct {
 	requested     atomic.Int32  // number of runs requested; the goroutine that requested the first run performs them all
-	lastBroadcast atomic.Uint64 // the sequence number of the last broadcast (message to all users) being replayed; 0: none
+	lastBroadcast atomic.Uint64 // the sequence number of the last broadcast (message to all users) that is being replayed; 0 if none
 	subscribed    chan struct{} // closed once the session follows its user's conversations
 	once          sync.Once     // closes subscribed
 }
 
 func newResumption() resumption { return resumption{subscribed: make(chan struct{})} }
 
-// run requests a call of resume. If another goroutine is already in run, that goroutine makes the call, and this one
-// returns at once. Otherwise run calls resume repeatedly, until no new request arrived during the last call, or until
-// resume returns false.
+// run requests a call of resume. If another goroutine is already in run, that goroutine makes the call, and run returns
+// at once. Otherwise run calls resume itself, and calls it again whenever a new request arrived during the previous
+// call. It stops early if resume returns false.
 func (r *resumption) run(resume func() bool) {
 	if r.requested.Add(1) > 1 {
 		return
@@ -76,13 +77,13 @@ func (c *client) resume(ctx context.Context) {
 	c.resumption.run(func() bool { return c.resumeOnce(ctx) })
 }
 
-// resumeOnce is one run of resume. It retries the conversations whose shards did not
-// answer until they do, and returns false if ctx has ended.
+// resumeOnce is one run of resume. If a conversation's shard does not respond, resumeOnce retries that conversation
+// until the shard does. It returns false if ctx has ended.
 func (c *client) resumeOnce(ctx context.Context) bool {
 	var missed []*ask.State
 	for isRetry := false; ; isRetry = true {
-		one, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
-		more, err := c.tryResume(one, isRetry)
+		attemptCtx, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
+		more, err := c.tryResume(attemptCtx, isRetry)
 		cancel()
 		missed = append(missed, more...)
 		if err == nil {
@@ -111,8 +112,8 @@ func (c *client) tryResume(ctx context.Context, isRetry bool) ([]*ask.State, err
 	}
 	ids := make([]wire.ConversationID, 0, len(in))
 	for i := range in {
-		// Skip conversations that the user joined after the session opened. The membership tracker subscribes to those,
-		// starting at the join.
+		// Skip conversations that the user joined after the session opened. The membership tracker subscribes to each
+		// of those conversations, starting at the log entry of the join.
 		if followed := c.feed.of(in[i].Conversation) != nil; followed && !isRetry || !followed && !c.memberships.covers(in[i].Entry) {
 			ids = append(ids, in[i].Conversation)
 		}
@@ -143,10 +144,12 @@ func (s *session) unreadQuery() *ask.SyncUnread {
 	return &ask.SyncUnread{Since: s.unreadSince}
 }
 
-// usableSince returns the time from which to report changes, given the time up to which an SDK says it has seen them.
-// If the SDK's time is in the future, it returns a time 30 days ago instead. SDKs keep the latest time across all
-// conversations, so one future-dated message would hide the changes in all others. It is harmless to send unread counts
-// and edits again.
+// usableSince returns the time from which to report changes. The parameter since is the time up to which an SDK claims
+// to have seen changes. Normally that time is the result.
+//
+// If since is in the future, the result is 30 days ago instead. An SDK keeps a single time, which is the latest across
+// all its conversations. So one message with a future timestamp would hide the changes in all other conversations.
+// Going back too far is harmless: it only sends unread counts and edits again.
 func usableSince(since, now int64) int64 {
 	const lookBackMillis = 30 * 24 * 60 * 60 * 1000
 	if since > now+kernel.MaxAheadMillis {
@@ -288,7 +291,7 @@ func (c *client) syncBatch(ctx context.Context, ids []wire.ConversationID, q ask
 }
 
 // fetchAllChanged fetches the remaining pages of a conversation's edited and recalled messages. The client assumes that
-// the last change it receives is the newest, so none may be left out.
+// the last change it receives is the newest, so no change must be left out.
 func (c *client) fetchAllChanged(ctx context.Context, s *ask.State) error {
 	for s.MoreChanged {
 		q := &ask.Sync{
@@ -304,8 +307,8 @@ func (c *client) fetchAllChanged(ctx context.Context, s *ask.State) error {
 	return nil
 }
 
-// followAll subscribes to the conversations that are not followed yet. The caller must not hold a lock of package tail,
-// so it must not be a [tail.Sink] method.
+// followAll subscribes to the conversations that are not followed yet. The caller must not hold a lock of package tail.
+// That package holds a lock while it calls a [tail.Sink] method, so those methods must not call followAll.
 func (c *client) followAll(ctx context.Context, all []*followedLog) error {
 	fresh := all[:0:0]
 	for _, l := range all {
@@ -315,7 +318,7 @@ func (c *client) followAll(ctx context.Context, all []*followedLog) error {
 		case ending:
 			c.run(func(ctx context.Context) {
 				if clock.Sleep(ctx, catchUpBackoff) == nil {
-					_ = c.followAll(ctx, []*followedLog{l}) // repeats until the old subscription has ended, then makes a single attempt
+					_ = c.followAll(ctx, []*followedLog{l}) // reschedules itself until the old subscription has ended, and then tries once to subscribe
 				}
 			})
 		}

@@ -41,8 +41,8 @@ func (d *Door) Discover(w http.ResponseWriter, request *http.Request) {
 	_ = json.NewEncoder(w).Encode(r) // the client has gone if this fails
 }
 
-// clientURLs returns the base URLs of the nodes that serve clients. If the host has different URLs for each app, it
-// returns those for the app that the request names.
+// clientURLs returns the base URLs of the nodes that serve clients. If the host has different URLs for each app, the
+// result holds the URLs for the app that the request names.
 func (d *Door) clientURLs(request *http.Request) []string {
 	if host, ok := d.host.(frontend.AppURLs); ok {
 		return host.ClientURLsFor(wire.AppID(request.URL.Query().Get("appId")))

@@ -57,7 +57,8 @@ func (c *client) checkDirect(m *leanpb.DirectCommand) *Error {
 }
 
 // content returns a message's body and content type. It strips references to stored files (uploads, and bundles of
-// forwarded messages). A LeanCloud SDK client cannot own such a file, but may forward a message that refers to one.
+// forwarded messages). A LeanCloud SDK client cannot own such a file, so it is not allowed to attach one. Its message
+// might still contain a reference, if it forwards somebody else's message.
 func content(m *leanpb.DirectCommand) (body []byte, contentType string) {
 	if m.BinaryMsg != nil {
 		return m.GetBinaryMsg(), ask.BinaryContent

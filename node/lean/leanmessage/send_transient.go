@@ -28,14 +28,14 @@ func priorityOf(in *leanpb.GenericCommand) state.Priority {
 // sendTransient sends a message that is delivered to online sessions and is not stored.
 func (c *client) sendTransient(ctx context.Context, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	m := in.GetDirectMessage()
-	one := &state.Message{
+	message := &state.Message{
 		ID: newMessageID(), Imported: true, From: c.user, Timestamp: c.host().Millis(),
 		Mentions: validUsers(m.GetMentionPids()), MentionAll: m.GetMentionAll(),
 	}
-	one.SetTransientPriority(priorityOf(in))
-	one.Body, one.ContentType = content(m)
+	message.SetTransientPriority(priorityOf(in))
+	message.Body, message.ContentType = content(m)
 	c.host().Signal(frontend.Signal{
-		App: c.app, Conversation: storedID(m.GetCid()), From: c.user, Origin: c.origin(ctx), Message: one,
+		App: c.app, Conversation: storedID(m.GetCid()), From: c.user, Origin: c.origin(ctx), Message: message,
 	}, func(err error) {
 		if e, ok := errors.AsType[*wire.Error](err); ok && e.Code == wire.CodeLimit { // the size was already checked, so this is a rate limit
 			err = &kernel.RefusedError{Refusal: kernel.TooSoon, Text: e.Text}
@@ -46,7 +46,7 @@ func (c *client) sendTransient(ctx context.Context, in *leanpb.GenericCommand, d
 		case e != nil:
 			done(refusedAck(e), nil)
 		default:
-			done(ack(one.ID, one.Timestamp), nil)
+			done(ack(message.ID, message.Timestamp), nil)
 		}
 	})
 }

@@ -14,14 +14,14 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// A service is a system conversation, through which an app sends messages to its users. A client sees it as one
-// conversation, but it is stored in three logs (sequences of entries):
+// A service is a system conversation, through which an app sends messages to its users. A client sees a service as one
+// conversation, but the service is stored in three logs (sequences of entries):
 //
 //   - The service's own log holds the messages to its subscribers.
 //   - The user's thread holds the messages between the service and that one user. See [state.ThreadOf].
 //   - The app's broadcast log holds the messages from any service to all users.
 //
-// A session follows (subscribes to) each log separately, and pushes (sends) its entries to the client.
+// A session follows (subscribes to) each log separately, and pushes (sends) the log's entries to the client.
 
 // shownKind returns the kind of a conversation as clients see it.
 func shownKind(p state.Preset) state.Preset {
@@ -37,8 +37,8 @@ func (c *client) isServicePart(id wire.ConversationID) bool {
 	return isThread || c.presetOf(id) == state.PresetSystem
 }
 
-// isKnownService reports whether id is a service, judging only by the session's subscriptions. That recognizes a
-// service that the user has subscribed to or has a thread with.
+// isKnownService reports whether id is a service, judging only by the session's subscriptions. It therefore recognizes
+// a service only if the user has subscribed to the service or has a thread with it.
 func (c *client) isKnownService(id wire.ConversationID) bool {
 	if c.presetOf(id) == state.PresetSystem {
 		return true
@@ -81,8 +81,9 @@ func mayBeForService(r kernel.Refusal) bool {
 	return r == kernel.NotFound || r == kernel.NotMember || r == kernel.Forbidden
 }
 
-// resendToService retries a refused message if it was addressed to a service. It sends the message to the user's
-// thread, which is created if necessary. For any other conversation, it calls done with the original refusal.
+// resendToService retries a refused message if the message was addressed to a service. The retry goes to the user's
+// thread, which is created if necessary. If the conversation is not a service, resendToService calls done with the
+// original refusal.
 func (c *client) resendToService(h kernel.Header, service wire.ConversationID, send *state.SendMessage, refused kernel.Result, done func(kernel.Result, error)) {
 	c.run(func(ctx context.Context) {
 		ctx, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
@@ -173,9 +174,10 @@ func (c *client) tryPushServicesUnread(ctx context.Context, services []wire.Conv
 	}
 }
 
-// pushUnreadIfCurrent pushes the services' unread counts, and reports whether it did. It does so only if the session
-// has been pushed exactly the messages that the counts cover. This matters because a client increments its own count
-// for each pushed message. If force is set, it pushes the counts regardless.
+// pushUnreadIfCurrent pushes the services' unread counts, and reports whether it did. It pushes them only if the counts
+// cover exactly the messages that the session has pushed so far. A client increments its own count for each pushed
+// message, so any difference would leave the client with a wrong count. If force is set, the counts are pushed
+// regardless.
 func (c *client) pushUnreadIfCurrent(services []wire.ConversationID, states []ask.State, news *frontend.News, force bool) bool {
 	joined := frontend.JoinServices(states, news.Unread)
 	tuples := make([]*leanpb.UnreadTuple, len(services))

@@ -17,14 +17,14 @@ type credentials struct {
 	user      wire.UserID
 	tag       string // a label such as "mobile", which only one session of the user can hold; empty if none
 	device    string // from the session token if there is one, so that a renamed device keeps its identity
-	renamed   string // the device's current name, if it differs
+	renamed   string // the device's current name, if it differs from the field device
 	bitmap    int64  // the client's capabilities; bitmapUnset if it sent none
 	issued    int64  // issue time of the signature or token in milliseconds; 0 if there is neither
 	login     int64  // the number of the device's login, from the session token if there is one
 	byToken   bool   // the client presented a session token
 	reconnect bool
 	signer    cluster.KeyID   // the master key that authorized the sign-in; 0 if none was required
-	through   []cluster.KeyID // the master keys that signed its session tokens, if the app requires signed logins
+	through   []cluster.KeyID // the master keys that signed the client's session tokens, if the app requires signed logins
 }
 
 // check returns an error if the state in the user's shard forbids this sign-in.
@@ -52,7 +52,7 @@ func (w *credentials) revokedError() error {
 }
 
 // identify authenticates a client that opens a session. It returns code 4112 (token expired) only if the client
-// presented a token, because any other client would retry immediately and forever.
+// presented a token. A client without a token would react to that code by retrying immediately and forever.
 func (s *socket) identify(ctx context.Context, in *leanpb.GenericCommand) (credentials, error) {
 	m := orEmpty(in.GetSessionMessage())
 	creds := credentials{user: wire.UserID(in.GetPeerId()), tag: m.GetTag(), device: m.GetDeviceId(), bitmap: bitmapUnset, reconnect: m.GetR()}
@@ -113,7 +113,7 @@ func (s *socket) identifyToken(ctx context.Context, creds credentials, token str
 		return creds, errorf(CodeSessionTokenExpired, "the session's token is not good")
 	}
 	creds.user, creds.byToken, creds.issued, creds.signer = claims.User, true, claims.Issued.UnixMilli(), claims.Signer
-	if app.settings.Sign.Login { // without signed logins the client needs no token, so its keys do not matter
+	if app.settings.Sign.Login { // without signed logins the client needs no token, so it does not matter which keys signed the token
 		creds.through = claims.Through
 	}
 	if creds.tag == "" {

@@ -15,8 +15,8 @@ import (
 // revalidateBackoff is the delay before a failed query about a session is retried.
 const revalidateBackoff = 500 * time.Millisecond
 
-// kicked handles an entry of the user's log which says that the user, or one of their devices, was logged out. It ends
-// this session if the entry applies to it.
+// kicked handles the entry in the user's log that records a logout of the user, or of one of the user's devices. It
+// ends this session if the logout covers this session.
 func kicked(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	now := c.snapshot()
 	device := now.device
@@ -37,8 +37,9 @@ func kicked(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 // "mobile", which only one session of a user can hold.
 func (c *client) revalidateLater() { c.run(c.revalidate) }
 
-// reportToNode reports the session's current state to the node. If the session has ended meanwhile, the node may have
-// received this report after the one that the session closed. So the close is reported again.
+// reportToNode reports the session's current state to the node. If the session has ended meanwhile, the node might have
+// received this report after the report of the close. The node would then treat the session as open, so the close is
+// reported again.
 func (c *client) reportToNode() {
 	c.host().Opened(c.session())
 	if c.hasEnded() {
@@ -66,8 +67,8 @@ func (c *client) expel(code int, reason string) {
 // response or the session ends.
 func (c *client) revalidate(ctx context.Context) {
 	for ctx.Err() == nil {
-		one, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
-		stored, err := loadSessions(one, c)
+		attemptCtx, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
+		stored, err := loadSessions(attemptCtx, c)
 		cancel()
 		if err == nil {
 			c.applyValidity(ctx, stored)
@@ -78,7 +79,8 @@ func (c *client) revalidate(ctx context.Context) {
 }
 
 // applyValidity compares the session with the state from the user's shard. It ends the session if the user was logged
-// out or another session has the tag. If no session has the tag, it may take the tag again.
+// out or another session has the tag. If no session has the tag, this session takes the tag again, unless the state
+// shows that the tag was lost to a later login.
 func (c *client) applyValidity(ctx context.Context, stored *state.Sessions) {
 	now := c.snapshot()
 	if stored.ValidAfter > now.validAfter {

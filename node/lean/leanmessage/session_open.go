@@ -18,9 +18,9 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// runStep runs work in a separate goroutine, and waits for it. It is called by the goroutine that reads the socket.
-// Waiting serializes the changes to a socket's sessions. The separate goroutine keeps the reading goroutine's stack
-// small.
+// runStep runs work in a separate goroutine, and waits for that goroutine. The caller is the goroutine that reads the
+// socket. Waiting serializes the changes to a socket's sessions. The separate goroutine keeps the reading goroutine's
+// stack small.
 func (s *socket) runStep(work func(ctx context.Context)) {
 	s.steps.Go(func() {
 		defer s.recoverPanic(func(*leanpb.GenericCommand, error) {})
@@ -31,9 +31,9 @@ func (s *socket) runStep(work func(ctx context.Context)) {
 	s.steps.Wait()
 }
 
-// earlyOpenTimeout is how long a session/open without an app ID waits for a login command that has one. The Java SDK
-// reports the connection to the application before it sends that login, so the application's session/open can arrive
-// first.
+// earlyOpenTimeout is how long a session/open without an app ID waits for a login command that supplies the ID. The
+// Java SDK notifies the application of a new connection before the SDK sends that login command. So the application's
+// session/open can arrive first.
 const earlyOpenTimeout = time.Second
 
 // open handles session/open. It opens a session or, if that session is already open on this socket, brings it up to
@@ -131,7 +131,7 @@ func (s *socket) openSession(ctx context.Context, in *leanpb.GenericCommand) err
 		return err
 	}
 	timeout := admissionTimeout
-	if creds.reconnect { // the SDKs retry a reconnect, so it need not wait
+	if creds.reconnect { // a reconnect need not wait for admission, because the SDKs retry it
 		timeout = 0
 	}
 	permit, err := s.door.opts.SignIns.AdmitUser(ctx, s.tenant.Load().ID, creds.user, timeout)
@@ -166,7 +166,7 @@ func (s *socket) openSession(ctx context.Context, in *leanpb.GenericCommand) err
 		return err
 	}
 	s.add(c)
-	c.Late() // a subscription may have fallen behind before the session was added, when the socket could not make it catch up
+	c.Late() // catch up now: a subscription might have fallen behind before s.add, when the socket could not yet trigger a catch-up
 	s.markSignedIn()
 	c.checkSigner() // a concurrent [Door.Renewed] may have revoked a key, and missed this session because it was not added yet
 	c.reportToNode()
@@ -222,16 +222,17 @@ func (s *session) applyOpen(m *leanpb.SessionCommand, creds credentials) {
 }
 
 // subscribeTimeout is how long the reply to session/open waits for the session to subscribe to its user's
-// conversations. For a reconnect, the reply waits longer: reconnectSubscribeTimeout. After the reply, a reconnecting
-// client immediately fetches what it has missed over HTTP, and does not retry if a shard is unavailable.
+// conversations. For a reconnect, the reply waits for the longer reconnectSubscribeTimeout. The reason is that a
+// reconnecting client fetches its missed events over HTTP as soon as it has the reply, and does not retry if a shard is
+// unavailable. The longer wait gives such a shard time to recover.
 const (
 	subscribeTimeout          = 3 * time.Second
 	reconnectSubscribeTimeout = 7 * time.Second
 )
 
-// awaitSubscribed waits until the session has subscribed to its user's conversations. Messages sent after the reply are
-// then delivered live, rather than counted as unread. The wait has a timeout, so that an unavailable shard does not
-// block the reply.
+// awaitSubscribed delays the reply to session/open until the session has subscribed to its user's conversations.
+// Messages sent after that reply are then delivered live, rather than counted as unread. The wait has a timeout, so
+// that an unavailable shard does not block the reply.
 func (c *client) awaitSubscribed(ctx context.Context) {
 	timeout := subscribeTimeout
 	if c.snapshot().back {

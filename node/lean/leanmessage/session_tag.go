@@ -18,11 +18,12 @@ const noTag = "default"
 // tagBackoff is the delay between attempts to take a tag whose holder is gone.
 const tagBackoff = 100 * time.Millisecond
 
-// recheckHolderEvery is the number of attempts between checks of the tag's holder, which may have changed.
+// recheckHolderEvery is the number of attempts to take a tag between two checks of the tag's holder. The check is
+// repeated because the holder might have changed.
 const recheckHolderEvery = 10
 
-// isHolderAlive reports whether the session that holds a tag still has a live client. A phone that has switched
-// networks reconnects while its old socket still looks open.
+// isHolderAlive reports whether the session that holds a tag still has a live client. The check is needed because a
+// phone that has switched networks reconnects while its old socket still looks open.
 func isHolderAlive(ctx context.Context, c *client, creds credentials) bool {
 	stored, err := loadSessions(ctx, c)
 	if err != nil {
@@ -32,8 +33,8 @@ func isHolderAlive(ctx context.Context, c *client, creds credentials) bool {
 	return ok && c.host().IsThere(ctx, Holder{TagHolder: holder, App: c.app, User: c.user, ByWhom: creds.device})
 }
 
-// takeTag takes the session's tag from its current holder. A reconnecting client cannot take it from another device,
-// and neither can a client that was logged out.
+// takeTag takes the session's tag from the tag's current holder. A reconnecting client cannot take the tag from another
+// device, and neither can a client that was logged out.
 func takeTag(ctx context.Context, c *client, creds credentials) error {
 	if creds.tag == "" {
 		return nil
@@ -78,9 +79,9 @@ func loadSessions(ctx context.Context, c *client) (*state.Sessions, error) {
 	return a.Sessions, nil
 }
 
-// tagTaken handles an entry of the user's log which says that a login has taken a tag. If that login is later than this
-// session's and took the same tag, this session ends. The same device may have reconnected before its old socket was
-// found dead. In that case no conflict is reported to the client.
+// tagTaken handles the entry in the user's log that records that a login has taken a tag. If that login is later than
+// this session's login and took the same tag, this session ends. The later login might come from the same device, which
+// reconnected before its old socket was found dead. In that case no conflict is reported to the client.
 func tagTaken(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	if c.tag == "" || e.Tag != c.tag {
 		return nil
@@ -89,7 +90,8 @@ func tagTaken(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	c.state.taken = lastLogin{e.Login, e.Device}
 	c.mu.Unlock()
 	c.run(func(ctx context.Context) {
-		// The entry may be this session's own login, whose response has not arrived yet.
+		// The entry might be for this session's own login, whose result has not arrived yet. So check with the shard
+		// before ending the session.
 		if now := c.snapshot(); e.Login > now.login {
 			c.revalidate(ctx)
 		}
@@ -97,8 +99,8 @@ func tagTaken(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	return nil
 }
 
-// lostTag ends a session whose tag the given device has taken. It reports a conflict to the client unless that device
-// is the session's own.
+// lostTag ends the session after the given device has taken the session's tag. It reports a conflict to the client
+// unless that device is the session's own.
 func (c *client) lostTag(device string) {
 	now := c.snapshot()
 	c.mu.Lock()
@@ -114,13 +116,13 @@ func (c *client) lostTag(device string) {
 // pongTimeout is how long a client has to answer a ping.
 const pongTimeout = 3 * time.Second
 
-// isConnected reports whether the session's client is still connected. It is called when the given device wants the
-// session's tag. There are three cases:
+// isConnected reports whether the session's client is still connected. It is called when the given device tries to take
+// the session's tag. There are three cases:
 //
-//   - It is the session's own device, possibly under another name. The session ends.
-//   - It is another named device. The client is assumed to be connected.
-//   - The device has no name, so it could be either. The client is pinged. If it does not respond, it is disconnected
-//     now, rather than at the idle timeout.
+//   - The device is the session's own, possibly under another name. The session ends.
+//   - The device has a different name. The client is assumed to be connected.
+//   - The device has no name, so it might or might not be the session's own. The client is pinged. If the client does
+//     not respond, it is disconnected now, rather than at the idle timeout.
 func (c *client) isConnected(ctx context.Context, device string) bool {
 	if now := c.snapshot(); now.isDevice(device) {
 		c.finish(false)

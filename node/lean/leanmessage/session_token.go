@@ -26,9 +26,9 @@ func issueToken(c *client) *leanpb.SessionCommand {
 	return &leanpb.SessionCommand{St: new(token), StTtl: new(int32(life / time.Second))}
 }
 
-// refresh issues a new token for a session. The open session is sufficient authentication, so an expired token is
-// accepted. It still queries the user's shard, because this node may not have learned of a logout yet, and a new token
-// would stay valid after that logout.
+// refresh issues a new token for a session. The open session is sufficient authentication, so refresh accepts an
+// expired token. But refresh still checks with the user's shard that the user was not logged out. This node might not
+// have learned of a logout yet, and a token issued after the logout would be valid.
 func refresh(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	if st := in.GetSessionMessage().GetSt(); st != "" {
 		var held auth.LeanSession

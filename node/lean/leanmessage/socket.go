@@ -25,11 +25,11 @@ type socket struct {
 
 	door        *Door
 	tunnel      Tunnel         // nil if the client is connected directly to this node, and not through an edge node
-	movable     handover.Conn  // the same tunnel, if it can hand the sessions over to another node; otherwise nil
+	movable     handover.Conn  // the same connection as the field tunnel, if it can hand the sessions over to another node; otherwise nil
 	wantsReplay bool           // the client wants missed messages replayed, instead of unread counts
 	slots       chan struct{}  // semaphore with one slot for each command in flight
 	pages       chan struct{}  // semaphore for the commands whose reply may be large
-	requests    requests       // the unanswered commands of its sessions
+	requests    requests       // the unanswered commands of the socket's sessions
 	steps       sync.WaitGroup // goroutines started by runStep
 
 	earlyOpen atomic.Pointer[leanpb.GenericCommand] // a session/open that waits for a login command to name the app
@@ -37,7 +37,8 @@ type socket struct {
 	life context.Context //nolint:containedctx // ends with the socket; the parent context for runStep and for the sessions
 	end  context.CancelFunc
 
-	// Owned by the reading goroutine, and by the goroutines of runStep while it waits for them.
+	// These two fields are owned by the reading goroutine. While that goroutine waits in runStep, the goroutine that
+	// runStep started owns them.
 	signedIn bool // a session has opened, or a device has logged in without a session
 	closing  bool // closeLater has scheduled the socket to close
 
@@ -62,7 +63,7 @@ func newSocket(d *Door, conn Conn) *socket {
 	return s
 }
 
-// serve reads the socket until it ends, and ends its sessions.
+// serve reads the socket until the connection ends, and then ends the socket's sessions.
 func (s *socket) serve() error {
 	err := s.read()
 	if errors.Is(err, handover.ErrPaused) {
@@ -109,8 +110,9 @@ func (s *socket) read() error {
 // commandBytes is the size limit for commands that have no limit of their own.
 const commandBytes = 5 << 10
 
-// mayBeLarge reports whether a command is exempt from commandBytes because its handler limits the contents. Messages
-// and their edits have the app's size limit, and ack and read commands can cover many messages.
+// mayBeLarge reports whether a command is exempt from commandBytes. The handlers of such commands limit the contents
+// themselves. Messages and their edits are subject to the app's size limit. Ack and read commands are exempt because
+// one of them can cover many messages.
 func mayBeLarge(in *leanpb.GenericCommand) bool {
 	switch opOf(in).cmd {
 	case leanpb.CommandType_direct, leanpb.CommandType_patch, leanpb.CommandType_ack, leanpb.CommandType_read:

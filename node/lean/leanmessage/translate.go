@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// outgoing is one push: a frame that the server sends on its own initiative. The frame is the field head followed by
-// the field body. If there is a body, many sessions share it, and the head is this session's own prefix.
+// outgoing is one push: a frame that the server sends on its own initiative. The frame consists of the bytes in head,
+// followed by the bytes in body. If there is a body, many sessions share it, and the head is this session's own prefix.
 type outgoing struct {
 	head, body []byte
 	cause      uint64      // the number of the request that caused the push; 0 if that request did not come through this frontend
@@ -33,8 +33,8 @@ func allTranslators() translators {
 	return all
 }
 
-// translate appends this session's pushes for a log entry. Most pushes are messages, so that path avoids allocating for
-// each session.
+// translate appends this session's pushes for a log entry. Most entries are messages, so the code for a message avoids
+// allocating memory for each session.
 func (c *client) translate(out []outgoing, l *followedLog, b *tail.Batch, e *state.Entry) []outgoing {
 	from := len(out)
 	if e.Kind == state.EntryMessage {
@@ -80,8 +80,8 @@ func (c *client) DeliverTransient(t *tail.Transient) {
 // Late implements tail.Sink.
 func (c *client) Late() { c.socket.catchUpLater() }
 
-// pushOf starts a push to this session with the given cmd and op. The caller adds the payload, and passes the result to
-// encodePush.
+// pushOf creates a push to this session with the given cmd and op, but no payload. The caller adds the payload, and
+// passes the result to encodePush.
 func (c *client) pushOf(cmd leanpb.CommandType, o leanpb.OpType) *leanpb.GenericCommand {
 	m := &leanpb.GenericCommand{
 		Cmd: cmd.Enum(), PeerId: new(string(c.user)), Service: new(int32(serviceConversations)),

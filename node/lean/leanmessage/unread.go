@@ -17,19 +17,20 @@ import (
 
 const (
 	// unreadMargin is subtracted from the timestamp in a push of unread counts. (A push is a frame that the server
-	// sends on its own initiative.) The client sends that timestamp back when it reconnects, and gets the changes
-	// within the margin again. This covers pushes that were lost in transit, and differences between the clocks of
-	// nodes.
+	// sends on its own initiative.) When the client reconnects, it sends that timestamp back, and gets all counts that
+	// have changed since. Because of the margin, it also gets the counts that changed shortly before the push. This
+	// makes up for pushes that were lost in transit, and for differences between the clocks of nodes.
 	unreadMargin = time.Minute
 	// unreadTries is how many times a count is queried if new messages keep making it stale.
 	unreadTries = 5
-	// unreadTimeout is how long a [pendingUnread] waits for the session to reach its offset. That may never happen if
-	// the entry at that offset is a message that only other members can see.
+	// unreadTimeout is how long a [pendingUnread] waits for the session to reach the pendingUnread's offset. The
+	// session might never reach that offset if the entry there is a message that only other members can see.
 	unreadTimeout = time.Second
 )
 
 // pendingUnread is the push of an unread count that is correct at one offset of a conversation's log. A client
-// increments its own count for each pushed message, so the push must come right after that offset.
+// increments its own count for each pushed message. The count must therefore be pushed after the entry at that offset,
+// and before any later message.
 type pendingUnread struct {
 	offset wire.Offset
 	push   outgoing
@@ -44,9 +45,9 @@ func (c *client) unreadPush(convs ...*leanpb.UnreadTuple) outgoing {
 	return encodePush(m)
 }
 
-// cursorMoved handles the move of a member's delivery or read cursor. For the session's own user it pushes the new
-// unread count, and for another member it pushes receipts. It must not block, because package tail holds a lock during
-// the call.
+// cursorMoved is called when a member's delivery or read cursor has moved. If the member is the session's own user, it
+// pushes the new unread count. For any other member it pushes receipts. It must not block, because package tail holds a
+// lock during the call.
 func (c *client) cursorMoved(m tail.Cursor) {
 	if m.User != c.user {
 		c.send(c.receipts(m), true)
@@ -73,11 +74,11 @@ func (c *client) cursorMoved(m tail.Cursor) {
 }
 
 // syncReadCursor records the user's read cursor at the start of a subscription. The session queried the unread count
-// before it subscribed. If the user has read further on another device since then, it pushes a new count. It must not
-// block, because package tail holds a lock during the call.
+// before it subscribed. If the user has read further on another device since that query, syncReadCursor pushes a new
+// count. It must not block, because package tail holds a lock during the call.
 func (c *client) syncReadCursor(l *followedLog, read wire.Seq) {
 	c.feed.pushMu.Lock()
-	counted := l.seq > 0 && !c.socket.wantsReplay // otherwise the client has no earlier count to correct
+	counted := l.seq > 0 && !c.socket.wantsReplay // if false, the client has no earlier count to correct
 	if !counted {
 		l.read = max(l.read, read)
 	}
@@ -119,9 +120,9 @@ func (c *client) scheduleAllUnread(ids []wire.ConversationID, states []ask.State
 	return left
 }
 
-// scheduleUnread pushes a conversation's unread count after the messages that it covers, and before any later ones. It
-// returns false if the count is stale and must be queried again. That is the case if the session has already been
-// pushed later messages, or has seen a later read cursor. If force is set, it pushes the count regardless.
+// scheduleUnread pushes a conversation's unread count after the messages that the count covers, and before any later
+// messages. It returns false if the count is stale and must be queried again. The count is stale if the session has
+// already pushed later messages, or has seen a later read cursor. If force is set, the count is pushed regardless.
 func (c *client) scheduleUnread(s *ask.State, force bool) bool {
 	push := c.unreadPush(unreadTuple(s, c.tenant().settings.Limit.UnreadMessages))
 	c.feed.pushMu.Lock()

@@ -11,10 +11,11 @@ import (
 )
 
 // registerWill stores a will: the message that is sent if the user's last session is lost. A later will replaces an
-// earlier one, so a session's wills are stored in order.
+// earlier one, so a session's wills must be stored in the order in which they arrived.
 //
-// The user's shard stores the will, but cannot check whether the user may send to the conversation. A refusal at send
-// time could not reach the client either. So the conversation's shard is queried first.
+// The user's shard stores the will, but cannot check whether the user is allowed to send to the conversation. Checking
+// only when the will is sent would be too late, because the client is then gone and cannot receive a refusal. So the
+// conversation's shard is queried before the will is stored.
 func (c *client) registerWill(ctx context.Context, m *leanpb.DirectCommand, done func(*leanpb.GenericCommand, error)) {
 	previous, finished := c.willDone, make(chan struct{})
 	c.willDone = finished
@@ -36,8 +37,8 @@ func (c *client) registerWill(ctx context.Context, m *leanpb.DirectCommand, done
 	})
 }
 
-// setWill waits until the session's previous will has been stored or refused. It then stores this one, if the user may
-// currently send to the conversation.
+// setWill waits until the session's previous will has been stored or refused. It then stores the new will, if the user
+// is currently allowed to send to the conversation.
 func (c *client) setWill(ctx context.Context, previous <-chan struct{}, will *state.SetWill) (kernel.Result, error) {
 	if previous != nil {
 		select {

@@ -22,9 +22,9 @@ type writer struct {
 	conn    Conn
 	opts    *Options
 	ended   context.CancelFunc     // called when the socket closes
-	catchUp func()                 // once the queue has space, makes the sessions deliver what they could not queue earlier
+	catchUp func()                 // called once the queue has space; makes the sessions deliver the log entries that they could not queue earlier
 	paging  *paging                // counts the unsent bytes of all sockets
-	tenant  atomic.Pointer[tenant] // the app that the socket is bound to; nil until then
+	tenant  atomic.Pointer[tenant] // the app that the socket is bound to; nil until the socket is bound
 	q       sendqueue.Queue[transport.LeanMessage]
 }
 
@@ -52,7 +52,7 @@ func (w *writer) push(out []outgoing, ignoreLimit bool) bool {
 	}
 	for i := range out {
 		if out[i].size() == 0 || out[i].stale != nil && out[i].stale() {
-			continue // an empty placeholder, which only held back later frames, or a frame that has become obsolete
+			continue // skip an empty placeholder (it only served to hold back later frames), or a frame that has become obsolete
 		}
 		w.queueLocked(transport.LeanMessage{Head: out[i].head, Body: out[i].body})
 	}
@@ -72,8 +72,8 @@ func (w *writer) catchUpLater() {
 	w.q.CatchUpLocked()
 }
 
-// awaitSpace waits while the send queue is over its limit. This is the backpressure on a client that does not read its
-// replies. It returns false if the socket is closing.
+// awaitSpace waits while the send queue is over its limit. The wait is the backpressure on a client that does not read
+// its replies. awaitSpace returns false if the socket is closing.
 func (w *writer) awaitSpace() bool { return w.q.AwaitRoom(w.opts.MaxQueueBytes) }
 
 // close ends the socket after what is queued has been written. Only the first

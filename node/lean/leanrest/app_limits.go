@@ -36,7 +36,7 @@ func (q *request) checkLimits() (err error) {
 		if q.limitedUser = anonymousID(q.http); account != nil {
 			q.limitedUser = wire.UserID(account.ID)
 		}
-		if q.limitedUser != unknownClient { // all clients with an unknown address share this ID, so one of them could lock out the rest
+		if q.limitedUser != unknownClient { // do not limit unknownClient: all clients with an unknown address share that ID, so one of them could lock out the rest
 			use.User = q.limitedUser
 		}
 	}
@@ -53,12 +53,12 @@ func (q *request) refundConversation() {
 // unknownClient is the ID shared by all clients that have no account and no known address.
 const unknownClient wire.UserID = "\x00"
 
-// anonymousID returns the ID under which a client without an account is rate limited. It cannot collide with a user's
-// ID.
+// anonymousID returns the ID under which a client without an account is rate limited. That ID cannot collide with a
+// user's ID.
 func anonymousID(r *http.Request) wire.UserID { return unknownClient + wire.UserID(clientAddress(r)) }
 
-// createsConversation reports whether a route is charged as the creation of a conversation. That applies to every POST
-// that an app can open to its clients (needOpen).
+// createsConversation reports whether a route is charged as the creation of a conversation. That is true of every POST
+// route that an app can make available to its clients (see needOpen).
 func (r *route) createsConversation() bool { return r.method == post && r.need == needOpen }
 
 // addsData reports whether a route adds a message, a conversation, an object or a file.

@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/node/lean/leansign"
 )
 
-// targetParameters maps the path, query and body parameters that the audit log records to their names in the log.
+// targetParameters lists the path, query and body parameters that the audit log records. Each pair holds a parameter's
+// name in the request, and its name in the log.
 //
 //nolint:gochecknoglobals // a lookup table
 var targetParameters = [][2]string{
@@ -32,12 +33,12 @@ var targetParameters = [][2]string{
 // beginAudit records a request in the audit log before the request runs. It returns nil unless the request has an
 // operator key or a master key.
 func (q *request) beginAudit() *audit.Entry {
-	if q.role != leansign.Master || q.route.path == "/1.1/batch" || q.route.path == "/1.1/cloudQuery" { // each subrequest of these two routes is recorded instead
+	if q.role != leansign.Master || q.route.path == "/1.1/batch" || q.route.path == "/1.1/cloudQuery" { // these two routes are not recorded as a whole, because each of their subrequests is recorded
 		return nil
 	}
 	r := q.auditRequest()
 	isSend := q.route.method == post && q.route.family == familyMessages && q.route.response != "nothing"
-	if r.Effect != audit.Reads && (!isSend || q.actor.Kind == audit.Operator) { // a back end's sends get no target, so they share one entry and need not wait for the audit log
+	if r.Effect != audit.Reads && (!isSend || q.actor.Kind == audit.Operator) { // messages that an app's back end sends get no target, so they share one entry and need not wait for the audit log
 		r.Target = q.auditTarget()
 	}
 	return q.handler.audit.Begin(&r)

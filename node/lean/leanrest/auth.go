@@ -69,9 +69,9 @@ func (h *handler) admit(r *http.Request, rt route) (*request, error) {
 
 // checkRoute applies the route's requirements other than the key.
 //
-// The order of the checks matters: a missing session is reported before an unsupported query parameter. The export
-// command "leancloud fetch" queries every class with the parameter "order". For a class that it cannot access at all,
-// it must get the access error.
+// The order of the checks matters: a missing session is reported before an unsupported query parameter. The reason is
+// the export command "leancloud fetch", which queries every class with the parameter "order". If the command cannot
+// access a class at all, it must get the access error, and not an error about that parameter.
 func (q *request) checkRoute() (err error) {
 	if q.actor.ReadOnly {
 		if err := q.checkReadOnlyQuery(); err != nil {
@@ -138,8 +138,8 @@ func (q *request) identifyByAppKey() error {
 	return nil
 }
 
-// tryKeys calls try with the app's keys. If they are refused, [frontend.TryKeys] may fetch the app's latest keys and
-// try again. The request then keeps the updated app.
+// tryKeys calls try with the app's keys. If try rejects the credential, [frontend.TryKeys] might fetch the app's latest
+// keys and call try again. In that case q.app is replaced with the updated app.
 func (q *request) tryKeys(credential string, try func(auth.Keys) error) error {
 	app, err := frontend.TryKeys(q.ctx(), q.host, q.app, credential, try)
 	q.app = app

@@ -17,8 +17,8 @@ import (
 )
 
 const (
-	// maxBatchItems limits the subrequests in a batch and the ids in one delete. This bounds the response, because a 20
-	// MiB body could hold millions of empty subrequests.
+	// maxBatchItems limits the subrequests in a batch and the ids in one delete. The limit bounds the size of the
+	// response. Without it, a 20 MiB body could hold millions of empty subrequests, each of which needs a result.
 	maxBatchItems = 100_000
 	// maxPathParts and maxParams limit the path segments and parameters of one subrequest.
 	maxPathParts, maxParams = 32, 100
@@ -43,11 +43,11 @@ func readSubrequests(q *request) ([]subrequest, error) {
 		if len(all) == maxBatchItems {
 			return nil, badRequest(codeOther, "a batch has at most %d requests: nothing was done, split it", maxBatchItems)
 		}
-		one, err := parseSubrequest(text)
+		parsed, err := parseSubrequest(text)
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, one)
+		all = append(all, parsed)
 	}
 	if len(all) == 0 {
 		return nil, badRequest(codeMissing, "requests is missing")
@@ -169,8 +169,8 @@ func isBatch(path string) bool {
 // form.
 func isDotSegment(part string) bool { return part == "." || part == ".." }
 
-// target is the stored object that a request is about: its class (LeanCloud's term for a table) and its id. Either may
-// be empty.
+// target is the stored object that a request is about: the object's class (LeanCloud's term for a table) and its id.
+// Either field can be empty.
 type target struct{ class, id string }
 
 func targetOf(path string) target {
@@ -206,9 +206,12 @@ func (b *subrequest) credit(t target) int64 {
 	}
 }
 
-// independent reports whether a subrequest may run concurrently with subrequests for other objects. Two conditions must
-// hold. The subrequest must not read another object. And its cost must be bounded by its size, because concurrent
-// subrequests could otherwise overspend the budget together.
+// independent reports whether a subrequest is allowed to run concurrently with subrequests for other objects. Two
+// conditions must hold:
+//
+//   - The subrequest must not read any object other than its own.
+//   - The subrequest's cost must be bounded by its size. Otherwise several concurrent subrequests might together
+//     overspend the batch's budget.
 func (b *subrequest) independent(t target, u *url.URL) bool {
 	if query := u.Query(); !t.isAppClass() || strings.ContainsAny(t.id, ",/") || query.Has("where") || query.Has("include") {
 		return false

@@ -14,19 +14,21 @@ import (
 )
 
 const (
-	// maxBatchResponse limits the responses that a batch buffers until it ends. No subrequest starts once the limit is
-	// exceeded. It is large enough to fetch everything that the largest batch can save.
+	// maxBatchResponse limits the total bytes of the responses that a batch buffers until the batch ends. No subrequest
+	// starts once the limit is exceeded. The limit is large enough to fetch everything that the largest batch can save.
 	maxBatchResponse = 24 << 20
-	// smallBatch is the size up to which a batch runs its subrequests strictly in sequence.
+	// smallBatch is the number of subrequests up to which a batch runs them strictly in sequence.
 	smallBatch = 100
-	// maxRunningBytes limits the total body size of concurrent subrequests. A shard's queue holds 8 MiB.
+	// maxRunningBytes limits the total body size of concurrent subrequests. It is well below the 8 MiB that a shard's
+	// queue holds.
 	maxRunningBytes = 2 << 20
 )
 
 var errBatchResponse = errors.New("the answers of the batch have reached their size limit of 24 MiB")
 
-// batchRun runs the subrequests of a batch. The result is the same as if they ran in order, because only independent
-// subrequests for different objects overlap. Except for run, its methods must be called from one goroutine.
+// batchRun runs the subrequests of a batch. Subrequests overlap (run concurrently) only if they are independent and are
+// for different objects. The result is therefore the same as if they ran in order. All methods except run must be
+// called from one goroutine.
 type batchRun struct {
 	request *request
 
@@ -62,9 +64,9 @@ func newBatchRun(q *request, requests []subrequest) (r *batchRun, end func()) {
 	}
 }
 
-// batchCaller caches the identity of a batch's caller: their user id and their roles. A subrequest for a class that the
-// app has defined cannot change the session or the roles, so consecutive subrequests of that kind share one lookup. The
-// cache is written only when no subrequests overlap, so it needs no lock.
+// batchCaller caches the identity of a batch's caller: the caller's user id and roles. A subrequest for an app-defined
+// class cannot change the caller's session or roles, so consecutive subrequests for such classes share one lookup. The
+// cache is written only while no subrequests run concurrently, so it needs no lock.
 type batchCaller struct {
 	by    data.Asker
 	known bool
@@ -92,16 +94,16 @@ func (r *batchRun) mayContinue() error {
 	switch {
 	case r.size > maxBatchResponse:
 		return errBatchResponse
-	case r.size > 2*len(r.request.body)+maxBody && budget.Of(r.request.ctx()).Crowded(): // the short responses to saves are allowed even when memory is low
+	case r.size > 2*len(r.request.body)+maxBody && budget.Of(r.request.ctx()).Crowded(): // even when memory is low, allow about twice the batch's size, so that a batch of saves, whose responses are short, can finish
 		return budget.ErrBusy
 	default:
 		return mayContinue(r.request)
 	}
 }
 
-// start waits until a subrequest may run, and starts it. The callback done receives the response, during this call or a
-// later call of one of r's methods. If start returns an error, the subrequest was not started, and the caller must not
-// start another.
+// start waits until a subrequest is allowed to run, and starts it. The callback done receives the response, either
+// during this call or during a later call of one of r's methods. If start returns an error, the subrequest was not
+// started, and the caller must not start another.
 func (r *batchRun) start(b *subrequest, name string, done func(*responseBuffer)) error {
 	call := &batchCall{name: name, bytes: len(b.Body), response: newResponseBuffer(), done: done}
 	inner, err := b.request(r.request)
@@ -137,8 +139,9 @@ func (r *batchRun) start(b *subrequest, name string, done func(*responseBuffer))
 	return nil
 }
 
-// hasBeforeHook reports whether a class may have a before-hook, which is code on the app's server that runs before a
-// write. Such a hook can read objects that earlier subrequests saved, so its subrequest must not overlap with them.
+// hasBeforeHook reports whether a class might have a before-hook, which is code on the app's server that runs before a
+// write. Such a hook can read objects that earlier subrequests saved. So a subrequest that calls the hook must wait
+// until the earlier subrequests have finished.
 func (r *batchRun) hasBeforeHook(class string) bool {
 	host, ok := r.request.host.(HookHost)
 	if !ok || class == "" {
@@ -151,8 +154,8 @@ func (r *batchRun) hasBeforeHook(class string) bool {
 	})
 }
 
-// mustWait reports whether call would exceed the concurrency limits, or targets the same object as a running
-// subrequest.
+// mustWait reports whether call must wait before it starts. It must if starting it would exceed the concurrency limits,
+// or if it targets the same object as a running subrequest.
 func (r *batchRun) mustWait(call *batchCall) bool {
 	size := call.bytes
 	for _, other := range r.running {
@@ -163,9 +166,9 @@ func (r *batchRun) mustWait(call *batchCall) bool {
 	return len(r.running) == maxConcurrent || size > maxRunningBytes
 }
 
-// contextFor returns the context for the next subrequest. For a class that the app has defined, the context carries the
-// cached caller and, if one is reserved, the id and time for a new object. A subrequest for any other class clears the
-// cached caller.
+// contextFor returns the context for the next subrequest. For an app-defined class, the context carries the cached
+// caller. If ids were reserved in r.creations, it also carries the id and creation time for a new object. A subrequest
+// for any other class clears the cached caller.
 func (r *batchRun) contextFor(ctx context.Context, t target, hooked bool) context.Context {
 	if !t.isAppClass() {
 		r.caller = batchCaller{}
@@ -187,7 +190,7 @@ func (r *batchRun) run(inner *http.Request, call *batchCall, credit int64) {
 	defer part.End()
 	part.Grant(credit)
 	r.request.handler.route(call.response, inner.WithContext(ctx))
-	if credit == 0 { // with a credit, the response is one object, whose bytes were charged when it was read
+	if credit == 0 { // a subrequest with a credit returns one object, whose bytes were already charged when the object was read
 		part.Charge(requestWork + responseByteWork*int64(call.response.body.Len()))
 	}
 }

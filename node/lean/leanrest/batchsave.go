@@ -33,7 +33,7 @@ type batchSaver struct {
 	tempIDs      []string       // by subrequest: the client's temporary id for its object
 	firstRequest map[string]int // by temporary id: the index of the object's first subrequest
 	order        []int          // subrequest indexes in execution order, children first
-	scheduled    map[int]bool   // by subrequest: true once it is in order, false while its children are being scheduled
+	scheduled    map[int]bool   // by subrequest: true once it has been added to the field order, false while its children are being scheduled
 
 	responses map[string]any    // by temporary id: one json.RawMessage, or a map with the merged fields of several responses
 	ids       map[string]string // by temporary id: the id of the saved object
@@ -69,7 +69,7 @@ func batchSave(q *request) (any, error) {
 	}
 }
 
-// plan validates the subrequests and orders them. On an error, none of them runs.
+// plan validates the subrequests and decides their order. If it returns an error, no subrequest runs.
 func (s *batchSaver) plan() error {
 	s.tempIDs = make([]string, len(s.requests))
 	for i := range s.requests {
@@ -171,7 +171,7 @@ func (s *batchSaver) bodyWithPointers(body []byte, children []child) []byte {
 			add(name, value)
 		}
 	}
-	for _, c := range children { // if the body already has this key, the pointer wins because it comes last
+	for _, c := range children { // if the body already has the key c.Key, the pointer overrides that value because the pointer comes last
 		pointer, _ := json.Marshal(map[string]string{"__type": "Pointer", "className": c.Class, leandoc.ColumnID: s.id(c.Known)}) // never fails
 		add(c.Key, pointer)
 	}

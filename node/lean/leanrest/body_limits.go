@@ -14,18 +14,19 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// maxBody is the default limit for a request body. It fits the ids of 500 conversation members, and is many times the
-// size of the longest message. Objects and batches have higher limits: see bodyLimit.
+// maxBody is the default limit for a request body. It is large enough for the ids of 500 conversation members, and is
+// many times the size of the longest message. Objects and batches have higher limits: see bodyLimit.
 const maxBody = 256 << 10
 
 const (
 	// maxBatchBody limits the body of a batch. LeanCloud has the same limit.
 	maxBatchBody = 20 << 20
-	// maxObjectBody limits the body of a request about stored objects. It fits the largest object, even with every
-	// non-ASCII character escaped. It also fits the largest relation (a list of other objects), written as one pointer
-	// for each object.
+	// maxObjectBody limits the body of a request about stored objects. It is large enough for the largest object, even
+	// with every non-ASCII character escaped. It is also large enough for the largest relation (a list of other
+	// objects), written as one pointer for each object.
 	maxObjectBody = 4 << 20
-	// maxFields limits the top-level JSON fields of a body that is larger than maxBody.
+	// maxFields limits the number of top-level JSON fields in a body. It applies only to a body that is larger than
+	// maxBody.
 	maxFields = 2000
 )
 
@@ -90,7 +91,8 @@ func bodyTooLarge(r *http.Request, limit int) error {
 	return &failure{status: http.StatusRequestEntityTooLarge, code: codeTooLarge, text: fmt.Sprintf("the body has more than %d bytes", limit)}
 }
 
-// checkFieldCount refuses a large body with too many top-level fields, before it is decoded into a map.
+// checkFieldCount refuses a large body that has too many top-level fields. It is called before the body is decoded into
+// a map.
 func checkFieldCount(body []byte) error {
 	if len(body) <= maxBody {
 		return nil
@@ -133,8 +135,8 @@ func connectionOf(ctx context.Context) *connection {
 	return c
 }
 
-// reserve opens a budget in the node's memory pool, for a body that is read before its request has a budget. The
-// function that withConnection returned releases it.
+// reserve opens a budget in the node's memory pool, for a body that is read before its request has a budget. The new
+// budget is released by the function that withConnection returned.
 func (c *connection) reserve() *budget.Budget {
 	if c == nil {
 		return nil

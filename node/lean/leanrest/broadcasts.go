@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// month is the default and the maximum validity of a broadcast.
+// month is the default and the maximum time for which a broadcast stays valid.
 const month = 31 * 24 * time.Hour
 
 // sendBroadcast sends a message to all users of the app. The message comes from a service conversation, which is a
@@ -64,7 +64,7 @@ func (q *request) sendToAll(b state.Broadcast, c *state.SendMessage, transient b
 func (q *request) sendTransientToAll(b state.Broadcast, c *state.SendMessage) (any, error) {
 	m := q.transientMessage(c)
 	answer, err := q.awaitSignal(m, func(done func(error)) { frontend.SignalBroadcast(q.host, q.app.ID, b, *m, done) })
-	if failure404(err) != nil { // not found means that the app has never had a user, so nobody misses the message
+	if failure404(err) != nil { // "not found" means that the app has never had a user; that is no error, because there is nobody to deliver to
 		err = nil
 	}
 	return answer, err
@@ -74,7 +74,7 @@ func (q *request) sendTransientToAll(b state.Broadcast, c *state.SendMessage) (a
 func deleteBroadcast(q *request) (any, error) {
 	mid := q.http.PathValue("mid")
 	if mid == "" {
-		mid = q.parameter("mid") // version 1.1 passes it in the query
+		mid = q.parameter("mid") // API version 1.1 passes the message id in the query
 	}
 	if wire.ValidID(mid) != nil {
 		return nil, badRequest(codeMissing, "mid is missing")
@@ -89,7 +89,7 @@ type broadcastItem struct {
 	ValidTill int64 `json:"valid_till"`
 }
 
-// listBroadcasts lists the broadcasts of a service conversation that have not expired.
+// listBroadcasts lists a service conversation's unexpired broadcasts.
 func listBroadcasts(q *request) (any, error) {
 	id, err := q.conversationOf(q.parameter("conv_id"), state.PresetSystem, codeConvNotFound)
 	if err != nil {

@@ -22,23 +22,25 @@ const (
 	// "where".
 	whereParses = 3
 
-	// maxNesting limits the depth of lists and objects in a body. It fits the deepest allowed value inside an operation
-	// inside a batch. The limit is needed because each level of a Batch operation decodes all the levels below it.
+	// maxNesting limits the depth of lists and objects in a body. It is large enough for the deepest allowed value,
+	// inside an update operation, inside a batch request. The limit is needed because of the update operation "Batch",
+	// which can be nested: each of its levels decodes all the levels below.
 	maxNesting = 100
 
 	// maxConcurrent is how many objects of one request are processed concurrently.
 	maxConcurrent = 16
 )
 
-// A credit is work that is not charged to the budget. Credits let a request do more work if the client has uploaded
-// more data. Each credit belongs to one part of the request, and expires if that part does not use it.
+// A credit is work that is not charged to the budget. With credits, the work that a request is allowed to do grows with
+// the amount of data that the client has uploaded. Each credit belongs to one part of the request, and expires if that
+// part does not use it.
 const (
 	objectCredit       = int64(1500 * time.Microsecond) // to read, save or remove an object in a batch
 	systemObjectCredit = int64(5 * time.Millisecond)    // to do the same with a user, role, installation or file
 	bodyByteCredit     = 500                            // for each byte of the object's body
 	idByteCredit       = int64(24 * time.Microsecond)   // for each byte of a deleted id, up to idBytes
 	idBytes            = 24
-	whereByteCredit    = 1500 // for each byte of a query beyond where.MaxBytes: each shard parses it
+	whereByteCredit    = 1500 // for each byte of a query beyond where.MaxBytes, because each shard parses the query
 
 	// Each object or id adds objectTime to the time limit, up to maxRequestTime.
 	objectTime, maxRequestTime = 50 * time.Millisecond, 5 * time.Minute
@@ -76,8 +78,8 @@ func handleWithinBudget(q *request) (any, error) {
 	return withFiles(q, answer), nil
 }
 
-// queryBytes returns the total size of the parameters where, cql and pvalues. It refuses oversized parameters, because
-// the limit on URLs does not cover those in a body or a batch.
+// queryBytes returns the total size of the parameters "where", "cql" and "pvalues". It refuses oversized parameters,
+// because the limit on URLs does not cover parameters that are sent in a body or a batch.
 func queryBytes(q *request) (queried int, err error) {
 	others := 0
 	for name, values := range q.query {
@@ -96,7 +98,7 @@ func queryBytes(q *request) (queried int, err error) {
 }
 
 // chargeInput charges a request for the bytes of its body and its query. A batch is charged for at most maxBody bytes
-// of its body, because each subrequest is charged for its own.
+// of its body, because each subrequest is charged for its own body separately.
 func chargeInput(q *request) {
 	b := budget.Of(q.ctx())
 	if q.route.need != needNothing { // a route without credentials has no app, and so no settings
@@ -146,10 +148,10 @@ func removeEach(q *request, ids []string, remove func(id string) error) error {
 		if err := mayContinue(q); err != nil {
 			return badRequest(codeOther, "only the first %d of %d ids were removed, send the others again: %v", done, len(ids), err)
 		}
-		some := ids[done:min(done+maxConcurrent, len(ids))]
-		errs := make([]error, len(some))
+		group := ids[done:min(done+maxConcurrent, len(ids))]
+		errs := make([]error, len(group))
 		var all sync.WaitGroup
-		for i, id := range some {
+		for i, id := range group {
 			budget.Of(q.ctx()).Grant(idByteCredit * int64(min(len(id), idBytes)))
 			all.Go(func() { errs[i] = remove(id) })
 		}
@@ -161,7 +163,7 @@ func removeEach(q *request, ids []string, remove func(id string) error) error {
 }
 
 // budgetWriter writes a complete response in one call. It first releases all of the request's memory except the
-// response itself, so that a client that reads slowly does not block other large requests.
+// response itself. A client that reads slowly therefore does not hold memory that other large requests are waiting for.
 type budgetWriter struct {
 	http.ResponseWriter
 

@@ -11,8 +11,8 @@ import (
 )
 
 // readCaller returns the identity that the access control lists (ACLs) of objects are checked against. With the master
-// key, it is the app itself. Otherwise it is the user of the request's session, or anonymous if there is no valid
-// session.
+// key, that identity is the app itself. Otherwise it is the user of the request's session, or anonymous if there is no
+// valid session.
 func readCaller(q *request) (data.Asker, error) {
 	if q.role == leansign.Master {
 		return data.Asker{Node: true}, nil
@@ -49,8 +49,8 @@ func sessionOf(q *request) string {
 	return q.http.Header.Get("X-AVOSCloud-Session-Token")
 }
 
-// anonymousVisit returns the description of a request that package people needs ([people.Visit]). It identifies the app
-// and the client's address, but no user.
+// anonymousVisit describes a request in the form that package people needs ([people.Visit]). The description identifies
+// the app and the client's address, but no user.
 func anonymousVisit(q *request) *people.Visit {
 	keys := auth.KeysOf(&q.app)
 	return &people.Visit{App: q.app.ID, AppName: q.app.Name, Settings: q.settings.Users, Secret: keys.MasterKey, From: clientAddress(q.http)}

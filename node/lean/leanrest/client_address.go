@@ -14,8 +14,8 @@ func clientIP(r *http.Request) string { return strings.TrimSuffix(clientAddress(
 // clientAddress returns the client's IP address, or "" if it is unknown. For IPv6 it returns the whole /64 network,
 // because an ISP gives such a network to a single customer.
 //
-// A peer with a private or loopback address is assumed to be a proxy. The client is then the last entry of
-// X-Forwarded-For, and is unknown without that header.
+// If the connection comes from a private or loopback address, it is assumed to come from a proxy. The client's address
+// is then the last entry of X-Forwarded-For, and is unknown without that header.
 func clientAddress(r *http.Request) string {
 	host, _, _ := net.SplitHostPort(r.RemoteAddr)
 	address, err := netip.ParseAddr(host)

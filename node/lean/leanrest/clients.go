@@ -57,8 +57,8 @@ func stats(q *request) (any, error) {
 	}
 	result := map[string]any{"online_user_count": n}
 	query := &ask.Request{AppRequest: ask.AppRequest{ActiveUsers: &ask.ActiveUsers{Millis: q.host.Millis()}}}
-	// The online count does not depend on the shards. It is therefore reported even if a shard is down, or runs a
-	// release that lacks this query.
+	// The online count does not depend on the shards. It is therefore reported even if the query for active users
+	// fails, because a shard is down or runs a release that lacks the query.
 	counting, cancel := context.WithTimeout(q.ctx(), countTimeout)
 	defer cancel()
 	if answers, err := q.host.AskAll(counting, q.app.ID, "", query); err == nil {

@@ -14,8 +14,8 @@ import (
 	"github.com/quorate/quorate/outbound"
 )
 
-// Cloud functions run on the app's own server, whose URL is the setting leancloud.upstream. Calls to them are proxied
-// to that server, as are requests for LeanCloud features that Quorate does not implement.
+// Cloud functions run on the app's own server, whose URL is the setting leancloud.upstream. Calls to cloud functions
+// are proxied to that server. Requests for LeanCloud features that Quorate does not implement are proxied there too.
 
 func functionRoutes() []route {
 	return []route{
@@ -80,9 +80,9 @@ func upstreamURL(base string, requested *url.URL) (*url.URL, error) {
 	return to, nil
 }
 
-// upstreamHeaders returns the headers that identify the caller to the app's server. They have the format that
-// LeanEngine, LeanCloud's framework for such servers, expects. The signature uses the app's newest key, even if the
-// client sent an older one.
+// upstreamHeaders returns the headers that identify the caller to the app's server. That server runs LeanCloud's
+// framework LeanEngine, so the headers have the format that LeanEngine expects. The signature uses the app's newest
+// key, even if the client sent an older key.
 func (q *request) upstreamHeaders() http.Header {
 	keys := auth.KeysOf(&q.app)
 	header := http.Header{}

@@ -30,9 +30,9 @@ func conditionOf(q *request) (json.RawMessage, error) {
 const maxConditionAttempts = 20
 
 // changeIfMatches calls the function change if the conversation matches the request's condition. It uses optimistic
-// concurrency. The shard returns the version of the conversation that matched ([state.Known]), and change must put that
-// version into its command. The shard refuses the command if the conversation has changed since. After such a conflict,
-// the condition is checked again.
+// concurrency. The shard checks the condition, and returns the conversation's current version ([state.Known]). The
+// function change must put that version into its command. The shard refuses the command if the conversation has changed
+// since the check. After such a conflict, the condition is checked again.
 func (q *request) changeIfMatches(id wire.ConversationID, change func(state.Known) (kernel.Result, error)) (kernel.Result, error) {
 	condition, err := conditionOf(q)
 	if err != nil {

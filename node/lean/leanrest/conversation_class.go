@@ -48,8 +48,8 @@ func getConversationObject(q *request) (any, error) {
 	return q.shapeDocument(document)
 }
 
-// updateConversationObject atomically updates a conversation's columns. The body may also have operations that add or
-// remove members, or that mute or unmute their notifications.
+// updateConversationObject atomically updates a conversation's columns. The body can also have operations that add or
+// remove members, or that mute or unmute notifications for members.
 func updateConversationObject(q *request) (any, error) {
 	columns, err := columnsOf(q)
 	if err != nil {
@@ -106,7 +106,7 @@ func parseUsers(column string, value json.RawMessage) (list []string, removed bo
 // do not exist are skipped.
 func deleteConversationObjects(q *request) (any, error) {
 	publicID := q.http.PathValue("id")
-	err := q.deleteConversationObject(publicID) // try it as one id first, because an id may contain commas
+	err := q.deleteConversationObject(publicID) // first treat the whole value as one id, because an id can contain commas
 	if several := strings.Contains(publicID, ","); !several || failure404(err) == nil && (err == nil || len(publicID) <= wire.MaxIDBytes) {
 		return struct{}{}, err
 	}

@@ -19,8 +19,8 @@ const (
 	maxQueryLimit     = 1000
 )
 
-// conversation returns the id of the conversation in the path, which must be of the route's kind. If the conversation
-// does not exist, the error has the LeanCloud code notFoundCode.
+// conversation returns the id of the conversation that the path names. The conversation must be of the route's kind. If
+// the conversation does not exist, the error has the LeanCloud code notFoundCode.
 func (q *request) conversation(notFoundCode int) (wire.ConversationID, error) {
 	return q.conversationOf(q.http.PathValue("id"), q.route.kind, notFoundCode)
 }
@@ -221,9 +221,9 @@ func (q *request) applyConversationUpdate(id wire.ConversationID, columns []byte
 	return q.savedConversation(id, updated(id, result.Timestamp)), nil
 }
 
-// savedConversation returns the response to a write. That is the map short by default, or the whole conversation if the
-// request sets the parameter "fetchWhenSave" or "new". It never fails, because the write has succeeded and a client
-// would repeat the write after an error.
+// savedConversation returns the response to a write. By default the response is the argument short. It is the whole
+// conversation if the request sets the parameter "fetchWhenSave" or "new". savedConversation never fails, because the
+// write has succeeded and a client would repeat the write after an error.
 func (q *request) savedConversation(id wire.ConversationID, short map[string]any) any {
 	for _, name := range []string{"fetchWhenSave", "new"} {
 		if whole, err := q.boolean(name); err != nil || !whole || q.writeOnly {

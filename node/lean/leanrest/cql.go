@@ -17,7 +17,8 @@ import (
 
 const (
 	codeCQL = 300 // LeanCloud's error code for an invalid statement in CQL, its SQL-like query language
-	// cqlByteWork is the cost of translating one byte of a statement or of its values, in the units of package budget.
+	// cqlByteWork is the cost of translating one byte of a statement or of the statement's placeholder values, in the
+	// units of package budget.
 	cqlByteWork = 300
 )
 
@@ -112,7 +113,7 @@ func (r cqlRun) insert() (map[string]any, error) {
 		case err == nil:
 		case i == 0:
 			return nil, err
-		default: // without Retry-After: a retry would insert the first rows again
+		default: // omit Retry-After, because a retry would insert the first rows again
 			f := failureOf(err)
 			return nil, &failure{status: f.status, code: f.code, text: fmt.Sprintf("only the first %d of %d rows were inserted: %s", i, len(rows), f.text)}
 		}
@@ -120,7 +121,7 @@ func (r cqlRun) insert() (map[string]any, error) {
 	return map[string]any{"results": results}, nil
 }
 
-// send runs one request about the statement's class or object, within this request's budget.
+// send runs one subrequest about the statement's class or object. Its work is charged to the budget of r.request.
 func (r cqlRun) send(method string, body []byte) (json.RawMessage, error) {
 	s, parameters := r.statement, url.Values{}
 	for name, value := range s.Parameters {
@@ -157,8 +158,8 @@ func (r cqlRun) send(method string, body []byte) (json.RawMessage, error) {
 	return nil, &failure{status: rw.status, code: refusal.Code, text: refusal.Error, after: time.Duration(seconds) * time.Second}
 }
 
-// devicesByCQL converts the CQL statement that selects the devices for a push notification to the equivalent "where"
-// condition.
+// devicesByCQL converts a CQL statement to the equivalent "where" condition. The statement must select the devices that
+// are to receive a push notification.
 func devicesByCQL(q *request, source string) (map[string]json.RawMessage, error) {
 	s, err := parseCQL(q, source, "")
 	if err != nil {

@@ -1,10 +1,10 @@
 // Package leanrest is the protocol frontend for LeanCloud's REST API under /1.1 and
 // /1.2. App servers are its main callers, and client SDKs use some of its routes.
 //
-// The route table (routes.go) declares for each route who may call it, which feature the app must have enabled, its
-// rate limit, its parameters, its response and its handler. The OpenAPI document is generated from the same table.
-// Before a handler runs, the request's app, key, body size, rate limits and session are checked. Responses are JSON,
-// and an error has the form
+// The route table (routes.go) declares for each route who is allowed to call it, and which feature the app must have
+// enabled. It also declares the route's rate limit, parameters, response and handler. The OpenAPI document is generated
+// from the same table. Before a handler runs, the request's app, key, body size, rate limits and session are checked.
+// Responses are JSON, and an error has the form
 //
 //	{"code":4401,"error":"a readable message"}
 //

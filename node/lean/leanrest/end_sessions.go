@@ -12,14 +12,14 @@ import (
 )
 
 const (
-	// signOutReason is the reason that disconnected clients receive. SDKs pass it to the app, and do not reconnect
-	// automatically.
+	// signOutReason is the reason that clients receive when a sign-out disconnects them. SDKs pass it to the app, and
+	// do not reconnect automatically.
 	signOutReason = "signed out"
 	// signOutTimeout is how long a request waits for a sign-out. signOutBackoff is the delay between background retries
 	// while the user's shard is unavailable.
 	signOutTimeout, signOutBackoff = 3 * time.Second, time.Second
-	// maxPendingSignOuts limits the sign-outs that are retried in the background. Beyond it, an account's sessions stay
-	// open and a warning is logged.
+	// maxPendingSignOuts limits the sign-outs that are retried in the background. Beyond that limit, a failed sign-out
+	// is not retried: the account's sessions stay open, and a warning is logged.
 	maxPendingSignOuts = 1000
 )
 
@@ -32,9 +32,10 @@ type sessionEnder struct {
 }
 
 // endAll ends the messaging sessions whose client id is the account's id, and invalidates the credentials that opened
-// them. If the shard is unavailable, it retries in the background until it succeeds or the node stops.
+// those sessions. If the user's shard is unavailable, endAll retries in the background until it succeeds or the node
+// stops.
 func (s *sessionEnder) endAll(ctx context.Context, app wire.AppID, id string) {
-	h := kernel.Header{App: app, Token: kernel.Token{Random: randomText()}} // an idempotency key, so that a retry does not end newer sessions
+	h := kernel.Header{App: app, Token: kernel.Token{Random: randomText()}} // the token is an idempotency key, so that a retry does not end sessions that opened after the first attempt
 	done := func(ctx context.Context) bool {
 		_, err := s.host.Change(ctx, h, &state.Kick{User: wire.UserID(id), Reason: signOutReason})
 		return !wire.CodeOf(err).Retryable()
@@ -57,7 +58,8 @@ func (s *sessionEnder) endAll(ctx context.Context, app wire.AppID, id string) {
 	})
 }
 
-// validAfter returns the time, in Unix milliseconds, before which the account's messaging credentials are invalid.
+// validAfter returns a time in Unix milliseconds. The account's messaging credentials are invalid if they were issued
+// before that time.
 func (s *sessionEnder) validAfter(ctx context.Context, app wire.AppID, id string) (int64, error) {
 	ctx, cancel := context.WithTimeout(ctx, signOutTimeout)
 	defer cancel()

@@ -109,15 +109,15 @@ func causeOf(err error) *failure {
 		}
 		return badRequest(code, "%v", taken)
 	}
-	for _, one := range causes() {
-		if !errors.Is(err, one.err) {
+	for _, known := range causes() {
+		if !errors.Is(err, known.err) {
 			continue
 		}
-		f := &failure{status: one.status, code: one.code, text: one.err.Error()}
-		if one.fullText {
+		f := &failure{status: known.status, code: known.code, text: known.err.Error()}
+		if known.fullText {
 			f.text = strings.TrimPrefix(strings.TrimPrefix(err.Error(), data.ErrInvalid.Error()+": "), people.ErrInvalid.Error()+": ")
 		}
-		if one.status == http.StatusServiceUnavailable {
+		if known.status == http.StatusServiceUnavailable {
 			f.after = time.Second
 		}
 		return f

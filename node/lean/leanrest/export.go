@@ -24,7 +24,8 @@ func listSentMessages(q *request) (any, error) {
 	return q.exportMessages(from)
 }
 
-// exportMessages lists messages from all conversations. If from is set, it lists only that sender's.
+// exportMessages lists messages from all conversations. If the parameter from is set, it lists only that sender's
+// messages.
 func (q *request) exportMessages(from wire.UserID) (any, error) {
 	if q.role != leansign.Master {
 		return nil, &failure{status: 403, code: codeForbidden, text: "this wants the app's master key"}
@@ -42,11 +43,11 @@ func (q *request) exportMessages(from wire.UserID) (any, error) {
 	items := make([]messageItem, 0, len(found))
 	e := exporter{request: q, users: map[wire.ConversationID]wire.UserID{}}
 	for i := range found {
-		one, err := e.item(&found[i])
+		converted, err := e.item(&found[i])
 		if err != nil {
 			return nil, err
 		}
-		items = append(items, one)
+		items = append(items, converted)
 	}
 	return q.screenMessages(items, found)
 }
@@ -62,15 +63,15 @@ type exporter struct {
 	users map[wire.ConversationID]wire.UserID // cache for userOf, by thread
 }
 
-// item converts a message for a list that is sorted by stored timestamps. An imported message can have a stored
-// timestamp that is later than its real send time, because it must sort after the messages that already existed. The
+// item converts a message for a list that is sorted by stored timestamps. An imported message must sort after the
+// messages that already existed in its conversation, so its stored timestamp can be later than its real send time. The
 // real send time then goes into the field Original.
 func (e *exporter) item(m *ask.AppMessage) (messageItem, error) {
-	one, err := e.itemOf(m)
+	converted, err := e.itemOf(m)
 	if sent := m.Message.Sent(); sent != m.Message.Timestamp {
-		one.Timestamp, one.Original = m.Message.Timestamp, sent
+		converted.Timestamp, converted.Original = m.Message.Timestamp, sent
 	}
-	return one, err
+	return converted, err
 }
 
 // itemOf converts a message according to the kind of its conversation. A broadcast is attributed to the service
@@ -90,22 +91,22 @@ func (e *exporter) itemOf(m *ask.AppMessage) (messageItem, error) {
 			return messageItem{}, err
 		}
 		service, _ := state.ServiceOf(m.Conversation)
-		one := itemOf(m.Message, publicThreadID(service, user), state.PresetSystem)
-		one.To = string(service)
-		return one, nil
+		converted := itemOf(m.Message, publicThreadID(service, user), state.PresetSystem)
+		converted.To = string(service)
+		return converted, nil
 	default:
 		return itemOf(m.Message, leandoc.ShownID(m.Conversation, m.Preset), m.Preset), nil
 	}
 }
 
-// publicThreadID returns the id of a thread in message lists: an MD5 digest of the ids of its service conversation and
-// its user.
+// publicThreadID returns the id that a thread has in message lists. It is an MD5 digest of two ids: the service
+// conversation's and the user's.
 func publicThreadID(service wire.ConversationID, user wire.UserID) string {
 	sum := md5.Sum([]byte(string(service) + ":" + string(user)))
 	return hex.EncodeToString(sum[:])
 }
 
-// userOf returns the user of a thread, or "" if they have left it.
+// userOf returns the user of a thread, or "" if the user has left the thread.
 func (e *exporter) userOf(thread wire.ConversationID) (wire.UserID, error) {
 	if u, ok := e.users[thread]; ok {
 		return u, nil

@@ -33,18 +33,19 @@ const (
 	// trickles single bytes does not.
 	chunkSize    = 16 << 10
 	chunkTimeout = 30 * time.Second
-	// After uploadGrace, an upload must average at least minUploadRate bytes per second. A node runs a limited number
-	// of transfers at once, and a slower upload could occupy one of those slots for days.
+	// After uploadGrace, an upload must average at least minUploadRate bytes per second. A node has a limited number of
+	// slots for concurrent transfers, and an upload below that rate might occupy a slot for days.
 	uploadGrace, minUploadRate = time.Minute, 4 << 10
 
-	// busyRetryAfter is the Retry-After delay when no transfer slot is free. Most images take less time to transfer.
+	// busyRetryAfter is the Retry-After delay when no transfer slot is free. Most images are transferred within that
+	// delay, so a slot is likely to be free by then.
 	busyRetryAfter = 2 * time.Second
 
 	// cacheForever is the Cache-Control of a file: its content never changes.
 	cacheForever = "public, max-age=31536000, immutable"
 )
 
-// contentServer serves file contents to anyone who knows their URL, and accepts uploads.
+// contentServer serves a file's content to anyone who has the file's URL, and accepts uploads.
 type contentServer struct {
 	host       Host
 	thumbnails *thumbnail.Service
@@ -74,8 +75,8 @@ func (c *contentServer) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// find returns the file that the request's URL refers to: the stored object with its metadata, and the location of its
-// content.
+// find returns the file that the request's URL refers to. The results are the stored object, which holds the file's
+// metadata, and the location of the file's content.
 func (c *contentServer) find(r *http.Request) (*data.Object, files.Place, error) {
 	ctx, cancel := context.WithTimeout(r.Context(), requestTimeout)
 	defer cancel()
@@ -161,9 +162,9 @@ func (c *contentServer) receiveUpload(r *http.Request) error {
 	return c.setContent(r.Context(), object, at, got)
 }
 
-// setContent records uploaded content in the file's object. The content can be set only once, because responses for its
-// URL are cached. There is one exception: an import can approve a replacement, by storing the hash of the new content
-// in the object.
+// setContent records uploaded content in the file's object. The content can be set only once, because caches keep the
+// responses for the file's URL. There is one exception: an import can approve a replacement, by storing the hash of the
+// new content in the object.
 func (c *contentServer) setContent(ctx context.Context, object *data.Object, at files.Place, got received) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
@@ -191,7 +192,8 @@ func (c *contentServer) setContent(ctx context.Context, object *data.Object, at 
 	if !errors.Is(err, data.ErrCondition) {
 		return err
 	}
-	// The file already has content. Either this upload is a retry after a lost response, or the content differs.
+	// The file already has content. If that content equals the uploaded content, this upload is a retry after a lost
+	// response. Otherwise it is a conflict.
 	current, err := c.host.Objects().Get(ctx, place, data.Asker{Node: true})
 	if err != nil {
 		return err
@@ -207,8 +209,8 @@ func (c *contentServer) uploads() files.Uploads {
 	return files.Uploads{Store: c.host.Files(), Objects: c.host.Objects()}
 }
 
-// checkBucketSize refuses a download if the file is larger than its upload was allowed to be. That can happen when a
-// client uploads directly to an S3 bucket, where no node counts the bytes.
+// checkBucketSize refuses a download if the file exceeds the size limit that applied to its upload. That can happen
+// when a client uploads directly to an S3 bucket, where no node counts the bytes.
 func (c *contentServer) checkBucketSize(ctx context.Context, object *data.Object, at files.Place) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
@@ -227,7 +229,7 @@ type storedFile struct {
 }
 
 // isFileUpload reports whether a request's body is file content instead of JSON. A request without an app id header is
-// not an upload. Such a request carries the id in a text/plain body (see unwrap).
+// never an upload, because such a request carries the app id in a text/plain body (see unwrap).
 func isFileUpload(r *http.Request) bool {
 	named := r.Header.Get("X-LC-Id") + r.Header.Get("X-AVOSCloud-Application-Id")
 	return r.Method == http.MethodPost && strings.HasPrefix(normalizePath(r).URL.Path, "/1.1/files/") && named != ""

@@ -39,7 +39,7 @@ func (c *contentServer) serve(rw http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	cacheFile, cacheLink := cacheForever, "public, max-age=1800" // the redirect to a signed link must leave caches before the link expires
+	cacheFile, cacheLink := cacheForever, "public, max-age=1800" // a cached redirect to a signed link must expire before the link does
 	if r.URL.Query().Has(fileurl.ExportParameter) {              // a CDN that ignores query strings would serve the cached file to requests without the export token
 		cacheFile, cacheLink = "no-store", "no-store"
 	}
@@ -59,14 +59,14 @@ func (f storedFile) headers(method string) (_ files.Served, inline bool) {
 	return files.Served{Method: method, Type: kind, Disposition: mediatype.Disposition(inline, name)}, inline
 }
 
-// wasReplaced reports whether an import may have replaced the file's first content. An import approves a replacement by
-// storing its hash in the file's object.
+// wasReplaced reports whether an import might have replaced the file's original content. An import approves a
+// replacement by storing the hash of the new content in the file's object.
 func (f storedFile) wasReplaced() bool {
 	approved := files.Secret(f.object, files.SecretApprovedSum)
 	return approved != "" && approved == files.SumOf(f.object)
 }
 
-// etag changes when the content is replaced.
+// etag returns the file's ETag, which changes when the content is replaced.
 func (f storedFile) etag() string {
 	if f.wasReplaced() {
 		return files.SumOf(f.object)
@@ -85,16 +85,16 @@ func (f storedFile) modified() time.Time {
 
 // serveOriginal sends a file as it is stored.
 func (c *contentServer) serveOriginal(rw http.ResponseWriter, r *http.Request, f storedFile, cacheControl string) error {
-	from, err := c.host.Files().Open(r.Context(), f.at, f.content)
+	content, err := c.host.Files().Open(r.Context(), f.at, f.content)
 	if err != nil {
 		return storeFailed(err)
 	}
-	defer func() { _ = from.Close() }()
+	defer func() { _ = content.Close() }()
 	served, inline := f.headers(r.Method)
 	if !inline {
 		rw.Header().Set("Content-Security-Policy", mediatype.Sandbox)
 	}
 	mediatype.SetHeaders(rw.Header(), served.Type, served.Disposition, f.etag(), cacheControl)
-	http.ServeContent(rw, r, "", f.modified(), from)
+	http.ServeContent(rw, r, "", f.modified(), content)
 	return nil
 }

@@ -21,7 +21,7 @@ func tooLarge(limit int) error {
 }
 
 // received describes content that a node has stored. The size and hash are separate fields, because a files.Content
-// does not have them if the content is in an S3 bucket.
+// lacks both values if the content is in an S3 bucket.
 type received struct {
 	content files.Content
 	size    int64
@@ -152,12 +152,12 @@ func (q *request) checkUploadedSize(id string) error {
 	if content.Bucket == "" {
 		return nil
 	}
-	from, err := q.host.Files().Open(q.ctx(), files.Place{App: q.app.ID, ID: id}, content)
+	reader, err := q.host.Files().Open(q.ctx(), files.Place{App: q.app.ID, ID: id}, content)
 	if err != nil {
 		return storeFailed(err)
 	}
-	defer func() { _ = from.Close() }()
-	if size, err := from.Seek(0, io.SeekEnd); err != nil || size <= int64(q.settings.Files.MaxBytes) {
+	defer func() { _ = reader.Close() }()
+	if size, err := reader.Seek(0, io.SeekEnd); err != nil || size <= int64(q.settings.Files.MaxBytes) {
 		return err
 	}
 	return errors.Join(tooLarge(q.settings.Files.MaxBytes), q.removeFile(id, nil))
@@ -181,7 +181,8 @@ func storeFile(q *request) (any, error) {
 }
 
 // storeContent stores the request's body and creates the file's object. If the content goes to a bucket, the object is
-// created first, because content without an object would never be deleted there.
+// created first. Otherwise a failure might leave content without an object in the bucket, and nothing would ever delete
+// that content.
 func (q *request) storeContent(at files.Place, f *fileSpec) (made *data.Object, size int64, err error) {
 	_, content, err := q.host.Files().Begin(q.ctx(), at, files.UploadLife)
 	if err == nil && content.Bucket != "" {

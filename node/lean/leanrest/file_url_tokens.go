@@ -16,11 +16,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A file's id is not secret, because any object that refers to the file reveals it. A download therefore needs the
-// token in the file's URL. That URL is stored in the file's own object, so only callers who may read that object can
-// see it. Legacy files, which release 0.3.0 or earlier stored, have no token of their own.
+// A file's id is not secret, because any object that refers to the file reveals the id. A download therefore needs the
+// token in the file's URL. That URL is stored in the file's own object, so only callers who are allowed to read that
+// object can see the URL. Legacy files are files that were stored by release 0.3.0 or earlier. They have no token of
+// their own.
 
-// authorize refuses a download whose URL lacks the file's token, as if the file did not exist.
+// authorize refuses a download whose URL lacks the file's token. The error is the same as for a file that does not
+// exist.
 func (c *contentServer) authorize(r *http.Request, object *data.Object, at files.Place) error {
 	requested, byID := fileurl.Parse(r.URL.Path, at.ID)
 	if !byID { // the URL has no file id: the file was found by its key, under one of the app's domains
@@ -59,13 +61,15 @@ func parseURLColumn(column json.RawMessage, id string) (fileurl.URL, bool) {
 	return fileurl.Parse(text, id)
 }
 
-// The class and id of the object that stores an app's seed for the tokens of legacy files. The seed is in the object's
-// Secrets, which only nodes can read, and no route serves the class.
+// The class and id of the object that stores an app's seed. The tokens of the app's legacy files are derived from that
+// seed. The seed is in the object's Secrets, which only nodes can read. No route serves the class.
 const seedClass, seedName = "_FileURL", "seed"
 
-// legacyURLs adds tokens to the URLs of legacy files. That is needed once the app has turned off the setting
-// files.id-urls, which allows downloads without a token. The tokens are derived from one random seed per app, so no
-// file has to be rewritten and the app's keys may change. Each legacyURLs is used by only one request.
+// legacyURLs adds tokens to the URLs of legacy files. While the app's setting files.id-urls is on, these files can be
+// downloaded without a token. Once the app turns the setting off, their URLs need tokens.
+//
+// The tokens are derived from one random seed per app. So no file has to be rewritten, and the tokens stay valid when
+// the app's keys change. Each legacyURLs is used by only one request.
 type legacyURLs struct {
 	objects data.Store
 	app     wire.AppID
@@ -102,7 +106,8 @@ func (l *legacyURLs) token(ctx context.Context, id string) (string, error) {
 	return fileurl.DeriveToken(l.seed, id), nil
 }
 
-// addToken adds the token to the URL in a file's document, if the URL has none and would no longer work.
+// addToken adds the file's token to the URL in a file's document. It does so only if the URL has no token and would not
+// work without one.
 func (l *legacyURLs) addToken(ctx context.Context, document map[string]any) error {
 	if l.idURLs {
 		return nil

@@ -7,10 +7,11 @@ import (
 	"github.com/quorate/quorate/node/classes"
 )
 
-// withFiles replaces file references with whole file objects, in the account or object that a sign-in or a save
-// returns. Read requests do not need it, because they expand file references when they process the parameter "include".
+// withFiles expands the file references in the response to a sign-in or a save. That response is an account or an
+// object, and each reference in it is replaced with the whole file object. Read requests do not need withFiles, because
+// they expand file references when they process the parameter "include".
 //
-// It never fails, because the write has already succeeded. If the files cannot be read, the response keeps the
+// withFiles never fails, because the write has already succeeded. If the files cannot be read, the response keeps the
 // references.
 func withFiles(q *request, answer any) any {
 	document, plain := answer.(map[string]any)
@@ -22,7 +23,7 @@ func withFiles(q *request, answer any) any {
 	}
 	reader := *q
 	reader.query = nil
-	if token, ok := document["sessionToken"].(string); ok && q.route.response == "user" { // the session may have begun with this request
+	if token, ok := document["sessionToken"].(string); ok && q.route.response == "user" { // use the token from the response, because this request might have created the session
 		reader.http = q.http.Clone(q.ctx())
 		reader.http.Header.Set("X-LC-Session", token)
 	}

@@ -13,12 +13,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A file's key is a relative path, such as img/logo.png, that forms the last part of the file's URL. It is unrelated to
-// the app's keys, which are credentials.
+// A file's key is a relative path, such as img/logo.png, that forms the last part of the file's URL. A file's key is
+// unrelated to the app's keys, which are credentials.
 
 // checkFileKey validates the key of a new file, and the prefix for a generated key. Only a caller with the master key
-// may choose a file's key. If any other caller sends one, it is discarded instead of refused. Older SDKs send a random
-// file key with every upload, and then use the one from the response.
+// is allowed to choose a file's key. If any other caller sends a file key, that key is ignored, and the request is not
+// refused. The reason is that older SDKs send a random file key with every upload, and then use the key from the
+// response.
 func (q *request) checkFileKey(f *fileSpec) error {
 	if q.role != leansign.Master {
 		f.Key = ""
@@ -41,7 +42,8 @@ func isRelativePath(text string) bool {
 	return !odd && len(text) <= maxFileNameBytes && !strings.ContainsFunc(text, func(c rune) bool { return c < ' ' })
 }
 
-// newFile returns the id of a new file and the path at which every node serves it. It sets the file's token, key and URL.
+// newFile returns the id of a new file and the path at which every node serves the file. It also sets the token, key
+// and URL in f.
 func (q *request) newFile(f *fileSpec) (id, served string) {
 	id = string(wire.NewConversationID(q.host.Millis()/1000, rand.Uint64())) // all objects have ids in the same format as conversations
 	f.token = fileurl.NewToken()

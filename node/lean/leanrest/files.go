@@ -22,13 +22,14 @@ import (
 )
 
 // This file has the file routes of API version 1.1. An SDK requests an upload token, sends the content to the URL that
-// comes with the token, and reports the result. It then puts the file's URL into a message. A file's metadata is stored
-// as an object of the class _File. Uploads are in file_upload.go, and downloads in file_download.go.
+// comes with the token, and reports the result. The SDK then puts the file's URL into a message. A file's metadata is
+// stored as an object of the class _File. Uploads are in file_upload.go, and downloads in file_download.go.
 
 // maxFileNameBytes limits the length of a file's name, MIME type, key and prefix.
 const maxFileNameBytes = 250
 
-// OpenAPI descriptions of who may use the file routes that need the master key by default.
+// These texts for the OpenAPI document describe who is allowed to use two kinds of file route. By default, both kinds
+// need the master key.
 const (
 	whoDeletesFile = "It wants the master key, unless the permissions of the class _File grant delete and the file's ACL allows it."
 	whoFindsFiles  = "It wants the master key, unless the permissions of the class _File grant find. Without such a permission, leanmessage.rest.open opens it to any key of the app."
@@ -63,7 +64,7 @@ type fileSpec struct {
 	Prefix   string          `json:"prefix"` // prefix for a generated key
 
 	token    string        // the token in the file's URL; empty for an external file
-	chosen   bool          // the caller chose Key, so it must be checked for uniqueness
+	chosen   bool          // the caller chose Key, so Key must be checked for uniqueness
 	defaults []data.Change // the class's default values: see [request.checkNewFile]
 	edits    classes.Edits // changes made by the beforeSave hook
 	uploader string        // the account of the request's session, if it has one
@@ -173,8 +174,8 @@ func (q *request) createFile(id string, f *fileSpec, more ...data.Change) (*data
 	return q.host.Objects().Save(q.ctx(), save)
 }
 
-// fileBaseURL returns the base URL that the client used for this request. It is a domain of the app, and may lead to
-// any node.
+// fileBaseURL returns the base URL that the client used for this request. Its host is a domain of the app, and might
+// lead to any node.
 func (q *request) fileBaseURL() string {
 	if edge := edgescope.Of(q.ctx()); edge != nil {
 		return requestedURL(q.http, []string{edge.URL})

@@ -42,8 +42,8 @@ type Host interface {
 	Objects() data.Store
 	// Files returns the store for file contents.
 	Files() files.Store
-	// FileDomain returns the app whose files were served under a host name before they were imported, or "" if there is
-	// none.
+	// FileDomain returns the app that the given host name belongs to. That app's files were served under the host name
+	// before they were imported. The result is "" if there is no such app.
 	FileDomain(name string) wire.AppID
 }
 
@@ -64,8 +64,8 @@ type handler struct {
 	admission *admission.Controller // nil unless the host is a frontend.Admitter
 }
 
-// Handler returns the handler for requests under /1.1/, /1.2/ and /files/. It needs no closing, because it owns no
-// goroutines between requests.
+// Handler returns the handler for requests under /1.1/, /1.2/ and /files/. The handler does not need to be closed,
+// because it owns no goroutines between requests.
 //
 // Handler overwrites accounts.Millis, accounts.Ended and accounts.Since. The parameter servers is the proxy that
 // forwards requests to the apps' own servers.
@@ -97,11 +97,11 @@ func Handler(host Host, accounts people.Options, servers *upstream.Passage) http
 // ServeHTTP implements http.Handler.
 func (h *handler) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	allowOrigins(rw.Header(), r.Header.Get("Access-Control-Request-Headers"))
-	if r.Header.Get(exportHeader) != "" { // the export command "leancloud fetch" uses this to detect that it has reached Quorate instead of LeanCloud
+	if r.Header.Get(exportHeader) != "" { // the export command "leancloud fetch" uses this header to detect that it has reached Quorate instead of LeanCloud
 		rw.Header().Set(exportHeader, "supported")
 	}
-	// The server resets the deadlines after the response. Errors are ignored, because some writers do not support
-	// deadlines.
+	// The HTTP server resets the deadlines after the response. Errors from setting them are ignored, because some
+	// writers do not support deadlines.
 	deadlines, now := http.NewResponseController(rw), time.Now()
 	if isFile := strings.HasPrefix(r.URL.Path, filesPath) || !Serves(r.URL.Path); isFile || isFileUpload(r) {
 		r.Body = &minRateReader{ReadCloser: r.Body, deadlines: deadlines}
@@ -139,9 +139,10 @@ func (h *handler) route(rw http.ResponseWriter, r *http.Request) {
 	h.mux.ServeHTTP(rw, r)
 }
 
-// Serves reports whether a path belongs to this frontend. It ignores repeated leading slashes. The frontend also
-// accepts other paths, which Serves does not report: if the host name is a [Host.FileDomain], any path that nothing
-// else serves is treated as a file.
+// Serves reports whether a path belongs to this frontend. It ignores repeated leading slashes.
+//
+// The frontend also accepts some paths for which Serves returns false. If a request's host name is a [Host.FileDomain],
+// any path that nothing else serves is treated as the path of a file.
 func Serves(path string) bool {
 	path = "/" + strings.TrimLeft(path, "/")
 	return strings.HasPrefix(path, "/1.1/") || strings.HasPrefix(path, "/1.2/") || strings.HasPrefix(path, filesPath)
@@ -170,7 +171,7 @@ func normalizePath(r *http.Request) *http.Request {
 func (h *handler) serve(r route) http.HandlerFunc {
 	return func(rw http.ResponseWriter, hr *http.Request) {
 		ctx, cancel := hr.Context(), context.CancelFunc(func() {})
-		if !r.raw { // the duration of an upload depends on its size
+		if !r.raw { // an upload gets no timeout, because its duration depends on its size
 			ctx, cancel = context.WithTimeout(ctx, requestTimeout)
 		}
 		defer cancel()
@@ -190,7 +191,7 @@ func (h *handler) serve(r route) http.HandlerFunc {
 			return
 		}
 		status := http.StatusOK
-		if _, was := answer.(existingObject); r.created && !was {
+		if _, existed := answer.(existingObject); r.created && !existed {
 			status = http.StatusCreated
 			setLocation(rw.Header(), &r, hr, answer)
 		}

@@ -79,8 +79,8 @@ type messageItem struct {
 	MentionAll   bool           `json:"mention-all,omitempty"`
 	Mentions     []wire.UserID  `json:"mention-client-ids,omitempty"`
 
-	// Original is the real send time of an imported message. It is set only if Timestamp holds a different time, by
-	// which the list is sorted.
+	// Original is the real send time of an imported message. It is set only if Timestamp holds a different time. The
+	// list is sorted by Timestamp.
 	Original int64 `json:"original-timestamp,omitempty"`
 }
 
@@ -139,7 +139,7 @@ func (q *request) history(publicID string) (any, error) {
 }
 
 // historyReader returns the user on whose behalf history is read, or "" for the master key. Without the master key, the
-// app must have enabled history signatures, and the request must have a valid one.
+// app must have enabled history signatures, and the request must have a valid signature.
 func (q *request) historyReader(publicID string) (wire.UserID, error) {
 	if q.role == leansign.Master {
 		return "", nil
@@ -178,7 +178,8 @@ func (q *request) historyReader(publicID string) (wire.UserID, error) {
 	return reader, nil
 }
 
-// validAfter returns the time before which a user's signatures and tokens are invalid.
+// validAfter returns a time in Unix milliseconds. A user's signatures and tokens are invalid if they were issued before
+// that time.
 func (q *request) validAfter(u wire.UserID) (int64, error) {
 	return validAfter(q.ctx(), q.host, q.app.ID, u)
 }

@@ -20,9 +20,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// This file calls an app's hooks. A hook is a function on the app's own server, which runs LeanCloud's framework
-// LeanEngine. A before-hook runs before an object or an account is written, and may change or refuse the write. An
-// after-hook is called later, from an event that is stored with the write.
+// This file calls an app's hooks. A hook is a function on the app's own server. That server runs LeanCloud's framework
+// LeanEngine. A before-hook runs before an object or an account is written, and can change or refuse the write. An
+// after-hook runs later: the write stores an event, and that event triggers the call.
 
 // The error codes for a hook that timed out, and for a hook that refused or is unreachable.
 const codeHookTimeout, codeHookFailed = 141, 142
@@ -30,8 +30,9 @@ const codeHookTimeout, codeHookFailed = 141, 142
 // hookRefusal is the prefix of a hook's error. Apps strip it to get the hook's own message.
 const hookRefusal = "Cloud Code validation failed. Error detail : "
 
-// hookByteWork is the cost of each byte of a hook's response, in the units of package budget. It covers building and
-// encoding the object that the hook receives, and decoding the response and comparing it with that object.
+// hookByteWork is the cost of each byte of a hook's response, in the units of package budget. It covers the work on
+// both sides of the call. Before the call, the node builds and encodes the object that the hook receives. Afterwards,
+// the node decodes the response and compares it with that object.
 const hookByteWork = 2 * inputByteWork
 
 // HookHost is a [Host] that calls class hooks.
@@ -43,8 +44,8 @@ type HookHost interface {
 	QueuesEvents(app wire.AppID, h hooks.Hook) bool
 }
 
-// readMarks moves the fields that disable hooks ([hooks.Marks]) from the body to q.marks. They must not be treated as
-// object data or as query parameters.
+// readMarks moves the fields that disable hooks ([hooks.Marks]) from the body to q.marks. Those fields must not be
+// treated as object data or as query parameters.
 func (q *request) readMarks() error {
 	names := []string{"__ignore_hooks", "__before", "__after"}
 	marked := false
@@ -222,8 +223,8 @@ func (a accountHooks) Verified(ctx context.Context, at data.Place, phone bool) (
 	return a.queue(ctx, at, data.Updated, notice)
 }
 
-// loggedIn runs the ban check and the onLogin hook for an authenticated user, before they get their session. A new
-// account skips onLogin, because the beforeSave hook has just approved it.
+// loggedIn runs the ban check and the onLogin hook for an authenticated user, before the user gets their session. A new
+// account skips onLogin, because the beforeSave hook has just approved the account.
 func (q userRequest) loggedIn(u *people.User, err error) (*people.User, error) {
 	u, err = q.refuseBanned(u, err)
 	r, ok := q.objects.visit.Hooks.(*requestHooks)
@@ -262,8 +263,9 @@ func hookFailure(err error) *failure {
 	}
 }
 
-// EventCall builds the after-hook call for an event. Events store no credentials. An account in the call therefore has
-// its current session token and third-party logins, not those from the time of the event.
+// EventCall builds the after-hook call for an event. Events store no credentials, so the credentials of an account in
+// the call are read now. The call therefore has the account's current session token and third-party logins, not those
+// from the time of the event.
 func EventCall(ctx context.Context, host Host, app wire.AppID, e *stored.Event) (*hooks.Call, error) {
 	store := host.Objects()
 	account := func(id string) (*data.Object, error) {

@@ -12,7 +12,7 @@ import (
 )
 
 // expandFiles replaces the file references in a hook call with whole file objects. Hooks run on the app's own server,
-// in LeanCloud's framework LeanEngine, which fails on a bare reference.
+// in LeanCloud's framework LeanEngine. That framework fails if it receives a reference instead of a whole file object.
 func expandFiles(ctx context.Context, c *classes.Classes, urls *legacyURLs, call *hooks.Call) error {
 	var failed error
 	if call.Hook.Class == files.Class {
@@ -30,9 +30,9 @@ func expandFiles(ctx context.Context, c *classes.Classes, urls *legacyURLs, call
 }
 
 // beforeFileSave runs the beforeSave hook of the class _File, before any content is stored. If the content will be
-// stored in this cluster, the file has no URL yet, and the hook cannot set its URL or its key.
+// stored in this cluster, the file has no URL yet, and the hook cannot set the file's URL or key.
 func (q *request) beforeFileSave(r objectRequest, f *fileSpec) error {
-	changes := slices.DeleteFunc(slices.Concat(f.defaults, f.columns()), func(one data.Change) bool { return one.Path == "url" && f.URL == "" })
+	changes := slices.DeleteFunc(slices.Concat(f.defaults, f.columns()), func(change data.Change) bool { return change.Path == "url" && f.URL == "" })
 	ctx, edits, err := r.classes.BeforeCreate(q.ctx(), r.visit, files.Class, changes)
 	if err != nil {
 		return err

@@ -63,7 +63,7 @@ func sessionMemberInfos(q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	if room { // a chat room stores no members; only its creator has a role, and clients know the creator
+	if room { // a chat room stores no members; only its creator has a role, and clients already have the creator's id
 		return map[string]any{"results": []sessionInfoRow{}}, nil
 	}
 	if !member {

@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// interceptMessage runs the app's interceptors on a send, edit or recall before it is stored. The interceptors may
-// modify the command.
+// interceptMessage runs the app's interceptors on a command that sends, edits or recalls a message. It is called before
+// the command is submitted. The interceptors can modify the command.
 func (q *request) interceptMessage(c kernel.Command, transient bool) error {
 	chain := q.host.Gates(q.app.ID)
 	if chain == nil {

@@ -34,7 +34,8 @@ func signLogin(q *request) (any, error) {
 	var id auth.Identity
 	var masters auth.Keys
 	err := q.tryKeys(body.Token, func(keys auth.Keys) (err error) {
-		// Accept only tokens signed with a master key, because clients have the app key.
+		// Accept only tokens signed with a master key. Clients have the app key, so they could use it to sign a token
+		// for any user.
 		masters = keys
 		masters.Key, masters.OlderKeys = "", nil
 		id, err = auth.Verify(q.app.ID, masters, body.Token, time.UnixMilli(now))
@@ -45,11 +46,11 @@ func signLogin(q *request) (any, error) {
 	}
 	if err == nil && id.User != "" {
 		credential := id.Credential()
-		credential.IssuedAt = id.Issued.UnixMilli() // do not round the time up: the signature outlives the token, so a token from the same second as a sign-out is refused
+		credential.IssuedAt = id.Issued.UnixMilli() // use the exact issue time, not a rounded-up one, so that a token from the same second as a sign-out is refused; the check is strict because the signature outlives the token
 		err = q.checkLogin(id.User, credential)
 	}
-	// Sign with the key that signed the token. A signature from the newest key would stay valid after that key is
-	// retired.
+	// Sign with the key that signed the token, so that retiring that key also invalidates the signature. A signature
+	// made with the newest key would stay valid.
 	secret, ok := masters.MasterOf(id)
 	if err != nil || id.User == "" || !ok {
 		return nil, invalidSessionToken(errors.New("it must be the token of a user's session, or a token for the user that the app's back end has signed with the master key"))
@@ -64,13 +65,14 @@ func signedLogin(q *request, secret string, user wire.UserID, now int64) map[str
 	return map[string]any{"signature": leansign.Sign(secret, action, now, nonce), "timestamp": now, "nonce": nonce, "client_id": user}
 }
 
-// signatureTime returns the timestamp for a user's login signature, which is normally the parameter now. However, a
-// signature is invalid if it is older than the user's last sign-out, and the shard leader that recorded the sign-out
-// may have a clock that is ahead of this node's. In that case signatureTime returns the time of the sign-out, provided
-// that the account's session is still valid.
+// signatureTime returns the timestamp for a user's login signature. That is normally the parameter now.
+//
+// However, a signature is invalid if it is older than the user's last sign-out. The shard leader that recorded the
+// sign-out might have a clock that is ahead of this node's, so the sign-out can be later than now. In that case
+// signatureTime returns the time of the sign-out, provided that the account's session is still valid.
 func signatureTime(q *request, v *people.Visit, token string, u *people.User, now int64) int64 {
 	after, err := q.validAfter(wire.UserID(u.ID))
-	if err == nil && after < u.Ended { // the account was signed out, but that node crashed before it ended the messaging sessions
+	if err == nil && after < u.Ended { // the account was signed out, but the node that handled the sign-out crashed before it ended the messaging sessions
 		q.handler.sessions.endAll(q.ctx(), q.app.ID, u.ID)
 		after, err = q.validAfter(wire.UserID(u.ID))
 	}
@@ -89,9 +91,9 @@ func invalidSessionToken(reason error) *failure {
 
 // signAccount issues a login signature for the user of an account session.
 //
-// An error response crashes Android apps. So if the session has ended, a POST (which is what SDKs send) gets an invalid
-// signature instead. The user can then sign in if the app does not require signatures. Otherwise the sign-in fails with
-// an ordinary error.
+// An error response crashes Android apps. So if the account session has ended, a POST (which is what SDKs send) gets an
+// invalid signature instead of an error. If the app does not require signatures, the user can still sign in with that
+// signature. If the app does require them, the sign-in fails with an ordinary error.
 func signAccount(q *request, token string, now int64) (any, error) {
 	v := anonymousVisit(q)
 	u, err := q.handler.people.Session(q.ctx(), v, token)

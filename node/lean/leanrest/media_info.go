@@ -13,12 +13,12 @@ import (
 	"github.com/quorate/quorate/node/files/thumbnail"
 )
 
-// infoTimeout limits the total read time for one ?imageInfo or ?avinfo request. In some formats, each header needs
-// another request to the node or the bucket that has the file.
+// infoTimeout limits the total read time for one ?imageInfo or ?avinfo request. The limit is needed because some media
+// formats have many headers, and reading each one takes a separate request to the node or bucket that has the file.
 const infoTimeout = 1500 * time.Millisecond
 
 // The URL queries with which the Java SDKs fetch the metadata of a file that they have just uploaded. If an SDK cannot
-// parse the response, it does not send the message that contains the file.
+// parse the response, the SDK does not send the message that contains the file.
 const (
 	imageInfoQuery = "imageInfo"
 	avInfoQuery    = "avinfo"
@@ -27,12 +27,12 @@ const (
 // serveInfo serves ?imageInfo and ?avinfo. Both read a bounded part of the file in constant memory. Unlike thumbnail
 // requests, they therefore need not wait in a queue.
 func (c *contentServer) serveInfo(rw http.ResponseWriter, r *http.Request, f storedFile) error {
-	from, err := c.host.Files().Open(r.Context(), f.at, f.content)
+	content, err := c.host.Files().Open(r.Context(), f.at, f.content)
 	if err != nil {
 		return storeFailed(err)
 	}
-	defer func() { _ = from.Close() }()
-	timed := &timedReader{ReadSeeker: from, deadline: time.Now().Add(infoTimeout)}
+	defer func() { _ = content.Close() }()
+	timed := &timedReader{ReadSeeker: content, deadline: time.Now().Add(infoTimeout)}
 	about := mediaInfo(r.URL.RawQuery, f.object, timed)
 	if timed.expired {
 		return context.DeadlineExceeded
@@ -58,14 +58,14 @@ func (t *timedReader) Read(p []byte) (int, error) {
 }
 
 // mediaInfo returns the metadata of an image, audio or video file.
-func mediaInfo(query string, object *data.Object, from io.ReadSeeker) map[string]any {
-	size, err := from.Seek(0, io.SeekEnd)
-	if _, rewindErr := from.Seek(0, io.SeekStart); err != nil || rewindErr != nil {
+func mediaInfo(query string, object *data.Object, content io.ReadSeeker) map[string]any {
+	size, err := content.Seek(0, io.SeekEnd)
+	if _, rewindErr := content.Seek(0, io.SeekStart); err != nil || rewindErr != nil {
 		size = 0
 	}
 	if query == imageInfoQuery {
 		about := map[string]any{"size": size, "format": "", "width": 0, "height": 0}
-		if p, err := thumbnail.Measure(from); err == nil {
+		if p, err := thumbnail.Measure(content); err == nil {
 			about["format"], about["width"], about["height"] = p.Format, p.Width, p.Height
 		}
 		return about
@@ -78,7 +78,7 @@ func mediaInfo(query string, object *data.Object, from io.ReadSeeker) map[string
 	_ = json.Unmarshal(object.Columns["metaData"], &meta) // the duration is optional
 	_, format, _ := strings.Cut(kind, "/")
 	if meta.Duration == 0 {
-		meta.Duration = playtime.Of(from).Seconds()
+		meta.Duration = playtime.Of(content).Seconds()
 	}
 	return map[string]any{"format": map[string]any{"format_name": format, "duration": meta.Duration, "size": size}, "streams": []any{}}
 }

@@ -16,8 +16,8 @@ type memberInfo struct {
 	Role   string `json:"role"`
 }
 
-// infoID returns the objectId of the record of a member's role (see [infoRow]). It is the conversation's id followed by
-// the user's id in hex.
+// infoID returns the objectId of a member's role record (see [infoRow]). The objectId is the conversation's id,
+// followed by the hex encoding of the user's id.
 func infoID(id wire.ConversationID, u wire.UserID) string {
 	return string(id) + hex.EncodeToString([]byte(u))
 }

@@ -83,11 +83,11 @@ func removeMembers(q *request) (any, error) {
 func (q *request) members(id wire.ConversationID) ([]state.Member, error) {
 	var all []state.Member
 	for {
-		one := &ask.Members{Conversation: id, Limit: wire.MaxPageEntries}
+		query := &ask.Members{Conversation: id, Limit: wire.MaxPageEntries}
 		if len(all) > 0 {
-			one.After = all[len(all)-1].User
+			query.After = all[len(all)-1].User
 		}
-		a, err := q.host.Ask(q.ctx(), q.app.ID, "", string(id), &ask.Request{Members: one})
+		a, err := q.host.Ask(q.ctx(), q.app.ID, "", string(id), &ask.Request{Members: query})
 		if err != nil {
 			return nil, err
 		}

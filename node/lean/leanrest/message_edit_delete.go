@@ -81,7 +81,7 @@ func editMessage(q *request) (any, error) {
 	return struct{}{}, q.replaceMessage(id, m, c.Message)
 }
 
-// replaceMessage replaces a message's text; its mentions stay.
+// replaceMessage replaces a message's text, and keeps the message's mentions.
 func (q *request) replaceMessage(id wire.ConversationID, m *ask.Message, text string) error {
 	if text == "" {
 		return badRequest(codeMissing, "message is missing")
@@ -103,7 +103,7 @@ func recallMessage(q *request) (any, error) {
 }
 
 // changeMessage runs a command that edits, recalls, replaces or deletes a message. Callers have usually just looked the
-// message up, so a missing message is reported as no longer existing.
+// message up. So if the shard does not find the message, the error says that the message no longer exists.
 func (q *request) changeMessage(c kernel.Command) error {
 	if err := q.interceptMessage(c, false); err != nil {
 		return err

@@ -70,7 +70,7 @@ func (n *newMessage) check(s *appsettings.Settings) (*state.SendMessage, error) 
 	return c, nil
 }
 
-// pushData returns the push payload of a request, or nil if it is null or an empty string.
+// pushData returns the push notification payload of a request, or nil if the payload is null or an empty string.
 func pushData(sent json.RawMessage) []byte {
 	if text := string(sent); text == "null" || text == `""` {
 		return nil

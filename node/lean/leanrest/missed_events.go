@@ -18,8 +18,9 @@ import (
 const (
 	// notificationPage is the approximate number of notifications in one response.
 	notificationPage = 100
-	// notifiedConversations limits how many different conversations a response may mention, for clients that never
-	// request a second page. Those clients look up all the mentioned conversations in one query.
+	// notifiedConversations limits how many different conversations a response can mention. It applies only to clients
+	// that never request a second page. The limit is needed because those clients look up all the mentioned
+	// conversations in one query.
 	notifiedConversations = 100
 )
 
@@ -43,11 +44,11 @@ func notifications(q *request) (any, error) {
 		return eventFormat{}.droppable(n, q.host.Millis()), nil
 	case "":
 		events, more := n.page(func(e *ask.EventIn) bool { return e.Receipt == nil })
-		some := limitConversations(events, notifiedConversations)
-		more = more || len(some) < len(events)
-		n.incomplete = n.incomplete || more // makes a client that does not page reload its conversations
+		limited := limitConversations(events, notifiedConversations)
+		more = more || len(limited) < len(events)
+		n.incomplete = n.incomplete || more // some clients never request a second page; this flag makes them reload their conversations
 		return map[string]any{
-			"permanent": map[string]any{"notifications": eventFormat{nested: true}.all(some, q.host.Millis()), "hasMore": more},
+			"permanent": map[string]any{"notifications": eventFormat{nested: true}.all(limited, q.host.Millis()), "hasMore": more},
 			"droppable": eventFormat{nested: true}.droppable(n, q.host.Millis()),
 		}, nil
 	default:
@@ -61,8 +62,8 @@ type missed struct {
 	incomplete bool // some events are no longer available
 }
 
-// missedEvents returns a user's events since a time in Unix milliseconds. It reads the user's own event log, which has
-// their joins and leaves, and then the logs of their current and former conversations.
+// missedEvents returns a user's events since a time in Unix milliseconds. It first reads the user's own event log,
+// which has the user's joins and leaves. It then reads the logs of the user's current and former conversations.
 func (q *request) missedEvents(u wire.UserID, since int64) (missed, error) {
 	var n missed
 	a, err := q.host.Ask(q.ctx(), q.app.ID, u, string(u), &ask.Request{UserSince: &ask.UserSince{Since: since}})
@@ -70,8 +71,9 @@ func (q *request) missedEvents(u wire.UserID, since int64) (missed, error) {
 		return n, err
 	}
 	userLog := a.UserSince
-	// The client takes the value of since from the last event that it saw. If that event was dated in the future, newer
-	// events would be skipped, so the client must reload its conversations.
+	// The client takes the value of the parameter since from the last event that it saw. If that event was dated in the
+	// future, events that happened after it have earlier timestamps, and would be skipped. So the client must reload
+	// its conversations.
 	n.incomplete = userLog.Missing || since > q.host.Millis()+kernel.MaxAheadMillis
 	memberships, err := frontend.Memberships(q.ctx(), q.host, q.app.ID, u, 0)
 	if err != nil {
@@ -160,11 +162,11 @@ func sortedIDs(conversations map[wire.ConversationID]ask.SinceIn) []string {
 // addConversationEvents adds the events from the conversations' logs.
 func (q *request) addConversationEvents(n *missed, u wire.UserID, conversations map[wire.ConversationID]ask.SinceIn, since int64) error {
 	answers, err := frontend.AskEach(q.ctx(), q.host, frontend.Caller{App: q.app.ID, User: u}, sortedIDs(conversations), func(roots []string) *ask.Request {
-		one := &ask.Since{Since: since}
+		query := &ask.Since{Since: since}
 		for _, root := range roots {
-			one.Of = append(one.Of, conversations[wire.ConversationID(root)])
+			query.Of = append(query.Of, conversations[wire.ConversationID(root)])
 		}
-		return &ask.Request{Since: one}
+		return &ask.Request{Since: query}
 	})
 	if err != nil {
 		return err
@@ -176,8 +178,9 @@ func (q *request) addConversationEvents(n *missed, u wire.UserID, conversations 
 	return nil
 }
 
-// page returns the first events that match, and whether more remain. The client resumes from the timestamp of the last
-// event, so a page never ends between events with the same timestamp.
+// page returns the first events that match, and whether more remain. The client requests the next page by the timestamp
+// of the last event. To keep the client from skipping events, a page never ends between two events with the same
+// timestamp.
 func (n *missed) page(match func(*ask.EventIn) bool) (events []ask.EventIn, more bool) {
 	for i := range n.events {
 		e := &n.events[i]
@@ -208,8 +211,8 @@ func limitConversations(events []ask.EventIn, limit int) []ask.EventIn {
 	return events
 }
 
-// eventFormat selects the JSON format of notifications. The default is for clients that decode them as WebSocket
-// commands. The nested format is for clients that have dedicated classes for them.
+// eventFormat selects the JSON format of notifications. The default format is for clients that decode notifications as
+// WebSocket commands. The nested format is for clients that have dedicated classes for notifications.
 type eventFormat struct{ nested bool }
 
 func (s eventFormat) all(events []ask.EventIn, now int64) []map[string]any {
@@ -220,8 +223,8 @@ func (s eventFormat) all(events []ask.EventIn, now int64) []map[string]any {
 	return list
 }
 
-// droppable returns the part of the response that LeanCloud calls "droppable". It has the receipts, which may be
-// incomplete, and the flag that marks the client's conversation cache as stale.
+// droppable returns the part of the response that LeanCloud calls "droppable". That part holds the receipts, some of
+// which might be missing. It also holds the flag that marks the client's conversation cache as stale.
 func (s eventFormat) droppable(n missed, now int64) map[string]any {
 	receipts, _ := n.page(func(e *ask.EventIn) bool { return e.Receipt != nil })
 	answer := map[string]any{"notifications": s.all(receipts, now), "invalidLocalConvCache": n.incomplete}

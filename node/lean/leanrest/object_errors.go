@@ -54,8 +54,8 @@ func objectFailure(err error) *failure {
 }
 
 // operationFailure returns the failure for an update operation, such as Increment, on a value of the wrong type. It
-// returns nil for any other error. It has to parse the error's text, because a shard reports this cause in no other
-// way.
+// returns nil for any other error. It has to parse the error's text, because a shard has no separate error code for a
+// wrong type.
 func operationFailure(err error) *failure {
 	if !errors.Is(err, data.ErrInvalid) {
 		return nil
@@ -76,8 +76,8 @@ func typeText(t leandoc.ColumnType) string {
 	return fmt.Sprintf("{:type %q, :className %q}", t.Type, t.Class)
 }
 
-// updateFailed converts the error of an update. An object that the caller may neither read nor write is reported as
-// missing.
+// updateFailed converts the error of an update to the error that the client sees. If the caller is allowed neither to
+// read nor to write the object, the object is reported as missing.
 func updateFailed(at data.Place, condition json.RawMessage, err error) error {
 	switch {
 	case errors.Is(err, data.ErrNotFound) && len(condition) > 0:
