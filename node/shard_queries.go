@@ -120,8 +120,8 @@ func (n *Node) answerViewers(_ context.Context, r *replicas.Replica, h query.Hea
 	return operations.AnswerViewers(r.State, r.Hub, h, req, n.env.Wall.Millis())
 }
 
-// noteAnnounced records in the app's settings that the app has sent a message to all its users. It is a query only
-// because edge nodes cannot change the cluster's metadata themselves.
+// noteAnnounced records in the app's settings that the app has sent a message to all its users. Although it writes, it
+// is sent as a query, because edge nodes cannot change the cluster's metadata themselves.
 func (n *Node) noteAnnounced(ctx context.Context, _ *replicas.Replica, h query.Header, _ struct{}) (struct{}, error) {
 	return struct{}{}, propose.Meta(ctx, n.meta, cluster.SetAppSettings{App: h.App, Settings: map[string]string{appsettings.SettingAnnounced: "on"}})
 }
@@ -134,7 +134,7 @@ func (n *Node) shardQueries() route.Execute {
 		if r == nil || !r.Slots.Contains(q.Slot) {
 			return nil, false, wire.Errorf(wire.CodeStaleRoute, "", "no replica of shard %d here", id)
 		}
-		if q.AtLeast > 0 && n.disk.Full() && !r.Raft.IsLeader() { // AtLeast > 0 lets a follower respond, but one with a full disk may have long missed deletions and member removals
+		if q.AtLeast > 0 && n.disk.Full() && !r.Raft.IsLeader() { // AtLeast > 0 lets a follower respond, but a follower with a full disk might be far behind on deletions and member removals
 			return nil, false, replicas.NotLeader(r)
 		}
 		response, enough, err := table.Serve(ctx, r, q)

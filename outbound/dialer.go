@@ -20,8 +20,9 @@ type Dialer struct {
 	public net.Dialer
 }
 
-// New returns a dialer that may also connect to the named servers, even in a private network. Each is a base URL, a
-// host:port, or a host, which allows all its ports.
+// New returns a dialer that connects to public addresses. It also connects to the named servers, even if they are in a
+// private network. Each name is a base URL, a host:port, or a host. A host without a port allows all of that host's
+// ports.
 func New(named ...string) *Dialer {
 	d := &Dialer{named: map[string]bool{}, public: net.Dialer{Control: func(_, address string, _ syscall.RawConn) error {
 		at, err := netip.ParseAddrPort(address)

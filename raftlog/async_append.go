@@ -9,31 +9,31 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// Eager is a shard's log for a running Raft instance. It writes commands at once and syncs them in the
-// background, together with those of all other shards. A leader thus sends an entry to its followers
-// while its own disk writes it.
+// Eager is a shard's log for a running Raft instance. It writes commands at once, and syncs them in the background,
+// together with the commands of all other shards. A leader can thus send an entry to its followers while the leader's
+// own disk is still writing the entry.
 //
-// Raft assumes that an entry is on disk when StoreLogs returns. Returning earlier is safe only because
-// nothing that depends on the assumption leaves Raft before the sync. Callers check with
+// Raft assumes that an entry is on disk when StoreLogs returns. Eager returns earlier. That is safe only because every
+// message or result that depends on Raft's assumption is held back until the sync. Callers check for the sync with
 // [Eager.Synced], [Eager.Await] or [Eager.AfterSync]. The rules are listed below. Each M number names a planted bug
 // that breaks the rule, to prove that the tests notice (see package mutant).
 //
-//   - A follower acknowledges an append, even a repeated one, only after its sync. Otherwise the leader would count a
-//     copy that is not on disk toward its quorum (M37).
-//   - No replica applies an entry before its own sync. Otherwise a leader would acknowledge a command that is on fewer
-//     disks than a quorum, and a replica's state could get ahead of its log (M38).
+//   - A follower acknowledges an append, even a repeated one, only after the follower has synced it. Otherwise the
+//     leader's quorum would include a copy that is not on disk (M37).
+//   - No replica applies an entry before that replica has synced it. Otherwise a leader would acknowledge a command
+//     that is on fewer disks than a quorum, and a replica's state could get ahead of its log (M38).
 //   - A leader announces commits only as far as it has synced. Otherwise a follower could apply an entry that only one
 //     disk has (M39).
 //   - Configurations, barriers and no-ops wait for the disk, because Raft acts on their commit internally (M40).
-//   - A sync covers only what was written before it began (M41).
-//   - Votes and truncations are synced in the same write-ahead log, after the entries. Otherwise a vote would depend on
-//     a log that a crash can change (M1, M42).
+//   - A sync covers only the writes that were made before the sync began (M41).
+//   - Votes and truncations are synced in the same write-ahead log as the entries, after all earlier entries. Otherwise
+//     a vote would depend on a log that a crash can change (M1, M42).
 //   - Unsynced entries can be read, even after they have left the cache of recent entries (M43).
 //   - Heartbeats bypass Raft's main goroutine only during a log write by that goroutine. Otherwise the term could
 //     decrease (M44).
 //
-// A leader that loses power may lack entries that it has sent. It cannot lead that term again, so it never writes
-// different entries under the same index and term.
+// After a power loss, a leader might lack entries that it had already sent to its followers. It cannot become the
+// leader of the same term again, so it never writes different entries under the same index and term.
 //
 // A group with a single voter needs no special case. The leader waits for its own sync before it applies an entry or
 // announces a commit, so the rules hold even if there are no followers.

@@ -10,12 +10,12 @@ import (
 
 // A compaction of the state store rewrites hundreds of megabytes, and all replicas of a shard begin compacting at about
 // the same time. At full speed, a compaction takes two cores away from client commands: one to merge and one to write.
-// So it runs in time slices, and sleeps between them. The slices are charged to [Stores.Pacer], which limits the CPU
-// share of the node's bulk (background) work.
+// So a compaction runs in time slices, and sleeps between them. The slices are charged to [Stores.Pacer], which limits
+// the CPU share of the node's bulk (background) work.
 //
-// The price is that more tables pile up in level 0, which slows uncached reads. The lag is a score from 0 to maxLag for
-// how far compactions are behind, and the sleeps shrink as it grows. There are no sleeps if a caller, such as an
-// erasure of user data, is waiting for the compaction.
+// The price is that more tables pile up in level 0, which slows uncached reads. To limit that, a score called the lag
+// measures how far compactions are behind, from 0 to maxLag. The sleeps shrink as the lag grows. There are no sleeps if
+// a caller, such as an erasure of user data, is waiting for the compaction.
 const (
 	// compactionSlice is how long a compaction runs between two sleeps.
 	compactionSlice = 500 * time.Microsecond
@@ -23,7 +23,7 @@ const (
 	maxSlice = 4 * time.Millisecond
 	// compactionThreads is the number of cores that one compaction uses.
 	compactionThreads = 2
-	// maxSleep keeps other bulk work from starving a compaction.
+	// maxSleep is the longest sleep between two slices. It keeps other bulk work from starving a compaction.
 	maxSleep = 32 * time.Millisecond
 
 	// stateL0Depth is the number of flushes after which level 0 of the state store is compacted.
@@ -44,7 +44,7 @@ func scaleByLag(lag int, d time.Duration) time.Duration {
 // level0 describes level 0 of the state store.
 type level0 struct {
 	// sublevels is an upper bound on the number of level 0 tables that overlap at any key. After writes in key order,
-	// as in an import or an expiry, it is several times the true number.
+	// as in an import or an expiry, this bound is several times the true number.
 	sublevels int
 	// waiting is the overlap depth of the tables that are not yet being compacted.
 	waiting int
@@ -122,8 +122,8 @@ type pacedCompaction struct {
 	sliceStart time.Time // start of the current slice; in the future during a sleep
 }
 
-// MeasureCPU implements pebble.CompactionGrantHandle. Pebble calls it without its locks: every 128 keys,
-// and from a second goroutine after each block that it has written.
+// MeasureCPU implements pebble.CompactionGrantHandle. Pebble holds none of its locks during the call. It calls
+// MeasureCPU from two goroutines: from one after every 128 keys, and from the other after each block is written.
 func (c *pacedCompaction) MeasureCPU(pebble.CompactionGoroutineKind) {
 	begins := c.nextSlice()
 	sleep := time.Until(begins)

@@ -19,13 +19,14 @@ const (
 	// spaceCheckBytes is how much a compaction writes between two checks of the free disk space.
 	spaceCheckBytes = 1 << 20
 	// After a compaction has run out of disk space, its store starts no other compaction until compactionBackoff has
-	// passed or ampleSpace bytes are free. No automatic compaction needs as much as ampleSpace.
+	// passed or ampleSpace bytes are free. Every automatic compaction needs less disk space than ampleSpace.
 	compactionBackoff = 30 * time.Second
 	ampleSpace        = 4 << 30
 )
 
-// spaceGuard cancels a store's compactions before they fill the disk. A compaction deletes its
-// input only after it has written its output, and a failed write would end the process.
+// spaceGuard cancels a store's compactions before they fill the disk. A compaction needs extra space, because it
+// deletes its input only after it has written its output. If the disk filled up, a write would fail, and that would end
+// the process.
 type spaceGuard struct {
 	freeSpace func() uint64 // see [Options.Room]
 
@@ -88,7 +89,8 @@ func (g *spaceGuard) resume() bool {
 	return true
 }
 
-// compact compacts a range of keys. If disk space runs out, it fails with ErrNoRoom. Pebble alone would retry forever.
+// compact compacts a range of keys. If disk space runs out, it fails with ErrNoRoom. Without the guard, Pebble would
+// retry the compaction forever.
 func (g *spaceGuard) compact(ctx context.Context, db *pebble.DB, first, last []byte) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)

@@ -44,8 +44,8 @@ func IsDamage(err error) bool {
 	return errors.As(err, new(*DamageError)) || pebble.IsCorruptionError(err) || errors.Is(err, errEntry) || errors.Is(err, errVote) || errors.Is(err, ErrHole)
 }
 
-// Explain adds the affected shards to an error about a corrupt table, and returns other errors unchanged. shards maps
-// each shard to its key range in the state store.
+// Explain adds the affected shards to an error about a corrupt table, and returns other errors unchanged. The parameter
+// shards maps each shard to its key range in the state store.
 func Explain(err error, shards map[uint32]KeyRange) error {
 	e, ok := errors.AsType[*DamageError](err)
 	if info := pebble.ExtractDataCorruptionInfo(err); !ok && info != nil {
@@ -78,7 +78,8 @@ func newDamageError(info pebble.DataCorruptionInfo) *DamageError {
 }
 
 // Check reads every table of both stores from disk, bypassing the block cache. It returns a [*DamageError] for the
-// first corrupt table. It calls pace with the size of each table. pace may sleep, or return an error to stop the check.
+// first corrupt table. It calls the function pace with the size of each table. That function is allowed to sleep, and
+// can return an error to stop the check.
 func (s *Stores) Check(ctx context.Context, pace func(size uint64) error) error {
 	for i, db := range []*pebble.DB{s.log, s.state} {
 		levels, err := db.SSTables()
@@ -89,7 +90,7 @@ func (s *Stores) Check(ctx context.Context, pace func(size uint64) error) error 
 			path := s.fs.PathJoin(s.fs.PathDir(s.stageDir), []string{"log", "state"}[i], t.BackingSSTNum.String()+".sst")
 			f, err := s.fs.Open(path)
 			if err != nil {
-				continue // it was compacted meanwhile
+				continue // a compaction has removed the table meanwhile
 			}
 			if err := readTable(ctx, s, f, (*sstable.Reader).ValidateBlockChecksums); err != nil {
 				return &DamageError{Path: path, Err: err, keys: KeyRange{t.Smallest.UserKey, t.Largest.UserKey}}

@@ -17,8 +17,8 @@ func indexOf(key []byte) uint64 { return binary.BigEndian.Uint64(key[5:]) }
 // entries after a snapshot, to drop a suffix that conflicts with a new leader's log, or to clear the log after a
 // snapshot install.
 //
-// Old entries are kept until the shard's state has applied them and has been flushed to disk. The last entry that the
-// flushed state includes is called the floor. The deletion of a suffix is synced before DeleteRange returns.
+// Old entries are kept until the shard's state has applied them and the state has been flushed to disk. The last entry
+// that the flushed state includes is called the floor. The deletion of a suffix is synced before DeleteRange returns.
 func (g *Group) DeleteRange(first, last uint64) error {
 	g.deleting <- struct{}{}
 	defer func() { <-g.deleting }()
@@ -64,7 +64,7 @@ func (g *Group) planDelete(requested span) (cut span, sync bool, err error) {
 }
 
 // planReset returns the range to delete when raft clears the log after a snapshot install. If the log has the
-// snapshot's last entry, the entries after it are kept, because this node may have acknowledged them.
+// snapshot's last entry, all later entries are kept, because this node might have acknowledged them.
 func (g *Group) planReset(installed pendingReset, have span) (cut span, sync bool) {
 	g.mu.Lock()
 	g.mu.reset = nil
@@ -128,8 +128,8 @@ func (g *Group) dropEntries(cut span, b *pebble.Batch, sync bool) error {
 }
 
 // attach sets the floor to the position of the flushed state. It is called once, at startup. From then on, the log
-// keeps every entry after the floor. attach also clears a stale log, which remains after a crash between a snapshot
-// install and the clearing of the log.
+// keeps every entry after the floor. attach also clears a stale log. A log is left stale if the process crashes after a
+// snapshot install, but before the log is cleared.
 func (g *Group) attach(applied position) error {
 	g.mu.Lock()
 	have := g.mu.span

@@ -10,11 +10,11 @@ import (
 // ErrClosed is returned by every call after Close.
 var ErrClosed = errors.New("raftlog: closed")
 
-// watchdog tracks the disk operations in flight. It detects those that exceed their time limit, and lets Close wait for
-// all of them.
+// watchdog tracks the disk operations in flight. It detects operations that exceed their time limit. It also lets Close
+// wait until no operation is in flight.
 //
-// It counts its own ticks instead of reading a clock. If the process is suspended for a minute, no ticks pass, so its
-// writes do not time out.
+// The watchdog counts its own ticks instead of reading a clock. If the process is suspended for a minute, no ticks
+// pass, so the writes in flight do not time out.
 type watchdog struct {
 	tick time.Duration // how often advance is called
 
@@ -102,7 +102,7 @@ func (w *watchdog) signalIfIdleLocked() {
 }
 
 // ticks converts a duration to ticks, rounding up. The partial tick in which an operation begins does not count against
-// its limit.
+// the operation's limit.
 func (w *watchdog) ticks(d time.Duration) int {
 	return int((d + w.tick - 1) / w.tick)
 }

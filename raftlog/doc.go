@@ -1,9 +1,10 @@
 // Package raftlog stores the durable Raft data of all shards of a node.
 //
-// A node has two Pebble stores, which [Open] opens together. Writes to the log store are synced. It holds the Raft log
-// and the stable state (term and vote) of every shard, so one sync of its write-ahead log serves all waiting shards.
-// The state store holds the shards' state, and has no write-ahead log. Each batch in it updates the shard's record, a
-// row with the last applied index. After a crash, Raft replays the entries after that index.
+// A node has two Pebble stores, which [Open] opens together. The log store holds the Raft log and the stable state
+// (term and vote) of every shard. Writes to the log store are synced, and one sync of its write-ahead log serves all
+// waiting shards. The state store holds the shards' state, and has no write-ahead log. Each batch that is written to
+// the state store updates the shard's record, a row with the last applied index. After a crash, Raft replays the
+// entries after that index.
 //
 //   - [Group] is one shard's raft.LogStore and raft.StableStore.
 //   - [Eager] is the same log for a running Raft instance. It syncs commands in the background, and reports how far the
@@ -41,7 +42,8 @@
 //   - Raft truncates past what the state has flushed (TestPowerLossIsNoticed).
 //   - Raft lets committed entries pile up behind a slow apply: see [Group.SetBacklog] (TestBacklogHoldsAppends,
 //     TestBacklogIsWired).
-//   - Raft's entries keep their commands' results alive, so the ring holds copies (TestRecentEntriesPinNoResults).
+//   - Raft's entries keep their commands' results alive, so the entry cache ([ring]) holds copies
+//     (TestRecentEntriesPinNoResults).
 //   - Raft panics on a store error, which hides the cause (TestNobodyGoesOnWhileTheProcessEnds).
 //   - Pebble mistakes a flipped byte in its newest write-ahead log for a torn write. [Open] checks the file first, and
 //     a node that stops gracefully records the file's checksum (TestFlippedByteIsNoTornWrite,
@@ -50,7 +52,7 @@
 //     the state's record and retry (TestViewWaitsForItsRows).
 //   - Opening a store waits for running compactions, so none starts before both stores are open
 //     (TestOpenWaitsForNoCompaction).
-//   - Pebble requests a compaction only once (TestRefusedCompactionIsNotForgotten).
+//   - Pebble does not repeat a refused request to start a compaction (TestRefusedCompactionIsNotForgotten).
 //   - Deleted entries keep their space until more is written: see [Stores.Reclaim] (TestReclaim).
-//   - Pebble's estimates miss many deletions, so [Stores.StateUsage] reads its tables (TestStateUsage).
+//   - Pebble's estimates miss many deletions, so [Stores.StateUsage] reads the tables directly (TestStateUsage).
 package raftlog

@@ -8,8 +8,8 @@ const entryOverhead = 128
 // ring caches a shard's most recent entries. Raft reads each entry back once for every follower, and once to apply it.
 // The indexes are contiguous. The oldest entries are dropped when the size limit is exceeded.
 //
-// The ring holds copies. Raft embeds an entry in the future that holds its result, so a pointer to the entry would keep
-// that result from being garbage collected.
+// The ring holds copies of the entries, not pointers. Raft embeds an entry in the future that holds the entry's result,
+// so a pointer to the entry would keep that result from being garbage collected.
 type ring struct {
 	entries []raft.Log // circular; its length is a power of two
 	first   uint64     // index of the oldest entry

@@ -5,11 +5,12 @@ import (
 	"sync/atomic"
 )
 
-// fatalState records the first error that makes it unsafe to continue, and passes it to Options.Fatal once. The error
-// is permanent: a delayed write may reach the disk after its index has been reused, so only a restart recovers.
+// fatalState records the first error that makes it unsafe to continue, and passes that error to Options.Fatal once. The
+// error is permanent, and only a restart recovers from it. If the stores continued, a delayed write might reach the
+// disk after its Raft index had been reused for another entry.
 //
-// Later callers block until Options.Fatal has returned. Raft panics on a store error, and would otherwise end the
-// process before the cause is logged.
+// Later callers block until Options.Fatal has returned. If they got the error at once, Raft would panic on it, and
+// would end the process before the cause is logged.
 type fatalState struct {
 	fatal    func(error)
 	first    atomic.Pointer[error]

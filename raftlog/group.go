@@ -89,10 +89,10 @@ func (g *Group) loadSpan() (span, error) {
 }
 
 // SetBacklog sets the function that returns the backlog: how many bytes are committed but not yet applied. If the
-// backlog exceeds Options.BacklogBytes, StoreLogs waits for it to shrink, for at most Options.BacklogWait. A slow disk
-// then delays acknowledgements. Without the wait it would delay the next failover, because a new leader must apply its
-// backlog first. The function must count only committed entries, because the others cannot be applied until StoreLogs
-// returns.
+// backlog exceeds Options.BacklogBytes, StoreLogs waits for the backlog to shrink, for at most Options.BacklogWait. So
+// a slow disk delays acknowledgements. Without the wait, a slow disk would instead delay the next failover, because a
+// new leader must apply its backlog first. The function must count only committed entries, because uncommitted entries
+// cannot be applied until StoreLogs returns.
 //
 // StoreLogs polls the function. A signal would add a cost to every apply, and is seldom needed.
 func (g *Group) SetBacklog(bytes func() int64) { g.backlog.Store(&bytes) }
@@ -132,7 +132,7 @@ func (g *Group) GetLog(index uint64, log *raft.Log) error {
 	return g.stores.runWatched(opRead, func() error { return g.load(index, log) })
 }
 
-// load reads an entry from the disk. It may have been deleted meanwhile.
+// load reads an entry from the disk. The entry might have been deleted since the caller checked the log's range.
 func (g *Group) load(index uint64, log *raft.Log) error {
 	value, closer, err := g.stores.log.Get(entryKey(g.shard, index))
 	if errors.Is(err, pebble.ErrNotFound) {
@@ -148,8 +148,8 @@ func (g *Group) load(index uint64, log *raft.Log) error {
 // StoreLog implements raft.LogStore.
 func (g *Group) StoreLog(log *raft.Log) error { return g.StoreLogs([]*raft.Log{log}) }
 
-// StoreLogs implements raft.LogStore. The entries are on the disk when it
-// returns; the store keeps their bytes, which must not be changed afterwards.
+// StoreLogs implements raft.LogStore. The entries are on disk when StoreLogs returns. The store keeps references to the
+// entries' bytes, so the caller must not change those bytes afterwards.
 func (g *Group) StoreLogs(logs []*raft.Log) error {
 	return g.store(logs, func(b *pebble.Batch) error { return g.stores.commit(OpAppend, b) })
 }

@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// syncer syncs the writes of all [Eager] logs, as a group commit. Its queue needs no explicit limit. A leader has only
-// a limited number of entries in flight, and gets no response for them before the sync.
+// syncer syncs the writes of all [Eager] logs, as a group commit. Its queue needs no explicit limit, because a leader
+// has only a limited number of entries in flight, and those entries stay in flight until they are synced.
 type syncer struct {
 	wake chan struct{} // cap 1
 	mu   struct {

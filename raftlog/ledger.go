@@ -37,7 +37,7 @@ func (s *Stores) SetLedger(ledger []byte, ended ...uint32) error {
 // current one.
 func (g *Group) Reach(term uint64) error {
 	key := []byte("CurrentTerm")
-	if now, err := g.GetUint64(key); err != nil || now >= term {
+	if current, err := g.GetUint64(key); err != nil || current >= term {
 		return err
 	}
 	return g.SetUint64(key, term)

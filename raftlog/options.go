@@ -29,22 +29,22 @@ const (
 // Options tune the stores. The zero value is ready to use.
 type Options struct {
 	// Fatal is called once, outside all locks, with the first error that makes it unsafe to continue: a store error, or
-	// a write that exceeds WriteLimit. It should exit the process. Other calls on the stores block until it returns, so
-	// it must not use the stores. If it does return, those calls and all later ones fail with that error. Default:
-	// panic.
+	// a write that exceeds WriteLimit. Fatal should exit the process. Other calls on the stores block until Fatal
+	// returns, so Fatal must not use the stores. If Fatal does return, the blocked calls and all later ones fail with
+	// that error. Default: panic.
 	Fatal func(error)
 
 	// Stalled is called, outside all locks, once for each write stall that lasts for StallLimit. It must not block. A
-	// node reacts by transferring its leaderships. Default: nothing.
+	// node reacts by transferring the leadership of its shards to other nodes. Default: nothing.
 	Stalled func()
 
 	// Disk is called, outside all locks, before and after each durable operation. A simulator uses it to spend virtual
 	// time. Default: nothing.
 	Disk func(DiskOp)
 
-	// WriteLimit is how long a synced write may take before Fatal is called. A flush or an install may take six times
-	// as long, because it writes tens of megabytes. Only time in which the process runs is counted, so a suspended
-	// process is not mistaken for a hung disk. Default 5s.
+	// WriteLimit is how long a synced write is allowed to take before Fatal is called. A flush or a snapshot install is
+	// allowed six times as long, because it writes tens of megabytes. Only time in which the process runs is counted,
+	// so a suspended process is not mistaken for a hung disk. Default 5s.
 	WriteLimit time.Duration
 
 	// StallLimit is how long a write stall may last before Stalled is called. Default 1s.
@@ -58,25 +58,25 @@ type Options struct {
 	// shrink. It must be shorter than WriteLimit. Default 3s.
 	BacklogWait time.Duration
 
-	// RecentBytes bounds the recent entries kept in memory for each shard, and
-	// RecentTotalBytes those of all shards; the oldest are dropped. Default
-	// 4 MiB and 6 MiB.
+	// RecentBytes bounds the recent entries that are kept in memory for each shard. RecentTotalBytes bounds the total
+	// for all shards. Beyond either limit, the oldest entries are dropped. Default 4 MiB and 6 MiB.
 	RecentBytes      int
 	RecentTotalBytes int
 
 	// CacheBytes is the size of the block cache that both stores share. It excludes their memtables. Default 64 MiB.
 	CacheBytes int64
 
-	// CacheGrowthBytes is how much the cache may grow beyond CacheBytes. Each call of [Stores.FitCache] measures the
-	// state store, and sets the growth to a quarter of the store's size above 512 MiB. Default 0.
+	// CacheGrowthBytes is how much the cache is allowed to grow beyond CacheBytes. Each call of [Stores.FitCache]
+	// measures the state store. Within this limit, it sets the growth to a quarter of the amount by which the store's
+	// size exceeds 512 MiB. Default 0.
 	CacheGrowthBytes int64
 
 	// MemTableBytes is the size of a memtable of the state store. The log store's memtables are a quarter as large. If
 	// flushes fall behind, a store keeps up to four memtables, and then writes stall. Default 20 MiB.
 	MemTableBytes int
 
-	// Compactions limits the total number of concurrent compactions in both stores. Each store may always run one, even
-	// if that exceeds the limit. Default 2.
+	// Compactions limits the total number of concurrent compactions in both stores. Each store can always run one
+	// compaction, even if that exceeds the limit. Default 2.
 	Compactions int
 
 	// Room returns how many more bytes compactions may write to the disk. A compaction that runs out of space is

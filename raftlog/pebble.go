@@ -22,8 +22,9 @@ const logMemTableDivisor = 4
 // are not compressed.
 func (s *Stores) logOptions(fs vfs.FS) *pebble.Options {
 	o := s.commonOptions(newTableFS(fs, true), &s.logMonitor, s.logPacing())
-	// Entries are read from memory until a snapshot covers them, and are then deleted in ranges. So tables stay in
-	// level 0 until they are deleted. Compacting them earlier would write more than everything else together.
+	// Entries are read from memory until a snapshot covers them, and are then deleted in ranges. So these thresholds
+	// let tables stay in level 0 until their entries are deleted. Compacting the tables earlier would write more bytes
+	// than all other writes together.
 	o.L0CompactionThreshold = 128
 	o.L0StopWritesThreshold = 1024
 	// Nothing is replaced in this memtable, so a larger one saves no writing.
@@ -46,8 +47,8 @@ func (s *Stores) stateOptions(fs vfs.FS) *pebble.Options {
 	o := s.commonOptions(newTableFS(fs, false), &s.stateMonitor, s.statePacing())
 	o.DisableWAL = true
 	o.BlockPropertyCollectors = s.opts.StateProperties
-	// Each flush covers the whole key range, so each compaction of level 0 rewrites the level below. Pebble starts one
-	// when the number of flushes reaches half of this threshold.
+	// Each flush covers the whole key range, so each compaction of level 0 rewrites the level below. Pebble starts such
+	// a compaction when the number of flushes reaches half of this threshold.
 	o.L0CompactionThreshold = 2 * stateL0Depth
 	o.LBaseMaxBytes = 512 << 20
 	o.TargetFileSizes[0] = 8 << 20
@@ -57,7 +58,7 @@ func (s *Stores) stateOptions(fs vfs.FS) *pebble.Options {
 		// A compaction reads and writes block by block, so small blocks mean many system calls.
 		o.Levels[i].BlockSize = 16 << 10
 		// A large row gets a block of its own. Otherwise each read of a small row in the same block would decompress
-		// it.
+		// the large row too.
 		o.Levels[i].BlockSizeThreshold = 1
 		// Bloom filters pay off, because most lookups of idempotency keys find nothing.
 		o.Levels[i].FilterPolicy = bloom.FilterPolicy(10)
@@ -107,8 +108,8 @@ type storeMonitor struct {
 	broken  atomic.Bool // Pebble has called Fatalf in the middle of an operation
 }
 
-// backgroundError passes an error to Stores.run. It drops the error if another is pending, because the first one is
-// fatal.
+// backgroundError passes an error to Stores.run. It drops the error if an earlier error is still pending, because that
+// earlier error is already fatal.
 func (s *storeMonitor) backgroundError(err error) {
 	select {
 	case s.errs <- fmt.Errorf("%s store: %w", s.name, err):
@@ -128,9 +129,10 @@ func (s *storeMonitor) Errorf(format string, args ...any) {
 	s.logger.Error("pebble reports an error", "store", s.name, "text", fmt.Sprintf(format, args...))
 }
 
-// Fatalf implements pebble.Logger. Pebble requires that it never returns, and may hold its locks. So Fatalf lets
-// Stores.run call Options.Fatal, which exits the process. If Options.Fatal returns, or the stores are still being
-// opened, Fatalf panics to abort the operation.
+// Fatalf implements pebble.Logger. Pebble requires that Fatalf never returns, and might hold its locks during the call.
+// Options.Fatal must be called outside all locks, so Fatalf passes the error to Stores.run. Stores.run calls
+// Options.Fatal, which exits the process. If Options.Fatal returns, or the stores are still being opened, Fatalf panics
+// to abort the operation.
 func (s *storeMonitor) Fatalf(format string, args ...any) {
 	s.broken.Store(true)
 	err := &pebbleFatalError{text: s.name + " store: " + fmt.Sprintf(format, args...)}
@@ -174,7 +176,7 @@ func catchFatal(work func() error) (err error) {
 // stall measures the duration of a store's write stall, in ticks of the timer in Stores.run.
 type stall struct {
 	transitions atomic.Uint64 // counts the beginnings and ends of stalls, so it is odd during a stall
-	seen        uint64        // the value of transitions at the last tick; only Stores.run uses this field and ticks
+	seen        uint64        // the value of transitions at the last tick; only Stores.run uses the fields seen and ticks
 	ticks       int
 }
 

@@ -7,10 +7,11 @@ import (
 )
 
 // compactions limits the number of concurrent compactions across the stores of a node. Each running compaction takes
-// one slot. Each store may always run one, so a long compaction of the state store never blocks the log store's
-// compactions. The stores share the remaining slots.
+// one slot. Each store can always run one compaction, so a long compaction of the state store never blocks the log
+// store's compactions. The stores share the remaining slots.
 //
-// Pebble calls it with a store's mutex held. To avoid a deadlock, mu is never held during a call into a store.
+// Pebble calls into this type with a store's mutex held. To avoid a deadlock, mu is never held during a call into a
+// store.
 type compactions struct {
 	limit int
 
@@ -71,9 +72,10 @@ func (c *compactor) Unregister() {
 	c.done.Wait()
 }
 
-// TrySchedule implements pebble.CompactionScheduler. Pebble does not retry after a refusal, so the refusal is recorded,
-// and the next release of a slot wakes grantLoop. That also works if the slot was taken by a grantLoop, which holds one
-// briefly to check for waiting compactions.
+// TrySchedule implements pebble.CompactionScheduler. Pebble does not retry after a refusal. So the refusal is recorded,
+// and the next release of a slot wakes grantLoop, which starts the refused compaction. A grantLoop itself takes a slot
+// briefly, to check for waiting compactions. If that causes a refusal, the release of that slot wakes the refused store
+// in the same way.
 func (c *compactor) TrySchedule() (bool, pebble.CompactionGrantHandle) {
 	if !c.acquire(true) {
 		return false, nil

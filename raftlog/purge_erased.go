@@ -17,8 +17,9 @@ import (
 	"github.com/quorate/quorate/clock"
 )
 
-// recyclingFS is the stores' file system, with a switch for the recycling of write-ahead logs. Pebble overwrites an old
-// log file instead of creating a new one. That makes syncs cheaper, but leaves old entries in the tail of the file.
+// recyclingFS is the stores' file system, with a switch for the recycling of write-ahead logs. With recycling, Pebble
+// overwrites an old log file instead of creating a new one. That makes syncs cheaper, but leaves old entries in the
+// tail of the file.
 type recyclingFS struct {
 	vfs.FS
 	off atomic.Bool // delete old files instead of reusing them
@@ -57,10 +58,10 @@ func (s *Stores) Purge(ctx context.Context) error {
 		}
 	}
 	for monitor, db := range map[*storeMonitor]*pebble.DB{&s.logMonitor: s.log, &s.stateMonitor: s.state} {
-		// Compact twice. If a table overlaps no other, Pebble moves it down without rewriting it, so its tombstones
-		// still contain the deleted keys. After the first pass, all tables are in the bottom level. Each pass also
-		// deletes two unused keys, one at each end of the key range. The table with those two tombstones overlaps all
-		// others, so the second pass has to rewrite them all.
+		// Compact twice. If a table overlaps no other table, Pebble moves it down without rewriting it, so its
+		// tombstones still contain the deleted keys. After the first pass, all tables are in the bottom level. Each
+		// pass begins by deleting two unused keys, one at each end of the key range. The table with those two
+		// tombstones overlaps all other tables, so the second pass has to rewrite every table.
 		first, last := []byte{0}, []byte{0xff, 0xff, 0xff, 0xff}
 		for range 2 {
 			if err := cmp.Or(db.Delete(first, pebble.NoSync), db.Delete(last, pebble.NoSync), monitor.space.compact(ctx, db, first, last)); err != nil {
@@ -74,8 +75,8 @@ func (s *Stores) Purge(ctx context.Context) error {
 	return nil
 }
 
-// awaitDeletion waits until the files of all obsolete tables of a store are deleted. Pebble deletes each in the
-// background, once its last reader is done.
+// awaitDeletion waits until the files of all obsolete tables of a store are deleted. Pebble deletes each file in the
+// background, once the file's last reader is done.
 func awaitDeletion(ctx context.Context, db *pebble.DB, fs vfs.FS, dir string) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()

@@ -11,10 +11,10 @@ import (
 // minReclaimBytes is how much space deleted entries must use to justify a compaction.
 const minReclaimBytes = 16 << 20
 
-// Reclaim compacts the log store to free the disk space of deleted entries. Without it, their tables remain until
-// enough new tables trigger a compaction, which never happens while a full disk rejects writes. The parameter room is
-// the available disk space in bytes. The compaction rewrites the live entries, so Reclaim does nothing if they need
-// more than that. It must return before Close is called.
+// Reclaim compacts the log store to free the disk space of deleted entries. Without Reclaim, the tables with those
+// entries remain until enough new tables trigger a compaction. That never happens while a full disk rejects writes. The
+// parameter room is the available disk space in bytes. The compaction rewrites the live entries, so Reclaim does
+// nothing if the live entries need more space than is available. Reclaim must return before Close is called.
 func (s *Stores) Reclaim(ctx context.Context, room uint64) error {
 	live, deleted, err := s.LogUsage(nil)
 	if err != nil {
@@ -31,7 +31,7 @@ func (s *Stores) Reclaim(ctx context.Context, room uint64) error {
 }
 
 // LogUsage estimates the disk space of the live and the deleted entries in the log store. Truncated entries and the
-// entries of removed replicas count as deleted. The optional map firstKept gives an index for a shard, and that shard's
+// entries of removed replicas count as deleted. The optional map firstKept maps a shard to an index. That shard's
 // entries before the index count as deleted too.
 func (s *Stores) LogUsage(firstKept map[uint32]uint64) (live, deleted uint64, _ error) {
 	all, err := s.log.EstimateDiskUsage([]byte{0}, []byte{0xff})
@@ -44,8 +44,9 @@ func (s *Stores) LogUsage(firstKept map[uint32]uint64) (live, deleted uint64, _ 
 			continue
 		}
 		_, upper := entryBounds(g.shard)
-		// The estimate for a range includes a whole block of each table, even if the range is empty. With many shards,
-		// that would hide all deleted entries. Subtracting two estimates cancels those blocks out.
+		// Pebble's estimate for a range includes a whole block of each table, even if the range is empty. With many
+		// shards, those extra blocks would inflate the live size so much that no entries would appear to be deleted.
+		// Subtracting two estimates cancels the extra blocks out.
 		start, errStart := s.log.EstimateDiskUsage([]byte{0}, entryKey(g.shard, max(first, firstKept[g.shard])-1))
 		end, errEnd := s.log.EstimateDiskUsage([]byte{0}, upper)
 		if err := errors.Join(errStart, errEnd); err != nil {
@@ -63,8 +64,8 @@ func (s *Stores) CanFlush() bool {
 }
 
 // ReclaimState compacts the state store to free the disk space of deleted rows, if that space is estimated at minBytes
-// or more. Pebble measures deletions shortly after they are flushed, so only a later call sees the newest deletions. It
-// must return before Close is called.
+// or more. Pebble measures deletions only shortly after they are flushed, so the newest deletions are not counted until
+// a later call. ReclaimState must return before Close is called.
 func (s *Stores) ReclaimState(ctx context.Context, minBytes uint64) error {
 	m := s.state.Metrics()
 	if s.CanFlush() {
@@ -84,7 +85,7 @@ func (s *Stores) ReclaimState(ctx context.Context, minBytes uint64) error {
 	if err != nil {
 		return fmt.Errorf("list the tables of the state store: %w", err)
 	}
-	// Compact in pieces, so that each frees its space before the next one needs any.
+	// Compact in pieces, so that each piece frees its disk space before the next piece is rewritten.
 	first := []byte{0}
 	for _, last := range pieceEnds(levels[len(levels)-1], s.opts.Room()/4) {
 		if err := s.stateMonitor.space.compact(ctx, s.state, first, last); err != nil {

@@ -11,9 +11,10 @@ import (
 // errSinkClosed is returned by a sink after Close or Cancel.
 var errSinkClosed = errors.New("raftlog: the snapshot sink is closed")
 
-// sink is a raft.SnapshotSink, which Raft uses for two purposes. If nothing is written to it, Raft is taking a snapshot
-// of this replica's own state, and Close flushes that state to disk. Otherwise the sink receives a snapshot from the
-// leader. It then stages the rows in temporary tables, and Close makes them ready to be installed.
+// sink is a raft.SnapshotSink, which Raft uses for two purposes. If nothing is written to the sink, Raft is taking a
+// snapshot of this replica's own state, and Close flushes that state to disk. Otherwise the sink is receiving a
+// snapshot from the leader. In that case the sink stages the rows in temporary tables, and Close makes the tables ready
+// to be installed.
 //
 // Raft uses a sink from one goroutine.
 type sink struct {

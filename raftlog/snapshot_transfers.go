@@ -6,9 +6,9 @@ import (
 	"time"
 )
 
-// transfer tracks an outgoing snapshot. After the install, the receiver needs the log entries that come after the
-// snapshot. If the leader truncated them meanwhile, the receiver would need another snapshot, and a large and busy
-// shard could never move to another node.
+// transfer tracks an outgoing snapshot. After installing the snapshot, the receiver needs the log entries that come
+// after it. If the leader deleted those entries during the transfer, the receiver would need another snapshot. In a
+// large and busy shard, that would happen every time, so the shard could never move to another node.
 type transfer struct {
 	index   uint64        // the snapshot's last log index
 	sent    atomic.Uint64 // bytes
@@ -40,9 +40,9 @@ func (p *Snapshots) transfersLocked() []*transfer {
 	return p.mu.transfers
 }
 
-// OldestTransfer returns the index of the oldest outgoing snapshot whose receiver may still need the entries after it,
-// or 0 if there is none. It calls keep with a transfer's index and the bytes sent so far, and ignores the transfer if
-// keep returns false.
+// OldestTransfer returns the index of the oldest outgoing snapshot whose receiver might still need the entries after
+// that index, or 0 if there is none. It calls the function keep with a transfer's index and the bytes sent so far, and
+// ignores the transfer if keep returns false.
 func (p *Snapshots) OldestTransfer(keep func(index, sent uint64) bool) (index uint64) {
 	p.mu.Lock()
 	transfers := slices.Clone(p.transfersLocked())

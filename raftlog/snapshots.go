@@ -52,27 +52,27 @@ type Installer interface {
 // Snapshots is one shard's raft.SnapshotStore. It holds no data, because snapshot files would double
 // the disk space and the writes.
 //
-// The only snapshot is the state itself: the shard's key range, whose first row records the index, the
-// term and the Raft configuration. List reports that record. Taking a snapshot means flushing the
-// state, which the sink does when it is closed, so an FSM's Persist has nothing to do.
+// The only snapshot is the state itself, which is the shard's key range. The first row of that range, called the
+// record, holds the index, the term and the Raft configuration. List reports that record. Taking a snapshot means
+// flushing the state. The sink does that when it is closed, so an FSM's Persist has nothing to do.
 //
-// If a follower needs entries that the leader's log no longer has, it gets the whole key range:
+// If a follower needs entries that the leader's log no longer has, the follower gets the whole key range:
 //
-//  1. Open streams the record and the rows through one iterator. A Pebble snapshot would not do,
-//     because an install empties open snapshots but not iterators (TestStreamWhileInstalled,
+//  1. Open streams the record and the rows through one iterator. It cannot use a Pebble snapshot, because a concurrent
+//     install empties open Pebble snapshots, but does not affect iterators (TestStreamWhileInstalled,
 //     TestPebbleSnapshotIsEmptied).
-//  2. The follower's sink writes the rows as tables beside the stores. They reach the disk in pieces,
-//     because one large sync would hold up those of the log.
-//  3. The install ingests the tables over the range, which is atomic and uses no memtable. It flushes
-//     before, or the ingest would block the commits of all shards (TestInstallFlushesFirst). It flushes
-//     afterwards, so that nothing is only in memory (TestInstallSurvivesPowerCut).
-//  4. Raft clears the follower's log, because the stores declare themselves monotonic. Otherwise the
-//     snapshot would be sent again for ever (TestLogAfterInstall, TestClearable). Entries after the
-//     snapshot stay if the log agrees with it, since this node may have acknowledged them.
+//  2. The follower's sink writes the rows as tables beside the stores. The tables are synced in pieces, because one
+//     large sync would delay the syncs of the log.
+//  3. The install ingests the tables over the range, which is atomic and uses no memtable. The state store is flushed
+//     before the ingest, which would otherwise block the commits of all shards (TestInstallFlushesFirst). The store is
+//     flushed again afterwards, so that nothing is only in memory (TestInstallSurvivesPowerCut).
+//  4. Raft clears the follower's log, because the log store declares itself monotonic. If the log were not cleared, the
+//     snapshot would be sent again and again (TestLogAfterInstall, TestClearable). If the log has the snapshot's last
+//     entry, all later entries are kept, since the follower might have acknowledged them.
 //
-// The leader keeps its log from the snapshot's index on, during the transfer and for twice its duration
-// afterwards: see [Snapshots.OldestTransfer]. An erasure, a full disk or a receiver that is too slow
-// ends that early.
+// The leader keeps its log from the snapshot's index on, during the transfer and for twice the transfer's duration
+// afterwards: see [Snapshots.OldestTransfer]. The leader stops keeping those entries early if data is erased, if the
+// disk is full, or if the receiver is too slow.
 type Snapshots struct {
 	stores     *Stores
 	group      *Group
@@ -94,9 +94,10 @@ type Snapshots struct {
 
 var _ raft.SnapshotStore = (*Snapshots)(nil)
 
-// Snapshots returns a shard's snapshot store, and ties the shard's raft log to its state. It clears a stale log that a
-// crash has left behind. From then on, old entries are deleted only after the state is flushed. It returns ErrHole if
-// entries are missing between the state and the log. Call it after Group and before raft is started.
+// Snapshots returns a shard's snapshot store, and ties the shard's raft log to the shard's state. From then on, old
+// entries are deleted only after the state is flushed. Snapshots also clears a stale log that a crash has left behind.
+// It returns ErrHole if entries are missing between the state and the log. Call it after Group and before raft is
+// started.
 func (s *Stores) Snapshots(shard uint32, bounds KeyRange, meta MetaReader) (*Snapshots, error) {
 	group, err := s.Group(shard)
 	if err != nil {
@@ -183,10 +184,10 @@ func (p *Snapshots) newIter(v view) (*pebble.Iterator, error) {
 
 // readMeta returns the position of the state. Successive results never decrease.
 //
-// Pebble can flush a memtable that holds a batch which is not yet visible, and drop the rows that the batch replaces.
-// Until the batch becomes visible, an iterator sees neither version. Every batch rewrites the record, so this shows as
-// a record with a lower index than before, and readMeta retries. The wait is short: another goroutine needs only a few
-// instructions to publish the batch.
+// Pebble can flush a memtable while a batch in that memtable is not yet visible. The flush drops the old rows that the
+// batch replaces. Until the batch becomes visible, an iterator sees neither those old rows nor the new ones. Every
+// batch rewrites the record, so readMeta detects this case as a record whose index is lower than one it has already
+// read. It then retries. The wait is short: another goroutine needs only a few instructions to publish the batch.
 func (p *Snapshots) readMeta(v view) (meta Meta, ok bool, err error) {
 	seen := &p.maxSeen
 	if v == onlyDurable {

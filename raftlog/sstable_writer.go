@@ -16,10 +16,11 @@ const bufferBytes = 256 << 10
 type writeBuffer [bufferBytes]byte
 
 // tableFS buffers the writes of a store's tables. Pebble writes block by block. Each such write costs the kernel a
-// journal entry and small page allocations, and those allocations would take a ninth of a busy machine's CPU time.
+// journal entry and small page allocations. Without buffering, those allocations would take a ninth of a busy machine's
+// CPU time.
 //
-// Writes of the log store's tables also bypass the page cache. Those of the state store do not, because its recent rows
-// are read often.
+// Writes of the log store's tables also bypass the page cache. Writes of the state store's tables do not, because that
+// store's recent rows are read often.
 type tableFS struct {
 	vfs.FS
 

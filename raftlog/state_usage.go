@@ -120,7 +120,7 @@ func (p *sampler) sampleTable(ctx context.Context, r *sstable.Reader, t *pebble.
 	blocks = slices.DeleteFunc(blocks, func(b dataBlock) bool { // after an install, a table may be only part of its file
 		return outside(b, p.first, p.last) || outside(b, t.Smallest.UserKey, t.Largest.UserKey)
 	})
-	var total, passed uint64
+	var total, skippedBytes uint64
 	for _, b := range blocks {
 		total += b.size
 	}
@@ -132,8 +132,8 @@ func (p *sampler) sampleTable(ctx context.Context, r *sstable.Reader, t *pebble.
 		return err
 	}
 	for i := uint64(0); i < samples && total > 0 && err == nil; i++ {
-		for at := (i*total + p.random.Uint64N(total)) / samples; passed+blocks[0].size <= at; {
-			passed, blocks = passed+blocks[0].size, blocks[1:]
+		for at := (i*total + p.random.Uint64N(total)) / samples; skippedBytes+blocks[0].size <= at; {
+			skippedBytes, blocks = skippedBytes+blocks[0].size, blocks[1:]
 		}
 		err = errors.Join(p.sampleBlock(rows, blocks[0], expansion), p.pace(ctx, sampleWork))
 	}
@@ -141,8 +141,9 @@ func (p *sampler) sampleTable(ctx context.Context, r *sstable.Reader, t *pebble.
 }
 
 // sampleBlock picks one random row of a block, and adds it to the estimate as live or deleted. The parameter expansion
-// is the table's compression ratio. Tombstones and overwritten rows are not added at all: every busy store has many,
-// and its ordinary compactions remove them.
+// is the table's compression ratio. Tombstones and overwritten rows are not added at all: every busy store has many of
+// them, and ordinary compactions remove them. The exception is a row whose new value is less than half as long as the
+// old one. The difference counts as deleted.
 func (p *sampler) sampleBlock(rows sstable.Iterator, b dataBlock, expansion float64) error {
 	var key, value []byte
 	seen, isRow := 0, false
@@ -164,11 +165,11 @@ func (p *sampler) sampleBlock(rows sstable.Iterator, b dataBlock, expansion floa
 		p.usage.Deleted += p.stride
 		return p.current.Error()
 	}
-	now, err := p.current.ValueAndErr()
-	if bytes.Equal(now, value) {
+	currentValue, err := p.current.ValueAndErr()
+	if bytes.Equal(currentValue, value) {
 		p.usage.Live += uint64(float64(p.stride) * expansion)
-	} else if len(now) < len(value)/2 {
-		p.usage.Deleted += uint64(float64(p.stride) * float64(len(value)-len(now)) / float64(len(key)+len(value)))
+	} else if len(currentValue) < len(value)/2 {
+		p.usage.Deleted += uint64(float64(p.stride) * float64(len(value)-len(currentValue)) / float64(len(key)+len(value)))
 	}
 	return err
 }

@@ -31,38 +31,41 @@ const slowFactor = 6
 // # The log store
 //
 // The log store holds every shard's entries and votes, so one sync of its write-ahead log serves all shards that are
-// waiting. With 64 shards that append one entry each, the throughput is 15 times that of a separate BoltDB file for
-// each shard. A plain write-ahead log for each shard is better only with few shards and large batches, where it is 1.2
-// to 3 times cheaper.
+// waiting. With 64 shards that append one entry each, the throughput is 15 times as high as with a separate BoltDB file
+// for each shard. A plain write-ahead log for each shard beats this store only with few shards and large batches. In
+// that case the plain logs are 1.2 to 3 times cheaper.
 //
-// Commands go into Pebble unsynced, and one goroutine syncs them: see [Eager]. Unlike a queue in front
-// of Pebble, this lets Raft read them at once, and keeps them in order with votes and truncations.
+// Commands are written to Pebble without a sync, and one goroutine syncs them later: see [Eager]. So Raft can read the
+// commands at once, and they stay in order with votes and truncations. A queue in front of Pebble would provide
+// neither.
 //
 // # The state store
 //
 // The state store holds the shards' rows, and has no write-ahead log. The Raft log already serves that purpose. A
-// second log would write each change twice, only to shorten the replay after a crash. It would pay off if replays took
-// longer than a failover.
+// write-ahead log of its own would write each change twice, only to shorten the replay after a crash. That would pay
+// off only if replays took longer than a failover.
 //
 // The Raft log must therefore keep every entry that the flushed state does not include yet. Raft's requests to delete
-// entries cannot be trusted for this. Raft counts no-ops as applied, although they never reach the state, so it may
-// request the deletion of an entry that a restart needs.
+// entries do not always respect this rule. Raft counts no-ops as applied, although they never reach the state. So
+// Raft's applied index can be ahead of the state's, and Raft might request the deletion of an entry that a restart
+// needs.
 //
 // # Sizes
 //
-//   - Small memtables keep three busy nodes below 600 MB together. The log store has the smaller memtable, because
-//     nothing in it is overwritten, and because it must be replayed at startup.
+//   - Small memtables keep the total memory of three busy nodes below 600 MB. The log store has the smaller memtable,
+//     because nothing in that memtable is overwritten, and because its content must be replayed at startup.
 //   - The cache of recent entries is small too. At 64 MiB it took 120 MB of heap with 16 shards, and sending messages
-//     was no faster. A larger one helps only if followers often lag beyond it.
+//     was no faster than with the small cache. A larger cache helps only if followers often need entries that the small
+//     one has already dropped.
 //   - Level 0 of the state store is compacted after 12 flushes. Compared with 6 flushes, that saves 15 % of the CPU
 //     time of sending a message. In exchange, the throughput of message history reads is 6 to 28 % lower right after
 //     heavy writing.
 //
 // # Failures
 //
-// Any error, or a write that exceeds Options.WriteLimit, ends the process. Timing out and continuing
-// would be unsafe, because the late write may land after its index has been reused. Waiting would be no
-// better: a leader with a hung disk keeps sending heartbeats, and is never voted out (TestHungDisk,
+// Any error, or a write that exceeds Options.WriteLimit, ends the process. Timing out and continuing would be unsafe,
+// because the late write might reach the disk after its Raft index has been reused. Waiting for the write would be no
+// better: a leader with a hung disk keeps sending heartbeats, so no other replica replaces it (TestHungDisk,
 // TestWatchdog).
 type Stores struct {
 	opts     Options
@@ -84,7 +87,7 @@ type Stores struct {
 		syncer  syncer
 	}
 	counters counters
-	errs     chan error    // capacity 1; errors from Pebble's goroutines, which hold its locks
+	errs     chan error    // capacity 1; errors from Pebble's goroutines, which hold Pebble's locks
 	closing  chan struct{} // closed when Close begins
 	closed   chan struct{} // closed when the stores are closed
 	running  sync.WaitGroup
@@ -98,7 +101,8 @@ type Stores struct {
 }
 
 // Open opens the stores in dir/log and dir/state, and creates them if they do not exist. If Open creates dir, it also
-// syncs it. A caller that creates dir must sync it. Snapshots that an earlier process was still receiving are deleted.
+// syncs dir. A caller that creates dir itself must also sync it. Open deletes any snapshots that an earlier process was
+// still receiving.
 func Open(dir string, fs vfs.FS, opts Options) (*Stores, error) {
 	opts = opts.withDefaults()
 	if err := opts.validate(); err != nil {
@@ -188,8 +192,8 @@ func (s *Stores) checkFormat(stateDir string) error {
 		return ErrLogMissing
 	}
 	s.created = true
-	// The flush starts a new write-ahead log. The first one uses an older format, in which corruption cannot be
-	// detected.
+	// The flush starts a new write-ahead log. A store's first write-ahead log uses an older format, in which corruption
+	// cannot be detected.
 	return errors.Join(s.log.Set(formatKey(), []byte{formatVersion}, pebble.Sync), s.log.Flush())
 }
 
@@ -275,7 +279,7 @@ func (s *Stores) Close() error {
 	return err
 }
 
-// flushBeforeClose leaves raft less to replay at the next start.
+// flushBeforeClose flushes the state, so that raft has fewer entries to replay at the next start.
 func (s *Stores) flushBeforeClose() error {
 	if s.opts.ReadOnly {
 		return nil

@@ -26,10 +26,10 @@ var errVote = errors.New("raftlog: malformed vote")
 
 // Votes is a raft.StableStore in which a vote is one write.
 //
-// Raft writes a vote as two values, the term first. A crash between them records a vote in the new term for the
-// candidate of the old one. When that candidate requests a vote, raft grants it again without checking the candidate's
-// log, so a node that lacks committed entries can win. So the term is held back until the candidate is written, and
-// both are stored under one key:
+// Raft writes a vote as two values: first the term, and then the candidate. A crash between the two writes records a
+// vote in the new term for the candidate of the old term. When that candidate requests a vote, raft treats the request
+// as a repeat, and grants it without checking the candidate's log. So a node that lacks committed entries can win. To
+// prevent that, Votes holds the term back until the candidate is written, and stores both under one key:
 //
 //	+------+----------+-----------+
 //	| form | term u64 | candidate |

@@ -19,7 +19,8 @@ import (
 // silently drops everything after that chunk. So Open scans these files first, and reports corruption if a later chunk
 // proves that the bad one had been synced.
 //
-// The files consist of blocks of little-endian chunks. A manifest's chunks have no log number and no synced offset:
+// The files consist of blocks, and each block consists of chunks. Numbers are little-endian. A chunk has the layout
+// below, except that a manifest's chunks have no log number and no synced offset:
 //
 //	| checksum (4 bytes) | length (2 bytes) | type (1 byte) | log number (4 bytes) | synced offset (8 bytes) | payload |
 const (
@@ -70,7 +71,7 @@ func checkTails(fs vfs.FS, dir string) error {
 type chunkReader struct {
 	log    uint32   // the log number, or 0 for a manifest
 	bad    int      // the offset of the first bad chunk, or -1
-	synced []uint64 // the distinct synced offsets in the good chunks after it
+	synced []uint64 // the distinct synced offsets in the good chunks after the first bad one
 }
 
 // isCorrupt reports whether the file has a bad chunk that had already been synced.
@@ -114,9 +115,9 @@ func (r *chunkReader) isGood(chunk []byte) bool {
 // each chunk states how far the file had been synced when the chunk was written. A synced offset beyond the bad chunk
 // is proof.
 //
-// Once a block has filled up, Pebble writes synced offsets that are too low. They still grow with each sync, so three
-// distinct offsets after the bad chunk are proof too. They show that two syncs finished after the bad chunk was
-// written, so the second sync must have begun after that write.
+// Once a block has filled up, Pebble writes synced offsets that are too low. Those offsets still grow with each sync,
+// so three distinct offsets after the bad chunk are proof too. They show that two syncs finished after the bad chunk
+// was written. The second sync must then have begun after that write, and so has covered the bad chunk.
 func (r *chunkReader) provesSynced(chunk []byte) bool {
 	if r.log == 0 {
 		return chunk[6] <= firstChunk

@@ -7,9 +7,9 @@ import (
 )
 
 // clampCommit limits the leader's commit index to the last entry that the request covers, as the Raft paper requires.
-// raft v1.8.0 limits it to the follower's last entry instead. That can commit entries of a deposed leader which this
-// request never compared. It happens when an append without entries is retransmitted late, or was built while the
-// leader's commit index advanced.
+// raft v1.8.0 limits the index to the follower's last entry instead. The follower can then commit entries that came
+// from a deposed leader, and that this request never compared with the current leader's log. That happens when an
+// append without entries is retransmitted late, or was built while the leader's commit index advanced.
 func clampCommit(m *raft.AppendEntriesRequest) {
 	if mutant.On(mutant.CommitUnmatched) { // a planted bug, see package mutant
 		return
@@ -17,8 +17,8 @@ func clampCommit(m *raft.AppendEntriesRequest) {
 	m.LeaderCommitIndex = min(m.LeaderCommitIndex, lastIndexOf(m))
 }
 
-// skipApplied removes the entries that this replica has applied from an append, and reports whether it changed the
-// request.
+// skipApplied removes entries from an append if this replica has already applied them. It reports whether it changed
+// the request.
 //
 //	leader's:  prev | entries ............... |
 //	ours:      ........ applied |
@@ -27,9 +27,9 @@ func clampCommit(m *raft.AppendEntriesRequest) {
 // Applied entries are committed. Every current leader has all committed entries, and raft itself rejects leaders of old
 // terms. So these entries match, and need no comparison.
 //
-// A comparison could even fail, because the entries may have been compacted. Raft would then reject the append, and the
-// leader would back up until it sent a snapshot older than our state. Installing that snapshot would roll the state
-// back.
+// A comparison might even fail, because this replica might have deleted the applied entries from its log. Raft would
+// then reject the append. The leader would retry with earlier and earlier entries, and would finally send a snapshot
+// that is older than this replica's state. Installing that snapshot would roll the state back.
 func skipApplied(m *raft.AppendEntriesRequest, applied uint64) bool {
 	if mutant.On(mutant.AcceptOldSnapshot) { // a planted bug, see package mutant
 		return false

@@ -14,14 +14,14 @@ import (
 var errUncommitted = errors.New("raftnet: a server is told that it has no vote once that is committed")
 
 // maxDemotionDelay bounds how long a demotion is withheld. After that time, a leader that cannot commit has normally
-// stepped down. But a later entry may have made the demoted server a voter again. The leader may then need that server
-// to commit, so it must send the entry after all.
+// stepped down. But a later entry might have made the demoted server a voter again. The leader might then be unable to
+// commit anything without that server, so it must send the demotion entry after all.
 const maxDemotionDelay = 3 * time.Second
 
-// demotions delays the replication of a configuration entry to a server that the entry demotes to a non-voter. That
-// server gets the entry only once it is committed. Otherwise the leader could die while only the demoted server has the
-// entry. That server would deny its vote to all others, whose logs are shorter, and would never start an election
-// itself.
+// demotions delays the replication of a configuration entry that demotes a server to a non-voter. The demoted server
+// gets the entry only once the entry is committed. Otherwise the leader might die while the demoted server is the only
+// follower that has the entry. The demoted server would deny its vote to all other servers, because their logs are
+// shorter than its own. As a non-voter, it would also never start an election itself.
 type demotions struct {
 	mu          sync.Mutex
 	term, index uint64    // of the last withheld entry

@@ -13,8 +13,8 @@
 // Four guards between the network and raft work around bugs in raft v1.8.0:
 //
 //   - A follower's state never rolls back. A snapshot that is not newer than the applied state is acknowledged but not
-//     installed. Applied entries are skipped, and an append that begins before them matches even if they were
-//     compacted.
+//     installed. Entries that the follower has already applied are removed from an append. So the append is accepted
+//     even if the follower's log no longer has those entries to compare.
 //   - A follower commits only entries that matched the leader's. The leader's commit index is limited to the last entry
 //     that the request covers.
 //   - The term never decreases. Raft's heartbeat handler is called only while raft's main goroutine is inside a log
@@ -26,8 +26,8 @@
 //
 //   - A frame contains no address. The network identifies the sender, and a response is accepted only from the node
 //     that the request was sent to.
-//   - A response is accepted only within Options.Round, which is shorter than raft's election timeout. So it proves
-//     that the requester was the leader recently, and a read that relies on it is not stale.
+//   - A response is accepted only within Options.Round, which is shorter than raft's election timeout. So an accepted
+//     response proves that the requester was the leader recently, and a read that relies on the response is not stale.
 //   - A frame never reports entries as stored or committed before its sender has synced them; see [Disk].
 //   - deliver never blocks. Queues are bounded, and excess frames are dropped.
 //   - No lock is held while a frame is sent or raft is called. The exception is the gate's lock, around a handler that

@@ -17,8 +17,8 @@ type Stores struct {
 }
 
 // LeftBehind checks whether self is the only surviving voter of its group after the given nodes were lost. If so, it
-// returns the group's servers on those nodes. It returns nil if another voter survives, or if self is not a voter. Call
-// it before raft starts.
+// returns the group's servers on the lost nodes. It returns nil if another voter survives, or if self is not a voter.
+// Call it before raft starts.
 func LeftBehind(stores Stores, self Server, lost []wire.NodeID) ([]Server, error) {
 	config, _, err := newestConfiguration(stores.Log, stores.Snapshots)
 	if err != nil {
@@ -43,8 +43,9 @@ func LeftBehind(stores Stores, self Server, lost []wire.NodeID) ([]Server, error
 	return gone, nil
 }
 
-// forcedTermJump is how far Survive raises the term. No other server may have an entry of the new term, or raft would
-// treat two different entries as identical. The other servers may have held some elections since, but never this many.
+// forcedTermJump is how far Survive raises the term. The new term must be one in which no other server has an entry.
+// Otherwise raft would treat two different entries with the same index and term as identical. The other servers might
+// have raised their terms in elections that this server has missed, but never by this much.
 const forcedTermJump = 1 << 20
 
 // Survive makes self the only server of its group. In one write, it appends a configuration with only self, followed by
@@ -80,8 +81,8 @@ func Survive(stores Stores, self Server, commands ...[]byte) error {
 // currentTerm is the key under which raft stores the current term.
 const currentTerm = "CurrentTerm"
 
-// newestConfiguration returns a server's latest configuration, and the last entry of its log. Only that entry's index
-// and term are always set.
+// newestConfiguration returns a server's latest configuration, and the last entry of the server's log. If the snapshot
+// covers that entry, only the entry's index and term are set.
 func newestConfiguration(log raft.LogStore, snapshots raft.SnapshotStore) (c raft.Configuration, end raft.Log, err error) {
 	list, err := snapshots.List()
 	if err != nil {

@@ -17,22 +17,23 @@ const IdleHeartbeat = 5 * time.Second
 // So [Options.Idle] can mark a non-voter as idle. An idle follower gets fewer heartbeats, and no repeats of the commit
 // index.
 //
-// A follower that has restarted no longer has the leader's identity or the commit index, and needs both again. It also
-// has a new connection. So a message is delayed or skipped only if the follower has acknowledged an earlier one on its
-// current connection.
+// A follower that has restarted no longer has the leader's identity or the commit index, and needs both again. A
+// restart always gives the follower a new connection. So a message is delayed or skipped only if the follower has
+// acknowledged an earlier message on its current connection.
 
 // heartbeatAcks maps each follower whose last heartbeat succeeded to the time when that heartbeat was sent.
 type heartbeatAcks struct{ sent sync.Map }
 
-// idleSince reports whether a follower is idle, and its current connection was made before ackedSent. That is the time
-// at which the last acknowledged request was sent.
+// idleSince reports whether a follower is idle and its current connection was made before ackedSent. The parameter
+// ackedSent is the time at which the last acknowledged request was sent.
 func (t *Transport) idleSince(to wire.NodeID, ackedSent time.Time) bool {
 	connected, idle := t.opts.Idle(ServerOf(to))
 	return idle && ackedSent.After(connected)
 }
 
-// paceHeartbeat delays a heartbeat to an idle follower, and then sends it. A delay is always safe. A fabricated
-// response would not be, because raft would count it as a confirmation of its leadership.
+// paceHeartbeat delays a heartbeat to an idle follower, and then sends it. Delaying a heartbeat is always safe.
+// Skipping the heartbeat and fabricating a response would be unsafe, because raft would count that response as a
+// confirmation of its leadership.
 func (t *Transport) paceHeartbeat(to wire.NodeID, term uint64, send func() (ok bool, _ error)) error {
 	if t.opts.Idle == nil {
 		_, err := send()

@@ -6,22 +6,24 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// A busy leader may treat one follower as spare. That is a follower which the quorum does not need, because entries
+// A busy leader can treat one follower as spare. A spare follower is one that the quorum does not need, because entries
 // commit without it. The leader pauses between appends to the spare follower, and so sends it fewer, larger appends.
 // That saves most of the round trips between the two nodes.
 //
-// To raft this looks like a slow link, so it affects only latency. If the follower is needed after all, commands wait
-// for up to two pauses, and so does a leadership transfer. Large appends are not delayed, because Raft sends the
-// entries that do not fit into one append only with the next entry, or after CommitTimeout.
+// To raft, the pauses look like a slow link, so they affect only latency. If the follower is needed after all, commands
+// wait for up to two pauses, and so does a leadership transfer. The leader does not pause after a large append, because
+// further entries might not have fit into that append. Raft sends such leftover entries only when the next entry
+// arrives, or after CommitTimeout.
 
 const (
-	// sparePause is the nominal length of one pause. The end of a pause is rounded to a multiple of it, so a pause can
-	// be up to 50% shorter or longer.
+	// sparePause is the nominal length of one pause. The end time of a pause is rounded to a multiple of sparePause, so
+	// a pause can be up to 50% shorter or longer than that.
 	sparePause = 16 * time.Millisecond
-	// sparePauses is the maximum number of consecutive pauses. Pausing also stops once this number of entries is
-	// waiting to be sent.
+	// sparePauses is the maximum number of consecutive pauses. It also limits entries: pausing stops once sparePauses
+	// entries are waiting to be sent.
 	sparePauses = 6
-	// spareTime is the longest time that a follower stays spare. By then another follower may be the slower one.
+	// spareTime is the longest time that a follower stays spare. After that time, a different follower might be the
+	// slowest.
 	spareTime = time.Second
 	// An append with more than spareEntries entries is large. This is half of raft's limit for one append.
 	spareEntries = 32
@@ -34,8 +36,9 @@ type spareState struct {
 	heavy bool      // an append was large, so there are no more pauses until the follower stops being spare
 }
 
-// offerSpare makes this follower the spare one if the append that it has just acknowledged was committed while in
-// flight. There is at most one spare follower, because pausing two could leave the leader without a quorum.
+// offerSpare is called when this follower has acknowledged an append. If that append was committed while it was still
+// in flight, offerSpare makes this follower the spare one. There is at most one spare follower, because pausing two
+// might leave the leader without a quorum.
 func (p *pipeline) offerSpare(args *raft.AppendEntriesRequest) {
 	t := p.t
 	if last := lastIndexOf(args); t.opts.Busy != nil && last > args.LeaderCommitIndex && last <= t.opts.Applied() {
@@ -52,8 +55,8 @@ func (p *pipeline) pause(args *raft.AppendEntriesRequest) {
 	if p.spare.until.IsZero() {
 		p.spare.until = now.Add(spareTime)
 	}
-	// Do not pause after a large append. Raft sends entries that overflow one append only with the next entry, or after
-	// CommitTimeout.
+	// Do not pause after a large append. If further entries did not fit into that append, raft sends them only when the
+	// next entry arrives, or after CommitTimeout.
 	p.spare.heavy = p.spare.heavy || len(args.Entries) > spareEntries || appendSize(args) > t.opts.MaxAppendBytes/4
 	switch {
 	case now.After(p.spare.until), !t.opts.Busy():
@@ -68,8 +71,8 @@ func (p *pipeline) pause(args *raft.AppendEntriesRequest) {
 
 // pauseWhileSpare pauses, and reports whether entries beyond this append were committed without this follower.
 //
-// At a moderate rate, only one entry accumulates in one pause. So after a small append it pauses several times. It
-// stops early if an entry stays uncommitted for a whole pause, or if two pauses pass without a new entry.
+// At a moderate rate, only one entry accumulates in one pause. So after a small append, pauseWhileSpare pauses several
+// times. It stops early if an entry stays uncommitted for a whole pause, or if two pauses pass without a new entry.
 func (p *pipeline) pauseWhileSpare(args *raft.AppendEntriesRequest) bool {
 	opts, sent := &p.t.opts, lastIndexOf(args)
 	if opts.LastIndex == nil || appendSize(args) > opts.MaxAppendBytes/16 {

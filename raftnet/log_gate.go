@@ -16,13 +16,13 @@ import (
 // to heartbeats without waiting for the goroutine. Otherwise a slow disk would cause needless elections, and a leader
 // would step down while its only reachable follower receives a snapshot.
 //
-// raft 1.8.0 offers a heartbeat handler that may be called at any time. The handler runs the same function as the main
-// goroutine, without a lock, so both can write the term at once. For example, the main goroutine writes a new term when
-// it starts an election, and the handler writes the older term of a heartbeat. The last write wins, so the term can
-// decrease. The replica can then lead in a term that already had a leader.
+// raft 1.8.0 offers a heartbeat handler, and allows a transport to call it at any time. The handler runs the same
+// function as the main goroutine, without a lock, so both can write the term at once. For example, the main goroutine
+// writes a new term when it starts an election, and the handler writes the older term of a heartbeat. The last write
+// wins, so the term can decrease. The replica can then become the leader in a term that already had a leader.
 //
-// The handler is therefore called only while the main goroutine is in code that cannot change the term. It is also
-// called only for the term that raft has already accepted, so it writes nothing.
+// The transport therefore calls the handler only while the main goroutine is in code that cannot change the term. In
+// addition, the heartbeat must have the term that raft has already accepted, so the handler writes nothing.
 //
 // Gate also corrects raft's cached last index after a snapshot install: see resetLastIndex.
 type Gate struct {
@@ -80,17 +80,17 @@ func (g *Gate) lastIndexIsStale(installed uint64) bool {
 	return err == nil && last < g.last.Load()
 }
 
-// resetLastIndex corrects raft's cached last index after a snapshot install. The callback must pass raft an append with
-// one entry: the last one that the snapshot covers.
+// resetLastIndex corrects raft's cached last index after a snapshot install. The callback sendAppend must pass an
+// append to raft. That append must have exactly one entry: the last entry that the snapshot covers.
 //
-// A log that conflicts with an installed snapshot is cleared. raft 1.8.0 does that, but keeps its cached last entry. It
-// then fails to find the earlier entries, rejects every append, and judges candidates by an entry that no longer
-// exists.
+// A log that conflicts with an installed snapshot must be cleared. raft 1.8.0 clears the log, but keeps the log's last
+// entry in its cache. Raft then fails to find the entries before the cached one, rejects every append, and judges
+// candidates by an entry that no longer exists.
 //
 // The fix uses raft's handling of conflicts. If an append conflicts with a stored entry, raft deletes the log from that
 // entry on, and caches the append's last entry. So during the callback, the log reports an entry with term 0 at the
-// snapshot's index, to force a conflict. The resulting deletion and write are skipped, because the log is already
-// cleared and the state includes that entry.
+// snapshot's index, to force a conflict. [gatedLog] skips the resulting deletion and write, because the log is already
+// cleared and the state already includes the appended entry.
 func (g *Gate) resetLastIndex(installed uint64, sendAppend func()) {
 	g.resetIndex.Store(installed)
 	defer g.resetIndex.Store(0)

@@ -9,9 +9,9 @@ import (
 // Options tune a Transport. The zero value is ready to use, but it disables the workarounds for bugs in raft. A
 // production replica enables them by setting Applied, Members and Gate.
 type Options struct {
-	// Applied returns the index of the last entry that this replica has applied. It is never below the last snapshot,
-	// and never decreases. It is called for each request from a leader, so it must be cheap. If nil, nothing prevents a
-	// rollback of the state.
+	// Applied returns the index of the last entry that this replica has applied. That index is never below the index of
+	// the last snapshot, and never decreases. Applied is called for each request from a leader, so it must be cheap. If
+	// Applied is nil, nothing prevents a rollback of the state.
 	Applied func() uint64
 
 	// Members returns the members in this replica's raft configuration, or none while raft is not running. It is called
@@ -38,8 +38,9 @@ type Options struct {
 	// delayed.
 	Busy func() bool
 
-	// LastIndex returns the last index of this replica's log. If it is set, the follower that Busy delays may be
-	// delayed longer. That happens if few entries arrive, and they commit without that follower.
+	// LastIndex returns the last index of this replica's log. If LastIndex is set, a follower that is delayed because
+	// of Busy can be delayed for several pauses in a row instead of one (see lagging_follower.go). That happens if few
+	// entries arrive, and those entries commit without that follower.
 	LastIndex func() uint64
 
 	// Idle reports whether a follower should be treated as idle, and when its current connection was made. An idle
@@ -51,9 +52,9 @@ type Options struct {
 	// of 1 for this transport alone.
 	Installs *Limiter
 
-	// Round is how long a response is accepted after its request was first sent. It must be below raft's
-	// HeartbeatTimeout and ElectionTimeout. Heartbeats, votes and TimeoutNow fail after that time. An append is instead
-	// retried with a new request ID. Default 900 ms.
+	// Round is how long a response is accepted after its request was first sent. Round must be shorter than raft's
+	// HeartbeatTimeout and ElectionTimeout. Heartbeats, votes and TimeoutNow fail if they get no response within that
+	// time. An append is instead retried with a new request ID. Default 900 ms.
 	Round time.Duration
 
 	// Timeout is how long an append is retransmitted before the failure is reported to raft. It is long, because raft
@@ -63,8 +64,8 @@ type Options struct {
 	// MaxInFlight is how many appends a pipeline may have in flight. At the limit, raft blocks. Default 8.
 	MaxInFlight int
 
-	// MaxAppendBytes bounds the entries of one append; the rest goes with
-	// the next one. A larger entry travels alone. Default 1 MiB.
+	// MaxAppendBytes bounds the total size of the entries in one append. Entries that do not fit are sent with the next
+	// append. An entry that alone exceeds the limit is sent in an append of its own. Default 1 MiB.
 	MaxAppendBytes int
 
 	// MaxQueued and MaxQueuedBytes bound the queue of requests for raft. Further requests are dropped, and their

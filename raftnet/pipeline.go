@@ -15,9 +15,9 @@ import (
 // later opens a new pipeline.
 var errPipeline = errors.New("raftnet: pipeline ended")
 
-// pipeline sends appends to one follower without waiting for each response. It retransmits them, in order, until their
-// responses arrive. An append that times out is not returned to raft, which would count it as contact with the
-// follower. The next AppendEntries call fails instead.
+// pipeline sends appends to one follower without waiting for each response. It retransmits the appends, in order, until
+// their responses arrive. An append that times out is not returned to raft, because raft would count a returned append
+// as contact with the follower. The next AppendEntries call fails instead.
 type pipeline struct {
 	t     *Transport
 	to    wire.NodeID
@@ -56,7 +56,8 @@ func (t *Transport) AppendEntriesPipeline(_ raft.ServerID, target raft.ServerAdd
 	return &pipeline{
 		t: t, to: wire.NodeID(target),
 		slots: make(chan struct{}, t.opts.MaxInFlight),
-		// raft drains this channel promptly. If it falls further behind than this, AppendEntries fails.
+		// raft drains this channel promptly. If raft falls so far behind that the channel might fill up, AppendEntries
+		// fails.
 		done:  make(chan raft.AppendFuture, 4*t.opts.MaxInFlight),
 		ended: make(chan struct{}),
 	}, nil
@@ -65,9 +66,9 @@ func (t *Transport) AppendEntriesPipeline(_ raft.ServerID, target raft.ServerAdd
 // Consumer returns the channel of completed appends.
 func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.done }
 
-// AppendEntries sends an append. It blocks if too many are in flight. It also pauses if the quorum does not need this
-// follower, to send it larger batches (see lagging_follower.go). It may truncate args.Entries to the entries that it
-// sends.
+// AppendEntries sends an append. It blocks if too many appends are in flight. It also pauses if the quorum does not
+// need this follower, so that the follower gets larger batches (see lagging_follower.go). It might truncate
+// args.Entries to the entries that it sends.
 func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
 	if p.t.demoted.withholds(p.to, args) {
 		return nil, errUncommitted

@@ -93,7 +93,7 @@ func canDemote(members []Member, candidate Member, ready func(Server) bool) bool
 	return readyVoters > voters/2
 }
 
-// changeTimeout bounds how long a change waits for the one before it.
+// changeTimeout bounds how long a change waits for the previous change.
 const changeTimeout = 5 * time.Second
 
 // Make commits the change through the leader r. It cannot hang, because a leader that loses its quorum steps down and

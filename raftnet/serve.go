@@ -69,8 +69,8 @@ func (s *server) offer(q incoming) bool {
 	return false
 }
 
-// heartbeat normally queues a heartbeat like any other request. While raft's main goroutine is inside a write, it calls
-// raft's handler directly instead, so that a slow disk does not cause an election: see [Gate].
+// heartbeat normally queues a heartbeat like any other request. While raft's main goroutine is inside a write, this
+// method calls raft's handler directly instead, so that a slow disk does not cause an election: see [Gate].
 func (s *server) heartbeat(from wire.NodeID, id uint64, m *raft.AppendEntriesRequest, urgent bool) error {
 	if m.Term == s.heartbeats.term.Load() && s.opts.Gate.ifOpen(func() { s.handleHeartbeat(from, id, m, urgent) }) {
 		return nil

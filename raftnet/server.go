@@ -59,7 +59,7 @@ type Member struct {
 	Voter bool
 }
 
-// Members returns the members in a replica's latest configuration, which may not be committed yet.
+// Members returns the members in a replica's latest configuration, which might not be committed yet.
 func Members(r *raft.Raft) ([]Member, error) {
 	future := r.GetConfiguration()
 	if err := future.Error(); err != nil {

@@ -64,8 +64,8 @@ type incomingSnapshot struct {
 }
 
 // beginInstall handles the announcement of a snapshot, which is the first frame of a transfer. Each transfer takes one
-// slot of Options.Installs. If there is no free slot or no disk space, it sends no response, and the sender repeats the
-// announcement.
+// slot of Options.Installs. If there is no free slot or no disk space, beginInstall sends no response, and the sender
+// repeats the announcement.
 func (s *server) beginInstall(from wire.NodeID, id uint64, m *raft.InstallSnapshotRequest) {
 	a := &incomingSnapshot{
 		s: s, from: from, id: id, req: m,
@@ -178,8 +178,8 @@ func (a *incomingSnapshot) finish(response raft.RPCResponse) {
 // cancel ends the stream, so that raft's next read fails.
 func (a *incomingSnapshot) cancel() { a.stop.Do(func() { close(a.stopped) }) }
 
-// put stores a chunk from the network if it is within the window, the range of chunks that raft will consume next. It
-// then passes all consecutive chunks to raft.
+// put stores a chunk from the network if the chunk is within the window. The window is the range of chunks that raft
+// will consume next. put then passes the stored chunks to raft in order, up to the first missing one.
 func (a *incomingSnapshot) put(c chunk) {
 	if c.state == chunkAbort {
 		a.cancel()
@@ -210,11 +210,11 @@ func (a *incomingSnapshot) report() {
 	_ = a.s.send(a.from, appendProgress(appendHead(nil, kindProgress, a.id), taken, arrived), Now)
 }
 
-// Read returns the next bytes of the snapshot. On the last chunk it sets the request's Size, which raft checks after it
-// has read everything.
+// Read returns the next bytes of the snapshot. On the last chunk, Read sets the request's Size, which raft checks after
+// reading the whole snapshot.
 //
 // When raft begins to read, it has accepted the leader's term, and it does not change the term until it responds. So
-// during that time the [Gate] is open, which lets heartbeats bypass raft's main goroutine.
+// Read opens the [Gate] for that time, which lets heartbeats bypass raft's main goroutine.
 func (a *incomingSnapshot) Read(p []byte) (int, error) {
 	if !a.begun {
 		a.begun = true

@@ -22,9 +22,9 @@ var ErrNoAnswer = errors.New("raftnet: no answer")
 // ErrStale is returned when a request is abandoned because a newer term has begun.
 var ErrStale = errors.New("raftnet: term is over")
 
-// Transport is one shard's raft.Transport. It sends the outgoing requests itself, and passes incoming ones to the field
-// server. A raft address consists of a node ID, which the network resolves, and the generation of the node's store; see
-// [Server].
+// Transport is one shard's raft.Transport. It sends the outgoing requests itself, and passes incoming requests to its
+// receiving side, [server]. A raft address has two parts: a node ID, which the network resolves, and the generation of
+// the node's store (see [Server]).
 type Transport struct {
 	*link
 	server  *server
@@ -62,16 +62,16 @@ func (t *Transport) Close() error {
 	return nil
 }
 
-// Pause fails all pending requests with ErrClosed, and rejects new ones until Resume. Without it, a raft instance that
-// is being replaced would wait for responses from dead nodes before it shuts down.
+// Pause fails all pending requests with ErrClosed, and rejects new ones until Resume. Without Pause, a raft instance
+// that is being replaced would wait for responses from dead nodes before shutting down.
 func (t *Transport) Pause() { t.pending.close(ErrClosed) }
 
 // Resume undoes Pause, unless the transport was closed.
 func (t *Transport) Resume() { t.pending.reopen(t.closed) }
 
 // Hurry adds n to the number of waiting linearizable reads and leadership transfers. As long as that number is
-// positive, heartbeats and their responses are not delayed for batching. The follower whose appends are delayed (see
-// [Options.Busy]) then waits for only one pause at a time.
+// positive, heartbeats and their responses are not delayed for batching. Also, if the appends to a follower are being
+// delayed (see [Options.Busy]), the leader pauses only once between two appends, instead of several times.
 func (t *Transport) Hurry(n int) {
 	after := t.hurry.Add(int64(n))
 	if after <= 0 || after-int64(n) > 0 {
@@ -108,8 +108,8 @@ func (t *Transport) DecodePeer(b []byte) raft.ServerAddress { return raft.Server
 // SetHeartbeatHandler sets raft's handler for heartbeats. The handler is called on the network's goroutine.
 func (t *Transport) SetHeartbeatHandler(handler func(raft.RPC)) { t.server.heartbeats.set(handler) }
 
-// AppendEntries sends an append or a heartbeat, and waits for the response. It may truncate args.Entries to the entries
-// that it sends.
+// AppendEntries sends an append or a heartbeat, and waits for the response. It might truncate args.Entries to the
+// entries that it sends.
 func (t *Transport) AppendEntries(_ raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest,
 	resp *raft.AppendEntriesResponse,
 ) error {

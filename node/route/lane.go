@@ -24,16 +24,16 @@ type laneKey struct {
 
 // lane holds the pending commands of one sender to one conversation or user.
 //
-// Normally the commands are pipelined to one target, which keeps their order. When one of them needs a retry, the lane
-// is held, meaning that it stops pipelining. It waits for the other attempts to finish, and then retries its oldest
-// command alone. Once a target accepts that command, the rest are sent there too. Independent retries would reorder the
-// commands at every leader change.
+// Normally the commands are pipelined to one target, which keeps their order. When a command needs a retry, the lane is
+// held, meaning that it stops pipelining. The lane waits for its other attempts to finish, and then retries its oldest
+// command alone. Once a target accepts that command, the remaining commands are sent to the same target. Independent
+// retries would reorder the commands at every leader change.
 type lane struct {
 	key          laneKey
 	target       target
 	arrivals     uint64            // the number of commands that have entered the lane
 	active       int               // commands in an attempt or in a backoff
-	waiting      []*pendingCommand // the others, oldest first
+	waiting      []*pendingCommand // commands that are not active, oldest first
 	held         bool              // pipelining is off: a command starts only when no other is active
 	starting     bool              // a goroutine is in [lanes.start]
 	lastProgress time.Time         // time of the last acceptance or retry, or of the first arrival
@@ -44,8 +44,9 @@ type lane struct {
 type lanes struct {
 	mu    sync.Mutex // also guards each lane
 	byKey map[laneKey]*lane
-	// accepting maps each shard to the node that accepted its latest command. Commands are pipelined only to that node.
-	// Another node might be about to win an election, and so refuse one command but accept the next.
+	// accepting maps each shard to the node that accepted the shard's latest command. Commands are pipelined only to
+	// that node. Any other node might be about to win an election. It would then refuse one command but accept the
+	// next, which would reorder the two.
 	accepting map[wire.ShardID]wire.NodeID
 }
 
@@ -118,8 +119,9 @@ func (ls *lanes) setTarget(l *lane, to target) {
 	l.held = l.held || ls.accepting[to.route.Shard] != to.node
 }
 
-// requeue holds the lane of a command that needs a retry, and puts the command back in its queue. It returns false if
-// the command has no lane or is already next in line. The caller must then retry it.
+// requeue holds the lane of a command that needs a retry, and puts the command back among the lane's waiting commands.
+// It returns false if the command has no lane or is already next in line. In that case the caller must retry the
+// command.
 func (ls *lanes) requeue(t *pendingCommand) bool {
 	l := t.lane
 	if l == nil {

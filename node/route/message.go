@@ -63,8 +63,8 @@ const (
 // cluster's keys, to a storage node. It needs format level 19.
 const MethodTunnel uint8 = 50
 
-// MethodWorkingSet sends or fetches a shard's working set, which is the data that its leader's slow searches have read.
-// It needs format level 20.
+// MethodWorkingSet sends or fetches a shard's working set. That is the data that slow searches have read on the shard's
+// leader. The method needs format level 20.
 const MethodWorkingSet uint8 = 51
 
 const (
@@ -194,7 +194,8 @@ func readSlot(r *bin.Reader) wire.Slot {
 	return wire.Slot(v)
 }
 
-// The RPCs for reclaiming disk space. An older node refuses them, and its shards then keep their Raft logs.
+// The RPCs for reclaiming disk space. A node of an earlier release refuses these RPCs, and that node's shards then keep
+// their Raft logs.
 const (
 	MethodReclaim      uint8 = 56 // a stream: free the space of deleted data
 	MethodKnownBackups uint8 = 57 // which backups still need Raft log entries

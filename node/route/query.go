@@ -24,9 +24,9 @@ type Query struct {
 	// Typed, if set, is used instead of Request. [Execute] receives it unchanged. It is encoded only if the query goes
 	// to another node.
 	Typed TypedRequest
-	// Span is the range of slots that the request reads, if it reads several. If they are not all in one shard, the
-	// query fails at once with [wire.CodeStaleRoute]. Span is not sent to other nodes, which check the epoch (version)
-	// of the sender's slot map instead.
+	// Span is the range of slots that the request reads, if it reads several. If those slots are not all in one shard,
+	// the query fails at once with [wire.CodeStaleRoute]. Span is not sent to other nodes. Instead, the receiving node
+	// checks the epoch (version) of the sender's slot map.
 	Span wire.SlotRange
 }
 
@@ -93,7 +93,7 @@ func (r *Router) queryOnce(ctx context.Context, q Query, retries int) ([]byte, *
 }
 
 // checkSpan fails unless the route's shard owns all slots of the span, according to this node's slot map. An outdated
-// map is safe: a replica that has lost slots since then refuses the query.
+// map is safe: if the shard has lost slots since that version of the map, its replica refuses the query.
 func (r *Router) checkSpan(route cluster.Route, span wire.SlotRange) *wire.Error {
 	if span.First == span.Last {
 		return nil

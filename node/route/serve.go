@@ -27,8 +27,8 @@ func (r *Router) ServePropose(body []byte, reply func([]byte, error)) {
 		reply(nil, refused)
 		return
 	}
-	// An undecodable entry in the Raft log would stop every replica. A newer node may send commands that this one
-	// cannot decode.
+	// A node of a newer release might send a command that this node cannot decode. Refuse such a command, because an
+	// undecodable entry in the Raft log would stop every replica.
 	if err := state.CheckCommand(p.command); err != nil {
 		reply(nil, wire.Errorf(wire.CodeInvalid, "", "node %s cannot read the command: %v", r.self, err))
 		return
@@ -72,7 +72,7 @@ func (r *Router) ServeQuery(ctx context.Context, body []byte) ([]byte, error) {
 	}
 	timeout := queryTimeout
 	if q.timeout > 0 {
-		timeout = min(timeout, q.timeout) // the caller stops waiting then
+		timeout = min(timeout, q.timeout) // do not keep working after the caller has stopped waiting
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

@@ -5,10 +5,10 @@ import (
 	"time"
 )
 
-// hookHold is how long a client's later commands are held back after a hook has refused one temporarily, unless the
-// client retries first. A hook is an interceptor, such as an app's webhook, that runs before a command. hookHold
-// exceeds the time that a command can spend in hooks. A long duration costs little, because the hold ends as soon as
-// the client retries any of these commands.
+// hookHold is how long a client's later commands are held back after a hook has temporarily refused an earlier command.
+// A hook is an interceptor, such as an app's webhook, that runs before a command. hookHold exceeds the time that a
+// command can spend in hooks. A long duration costs little, because the hold ends as soon as the client retries the
+// refused command or one that was held back.
 const hookHold = 5 * time.Minute
 
 // HookOrder keeps a client's commands in order when a hook refuses one of them temporarily. It wraps [Holds] in a lock,

@@ -18,7 +18,7 @@ type Options struct {
 	// MaxInFlight limits the requests that await a response. Further ones are refused with wire.CodeLimit. Default 64.
 	MaxInFlight int
 	// MaxQueueBytes bounds the pushed events that wait to be written. An event that does not fit is dropped, and the
-	// client is notified of the gap later. As long as more bytes than this are unsent, including responses, nothing is
+	// client is notified of the gap later. While the unsent events and responses together exceed this limit, nothing is
 	// read from the client. Default 256 KiB.
 	MaxQueueBytes int
 	// Renew is the minimum time between two moves of a session to a new goroutine. A move frees a stack that has grown;

@@ -5,13 +5,14 @@ import (
 	"time"
 )
 
-// maxHolds bounds the entries in a [Holds]. Beyond this number, a client's commands can overtake a refused one.
+// maxHolds limits how many lanes a [Holds] can hold at once. In any further lane, a client's later commands can
+// overtake a refused command.
 const maxHolds = 256
 
-// Holds keeps a client's commands in order when a rate limit or overload refuses one of them. Clients send commands
-// without waiting, so a later command could fit the limit before the refused one is retried. To prevent that, a refusal
-// puts a hold on the command's lane: later commands in that lane are refused too, until the client retries or the hold
-// expires.
+// Holds keeps a client's commands in order when one of them is refused because of a rate limit or an overload. Clients
+// send commands without waiting for responses, so a later command might be accepted before the refused one is retried.
+// To prevent that, a refusal puts a hold on the command's lane: later commands in that lane are refused too, until the
+// client retries or the hold expires.
 //
 // Clients number their commands. A lane is the scope of those numbers: a conversation, or "" for the user.
 //
@@ -19,7 +20,7 @@ const maxHolds = 256
 type Holds struct{ lanes map[string]hold }
 
 type hold struct {
-	highest uint64 // the highest number that was refused; a command up to it is a retry
+	highest uint64 // the highest refused number; a command with this number or a lower one is a retry
 	until   time.Time
 }
 

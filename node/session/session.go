@@ -30,7 +30,7 @@ var ErrRenew = errors.New("session: go on in a fresh goroutine")
 // Face is the name and avatar that are shown beside a user's messages.
 type Face struct {
 	state.Face
-	Updated int64 // the version of the profile that they were read from
+	Updated int64 // the version of the profile that the name and avatar were read from
 }
 
 // Grant is the result of a successful sign-in.
@@ -80,7 +80,7 @@ type Session struct {
 
 	Background atomic.Bool // the user is not looking at the app
 
-	identified  atomic.Bool                   // Identity is set; the writer goroutine can start before that, to close the socket
+	identified  atomic.Bool                   // Identity is set; before sign-in, the writer goroutine might already run to close the socket
 	refreshed   atomic.Pointer[auth.Identity] // identity from the latest refreshed token; nil: not refreshed
 	expiry      *time.Timer                   // set by [Session.CloseAfter]; guarded by q
 	pages       chan struct{}                 // semaphore for [Session.BeginPage]; nil until its first call
@@ -218,7 +218,8 @@ func (s *Session) Advertise(nodes []*pb.NodeInfo) {
 	s.queue(encode(&pb.ServerFrame{Body: &pb.ServerFrame_Nodes{Nodes: &pb.NodeList{Nodes: nodes}}}))
 }
 
-// GoawayTo is like Goaway, but also names the node that the client should try first. That node may be nil.
+// GoawayTo is like Goaway, but also names the node that the client should try first. The parameter to is allowed to be
+// nil.
 func (s *Session) GoawayTo(wait time.Duration, to *pb.NodeInfo) {
 	s.queue(encode(&pb.ServerFrame{Body: &pb.ServerFrame_Goaway{Goaway: &pb.Goaway{WaitMillis: uint32(wait.Milliseconds()), To: to}}}))
 }

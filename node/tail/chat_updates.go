@@ -9,10 +9,10 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ChatUpdate is a change to a small conversation that is not yet in a member's stored chat list. It is sent to the
-// subscribers of [state.FeedChats], the log that announces changes to that member's chat list. The update has no offset
-// in that log. If the update is lost, the client still learns of the change later, because storing the change adds an
-// entry to the log. All subscribers share one ChatUpdate value and must not modify it.
+// ChatUpdate is a change to a small conversation, sent before the change is stored in a member's chat list. It goes to
+// the subscribers of [state.FeedChats], the log that announces changes to that member's chat list. A ChatUpdate has no
+// offset in that log. If a ChatUpdate is lost, the client still learns of the change later, because storing the change
+// adds an entry to the log. All subscribers share one ChatUpdate value and must not modify it.
 type ChatUpdate struct {
 	state.ChatUpdate
 	Stored state.StoredChat
@@ -25,8 +25,8 @@ type ChatUpdateSink interface {
 	DeliverChatUpdate(u *ChatUpdate)
 }
 
-// EncodedChatUpdate is the form of a [ChatUpdate] that is passed to the [Hub], which sends it from the shard's leader
-// to the edges. An [Edge] is the part of a node that subscribes for that node's sessions.
+// EncodedChatUpdate is the form in which a [ChatUpdate] is passed to the [Hub]. The hub sends the update from the
+// shard's leader to the edges. An [Edge] is the part of a node that subscribes to logs for that node's sessions.
 type EncodedChatUpdate struct {
 	Log    state.LogKey
 	Update []byte // encoded by [state.AppendPeerValue]

@@ -9,8 +9,9 @@ const deferredBatch = 128
 
 // deferredRegistrations holds the subscriptions to profile feeds that must be registered again after a failover. A
 // profile feed is a log that announces changes to one user's profile. A chat list subscribes to one such feed for each
-// direct chat that it shows, so these subscriptions outnumber all others. A hub reads the store for each registration
-// in turn. If all were sent at once, the delivery of chat messages would be delayed for seconds.
+// direct chat that it shows, so these subscriptions outnumber all others. A hub handles registrations one at a time,
+// and reads the store for each. If all of these registrations were sent at once, the registrations for conversations
+// would wait behind them, and chat messages would be delayed for seconds.
 type deferredRegistrations struct {
 	ids     []uint64 // IDs of the registrations that are not sent yet
 	awaited uint64   // ID of the last registration sent, until the hub has answered it; otherwise 0

@@ -11,12 +11,12 @@
 // loss is reported to the subscriber in the same way, as "behind, up to offset n". The subscriber then reads the log.
 // Losses are detected as follows:
 //
-//   - The frames of a stream are numbered, and one is sent every second even if it is empty. So
-//     a dropped frame shows within a second, even the last one.
-//   - Every push carries its range (after, upto], so a gap in one log shows too.
-//   - After a leader change or a lost stream, the edge registers everything again. Each answer
-//     carries the log's last offset.
-//   - A session whose queue is full gets the signal once the queue has drained.
+//   - The frames of a stream are numbered, and the hub sends a frame every second, even an empty one. So a dropped
+//     frame is detected within a second, even if no further entries follow it.
+//   - Every push carries its range of offsets (after, upto], so a gap in one log is detected too.
+//   - After a leader change or a lost stream, the edge registers all its subscriptions again. Each answer carries the
+//     log's last offset.
+//   - If a session's queue is full, the session is notified that it is behind once the queue has drained.
 //
 // A log with many subscriptions on one edge is delivered in rounds, a few subscriptions at a time: see pacer.go.
 //
@@ -24,9 +24,9 @@
 // session's own action back to it. Entries read from a log have no origin. A transient message, which is not stored, is
 // passed on in a form that is independent of the client protocol; each frontend encodes it.
 //
-// Hubs also track presence. A user is online while some edge subscribes to their log, and edges report which of their
-// users subscribe to a chat room. Like everything here, presence is kept only in memory. A new leader's hub rebuilds it
-// within a second, and marks its results as incomplete until then.
+// Hubs also track presence. A user is online while some edge subscribes to that user's log. Edges also report which
+// users subscribe to a chat room. Like everything here, presence is kept only in memory. A new leader's hub rebuilds
+// the presence data within a second, and marks the results of presence queries as incomplete until then.
 //
 // What always holds:
 //

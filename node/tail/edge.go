@@ -61,15 +61,16 @@ func (o Options) withDefaults() Options {
 // Edge subscribes to logs for the sessions of its node, over one stream to the [Hub] of each shard in
 // which it has subscriptions.
 //
-// The edge encodes an entry once for all subscriptions that are up to date. It filters out the entries that a reader
-// may not see: messages addressed only to other users, and membership notifications if the conversation's policy
-// disables them. Every [Batch] that it delivers names a range of offsets (after, upto]. So if an entry in that range is
-// absent from the batch, it is not meant for this reader.
+// The edge encodes an entry once for all subscriptions that are up to date. It filters out the entries that a reader is
+// not allowed to see: messages addressed only to other users, and membership notifications if the conversation's policy
+// disables them. Every [Batch] that the edge delivers covers a whole range of offsets (after, upto]. So if an entry in
+// that range is absent from the batch, the entry was not lost: it is not meant for this reader.
 //
 // The edge registers all its subscriptions with the hub again after a gap in the stream's message numbers, 2.5 s of
-// silence, a new leader or a lost stream. Each client then reads what it has missed. That work is linear in the number
-// of subscriptions, even for a log whose deliveries are spread over time (see [pacer]). If the leader is unknown, the
-// edge tries all voters in turn, because a single voter may name the wrong leader indefinitely.
+// silence, a new leader or a lost stream. Each client then reads the entries that it has missed. This recovery takes
+// work in proportion to the number of subscriptions, even for a log whose deliveries are spread over time (see
+// [pacer]). If the leader is unknown, the edge tries all of the shard's Raft voters in turn, because a single voter
+// might name the wrong leader indefinitely.
 type Edge struct {
 	dialer Dialer
 	opts   Options
@@ -193,7 +194,7 @@ func (t *shardTail) run(ctx context.Context) {
 
 // serve handles one stream until it ends, and reports whether any message arrived on it.
 func (t *shardTail) serve(ctx context.Context, stream Stream) (received bool, _ error) {
-	// The sender and the receiver both close the stream when they stop, which stops the other one.
+	// The sender and the receiver each close the stream when they stop. So when either one stops, the other stops too.
 	silence := time.AfterFunc(t.edge.opts.Silence, func() { _ = stream.Close() })
 	defer silence.Stop()
 	stop := context.AfterFunc(ctx, func() { _ = stream.Close() })

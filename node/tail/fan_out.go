@@ -22,15 +22,15 @@ type delivery struct {
 }
 
 // setNotices records whether members see membership notifications ([state.Policy.Notices]), as of the given offset. It
-// ignores a value from a lower offset. Values come both from pushes and from the leader's answers to subscription
-// requests, and those can overtake each other.
+// ignores the call if the recorded value is from a higher offset. Values come both from pushes and from the leader's
+// answers to subscription requests, and a push and an answer can overtake each other.
 func (f *followedLog) setNotices(on bool, at wire.Offset) {
 	if at >= f.noticesAt {
 		f.notices, f.noticesAt = on, at
 	}
 }
 
-// isSelective reports whether an entry may be hidden from some readers, or differ between readers.
+// isSelective reports whether an entry might be hidden from some readers, or differ between readers.
 func (f *followedLog) isSelective(e *state.Entry) bool {
 	if e.Kind.IsNotice() {
 		return !f.notices
@@ -38,8 +38,9 @@ func (f *followedLog) isSelective(e *state.Entry) bool {
 	return e.IsSelective()
 }
 
-// isWithheld reports whether an entry changes chat lists although most members do not see it. That is a membership
-// change that only the users involved see, or a change to a community's topics (its sub-conversations).
+// isWithheld reports whether an entry changes chat lists although most members do not see the entry. Such an entry is
+// either a membership change that only the users involved see, or a change to a community's topics (its
+// sub-conversations).
 func (f *followedLog) isWithheld(e *state.Entry) bool {
 	return e.Kind.IsNotice() && !f.notices || e.Kind == state.EntryTopicActivity
 }

@@ -7,8 +7,9 @@ import "github.com/quorate/quorate/shard/state"
 // the subscriber a query.
 type FeedGrants func(logs []state.LogKey) ([]Grant, error)
 
-// UseFeedGrants sets the function that answers registrations (subscription requests) that also request a change feed's
-// current data. Without such a function, they are answered without the data. Call UseFeedGrants before [Hub.Serve].
+// UseFeedGrants sets the function that answers some registrations (subscription requests): those that also request a
+// change feed's current data. Without such a function, the hub answers those registrations without the data. Call
+// UseFeedGrants before [Hub.Serve].
 func (h *Hub) UseFeedGrants(grants FeedGrants) { h.feedGrants = grants }
 
 // wantsProfile reports whether a registration requests the user's name and avatar. Such a registration comes from a
@@ -21,9 +22,9 @@ func (g registration) wantsData() bool {
 	return g.wantsProfile() || g.withList && g.log.Pulse == state.FeedChats && g.user == g.log.User
 }
 
-// answerFeeds answers the registrations that request a change feed's data and arrived in the current message. The hub
-// has already recorded their subscriptions. All their data is read in one call, because opening the store costs more
-// than reading a row.
+// answerFeeds answers those registrations in the edge's current message that request a change feed's data. The hub has
+// already recorded their subscriptions. The data of all the feeds is read in one call, because opening the store costs
+// more than reading a row.
 func (w *requestHandler) answerFeeds() error {
 	if len(w.dataRegistrations) == 0 {
 		return nil

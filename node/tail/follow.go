@@ -42,7 +42,7 @@ func (f *followedLog) lock() *shardTail {
 	}
 }
 
-// manySubscriptions is the number of subscriptions at which a log starts to index them by user.
+// manySubscriptions is the number of subscriptions at which a followedLog starts to index its subscriptions by user.
 const manySubscriptions = 64
 
 func (f *followedLog) add(sub *Subscription) {
@@ -62,8 +62,8 @@ func (f *followedLog) add(sub *Subscription) {
 	}
 }
 
-// remove removes a subscription, if present, by moving the last one into its position. A caller that removes while
-// iterating must therefore iterate backwards.
+// remove removes a subscription, if present, by moving the last element of f.subs into the freed position. A caller
+// that removes while iterating over f.subs must therefore iterate backwards.
 func (f *followedLog) remove(sub *Subscription) {
 	if int(sub.index) >= len(f.subs) || f.subs[sub.index] != sub {
 		return

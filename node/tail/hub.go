@@ -39,17 +39,18 @@ var ErrNotLeading = errors.New("tail: the replica does not lead")
 // one node's sessions, and is said to follow their logs.) The hub serves only while its replica is the leader. For each
 // connected edge it keeps a [feed], which queues encoded records for that edge.
 //
-// First, an [Edge] registers a subscription. The hub records it, and only then reads from the state whether the user
-// may read the log and where the log ends. It sends that answer, the [Grant], to the edge. So no entry falls between
-// the grant and the first push of new entries.
+// First, an [Edge] registers a subscription. The hub records the subscription, and only then reads from the state
+// whether the user is allowed to read the log and where the log ends. It sends that answer, the [Grant], to the edge.
+// Because the subscription was recorded before the read, no entry is lost between the grant and the first push of new
+// entries.
 //
-// Then, after each commit, the state machine reports the entries that it has appended. The hub encodes each subscribed
-// log's entries once, and adds them to the feed of each edge. The state machine never waits for a feed.
+// Then, after each commit, the state machine reports the entries that it has appended. The hub encodes a log's entries
+// once, and adds them to the feed of each edge that follows the log. The state machine never waits for a feed.
 //
 // Finally, each feed sends all its queued records as one numbered message. It sends at least one message a second.
 //
-// The hub does not confirm its leadership for a grant or a push. If it was deposed, the edge registers again at the
-// next leader, whose grant shows which entries are missing.
+// The hub does not confirm its replica's leadership for a grant or a push. If the replica has been deposed, the edge
+// registers again at the next leader, whose grant shows which entries are missing.
 type Hub struct {
 	access          Access
 	feedGrants      FeedGrants    // may be nil
@@ -148,7 +149,8 @@ func (h *Hub) Applied(a state.Applied) {
 }
 
 // sendCursorLocked queues a member's read and delivery cursors for the edges that follow the conversation's log. If
-// read receipts are off, it skips the edges on which that member has certainly not subscribed to the log.
+// read receipts are off, only that member gets the cursors. It then skips the edges on which the member has certainly
+// not subscribed to the log.
 func (h *Hub) sendCursorLocked(c cursor) {
 	i := h.mu.interests[c.log]
 	if i == nil {
@@ -497,8 +499,8 @@ func (h *Hub) write(ctx context.Context, f *feed, stream Stream) {
 	}
 }
 
-// take drains the feed's queue into its next message. It holds the hub's lock, so that the message includes all changes
-// up to the Raft index in its header.
+// take drains the feed's queue into the feed's next message. take holds the hub's lock, so that the message includes
+// all changes up to the Raft index in the message's header.
 func (h *Hub) take(f *feed, number uint64, buffer []byte) []byte {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -53,8 +53,8 @@ func (h *Hub) notePresenceChangeLocked(user state.LogKey) {
 }
 
 // recheckProfilesLocked schedules a presence check for each user whose profile feed has a new entry. That feed
-// announces changes to the user's profile and stored presence. The entry may come from an earlier leader's command that
-// was applied late, and has stored an outdated presence.
+// announces changes to the user's profile and stored presence. The check is needed because the entry might come from a
+// command that an earlier leader proposed. If such a command is applied late, it can store an outdated presence.
 func (h *Hub) recheckProfilesLocked(appended []state.Appended) {
 	for i := range appended {
 		if log := &appended[i].Log; log.Pulse == state.FeedProfile {

@@ -65,8 +65,8 @@ func (h *Hub) Present(log state.LogKey, limit int) (count int, users []wire.User
 }
 
 // FollowedElsewhere reports whether an edge other than the given one follows a log. For a user's log, that means that
-// the user has a session on another node. The second result reports whether the first is certain. It is true if such an
-// edge was found, or if the hub's data is complete.
+// the user has a session on another node. The result known reports whether the result elsewhere is certain. It is
+// certain if another edge was found, or if the hub's data is complete.
 func (h *Hub) FollowedElsewhere(log state.LogKey, edge wire.NodeID) (elsewhere, known bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -90,20 +90,20 @@ func (h *Hub) arrive(f *feed, log state.LogKey, user wire.UserID) {
 	if i == nil {
 		return
 	}
-	here := f.logs[i]
-	if here == nil {
+	onEdge := f.logs[i]
+	if onEdge == nil {
 		return // the edge has dropped the log
 	}
-	if _, isViewer := here.present[user]; isViewer {
+	if _, isViewer := onEdge.present[user]; isViewer {
 		return // already recorded
 	}
-	if here.present == nil {
-		here.present = map[wire.UserID]struct{}{}
+	if onEdge.present == nil {
+		onEdge.present = map[wire.UserID]struct{}{}
 	}
 	if i.audience == nil {
 		i.audience = newAudience()
 	}
-	here.present[user] = struct{}{}
+	onEdge.present[user] = struct{}{}
 	i.audience.arrive(user)
 }
 
@@ -115,12 +115,12 @@ func (h *Hub) leave(f *feed, log state.LogKey, user wire.UserID) {
 	if i == nil {
 		return
 	}
-	here := f.logs[i]
-	if here == nil {
+	onEdge := f.logs[i]
+	if onEdge == nil {
 		return
 	}
-	if _, isViewer := here.present[user]; isViewer {
-		delete(here.present, user)
+	if _, isViewer := onEdge.present[user]; isViewer {
+		delete(onEdge.present, user)
 		i.audience.leave(user)
 	}
 }

@@ -10,27 +10,30 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A socket write costs far more than the log entries in it. So the new entries of a log with many subscriptions are not
-// pushed to all of them at once. Instead the log is paced: a [pacer] visits the subscriptions in rounds, and gives each
-// one everything that has arrived since its last visit. The number of writes is then independent of the message rate.
-// The writes are also spread evenly over time, so other logs wait for at most visitChunk of them.
+// The cost of a socket write depends little on how many log entries it carries. So the new entries of a log with many
+// subscriptions are not pushed to all subscriptions at once. Instead the log is paced: a [pacer] visits the
+// subscriptions in rounds, and gives each subscription everything that has arrived since the previous visit. The number
+// of writes is then independent of the message rate. The writes are also spread evenly over time, so a delivery for
+// another log waits for at most visitChunk writes.
 //
-// Users who are named in an entry get it at once. So senders see their own messages, and a ban ends a subscription,
-// without waiting for a round.
+// Users who are named in an entry get that entry at once, without waiting for a round. So senders see their own
+// messages immediately, and a ban ends a subscription immediately.
 const (
 	// pacedFrom is the number of subscriptions to one log, on one node, at which pacing of that log starts.
 	pacedFrom = 512
-	// A round takes visitInterval for each subscription, up to maxRound. It takes longer on a node
-	// that cannot keep up, which makes the batches larger and cheaper.
+	// A round takes visitInterval for each subscription, but at most maxRound in total. On a node that cannot keep up,
+	// a round takes longer than that. Each write then carries more entries, which lowers the cost per entry.
 	visitInterval = 120 * time.Microsecond
 	maxRound      = 600 * time.Millisecond
 	// visitChunk is how many subscriptions are visited before the [shardTail]'s lock is released.
 	visitChunk = 32
-	// minPacerSleep is the shortest sleep. It saves wake-ups, each of which costs as much as several writes.
+	// minPacerSleep is a pacer's shortest sleep. Skipping shorter sleeps saves wake-ups, and one wake-up costs as much
+	// as several writes.
 	minPacerSleep = 5 * time.Millisecond
 	// maxPacerLag is how far behind schedule a pacer may be and still catch up by skipping its sleeps.
 	maxPacerLag = 50 * time.Millisecond
-	// maxBacklogBytes bounds a log's backlog. Beyond it all subscriptions are served at once.
+	// maxBacklogBytes bounds a log's backlog. A backlog that exceeds this size is delivered to all subscriptions at
+	// once.
 	maxBacklogBytes = 4 << 20
 )
 
@@ -163,8 +166,8 @@ func (t *shardTail) enqueueLocked(f *followedLog, u *update) {
 	}
 }
 
-// flushLocked delivers a subscription's part of the backlog, which may end the subscription. Any other code that
-// advances a subscription must call this first, or it could skip the entry that removes the user.
+// flushLocked delivers a subscription's part of the backlog, which might end the subscription. Any other code that
+// advances a subscription must call flushLocked first. Otherwise that code might skip the entry that removes the user.
 func (t *shardTail) flushLocked(sub *Subscription) {
 	b := sub.follow.backlog
 	if b == nil || sub.status == ended || sub.next == b.end() {
@@ -216,8 +219,8 @@ func (p *pacer) run(ctx context.Context) {
 	}
 }
 
-// visit delivers the backlog to the next visitChunk subscriptions. It returns how long to pause afterwards, and false
-// once the backlog is empty.
+// visit delivers the backlog to the next visitChunk subscriptions. It returns how long to pause afterwards. The result
+// more is false once the backlog is empty.
 func (p *pacer) visit() (pause time.Duration, more bool) {
 	f := p.follow
 	t := f.lock()

@@ -6,14 +6,15 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// TallySink is a [Sink] (the receiver of a session's subscriptions) that also accepts tallies. A tally is the number of
-// members who have read a message. Only the message's sender gets it.
+// TallySink is a [Sink] (the receiver of a session's subscriptions) that also accepts tallies. A tally is a read count:
+// the number of members who have read a message. Only the message's sender gets the tally.
 type TallySink interface {
 	// DeliverTally queues a read count, or drops it.
 	DeliverTally(t state.Tally)
 }
 
-// sendTallyLocked queues a read count for the nodes on which the message's sender may subscribe to the conversation.
+// sendTallyLocked queues a read count for the nodes on which the message's sender might be subscribed to the
+// conversation.
 func (h *Hub) sendTallyLocked(t *state.Tally) {
 	i := h.mu.interests[t.Log]
 	if i == nil || t.From == "" {

@@ -14,11 +14,12 @@ import (
 const (
 	// A change feed is a log that announces changes to a user's profile or chat list. Subscribing to the profiles that
 	// a chat list shows is not urgent, and neither is dropping any change feed.
-	feedBatchDelay                        = 200 * time.Millisecond
+	feedBatchDelay = 200 * time.Millisecond
+	// A rate is in requests per second, and a burst is in requests. Both apply to the requests that are sent at once.
 	immediateFeedRate, immediateFeedBurst = 5, 32
 
-	// Dropping a user's own log marks the user as offline. They get no push notifications until then, so this delay is
-	// short.
+	// Dropping a user's own log marks the user as offline. The user gets no push notifications until the log is
+	// dropped, so this delay is short.
 	userBatchDelay                        = 25 * time.Millisecond
 	immediateUserRate, immediateUserBurst = 20, 64
 )

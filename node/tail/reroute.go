@@ -8,8 +8,8 @@ import (
 )
 
 // Reroute switches to a new slot map, which assigns logs to shards. The function installMap must install the map in the
-// edge's [Dialer], and return the shards that a split or merge has ended. Reroute subscribes to their logs again at the
-// shards that now own them, as after a leader change.
+// edge's [Dialer], and return the shards that a split or merge has ended. Reroute then subscribes again to each log of
+// an ended shard, at the shard that now owns the log, as after a leader change.
 func (e *Edge) Reroute(installMap func() (ended []wire.ShardID)) {
 	e.routing.Lock()
 	defer e.routing.Unlock()

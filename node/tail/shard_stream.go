@@ -39,8 +39,9 @@ type shardTail struct {
 	abandoned    bool // its shard no longer exists
 }
 
-// recheck is a new subscription whose offset is past the end of the hub's log. The hub may belong to a deposed leader
-// that has not noticed yet, so the registration is repeated once before it is refused.
+// recheck is a new subscription whose offset is past the end of the hub's log. The hub's replica might have lost the
+// leadership without having noticed yet, and its log would then be outdated. So the registration is repeated once
+// before the subscription is refused.
 type recheck struct {
 	sub *Subscription
 	at  time.Time // when to register again
@@ -206,7 +207,7 @@ func (t *shardTail) message(wantNumber uint64, b []byte) error {
 	}
 	if h.number != wantNumber {
 		// A message was lost, so the stream must be reopened and everything registered again. Nothing in this message
-		// is delivered, because the lost one may have removed a member.
+		// is delivered, because the lost message might have removed a member.
 		return fmt.Errorf("%w: message %d after %d", errBadMessage, h.number, wantNumber-1)
 	}
 	t.mu.Lock()
@@ -215,7 +216,7 @@ func (t *shardTail) message(wantNumber uint64, b []byte) error {
 		return ErrNoRoute
 	}
 	if h.lost {
-		t.registerAllLocked() // the hub has dropped records; register first, because one may have removed a member
+		t.registerAllLocked() // the hub has dropped records; register before delivering anything, because a dropped record might have removed a member
 	}
 	if err := readRecords(r, (*lockedTail)(t)); err != nil {
 		return err
@@ -272,7 +273,8 @@ func (l *lockedTail) answered(a answer) {
 	}
 	sub.waiting = nil
 
-	// An entry that removes the user can arrive before an answer that the hub read from its state before that removal.
+	// The hub might have read its state for this answer just before the user was removed. The entry that removes the
+	// user can then arrive before the answer.
 	if a.refusal == kernel.None && w.removed > a.last {
 		a.refusal = kernel.NotMember
 	}
@@ -289,7 +291,7 @@ func (l *lockedTail) answered(a answer) {
 		t.endLocked(sub, sub.sent)
 	case !mutant.On(mutant.NoCatchUp): // a planted bug, see package mutant
 		t.markBehindLocked(sub)
-		if f.log.Pulse != 0 && a.last < sub.seen { // a change feed has restarted: its user was erased, and the push may have been lost
+		if f.log.Pulse != 0 && a.last < sub.seen { // a change feed has restarted because its user was erased; the push that announced this might have been lost
 			sub.set.sink.Deliver(&Batch{Log: f.log, After: sub.sent, Upto: sub.sent, Last: f.last, Behind: true})
 		}
 		sub.syncReadCursor(max(a.read, w.read))
@@ -320,7 +322,7 @@ func (t *shardTail) runRechecksLocked() {
 	now := time.Now()
 	t.rechecks = slices.DeleteFunc(t.rechecks, func(d recheck) bool {
 		if d.sub.waiting == nil || !d.sub.waiting.rechecked {
-			return true // it has ended
+			return true // the subscription has ended
 		}
 		if now.Before(d.at) {
 			return false
@@ -359,9 +361,9 @@ func (t *shardTail) markBehindLocked(sub *Subscription) {
 	}
 }
 
-// isGranted reports whether the subscription has been granted on the current stream. Only then may it receive data
-// without an offset, such as a transient message. Log entries do not need this check: their contiguous offsets prove
-// that no entry that removes the user was missed.
+// isGranted reports whether the subscription has been granted on the current stream. Only then is it allowed to receive
+// data without an offset, such as a transient message. Log entries do not need this check. Their offsets are
+// contiguous, which proves that the edge has not missed an entry that removes the user.
 func (s *Subscription) isGranted() bool { return s.status == active && s.waiting == nil }
 
 // cursorMoved delivers a member's new read and delivery cursors. Other members get them only if read receipts are on.
@@ -390,8 +392,8 @@ func (l *lockedTail) cursorMoved(c cursor) {
 	}
 }
 
-// syncReadCursor delivers the user's read cursor if it has advanced. The user may have read on another device while the
-// stream was down.
+// syncReadCursor delivers the user's read cursor if it has advanced. The user might have read messages on another
+// device while the stream was down.
 func (s *Subscription) syncReadCursor(read wire.Seq) {
 	if read > s.read {
 		s.read = read
@@ -406,14 +408,14 @@ func (s *Subscription) ownCursor() Cursor {
 
 func (s *Subscription) deliverRead(c Cursor) { s.cursorPending = !s.set.sink.DeliverCursor(c) }
 
-func (l *lockedTail) transient(one Transient) {
+func (l *lockedTail) transient(message Transient) {
 	t := (*shardTail)(l)
-	f := t.logs[one.Log]
+	f := t.logs[message.Log]
 	if f == nil {
 		return
 	}
-	one.Log = f.log
-	t.broadcastLocked(f, len(one.Message.Body), func(sub *Subscription) { sub.deliverTransient(&one) })
+	message.Log = f.log
+	t.broadcastLocked(f, len(message.Message.Body), func(sub *Subscription) { sub.deliverTransient(&message) })
 }
 
 // catchUp is called once the session's queue has space. It delivers a pending read cursor. If the subscription has

@@ -13,11 +13,12 @@ import (
 // Sink receives the output of one session's subscriptions. Its methods are called with one of the [Edge]'s locks held,
 // so they must not block.
 type Sink interface {
-	// Deliver queues a batch. If the queue is full, it queues nothing, returns false, and calls Set.CatchUp once there
-	// is space. A batch with Ended set is always accepted.
+	// Deliver queues a batch. If the queue is full, Deliver queues nothing and returns false, and the sink must call
+	// Set.CatchUp once there is space. A batch with Ended set is always accepted.
 	Deliver(b *Batch) bool
-	// DeliverCursor queues a cursor. If the queue is full, it returns false, and calls Set.CatchUp once there is space.
-	// The reader's own cursor is then delivered again. Another member's cursor is lost.
+	// DeliverCursor queues a cursor. If the queue is full, DeliverCursor returns false, and the sink must call
+	// Set.CatchUp once there is space. CatchUp delivers the subscribing user's own cursor again. Another member's
+	// cursor is lost.
 	DeliverCursor(c Cursor) bool
 	// DeliverTransient queues a transient message, or drops it.
 	DeliverTransient(t *Transient)
@@ -39,7 +40,7 @@ type Batch struct {
 	Last    wire.Offset    // the log's highest offset that the edge has seen
 	Entries []*state.Entry // shared, never changed
 	Behind  bool           // the entries are omitted: the client must read the range from the log
-	Ended   bool           // the reader may not see anything past Upto
+	Ended   bool           // the reader is not allowed to see anything past Upto
 
 	// Frame caches the batch's encoding in the native protocol, and Lean its form in the LeanMessage protocol.
 	// Subscriptions at the same offset get the same batch, one after another, so the first one encodes it for all.
@@ -54,7 +55,7 @@ type Cursor struct {
 	Read, Delivered wire.Seq
 
 	ReadStamp, DeliveredStamp int64         // milliseconds since 1970
-	Asked                     []state.Asked // the messages that this move has passed and whose senders requested a receipt; shared, never changed
+	Asked                     []state.Asked // the messages that the cursors have just passed and whose senders requested a receipt; shared, never changed
 	Origin                    kernel.Origin
 }
 
@@ -75,8 +76,8 @@ type Subscription struct {
 	// The remaining fields are guarded by the lock of the log's [shardTail].
 	follow        *followedLog
 	sent          wire.Offset          // end of the last batch that the sink accepted
-	seen          wire.Offset          // end of the entries processed; any after the field sent were hidden from the reader
-	from          wire.Offset          // messages up to this offset are history that the reader may not see
+	seen          wire.Offset          // end of the processed entries; the entries in (sent, seen] were hidden from the reader
+	from          wire.Offset          // messages up to this offset are history that is hidden from the reader
 	granted       wire.Offset          // the log's last offset when access was last granted
 	read          wire.Seq             // the user's read cursor, as last seen by the edge
 	next          uint64               // the number of the first update in the log's [backlog] that it has not received
@@ -106,7 +107,7 @@ type pendingRegistration struct {
 	removed      wire.Offset // an entry that arrived meanwhile has removed the user at this offset; 0: none
 	read         wire.Seq    // the highest read cursor pushed in the meantime
 	rechecked    bool        // a second attempt has been scheduled (see [recheck]); there is at most one
-	willReceived uint64      // when registering again: the number of the last [Will] delivered before
+	willReceived uint64      // when registering again: the number of the last [Will] delivered before this request
 	done         func(Started, error)
 }
 

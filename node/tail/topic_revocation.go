@@ -14,7 +14,7 @@ import (
 // nodes, ahead of all later entries. Second, whenever records may have been lost, a node delivers nothing until the hub
 // has granted the subscription again.
 
-// revokeLocked queues a revocation for each node on which one of the revoked users may subscribe to the topic.
+// revokeLocked queues a revocation for each node on which one of the revoked users might be subscribed to the topic.
 func (h *Hub) revokeLocked(r *state.Revocation) {
 	i := h.mu.interests[r.Log]
 	if i == nil {
@@ -50,7 +50,7 @@ func (l *lockedTail) revoked(log state.LogKey, user wire.UserID) {
 	for _, sub := range slices.Clone(f.ofUser(user)) {
 		switch {
 		case sub.set.user != user:
-		case sub.status == starting: // check again: the hub's pending answer may be from before the revocation, or after a rejoin
+		case sub.status == starting: // register again: the hub's pending answer might be from before the revocation, or from after the user rejoined
 			t.registerLocked(sub)
 		default:
 			t.endLocked(sub, sub.sent)

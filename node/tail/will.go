@@ -13,14 +13,15 @@ import (
 //
 // A will is often sent just after a node has died and leaders have changed, when no edge has connected to the new
 // leader's hub yet. So the hubs of all replicas keep a will for a while, and send it to edges that register (subscribe)
-// for its log during that time. An edge delivers it once to each subscription that already existed.
+// for the conversation's log during that time. An edge delivers the will once to each subscription that existed before
+// the will arrived.
 
 const (
 	// keepWills is how long a hub keeps a will. It is longer than an election plus the time that edges take to
 	// reconnect.
 	keepWills = 15 * time.Second
-	// maxKeptWills and maxKeptBytes limit the wills that a hub keeps. Beyond them the oldest are dropped. Edges that
-	// were connected to the leader have already received those.
+	// maxKeptWills and maxKeptBytes limit the wills that a hub keeps. Beyond either limit, the oldest wills are
+	// dropped. Edges that were connected to the leader have already received the dropped wills.
 	maxKeptWills = 1000
 	maxKeptBytes = 1 << 20
 	// maxRecentWills is how many wills an edge keeps for each log. They are kept for subscriptions that are waiting for
@@ -186,9 +187,9 @@ func (s *Subscription) deliverMissedWills(lastDelivered uint64) {
 }
 
 // deliverTransient delivers a transient message if the subscription's user may see it.
-func (s *Subscription) deliverTransient(one *Transient) {
-	entry := state.Entry{Kind: state.EntryMessage, Message: one.Message}
+func (s *Subscription) deliverTransient(message *Transient) {
+	entry := state.Entry{Kind: state.EntryMessage, Message: message.Message}
 	if entry.For(s.set.user, &state.Policy{}) != nil {
-		s.set.sink.DeliverTransient(one)
+		s.set.sink.DeliverTransient(message)
 	}
 }

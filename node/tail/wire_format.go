@@ -440,8 +440,8 @@ func readRecords(r *bin.Reader, to receiver) error {
 				to.cursorMoved(c)
 			}
 		case recordTransient:
-			if one := readTransient(r, &prevOrigin); r.Err() == nil {
-				to.transient(one)
+			if message := readTransient(r, &prevOrigin); r.Err() == nil {
+				to.transient(message)
 			}
 		case recordRevoke:
 			readRevocation(r, to)
@@ -465,9 +465,9 @@ func readRecords(r *bin.Reader, to receiver) error {
 }
 
 func readTransient(r *bin.Reader, prevOrigin *kernel.Origin) Transient {
-	one := Transient{Log: readLog(r), Origin: readOrigin(r, prevOrigin)}
-	one.Message = readTransientMessage(r)
-	return one
+	message := Transient{Log: readLog(r), Origin: readOrigin(r, prevOrigin)}
+	message.Message = readTransientMessage(r)
+	return message
 }
 
 func readTransientMessage(r *bin.Reader) *state.Message {

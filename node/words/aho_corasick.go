@@ -25,7 +25,7 @@ type word struct {
 	action  Action
 	text    string // as written in the list
 
-	leadingWildcard, trailingWildcard bool // it has a leading or a trailing *, so it also matches when letters precede it, or follow it
+	leadingWildcard, trailingWildcard bool // the word starts or ends with *, so it also matches when letters precede it or follow it, respectively
 }
 
 // size returns the number of letters in the word.

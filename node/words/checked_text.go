@@ -73,15 +73,15 @@ func isMarkdown(contentType string) bool {
 	return strings.HasPrefix(mediaType(contentType), "text/markdown")
 }
 
-// isText reports whether clients of Quorate's native protocol may show a body of this type as it is, even if it is not
-// UTF-8.
+// isText reports whether clients of Quorate's native protocol might show a body of this type unchanged, even if the
+// body is not UTF-8.
 func isText(contentType string) bool {
 	kind := mediaType(contentType)
 	return kind == "" || kind == "application/json" || strings.HasPrefix(kind, "text/")
 }
 
-// isJSON reports whether clients may decode a body as JSON. Clients decode a JSON object whatever its content type is.
-// They decode other JSON values only if the content type is JSON.
+// isJSON reports whether clients might decode a body as JSON. Clients decode a JSON object whatever its content type
+// is. They decode other JSON values only if the content type is JSON.
 func isJSON(contentType string, body []byte) bool {
 	return (bytes.HasPrefix(bytes.TrimSpace(body), []byte("{")) || strings.HasSuffix(mediaType(contentType), "json")) && json.Valid(body) && utf8.Valid(body)
 }
@@ -94,7 +94,8 @@ func (c *Checked) checkText(l *List, markdown bool) {
 }
 
 // checkBinary checks a body that is UTF-8 with control characters. LeanCloud's SDKs show such a body as text, whatever
-// its type. It may be a length-prefixed encoding, so each byte of a word becomes one star and the size stays the same.
+// its type. The body might use a length-prefixed encoding, so its size must not change. Each byte of a replaced word
+// therefore becomes one star.
 func (c *Checked) checkBinary(l *List) {
 	v, hidden := l.search(string(c.Body), 0, false)
 	if c.add(&v); v.Action != Replace {

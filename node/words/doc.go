@@ -1,6 +1,7 @@
 // Package words finds the words of an app's list in user-written text.
 //
-// A [List] is built once, and is then safe for concurrent use. It scans a text in one pass, however many words it has:
+// A [List] is built once, and is then safe for concurrent use. It scans a text in one pass, however many words the list
+// has. The work is divided among these files:
 //
 //   - unicode_folding.go: normalizes text for comparison, so that ＢＡＤ matches bad;
 //   - aho_corasick.go: finds the matches, and whole_words.go checks their word boundaries;
@@ -16,6 +17,6 @@
 //   - A text without a listed word is returned byte for byte.
 //
 // The Aho-Corasick automaton is our own. The two maintained libraries that report overlapping matches took 10 and 40 s
-// to build a list of 50,000 words, some of them Chinese, which this one builds almost at once. They also match bytes,
-// not letters.
+// to build a list of 50,000 words, some of them Chinese. Our automaton builds the same list almost at once. Those
+// libraries also match bytes, not letters.
 package words

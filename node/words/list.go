@@ -110,8 +110,8 @@ type byteRange struct{ from, to int }
 // Check checks a plain text.
 func (l *List) Check(text string) Verdict { return l.check(text, 0, false) }
 
-// check checks text[from:], and never changes text[:from]. A word may begin before that offset and end after it once
-// the markup is rendered. Only the part after the offset is then replaced.
+// check checks text[from:], and never changes text[:from]. Once the markup is rendered, a listed word might begin
+// before the offset from and end after it. Only the part of the word after that offset is then replaced.
 func (l *List) check(text string, from int, markdown bool) Verdict {
 	v, hidden := l.search(text, from, markdown)
 	if v.Action != Replace {

@@ -10,7 +10,7 @@ import (
 
 // To find listed words in Markdown, this file approximates how a client would display the text. It does not parse
 // Markdown, because renderers differ, and because a streamed message is checked before its markup is closed. Instead,
-// anything that may be markup is dropped, in linear time.
+// anything that might be markup is dropped, in linear time.
 
 const escapable = "!\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~"
 

@@ -13,7 +13,7 @@ const rightToLeftOverride, popDirection = '\u202e', '\u202c'
 type glyph struct {
 	byteRange
 	r            rune
-	afterDropped bool // markup or a control character was dropped before it; some clients display those, so a word may start here
+	afterDropped bool // markup or a control character was dropped before this glyph; some clients display the dropped text, so a word might start here
 }
 
 // rendering is a text as a client shows it.
@@ -26,7 +26,7 @@ func (v *rendering) add(r rune, p byteRange) {
 	v.glyphs, v.afterDropped = append(v.glyphs, glyph{p, r, v.afterDropped}), false
 }
 
-// renderings returns the ways in which clients may display a text, other than literally.
+// renderings returns the ways in which clients might display a text, other than literally.
 func renderings(text string, markdown bool) (all [][]glyph) {
 	if markdown && (strings.ContainsAny(text, "\\&*_~`[]<\t") || strings.Contains(text, "  ")) {
 		all = append(all, displayed(renderMarkdown(text, false)))
@@ -70,7 +70,7 @@ func displayed(glyphs []glyph) []glyph {
 	return v.glyphs
 }
 
-// findRendered calls found for each match in a rendering, with its range in the source.
+// findRendered calls onMatch for each match in a rendering, with the match's range in the source text.
 func (l *List) findRendered(glyphs []glyph, onMatch func(*word, byteRange)) {
 	text, index := make([]byte, 0, len(glyphs)), make([]int32, 0, len(glyphs)) // index maps each byte to its glyph
 	for i, g := range glyphs {

@@ -2,9 +2,9 @@ package words
 
 import "unicode"
 
-// Settled takes a text to which more may be appended, and returns the length in bytes of the prefix that can be checked
-// now. Whatever is appended later, checking that prefix and the rest separately finds the same words as checking the
-// whole.
+// Settled takes a text that might still grow, and returns the length in bytes of the prefix that can be checked now.
+// Whatever is appended later, checking that prefix and the rest separately finds the same words as checking the whole
+// text.
 func (l *List) Settled(text string) int {
 	letters := appendLetters(nil, text)
 	stable := len(letters)
@@ -29,8 +29,8 @@ func (l *List) Settled(text string) int {
 	return 0
 }
 
-// isFinal reports whether r is unaffected by the next character, which can neither add an accent to r nor continue r's
-// word.
+// isFinal reports whether r is unaffected by whatever character follows it. That is the case if no character can add an
+// accent to r or continue r's word.
 func isFinal(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) || isIdeograph(r) }
 
 // RefusesPrefix reports whether an unfinished text is certain to be refused, whatever character follows.

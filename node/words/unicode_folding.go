@@ -116,9 +116,10 @@ func fold(text string) string {
 	return norm.NFC.String(dropCapitalAccents(text))
 }
 
-// dropCapitalAccents takes decomposed text, and removes the accents whose presence depends on case. Greek capitals are
-// written without the acute accent, and the dot of Turkish "İ" is part of "i". It also converts Cherokee to upper case,
-// as Unicode's case folding does, because cases.Fold swaps the two Cherokee cases instead.
+// dropCapitalAccents takes decomposed text, and removes two accents whose presence depends on case: the Greek acute
+// accent, which capitals are written without, and the dot of Turkish "İ", which is already part of "i". The function
+// also converts Cherokee to upper case, as Unicode's case folding does. That is needed because cases.Fold swaps the two
+// Cherokee cases instead.
 func dropCapitalAccents(text string) string {
 	var base rune
 	return strings.Map(func(r rune) rune {
