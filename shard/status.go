@@ -36,7 +36,7 @@ type Status struct {
 type Metrics struct {
 	Entries      uint64 // proposed
 	Commands     uint64 // in those entries
-	Refused      uint64 // commands refused because the queue, or one conversation's or user's share, was full
+	Refused      uint64 // commands refused because the queue was full, or because one conversation or user had used up its share of the queue
 	Uncertain    uint64 // entries whose outcome is unknown
 	Snapshots    uint64
 	Restarts     uint64        // Raft restarts caused by a stuck leadership transfer
@@ -106,7 +106,8 @@ func (r *Replica) Metrics() Metrics {
 func (r *Replica) Applied() uint64 { return r.progress.applied.Load() }
 
 // Backlog estimates how many bytes of the Raft log are committed but not yet applied. A large backlog throttles log
-// writes. So uncommitted entries are not included, because they may need such a write in order to commit.
+// writes. Uncommitted entries are left out, because they might need a log write in order to commit. If they were
+// counted, they could block that write.
 func (r *Replica) Backlog() int64 {
 	commit, applied := r.group.raft().CommitIndex(), r.Applied()
 	if commit <= applied {

@@ -1,8 +1,8 @@
 // Package textfile decodes the text files that users save.
 //
 // Windows editors and shells often write a byte-order mark, or UTF-16. The parsers for configurations, JSON and
-// certificates expect neither. Some reject such a text with an unclear error, and the PEM decoder silently skips the
-// first block. [Decode] converts the text to plain UTF-8 first.
+// certificates expect neither. Some parsers reject such a text with an unclear error, and the PEM decoder silently
+// skips the first block. [Decode] converts the text to plain UTF-8 before it is parsed.
 package textfile
 
 import (

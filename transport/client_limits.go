@@ -34,8 +34,8 @@ type EdgeOptions struct {
 	// time, reads fail with a deadline error. Default 10s.
 	SignInTimeout time.Duration
 
-	// HelloBytes bounds each frame before sign-in, and SignInBytes bounds their total size. Beyond either, reads fail
-	// with ErrFrameTooLarge. The defaults are wire.MaxHelloBytes and 16 KiB.
+	// HelloBytes bounds each frame before sign-in, and SignInBytes bounds the total size of those frames. If either
+	// limit is exceeded, reads fail with ErrFrameTooLarge. The defaults are wire.MaxHelloBytes and 16 KiB.
 	HelloBytes, SignInBytes int
 
 	// FrameBytes bounds each frame after sign-in. Default wire.MaxFrameBytes.

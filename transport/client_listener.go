@@ -32,8 +32,8 @@ type ClientConn interface {
 	Continue(f func())
 }
 
-// Edge accepts client connections on all transports. It counts them, limits their resource use before sign-in, and
-// passes each to one serve function.
+// Edge accepts client connections on all transports. It counts the connections, limits their resource use before
+// sign-in, and passes each connection to the serve function that was given to [NewEdge].
 type Edge struct {
 	serve         func(ClientConn)
 	opts          EdgeOptions
@@ -249,7 +249,7 @@ type clientConn struct {
 	kind              string
 	edge              *Edge
 	number            uint64
-	slot              *pendingSlot // its share of the limit on pending connections; nil after sign-in; owned by the serving goroutine
+	slot              *pendingSlot // the connection's share of the limit on pending connections; nil after sign-in; owned by the serving goroutine
 	signInDeadline    time.Time
 	bytesBeforeSignIn int    // bytes read before the sign-in
 	next              func() // set by Continue; owned by the serving goroutine

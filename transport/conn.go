@@ -9,9 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Conn carries whole frames both ways between two processes. One goroutine
-// reads and one writes; everything but ReadFrame and WriteFrames may be called
-// from any goroutine at any time.
+// Conn carries whole frames both ways between two processes. Only one goroutine may call ReadFrame, and only one may
+// call WriteFrames. All other methods are safe to call from any goroutine at any time.
 type Conn interface {
 	// ReadFrame returns the next frame, which has at least one byte and is valid until the next call. After any error,
 	// including a timeout, the connection cannot be read again.
@@ -25,9 +24,9 @@ type Conn interface {
 	//   - any other error if the connection was lost.
 	ReadFrame() ([]byte, error)
 
-	// WriteFrames sends the frames, in order, in one write. If the peer is not reading, it blocks until the write
-	// deadline. It does not retain the frames. After an error, some frames may have been sent, and the connection
-	// cannot be written again.
+	// WriteFrames sends the frames, in order, in one write. If the peer is not reading, WriteFrames blocks until the
+	// write deadline. It does not retain the frames. After an error, some frames might have been sent, and the
+	// connection cannot be written again.
 	WriteFrames(frames [][]byte) error
 
 	// SetReadDeadline sets the deadline for current and future ReadFrame calls. The zero time means no deadline.
@@ -43,8 +42,8 @@ type Conn interface {
 	// RemoteAddr returns the peer's address, for logs and per-address limits.
 	RemoteAddr() string
 
-	// Close flushes pending writes, sends the code and reason to the peer, and closes the connection. Blocked reads and
-	// writes return. It takes at most CloseLinger. Only the first call has an effect.
+	// Close flushes pending writes, sends the code and reason to the peer, and closes the connection. It unblocks any
+	// read or write in progress. Close takes at most CloseLinger. Only the first call has an effect.
 	Close(code CloseCode, reason string) error
 }
 

@@ -9,8 +9,8 @@
 //   - For tests and the simulator: in-memory queues ([Pipe], [Network]). They block only on channels and timers, so
 //     they work in virtual time.
 //
-// Nodes use TCP because QUIC measured as more expensive per command. Package transport/mux depends only on [Conn], so
-// that choice is confined to node_conn.go.
+// Nodes use TCP because, in measurements, QUIC cost more per command. Package transport/mux depends only on [Conn], so
+// the choice of TCP is confined to node_conn.go.
 //
 // On every byte stream, a frame is its length as a uvarint, followed by its bytes:
 //
@@ -30,7 +30,8 @@
 // frames at once.
 //
 // An idle client connection holds no pooled read buffer. On QUIC it waits in a one-byte Peek, and on WebSocket it waits
-// with the library's own 512-byte buffer. It takes a buffer from the pool when data arrives. Each idle connection does
-// hold a goroutine. An event poller would save those 4 KB per connection, which may be worthwhile beyond 50,000 idle
-// connections. These trade-offs would also change if package net gained kernel TLS or io_uring.
+// with the WebSocket library's own 512-byte buffer. The connection takes a buffer from the pool when data arrives. Each
+// idle connection does hold a goroutine, which costs 4 KB. An event poller would save that memory, which might be
+// worthwhile beyond 50,000 idle connections. These trade-offs would also change if package net gained kernel TLS or
+// io_uring.
 package transport

@@ -29,8 +29,8 @@ const (
 // errBoundary is returned by a source at the end of a WebSocket message. A frame must not span this boundary.
 var errBoundary = errors.New("transport: end of message")
 
-// errEndRecord reports a frame length of 0 on a connection between nodes. There, a 0 starts the end record, which
-// carries the peer's close code and reason; see [tlsConn].
+// errEndRecord reports a frame length of 0 on a connection between nodes. On such a connection, a 0 starts the end
+// record, which carries the peer's close code and reason; see [tlsConn].
 var errEndRecord = errors.New("transport: end record")
 
 // source is a stream of bytes that frames are read from.
@@ -72,8 +72,8 @@ func (f *frameReader) next() ([]byte, error) {
 	return nil, f.err
 }
 
-// parse removes and returns the next frame in the buffer. If the frame is incomplete, parse returns no frame. The
-// result need is then the number of unread bytes that the buffer must hold before parsing can continue.
+// parse removes and returns the next frame in the buffer. If the frame is incomplete, parse returns no frame. In that
+// case, its first result (need) is the number of unread bytes that the buffer must hold before parsing can continue.
 func (f *frameReader) parse() (need int, frame []byte, err error) {
 	unread := f.buf[f.r:f.w]
 	length, n := binary.Uvarint(unread)
@@ -144,7 +144,8 @@ func (f *frameReader) compactOrGrow(need int) {
 	f.buf, f.r, f.w = into, 0, unread
 }
 
-// release returns the buffer to the pool, unless it has grown and is within keepBytes.
+// release gives up the buffer. The exception is a buffer that has grown beyond the pooled size but not beyond
+// keepBytes: the reader keeps such a buffer until a read fails.
 func (f *frameReader) release() {
 	f.r, f.w = 0, 0
 	if f.err == nil && len(f.buf) > pooledBufferBytes && len(f.buf) <= f.keepBytes {
@@ -187,8 +188,8 @@ func writeBatch(frames [][]byte, write func([]byte) error) error {
 	return write(buf)
 }
 
-// Putting a buffer back must not allocate. A goroutine that allocates during a garbage collection must first do 64 KiB
-// of mark assist work, which is wasted on a connection that is about to go idle.
+// Putting a buffer back into one of these pools must not allocate. A goroutine that allocates during a garbage
+// collection must first do 64 KiB of mark assist work, which is wasted on a connection that is about to go idle.
 //
 //nolint:gochecknoglobals // shared by all connections of the process, which is their point
 var (

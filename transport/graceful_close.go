@@ -9,9 +9,9 @@ import (
 	"time"
 )
 
-// closeState implements a graceful close that does not lose the last data sent. Close sends the close code, shuts down
-// the write side, and then reads until the peer has done the same. Closing a socket with unread bytes would make the
-// kernel discard the outgoing data too.
+// closeState implements a graceful close that does not lose the last data sent. Close sends the close code and shuts
+// down the write side. It then drains the socket: it reads until the peer has shut down its own write side. Draining is
+// needed because closing a socket with unread bytes would make the kernel discard the outgoing data too.
 //
 // Only the holder of readLock reads the socket. The connection's reading goroutine holds the lock during each read.
 // Close acquires it to drain the socket.
@@ -22,8 +22,8 @@ type closeState struct {
 	readLock  timedMutex                 // held while reading the socket
 }
 
-// timedMutex is a mutex whose acquisition can time out. It allocates a channel only while a goroutine waits, because
-// every connection has one and contention is rare.
+// timedMutex is a mutex whose acquisition can time out. Every connection has a timedMutex, and contention is rare. So
+// the mutex allocates its channel only when a goroutine has to wait.
 type timedMutex struct {
 	mu    sync.Mutex
 	taken bool
@@ -92,7 +92,7 @@ func (e *closeState) read(p []byte, readSocket func([]byte) (int, error)) (int, 
 }
 
 // drain discards input until the socket ends or the deadline passes. The caller must have set the same deadline on the
-// socket. It never releases readLock.
+// socket. drain acquires readLock, and never releases it.
 func (e *closeState) drain(until time.Time, readSocket func([]byte) (int, error)) {
 	timer := time.NewTimer(time.Until(until))
 	defer timer.Stop()

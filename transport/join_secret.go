@@ -15,7 +15,8 @@ import (
 
 // JoinSecret authenticates both ends of a join request with a shared secret. Each end derives the same key pair from
 // the secret, and accepts only that key in mutual TLS 1.3. The secret is never sent, and a handshake cannot be relayed
-// or replayed. The secret must be random, because the public key allows offline guessing.
+// or replayed. The secret must be random, because anyone who sees the public key can test guesses of the secret against
+// that key offline.
 type JoinSecret struct {
 	config *tls.Config // used by both ends; ServerName selects among a node's secrets
 }

@@ -132,8 +132,8 @@ func parseKey(block *pem.Block) (crypto.Signer, error) {
 	}
 }
 
-// ParseAuthorities parses one or more PEM CA certificates. It skips those that it cannot parse, since a long list such
-// as the system's may contain some.
+// ParseAuthorities parses one or more PEM CA certificates. It skips the certificates that it cannot parse, because a
+// long list, such as the operating system's, might contain some of those.
 func ParseAuthorities(text []byte) ([]*x509.Certificate, error) {
 	blocks, err := readPEM(text)
 	if err != nil {

@@ -19,9 +19,10 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// The WebSocket subprotocols that current clients of LeanMessage, LeanCloud's chat protocol, use. The base64 variants
-// use text messages, for clients without binary support. If the name ends in 1, the client receives the messages that
-// it missed while offline. If it ends in 3, the client receives only their count.
+// The WebSocket subprotocols of LeanMessage, LeanCloud's chat protocol. Current clients use these four. The base64
+// variants use text messages, for clients without binary support. If the subprotocol's name ends in 1, the client
+// receives the messages that it missed while offline. If the name ends in 3, the client receives only the number of
+// missed messages.
 const (
 	LeanProtobuf1 = "lc.protobuf2.1"
 	LeanProtobuf3 = "lc.protobuf2.3"
@@ -48,8 +49,9 @@ func LeanWantsMissed(subprotocol string) bool { return strings.HasSuffix(subprot
 
 // Size limits of a decoded client message. LeanHelloBytes applies before sign-in, and LeanCommandBytes after it.
 //
-// LeanCommandBytes fits the largest message text that any app can allow, plus the rest of the command. An app's own
-// lower limit is checked later, so that the client gets an error response instead of a closed socket.
+// LeanCommandBytes fits the largest message text that any app can allow, plus the rest of the command. If an app sets a
+// lower limit, that limit is checked after the message has been read. That way the client gets an error response
+// instead of a closed socket.
 const (
 	LeanCommandBytes = 48 << 10
 	LeanHelloBytes   = 5 << 10
@@ -100,8 +102,8 @@ type LeanSocket struct {
 
 	write         sync.Mutex                    // held while writing to the socket
 	writeDeadline atomic.Int64                  // the write deadline in Unix nanoseconds; 0: none
-	pong          atomic.Pointer[[]byte]        // pending pong; the holder of the write lock sends it
-	ping          atomic.Bool                   // a ping is pending; sent the same way
+	pong          atomic.Pointer[[]byte]        // a pending pong; whichever goroutine holds the write lock sends it
+	ping          atomic.Bool                   // a ping is pending; whichever goroutine holds the write lock sends it
 	alive         atomic.Pointer[chan struct{}] // if not nil, closed when anything arrives from the client
 }
 
@@ -171,8 +173,8 @@ func (s *LeanSocket) ReadMessage() ([]byte, error) {
 }
 
 // readMessage reads a whole message into s.lastMessage, and returns errBoundary to signal success. It reports an
-// invalid message through s.protocolErr and not as a read error. After a read error Close would not drain the socket,
-// and the client might not receive the close reason.
+// invalid message through s.protocolErr and not as a read error. The reason is that Close does not drain the socket
+// after a read error. Without draining, the client might not receive the close reason.
 func (s *LeanSocket) readMessage([]byte) (int, error) {
 	kind, msg, err := s.raw.NextReader()
 	if err != nil {
@@ -365,8 +367,8 @@ func (s *LeanSocket) answerPing(data string) error {
 	return nil // when the pong cannot be written, the next read fails too
 }
 
-// unlockWrite sends any pending pong and ping, and releases the write lock. It checks again after unlocking, so that a
-// frame queued in the meantime is not left unsent.
+// unlockWrite sends any pending pong and ping, and releases the write lock. After unlocking, it checks again for a
+// pending pong or ping, so that one that was queued in the meantime is not left unsent.
 func (s *LeanSocket) unlockWrite() {
 	for {
 		if frame := s.pong.Swap(nil); frame != nil {
@@ -433,8 +435,8 @@ func WantsLean(r *http.Request) bool {
 }
 
 // leanSubprotocol chooses the subprotocol. If the client offers none, the default is LeanProtobuf3. The second result
-// is true if the client made its offer in a header and not in the URL. The response must then name the chosen
-// subprotocol.
+// (echo) is true if the client made its offer in a header and not in the URL. In that case the response must name the
+// chosen subprotocol.
 func leanSubprotocol(r *http.Request) (chosen string, echo bool, err error) {
 	offered := websocket.Subprotocols(r)
 	if len(offered) == 0 {

@@ -31,9 +31,9 @@ type Credentials struct {
 	}
 }
 
-// NewCredentials returns the credentials of the node whose certificate is in pair. The optional function allow is
-// called for each peer certificate that has passed all other checks. It may reject the certificate, for example by a
-// deny list, and must not block.
+// NewCredentials returns the credentials of the node whose certificate is in pair. The parameter allow is an optional
+// function that is called for each peer certificate that has passed all other checks. That function can reject the
+// certificate, for example because it is on a deny list. The function must not block.
 func NewCredentials(pool *x509.CertPool, pair *KeyPair, wall clock.Wall, allow func(*x509.Certificate, Identity) error) (*Credentials, error) {
 	id, err := identityOf(pair.Leaf)
 	if err != nil {
@@ -58,7 +58,8 @@ func (c *Credentials) Identity() Identity {
 // Trust replaces the trusted CAs. Open connections are not affected.
 func (c *Credentials) Trust(pool *x509.CertPool) { c.pool.Store(pool) }
 
-// Renew replaces the certificate with one for the same node and cluster. Only new connections use it.
+// Renew replaces the node's certificate with a new one for the same node and cluster. Only new connections use the new
+// certificate.
 func (c *Credentials) Renew(pair *KeyPair) error {
 	id, err := identityOf(pair.Leaf)
 	if err != nil {
@@ -133,8 +134,9 @@ func (c *Credentials) verify(state tls.ConnectionState, wantNode wire.NodeID) er
 	return nil
 }
 
-// explain adds detail to a verification error. It names the other cluster if the certificate belongs to one. If the
-// certificate has only expired, it names the node, since the CA's signature still proves the identity.
+// explain adds detail to a verification error. If the certificate belongs to another cluster, the error names that
+// cluster. If the certificate's only fault is that it has expired, the error names the node, since the CA's signature
+// still proves the node's identity.
 func (c *Credentials) explain(chain []*x509.Certificate, err error) error {
 	leaf := chain[0]
 	id, identityErr := identityOf(leaf)

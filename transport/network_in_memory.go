@@ -116,8 +116,9 @@ func (d *MemoryDialer) Dial(ctx context.Context, _ wire.NodeID, addr string) (Co
 	return d.network.Dial(ctx, d.from, addr)
 }
 
-// Cut simulates a pulled cable in one direction, until Heal. Data sent from one address to the other is held back, and
-// neither side gets an error. Data still flows in the other direction, but dials fail in both.
+// Cut simulates a pulled cable in one direction, until Heal. Data that the address from sends to the address to is held
+// back, and neither side gets an error. Data still flows in the opposite direction. New dials between the two addresses
+// fail in both directions.
 func (n *Network) Cut(from, to string) { n.setCut(from, to, true) }
 
 // Heal undoes Cut, and delivers the data that was held back.

@@ -183,7 +183,8 @@ func copyBatch(frames [][]byte) (batch, error) {
 	return b, nil
 }
 
-// put queues the batch. If the queue is full, it queues nothing, and returns the time until which the writer may wait.
+// put queues the batch. If the queue is full, put queues nothing, and returns the writer's deadline as the time until
+// which to wait.
 func (h *half) put(b batch, now time.Time) (wait time.Time, done bool, err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -27,12 +27,12 @@ const (
 	quicKeepAlive = 10 * time.Second
 
 	// quicConnIDBytes is the length of connection ids. A restarted node answers the packets of its old connections with
-	// a stateless reset, but only if a packet is longer than 42 bytes. Ids of this length make every client packet that
-	// carries a frame long enough.
+	// a stateless reset, but only if a packet is longer than 42 bytes. With ids of this length, every client packet
+	// that carries a frame is longer than that.
 	quicConnIDBytes = 18
 
-	// The node's receive windows. They start at two frames of the largest size, and grow only after the client has
-	// signed in.
+	// The node's receive windows. Initially a window holds two frames of the largest size. The windows grow only after
+	// the client has signed in.
 	serverStreamWindow    = 32 << 10
 	serverStreamWindowMax = 256 << 10
 	serverConnWindow      = 32 << 10
@@ -50,8 +50,9 @@ const (
 //
 // QUIC costs more CPU time and memory than WebSocket. Each packet passes through three goroutines of quic-go, and
 // acknowledgements are handled in user space. Nearly all the memory of an idle session is inside quic-go and
-// crypto/tls. If a reply takes over 25 ms, quic-go first sends a separate acknowledgement packet, and it has no setting
-// for that delay. The socket options for batching, ECN, GSO and MTU discovery make no measurable difference.
+// crypto/tls. If a reply takes over 25 ms, quic-go first sends a separate acknowledgement packet, and quic-go has no
+// setting for that delay. The socket options for batching, ECN, GSO and MTU discovery make no measurable difference to
+// these costs.
 type quicConn struct {
 	raw        QUICSession
 	stream     QUICStream
@@ -110,8 +111,8 @@ func (c *quicConn) readEnd() error {
 	}
 }
 
-// finish closes the write side of the stream, after any write in progress. It reports whether it succeeded before the
-// deadline.
+// finish waits for any write in progress, and then closes the write side of the stream. It reports whether it closed
+// the write side before the deadline.
 func (c *quicConn) finish(until time.Time) bool {
 	timer := time.NewTimer(time.Until(until))
 	defer timer.Stop()
@@ -191,8 +192,8 @@ func slotOf(raw *quic.Conn) *pendingSlot {
 // tlsConf with [ServerTLS].
 //
 // A restarted node sends stateless resets, so that clients notice that their connections are gone. The key for those
-// resets is derived from the private key in the parameter identity, and from the node id. The node id is included
-// because nodes may share a certificate, and must not be able to reset each other's connections.
+// resets is derived from the node id and from the private key of the key pair identity. The node id is included because
+// several nodes might share one key pair, and they must not be able to reset each other's connections.
 func (e *Edge) ListenQUIC(socket net.PacketConn, tlsConf *tls.Config, identity *KeyPair, node wire.NodeID) error {
 	reset, tokens, err := quicSecrets(identity, node)
 	if err != nil {

@@ -35,8 +35,8 @@ func (p *deadlineHandler) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	_ = deadlines.SetWriteDeadline(time.Now().Add(responseTimeout)) // for the server's final flush
 }
 
-// deadlineBody clears the read deadline at the end of the body. After that, net/http reads only to detect a disconnect,
-// and a timeout of that read would cancel the request.
+// deadlineBody is a request body that clears the read deadline when the body has been read to its end. From then on,
+// net/http reads the connection only to detect a disconnect. If that read timed out, net/http would cancel the request.
 type deadlineBody struct {
 	io.ReadCloser
 

@@ -23,13 +23,15 @@ import (
 const Subprotocol = "quorate.v1"
 
 const (
-	// wsReadBuffer is small because every server-side WebSocket holds one, even when idle. Larger reads bypass it.
+	// wsReadBuffer is the size of a WebSocket's read buffer. It is small because every server-side WebSocket holds such
+	// a buffer, even when idle. Reads that are larger than the buffer bypass it.
 	wsReadBuffer = 512
 
 	// wsWriteBuffer is the size of the pooled buffer for outgoing frame headers.
 	wsWriteBuffer = 1 << 10
 
-	// pongGap is the minimum time between two pongs. Pings that arrive sooner are ignored.
+	// pongGap is the minimum time between two pongs. A ping that arrives within this time after the last pong gets no
+	// pong.
 	pongGap = 250 * time.Millisecond
 
 	// pongWait is the write timeout of a pong. It is as long as the write timeout for a client's other messages,
@@ -299,7 +301,8 @@ func (h *wsHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	conn := newWSConn(raw, 0)
 	conn.remote = r.RemoteAddr
-	// Use a new goroutine. This one holds net/http's memory for the request, which the connection no longer needs.
+	// Serve the connection in a new goroutine. The current goroutine holds net/http's memory for the request, and the
+	// connection no longer needs that memory.
 	if h.edge.start(func() { h.edge.run(conn, "websocket", slot) }) != nil {
 		slot.release()
 		_ = raw.Close()

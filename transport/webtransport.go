@@ -22,17 +22,18 @@ const (
 	http3UniStreams = 4
 )
 
-// WebTransportServer implements HTTP/3 for an [Edge]. The node supplies the implementation, so that programs that
-// import the Go client, and with it this package, do not depend on an HTTP/3 library.
+// WebTransportServer implements HTTP/3 for an [Edge]. The node supplies the implementation, so that this package does
+// not depend on an HTTP/3 library. The Go client imports this package, so every program that uses the Go client would
+// otherwise depend on that library too.
 type WebTransportServer interface {
-	// Serve serves a connection until it has ended. It calls the function accept with each WebTransport session and
-	// that session's first bidirectional stream. That function does not block.
+	// Serve serves a connection until the connection has ended. For each WebTransport session, Serve calls accept with
+	// the session and its first bidirectional stream. The accept function does not block.
 	Serve(raw *quic.Conn, accept func(QUICSession, QUICStream)) error
 }
 
 // QUICSession is a QUIC connection, or a WebTransport session that behaves like one. After the peer has closed the
-// session, the cause of its context must be a [*quic.ApplicationError] that carries a [CloseCode]. Its stream must
-// return the same kind of error.
+// session, the cause of the session's context must be a [*quic.ApplicationError] that carries a [CloseCode]. The
+// session's stream must return the same kind of error.
 type QUICSession interface {
 	Context() context.Context
 	RemoteAddr() net.Addr
@@ -63,9 +64,9 @@ func isHTTP3(raw *quic.Conn) bool {
 }
 
 // refuseDatagrams closes a connection that sends a datagram before sign-in. quic-go queues up to 128 datagrams, which
-// do not count against the receive window. That is too much memory for an unauthenticated client. After sign-in it is
-// acceptable, because it is less than the receive window of a signed-in client. The HTTP/3 server does not reliably
-// empty the queue: it reads datagrams only if the client's settings enable them.
+// do not count against the receive window. The HTTP/3 server does not reliably empty that queue, because it reads
+// datagrams only if the client's settings enable them. A full queue is too much memory for an unauthenticated client.
+// After sign-in the queue is acceptable, because it is smaller than the receive window of a signed-in client.
 func (e *Edge) refuseDatagrams(ctx context.Context, raw *quic.Conn) {
 	ctx, cancel := context.WithCancel(ctx)
 	slotOf(raw).onSignIn = cancel
@@ -77,12 +78,13 @@ func (e *Edge) refuseDatagrams(ctx context.Context, raw *quic.Conn) {
 	})
 }
 
-// sessionSlot returns the [pendingSlot] for a WebTransport session. The QUIC connection already holds a slot in the
-// limit on connections that have not signed in. Signing in on the session releases that slot, but a failed session does
-// not. The connection outlives a failed session, and must stay counted until it ends.
+// sessionSlot returns the [pendingSlot] for a WebTransport session. The parameter conn is the slot that the session's
+// QUIC connection already holds in the limit on connections that have not signed in. A sign-in on the session releases
+// the connection's slot. If the session ends without a sign-in, the connection keeps its slot, because the connection
+// outlives the session and must stay counted until it ends.
 func sessionSlot(conn *pendingSlot) *pendingSlot {
 	slot := &pendingSlot{onSignIn: conn.signIn}
-	slot.released.Store(true) // it does not count against the limit itself
+	slot.released.Store(true) // the session's own slot does not count against the limit
 	return slot
 }
 

@@ -1,7 +1,7 @@
 package wire
 
-// EndReason says why a login or a session has ended. A login is a device's sign-in, and a session is one of its
-// connections. The numbers are stored and are part of the protocol, so add new ones at the end.
+// EndReason says why a login or a session has ended. A login is a device's sign-in, and a session is one connection of
+// that device. The numeric values are stored and are part of the protocol, so add new reasons at the end.
 type EndReason uint8
 
 // The reasons. A client signs in again automatically only after EndTokenExpired, with a new access token.

@@ -68,12 +68,13 @@ type Error struct {
 	Leader NodeID // the node to retry on, for CodeNotLeader; empty if unknown
 	Err    error  // the cause; it is not sent over the connection
 
-	// RetryAfter is set with CodeLimit if the same request may succeed after this time, and with
-	// CodeUnavailable if the cluster is overloaded.
+	// RetryAfter is how long to wait before a retry. With CodeLimit, it is set if the same request might succeed after
+	// that time. With CodeUnavailable, it is set if the cluster is overloaded.
 	RetryAfter time.Duration
-	// Ended says why a session was closed or a sign-in refused, if its login or token has ended.
+	// Ended is set if a session was closed or a sign-in was refused because the login or the access token has ended. It
+	// says why the login or token ended.
 	Ended EndReason
-	// Ban is set if a session was closed or a sign-in refused because the app has banned the user.
+	// Ban is set if a session was closed or a sign-in was refused because the app has banned the user.
 	Ban *Ban
 }
 

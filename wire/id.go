@@ -76,8 +76,9 @@ type Slot uint16
 // Slots is how many slots there are.
 const Slots = 1 << 16
 
-// SlotOf returns the slot of a conversation or a user, whose ID is root. The slot is the upper 16 bits of the xxHash64
-// of app, a zero byte and root. The function must never change, because stored keys begin with its result.
+// SlotOf returns the slot of a conversation or a user. The parameter root is the ID of that conversation or user. The
+// slot is the upper 16 bits of the xxHash64 of app, a zero byte and root. The function must never change, because
+// stored keys begin with its result.
 func SlotOf(app AppID, root string) Slot {
 	var d xxhash.Digest
 	d.Reset()
@@ -100,8 +101,8 @@ func (r SlotRange) Len() int { return int(r.Last) - int(r.First) + 1 }
 
 func (r SlotRange) String() string { return fmt.Sprintf("%d-%d", r.First, r.Last) }
 
-// NewConversationID returns an ID of 24 hex digits. They encode 4 bytes of Unix seconds, 2 reserved bytes, and the low
-// 6 bytes of the parameter bits. The reserved bytes are meant for future use, and are always 0.
+// NewConversationID returns an ID of 24 hex digits. The digits encode 4 bytes of Unix seconds, 2 reserved bytes, and
+// the low 6 bytes of the last argument (bits). The reserved bytes are meant for future use, and are always 0.
 func NewConversationID(unixSeconds int64, bits uint64) ConversationID {
 	var b [12]byte
 	binary.BigEndian.PutUint32(b[:], uint32(unixSeconds))

@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 )
 
-// The message types that the SDKs of LeanMessage, LeanCloud's chat service, define.
+// The message types that are defined by the SDKs of LeanMessage, LeanCloud's chat service.
 const (
 	TypeText     = -1
 	TypeImage    = -2
@@ -80,9 +80,11 @@ func TextOf(contentType string, body []byte) (string, bool) {
 	return string(body), true
 }
 
-// ForPrograms splits a message's body into the fields that JSON APIs expose. A UTF-8 body is returned in the result
-// text. If it is a [Typed] message, it is also returned in the result typed. Any other body is returned in the result
-// binary.
+// ForPrograms splits a message's body into the fields that JSON APIs expose. Its results are:
+//
+//   - text: the body, if it is UTF-8;
+//   - typed: the body again, if it is also a [Typed] message with a plain content type (see [IsPlain]);
+//   - binary: the body, if it is not UTF-8.
 func ForPrograms(contentType string, body []byte) (text string, typed json.RawMessage, binary []byte) {
 	if !utf8.Valid(body) {
 		return "", nil, body
@@ -93,8 +95,9 @@ func ForPrograms(contentType string, body []byte) (text string, typed json.RawMe
 	return string(body), typed, nil
 }
 
-// ReadableText returns the text that a message's readers see. For a [Typed] body, that is its Text field. For any other
-// UTF-8 body, it is the body itself. It is empty for an attachment without text, and for a binary body.
+// ReadableText returns the text that a message's readers see. For a [Typed] body, the result is the Text field. For any
+// other UTF-8 body, the result is the body itself. The result is empty for an attachment without text, and for a binary
+// body.
 func ReadableText(contentType string, body []byte) string {
 	text, typed, _ := ForPrograms(contentType, body)
 	if t, ok := ParseTyped(typed); ok {

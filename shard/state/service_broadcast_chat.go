@@ -8,14 +8,15 @@ import (
 // A broadcast is a message from the app to all of its users. Quorate's own protocol shows all broadcasts as one chat.
 //
 // Every user counts as a member of that conversation, the [BroadcastLog], without a member row. A user's cursors are
-// stored there like a member's, once they first move. So a broadcast writes one message, whatever the number of users.
-// Package chat adds the conversation to every chat list, and always reads its state from the conversation itself.
+// stored in the BroadcastLog like a member's, but only after the cursors have first moved. So a broadcast writes one
+// message, whatever the number of users. Package chat adds the conversation to every chat list, and always reads the
+// chat's state from the conversation itself.
 //
 // Each broadcast names a service (an official account of the app) as its source. LeanCloud's SDKs show each service's
-// broadcasts separately, so they also need a cursor for each service: see [PlaceBroadcasts].
+// broadcasts separately, so those SDKs also need a cursor for each service: see [PlaceBroadcasts].
 
-// announcementsLevel is the format level from which the BroadcastLog stores users' cursors, and the messages of
-// services count their readers (see [Reach]).
+// announcementsLevel is the format level from which the BroadcastLog stores users' cursors. From the same level, the
+// readers of each service message are counted (see [Reach]).
 const announcementsLevel = 22
 
 func (c *conversation) isBroadcasts() bool { return c.info.Policy.Preset == PresetBroadcast }
@@ -26,7 +27,8 @@ func broadcastReader(user wire.UserID) Member {
 	return Member{User: user, Role: RoleMember, More: &MemberMore{Dismissed: true}}
 }
 
-// isBroadcastChat reports whether c is the BroadcastLog, and the command's format level shows it as a chat.
+// isBroadcastChat reports whether c is the BroadcastLog, and the command's format level is high enough to treat the
+// BroadcastLog as a chat.
 func (t *txn) isBroadcastChat(c *conversation) bool {
 	return c.live(t.Stamp) == kernel.None && c.isBroadcasts() && t.AtLevel(announcementsLevel)
 }
@@ -41,8 +43,8 @@ func unreadBroadcasts(r kernel.Reader, c *conversation, m *Member, read wire.Seq
 	last := c.head.seq
 	if after := max(read, c.head.floorSeq, last-min(last, maxAnnouncements)); after < last {
 		now := r.Now()
-		scanMessagesBack(r, c, SeqRange{after + 1, last}, func(one *Message) bool {
-			if isUnreadBroadcast(one, m, now) {
+		scanMessagesBack(r, c, SeqRange{after + 1, last}, func(message *Message) bool {
+			if isUnreadBroadcast(message, m, now) {
 				n++
 			}
 			return true
@@ -51,8 +53,8 @@ func unreadBroadcasts(r kernel.Reader, c *conversation, m *Member, read wire.Seq
 	return n
 }
 
-func isUnreadBroadcast(one *Message, m *Member, now int64) bool {
-	return one.isCurrentFor(m, now) && !one.Is(TraitUncounted|TraitThreadReply)
+func isUnreadBroadcast(message *Message, m *Member, now int64) bool {
+	return message.isCurrentFor(m, now) && !message.Is(TraitUncounted|TraitThreadReply)
 }
 
 // keepBroadcastMetadata wraps the new body of an edited broadcast (see [WrapBroadcast]), so that the broadcast keeps

@@ -15,19 +15,20 @@ import (
 // go to all of them.
 //
 // Messages between one user and a service are in a separate conversation of [PresetThread], called a service thread.
-// The user is its only member. Its id is derived from the service's id and the user's (see [ThreadOf]), so it needs no
-// lookup and identifies its service. It is created with the first message from either side, even if the user is not
-// subscribed. Because the user is a member, the user log, subscriptions, history and unread counts work as in any other
-// conversation. No other user may read it. Only the app can create it or change its membership.
+// The user is the thread's only member. The thread's id is derived from the ids of the service and the user (see
+// [ThreadOf]). So the thread can be found without a lookup, and its id identifies the service. The thread is created
+// with the first message from either side, even if the user is not subscribed. Because the user is a member, the user
+// log, subscriptions, history and unread counts work as in any other conversation. No other user is allowed to read the
+// thread. Only the app can create the thread or change its membership.
 //
 // Messages for all users of the app are in one conversation, the [BroadcastLog] of [PresetBroadcast]. It stores no
 // members, so anybody may read it. Each message is wrapped in a [Broadcast], which names its service and its expiry. A
 // user's cursors in this log, one for each service, are stored in the user's own slot: see [PlaceBroadcasts]. Another
 // cursor, [PlaceBegin], marks the broadcasts that predate the user.
 //
-// A user's view of a service combines the service's own log, their service thread and the service's broadcasts, ordered
-// by time and id. The three are in different slots, so the caller merges them when it reads. Quorate's own protocol
-// shows the three as separate chats: see service_broadcast_chat.go.
+// A user's view of a service combines three sources, ordered by time and id: the service's own conversation, the user's
+// service thread, and the service's broadcasts. The sources are in different slots, so the code that reads them must
+// merge them. Quorate's own protocol shows the three sources as separate chats: see service_broadcast_chat.go.
 
 // Like [PresetSystem], these presets are for conversations that only the app can create.
 const (
@@ -50,7 +51,7 @@ const (
 //
 //	| service | ~ | beginning of the SHA-256 of the user in hex (20 bytes) |
 //
-// It reports false if the service's id is empty, reserved, or too long for that.
+// It reports false if the service's id is empty or reserved, or if the result would exceed [wire.MaxIDBytes].
 func ThreadOf(service wire.ConversationID, user wire.UserID) (wire.ConversationID, bool) {
 	if len(service) == 0 || len(service)+len(reservedMark)+threadChars > wire.MaxIDBytes || isReserved(service) {
 		return "", false
@@ -101,7 +102,8 @@ func appPolicy(p Preset) (Policy, bool) {
 	}
 }
 
-// PlainContent is the stored content type of a text that a client of Quorate's own protocol sent without a content
-// type. Such clients receive it without one too. The marker is needed because other protocols use the empty content
-// type for their own formats. Their clients receive such a text in their own format.
+// PlainContent is the content type that is stored when a client of Quorate's own protocol sends a text without a
+// content type. Clients of that protocol also receive the text without a content type. The marker is needed because
+// other protocols use the empty content type for their own formats. A client of another protocol receives the text in
+// that protocol's format.
 const PlainContent = "\x01"

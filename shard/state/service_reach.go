@@ -5,16 +5,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxAnnouncements is the most messages whose [Reach] one cursor move updates, counting from the newest. It is also the
-// most broadcasts that can be unread.
+// maxAnnouncements limits how many messages have their [Reach] updated when a cursor moves. If the cursor passes more
+// messages, only the newest are updated. The constant is also the maximum number of broadcasts that can be unread.
 const maxAnnouncements = 100
 
 // Reach counts the users who have received and read a message of a service (an official account of the app). When a
-// user's delivery or read cursor moves, the counts of the messages that it passes are incremented. So reading the
-// counts costs the same for any number of users.
+// user's delivery or read cursor moves past a message, that message's counts are incremented. So reading the counts
+// costs the same for any number of users.
 //
-// Counting the cursors at query time would be wrong. It would include users who came after the message had expired, and
-// miss those who have left.
+// Counting the cursors at query time would be wrong. Such a count would include users who came after the message had
+// expired, and would miss users who have left.
 type Reach struct{ Received, Read uint64 }
 
 func (r *Reach) fields(f *fieldCodec) { f.values(&r.Received, &r.Read) }

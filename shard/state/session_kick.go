@@ -10,16 +10,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Kick ends the login of one of a user's devices, or of all of them. Their sessions close, and tokens issued before now
-// can no longer sign them in.
+// Kick ends the login of one of a user's devices, or of all of them. The sessions of those devices close, and tokens
+// that were issued before the kick can no longer sign the devices in.
 type Kick struct {
 	User   wire.UserID
 	Device string // empty: all
 	Reason string // human-readable
 }
 
-// kickLogins is the part of a [Kick] that ends logins. It stores the time in e.Until, and the reason ([wire.EndKicked])
-// in e.Login, because an [EntryKicked] reuses those fields.
+// kickLogins is the part of a [Kick] that ends logins. It stores the time at which the logins end in e.Until, and the
+// reason ([wire.EndKicked]) in e.Login. An [EntryKicked] reuses those two fields for these values.
 func (u *user) kickLogins(t *txn, e *Entry) {
 	d := u.devices(t)
 	e.Until, e.Login = d.nextEnd(t.Stamp), uint64(wire.EndKicked)
@@ -59,8 +59,9 @@ func (c *Kick) apply(t *txn, h *kernel.Header) kernel.Result {
 	return u.closeSessions(t, e)
 }
 
-// closeSessions appends e to the user's log as an [EntryKicked], which makes nodes close the affected sessions. It also
-// releases the tags that they hold (see [TagHolder]). Result.Count is the number of released tags.
+// closeSessions appends e to the user's log as an [EntryKicked], which makes nodes close the affected sessions.
+// closeSessions also releases the tags that those sessions hold (see [TagHolder]). Result.Count is the number of
+// released tags.
 func (u *user) closeSessions(t *txn, e *Entry) kernel.Result {
 	e.Kind = EntryKicked
 	offset := u.appendAndWrite(t, e)

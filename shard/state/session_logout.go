@@ -6,9 +6,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Logout cleans up after a session that has signed out. It releases the session's tag (a label such as "mobile" that
-// only one of the user's sessions can hold). It discards the session's will (a message to send if the session is lost),
-// and leaves its chat room. Result.Count is how many of the three existed.
+// Logout cleans up after a session that has signed out. It does three things:
+//
+//   - It releases the session's tag (a label such as "mobile" that only one of the user's sessions can hold).
+//   - It discards the session's will (a message to send if the session is lost).
+//   - It removes the user from the session's chat room.
+//
+// Result.Count is how many of the tag, the will and the room existed.
 type Logout struct {
 	User    wire.UserID
 	Tag     string // empty: none

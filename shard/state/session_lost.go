@@ -11,15 +11,16 @@ import (
 type EdgeSession struct {
 	App     wire.AppID
 	User    wire.UserID
-	Session string
-	Tag     string // the label, such as "mobile", that only this session of the user holds; empty: none
+	Session string // this session set the user's will: the message to send when the user's last session is lost
+	Tag     string // this session is in the user's chat room
 	HasWill bool   // it set the user's will: the message to send when their last session is lost
 	HasRoom bool   // it is in the user's chat room
 }
 
-// SessionsElsewhere returns the orphaned sessions: those that have a tag, a will or a room in this shard, but are not
-// on one of the live nodes. No edge will report their end. It ignores a room whose session was already reported as
-// lost, and in which the user stays only for a grace period. The query scans the rows of all sessions in the shard.
+// SessionsElsewhere returns the orphaned sessions. A session is orphaned if it has a tag, a will or a room in this
+// shard, but is not on one of the live nodes. No edge will report the end of such a session. A room does not count if
+// its session was already reported as lost, because the user then stays in the room only for a grace period. The query
+// scans the rows of all sessions in the shard.
 func (s *Queries) SessionsElsewhere(liveNodes map[string]bool) ([]EdgeSession, error) {
 	v, err := s.View()
 	if err != nil {
@@ -154,9 +155,9 @@ func (l *SessionLoss) apply(t *txn, app wire.AppID) kernel.Refusal {
 	return kernel.None
 }
 
-// SessionsLost reports sessions that ended without a logout. They may belong to several apps, but all users' slots must
-// be in this shard. If the first loss names an app, the command is routed by that app and user, whatever app the header
-// names.
+// SessionsLost reports sessions that ended without a logout. The sessions can belong to several apps, but all users'
+// slots must be in this shard. If the first element of Losses names an app, the command is routed by that element's app
+// and user, whatever app the header names.
 type SessionsLost struct {
 	Losses []SessionLoss
 }

@@ -46,8 +46,8 @@ func (c *EnterRoom) Decode(in *bin.Reader) {
 	}
 }
 
-// apply enters the room. Result.Conversation is the room that the user has left, if any. An entry in the user's log
-// notifies their other sessions, on any node.
+// apply puts the user into the room. Result.Conversation is the room that the user has left, if any. An entry in the
+// user's log notifies the user's other sessions, on any node.
 func (c *EnterRoom) apply(t *txn, h *kernel.Header) kernel.Result {
 	if c.Conversation == "" || c.Session == "" {
 		return kernel.Refuse(kernel.Invalid, "who enters a room names the room and his session")
@@ -124,8 +124,7 @@ func (u *user) startRoomGrace(t *txn, room *roomRow) {
 	t.SetTimer(room.Deadline, timerRoom, key)
 }
 
-// sweepRoom handles the timer at the end of a grace period. If the user has not reconnected, it removes them from their
-// room.
+// sweepRoom handles the timer at the end of a grace period. A user who has not reconnected is removed from the room.
 func sweepRoom(t *txn, key []byte) {
 	b := t.Get(key)
 	if b == nil {

@@ -62,7 +62,8 @@ func loadTag(r kernel.Reader, s kernel.Scope, tag string) *tagRow {
 }
 
 // isSameClient reports whether the holder of the tag is an earlier session of the same device or, from format level 22,
-// of the same client instance. That happens because a stopping node does not release its sessions' tags.
+// of the same client instance. An earlier session can still hold the tag because a node that shuts down does not
+// release its sessions' tags.
 func (c *Login) isSameClient(t *txn, holder *tagRow) bool {
 	return c.Device != "" && holder.Device == c.Device || t.AtLevel(22) && sessionname.SameClient(holder.Session, c.Session)
 }
@@ -119,13 +120,13 @@ func (u *user) endTagLogins(t *txn, c *Login, holder *tagRow) {
 	d := u.devices(t)
 	var held *Device
 	if holder != nil && holder.Device != "" && holder.Device != c.Device {
-		held = d.ensure(holder.Device, t.Stamp) // its sign-in may not be recorded yet
+		held = d.ensure(holder.Device, t.Stamp) // the holder's sign-in might not be recorded yet
 	}
 	at, changed := d.nextEnd(t.Stamp), false
 	for i := range d.All {
-		if one := &d.All[i]; one == held || one.SignedIn && one.Tag == c.Tag && one.Name != c.Device {
-			one.signOut(at, wire.EndTagTaken, false)
-			t.recordPeopleEvent(u.scope, &peopleevent.Event{Type: peopleevent.UserSignedOut, User: u.id, Device: one.Name, Ended: wire.EndTagTaken})
+		if device := &d.All[i]; device == held || device.SignedIn && device.Tag == c.Tag && device.Name != c.Device {
+			device.signOut(at, wire.EndTagTaken, false)
+			t.recordPeopleEvent(u.scope, &peopleevent.Event{Type: peopleevent.UserSignedOut, User: u.id, Device: device.Name, Ended: wire.EndTagTaken})
 			changed = true
 		}
 	}

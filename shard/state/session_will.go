@@ -91,7 +91,8 @@ func (c *SetWill) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Timestamp: t.Stamp}
 }
 
-// fireWill moves the user's will, if there is one, to the outbox, which delivers it to the conversation's slot.
+// fireWill moves the user's will, if there is one, to the outbox. The outbox delivers the will to the slot of the
+// conversation that the will is addressed to.
 func (u *user) fireWill(t *txn) kernel.Refusal {
 	will := loadWill(t, u.scope)
 	if will == nil {
@@ -113,9 +114,9 @@ func (u *user) fireWill(t *txn) kernel.Refusal {
 	return kernel.None
 }
 
-// applyWill sends a user's will to the conversation as a transient message: connected readers receive it, and it is not
-// stored. Only the outbox row's version is recorded, so that the will is delivered at most once. applyWill reports
-// whether it was sent.
+// applyWill sends a user's will to the conversation as a transient message: connected readers receive the message, and
+// it is not stored. Only the outbox row's version is recorded, so that the will is delivered at most once. applyWill
+// reports whether the will was sent.
 func applyWill(t *txn, o *kernel.OutboxRow) bool {
 	s := conversationScope(o.App, o.Conversation)
 	if !t.News(&o.OutboxRef) {
@@ -146,7 +147,7 @@ func applyWill(t *txn, o *kernel.OutboxRow) bool {
 //
 // Version 2 appends the fields of [kernel.NoteMore].
 type willRow struct {
-	Session      string // the session that set it; its logout deletes the will
+	Session      string // the session that set the will; that session's logout deletes the will
 	Node         string // the node that the session is connected to
 	Conversation wire.ConversationID
 	ContentType  string

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// State is one replica's copy of a shard. It combines the kernel, which applies Raft entries to conversations, users
-// and documents (an app's own objects), with the queries that read them.
+// State is one replica's copy of a shard. The shard holds conversations, users and documents (an app's own objects).
+// State combines the kernel, which applies Raft entries to that data, with the queries that read the data.
 type State struct {
 	*kernel.Core
 	Queries

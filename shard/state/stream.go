@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A streamed message is one whose sender appends its text in pieces, as an AI assistant does. It has two log entries:
-// its send, and an edit that ends the stream. In between, the message's row keeps only the first text, and the appended
-// text is in tableStream. So an append writes one small row, however long the text is.
+// A streamed message is one whose sender appends its text in pieces, as an AI assistant does. The message has two log
+// entries: its send, and an edit that ends the stream. While the stream is open, the message's row keeps only the text
+// of the send, and the appended text is in tableStream. So an append writes one small row, however long the text is.
 
 // StreamEnd is the reason why a streamed message has ended. Its values are stored, and match those of the protocol.
 type StreamEnd uint8
@@ -38,10 +38,10 @@ type Stream struct {
 	Shown    uint32 // bytes that readers see
 	Altered  bool   // interceptors (such as the app's word filter) have changed the text, so it cannot be compared with a retry
 	Active   int64  // the time of the last append
-	Tail     []byte // the end of the shown text, which is in no chunk yet
+	Tail     []byte // the end of the shown text, which has not been moved into a chunk yet
 	Withheld []byte // written, but held back by the interceptors: see [Filtered]
-	Ended    int64  `json:",omitempty"` // when it ended; set from format level 18
-	Barred   bool   `json:",omitempty"` // its sender was banned or blocked when it ended
+	Ended    int64  `json:",omitempty"` // when the stream ended; set from format level 18
+	Barred   bool   `json:",omitempty"` // the sender was banned or blocked when the stream ended
 }
 
 // isExtended reports whether the row needs the newer encoding, which has Ended and Barred.
@@ -64,8 +64,8 @@ func streamKey(s kernel.Scope, seq wire.Seq) []byte { return s.Number(nil, table
 // Streaming reports whether the message's text still grows.
 func (m *Message) Streaming() bool { return m.Is(TraitStreamed) && m.More.StreamEnd == 0 }
 
-// Preview returns the message with its body truncated to the size limit of an ordinary message. It is for lists that
-// are bounded by count and not by size. The message may be nil.
+// Preview returns the message with its body truncated to the size limit of an ordinary message. Use it for lists that
+// limit the number of messages but not their total size. The message may be nil.
 func (m *Message) Preview() *Message {
 	if m == nil || !m.Is(TraitStreamed) || len(m.Body) <= wire.MaxBodyBytes {
 		return m
@@ -97,9 +97,9 @@ func (c *conversation) openStream(t *txn, m *Message, send *SendMore) {
 	t.SetTimer(t.Stamp+streamIdleMillis, timerStream, key)
 }
 
-// loadStreamText appends the streamed text to the body of a message that was just read, if its stream is open. The
-// message must then not be written back unless its stream ends. loadStreamText must not be called from the callback of
-// a scan.
+// loadStreamText appends the streamed text to the body of a message that was just read, if the message's stream is
+// open. Afterwards, the caller must not write the message back unless it also ends the stream. loadStreamText must not
+// be called from the callback of a scan.
 func (c *conversation) loadStreamText(r kernel.Reader, m *Message) {
 	if m == nil || !m.Streaming() {
 		return
@@ -124,17 +124,18 @@ func (c *streamChunk) fields(f *fieldCodec) { f.values(&c.Text) }
 // chunkKey returns the key of the chunk that ends at a position of the text.
 func chunkKey(stream []byte, end uint32) []byte { return appendSeq(slices.Clip(stream), wire.Seq(end)) }
 
-// endStream moves the text into the message's row, and logs that as an edit, which every client understands.
+// endStream ends a stream, and moves its text into the message's row. It logs the end as an edit, because every client
+// supports edits.
 func (c *conversation) endStream(t *txn, m *Message, s *Stream, why StreamEnd) kernel.Result {
 	c.loadStreamText(t, m)
 	m.disableFileElements(t)
 	key := streamKey(c.scope, m.Seq)
 	deleteBetween(t, chunkKey(key, 0), kernel.PrefixEnd(key))
-	left := Stream{Written: s.Written, Altered: s.Altered}
+	ended := Stream{Written: s.Written, Altered: s.Altered}
 	if t.AtLevel(notificationsLevel) {
-		left.Ended, left.Barred = t.Stamp, c.isBarred(t, m.From)
+		ended.Ended, ended.Barred = t.Stamp, c.isBarred(t, m.From)
 	}
-	t.Put(key, encodeRow(&left))
+	t.Put(key, encodeRow(&ended))
 	m.changeMore().StreamEnd = why
 	result := c.changeMessageWith(t, &Entry{Kind: EntryEdited, Expired: true}, m)
 	listUpdater{c, t}.logCompletedMessage(result.Offset)
@@ -150,7 +151,8 @@ func (c *conversation) dropStream(t *txn, m *Message) {
 	}
 }
 
-// sweepStream ends an abandoned stream. Appends do not move the timer, so it may have to be set again.
+// sweepStream handles a stream's timer, and ends the stream if it is abandoned. Appends do not move the timer. So if
+// the stream has had a recent append, sweepStream sets the timer again.
 func sweepStream(t *txn, key []byte) {
 	var s Stream
 	if !loadRow(t, key, &s) {

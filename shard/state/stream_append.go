@@ -12,7 +12,7 @@ import (
 )
 
 // AppendMessage adds text to a streaming message, one whose text is sent in pieces (see stream.go). Result.Count is the
-// number of bytes written up to the end of that text.
+// number of bytes written to the stream, up to and including this command's Text.
 type AppendMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
@@ -23,8 +23,8 @@ type AppendMessage struct {
 	Filtered     *Filtered // nil: the app has no interceptors
 }
 
-// Filtered is the output of an app's interceptors, such as its word filter. They can withhold the end of a text until
-// more of it arrives. Their input is the text withheld so far, followed by the appended text.
+// Filtered is the output of an app's interceptors, such as its word filter. The interceptors can withhold the end of a
+// text until more text arrives. Their input is the text withheld so far, followed by the appended text.
 type Filtered struct {
 	Shown    []byte
 	Withheld []byte // may be the start of a blocked word; lost if the stream is stopped or times out
@@ -96,7 +96,8 @@ func (c *AppendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	return c.store(t, conv, m, &s, shown)
 }
 
-// store writes a stream that has advanced by the shown text, and notifies its readers.
+// store writes a stream's row after [AppendMessage.advance], and notifies the stream's readers. The parameter shown is
+// the text that advance returned.
 func (c *AppendMessage) store(t *txn, conv *conversation, m *Message, s *Stream, shown []byte) kernel.Result {
 	key := streamKey(conv.scope, m.Seq)
 	if s.Active = t.Stamp; len(s.Tail) >= streamChunkBytes {

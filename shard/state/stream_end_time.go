@@ -5,8 +5,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A streamed message, whose text is appended in pieces, is unread from its start, but it is complete only at its end.
-// The time of that end decides whether it is pushed, and how long its sender can recall it.
+// A streamed message is one whose text is appended in pieces. It counts as unread from the start of its stream, but it
+// is complete only when the stream ends. The end time decides whether the message is pushed, and until when its sender
+// can recall it.
 
 // loadStream returns the progress row of a streamed message. The field Ended is 0 if the stream is open, or if it ended
 // below format level 18.
@@ -31,9 +32,9 @@ func (c *conversation) completedAt(t *txn, m *Message) int64 {
 const maxStreamScan = 32
 
 // readTimeAfterStreamEnds returns the time to store with a read cursor, when the user marks messages as read at the
-// time now. The cursor is at the message readSeq, and last moved at movedAt. The result is normally movedAt. But if a
-// stream up to readSeq has ended between the two times, the result is a time after that end, because the user has now
-// seen the complete message.
+// time now. The cursor is at the message readSeq, and last moved at movedAt. The result is normally movedAt. But the
+// stream of a message at or before readSeq might have ended between movedAt and now. In that case the result is a time
+// after the stream's end, because the user has now seen the complete message.
 func (c *conversation) readTimeAfterStreamEnds(t *txn, readSeq wire.Seq, movedAt, now int64) int64 {
 	if c.info.Patched < movedAt || !t.AtLevel(notificationsLevel) { // the end of a stream is an edit, so it advances Info.Patched
 		return movedAt

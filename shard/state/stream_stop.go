@@ -44,8 +44,9 @@ func (c *StopMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	return conv.endStream(t, m, &s, StreamStopped)
 }
 
-// mayStop reports whether a user may stop a stream. Its sender, moderators, and stored members who may send messages
-// can do so. Stopping affects all readers, so anybody else may stop only a reply to their own message.
+// mayStop reports whether a user is allowed to stop a stream. The stream's sender and moderators are allowed to. So is
+// a member who can send messages, if the conversation stores its members. Stopping affects all readers, so any other
+// user is allowed to stop only a reply to that user's own message.
 func (c *conversation) mayStop(t *txn, user wire.UserID, m *Message) bool {
 	if user == m.From || c.info.Policy.Members && c.maySpeak(t, user) == kernel.None || c.may(t, user, MayRecall) == kernel.None {
 		return true

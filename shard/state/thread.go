@@ -14,8 +14,8 @@ import (
 //
 // These threads are unrelated to [PresetThread], which is a user's chat with one of the app's official accounts.
 
-// ThreadSummary is the summary of a thread that its root stores. It is the same for all readers, so it leaves out
-// targeted replies, which only some members can see.
+// ThreadSummary is the summary of a thread, which is stored in the thread's root. The summary is the same for all
+// readers, so it leaves out targeted replies, which only some members can see.
 type ThreadSummary struct {
 	Replies    uint64   // without recalled and deleted replies
 	LastSeq    wire.Seq // of the last reply, even if that is gone
@@ -43,10 +43,10 @@ func replyKey(s kernel.Scope, root, reply wire.Seq) []byte {
 	return appendSeq(asideKey(s, root, asideReply), reply)
 }
 
-// threadRow is a row of the index that orders a conversation's threads. Its key is the thread's last reply. Before
-// format level 18, that is the last reply without targets. From level 22 a targeted reply adds a row and removes none,
-// so that the thread does not move for users who cannot see the reply. [threadReader.position] chooses among those
-// rows.
+// threadRow is a row of the index that orders a conversation's threads. The row's key is the sequence number of the
+// thread's last reply. Before format level 18, only replies without targets count for the key. From level 22, a
+// targeted reply adds a row and keeps the thread's earlier rows, so that the thread does not move for users who cannot
+// see the reply. [threadReader.position] chooses among a thread's rows.
 type threadRow struct{ Root wire.Seq }
 
 func (r *threadRow) fields(f *fieldCodec) { f.values(&r.Root) }
@@ -54,7 +54,7 @@ func (r *threadRow) fields(f *fieldCodec) { f.values(&r.Root) }
 // threadPositionsLevel is the format level from which a thread can have several rows.
 const threadPositionsLevel = 22
 
-// findRoot returns a message that the actor can read, and that is or can become a root.
+// findRoot returns the message with the given id, if the actor can read it and it is or can become a thread's root.
 func findRoot(t *txn, c *conversation, id wire.MessageID) (*Message, kernel.Result) {
 	switch _, root, r := findVisibleMessage(t, t.Header, c.id(), id); {
 	case r != kernel.None:
@@ -70,8 +70,8 @@ func findRoot(t *txn, c *conversation, id wire.MessageID) (*Message, kernel.Resu
 	}
 }
 
-// findAnchor returns a message of a thread that the actor can read, called the anchor. That is the root, as in
-// findRoot, or one of the replies if the actor cannot read the root.
+// findAnchor returns a thread's anchor: a message of the thread that the actor can read. The anchor is the root, as in
+// findRoot. If the actor cannot read the root, the anchor is one of the replies.
 func findAnchor(t *txn, c *conversation, id wire.MessageID) (*Message, kernel.Result) {
 	root, r := findRoot(t, c, id)
 	var reply *Message
@@ -124,8 +124,8 @@ func (c *conversation) rootSeq(r kernel.Reader, id wire.MessageID) wire.Seq {
 	return 0
 }
 
-// findThread sets ThreadSeq if a new message is a reply. A scheduled reply was checked when it was stored, so it is
-// accepted even if its sender has since cleared the thread's messages from their history.
+// findThread sets ThreadSeq if a new message is a reply. A scheduled reply was already checked when it was scheduled.
+// So it is accepted even if its sender has since cleared the thread's messages from their history.
 func (m *MessageMore) findThread(t *txn, c *conversation, scheduled bool) kernel.Result {
 	if m.Traits&TraitThreadReply == 0 {
 		return kernel.Result{}
@@ -176,8 +176,8 @@ func (c *conversation) threadKey(lastReply wire.Seq) []byte {
 }
 
 // trimMetadata deletes the tableAside rows of the messages that are being trimmed. It keeps the rows of threads that
-// have later replies. If no thread has a later reply, it does nothing and returns false, and the caller deletes the
-// whole range.
+// have replies after upto, the last trimmed message. If no thread has such a reply, trimMetadata does nothing and
+// returns false. The caller then deletes the tableAside rows of the whole trimmed range.
 func (c *conversation) trimMetadata(t *txn, trimmed []*Message, upto wire.Seq) bool {
 	if !c.indexesThreads(t) || len(keysOf(t, c.threadKey(upto+1), c.threadKey(c.head.seq+1), 1)) == 0 {
 		return false

@@ -13,7 +13,7 @@ import (
 type ThreadCursor struct {
 	Following bool
 	Read      wire.Seq // replies up to here are read
-	ReadAt    int64    `json:",omitempty"` // when they last read it, in milliseconds since 1970; from format level 18
+	ReadAt    int64    `json:",omitempty"` // when the user last read the thread, in milliseconds since 1970; from format level 18
 }
 
 // isExtended reports whether the row needs the newer encoding, which has ReadAt.
@@ -42,8 +42,8 @@ func loadThreadCursor(r kernel.Reader, s kernel.Scope, root wire.Seq, user wire.
 
 // addReply updates the followers for a new reply. The sender of the thread's root message (if known) and both users of
 // a direct chat start to follow, unless they have unfollowed. The reply's sender follows too, and the thread is marked
-// as read for them. A scheduled reply does not change its sender's existing cursor, because they may be away when it is
-// sent.
+// as read for that sender. A scheduled reply does not change its sender's existing cursor, because the sender might be
+// away when the reply is sent.
 func (f *followers) addReply(reply *Message, rootSender wire.UserID, scheduled bool) {
 	byDefault := []wire.UserID{rootSender}
 	if f.indexed && IsPair(f.c.id()) {
@@ -81,7 +81,8 @@ func (f *followers) follow(user wire.UserID, reply *Message, at ThreadCursor) {
 	}
 }
 
-// editReply updates the followers after an edit of a reply. Only users who are not in oldMentions start to follow.
+// editReply updates the followers after an edit of a reply. A user whom the reply mentions starts to follow only if the
+// user is not in oldMentions.
 func (c *conversation) editReply(t *txn, reply *Message, oldMentions []wire.UserID) {
 	if !reply.Is(TraitThreadReply) || !c.indexesThreads(t) {
 		return
@@ -93,8 +94,8 @@ func (c *conversation) editReply(t *txn, reply *Message, oldMentions []wire.User
 	f.indexReply(reply)
 }
 
-// MoveThreadCursor makes the actor follow or unfollow a thread, or marks its replies as read. When they start to
-// follow, all existing replies count as read. The read position never moves back.
+// MoveThreadCursor makes the actor follow or unfollow a thread, or marks the thread's replies as read. When the actor
+// starts to follow, all existing replies count as read. The read position never moves back.
 type MoveThreadCursor struct {
 	Conversation wire.ConversationID
 	Thread       wire.MessageID
@@ -128,8 +129,8 @@ func (c *MoveThreadCursor) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Offset: offset, Existed: !moved}
 }
 
-// move changes a member's cursor. It logs the change for their other devices, unless anchor is nil. The anchor is a
-// message of the thread that the member can read, and the log entry refers to it.
+// move changes a member's cursor. It logs the change for the member's other devices, unless anchor is nil. The anchor
+// is one of the thread's messages, and the member must be able to read it. The log entry refers to the anchor.
 func (f *followers) move(user wire.UserID, anchor *Message, follow Switch, upto wire.Seq) (_ wire.Offset, moved bool) {
 	old, found := f.cursor(user)
 	next := f.nextCursor(old, follow, upto)

@@ -9,8 +9,9 @@ import (
 // threadsMarkedAtOnce bounds the work of one [MarkThreadsRead].
 const threadsMarkedAtOnce = 100
 
-// MarkThreadsRead marks all threads that the actor (the user who sends the command) follows in a conversation as read.
-// If Result.More is set, there may be more threads: repeat the command with From set to Result.Seq.
+// MarkThreadsRead marks threads of a conversation as read for the actor (the user who sends the command). It applies to
+// all threads that the actor follows. If Result.More is set, some threads might be left: repeat the command with From
+// set to Result.Seq.
 type MarkThreadsRead struct {
 	Conversation wire.ConversationID
 	Upto         wire.Seq // later replies stay unread

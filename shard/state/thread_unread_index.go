@@ -8,13 +8,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// tableUnreadThread indexes, for each member, the threads that may have unread replies, so that a chat list reads no
-// other threads. A thread is identified by its root, the message that started it. The index only narrows the search:
-// [decide] still evaluates each reply. So recalling, deleting or clearing messages need not update it. [unreadBackfill]
-// adds replies from before format level 18.
+// tableUnreadThread indexes, for each member, the threads that might have unread replies, so that a chat list does not
+// have to read every thread. A thread is identified by its root, the message that started it. The index only narrows
+// the search: [decide] still evaluates each reply. So the index needs no update when messages are recalled, deleted or
+// cleared. [unreadBackfill] indexes the replies from before format level 18.
 
-// maxIndexedFollowers bounds the rows that one reply writes. A thread with more followers is called large. It stays in
-// the index of all of them, whether they have read it or not.
+// maxIndexedFollowers bounds the rows that one reply writes. A thread with more than this many followers is called
+// large. A large thread stays in the index of every follower, even of a follower who has read all of its replies.
 const maxIndexedFollowers = 256
 
 // alwaysListed is the value of [unreadThreadRow.Mentioned] for a large thread.
@@ -68,7 +68,8 @@ func (c *conversation) followers(t *txn, root wire.Seq) *followers {
 }
 
 // indexesThreads reports whether the conversation maintains the index, and the other thread data that format level 18
-// added. Once it has started to, it continues whatever the level of a later Raft entry is.
+// added. Once a conversation has such data, it keeps maintaining the data, even if a later Raft entry has a lower
+// format level.
 func (c *conversation) indexesThreads(t *txn) bool {
 	return t.AtLevel(notificationsLevel) || c.head.nested&headHasThreads != 0
 }
@@ -120,8 +121,8 @@ func (f *followers) indexCursor(user wire.UserID, cursor ThreadCursor) {
 	}
 }
 
-// putIndexRow writes a user's index row. A new row's Mentioned is set to initialMention. An existing row's is raised to
-// minMention.
+// putIndexRow writes a user's index row. In a new row, Mentioned is set to initialMention. In an existing row,
+// Mentioned is raised to at least minMention.
 func (f *followers) putIndexRow(user wire.UserID, initialMention, minMention wire.Seq) {
 	var row unreadThreadRow
 	switch key := f.c.unreadThreadKey(user, f.root); {
@@ -140,8 +141,9 @@ func (c *conversation) markThreaded(t *txn) {
 	}
 }
 
-// pruneUnreadThreads deletes some of a member's index rows whose replies are gone, or that the member can no longer
-// read.
+// pruneUnreadThreads deletes a member's index rows for threads in which the member has no unread reply, for example
+// because the replies are gone or the member can no longer read them. It keeps the rows of the large threads that the
+// member follows. maxNestedWork limits the work of one call, so one call might not reach all rows.
 func (c *conversation) pruneUnreadThreads(t *txn, user wire.UserID) {
 	if c.head.nested&headHasThreads == 0 {
 		return

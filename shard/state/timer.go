@@ -32,14 +32,14 @@ const (
 	timerUndo      kernel.TimerKind = 13 // an undo row: the import's change can no longer be undone
 )
 
-// DeletesInSteps reports whether a timer may delete only part of its rows, and leave the rest to a new timer that is
-// due at once.
+// DeletesInSteps reports whether a timer might delete only some of the rows that it has to delete. Such a timer leaves
+// the remaining rows to a new timer that is due at once.
 func DeletesInSteps(w kernel.Timer) bool {
 	return w.Kind == timerExpire || w.Kind == timerRemove || w.Kind == timerRetention || w.Kind == timerUndo
 }
 
-// DeletesByAge reports whether a timer deletes long-lived data. Such a timer must wait as long as the clock may be
-// wrong. The other timers are deadlines that users wait for, such as that of a disappearing message.
+// DeletesByAge reports whether a timer deletes long-lived data. Such a timer must not fire while the clock might be
+// wrong. The other timers are deadlines that users wait for, such as the end of a disappearing message's lifetime.
 func DeletesByAge(w kernel.Timer) bool {
 	switch w.Kind {
 	case timerRetention, timerExpire, timerBanned, timerUndo:

@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A topic is a conversation that shares the members of a parent conversation, its community. It is stored in the
-// community's slot (see [wire.TopicID]), so one command can change both, and no shard split separates them. It has no
-// member rows of its own, and no rows in users' slots: see topic_member.go.
+// A topic is a conversation that shares the members of a parent conversation, its community. A topic is stored in the
+// community's slot (see [wire.TopicID]), so one command can change both conversations, and no shard split separates
+// them. A topic has no member rows of its own, and no rows in users' slots: see topic_member.go.
 
 // maxTopics bounds the work of joining, leaving, configuring and destroying a community.
 const maxTopics = 200
@@ -88,7 +88,8 @@ func (c *conversation) topics(t *txn) (all []*conversation) {
 var errUnlistedTopic = errors.New("the topic's community does not list it")
 
 // isUnlistedTopic reports whether a conversation is a topic that its community does not list. Such a topic must not be
-// restored: deleting the community would miss it, and the community may be a different one with the same id.
+// restored, for two reasons. Deleting the community would leave the topic behind. Also, the current community might not
+// be the topic's original community, but another one with the same id.
 func (t *txn) isUnlistedTopic(s kernel.Scope) bool {
 	community := memberScope(s)
 	return community != s && t.Get(community.Name(nil, tableTopic, s.Root)) == nil
@@ -257,7 +258,8 @@ func (p *Policy) forTopic() Policy {
 	return topic
 }
 
-// concernsMembership reports whether a policy change sets something that only a community can have, and not its topics.
+// concernsMembership reports whether a policy change includes a setting that applies only to a community, and not to a
+// topic.
 func (c *PolicyChange) concernsMembership() bool {
 	return c.Join != 0 || c.MemberLimit != 0 || len(c.Roles) > 0 || (c.On|c.Off)&(FeatureFindable|FeatureListed|FeatureManagers|FeatureOwnerLeaves|FeatureHideMemberChanges) != 0 ||
 		slices.ContainsFunc(c.Rights, func(r Right) bool {

@@ -5,22 +5,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A community is a conversation with sub-conversations, its topics, and each of them has a log. When a topic gets new
-// messages, the community's log gets an [EntryTopicActivity] that names that range of the topic's log.
+// A community is a conversation with sub-conversations, its topics. The community and each topic have their own logs.
+// When a topic gets new messages, the community's log gets an [EntryTopicActivity] that names the range of those
+// messages in the topic's log.
 //
-// So one offset in the community's log is also a position in all of its topics. A client's message stream, which
-// delivers the messages of all its chats, then needs nothing for each topic. Otherwise the stream's cursor would need a
-// position for each topic, and two communities would exceed its size limit. Each member's slot would also have to track
-// every topic.
+// So one offset in the community's log is also a position in all of the community's topics. This matters for a client's
+// message stream, which delivers the messages of all of the client's chats. Without these entries, the stream's cursor
+// would need a position for each topic, and two communities would be enough to exceed the cursor's size limit. Each
+// member's slot would also have to track every topic.
 //
-// A small community logs each message at once. A larger one records in the [topicRow] where the unlogged messages
+// A small community logs each message at once. A larger community records in the [topicRow] where the unlogged messages
 // begin, and logs them once a second.
 const (
 	topicRangeLevel = 22 // the format level that added these ranges
 	// topicRangeEntries is the most entries in one range. A message stream cannot stop inside a range, so this many
 	// messages of the largest size must fit into one protocol frame.
 	topicRangeEntries = 4
-	// maxSweptRanges is how many ranges one timer logs. The next one logs the rest.
+	// maxSweptRanges is the most ranges that one timer logs. A new timer logs the remaining ranges.
 	maxSweptRanges = 4096
 )
 
@@ -31,7 +32,8 @@ func (e *Entry) topicRange() (r LogRange, ok bool) {
 }
 
 // logCompletedMessage records in the community that a topic's message became complete at an offset. A message whose
-// text is appended in pieces is complete only after the last piece. It does nothing outside of topics.
+// text is appended in pieces is complete only after the last piece. logCompletedMessage does nothing if the
+// conversation is not a topic.
 func (c listUpdater) logCompletedMessage(offset wire.Offset) {
 	t := c.t
 	if c.head.flags&headListed != 0 || !c.isTopic() || !t.AtLevel(topicRangeLevel) {

@@ -5,12 +5,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A topic is a sub-conversation of a community, and has no member rows. Each time a member of a topic is read, it is
-// derived from the community's member row. So access ends with that row, and a new topic needs no rows even in a
-// community of 100,000. [loadMember] and [txn.member] do the deriving, so code that uses them works in topics
-// unchanged.
+// A topic is a sub-conversation of a community, and has no member rows. Each time code loads a topic's [Member], the
+// value is derived from the user's member row in the community. So the user's access to the topic ends when that row is
+// deleted. Also, a new topic needs no member rows, even in a community of 100,000 members. [loadMember] and
+// [txn.member] derive the value, so code that uses them works in topics unchanged.
 
-// topicSettings is a member's settings in one topic. The row is deleted when they leave the community.
+// topicSettings is a member's settings in one topic. The row is deleted when the member leaves the community.
 type topicSettings struct {
 	// These are as in [MemberMore].
 	ClearedSeq    wire.Seq
@@ -30,7 +30,8 @@ func (s *topicSettings) fields(f *fieldCodec) {
 	enumField(f, &s.Quiet, SwitchOff+1)
 }
 
-// muting returns the notification mute that applies in the topic, given the community's.
+// muting returns the notification mute that applies in the topic. The parameter shared is the member's mute in the
+// community.
 func (s *topicSettings) muting(shared Muting) Muting {
 	if s.Quiet != SwitchKeep || s.Muting.Until != 0 {
 		return s.Muting
@@ -151,8 +152,8 @@ func (c roster) joinTopics(offset wire.Offset) {
 	}
 }
 
-// Revocation reports that users may no longer read a topic. It is not an entry in the topic's log, because each removal
-// would then write one entry per topic.
+// Revocation reports that users are no longer allowed to read a topic. A revocation is not an entry in the topic's log,
+// because removing a member from the community would then write one entry per topic.
 type Revocation struct {
 	Log   LogKey
 	Users []wire.UserID
@@ -177,7 +178,7 @@ func (c roster) leaveTopics(users []wire.UserID) {
 	}
 }
 
-// memberCount returns how many members a conversation has, or a topic's community.
+// memberCount returns how many members a conversation has. For a topic, it counts the members of the community.
 func (c *conversation) memberCount(r kernel.Reader) uint32 {
 	if !c.isTopic() {
 		return c.head.members

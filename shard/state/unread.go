@@ -7,9 +7,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The rows that index a member's mentions, and those that correct their unread count (exceptions), are no longer needed
-// below their read cursor. They are deleted when the cursor passes a multiple of pruneEvery, at most pruneRows of each
-// kind at a time.
+// Two kinds of row are no longer needed once a member's read cursor has passed them: the rows that index the member's
+// mentions, and the rows that correct the member's unread count (exceptions). These rows are deleted when the cursor
+// passes a multiple of pruneEvery. At most pruneRows rows of each kind are deleted at a time.
 const (
 	pruneEvery = 64
 	pruneRows  = 64
@@ -46,8 +46,8 @@ func (s *Queries) UnreadAfter(app wire.AppID, id wire.ConversationID, user wire.
 	return u, v.Close()
 }
 
-// isMentioned reports whether a message after the read cursor mentions a member. It ignores messages that they have
-// hidden.
+// isMentioned reports whether a message after the read cursor mentions a member. It ignores messages that the member
+// has hidden.
 func isMentioned(r kernel.Reader, c *conversation, m *Member, read wire.Seq) bool {
 	after := max(read, c.head.floorSeq)
 	if m.more().Hidden == 0 {
@@ -61,7 +61,7 @@ func readPosition(r kernel.Reader, c *conversation, m *Member) wire.Seq {
 	return max(loadCursor(r, c.scope, m.User).Read, m.recipientState().since)
 }
 
-// unreadCount counts a member's unread messages after the read cursor. It ignores messages that they have hidden.
+// unreadCount counts a member's unread messages after the read cursor. It ignores messages that the member has hidden.
 func unreadCount(r kernel.Reader, c *conversation, m *Member, read wire.Seq) uint64 {
 	if c.isBroadcasts() {
 		return unreadBroadcasts(r, c, m, read)
@@ -71,12 +71,12 @@ func unreadCount(r kernel.Reader, c *conversation, m *Member, read wire.Seq) uin
 	}
 	n := countUnread(r, c, m.User, read)
 	for seq := range loadHidden(r, c.scope, m, max(read, c.head.floorSeq)) { // map order does not affect the sum
-		one := loadMessage(r, c.scope, seq)
-		if n == 0 || one == nil {
+		message := loadMessage(r, c.scope, seq)
+		if n == 0 || message == nil {
 			continue
 		}
-		s := (&recipient{r, c, *m}).recipientState(one, ThreadCursor{Following: !one.Is(TraitThreadReply), Read: read})
-		if s.hidden = false; decide(notifiable{message: one}, &s).unread {
+		s := (&recipient{r, c, *m}).recipientState(message, ThreadCursor{Following: !message.Is(TraitThreadReply), Read: read})
+		if s.hidden = false; decide(notifiable{message: message}, &s).unread {
 			n--
 		}
 	}
@@ -131,8 +131,8 @@ func pruneRead(t *txn, s kernel.Scope, user wire.UserID, read wire.Seq) {
 }
 
 // countMessage updates the unread counts for a new message that cannot be recorded in the conversation's [journal]. A
-// message for all members raises C, and adds an exception of −1 for its sender. A message for some members adds an
-// exception of +1 for each of them.
+// message for all members raises the conversation's running count (C in [countUnread]), and adds an exception of −1 for
+// its sender. A message for some members adds an exception of +1 for each of them.
 func (c *conversation) countMessage(t *txn, m *Message) {
 	c.flushJournal(t)
 	if len(m.addressees()) == 0 {

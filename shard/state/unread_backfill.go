@@ -18,9 +18,10 @@ import (
 //
 // Chat lists and their totals are then updated as after any other change.
 //
-// It visits every thread, because a conversation does not record whether it still has unindexed threads. It finds them
-// through the rows of their replies and followers in tableAside, because tableThread lacks the threads whose replies
-// are all targeted. Each row is handled independently, so a step can end inside a thread of any size.
+// The backfill visits every thread, because a conversation does not record whether it still has unindexed threads. The
+// backfill finds the threads through their reply rows and follower rows in tableAside. It cannot use tableThread, which
+// lacks the threads whose replies are all targeted. Each row is handled independently, so a step can end inside a
+// thread of any size.
 type unreadBackfill struct {
 	t    *txn
 	work int // the cost of the current row, in rows read
@@ -62,9 +63,9 @@ func (t *txn) backfillRestored(s kernel.Scope) {
 	}
 }
 
-// open makes a conversation the current one, and reports whether it can be backfilled. It cannot if a restore has not
-// yet written the head of its community or of one of the topics, because the counts would be wrong. Restoring each of
-// those heads schedules the backfill again.
+// open makes a conversation the current one, and reports whether it can be backfilled. The conversation cannot be
+// backfilled until a restore has written the heads of its community and of all the community's topics, because the
+// counts would be wrong. The restore of each of those heads schedules the backfill again.
 func (b *unreadBackfill) open(s kernel.Scope) bool {
 	if b.scope == s {
 		return b.c != nil
@@ -114,7 +115,8 @@ func (b *unreadBackfill) visitMetadata(r *storedRow) {
 	}
 }
 
-// visitReply lists the thread under its last reply. An earlier row stays, for members who cannot read the last reply.
+// visitReply adds a [threadRow] for the thread if seq is the thread's last reply. The thread's row for an earlier reply
+// stays, for members who cannot read the last reply.
 func (b *unreadBackfill) visitReply(seq wire.Seq) {
 	if b.work++; seq == b.lastReply && b.t.Get(b.c.threadKey(seq)) == nil {
 		b.t.Put(b.c.threadKey(seq), encodeRow(&threadRow{b.thread.root}))
@@ -122,8 +124,8 @@ func (b *unreadBackfill) visitReply(seq wire.Seq) {
 	}
 }
 
-// visitFollower indexes the thread for a user who may have unread replies. An existing row already covers the old
-// replies.
+// visitFollower indexes the thread for a user who might have unread replies. If the user already has an index row for
+// the thread, nothing changes, because that row also covers the replies from before format level 18.
 func (b *unreadBackfill) visitFollower(user wire.UserID) {
 	cursor, _ := b.thread.cursor(user)
 	large := b.thread.isLarge()
@@ -140,8 +142,8 @@ func (b *unreadBackfill) visitFollower(user wire.UserID) {
 	}
 }
 
-// updateChatLists triggers an update of the members' chat lists. The update runs after the Raft entry, so one call is
-// enough.
+// updateChatLists triggers an update of the members' chat lists. The update runs after the whole Raft entry is applied,
+// so one call for each conversation is enough.
 func (b *unreadBackfill) updateChatLists() {
 	if b.reported || b.chat.live(b.t.Stamp) != kernel.None { // if an import has deleted the conversation, undoing that import updates the lists anyway
 		return

@@ -14,21 +14,22 @@ import (
 //
 //	(C(last) − C(p)) + (E(last) − E(p)) − R(p)
 //
-// C is the running count of messages that are unread for all members. Each message's row stores it (Message.Count). The
-// conversation's head row stores it for the floor, which is the last message that retention has deleted (trimmed).
+// C is the running count of the messages that count as unread for all members. Each message's row stores the value of C
+// at that message (Message.Count). The conversation's head row stores the value at the floor, which is the last message
+// that retention has deleted (trimmed).
 //
-// E is a user's running sum of exceptions to C. Each of their own messages in C adds −1. Each message that is unread
-// for them but is not part of C, such as a targeted one, adds +1. A row, keyed (conversation, user, sequence), stores
-// the sum up to and including that message. It can also list some of the user's following messages as steps: see
-// [exceptionRow]. E(p) comes from the last row at or below p, with its steps up to p. The newest exceptions have no row
-// yet: they are in the head's [journal].
+// E is a user's running sum of exceptions to C. Each message in C that the user has sent adds −1. Each message that
+// counts for the user but is not part of C, such as a targeted message, adds +1. A row, keyed (conversation, user,
+// sequence), stores the sum up to and including the message with that sequence number. The row can also list some of
+// the user's later messages as steps: see [exceptionRow]. E(p) comes from the last row at or below p, with that row's
+// steps up to p. The newest exceptions have no row yet: they are in the head's [journal].
 //
-// R(p) is the number of recalled messages after p that had counted for the user. If the policy lets a recall lower
-// unread counts, each such message has a row, keyed (conversation, sequence). The row records for whom the message
-// counted: all members or its targets, except its sender.
+// R(p) is the number of recalled messages after p that had counted for the user. If the policy says that recalling a
+// message lowers unread counts, each such message has a row, keyed (conversation, sequence). The row records for whom
+// the message counted: all members, or the message's targets. A message never counts for its sender.
 //
-// A trim keeps each user's last exception at or below the floor. So if p is below the floor, both C and E are taken at
-// the floor.
+// If p is below the floor, both C and E are taken at the floor. To make that possible, a trim keeps each user's last
+// exception at or below the floor.
 
 // exceptions caches the running sum of a user's unread exceptions.
 type exceptions struct {
@@ -104,8 +105,8 @@ func (c *conversation) exceptionsBetween(r kernel.Reader, user wire.UserID, afte
 	return atEnd - atStart - c.head.journal.exceptions(user, after, upto)
 }
 
-// exceptionSums returns E(last) and E(p) without the journal. p must not exceed last. One backward scan finds both if
-// there are few rows between them; otherwise it seeks again for p.
+// exceptionSums returns E(last) and E(p) without the journal. p must not exceed last. One backward scan finds both sums
+// if there are few rows between p and last. Otherwise a second scan starts at p.
 func exceptionSums(r kernel.Reader, s kernel.Scope, user wire.UserID, last, p wire.Seq) (atLast, atP int64) {
 	const few = 8
 	rows := 0

@@ -7,8 +7,8 @@ import (
 )
 
 // writeMentions indexes a message's mentions: one row for each mentioned user, or a single row for a mention of all
-// members. A targeted message (one for only some members) can mention only its targets. Senders never mention
-// themselves.
+// members. A targeted message (one for only some members) can mention only its targets. The sender never counts as
+// mentioned.
 func writeMentions(t *txn, s kernel.Scope, m *Message) {
 	if !m.MentionAll && len(m.Mentions) == 0 {
 		return
@@ -72,8 +72,8 @@ func mentionedAfter(r kernel.Reader, s kernel.Scope, user wire.UserID, after wir
 	return found
 }
 
-// A mentionRow stores the sender of a mention, so that senders can skip their own mentions of all members. Its key is
-// (conversation, member, sequence). A mention of all members has the key (conversation, sequence).
+// A mentionRow stores the sender of a mention, so that a mention of all members can be ignored for its own sender. The
+// row's key is (conversation, member, sequence). For a mention of all members, the key is (conversation, sequence).
 //
 //	| version 1 | from |
 type mentionRow struct {

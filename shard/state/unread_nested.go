@@ -24,9 +24,11 @@ const (
 	maxNestedWork = 2000
 )
 
-// addNested sets s.Nested to a member's counts of unread threads and topics. s.Absent means that the chat is not shown
-// in the member's list. An unread thread in the conversation clears that flag. If the flag stays set, the topics are
-// not counted, so that the list's totals cover only the chats that it shows.
+// addNested sets s.Nested to a member's counts of unread threads and topics.
+//
+// s.Absent means that the chat is not shown in the member's chat list. addNested clears s.Absent if the conversation
+// has an unread thread. If s.Absent stays set, the topics are not counted, so that the list's totals cover only the
+// chats that the list shows.
 func (s *Standing) addNested(to *recipient) {
 	var n nestedCounter
 	n.addThreads(to)
@@ -98,8 +100,8 @@ func (c *conversation) liveTopics(r kernel.Reader) (all []*conversation) {
 	if t, ok := r.(*txn); ok { // use the transaction's cached topics, which may have unwritten changes
 		return c.topics(t)
 	}
-	cache, caches := r.(*messageCache)
-	if caches && cache.community == c {
+	cache, isCache := r.(*messageCache)
+	if isCache && cache.community == c {
 		return cache.topics
 	}
 	for _, row := range c.topicRows(r) {
@@ -107,7 +109,7 @@ func (c *conversation) liveTopics(r kernel.Reader) (all []*conversation) {
 			all = append(all, topic)
 		}
 	}
-	if caches {
+	if isCache {
 		cache.community, cache.topics = c, all
 	}
 	return all

@@ -19,10 +19,11 @@ type BanUser struct {
 
 // UserBan has the details of a ban from the app. They are zero for a ban made below format level 22.
 //
-// They are stored in the user's head (the user's main row), so a sign-in reads no other row. The head survives the
-// erasure of the user, so an erasure neither lifts a ban nor makes it permanent. A ban ends when the shard's time,
-// which is that of its last Raft entry, reaches Until. The ban's timer advances that time in an idle shard, and removes
-// the details.
+// The details are stored in the user's head (the user's main row), so a sign-in reads no other row. The head survives
+// the erasure of the user, so an erasure neither lifts a ban nor makes it permanent.
+//
+// A ban ends when the shard's time reaches Until. The shard's time is the time of its last Raft entry, so it stands
+// still while the shard is idle. The ban's timer advances the time in that case. The timer also removes the details.
 type UserBan struct {
 	Since, Until int64 // milliseconds; Until 0: until it is lifted
 	By, Reason   string
@@ -103,9 +104,9 @@ func isErased(r kernel.Reader, s kernel.Scope) bool {
 	return r.Get(s.Key(nil, tableUser)) == nil && r.Get(erasedHeadKey(s)) != nil && r.Get(s.Key(nil, tableCard)) == nil
 }
 
-// isVacant reports whether a user was erased, and nobody has signed in with the id or given it a profile since. c is
-// the id's current profile. Unlike [isErased], it stays true whatever other users do, such as blocking the id or adding
-// it to a group.
+// isVacant reports whether a user was erased, and nobody has signed in with the id or given the id a profile since. c
+// is the id's current profile. Unlike [isErased], isVacant stays true whatever other users do, such as blocking the id
+// or adding it to a group.
 func isVacant(r kernel.Reader, s kernel.Scope, c *Card) bool {
 	return c.Updated == 0 && c.Seen == 0 && r.Get(s.Key(nil, tableDevices)) == nil && wasErased(r, s)
 }

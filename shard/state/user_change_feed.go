@@ -34,12 +34,12 @@ func (d feedData) fields(f *fieldCodec) {
 	}
 }
 
-// nextChange returns the number of a feed's next change. A feed's first number is the current time in milliseconds, so
-// the numbers do not go back if the user is erased and the feed starts again.
+// nextChange returns the number of a feed's next change. A feed's numbers start from the current time in milliseconds.
+// So if the user is erased and the feed starts again, the new numbers are higher than the old ones.
 func nextChange(t *txn, last uint64) uint64 { return cmp.Or(last, t.Monotonic()) + 1 }
 
-// notifyFeed increments a feed's counter and publishes the entry. The entry's offset is the counter plus the offsets
-// that the slot has skipped after a data loss (see accept_loss_offsets.go).
+// notifyFeed increments a feed's counter and publishes the entry. The entry's offset is the counter plus the number of
+// offsets that the slot has skipped after a data loss (see accept_loss_offsets.go).
 func notifyFeed(t *txn, s kernel.Scope, feed ChangeFeed, count *uint64, e *Entry) {
 	if *count = nextChange(t, *count); t.report != nil {
 		e.Kind, e.Offset, e.Stamp = EntryPulse, startOffsetOf(t, s.Slot)+wire.Offset(*count), t.Stamp
@@ -61,7 +61,7 @@ func feedPosition(r kernel.Reader, k LogKey) Position {
 	return Position{Last: last, Floor: last}
 }
 
-// ProfileFeed is where a user's [FeedProfile] ends, and their name and avatar at that point.
+// ProfileFeed holds the last offset of a user's [FeedProfile], and the user's name and avatar at that offset.
 type ProfileFeed struct {
 	Last wire.Offset
 	Face Face
@@ -82,14 +82,16 @@ func (s People) ProfileFeeds(logs []LogKey) ([]ProfileFeed, error) {
 	return all, v.Close()
 }
 
-// notifyProfileErased notifies the subscribers of a user's profile that it is about to be deleted. It writes nothing.
+// notifyProfileErased notifies the subscribers of a user's profile that the profile is about to be deleted. It writes
+// no rows.
 func notifyProfileErased(t *txn, s kernel.Scope) {
 	if profile := loadProfile(t, s); profile.Pulse != 0 {
 		notifyFeed(t, s, FeedProfile, &profile.Pulse, &Entry{})
 	}
 }
 
-// notifyContactErased notifies a user, and the subscribers of their profile, that one of their contacts was erased.
+// notifyContactErased notifies a user that one of the user's contacts was erased. It also notifies the subscribers of
+// the user's profile.
 func notifyContactErased(t *txn, app wire.AppID, id wire.UserID) {
 	if t.AtLevel(11) {
 		u := t.user(app, id)

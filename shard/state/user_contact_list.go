@@ -6,7 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Bond is a user's view of their relationship with another user. It does not reveal whether the other user blocks them.
+// Bond is a user's view of their relationship with another user. It does not reveal whether the other user has blocked
+// this user.
 type Bond struct {
 	Tie                    // the user's own friendship, block and request toward the other user
 	Reverse bool           `json:",omitempty"` // the user is in the other's friend list
@@ -88,7 +89,8 @@ func applyRelationship(t *txn, o *kernel.OutboxRow) bool {
 	return true
 }
 
-// remarkChanged notifies the user's chat list, because a remark is the title of the direct chat.
+// remarkChanged notifies the user's chat list that the user's remark for another user has changed. The list shows that
+// remark as the title of their direct chat.
 func remarkChanged(t *txn, s kernel.Scope, other wire.UserID) {
 	if d, ok := loadChatList(t, s); ok {
 		d.close(t, PairOf(wire.UserID(s.Root), other))

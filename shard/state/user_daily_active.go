@@ -10,8 +10,8 @@ import (
 // ActiveDays is the number of UTC days for which active users are counted, including today.
 const ActiveDays = 31
 
-// activeUsers counts the users of one app and slot who signed in on each of the last days. It stores no user ids.
-// Instead, each user's [Devices.ActiveAt] keeps them from being counted twice on one day.
+// activeUsers counts the users of one app and slot who signed in on each of the last ActiveDays days. It stores no user
+// ids. Instead, [Devices.ActiveAt] records when each user was last counted, so that nobody is counted twice on one day.
 type activeUsers struct {
 	Day    int64    // the day of Counts[0], in days since 1970
 	Counts []uint32 // newest day first; at most ActiveDays
@@ -32,7 +32,7 @@ func (a *activeUsers) countOn(day int64) uint32 {
 
 // add counts one user, and drops the days that are too old.
 func (a *activeUsers) add(day int64) {
-	day = max(day, a.Day) // a restored row may be from a clock that was ahead
+	day = max(day, a.Day) // a restored row might have been written by a clock that was ahead, so a.Day can be in the future
 	counts := make([]uint32, ActiveDays)
 	for age := range counts {
 		counts[age] = a.countOn(day - int64(age))

@@ -39,14 +39,14 @@ func loadLabels(r kernel.Reader, s kernel.Scope) (l Labels) {
 
 // find returns the index of a label, or -1.
 func (l *Labels) find(friends bool, name string) int {
-	return slices.IndexFunc(l.All, func(one Label) bool { return one.Friends == friends && one.Name == name })
+	return slices.IndexFunc(l.All, func(label Label) bool { return label.Friends == friends && label.Name == name })
 }
 
 // Names returns the names of the labels with the given numbers, skipping deleted labels.
 func (l *Labels) Names(numbers []uint32) (names []string) {
-	for _, one := range l.All {
-		if slices.Contains(numbers, one.Number) {
-			names = append(names, one.Name)
+	for _, label := range l.All {
+		if slices.Contains(numbers, label.Number) {
+			names = append(names, label.Name)
 		}
 	}
 	return names
@@ -55,9 +55,9 @@ func (l *Labels) Names(numbers []uint32) (names []string) {
 // withLabel returns a copy of numbers in which the label number is added, or removed if include is false. It also drops
 // the numbers of deleted labels.
 func (l *Labels) withLabel(numbers []uint32, number uint32, include bool) (kept []uint32) {
-	for _, one := range l.All {
-		if one.Number == number && include || one.Number != number && slices.Contains(numbers, one.Number) {
-			kept = append(kept, one.Number)
+	for _, label := range l.All {
+		if label.Number == number && include || label.Number != number && slices.Contains(numbers, label.Number) {
+			kept = append(kept, label.Number)
 		}
 	}
 	return kept
@@ -116,7 +116,7 @@ func (c *ChangeLabel) apply(t *txn, h *kernel.Header) kernel.Result {
 // updateLabels creates, renames or deletes the command's label in l, and returns its number.
 func (c *ChangeLabel) updateLabels(l *Labels) (uint32, kernel.Result) {
 	i := l.find(c.Friends, c.Name)
-	sameKindCount := len(slices.DeleteFunc(slices.Clone(l.All), func(one Label) bool { return one.Friends != c.Friends }))
+	sameKindCount := len(slices.DeleteFunc(slices.Clone(l.All), func(label Label) bool { return label.Friends != c.Friends }))
 	switch {
 	case c.Name == "":
 		return 0, kernel.Refuse(kernel.Invalid, "the name is empty")

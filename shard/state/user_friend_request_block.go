@@ -9,8 +9,9 @@ import (
 )
 
 // relationship holds the friendship, friend requests and blocks between two users. It is stored in the slot of their
-// direct chat, even if that chat does not exist. So one command updates both sides, and a block applies from the next
-// message on. Each user's own slot gets a copy later, through the outbox that delivers changes to other slots.
+// direct chat, even if that chat does not exist. So one command updates both sides of the relationship. And because the
+// chat's messages are in the same slot, a block applies from the next message on. Each user's own slot gets a copy
+// later, through the outbox that delivers changes to other slots.
 type relationship struct{ Sides [2]relationshipSide }
 
 // relationshipSide is one user's half of a relationship.
@@ -91,7 +92,7 @@ type Relate struct {
 	Deed         Deed
 	OneWay       bool // change only one of the two friend lists
 	Text, Source string
-	Befriend     Befriend // for DeedAsk: how the other user handles friend requests, which the node has read beforehand
+	Befriend     Befriend // for DeedAsk: the other user's setting for friend requests; the node reads the setting before it issues the command
 }
 
 func (*Relate) Kind() kernel.Kind         { return kindRelate }
@@ -134,8 +135,8 @@ func (c *Relate) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// recordEvents records events for the app's webhook (see package peopleevent) about the changes on both sides, starting
-// with the acting user.
+// recordEvents records events for the app's webhook (see package peopleevent). The events describe the changes on both
+// sides of the relationship, with the acting user's side first.
 func (c *Relate) recordEvents(t *txn, before, after *relationship) {
 	for _, user := range [...]wire.UserID{c.User, c.Other} {
 		was, _ := before.sides(user)

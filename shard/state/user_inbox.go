@@ -8,13 +8,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A user's inbox records in which order the logs of their chats have grown, so that one number is a position in all of
-// those logs. It holds no messages. It serves message streams, which deliver the new messages of all of a user's chats
-// to a client. Only users who have opened such a stream have an inbox.
+// A user's inbox records the order in which the logs of the user's chats have grown. So the number of one inbox entry
+// is a position in all of those logs. The inbox holds no messages. It exists for message streams, which deliver the new
+// messages of all of a user's chats to a client. Only users who have opened such a stream have an inbox.
 //
-// Each update of a chat in the user's list appends one entry: the range of log offsets that the update covers. An entry
-// takes about 50 bytes, and has no text or time. The newest maxInboxEntries stay, whatever their age, until the user is
-// erased.
+// Each update of a chat in the user's chat list appends one inbox entry: the range of log offsets that the update
+// covers. An inbox entry takes about 50 bytes, and has no text or time. The newest maxInboxEntries entries stay,
+// whatever their age, until the user is erased.
 const (
 	maxInboxEntries = 100_000
 	inboxPage       = 200
@@ -45,8 +45,8 @@ func (d *chatList) appendToInbox(t *txn, r LogRange) bool {
 	return true
 }
 
-// advanceInbox appends a chat's new range of offsets to the inbox, if its log has grown. The caller writes the chat's
-// row.
+// advanceInbox appends a chat's new range of offsets to the inbox, if the chat's log has grown. The caller writes the
+// chat's row.
 func (d *chatList) advanceInbox(t *txn, c *ChatRow, upto wire.Offset) (added bool) {
 	if upto <= c.Offset {
 		return false
@@ -74,9 +74,10 @@ func (d *chatList) readInbox(r kernel.Reader, from uint64) InboxPage {
 	return page
 }
 
-// AdvanceInbox creates a user's inbox if needed, and records that some of their chats have grown up to an offset. Large
-// groups never write to their members' inboxes, so a message stream keeps an offset for each of them in its cursor. The
-// stream issues this command when that cursor gets long.
+// AdvanceInbox creates a user's inbox if needed, and records that the logs of some of the user's chats have grown up to
+// the given offsets. Large groups never write to their members' inboxes, so a message stream's cursor has to hold an
+// offset for each large group. When that cursor gets long, the stream issues this command to record those offsets in
+// the inbox.
 type AdvanceInbox struct {
 	User  wire.UserID
 	Chats []LogRange // only Conversation and Upto are set

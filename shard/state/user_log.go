@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// maxUserEntries is how many entries a user log keeps. That log reports a user's own events to their devices, such as
-// joining a conversation. A device that has missed more entries must resync from the user's current state.
+// maxUserEntries is how many entries a user log keeps. A user log reports a user's own events, such as joining a
+// conversation, to the user's devices. A device that has missed more than maxUserEntries entries must resync from the
+// user's current state.
 const maxUserEntries = 10_000
 
 // user is a user's head (their main row), loaded for one command. Code that changes the head must call [user.write]
@@ -90,15 +91,16 @@ type userHead struct {
 	Floor      wire.Offset // the entries up to here were deleted
 	ValidAfter int64       // milliseconds: session tokens issued before this time are invalid
 	Logins     uint64      // the last login number assigned
-	Wills      uint64      // how many wills (see [Will]) were sent; also the version of the last one's outbox row
+	Wills      uint64      // how many wills (see [Will]) were sent; also the version of the last will's outbox row
 	Blocks     uint64      // how many conversations the user blocks now
 	Banned     bool        // see [userHead.bannedAt]
 	Gaps       gaps        // the ranges of offsets that the user log has skipped after a data loss or a restore
 	Ban        UserBan
 }
 
-// skip makes the user log skip some offsets, which lost data may have used. It advances Logins and Wills by the same
-// amount. Other nodes and slots compare those numbers to find the newer login or will, so they must not repeat either.
+// skip makes the user log skip some offsets, because entries that were lost might have used those offsets. skip also
+// advances Logins and Wills by the same amount. Other nodes and slots compare those two counters to find the newer
+// login or will, so a counter must not repeat a value either.
 func (h *userHead) skip(by wire.Offset) {
 	h.Gaps.skip(&h.Last, by)
 	h.Logins += uint64(by)

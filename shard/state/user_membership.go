@@ -51,8 +51,8 @@ func (u *user) membershipOrderKey(entry wire.Offset, id wire.ConversationID) []b
 	return append(u.scope.Number(nil, tableMembershipOrder, uint64(entry)), id...)
 }
 
-// Membership is a user's membership as stored in their own slot. It may lag behind the conversation, which alone
-// decides access.
+// Membership is a user's membership as stored in the user's own slot. This copy can lag behind the conversation's
+// member row. Only the member row decides access.
 type Membership struct {
 	Conversation wire.ConversationID
 	JoinedOffset wire.Offset // the offset of the join in the conversation's log

@@ -7,8 +7,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// The leader of a user's shard tracks whether they have a session, and stores each change. So other users can watch
-// their presence, and it survives a leader change. Each online user has a row in tableOnline.
+// The leader of a user's shard tracks whether the user has a session, and stores each change of that presence. Because
+// the presence is stored, other users can watch it, and it survives a leader change. Each online user has a row in
+// tableOnline.
 
 // Move is a change of a user's presence. Its values are stored, and must not change.
 type Move uint8
@@ -32,8 +33,8 @@ func (m *PresenceMove) fields(f *fieldCodec) {
 	enumField(f, &m.Move, moveEnd)
 }
 
-// signOutWindowMillis is the longest time between a sign-out and going offline for which the sign-out counts as the
-// cause.
+// signOutWindowMillis decides whether a user went offline by signing out. The sign-out counts as the cause if the two
+// events are at most this far apart.
 const signOutWindowMillis = 15_000
 
 // MovePresence records presence changes of an app's users in one shard.

@@ -14,8 +14,9 @@ type Person struct {
 	NextPulse wire.Offset `json:",omitempty"`
 }
 
-// Persons returns users of the shard as a reader may see them. The empty reader is the app. maxAudience is the app's
-// setting for who may see presence at most; each user can restrict it further.
+// Persons returns users of the shard as a reader is allowed to see them. An empty reader stands for the app.
+// maxAudience is the app's setting for the widest audience that can see a user's presence. Each user can choose a
+// narrower audience.
 func (s People) Persons(app wire.AppID, reader wire.UserID, users []wire.UserID, maxAudience Audience) ([]Person, error) {
 	v, err := s.View()
 	if err != nil {

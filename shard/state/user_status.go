@@ -35,7 +35,7 @@ func (c *SetStatus) apply(t *txn, h *kernel.Header) kernel.Result {
 	case len(c.Status) > MaxPersonName:
 		return kernel.Refuse(kernel.Limit, "the status is too long")
 	case !c.Lasting:
-		MoveCame.apply(t, t.Scope) // mark the user online, in case the leader has not done so yet; the leader reverts this if they are offline
+		MoveCame.apply(t, t.Scope) // mark the user online, in case the shard's leader has not done so yet; the leader reverts this if the user is offline
 	case isErased(t, t.Scope): // writing a profile would bring the id back into use
 		return kernel.Refuse(kernel.NotFound, "the user was erased")
 	}

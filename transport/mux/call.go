@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Call sends a request to a node and waits for the response. If ctx is done first, the node may still execute the
-// request.
+// Call sends a request to a node and waits for the response. If ctx is done before the response arrives, the node might
+// still execute the request.
 func (m *Mux) Call(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error) {
 	w := &callResult{done: make(chan struct{})}
 	p, id := m.startCall(to, method, body, w.finish)
@@ -38,8 +38,8 @@ func (w *callResult) finish(answer []byte, err error) {
 }
 
 // CallAsync sends a request to a node, and calls done once with the response or an error. The callback must not block.
-// It may run before CallAsync returns if the call is refused locally or is addressed to this node. Calls to
-// one node reach its handler in the order in which they were made. The body is not retained.
+// If the call is refused locally or is addressed to this node, the callback might run before CallAsync returns. Calls
+// to one node reach that node's handler in the order in which they were made. The body is not retained.
 func (m *Mux) CallAsync(to wire.NodeID, method uint8, body []byte, done func(answer []byte, err error)) {
 	m.startCall(to, method, body, done)
 }

@@ -2,8 +2,8 @@
 //
 // It carries three kinds of traffic:
 //
-//   - Raft frames of all shards; a [Mux] is a raftnet.Network. They are sent before calls and streams. Heartbeats are
-//     delayed by some milliseconds, so that those of all shards share a write.
+//   - Raft frames of all shards; a [Mux] is a raftnet.Network. Raft frames have priority over calls and streams.
+//     Heartbeats are delayed by some milliseconds, so that the heartbeats of all shards share a write.
 //   - Calls, each a request and its response ([Mux.Call], [Mux.CallAsync]).
 //   - Bidirectional message streams, each with its own flow control window ([Mux.Open]).
 //
@@ -12,9 +12,9 @@
 // priority order. The node with the smaller id dials first, and the other dials only if no connection arrives. If
 // neither can connect, the link can go through a third node ([Options.Relay]).
 //
-// A newly started process may first have to verify that it is entitled to its node id. It has no links until then
-// ([Mux.Enter]), because its links could replace those of another process that rightfully has the id. In the meantime
-// it uses visits ([Mux.Visit]), which are connections that carry a single call.
+// A newly started process might first have to verify that it is entitled to its node id. The process has no links until
+// it has done so ([Mux.Enter]), because its links could replace the links of another process that rightfully has the
+// id. In the meantime the new process uses visits ([Mux.Visit]), which are connections that carry a single call.
 //
 // A transport frame is a batch of messages:
 //
@@ -25,15 +25,16 @@
 //
 // Invariants:
 //
-//   - Calls to one node reach its handler in the order in which they were made, as long as the connection lasts. If it
-//     is lost, all pending calls fail immediately, and their outcome is unknown.
+//   - Calls to one node reach its handler in the order in which they were made, as long as the connection lasts. If the
+//     connection is lost, all pending calls fail immediately, and their outcome is unknown.
 //   - Send queues are bounded in bytes per peer and traffic class. When a queue is full, raft frames are dropped, calls
 //     fail with [ErrOverloaded], and streams block.
-//   - A slow or dead peer does not affect the others. It blocks only its own goroutines and the senders on its streams.
+//   - A slow or dead peer does not affect the other peers. It blocks only its own goroutines and the senders on its
+//     streams.
 //   - A peer that is silent for Options.DeadAfter is considered dead. In a large cluster, idle links are pinged less
-//     often, and are probed when any node suspects their peer.
-//   - If two processes claim one node id, one is rejected ([Options.Displaced]), but only while the other still
-//     responds.
+//     often. If any node suspects that a peer is dead, the idle links to that peer are probed.
+//   - If two processes claim one node id, one of them is rejected ([Options.Displaced]), but only while the other
+//     process still responds.
 //   - A call or stream to the local node uses no socket.
 //   - No lock is held during a write or while a handler runs.
 package mux

@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	// methodAlive is a liveness check that the mux answers itself. Older versions return an error, which also proves
-	// that they are alive.
+	// methodAlive is a liveness check that the mux answers itself. A peer that runs an older version returns an error,
+	// which also proves that the peer is alive.
 	methodAlive uint8 = 252
 
 	// linkHeadStart is how long to wait for a response from the process on a node's current link (its established
@@ -23,10 +23,11 @@ const (
 	linkHeadStart = 200 * time.Millisecond
 	// addressTimeout bounds the check of which process listens at a node's address.
 	addressTimeout = 500 * time.Millisecond
-	// clearedFor is how long the result is cached when the address check has found no other process.
+	// clearedFor is how long a [clearance] stays valid. During that time, the check of the node's address is not
+	// repeated.
 	clearedFor = 2 * time.Second
-	// minRedialAge is the earliest that a process could give up on a link and dial again, measured from the start of
-	// the link. A second dial that arrives sooner must come from a duplicate process.
+	// minRedialAge is the minimum age of a link at which a process could give up on the link and dial again. A second
+	// dial that arrives while the link is younger than this must come from a duplicate process.
 	minRedialAge = time.Second
 	// duplicateRetryDelay is how long a process waits before it redials after being rejected as a duplicate.
 	duplicateRetryDelay = 10 * time.Second
@@ -40,19 +41,21 @@ const (
 // duplicates detects two processes with the same node id, for example after a machine was cloned. Each node runs the
 // check independently before it gives a new connection a link.
 //
-// The check looks for a rival, meaning another process with that id. It looks on the current link or, if there is none,
-// at the node's address. The new process is rejected only if the rival responds now, so a restarted node is never
-// rejected. A node that restarts at the same address waits at most linkHeadStart for its link. A node that restarts at
-// a new address waits until the old link times out.
+// The process that makes the new connection is the newcomer. The check looks for a rival, meaning another process with
+// the newcomer's node id. It looks for the rival on the node's current link or, if there is no link, at the node's
+// address. The newcomer is rejected only if the rival responds now. The previous process of a restarted node cannot
+// respond, so a restarted node is never rejected. A node that restarts at the same address waits at most linkHeadStart
+// for its link. A node that restarts at a new address waits until the old link times out.
 //
 // A duplicate can still connect to a peer that cannot reach the original. Once that peer sees both processes, these
 // rules apply:
 //
-//   - For edge nodes, which hold no replicas, the older process wins, so all peers choose the same one. The older
-//     process takes over the link, and the younger one is rejected only when it redials. If the younger one were
-//     rejected immediately, a delayed handshake from a dead process could stop the process that has succeeded it.
-//   - For storage nodes, the process that has the link wins. It may have voted and acknowledged writes that the other's
-//     disk lacks.
+//   - For edge nodes, which hold no replicas, the older process wins, so all peers choose the same process. The older
+//     process takes over the link, and the younger process is rejected only when it redials. The rejection waits
+//     because the older process might be dead, with only its delayed handshake arriving now. An immediate rejection
+//     would then stop the process that has replaced the dead one.
+//   - For storage nodes, the process that has the link wins. That process might have voted, and might have acknowledged
+//     writes that are not on the other process's disk.
 //
 // Letting the two processes replace each other's link until one wins does not work: peers choose differently, and both
 // processes exit.
@@ -100,8 +103,8 @@ type newcomer struct {
 	dialed bool // by this side
 }
 
-// admit runs the duplicate check, and reports whether the newcomer may use the node id that it claims. If not, it
-// closes the connection.
+// admit runs the duplicate check, and reports whether the newcomer is allowed to use the node id that it claims. If
+// not, admit closes the connection.
 func (m *Mux) admit(ctx context.Context, n *newcomer) bool {
 	ctx, cancel := context.WithTimeout(ctx, admitTimeout)
 	defer cancel()
@@ -157,8 +160,9 @@ func (m *Mux) linkTo(id wire.NodeID) (_ *link, last uint64) {
 }
 
 // needsAddressCheck reports whether to look for a rival at the address of the newcomer's node. The parameter last is
-// the id of the process on the most recent link. The check is skipped for edge nodes that have been running for a
-// while. They all reconnect at once after this node restarts, and a firewall may block their addresses.
+// the id of the process on the most recent link. The check is skipped for edge nodes that have been running for longer
+// than ageTolerance. Those edge nodes all reconnect at once after this node restarts, and a firewall might block their
+// addresses.
 func (m *Mux) needsAddressCheck(n *newcomer, last uint64) bool {
 	established := m.IsEdge(n.node) && time.Since(n.process.since) > ageTolerance
 	return !n.dialed && n.process.id != 0 && n.process.id != last && !established && !m.duplicates.isCleared(n.hello)
@@ -207,8 +211,9 @@ func (l *link) outranks(n *newcomer) bool {
 	if l.process.id != n.process.id {
 		return !l.p.m.IsEdge(n.node) || !n.process.olderThan(l.process)
 	}
-	// Equal ids do not prove that it is the same process: older versions send no id, and a clone of a running machine
-	// has the same one. But a process never dials while it has a direct link, so a second dial reveals a duplicate.
+	// Equal process ids do not prove that it is the same process: older versions send no id, and a clone of a running
+	// machine has the same id as the original. But a process never dials while it has a direct link, so a second dial
+	// reveals a duplicate.
 	dialedTwice := !n.visit && !n.dialed && !l.dialed && l.via == "" && relayOf(n.conn) == ""
 	return dialedTwice && (l.process.id == 0 || time.Since(l.began) < minRedialAge)
 }
@@ -241,8 +246,8 @@ func (l *link) checkAlive(ctx context.Context, n *newcomer) (bool, error) {
 	}
 }
 
-// checkDisplaced inspects the error that ended a connection. If the peer rejected this process as a duplicate, it
-// delays the next dial and calls [Options.Displaced].
+// checkDisplaced inspects the error that ended a connection. If the peer rejected this process as a duplicate,
+// checkDisplaced delays the next dial and calls [Options.Displaced].
 func (m *Mux) checkDisplaced(id wire.NodeID, err error) {
 	closeErr, ok := errors.AsType[*transport.CloseError](err)
 	if !ok || closeErr.Code != transport.CloseUnauthenticated || m.IsEdge(id) {

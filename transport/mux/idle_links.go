@@ -23,14 +23,16 @@ import (
 //	has streams                                   2.1 × Ping         twice the interval
 //	idle                                          Ping × peers / 10  twice the interval
 //
-// Every node still detects a dead node within DeadAfter. A node that expects frequent pings from the dead node suspects
-// it early, and notifies all other nodes. Each of them then probes the suspect: it sends a message that must be
-// answered at once. The notification is itself a probe, so a node that is cut off from the rest drops its idle links
-// just as quickly.
+// Every node still detects a dead node within DeadAfter. A node that expects frequent pings from the dead node notices
+// the silence early, and reports the dead node to all other nodes as a suspect. Each of those nodes then probes the
+// suspect: it sends the suspect a message that must be answered at once. The report is itself a probe of the node that
+// receives it. So if the reporting node is the one that is cut off, it gets no answers, and drops its idle links just
+// as quickly.
 //
-// Longer intervals start at 20 peers, and keep a node at about 20 pings per second on idle links. Only one failure
-// takes longer to detect: a partition between two nodes that exchange no traffic. With 100 nodes, that takes up to 12
-// s, or DeadAfter from the next call between them.
+// Longer intervals start at 20 peers. They limit a node to about 20 pings per second on its idle links. Only one kind
+// of failure takes longer than DeadAfter to detect: a partition between two nodes that exchange no traffic. With 100
+// nodes, detecting such a partition takes up to 12 seconds. If one of the two nodes calls the other, the partition is
+// detected within DeadAfter of that call.
 
 // IdleLevel is the lowest format level ([Options.MaxLevel]) that supports longer ping intervals on idle links.
 const IdleLevel = 19
@@ -38,8 +40,9 @@ const IdleLevel = 19
 const (
 	// peersPerPing scales the ping interval of idle links: it grows by Options.Ping for each peersPerPing peers.
 	peersPerPing = 10
-	// watchedPeers is how many peers a node always monitors at the full ping rate. They are the peers whose ids come
-	// next after its own, so even a node without replicas is monitored.
+	// watchedPeers is how many peers a node always monitors at the full ping rate. The node watches the peers whose ids
+	// come next after its own. So every node is watched by others, even a node that has no replicas and therefore no
+	// Raft traffic.
 	watchedPeers = 2
 	// steadyChecks defines steady Raft traffic: the link carried Raft frames in at least this many of the last eight
 	// rounds of [Mux.checkLinks].
@@ -54,7 +57,7 @@ type liveness struct {
 
 	peerInterval time.Duration // the ping interval requested from the peer
 	lastReceived time.Time
-	expected     time.Time // since when the peer owes a prompt message, whatever peerInterval is; zero: it owes none
+	expected     time.Time // the time since which a prompt message from the peer has been expected, whatever peerInterval is; zero: none is expected
 	deadline     time.Time // the connection's read deadline
 	suspected    bool      // the peer was reported as a suspect, or probed, since its last message
 	sentRaft     bool      // a Raft frame was queued since the last check
@@ -64,10 +67,11 @@ type liveness struct {
 	sendBy      time.Time     // this side must send something by this time; zero: no such deadline
 }
 
-// suspectAfter returns how long a peer that owes a prompt message may be silent before it becomes a suspect.
+// suspectAfter returns how long a peer can stay silent, while a prompt message from it is expected, before it becomes a
+// suspect.
 func (o *Options) suspectAfter() time.Duration { return o.DeadAfter * 3 / 8 }
 
-// silenceLimit returns how long a peer with the given ping interval may be silent.
+// silenceLimit returns how long a peer with the given ping interval can stay silent before it is considered dead.
 func (o *Options) silenceLimit(interval time.Duration) time.Duration {
 	if interval == o.Ping {
 		return o.DeadAfter
@@ -121,8 +125,8 @@ func (l *link) pingWithin(within time.Duration) {
 	}
 }
 
-// noteCall schedules a prompt ping, because the peer is waiting for a response. It is called when a call has arrived,
-// or a message fragment that may be part of a call.
+// noteCall schedules a prompt ping, because the peer is waiting for a response. noteCall runs when a call has arrived.
+// It also runs for each message fragment, because the fragment might be part of a call.
 func (l *link) noteCall() {
 	if ping := l.p.m.opts.Ping; l.liveness.ownInterval > ping { // no lock needed: only the link's reader goroutine writes ownInterval
 		l.pingWithin(ping)

@@ -85,7 +85,8 @@ func (l *link) write() {
 }
 
 // next returns the next batch of frames to write. The parameter last is the time of the last write. If the batch is
-// empty, the result due is the time at which to check again. The result ok is false if l is no longer the peer's link.
+// empty, the second result (due) is the time at which to call next again. The third result (ok) is false if l is no
+// longer the peer's link.
 func (p *peer) next(l *link, batch [][]byte, now, last time.Time) (_ [][]byte, due time.Time, ok bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -104,7 +104,7 @@ func (m *Mux) Run(ctx context.Context) error {
 }
 
 // nextFlush returns when to send the raft frames that are delayed for batching (raftnet.Soon). The time is the same for
-// all peers, so an idle node wakes up rarely.
+// all peers, so an idle node wakes up once for all of them.
 func nextFlush(m *Mux, now time.Time) time.Time {
 	return now.Add(m.opts.Hold - now.Sub(m.began)%m.opts.Hold)
 }
@@ -218,7 +218,7 @@ const (
 )
 
 // acceptHello exchanges hellos on an accepted connection. It then installs the connection as the peer's link. If the
-// dialer wants only a single call (see [Mux.Visit]), it serves that call instead.
+// dialer wants only a single call (see [Mux.Visit]), acceptHello serves that call instead.
 func (m *Mux) acceptHello(ctx context.Context, conn transport.NodeConn) {
 	stop := context.AfterFunc(ctx, func() { _ = conn.Close(transport.CloseGoingAway, "node stops") })
 	defer stop()
@@ -276,8 +276,8 @@ func (m *Mux) readHello(conn transport.Conn) (hello, error) {
 
 // install makes a connection the peer's link and starts its goroutines.
 func (m *Mux) install(ctx context.Context, conn transport.Conn, theirs hello, dialed bool) {
-	// Check for another process with the same node id before creating the peer. A new peer would start dialing during
-	// the check, and its link would replace this one.
+	// Check for another process with the same node id before creating the peer. Otherwise the new peer object would
+	// start dialing during the check, and the link from that dial would replace this connection.
 	if !m.admit(ctx, &newcomer{hello: theirs, conn: conn, dialed: dialed}) {
 		return
 	}
@@ -327,8 +327,8 @@ func (m *Mux) Receive(shard wire.ShardID, deliver func(from wire.NodeID, frame [
 	m.receivers.Store(&receivers)
 }
 
-// Shun closes the link to a node, and refuses all future links with it. Single calls that the node makes with
-// [Mux.Visit] are still served.
+// Shun closes the link to a node, and refuses all future links with that node. The node can still make single calls
+// with [Mux.Visit].
 func (m *Mux) Shun(id wire.NodeID) {
 	if p := m.peer(id); p != nil {
 		p.close()

@@ -20,11 +20,12 @@ import (
 //	acceptor           | hello |         | answer or failure |
 //
 // A visit never replaces a link, which is the long-lived connection between two nodes. A newly started process
-// therefore uses visits until it is admitted, that is, until it has verified that it is entitled to its node id. That
-// way it can query other nodes without disconnecting another process that rightfully has the id; see [Options.Apart].
+// therefore uses visits until it is admitted, that is, until it has verified that it is entitled to its node id. With
+// visits, the new process can query other nodes without disconnecting another process that rightfully has the id; see
+// [Options.Apart].
 
 // admitTimeout bounds how long an incoming connection waits for this process to be admitted. It also bounds the check
-// for two processes with the same node id. It is slightly shorter than the dialer's timeout.
+// for two processes with the same node id. It is slightly shorter than helloTimeout, after which the dialer gives up.
 const admitTimeout = helloTimeout - time.Second
 
 // Enter marks this process as admitted, which enables links. It immediately starts dialing the given nodes.
@@ -48,8 +49,9 @@ func (m *Mux) awaitEntry(ctx context.Context) bool {
 	}
 }
 
-// Visit is like Call, for small requests between nodes that may not be admitted yet. It uses the link if there is one,
-// and otherwise a one-shot connection. It creates a link only to a node whose version does not support visits.
+// Visit is like Call, for small requests between nodes that might not be admitted yet. It uses the link if there is
+// one, and otherwise a connection for this call only. Visit creates a link only if the other node's version does not
+// support visits.
 func (m *Mux) Visit(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error) {
 	if to == m.self || m.Linked(to) {
 		return m.Call(ctx, to, method, body)

@@ -33,8 +33,9 @@ const MaxMessageBytes = 16 << 20
 // Handler serves the calls and streams of other nodes.
 type Handler interface {
 	// Call handles a call. Calls from one node arrive in order, on the goroutine that reads that node's connection, so
-	// Call must not block. The handler owns body. It must call reply once, at any time and from any goroutine. An error
-	// that is not a *wire.Error reaches the caller as CodeInternal, without its text. Method 252 is reserved.
+	// Call must not block. The handler owns body. The handler must call reply once, and can do so at any time and from
+	// any goroutine. An error that is not a *wire.Error reaches the caller as CodeInternal, without its text. Method
+	// 252 is reserved.
 	Call(from wire.NodeID, method uint8, body []byte, reply func([]byte, error))
 
 	// Stream handles a stream, in a separate goroutine. The stream is closed when Stream returns, and ctx is done when
@@ -57,7 +58,8 @@ type Resolver interface {
 	Resolve(node wire.NodeID) string
 }
 
-// Options tune a Mux. The zero value is ready to use. A link, below, is the long-lived connection to one other node.
+// Options tune a Mux. The zero value is ready to use. In the comments below, a link is the long-lived connection to one
+// other node.
 type Options struct {
 	// MinLevel and MaxLevel are the lowest and highest format level (version of the stored formats) that this node can
 	// read. They are announced to peers. Both default to 1.
@@ -82,9 +84,10 @@ type Options struct {
 	// the first attempt to reach the node. Default 1 s.
 	Grace time.Duration
 
-	// MaxRaftBytes, MaxCallBytes and MaxStreamBytes bound the send queues of one peer. Beyond them, raft frames are
-	// dropped, calls are refused, and streams block. Responses may fill the queue to twice MaxCallBytes; beyond that,
-	// an error is sent instead. Default 16 MiB each.
+	// MaxRaftBytes, MaxCallBytes and MaxStreamBytes bound the send queues of one peer. When the respective queue is
+	// full, raft frames are dropped, calls are refused, and streams block. Responses share the queue of calls, and are
+	// allowed to fill it to twice MaxCallBytes. Beyond that size, an error is sent instead of the response. Default 16
+	// MiB each.
 	MaxRaftBytes, MaxCallBytes, MaxStreamBytes int
 
 	// MaxCalls bounds the calls in progress with one peer, separately for each direction. Further calls are refused.
@@ -106,15 +109,16 @@ type Options struct {
 
 	// Apart starts the mux without links. It is for a process that has yet to verify that it is entitled to its node
 	// id. Until [Mux.Enter] is called, the process makes and serves only visits, which are connections for a single
-	// call ([Mux.Visit]). Incoming links wait. The exception is links to older versions that do not support visits.
+	// call ([Mux.Visit]). Incoming links wait for Enter. As an exception, the process does dial a link to a peer whose
+	// version is too old to support visits.
 	Apart bool
 
 	// CheckVisits makes the mux check visits, and not only links, for a second process with the same node id. Set it if
 	// the calls made in visits can change state.
 	CheckVisits bool
 
-	// Relay lets two nodes that cannot connect have a link through a third one, if all three set it.
-	// It reserves the stream methods 253 to 255.
+	// Relay lets two nodes that cannot connect directly have a link through a third node. All three nodes must set
+	// Relay. It reserves the stream methods 253 to 255.
 	Relay bool
 
 	// IsEdge reports whether a node is known to be an edge node, which holds no replicas; see [Mux.IsEdge]. It may be
@@ -122,8 +126,8 @@ type Options struct {
 	IsEdge func(wire.NodeID) bool
 
 	// Displaced is called when a peer rejects this process because another process has the same node id. This process
-	// must then exit, because a node that votes twice could elect two leaders. Default: it keeps running, and retries
-	// every 10 s.
+	// must then exit. Otherwise both processes could vote as the same node, and two leaders could be elected. Default:
+	// the process keeps running, and redials every 10 s.
 	Displaced func(error)
 
 	// Logger receives the mux's log messages. Default: nothing is logged.

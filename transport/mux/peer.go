@@ -22,7 +22,7 @@ const (
 	dialHeadStart = 500 * time.Millisecond
 )
 
-// errReplaced ends a link (a connection to a peer) when a preferred one takes its place.
+// errReplaced ends a link (a connection to a peer) when a preferred link takes its place.
 var errReplaced = errors.New("mux: replaced by another connection")
 
 // peer is the state for one remote node: its send queue, pending calls and streams. It outlives individual links.
@@ -79,8 +79,8 @@ func (p *peer) wakeDialers() {
 	notify(p.wakeRelayDialer)
 }
 
-// run dials the node whenever a link is needed and there is no direct one, meaning one that no third node relays. It
-// first waits until this process may have links; see [Mux.Enter].
+// run dials the node whenever a link is needed and there is no direct link. A link is direct if no third node relays
+// it. run first waits until this process is allowed to have links; see [Mux.Enter].
 func (p *peer) run(ctx context.Context) {
 	select {
 	case <-p.m.entered:
@@ -188,7 +188,7 @@ func (m *Mux) dial(ctx context.Context, to wire.NodeID, addr string, own hello) 
 	return conn, theirs, err
 }
 
-// greet exchanges hellos on a connection that this side has opened, and closes it if that fails.
+// greet exchanges hellos on a connection that this side has opened. It closes the connection if the exchange fails.
 func (m *Mux) greet(ctx context.Context, conn transport.Conn, to wire.NodeID, own hello) (hello, error) {
 	stop := context.AfterFunc(ctx, func() { _ = conn.Close(transport.CloseTimeout, "no hello") })
 	defer stop()

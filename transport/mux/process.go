@@ -12,10 +12,10 @@ import (
 // offerProcess is a special value for the minLevel field of a [hello], the first message on a connection. It announces
 // that the sender will describe its process in one more frame.
 //
-// The description cannot be part of the hello, because older versions reject a hello with more fields. They ignore
-// minLevel, though. So the dialer sends offerProcess in that field. An acceptor that supports the extra frame does the
-// same, and each side then sends that frame. It includes the real minLevel ("lowest level" below). This adds no round
-// trip:
+// The description cannot be part of the hello, because older versions reject a hello with additional fields. Older
+// versions do ignore minLevel, though. So the dialer sends offerProcess in that field. An acceptor that supports the
+// process frame also sends offerProcess, and each side then sends its process frame. The process frame includes the
+// real minLevel ("lowest level" below). The exchange needs no additional round trip:
 //
 //	dialer    | hello |                     | process |
 //	acceptor           | hello | process |
@@ -35,9 +35,10 @@ type process struct {
 	stamp   uint64    // the same moment on that process's wall clock, in Unix nanoseconds
 }
 
-// olderThan reports whether p started before o. It compares ages and not wall clock times, because a cloned machine may
-// boot with a wrong clock. If the ages are close, different peers could order them differently. In that case it
-// compares the field stamp, which is the same for every peer.
+// olderThan reports whether p started before o. It compares ages and not wall clock times, because a cloned machine
+// might boot with a wrong clock. But each peer measures the ages with a small error, so different peers could order two
+// close ages differently. If the ages are that close, olderThan compares the processes' stamp fields instead, whose
+// values are the same on every peer.
 func (p process) olderThan(o process) bool {
 	if p.id == 0 || o.id == 0 {
 		return false

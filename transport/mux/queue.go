@@ -41,7 +41,8 @@ type classQueue struct {
 }
 
 // put queues a message, given as its header and body, in class c. It splits a large message into fragments. Urgent
-// messages can then be sent between the fragments, and the peer sees progress instead of timing out.
+// messages can then be sent between the fragments. Also, each fragment shows the peer that the connection is alive, so
+// the peer does not time out during a large message.
 func (q *queue) put(c class, head, body []byte) {
 	if len(head)+len(body) <= fragmentBytes {
 		q.putWhole(c, head, body)
@@ -87,8 +88,8 @@ func (q *queue) chunk() []byte {
 // bytes returns the number of queued bytes in a class.
 func (q *queue) bytes(c class) int { return q.byClass[c].bytes }
 
-// take appends the chunks for the next write to batch. If only classSoon has messages and they are not due yet, it
-// returns their due time instead. Otherwise the time is zero.
+// take appends the chunks for the next write to batch. If only classSoon has messages and they are not due yet, take
+// appends nothing, and returns the time at which they are due. In all other cases the returned time is zero.
 func (q *queue) take(now time.Time, batch [][]byte) (_ [][]byte, wait time.Time) {
 	urgent := false
 	for c := range classes {

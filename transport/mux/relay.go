@@ -19,14 +19,14 @@ import (
 //
 //	source ── methodRelay(target) ──▶ relay ── methodRelayed(source) ──▶ target
 //
-// Both hops are direct links, so there are no loops. Each hop is authenticated. The target trusts the relay to report
-// which node is the source, and whether the source is an edge node. Edge nodes only serve clients and are less trusted,
-// so they are never relays. A node that is not willing to relay closes the stream.
+// Both hops must be direct links, so there are no loops. Each hop is authenticated. The target trusts the relay to
+// report which node is the source, and whether the source is an edge node. Edge nodes only serve clients and are less
+// trusted, so they are never relays. A node refuses to relay by closing the stream.
 //
-// A relayed link carries all traffic of the mux, at the lowest priority on both hops. Gossip does not use the mux, and
-// is not relayed. The relay can read the traffic. Both nodes keep dialing, and a direct link replaces the relayed one.
-// A node whose certificate has expired can still be relayed over its existing connections. Release 0.2.0 and earlier do
-// not support relaying.
+// A relayed link carries all of the mux's traffic between the source and the target, at the lowest priority on both
+// hops. Gossip does not use the mux, and is not relayed. The relay can read the traffic. The source and the target keep
+// dialing each other, and a direct link replaces the relayed one. A node whose certificate has expired can still get a
+// relayed link, with one of its existing connections as a hop. Release 0.2.0 and earlier do not support relaying.
 const (
 	methodRelayedEdge uint8 = 253 // like methodRelayed, for a source that is an edge
 	methodRelayed     uint8 = 254
@@ -38,12 +38,13 @@ const (
 	// Options.Grace, so that waiting calls do not fail before the relayed link exists.
 	relayDelay = 400 * time.Millisecond
 	// minHopAge is the minimum age of a link before it can be a hop. This keeps a node that has just restarted from
-	// being relayed. That node will soon have direct links, and replacing a relayed link would fail its pending calls.
+	// getting relayed links. That node will soon have direct links. A direct link would replace the relayed link, and
+	// the calls pending on the relayed link would fail.
 	minHopAge = 3 * time.Second
 	// relayTimeout bounds the hello exchange through one relay.
 	relayTimeout = time.Second
 	// relaysPerRound is how many relays are tried in one round of attempts, and maxRelayRetry is the longest backoff
-	// between rounds. They bound the traffic that attempts to reach a dead node cause.
+	// between rounds. Together they bound the traffic that is spent on trying to reach a dead node.
 	relaysPerRound = 3
 	maxRelayRetry  = 2 * time.Second
 )
@@ -125,7 +126,8 @@ func (p *peer) dialThrough(ctx context.Context, relay wire.NodeID) error {
 	return err
 }
 
-// relay forwards frames between two nodes until either closes its stream. The streams' windows bound its memory use.
+// relay forwards frames between two nodes until either node closes its stream. The flow control windows of the two
+// streams bound the memory that forwarding uses.
 func (m *Mux) relay(ctx context.Context, source, target wire.NodeID, in *Stream) {
 	if source == target || !m.Status(source).canBeHop() || !m.Status(target).canBeHop() {
 		return

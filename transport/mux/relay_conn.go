@@ -11,8 +11,8 @@ import (
 )
 
 // relayConn is a [transport.NodeConn] to a peer that cannot be reached directly. It sends its frames as messages on a
-// stream to a third node, the relay, which forwards them. An expired deadline ends both directions. The peer does not
-// receive the close code.
+// stream to a third node, the relay, which forwards them. If either the read or the write deadline expires, both
+// directions of the connection end. Close does not send its close code to the peer.
 type relayConn struct {
 	stream      *Stream
 	peer, relay wire.NodeID

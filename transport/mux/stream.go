@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// messageCost is the overhead of one message, in bytes. A message's cost is its length plus this overhead, and is
-// charged against the stream's flow control window.
+// messageCost is the overhead of one message, in bytes. Each message uses up its length plus this overhead from the
+// stream's flow control window. That sum is called the cost of the message.
 const messageCost = 32
 
 // Stream is an ordered, bidirectional message stream between two nodes. A slow reader blocks only this stream's sender.
@@ -36,7 +36,7 @@ type Stream struct {
 
 // streamPath connects a stream to its other end, which is on a remote node or on this one.
 type streamPath interface {
-	// data sends a message to the other end. The result sent is false if the message could not be queued.
+	// data sends a message to the other end. It returns false if the message could not be queued.
 	data(s *Stream, message []byte) (sent bool, err error)
 	// credit allows the other end to send n more bytes.
 	credit(s *Stream, n int)
@@ -75,9 +75,10 @@ func (s *Stream) TrySend(message []byte) (sent bool, err error) {
 	case s.mu.err != nil:
 		err = s.mu.err
 	case s.mu.credit < cost && s.mu.credit <= s.window/2:
-		// Wait for credit. This is safe only if at most half of the window is left, because the receiver grants credit
-		// only after it has consumed half the window. If more is left, no credit may ever come. So in that case the
-		// default branch sends the message, even if it costs more than the remaining credit.
+		// Wait for credit. Waiting is safe only if at most half of the window is left, because the receiver grants
+		// credit only after it has consumed half the window. If more than half is left, the receiver might never grant
+		// credit. So in that case the default branch sends the message, even if the message costs more than the
+		// remaining credit.
 	default:
 		s.mu.credit -= cost
 		sent = true
@@ -188,8 +189,8 @@ func (s *Stream) addCredit(n int) {
 	notify(s.writable)
 }
 
-// Open opens a stream to a node without blocking. If the node refuses the stream or is unreachable, the error may
-// appear only on the first Recv. The context is checked only during this call.
+// Open opens a stream to a node without blocking. If the node refuses the stream or is unreachable, the error might not
+// appear until the first Recv. The context is checked only during the call of Open.
 func (m *Mux) Open(ctx context.Context, to wire.NodeID, method uint8, body []byte) (*Stream, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, fmt.Errorf("open stream to node %s: %w", to, err)
@@ -228,7 +229,7 @@ func (r remotePath) tableLocked() map[uint64]*Stream {
 	return r.p.mu.accepted
 }
 
-// tunnelsLocked returns the counter of the tunnels in that map.
+// tunnelsLocked returns the counter of the tunnels in the map that [remotePath.tableLocked] returns.
 func (r remotePath) tunnelsLocked() *int {
 	if r.opener {
 		return &r.p.mu.tunnels.opened

@@ -8,9 +8,9 @@ const (
 )
 
 // yielder yields the processor before a connection's writer goroutine writes, so that other runnable goroutines can
-// queue their frames first. This makes writes larger on a busy node, and costs nothing on an idle one. On an overloaded
-// node, yielding would delay Raft's heartbeats until the goroutine of every client had run. So a yield that takes
-// longer than slowYield disables yielding for the duration yieldBackoff.
+// queue their frames first. Yielding makes writes larger on a busy node, and costs nothing on an idle one. On an
+// overloaded node, yielding would delay Raft's heartbeats until the goroutine of every client had run. So if one yield
+// takes longer than slowYield, the yielder stops yielding until yieldBackoff has passed.
 type yielder struct{ notBefore time.Time }
 
 // yieldUnlessSlow calls the given function, unless a recent yield was slow.

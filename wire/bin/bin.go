@@ -97,9 +97,9 @@ func (r *Reader) Varint() int64 {
 	return v
 }
 
-// failVarint records why a varint is invalid. n is the length that package binary returned for it. A zero that is
-// padded to two bytes is reserved as a marker: it begins an optional field of a newer format (see internal/tagged),
-// which this decoder does not support.
+// failVarint records why a varint is invalid. n is the length that package binary returned for the varint. A positive n
+// means that the varint is a zero that is padded to two bytes. That encoding is reserved as a marker: it begins an
+// optional field of a newer format (see internal/tagged), which this decoder does not support.
 func (r *Reader) failVarint(n int) {
 	if n <= 0 {
 		r.Fail(ErrShort)
@@ -108,8 +108,8 @@ func (r *Reader) failVarint(n int) {
 	r.Fail(fmt.Errorf("%w: a field of a newer format", ErrRange))
 }
 
-// Count reads the number of items that follow. Each item must take at least one byte, so a count above
-// the bytes that are left is an error, as is one above limit.
+// Count reads the number of items that follow. It records an error if the count exceeds limit. It also records an error
+// if the count exceeds the number of bytes left, because each item takes at least one byte.
 func (r *Reader) Count(limit int) int {
 	v := r.Uvarint()
 	if v > uint64(limit) || v > uint64(len(r.rest)) {

@@ -28,8 +28,9 @@ func Clean(text []byte) ([]byte, error) {
 		ErrEncoding, at+1, text[at:min(at+shownBytes, len(text))])
 }
 
-// isWide reports whether a text is UTF-16 or UTF-32. Such a text begins with a byte-order mark, or has a zero in its
-// first two bytes, because JSON begins with an ASCII character.
+// isWide reports whether a text is UTF-16 or UTF-32. Such a text either begins with a byte-order mark, or has a zero in
+// its first two bytes. The zero is there because JSON begins with an ASCII character, which those encodings pad with
+// zeros.
 func isWide(text []byte) bool {
 	if len(text) < 2 {
 		return false

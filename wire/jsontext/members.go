@@ -7,9 +7,9 @@ import (
 	"unicode/utf8"
 )
 
-// Members iterates over the members of a JSON object without decoding the values, for callers that need only a few of
-// them. It yields unquoted names and raw values. The text must be valid JSON. If it is not an object, Members yields
-// nothing.
+// Members iterates over the members of a JSON object without decoding the values, for callers that need only a few
+// members. It yields unquoted names and raw values. The text must be valid JSON. If the text is not an object, Members
+// yields nothing.
 func Members(object []byte) iter.Seq2[[]byte, json.RawMessage] {
 	return func(yield func([]byte, json.RawMessage) bool) {
 		rest, ok := bytes.CutPrefix(skipSpace(object), []byte("{"))

@@ -28,8 +28,8 @@ func CheckNumbers(text []byte) error {
 	return err
 }
 
-// Readable replaces each overflowing number in a valid JSON text with the largest float64 of the same sign. If there is
-// none, it returns text itself.
+// Readable replaces each overflowing number in a valid JSON text with the largest float64 of the same sign. If no
+// number overflows, Readable returns text itself.
 func Readable(text []byte) []byte {
 	var repaired []byte
 	done := 0

@@ -28,8 +28,9 @@ type State struct {
 // Open returns an empty state. It is closed when the test ends, after any cleanup functions that are registered later.
 func Open(t testing.TB, opts state.Options) *State {
 	t.Helper()
-	// The table writer of Pebble's default format pools channels. A pooled channel from a synctest bubble would crash
-	// the process when a later test flushes, so use the newest format.
+	// With Pebble's default format, the table writer keeps channels in a pool. A channel that was created in a synctest
+	// bubble would stay in that pool, and would crash the process when a later test flushes. Use the newest format to
+	// avoid that.
 	db, err := pebble.Open("", &pebble.Options{FS: vfs.NewMem(), DisableWAL: true, Logger: silentLogger{}, FormatMajorVersion: pebble.FormatNewest})
 	if err != nil {
 		t.Fatal(err)
